@@ -1,10 +1,11 @@
 /** The panel store: which panels are open, which member they show, and which one takes the focus. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
-export type PanelId = 'keys' | 'watches' | 'leases' | 'memberLog';
-
 /** In the order of the rail. A panel's keyboard shortcut is its position, counted from 1. */
-export const PANELS: readonly PanelId[] = ['keys', 'watches', 'leases', 'memberLog'];
+export const PANELS = ['keys', 'watches', 'leases', 'memberLog'] as const;
+
+/** The type checker requires a row in `regions/panels/panelTable.ts` and labels in the translations for each id. */
+export type PanelId = (typeof PANELS)[number];
 
 /** Panels shown in a wide window. Opening another closes the least recently opened one. */
 const MAX_SHOWN_WIDE = 2;

@@ -1,13 +1,18 @@
-/** Lazy-loads the chunk of all panels when the first one is opened, and shows an error if that fails. */
+/** Renders a panel by its id. It lazy-loads the panel's chunk, and shows an error if that fails. */
+import { type ComponentType, createElement } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import type { PanelId } from '../../core/stores/panels.ts';
+import { PANEL_TABLE } from './panelTable.ts';
 import { EmptyState, Panel } from './parts/Panel.tsx';
 
-export const LazyPanel = lazyComponent<{ readonly panel: PanelId }>(
-  () => import('./PanelById.tsx').then((module) => module.PanelById),
-  LoadFailed,
-);
+/** Cached, because React remounts a component whose identity changes. */
+const components: Partial<Record<PanelId, ComponentType>> = {};
+
+export function LazyPanel({ panel }: { readonly panel: PanelId }) {
+  components[panel] ??= lazyComponent(PANEL_TABLE[panel].load, () => <LoadFailed panel={panel} />);
+  return createElement(components[panel]);
+}
 
 function LoadFailed({ panel }: { readonly panel: PanelId }) {
   const messages = useMessages().panels;

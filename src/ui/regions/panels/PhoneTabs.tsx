@@ -4,12 +4,13 @@ import { usePanels } from '../../core/hooks.ts';
 import { PANELS } from '../../core/stores/panels.ts';
 import { LazyPanel } from './LazyPanel.tsx';
 import styles from './PhoneTabs.module.css';
+import { PANEL_TABLE } from './panelTable.ts';
 
 export function KeysTab() {
   return <LazyPanel panel="keys" />;
 }
 
-const INSPECTED = PANELS.filter((panel) => panel !== 'keys');
+const INSPECTED = PANELS.filter((panel) => PANEL_TABLE[panel].phoneTab === 'inspect');
 
 export function InspectTab() {
   const messages = useMessages().panels;

@@ -4,6 +4,8 @@ import type { Messages } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { usePageState } from '../../core/hooks.ts';
 import type { PhoneTab } from '../../core/stores/pageState.ts';
+import { PANEL_TABLE } from '../panels/panelTable.ts';
+import { OutlineIcon } from '../panels/parts/OutlineIcon.tsx';
 import { LiveIndicator, PlaybackButtons, SpeedMenu } from '../topbar/PlaybackControls.tsx';
 import styles from './PhoneBars.module.css';
 
@@ -14,10 +16,7 @@ const TABS: readonly { readonly tab: PhoneTab; readonly icon: string }[] = [
   },
   { tab: 'log', icon: 'M2.5 4h4v4h-4z M8.5 4h4v4h-4z M14.5 4h3v4h-3z M2.5 12h4v4h-4z M8.5 12h4v4h-4z' },
   { tab: 'time', icon: 'M2 5h16M2 15h16M5 5l4 10M11 5l4 10' },
-  {
-    tab: 'keys',
-    icon: 'M2.5 6h9M14.5 6h3M2.5 14h4M9.5 14h8M14.6 6a1.6 1.6 0 1 1-3.2 0a1.6 1.6 0 0 1 3.2 0M9.6 14a1.6 1.6 0 1 1-3.2 0a1.6 1.6 0 0 1 3.2 0',
-  },
+  { tab: 'keys', icon: PANEL_TABLE.keys.icon },
   { tab: 'inspect', icon: 'M3 5h14M3 10h14M3 15h9' },
 ];
 
@@ -35,8 +34,8 @@ export function PhoneTransport() {
 
 export function PhoneTabBar() {
   const messages = useMessages();
-  const current = usePageState((desk) => desk.tab);
-  const setTab = usePageState((desk) => desk.setTab);
+  const current = usePageState((state) => state.tab);
+  const setTab = usePageState((state) => state.setTab);
   const list = useRef<HTMLDivElement>(null);
 
   function onKeyDown(event: KeyboardEvent): void {
@@ -72,9 +71,7 @@ export function PhoneTabBar() {
             tabIndex={tab === current ? 0 : -1}
             onClick={() => setTab(tab)}
           >
-            <svg viewBox="0 0 20 20" width="20" height="20" aria-hidden="true" focusable="false">
-              <path d={icon} fill="none" stroke="currentColor" strokeWidth={1.6} strokeLinecap="round" strokeLinejoin="round" />
-            </svg>
+            <OutlineIcon path={icon} />
             {tabName(messages, tab)}
           </button>
         ))}

@@ -1,7 +1,8 @@
 /** The rail at the right edge: a toggle button for each panel, with its name and keyboard shortcut. */
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { PANELS } from '../../../core/stores/panels.ts';
-import { PanelIcon } from './PanelIcon.tsx';
+import { PANEL_TABLE } from '../panelTable.ts';
+import { OutlineIcon } from '../parts/OutlineIcon.tsx';
 import styles from './PanelRail.module.css';
 import { useShownPanels } from './useShownPanels.ts';
 
@@ -27,7 +28,7 @@ export function PanelRail() {
             if (event.detail > 0 && !panels.getState().open.includes(panel)) event.currentTarget.blur();
           }}
         >
-          <PanelIcon panel={panel} />
+          <OutlineIcon path={PANEL_TABLE[panel].icon} />
           <span className={styles.name}>{messages.short[panel]}</span>
           <kbd>{at + 1}</kbd>
         </button>
