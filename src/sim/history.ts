@@ -74,7 +74,7 @@ export function historyFrom(
  */
 export function prependHistory({ run, checkpoints }: History, earlier: History): void {
   const { now, done, journal } = earlier.run.kernel;
-  assert(checkpoints[0]?.kernel.now === now, 'the past ends where a history begins', { end: now });
+  assert(checkpoints[0]?.kernel.now === now, 'the prepended history ends at the first checkpoint', { end: now });
   checkpoints.unshift(...earlier.checkpoints);
   for (let order = 0; order < done; order++) run.kernel.journal[order] = journal[order] as JournalEntry; // order < done
 }
@@ -148,9 +148,9 @@ export function copyAt(
   { run, checkpoints }: History,
   time: SimTime,
 ): { run: InlineRun; checkpoint: SimTime; since: ReleasedOutput } {
-  assert(time <= run.kernel.now, 'only what has been followed is past', { time, now: run.kernel.now });
+  assert(time <= run.kernel.now, 'the queried time has been replayed', { time, now: run.kernel.now });
   const before = checkpoints.findLast((checkpoint) => checkpoint.kernel.now <= time);
-  assert(before !== undefined, 'there is a checkpoint of where a history begins', { time });
+  assert(before !== undefined, 'a checkpoint exists at or before the queried time', { time });
   const copy = cloneInlineRun(before);
   // A checkpoint holds the journal up to its own time; later entries come from the current run.
   loadJournal(

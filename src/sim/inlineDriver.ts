@@ -90,7 +90,7 @@ function execute(run: InlineRun, work: Work): HostResult | undefined {
     }
     case 'run': {
       const host = run.hosts.get(work.member);
-      assert(host !== undefined, 'only a running member is run', { member: work.member });
+      assert(host !== undefined, 'the member is running', { member: work.member });
       return runHost(host, work.until, work.deliveries);
     }
     case 'stop':

@@ -23,7 +23,7 @@ export interface SerializedHost extends Omit<Host, 'config' | 'member'> {
 /** Call only between two advances. The result shares the kernel's state, so pack or post it before the kernel continues. */
 export function serializeKernel(kernel: Kernel): SerializedKernel {
   const { scenario: _scenario, rules, journal: _journal, ...stored } = kernel;
-  assert(rules === ETCD_RULES, 'only what goes by the rules of etcd itself can go on elsewhere');
+  assert(rules === ETCD_RULES, 'a serialized cluster uses the default rules');
   const share = sharedSnapshots();
   return { ...stored, members: stored.members.map((member) => ({ ...member, disk: share(member.disk) })) };
 }

@@ -27,5 +27,5 @@ it('uses them in turn', () => {
 });
 
 it('rejects an empty list', () => {
-  expect(() => assertScenario({ ...freshScenario(3, 1), electionTimeouts: { 1: [] } })).toThrow(/pinned election timeout/);
+  expect(() => assertScenario({ ...freshScenario(3, 1), electionTimeouts: { 1: [] } })).toThrow(/electionTimeouts/);
 });

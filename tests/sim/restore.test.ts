@@ -177,7 +177,7 @@ test('a restored run is the same run with every driver, and in the past', { tags
 
 test('a scenario with an unreadable snapshot starts no cluster', () => {
   const damaged = `${snapshot.slice(0, -1)}${snapshot.endsWith('x') ? 'y' : 'x'}`;
-  expect(() => createInlineRun({ ...freshScenario(3, 1), snapshot: damaged })).toThrow('a snapshot that can be read');
+  expect(() => createInlineRun({ ...freshScenario(3, 1), snapshot: damaged })).toThrow('the snapshot of the scenario is readable');
 });
 
 describe('TestRestoreCompactionRevBump', () => {

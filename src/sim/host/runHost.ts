@@ -208,7 +208,7 @@ function handleOutputs(host: Host, effects: Effects, outputs: readonly MemberOut
 /** Ends the current sync and starts the next one, if one is queued. Returns the position up to which the disk is durable. */
 function endSync(host: Host, time: SimTime): number {
   const { sync, nextSync } = host;
-  assert(sync !== undefined, 'only a sync under way can end');
+  assert(sync !== undefined, 'a disk sync is in progress');
   host.nextSync = undefined;
   host.sync = nextSync === undefined ? undefined : { doneAt: time + host.config.diskSync, position: nextSync };
   // Later writes that need no sync count as durable, as they would have without a sync in progress.

@@ -103,7 +103,7 @@ export function notifyClient(
   event: ClientEvent,
 ): void {
   const client = kernel.clients.get(ordinal);
-  assert(client !== undefined, 'only a client that asked is told something', { ordinal });
+  assert(client !== undefined, 'the client exists', { ordinal });
   insertOrdered(client.inbox, { time, source, sequence, event });
 }
 

@@ -35,8 +35,11 @@ export function withdrawCalls(kernel: Kernel, upTo: number): void {
 export function loadJournal(kernel: Kernel, entries: readonly JournalEntry[]): void {
   for (const entry of entries) {
     const last = kernel.journal.at(-1);
-    assert(entry.order === kernel.journal.length, 'a journal has no gap', { order: entry.order, length: kernel.journal.length });
-    assert(entry.at >= kernel.now && entry.at >= (last?.at ?? 0), 'a journal is in order of time', {
+    assert(entry.order === kernel.journal.length, 'journal entries are numbered consecutively', {
+      order: entry.order,
+      length: kernel.journal.length,
+    });
+    assert(entry.at >= kernel.now && entry.at >= (last?.at ?? 0), 'journal entries are in time order', {
       at: entry.at,
       now: kernel.now,
     });

@@ -76,9 +76,13 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
       updateRoster(kernel, output);
       return;
     case 'write':
-      assert(diskWrite(member.disk, output.records, output.replaces) === output.position, 'a disk holds what its member wrote', {
-        ordinal: member.ordinal,
-      });
+      assert(
+        diskWrite(member.disk, output.records, output.replaces) === output.position,
+        'the disk is at the write position that the member reports',
+        {
+          ordinal: member.ordinal,
+        },
+      );
       return;
     case 'safe':
       diskSynced(member.disk, output.position);

@@ -251,7 +251,7 @@ export function memberCount(kernel: Kernel): number {
 }
 
 export function memberOf(kernel: Kernel, ordinal: number): KernelMember {
-  assert(Number.isInteger(ordinal) && ordinal >= 1 && ordinal <= MAX_MEMBERS, 'a member has a place of its own', { ordinal });
+  assert(Number.isInteger(ordinal) && ordinal >= 1 && ordinal <= MAX_MEMBERS, 'the ordinal is that of a member slot', { ordinal });
   while (kernel.members.length < ordinal) kernel.members.push(createMember(kernel.members.length + 1, ZERO_ID, []));
   return kernel.members[ordinal - 1] as KernelMember; // the loop above has created it
 }

@@ -85,6 +85,6 @@ export function initialStoreOf(scenario: Scenario): InitialStore {
 function savedState({ snapshot }: Scenario): StateSnapshot | undefined {
   if (snapshot === undefined) return undefined;
   const saved = decodeSnapshotFile(snapshot);
-  assert(saved.ok, 'a scenario has a snapshot that can be read', {});
+  assert(saved.ok, 'the snapshot of the scenario is readable', {});
   return saved.value;
 }

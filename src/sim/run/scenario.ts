@@ -116,30 +116,38 @@ export function assertScenario(scenario: Scenario): void {
     },
   );
   for (const latency of [scenario.latency, ...Object.values(scenario.uneven)]) {
-    assert(Number.isSafeInteger(latency) && latency - scenario.jitter >= 1, 'a link takes at least a microsecond', { latency });
+    assert(
+      Number.isSafeInteger(latency) && latency - scenario.jitter >= 1,
+      'link latency minus jitter is an integer of at least 1 µs',
+      { latency },
+    );
   }
-  assert(Number.isSafeInteger(scenario.jitter) && scenario.jitter >= 0, 'jitter is not negative', { jitter: scenario.jitter });
+  assert(Number.isSafeInteger(scenario.jitter) && scenario.jitter >= 0, 'jitter is a non-negative integer', {
+    jitter: scenario.jitter,
+  });
   assert(
     Number.isSafeInteger(scenario.clientLatency) && scenario.clientLatency >= 1,
-    'a client wire takes at least a microsecond',
+    'clientLatency is an integer of at least 1 µs',
     {},
   );
   const { snapshotCount, catchUpEntries, bandwidth } = scenario;
-  assert(Number.isSafeInteger(snapshotCount) && snapshotCount >= 1, 'a snapshot covers an entry or more', { snapshotCount });
-  assert(Number.isSafeInteger(catchUpEntries) && catchUpEntries >= 0, 'entries are counted', { catchUpEntries });
-  assert(Number.isSafeInteger(bandwidth) && bandwidth >= 1, 'a link carries a byte a second or more', { bandwidth });
+  assert(Number.isSafeInteger(snapshotCount) && snapshotCount >= 1, 'snapshotCount is a positive integer', { snapshotCount });
+  assert(Number.isSafeInteger(catchUpEntries) && catchUpEntries >= 0, 'catchUpEntries is a non-negative integer', {
+    catchUpEntries,
+  });
+  assert(Number.isSafeInteger(bandwidth) && bandwidth >= 1, 'bandwidth is a positive integer', { bandwidth });
   const hasSnapshot = scenario.snapshot !== undefined || scenario.restoreOptions === undefined;
-  assert(hasSnapshot, 'only what was saved can be restored', { ...scenario.restoreOptions });
+  assert(hasSnapshot, 'restoreOptions come with a snapshot', { ...scenario.restoreOptions });
   const { quotaBytes = 0 } = scenario;
-  assert(Number.isSafeInteger(quotaBytes), 'a quota is a number of bytes', { quotaBytes });
+  assert(Number.isSafeInteger(quotaBytes), 'quotaBytes is an integer', { quotaBytes });
   for (const ticks of Object.values(scenario.electionTimeouts ?? {})) {
     const isValid = ticks.length > 0 && ticks.every((each) => Number.isSafeInteger(each) && each >= 1);
-    assert(isValid, 'a pinned election timeout takes a tick or more', { ticks });
+    assert(isValid, 'electionTimeouts are non-empty lists of positive integers', { ticks });
   }
-  assert(areLogsPossible(scenario), 'preset logs are those that Raft could have left', {});
+  assert(areLogsPossible(scenario), 'the preset logs are reachable in Raft', {});
   const problem = optionsError(scenario.options ?? {});
   assert(problem === undefined, problem ?? '', {});
-  assert(Number.isSafeInteger(scenario.diskSync) && scenario.diskSync >= 0, 'a disk sync is not negative', {});
+  assert(Number.isSafeInteger(scenario.diskSync) && scenario.diskSync >= 0, 'diskSync is a non-negative integer', {});
 }
 
 /** Whether Raft could have produced the preset logs: terms never decrease, Log Matching holds, and committed prefixes agree. */

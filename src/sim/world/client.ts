@@ -23,7 +23,7 @@ const MAX_RECONNECT_WAIT = 120 * SECOND;
 export const KEEPALIVE_TIMEOUT = 16 * SECOND;
 
 export function beginCall(client: Client, spec: CallSpec): ClientEffect[] {
-  assert(!client.calls.has(spec.call), 'a call has a number of its own', { call: spec.call });
+  assert(!client.calls.has(spec.call), 'call numbers are unique', { call: spec.call });
   const { request, login, token } = spec;
   const logsIn = request.type === 'leaseKeepAlive' && login !== undefined && client.stale.has(tokenKey(login, token));
   const call: OpenCall = {
@@ -179,7 +179,7 @@ function renew(client: Client, call: OpenCall, error: ApiError): ClientEffect[] 
 /** Sends the call itself, after getting a new token or learning that authentication is disabled. */
 function loggedIn(client: Client, call: OpenCall, token: Bytes | undefined): ClientEffect[] {
   const { login, token: first } = call.spec;
-  assert(login !== undefined, 'only who has a password logs in', { call: call.spec.call });
+  assert(login !== undefined, 'a call that authenticates has credentials', { call: call.spec.call });
   client.renewed.set(tokenKey(login, first), token);
   client.stale.delete(tokenKey(login, first));
   return send(client, { ...call, isLoggingIn: false });

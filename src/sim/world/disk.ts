@@ -42,7 +42,7 @@ export function diskWrite(disk: Disk, records: readonly DiskRecord[], replaces: 
 
 /** Marks everything before `position` as durable. */
 export function diskSynced(disk: Disk, position: number): void {
-  assert(position <= disk.records.end, 'only what was written can be synced', { position, end: disk.records.end });
+  assert(position <= disk.records.end, 'the synced position has been written', { position, end: disk.records.end });
   disk.synced = Math.max(disk.synced, position);
   if (disk.replacing === undefined || disk.replacing.end > disk.synced) return;
   chunkDrop(disk.records, disk.replacing.start);

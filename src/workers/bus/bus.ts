@@ -81,7 +81,7 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
 
   function enqueue<T>(task: (kernel: Kernel) => T | Promise<T>): Promise<T> {
     const result = queue.then(() => {
-      if (kernel === undefined) throw new Error('a bus that was started has a run');
+      if (kernel === undefined) throw new Error('the bus has not been started');
       return task(kernel);
     });
     queue = result.catch(() => undefined);
@@ -120,7 +120,7 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
   };
 
   return ({ rows, control: port }) => {
-    if (rows === undefined) throw new Error('a bus is greeted with a port for its rows');
+    if (rows === undefined) throw new Error('the init message of the bus has no port for rows');
     rows.onmessage = (event: MessageEvent<AdvanceRequest>) => {
       enqueue((kernel) => handleAdvance(kernel, event.data)).then(
         (batch) => {

@@ -83,7 +83,7 @@ export function createMemberPool(start: (member: number) => Worker): MemberPool 
     try {
       const response = await send(handle, request);
       if (response.type === 'result') return response.result;
-      return failedResult(response.type === 'refused' ? response.reason : `an answer of type ${response.type}`, '', at);
+      return failedResult(response.type === 'refused' ? response.reason : `unexpected response: ${response.type}`, '', at);
     } catch (error) {
       if (error instanceof WorkerLoadError) throw error;
       const thrown = error instanceof Error ? error : new Error(String(error));
@@ -110,7 +110,7 @@ export function createMemberPool(start: (member: number) => Worker): MemberPool 
     if (host === undefined || handle?.isReady !== true) return host;
     try {
       const response = await send(handle, { type: 'takeOver', host: pack([serializeHost(host)]) });
-      if (response.type !== 'ready') throw new Error(`a worker did not take its member over: ${response.type}`);
+      if (response.type !== 'ready') throw new Error(`unexpected response to takeOver: ${response.type}`);
     } catch {
       handle.isReady = false;
       return host;
@@ -163,9 +163,9 @@ export function createMemberPool(start: (member: number) => Worker): MemberPool 
     addInline: (host) => void inline.set(host.config.ordinal, host),
     async resumeMember(member, from) {
       terminate(member);
-      const response = await send(launch(member), { type: 'goOn', member, from });
+      const response = await send(launch(member), { type: 'resume', member, from });
       if (response.type !== 'ready')
-        throw new Error(response.type === 'refused' ? response.reason : `an answer of type ${response.type}`);
+        throw new Error(response.type === 'refused' ? response.reason : `unexpected response: ${response.type}`);
     },
     startWorkers() {
       isStartingUp = false;

@@ -101,7 +101,7 @@ export function createCheckpointWriter(
       if (time === history.run.kernel.now) return write(history.run, pageState, calls);
       const { run, checkpoint, since } = copyAt(history, time);
       const copy = copies.get(checkpoint);
-      if (copy === undefined) throw new Error('the page state is copied with each checkpoint');
+      if (copy === undefined) throw new Error('the checkpoint has no copy of the page state');
       const stateAtTime = clonePageState(copy);
       applyReleased(stateAtTime, since);
       return write(run, stateAtTime, calls);

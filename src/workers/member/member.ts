@@ -29,14 +29,14 @@ export function startMember(respond: (message: MemberResponse) => void): (messag
         host = boot.host;
         return { type: 'result', number, result: boot.result };
       }
-      case 'goOn':
+      case 'resume':
         host = deserializeHost(readCheckpoint(request.from).host(request.member));
         return { type: 'ready', number };
       case 'takeOver':
         host = deserializeHost(unpack(request.host)(0) as SerializedHost); // the bus packed a stored host
         return { type: 'ready', number };
       case 'run': {
-        if (host === undefined) return { type: 'refused', number, reason: 'a member is run before it has booted' };
+        if (host === undefined) return { type: 'refused', number, reason: 'the member has not booted' };
         const problem = validateTime(request.until, host.nextTick);
         if (problem !== undefined) return { type: 'refused', number, reason: problem };
         return { type: 'result', number, result: runHost(host, request.until, request.deliveries) };
@@ -44,14 +44,14 @@ export function startMember(respond: (message: MemberResponse) => void): (messag
       case 'digest':
         return { type: 'digest', number, digest: host === undefined ? '' : hostDigest(host) };
       default:
-        return { type: 'refused', number, reason: `unknown order ${formatValue(request)}` };
+        return { type: 'refused', number, reason: `unknown request ${formatValue(request)}` };
     }
   }
 
   return (message) => {
     const number = numberOf(message);
     if (number === undefined)
-      return respond({ type: 'refused', number: 0, reason: `an order has a number, not ${formatValue(message)}` });
+      return respond({ type: 'refused', number: 0, reason: `the request has no number: ${formatValue(message)}` });
     try {
       respond(handle(message as MemberRequest)); // only the bus posts to this worker
     } catch (error) {

@@ -33,7 +33,7 @@ export interface WorkerInit {
 }
 
 /** Tells the bus to resume from the prebuilt state of the default run. */
-export const FROM_PREBUILT = 'first told';
+export const FROM_PREBUILT = 'prebuilt';
 
 /** The state that a bus resumes from, if it does not start at time 0. */
 export type BusStartState = Checkpoint | typeof FROM_PREBUILT;
@@ -115,7 +115,7 @@ export type MemberRequest =
     }
   | { readonly type: 'run'; readonly number: number; readonly until: SimTime; readonly deliveries: readonly Delivery[] }
   /** Resumes from the member's state in a checkpoint. */
-  | { readonly type: 'goOn'; readonly number: number; readonly member: number; readonly from: Checkpoint }
+  | { readonly type: 'resume'; readonly number: number; readonly member: number; readonly from: Checkpoint }
   /** Takes over a member that ran inline in the bus; `host` is packed as a single part. */
   | { readonly type: 'takeOver'; readonly number: number; readonly host: Packed }
   | { readonly type: 'digest'; readonly number: number };
