@@ -26,9 +26,10 @@ export default defineConfig({
   testDir: 'tests/e2e',
   outputDir: 'test-results/browser',
   globalSetup: './scripts/test/globalSetup.ts',
-  // One page with nine web workers already occupies both cores of a small machine.
-  workers: 1,
-  fullyParallel: false,
+  // A test spends much of its time waiting for frames and replies, so one worker cannot keep two cores busy. Tests must therefore
+  // leave dist/ unchanged and let the system choose their ports.
+  workers: 2,
+  fullyParallel: true,
   forbidOnly: true,
   retries: 0,
   // Generous: tests wait for states, and a slow machine must not fail them.
@@ -43,6 +44,8 @@ export default defineConfig({
     locale: 'en-GB',
     timezoneId: 'UTC',
     viewport: { width: 1440, height: 900 },
+    // Without a GPU, every frame of a transition is expensive. Specs that cover motion switch it back on.
+    reducedMotion: 'reduce',
     // The context is cleared between tests but keeps its compiled code, which saves a quarter of the work.
     reuseContext: true,
     // The service worker downloads the whole page again, so only its own tests enable it.
@@ -59,8 +62,7 @@ export default defineConfig({
       // The layout must also fit the wider system font that is used when the bundled fonts fail to load.
       name: 'fallback font',
       testMatch: 'layout.spec.ts',
-      // Skips tests that the bundled fonts do not affect: Chinese always uses a system font, and box widths are fixed.
-      grepInvert: /, zh$|regions take|table wider|Seven members|all seek votes|headline is|what waits for play/,
+      grepInvert: /@bundled-fonts/,
       use: { launchOptions: { ...launchOptions, args: [...launchOptions.args, '--disable-remote-fonts'] } },
     },
   ],

@@ -4,9 +4,10 @@
  */
 import { spawnSync } from 'node:child_process';
 
-const { npm_command: command, _PACOTE_NO_PREPARE_: nestedInstall } = process.env;
+const { npm_command: command, npm_config_ignore_scripts: ignoreScripts, _PACOTE_NO_PREPARE_: nestedInstall } = process.env;
 // Skips `npm ci` in a checkout, and the nested install of a git dependency, after which npm runs `prepare` again.
-if (command !== 'ci' && nestedInstall === undefined) {
+// Before version 11, `npm pack` runs this hook despite --ignore-scripts.
+if (command !== 'ci' && ignoreScripts !== 'true' && nestedInstall === undefined) {
   const { status } = spawnSync('npm', ['run', 'build:package'], { stdio: 'inherit', shell: process.platform === 'win32' });
   process.exitCode = status ?? 1;
 }

@@ -1,18 +1,18 @@
-// Failing is loud. Whatever part of the built page cannot be had (a site that was renewed meanwhile, a broken cache), a person reads what
-// is missing and how to go on, in English and in 中文, and a cluster that was there is still there. An older browser gets a sentence. And
-// the page works where a site demands trusted types.
+// Load failures are reported. If a chunk is missing (after a redeployment, or from a broken cache), the page says so in English or
+// Chinese, offers a way to continue, and keeps an existing cluster. An old browser gets a message. The page also works where a site
+// requires Trusted Types.
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
+import { expectAccessible } from './axe.ts';
 import { advanceBy, advanceUntilAnswered, inPage, pause, prompt, ready, SECOND, typeLine } from './helpers.ts';
 
-/** A site whose files can go away while a page is open. */
+/** A site whose files can be removed while a page is open. */
 interface Site {
   readonly url: string;
-  /** File names below assets/ that begin with one of these are not there. */
+  /** Files under assets/ with one of these prefixes get a 404. */
   missing: readonly string[];
   close(): void;
 }
@@ -28,7 +28,7 @@ async function openSite(headers: Readonly<Record<string, string>> = {}): Promise
   const server = createServer((request, response) => {
     const path = (request.url ?? '/').replace(/\?.*/, '').replace(/\/$/, '/index.html');
     const isMissing = site.missing.some((name) => path.startsWith(`/assets/${name}-`));
-    // Nothing is kept: a chunk that the browser has at hand would never be missed.
+    // A cached chunk would hide that the file is missing.
     const common = { ...headers, 'Cache-Control': 'no-store' };
     if (isMissing) return void response.writeHead(404, common).end();
     try {
@@ -39,7 +39,7 @@ async function openSite(headers: Readonly<Record<string, string>> = {}): Promise
     }
   });
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
-  site.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`; // it listens at a port
+  site.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`; // it listens on TCP
   return site;
 }
 
@@ -51,7 +51,7 @@ for (const language of ['en', 'zh'] as const) {
       const site = await openSite();
       expect(readdirSync('dist/assets').some((file) => file.startsWith(`${part}-`))).toBe(true);
       site.missing = [part];
-      await page.addInitScript((kept) => localStorage.setItem('etcdscope.settings', JSON.stringify(kept)), {
+      await page.addInitScript((settings) => localStorage.setItem('etcdscope.settings', JSON.stringify(settings)), {
         language,
         theme: 'light',
       });
@@ -59,9 +59,8 @@ for (const language of ['en', 'zh'] as const) {
       const heading = language === 'en' ? 'A part of this page could not be loaded' : '页面的一部分加载失败';
       await expect(page.getByRole('alert').getByRole('heading', { name: heading })).toBeVisible();
       await expect(page.getByText(language === 'en' ? 'Starting the cluster' : '正在启动集群')).toHaveCount(0);
-      const { violations } = await new AxeBuilder({ page }).include('[data-failure]').analyze();
-      expect(violations.map(({ id }) => id)).toEqual([]);
-      // The site is whole again: what the page says to do helps.
+      await expectAccessible(page, { within: '[data-failure]' });
+      // Once the file is back, the suggested reload works.
       site.missing = [];
       await failure(page)
         .getByRole('button', { name: language === 'en' ? 'Reload the page' : '刷新页面' })
@@ -73,7 +72,7 @@ for (const language of ['en', 'zh'] as const) {
   }
 }
 
-test('a new cluster that cannot start leaves the one before, and a run that fails leaves its past', async ({ page }) => {
+test('a new cluster that cannot start keeps the previous one, and a failed run keeps its history', async ({ page }) => {
   const site = await openSite();
   await page.goto(site.url);
   await ready(page);
@@ -96,7 +95,7 @@ test('a new cluster that cannot start leaves the one before, and a run that fail
   site.close();
 });
 
-test('members whose code cannot be loaded run in the bus, also when they start again', async ({ page }) => {
+test('members whose chunk cannot be loaded run in the bus worker, also after a restart', async ({ page }) => {
   const site = await openSite();
   site.missing = ['member'];
   const refused = page.waitForResponse((response) => response.url().includes('/assets/member-'));
@@ -127,7 +126,7 @@ test('a rejection inside a worker reaches the page', async ({ page }) => {
   site.close();
 });
 
-test('the page without its own script is not blank', async ({ page }) => {
+test('the page shows a message if its main script is missing', async ({ page }) => {
   const site = await openSite();
   site.missing = ['index'];
   await page.goto(site.url);
@@ -136,9 +135,9 @@ test('the page without its own script is not blank', async ({ page }) => {
   site.close();
 });
 
-const NEEDED = ['Array.prototype.toSorted', 'Array.prototype.findLast', 'Worker', 'CSS', 'Object.hasOwn', 'ResizeObserver'];
-for (const name of NEEDED) {
-  test(`a browser without ${name} is told to be too old`, async ({ page }) => {
+const REQUIRED_APIS = ['Array.prototype.toSorted', 'Array.prototype.findLast', 'Worker', 'CSS', 'Object.hasOwn', 'ResizeObserver'];
+for (const name of REQUIRED_APIS) {
+  test(`a browser without ${name} is reported as too old`, async ({ page }) => {
     await page.addInitScript(`delete ${name.includes('.') ? name : `window.${name}`}`);
     await page.goto('./');
     const alert = page.getByRole('alert');
@@ -148,7 +147,7 @@ for (const name of NEEDED) {
   });
 }
 
-test('where no script runs, a sentence says why, in both languages', async ({ browser }) => {
+test('without JavaScript, the page shows a message in both languages', async ({ browser }) => {
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto(process.env.ETCDSCOPE_URL ?? '');
   await expect(page.locator('noscript p').first()).toBeVisible();
@@ -156,7 +155,7 @@ test('where no script runs, a sentence says why, in both languages', async ({ br
   await page.close();
 });
 
-test('the page works where a site demands trusted types', async ({ page }) => {
+test('the page works where a site requires Trusted Types', async ({ page }) => {
   const site = await openSite({ 'Content-Security-Policy': "require-trusted-types-for 'script'; trusted-types default" });
   const refused: string[] = [];
   page.on('console', (message) => {
@@ -167,7 +166,7 @@ test('the page works where a site demands trusted types', async ({ page }) => {
   await ready(page);
   await pause(page);
   await advanceUntilAnswered(page);
-  // Parts on demand, and an address of another site.
+  // Loads the shell's lazy chunks. A worker from another origin must then be rejected.
   await prompt(page).focus();
   await typeLine(page, 'put a 1; put b 2 | cat');
   await advanceBy(page, SECOND);

@@ -3,6 +3,8 @@
 import { devices, expect, type Page, test } from '@playwright/test';
 import { inPage, pause } from './helpers.ts';
 
+test.use({ reducedMotion: 'no-preference' });
+
 interface Seen {
   /** Where the members stood, and how the page looked: an entry for each change. */
   readonly pictures: { readonly places: string; readonly roles: string; readonly look: string; readonly statement: string }[];

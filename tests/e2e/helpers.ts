@@ -1,58 +1,77 @@
 /**
- * What every browser test needs: a page whose virtual time stands, and hands that move it on. Tests wait for states of the cluster,
- * within a bound of virtual time; how long the machine takes for that does not matter.
+ * Shared helpers of the browser tests: they open the page with its run paused, advance virtual time, and locate common elements.
+ * Tests wait for cluster states within a bound of virtual time, so the speed of the machine does not matter.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { ScriptedRun as Run } from '../../src/ui/app/scriptAliases.ts';
-import type {} from '../../src/ui/app/scriptingApi.ts';
+import type { ScriptingApi } from '../../src/ui/app/scriptingApi.ts';
 
 export const SECOND = 1_000_000;
 
-export interface Opening {
+export interface PageOptions {
   readonly seed?: number;
   readonly theme?: 'light' | 'dark' | 'black';
   readonly language?: 'en' | 'zh';
-  /** Shows the first-run chips, as on a first visit. */
+  /** Shows the hint chips of a first visit. */
   readonly chips?: boolean;
-  /** Large, for a hall. */
+  /** Presentation mode. */
   readonly hall?: boolean;
 }
 
-/** Opens the page and lets its cluster stand at the moment of the opening, or a little after it. */
-export async function openPage(page: Page, opening: Opening = {}): Promise<void> {
-  const { seed = 1, theme = 'light', language = 'en', chips = false, hall = false } = opening;
-  await page.addInitScript(
-    (kept) => {
-      // What was chosen in the page outlives a reload.
-      if (localStorage.getItem('etcdscope.settings') === null) localStorage.setItem('etcdscope.settings', JSON.stringify(kept));
-    },
-    { theme, language, visits: chips ? 0 : 9, chipsDone: [], hall },
-  );
+/** Opens the page with a seed, and so without autosave. The run is paused at exactly its opening time. */
+export async function openPage(page: Page, options: PageOptions = {}): Promise<void> {
+  const { seed = 1, theme = 'light', language = 'en', chips = false, hall = false } = options;
+  await setInitialSettings(page, { theme, language, visits: chips ? 0 : 9, chipsDone: [], hall });
+  const pausing = await page.addInitScript(pauseFirstRun);
   await page.goto(`./?seed=${seed}`);
-  await standing(page);
+  await pausing.dispose();
+  await ready(page);
 }
 
-/** Opens the page as people do: without a seed, so that its run is kept. */
+/** Opens the page without a seed, so that its run is autosaved, and pauses it. */
 export async function openPlainly(page: Page, address = './'): Promise<void> {
-  await page.addInitScript(() => {
-    const kept = { theme: 'light', language: 'en', visits: 9, chipsDone: [] };
-    if (localStorage.getItem('etcdscope.settings') === null) localStorage.setItem('etcdscope.settings', JSON.stringify(kept));
-  });
+  await setInitialSettings(page, { theme: 'light', language: 'en', visits: 9, chipsDone: [] });
   await page.goto(address);
   await standing(page);
 }
 
-/** Time stands as soon as the cluster has come to where it opens. */
-export async function standing(page: Page): Promise<void> {
-  await page.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
-  await pause(page);
-  await ready(page);
+/** Applies only where no settings are stored yet, so that choices made in the page survive a reload. */
+async function setInitialSettings(page: Page, settings: object): Promise<void> {
+  await page.addInitScript((json) => {
+    if (localStorage.getItem('etcdscope.settings') === null) localStorage.setItem('etcdscope.settings', json);
+  }, JSON.stringify(settings));
 }
 
-/** The cluster has come to where it opens, and the consoles stand: they come a moment later, and what is done before waits for them. */
+/** An init script: pauses the run as soon as the page publishes its scripting API, before any virtual time has passed. */
+function pauseFirstRun(): void {
+  Object.defineProperty(window, 'etcdscope', {
+    configurable: true,
+    set(api: ScriptingApi) {
+      Object.defineProperty(window, 'etcdscope', { value: api, writable: true });
+      api.run().pause();
+    },
+  });
+}
+
+/** Pauses the run in the first frame in which it is ready, and waits until the page is idle. */
+export async function standing(page: Page): Promise<void> {
+  await page.waitForFunction(() => {
+    const run = window.etcdscope?.run();
+    if (run?.state().phase !== 'ready') return false;
+    run.pause();
+    return true;
+  });
+  await whenIdle(page);
+}
+
+/** Waits until the run is ready and the page is idle, with its console loaded. A run that plays keeps playing. */
 export async function ready(page: Page): Promise<void> {
   await page.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
-  await page.locator('[data-region="prompt"], main [role="alert"]').first().waitFor({ state: 'attached' });
+  await whenIdle(page);
+}
+
+function whenIdle(page: Page): Promise<void> {
+  return page.evaluate(() => window.etcdscope?.whenIdle());
 }
 
 /** Stops the page's clock and waits until nothing is under way. */
@@ -124,14 +143,14 @@ export function allAgree(run: Run): boolean {
   );
 }
 
-/** The line to type in. */
+/** The console's input line. The console's locators use CSS, which is much cheaper to resolve than roles. */
 export function prompt(page: Page): Locator {
-  return page.getByRole('region', { name: 'Console sessions' }).getByRole('textbox');
+  return page.locator('[data-region="prompt"] input');
 }
 
 /** The tab of a session, by the order in which they were opened. */
 export function sessionTab(page: Page, client: number): Locator {
-  return page.getByRole('region', { name: 'Console sessions' }).locator(`[role="tab"][data-client="${client}"]`);
+  return page.locator(`[data-region="prompt"] [role="tab"][data-client="${client}"]`);
 }
 
 /** Letters of a line that are typed: every key is one for the page to take, and takes the time of one. */
@@ -141,8 +160,7 @@ const BY_KEYS = 4;
 export async function typeLine(page: Page, line: string): Promise<void> {
   const rest = line.slice(0, -BY_KEYS);
   if (rest !== '') await prompt(page).fill(rest);
-  await prompt(page).pressSequentially(line.slice(-BY_KEYS));
-  await prompt(page).press('Enter');
+  await prompt(page).pressSequentially(`${line.slice(-BY_KEYS)}\n`);
 }
 
 /** Types a line that asks the cluster something, lets time pass until it is answered, and reads what etcdctl printed. Empty lines are lines; hints are not etcdctl's. */
@@ -162,8 +180,7 @@ export async function runLine(page: Page, line: string): Promise<readonly string
 /** What stands in the front session's scrollback. Hints are ours, the rest is etcdctl's. */
 export function consoleLines(page: Page): Promise<{ readonly kind: string; readonly text: string }[]> {
   return page
-    .getByRole('log')
-    .locator('[data-kind]')
+    .locator('[role="log"] [data-kind]')
     .evaluateAll((lines) => lines.map((line) => ({ kind: line.getAttribute('data-kind') ?? '', text: line.textContent ?? '' })));
 }
 

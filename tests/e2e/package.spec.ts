@@ -1,5 +1,5 @@
-// What people install, from a tarball and by the git address: in an empty folder, without the checkout, the program serves the page and knows
-// the commands.
+// The package, installed into an empty folder from a tarball and from a git URL: without the checkout, the program runs its commands
+// and serves the page.
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -10,14 +10,14 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const npm = (folder: string, ...words: string[]) =>
-  execFileSync('npm', [...words, '--prefer-offline', '--no-audit', '--no-fund', '--loglevel', 'error'], {
+const npm = (folder: string, ...args: string[]) =>
+  execFileSync('npm', [...args, '--prefer-offline', '--no-audit', '--no-fund', '--loglevel', 'error'], {
     cwd: folder,
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
   });
 
-/** Of each kind: direct and indirect dependencies, code in workers and lazy chunks, fonts, and a library inside just-bash. */
+/** Samples of each kind: direct and indirect dependencies, code in workers and lazy chunks, fonts, and a library inside just-bash. */
 const BUNDLED = {
   dist: ['react', 'scheduler', 'comlink', '@noble/hashes', 'uqr', 'just-bash', 're2js', '@fontsource-variable/inter'],
   bin: ['ws', '@noble/hashes', 'just-bash', 'minimatch', 're2js'],
@@ -34,23 +34,24 @@ test.afterEach(async () => {
   if (server !== undefined) {
     server.kill();
     await once(server, 'close');
+    server = undefined;
   }
   rmSync(folder, { recursive: true });
 });
 
-function run(...words: string[]): string {
-  return execFileSync(join(folder, 'node_modules/.bin/etcdscope'), words, {
+function run(...args: string[]): string {
+  return execFileSync(join(folder, 'node_modules/.bin/etcdscope'), args, {
     cwd: folder,
     encoding: 'utf8',
     input: 'put a 1\nget a\n',
   });
 }
 
-test.setTimeout(480_000); // the second way installs what the house is built with
+test.setTimeout(480_000); // installing from git also installs the build tools
 
-for (const way of ['a tarball', 'the git address']) {
-  test(`installed from ${way}`, async ({ page }) => {
-    npm(folder, 'install', way === 'a tarball' ? pack() : published());
+for (const source of ['a tarball', 'a git URL']) {
+  test(`installed from ${source}`, async ({ page }) => {
+    npm(folder, 'install', source === 'a tarball' ? pack() : published());
     expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['etcdscope']);
 
     for (const [part, libraries] of Object.entries(BUNDLED)) {
@@ -63,7 +64,7 @@ for (const way of ['a tarball', 'the git address']) {
 
     const program = join(folder, 'node_modules/.bin/etcdscope');
     server = spawn(program, ['--port', '0'], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
-    if (server.stdout === null) throw new Error('it prints its address');
+    if (server.stdout === null) throw new Error('stdout is not piped');
     for await (const address of createInterface({ input: server.stdout })) {
       await page.goto(address);
       break;
@@ -72,16 +73,16 @@ for (const way of ['a tarball', 'the git address']) {
   });
 }
 
-/** Of what the tests before this one were served: built already. */
+/** Packs the existing build. */
 function pack(): string {
   npm(ROOT, 'pack', '--ignore-scripts', '--pack-destination', folder);
   return join(folder, String(readdirSync(folder)[0]));
 }
 
-/** The house as it stands, in a repository of its own. */
+/** Commits the working tree to a temporary repository, and returns its URL. */
 function published(): string {
   const repository = join(folder, 'published.git');
-  const git = (...words: string[]) =>
+  const git = (...args: string[]) =>
     execFileSync('git', [
       '-c',
       'user.name=a',
@@ -91,7 +92,7 @@ function published(): string {
       repository,
       '--work-tree',
       ROOT,
-      ...words,
+      ...args,
     ]);
   git('init', '--quiet');
   git('add', '--all');

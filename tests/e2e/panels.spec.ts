@@ -1,27 +1,19 @@
-// The panels: keys with all their versions and the store as it was, watches, leases, a member's log; by number keys, in the past too,
-// linked with the log, the stage and the console; accessible at every layout.
-import AxeBuilder from '@axe-core/playwright';
+// The panels for keys, watches, leases and a member's log: their shortcuts, their past states, highlighting linked with the log, the
+// stage and the console, and accessibility in each layout.
 import { expect, type Page, test } from '@playwright/test';
+import { expectAccessible } from './axe.ts';
 import { advanceBy, advanceUntil, advanceUntilAnswered, inPage, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
 
 const panel = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const bar = (page: Page, key: string, revision: number) =>
   page.locator(`[data-key="${key}"] [data-bar][data-revision="${revision}"]`);
-/** Presses a page key: nothing is typed into a field. */
+/** Presses a page shortcut, with no field focused. */
 const press = async (page: Page, key: string) => {
   await page.evaluate(() => document.activeElement instanceof HTMLElement && document.activeElement.blur());
   await page.keyboard.press(key);
 };
 
-/** @param part of the page; left out: all of it */
-async function expectAccessible(page: Page, part?: string): Promise<void> {
-  await page.evaluate(() => Promise.allSettled(document.getAnimations().map((animation) => animation.finished)));
-  const axe = new AxeBuilder({ page });
-  const { violations } = await (part === undefined ? axe : axe.include(part)).analyze();
-  expect(violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')}`))).toEqual([]);
-}
-
-test('keys: every version, the store as it was, and one revision lit up everywhere', async ({ page }) => {
+test('keys: every version, the store at earlier revisions, and one revision highlighted everywhere', async ({ page }) => {
   await openPage(page);
   await expect(page.locator('[data-region="panel"]')).toHaveCount(0);
   await prompt(page).focus();
@@ -50,7 +42,7 @@ test('keys: every version, the store as it was, and one revision lit up everywhe
   await expect(page.locator('td[data-lit][data-kind="put"]')).toHaveCount(5);
   await expect(page.locator('[data-region="stage"], svg').locator('g[data-lit]').first()).toBeAttached();
   await expect(page.getByRole('log').locator('[data-lit]').first()).toContainText('put fruit apple');
-  // A line of the console lights up its revision.
+  // Hovering over a console line highlights its revision.
   await page.getByRole('log').getByText('put fruit pear').hover();
   await expect(bar(page, 'fruit', pear)).toHaveAttribute('data-lit', 'lit');
 
@@ -59,7 +51,7 @@ test('keys: every version, the store as it was, and one revision lit up everywhe
   await expect(keys).toHaveCount(0);
 });
 
-test('a command, its entry, its revision and what watches saw of it light up together', async ({ page }) => {
+test('a command, its log entry, its revision and its watch event are highlighted together', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   await openPage(page);
   await advanceUntilAnswered(page);
@@ -89,7 +81,7 @@ test('a command, its entry, its revision and what watches saw of it light up tog
   const asRow = panel(page, 'Keys').locator(`tr[data-key="fruit"]`);
   const showTab = (client: number) => page.locator(`[role="tab"][data-client="${client}"]`).click();
 
-  const expectLit = async (client: 1 | 2) => {
+  const expectHighlighted = async (client: 1 | 2) => {
     await expect(cell).toHaveAttribute('data-lit', 'true');
     await expect(page.locator(`[data-stage-member] g[data-index="${index}"][data-lit]`)).toHaveCount(5);
     await expect(bar(page, 'fruit', apple)).toHaveAttribute('data-lit', /selected|lit/);
@@ -98,34 +90,34 @@ test('a command, its entry, its revision and what watches saw of it light up tog
     if (client === 1) await expect(lines.and(page.locator('[data-lit]'))).toHaveText(['PUT', 'fruit', 'apple']);
     else await expect(lines.and(page.locator('[data-lit]'))).toHaveText([/put fruit apple$/, 'OK']);
   };
-  const rest = async () => {
+  const moveAway = async () => {
     await page.mouse.move(2, 2);
     await expect(page.locator('td[data-lit]')).toHaveCount(0);
   };
 
-  await test.step('by pointing at any of them', async () => {
+  await test.step('by hovering over any of them', async () => {
     await command.hover();
-    await expectLit(2);
-    await rest();
+    await expectHighlighted(2);
+    await moveAway();
     await cell.hover();
-    await expectLit(2);
-    await rest();
+    await expectHighlighted(2);
+    await moveAway();
     await mini.hover();
-    await expectLit(2);
-    await rest();
+    await expectHighlighted(2);
+    await moveAway();
     await bar(page, 'fruit', apple).hover();
-    await expectLit(2);
-    await rest();
+    await expectHighlighted(2);
+    await moveAway();
     await showTab(1);
     await event.hover();
-    await expectLit(1);
-    await rest();
+    await expectHighlighted(1);
+    await moveAway();
   });
 
-  await test.step('chosen, it stays until Esc', async () => {
+  await test.step('a selection stays until Esc', async () => {
     await event.click();
     await page.mouse.move(2, 2);
-    await expectLit(1);
+    await expectHighlighted(1);
     await event.evaluate(
       (line) => line.closest('[role="log"]') instanceof HTMLElement && line.closest<HTMLElement>('[role="log"]')?.focus(),
     );
@@ -134,16 +126,16 @@ test('a command, its entry, its revision and what watches saw of it light up tog
     await expect(lines.first()).toBeVisible(); // the console is still open
   });
 
-  await test.step('by the keyboard: lines by arrows, revisions by Tab', async () => {
+  await test.step('by keyboard', async () => {
     await page.getByRole('log').focus();
     for (let up = 0; up < 6; up++) await page.keyboard.press('ArrowUp');
-    await expectLit(1);
+    await expectHighlighted(1);
     await page.keyboard.press('Enter');
     await page.getByRole('log').blur();
-    await expectLit(1);
+    await expectHighlighted(1);
     await press(page, 'Escape');
     await expect(page.locator('td[data-lit]')).toHaveCount(0);
-    // The position of the watch is that of the store: the newest revision.
+    // The watch's position is the store's latest revision.
     const position = watching.getByRole('button', { name: `Select revision ${pear}` });
     await position.hover();
     await expect(bar(page, 'fruit', pear)).toHaveAttribute('data-lit', 'lit');
@@ -154,7 +146,7 @@ test('a command, its entry, its revision and what watches saw of it light up tog
   });
 });
 
-test('what a member was before it stopped, and what is left of it after', async ({ page }) => {
+test('a stopped member has no store to show, but its earlier state is available', async ({ page }) => {
   await openPage(page);
   const leader = await inPage(page, (run) => run.frame().members.find((member) => member.role === 'leader')?.ordinal ?? 0);
   const before = await inPage(page, (run) => run.live());
@@ -175,7 +167,7 @@ test('what a member was before it stopped, and what is left of it after', async 
   await expect(keys.locator('[data-key="color"] [data-bar]').first()).toBeVisible();
 });
 
-test('lines of level debug, Raft’s and the server’s, are there for who asks', async ({ page }) => {
+test('debug lines of Raft and the server are shown on request', async ({ page }) => {
   await openPage(page);
   const follower = await inPage(page, (run) => run.frame().members.find((member) => member.role === 'follower')?.ordinal ?? 0);
   await inPage(page, (run, member) => void run.act({ type: 'crash', member }), follower);
@@ -193,7 +185,7 @@ test('lines of level debug, Raft’s and the server’s, are there for who asks'
   await expect(debug.filter({ hasText: 'because it is unreachable' }).first()).toBeAttached();
 });
 
-test('watches and leases: their position, their end, their clocks', async ({ page }) => {
+test('watches and leases show their state, with and without a leader', async ({ page }) => {
   await openPage(page);
   await prompt(page).focus();
   await runLine(page, 'lease grant 60');
@@ -206,7 +198,7 @@ test('watches and leases: their position, their end, their clocks', async ({ pag
   const lease = panel(page, 'Leases').locator('li[data-lease]');
   await expect(lease).toHaveAttribute('data-clock', 'running');
   await expect(lease).toContainText(/5[89] of 60 s/);
-  // Nobody leads: nobody counts.
+  // Without a leader, leases do not count down.
   await inPage(page, (run) => {
     for (const member of [1, 2, 3, 4]) run.act({ type: 'crash', member });
   });
@@ -231,15 +223,15 @@ for (const [width, theme] of [
     for (const key of ['1', '2', '3', '4']) {
       await press(page, key);
       await expect(page.locator('[data-region="panel"]').first()).toBeVisible();
-      // What stands around them is the same in each window.
-      await expectAccessible(page, width === 1280 ? undefined : '[data-region="panel"]');
+      // The rest of the page is the same at both widths.
+      await expectAccessible(page, width === 1280 ? {} : { within: '[data-region="panel"]' });
     }
   });
 }
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-  test('keys have a tab, the others share one', async ({ page }) => {
+  test('keys have their own tab, and the other panels share one', async ({ page }) => {
     await openPage(page);
     await page.getByRole('tab', { name: 'Keys', exact: true }).tap();
     await expect(panel(page, 'Keys').locator('[data-key="color"] [data-bar]').first()).toBeVisible();

@@ -23,6 +23,8 @@ import {
 import { rerun } from './replayInNode.ts';
 import { wallBetween } from './wallGeometry.ts';
 
+test.use({ reducedMotion: 'no-preference' });
+
 test('a partition, a stale leader, a crash, a restart, and the past', async ({ page }) => {
   test.setTimeout(120_000);
   await openPage(page);

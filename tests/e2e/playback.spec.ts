@@ -2,6 +2,8 @@
 import { expect, test } from '@playwright/test';
 import { advanceBy, consoleLines, inPage, openPage, prompt, runLine, SECOND } from './helpers.ts';
 
+test.use({ reducedMotion: 'no-preference' });
+
 test('paused, nothing is drawn; steps go to decisions and to rows, and back', async ({ page }) => {
   await openPage(page);
   await page.getByRole('group', { name: 'Time' }).getByRole('button', { name: 'Play' }).click();

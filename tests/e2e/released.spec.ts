@@ -1,8 +1,10 @@
 // Scripts, files, links and browser storage of earlier releases keep working on the page (tests/released/README.md).
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { advanceBy, consoleLines, drop, inPage, openPage, pause, ready, SECOND } from './helpers.ts';
@@ -11,19 +13,19 @@ const fileOf = (path: string) => readFileSync(new URL(`../released/recorded/${pa
 const jsonOf = (path: string) => JSON.parse(fileOf(path).toString());
 
 /** The result of `page.js`: fields are listed with their types. */
-interface Answer {
+interface ScriptResult {
   readonly fields: Readonly<Record<string, readonly string[]>>;
 }
 
 for (const release of readdirSync(new URL('../released/recorded', import.meta.url))) {
-  test(`${release}: a script for window.etcdscope finds all that it used, and the same run`, async ({ page }) => {
+  test(`${release}: a script for window.etcdscope finds every field it used, and gets the same run`, async ({ page }) => {
     await page.goto('./?seed=7');
     await page.waitForFunction(() => window.etcdscope !== undefined);
-    const { fields: had, ...saw }: Answer = jsonOf(`${release}/page.json`);
-    const { fields: has, ...sees } = await page.evaluate<Answer>(fileOf(`${release}/page.js`).toString());
-    expect(sees).toMatchObject(saw);
-    const missing = Object.entries(had).flatMap(([of, fields]) =>
-      fields.filter((field) => !has[of]?.includes(field)).map((field) => `${of}: ${field}`),
+    const { fields: recordedFields, ...recordedValues }: ScriptResult = jsonOf(`${release}/page.json`);
+    const { fields: currentFields, ...currentValues } = await page.evaluate<ScriptResult>(fileOf(`${release}/page.js`).toString());
+    expect(currentValues).toMatchObject(recordedValues);
+    const missing = Object.entries(recordedFields).flatMap(([of, fields]) =>
+      fields.filter((field) => !currentFields[of]?.includes(field)).map((field) => `${of}: ${field}`),
     );
     expect(missing).toEqual([]);
   });
@@ -95,8 +97,11 @@ test.describe('7237d82', () => {
   });
 });
 
-test('remembered settings are taken over, and a dropped snapshot becomes a cluster with its keys', async ({ page }) => {
-  await page.addInitScript((kept) => localStorage.setItem('etcdscope.settings', kept), fileOf('fed9a07/settings.json').toString());
+test('stored settings still apply, and a dropped snapshot becomes a cluster with its keys', async ({ page }) => {
+  await page.addInitScript(
+    (settings) => localStorage.setItem('etcdscope.settings', settings),
+    fileOf('fed9a07/settings.json').toString(),
+  );
   await page.goto('./');
   const root = page.locator('html');
   await expect(root).toHaveAttribute('lang', 'zh-CN');
@@ -111,13 +116,18 @@ test('remembered settings are taken over, and a dropped snapshot becomes a clust
   await pause(page);
   await advanceBy(page, 4 * SECOND);
   const store = await inPage(page, (run) => run.storeAt(1, run.live(), ''));
-  // With the one that was deleted: its past is in the file as well.
+  // The count includes a deleted key, whose history is in the file.
   expect(store).toMatchObject({ revision: 8, compactRevision: 3, keyCount: 5 });
 });
 
 test('npm start -- --port builds the page and serves it there', async ({ request }) => {
   const port = await freePort();
-  const child = spawn('npm', ['start', '--', '--port', String(port)], { detached: true, stdio: ['ignore', 'pipe', 'inherit'] });
+  const cwd = copyOfCheckout();
+  const child = spawn('npm', ['start', '--', '--port', String(port)], {
+    cwd,
+    detached: true,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   try {
     const url = `http://127.0.0.1:${port}/`;
     for await (const line of createInterface({ input: child.stdout })) if (line === url) break;
@@ -125,16 +135,26 @@ test('npm start -- --port builds the page and serves it there', async ({ request
   } finally {
     if (child.pid !== undefined) process.kill(-child.pid); // npm, its shell, and the server
     await once(child, 'close');
+    rmSync(cwd, { recursive: true });
   }
 });
 
-/** One that the system had to give a moment ago. */
+/** Copies the sources to a temporary folder, so that a build does not rewrite the dist/ that other tests are using. */
+function copyOfCheckout(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'etcdscope-start-'));
+  for (const name of readdirSync('.'))
+    if (!/^(\..*|bin|dist|node_modules|test-results|tests)$/.test(name)) cpSync(name, join(folder, name), { recursive: true });
+  symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
+  return folder;
+}
+
+/** A port that was free a moment ago. */
 async function freePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const address = server.address();
   server.close();
   await once(server, 'close');
-  if (typeof address !== 'object' || address === null) throw new Error('a port has an address');
+  if (typeof address !== 'object' || address === null) throw new Error('the server has no TCP address');
   return address.port;
 }

@@ -1,9 +1,9 @@
-// A snapshot that the prompt saved becomes a new cluster in the page: chosen by the keyboard, or dropped. It has the same store under new
-// ids, can be looked at back to its first instant, and the cluster before comes back. Its revision can be raised, and what was before it
-// counts as compacted. What is no snapshot changes nothing.
+// Restoring a snapshot saved at the console into a new cluster, chosen by keyboard or dropped. The cluster has the same store under new
+// ids and a history from its first instant, and Undo returns to the previous cluster. The revision can be bumped. An invalid file
+// changes nothing.
 import { readFileSync } from 'node:fs';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
+import { expectAccessible } from './axe.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -18,9 +18,9 @@ import {
   typeLine,
 } from './helpers.ts';
 
-/** Runs a line that may ask several times, and reads what etcdctl printed. */
-async function ask(page: Page, line: string): Promise<readonly string[]> {
-  await prompt(page).focus(); // unfolds it
+/** Runs a command that may send several requests, and returns etcdctl's output. */
+async function runCommand(page: Page, line: string): Promise<readonly string[]> {
+  await prompt(page).focus(); // expands the console
   await expect(page.getByRole('log')).toBeVisible();
   const before = (await consoleLines(page)).length;
   await typeLine(page, line);
@@ -35,9 +35,9 @@ async function ask(page: Page, line: string): Promise<readonly string[]> {
     .map(({ text }) => text);
 }
 
-/** A store with versions, a deletion and a compaction. @returns the file that `snapshot save` downloads */
+/** Builds a store with versions, a deletion and a compaction. @returns the file that `snapshot save` downloads */
 async function saveSnapshot(page: Page): Promise<Buffer> {
-  for (const line of ['put color amber', 'put name raft', 'del name', 'put shape ring', 'compact 5']) await ask(page, line);
+  for (const line of ['put color amber', 'put name raft', 'del name', 'put shape ring', 'compact 5']) await runCommand(page, line);
   const downloading = page.waitForEvent('download');
   await typeLine(page, 'snapshot save cluster.db');
   await advanceBy(page, SECOND);
@@ -46,19 +46,19 @@ async function saveSnapshot(page: Page): Promise<Buffer> {
   return readFileSync(await download.path());
 }
 
-/** What `endpoint hashkv` prints for each member: `n1:2379, 4276214203, 7`. */
+/** Each member's line of `endpoint hashkv` without its endpoint: `4276214203, 7`. */
 async function hashes(page: Page): Promise<string[]> {
-  const printed = await ask(page, 'endpoint hashkv --cluster');
+  const printed = await runCommand(page, 'endpoint hashkv --cluster');
   return printed.filter((line) => line !== '').map((line) => line.replace(/^(?:http:\/\/)?n\d:2379, /, ''));
 }
 
 async function idOfCluster(page: Page): Promise<string> {
-  const [json = ''] = await ask(page, 'endpoint status -w json');
+  const [json = ''] = await runCommand(page, 'endpoint status -w json');
   return /"cluster_id":(\d+)/.exec(json)?.[1] ?? '';
 }
 
-/** By the menu of the cluster, with keys alone. */
-async function choose(page: Page, name: string, buffer: Buffer): Promise<void> {
+/** Chooses a file through the cluster menu, by keyboard only. */
+async function chooseSnapshot(page: Page, name: string, buffer: Buffer): Promise<void> {
   await page.getByRole('button', { name: /^Cluster:/ }).focus();
   await page.keyboard.press('Enter');
   const choosing = page.waitForEvent('filechooser');
@@ -69,18 +69,17 @@ async function choose(page: Page, name: string, buffer: Buffer): Promise<void> {
   await (await choosing).setFiles({ name, mimeType: 'application/octet-stream', buffer });
 }
 
-test('save, restore into a new cluster, the same hashes; then back to the cluster before', async ({ page }) => {
-  test.setTimeout(120_000);
+test('a restored cluster has the same hashes, and the previous cluster can be brought back', async ({ page }) => {
   await openPage(page);
-  await advanceBy(page, SECOND / 5); // the last of the page's own puts begins
+  await advanceBy(page, SECOND / 5); // the last example put starts
   await advanceUntilAnswered(page);
   const file = await saveSnapshot(page);
   const before = { hashes: await hashes(page), id: await idOfCluster(page), lines: (await consoleLines(page)).length };
   expect(new Set(before.hashes).size).toBe(1);
   await prompt(page).press('Escape');
 
-  await test.step('by the menu, with keys alone', async () => {
-    await choose(page, 'cluster.db', file);
+  await test.step('through the menu, by keyboard only', async () => {
+    await chooseSnapshot(page, 'cluster.db', file);
     const dialog = page.getByRole('dialog', { name: 'A new cluster from cluster.db' });
     await expect(dialog.getByRole('button', { name: 'Start the cluster' })).toBeFocused();
     await expect(dialog.getByRole('definition').first()).toHaveText('8 compacted to 5');
@@ -90,26 +89,26 @@ test('save, restore into a new cluster, the same hashes; then back to the cluste
     await standing(page);
   });
 
-  await test.step('each member begins with what was saved', async () => {
-    const stood = await inPage(page, async (run) => {
-      const store = await run.storeAt(2, 1, ''); // the first instant; time has run since
+  await test.step('each member starts with the saved store', async () => {
+    const initial = await inPage(page, async (run) => {
+      const store = await run.storeAt(2, 1, ''); // at the first microsecond
       return { revision: store.revision, keys: store.keys.map(({ key }) => key) };
     });
-    expect(stood).toEqual({ revision: 8, keys: ['color', 'name', 'shape'] });
+    expect(initial).toEqual({ revision: 8, keys: ['color', 'name', 'shape'] });
     await expect(page.locator('li[data-key="shape"][data-value="ring"]')).toHaveCount(3);
   });
 
-  await test.step('it elects a leader, and its hashes are those of the old one', async () => {
+  await test.step('it elects a leader, and has the hashes of the original', async () => {
     await advanceUntil(page, (run) => run.frame().members.some((member) => member.role === 'leader'));
     await advanceBy(page, SECOND);
     expect(await hashes(page)).toEqual(before.hashes.slice(0, 3));
     expect(await idOfCluster(page)).not.toBe(before.id);
-    expect(await ask(page, 'get color -w fields')).toContain('"ModRevision" : 5');
-    await ask(page, 'put color violet');
-    expect(await ask(page, 'get color -w fields')).toContain('"ModRevision" : 9');
+    expect(await runCommand(page, 'get color -w fields')).toContain('"ModRevision" : 5');
+    await runCommand(page, 'put color violet');
+    expect(await runCommand(page, 'get color -w fields')).toContain('"ModRevision" : 9');
   });
 
-  await test.step('the historian repeats it from scenario and journal, back to its first instant', async () => {
+  await test.step('the historian replays it from its first instant', async () => {
     await inPage(page, (run) => run.prove());
     expect(await inPage(page, (run) => run.state().proof)).toBe('same');
     await prompt(page).press('Escape');
@@ -118,7 +117,7 @@ test('save, restore into a new cluster, the same hashes; then back to the cluste
     await page.getByRole('button', { name: 'Back to live' }).first().click();
   });
 
-  await test.step('Undo brings the old one back as it was', async () => {
+  await test.step('the previous cluster comes back unchanged', async () => {
     await page.getByRole('button', { name: /^Cluster:/ }).click();
     await page.getByRole('menuitem', { name: 'Back to the cluster before' }).click();
     await standing(page);
@@ -130,10 +129,9 @@ test('save, restore into a new cluster, the same hashes; then back to the cluste
   });
 });
 
-test('a raised revision: both options or neither, as etcdutl has it; then everything before it is compacted', async ({ page }) => {
-  test.setTimeout(120_000);
+test('a revision bump needs both options, as in etcdutl, and compacts all earlier revisions', async ({ page }) => {
   await openPage(page);
-  await advanceBy(page, SECOND / 5); // the last of the page's own puts begins
+  await advanceBy(page, SECOND / 5); // the last example put starts
   await advanceUntilAnswered(page);
   const file = await saveSnapshot(page);
   await prompt(page).press('Escape');
@@ -142,46 +140,46 @@ test('a raised revision: both options or neither, as etcdutl has it; then everyt
   const bump = dialog.getByRole('textbox', { name: 'Raise the revision by' });
   const mark = dialog.getByRole('checkbox', { name: 'Mark everything before it as compacted' });
   const start = dialog.getByRole('button', { name: 'Start the cluster' });
-  const refusal = dialog.getByRole('status');
-  await expect(refusal).toBeEmpty();
+  const error = dialog.getByRole('status');
+  await expect(error).toBeEmpty();
   await bump.fill('many');
-  await expect(refusal).toContainText('parsing "many": invalid syntax');
+  await expect(error).toContainText('parsing "many": invalid syntax');
   await bump.fill('1000');
-  await expect(refusal).toHaveText('Error: --mark-compacted required if --revision-bump > 0');
+  await expect(error).toHaveText('Error: --mark-compacted required if --revision-bump > 0');
   for (const theme of ['dark', 'light']) {
     await page.evaluate((name) => document.documentElement.setAttribute('data-theme', name), theme);
-    await page.evaluate(() => Promise.allSettled(document.getAnimations().map((animation) => animation.finished)));
-    const { violations } = await new AxeBuilder({ page }).include('dialog').analyze();
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(', ')}`)).toEqual([]);
+    await expectAccessible(page, { within: 'dialog' });
   }
   await start.click();
   await expect(bump).toBeFocused();
   await expect(dialog).toBeVisible();
   await mark.press('Space');
-  await expect(refusal).toBeEmpty();
+  await expect(error).toBeEmpty();
   await expect(dialog.getByText('--bump-revision=1000')).toContainText('--mark-compacted');
   await bump.press('Enter');
   await expect(dialog).toBeHidden();
   await standing(page);
   await advanceUntil(page, (run) => run.frame().members.some((member) => member.role === 'leader'));
   await advanceBy(page, SECOND);
-  expect(await ask(page, 'get color -w fields')).toEqual(expect.arrayContaining(['"Revision" : 1008', '"ModRevision" : 5']));
-  expect(await ask(page, 'get color --rev=8')).toContain('Error: etcdserver: mvcc: required revision has been compacted');
-  expect(await ask(page, 'watch color --rev=900')).toContain(
+  expect(await runCommand(page, 'get color -w fields')).toEqual(expect.arrayContaining(['"Revision" : 1008', '"ModRevision" : 5']));
+  expect(await runCommand(page, 'get color --rev=8')).toContain('Error: etcdserver: mvcc: required revision has been compacted');
+  expect(await runCommand(page, 'watch color --rev=900')).toContain(
     'watch was canceled (etcdserver: mvcc: required revision has been compacted)',
   );
   expect(new Set(await hashes(page)).size).toBe(1);
-  // The key without a name at the raised revision is nobody's.
-  expect(await ask(page, 'get "" --from-key --keys-only')).toEqual(['color', '', 'shape', '']);
+  // The empty key that marks the bumped revision is not listed.
+  expect(await runCommand(page, 'get "" --from-key --keys-only')).toEqual(['color', '', 'shape', '']);
   await prompt(page).press('Escape');
   await expect(page.locator('li[data-key="shape"][data-value="ring"]')).toHaveCount(5);
   await inPage(page, (run) => run.prove());
   expect(await inPage(page, (run) => run.state().proof)).toBe('same');
 });
 
-test('what is no snapshot, or a damaged one, is refused with the place, and the cluster goes on', async ({ page }) => {
+test('an invalid or damaged snapshot is rejected with the position of the error, and the cluster is unchanged', async ({
+  page,
+}) => {
   await openPage(page);
-  await advanceBy(page, SECOND / 5); // the last of the page's own puts begins
+  await advanceBy(page, SECOND / 5); // the last example put starts
   await advanceUntilAnswered(page);
   const file = await saveSnapshot(page);
   await prompt(page).press('Escape');
@@ -194,18 +192,18 @@ test('what is no snapshot, or a damaged one, is refused with the place, and the 
     ['photo.png', Buffer.from('\x89PNG\r\n', 'latin1'), /not a snapshot of etcdscope/],
     ['empty.db', Buffer.alloc(0), /The file is empty/],
   ];
-  for (const [name, content, said] of wrong) {
+  for (const [name, content, message] of wrong) {
     await drop(page, name, content);
     const dialog = page.getByRole('dialog', { name: `${name} cannot be restored` });
-    await expect(dialog).toContainText(said);
+    await expect(dialog).toContainText(message);
     await expect(dialog).toContainText('Nothing has changed');
     await page.keyboard.press('Escape');
     await expect(dialog).toBeHidden();
   }
   expect(await inPage(page, (run) => run.digests())).toEqual(digests);
-  await ask(page, 'put color green');
+  await runCommand(page, 'put color green');
 
-  // The whole one is taken, also when it is dropped.
+  // The intact file is accepted when dropped.
   await prompt(page).press('Escape');
   await drop(page, 'cluster.db', file);
   await page

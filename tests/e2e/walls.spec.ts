@@ -2,6 +2,8 @@
 import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openPage } from './helpers.ts';
 
+test.use({ reducedMotion: 'no-preference' });
+
 async function dragLabel(page: Page, by: { readonly x: number; readonly y: number }): Promise<void> {
   // One that was moved fades where it stood, for a moment.
   const label = page.locator('[data-wall] [role="button"]');

@@ -46,7 +46,7 @@ else if (canStart) {
   const begin = (first: Run): AppServices => {
     // The scripting API is available at once; the first render waits for the fonts.
     const { app, drawn } = mount(element, first, start, browserSettings(embed), installFonts(PRELOADED_FONTS, whenStarted(first)));
-    window.etcdscope = createScriptingApi(app);
+    window.etcdscope = createScriptingApi(app, drawn);
     if (embed === undefined) recordReplacedRuns(app);
     openLinksOnHashChange(app);
     if (loadClass() !== undefined) app.overlay.getState().open('projector');

@@ -7,6 +7,7 @@
  */
 import { openPlannedRun, type RunPlan } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
+import { isComponentLoading } from '../core/lazy/lazyComponent.tsx';
 import { type ScriptedRun, withScriptAliases } from './scriptAliases.ts';
 
 export interface ScriptingApi {
@@ -18,6 +19,11 @@ export interface ScriptingApi {
   wake(): void;
   /** Number of frames painted since the page was opened. It does not grow while the page is idle. */
   paints(): number;
+  /**
+   * Resolves when the run has started or failed, a paused run has no work in progress, lazy components such as the console are on
+   * the page, and a frame has been painted. A hidden tab paints no frames, so there it waits until the tab is shown.
+   */
+  whenIdle(): Promise<void>;
 }
 
 declare global {
@@ -26,7 +32,8 @@ declare global {
   }
 }
 
-export function createScriptingApi({ runs, scheduler }: AppServices): ScriptingApi {
+/** @param drawn resolves after the first render */
+export function createScriptingApi({ runs, scheduler }: AppServices, drawn: Promise<void>): ScriptingApi {
   let paints = 0;
   scheduler.register(() => {
     paints++;
@@ -40,5 +47,16 @@ export function createScriptingApi({ runs, scheduler }: AppServices): ScriptingA
     },
     wake: () => scheduler.wake(),
     paints: () => paints,
+    async whenIdle() {
+      await drawn;
+      for (;;) {
+        const { run } = runs.getState();
+        const { phase, playing } = run.state();
+        if (phase === 'ready' && !playing) await run.whenIdle();
+        // The timer fires after the frame's other callbacks and its paint.
+        await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+        if (phase !== 'starting' && run === runs.getState().run && !isComponentLoading()) return;
+      }
+    },
   };
 }

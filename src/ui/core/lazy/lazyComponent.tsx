@@ -1,5 +1,5 @@
 /** `React.lazy` with an error fallback. A component's chunk loads when it is first rendered, but not before the first paint. */
-import { type ComponentType, createElement, lazy, Suspense } from 'react';
+import { type ComponentType, createElement, lazy, type ReactNode, Suspense, useLayoutEffect } from 'react';
 import { afterFirstPaint } from './afterFirstPaint.ts';
 
 /**
@@ -19,5 +19,26 @@ export function lazyComponent<P extends object>(
         () => ({ default: Fallback }),
       ),
   );
-  return (props) => <Suspense fallback={Placeholder && createElement(Placeholder, props)}>{createElement(Loaded, props)}</Suspense>;
+  return (props) => (
+    <Suspense fallback={<Loading>{Placeholder && createElement(Placeholder, props)}</Loading>}>
+      {createElement(Loaded, props)}
+    </Suspense>
+  );
+}
+
+let loadingCount = 0;
+
+/** Whether a lazy component on the page is still waiting for its chunk. */
+export function isComponentLoading(): boolean {
+  return loadingCount > 0;
+}
+
+function Loading({ children }: { readonly children: ReactNode }) {
+  useLayoutEffect(() => {
+    loadingCount++;
+    return () => {
+      loadingCount--;
+    };
+  }, []);
+  return children;
 }

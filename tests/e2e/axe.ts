@@ -1,0 +1,30 @@
+/** Accessibility checks with axe-core. */
+import AxeBuilder from '@axe-core/playwright';
+import { expect, type Page } from '@playwright/test';
+
+interface AxeScope {
+  /** A selector; omitted: the whole page. */
+  readonly within?: string | undefined;
+  /** Omitted: all default rules. */
+  readonly rules?: readonly string[] | undefined;
+}
+
+/** Fails if axe finds a violation, after running animations have finished. */
+export async function expectAccessible(page: Page, { within, rules }: AxeScope = {}): Promise<void> {
+  const isInjected = await page.evaluate(async () => {
+    await Promise.allSettled(document.getAnimations().map((animation) => animation.finished));
+    return 'axe' in window;
+  });
+  // The defaults cost several times the check itself: every call would compile axe again, open a second page to merge the results
+  // of frames, and compute a selector for every element that passes.
+  const axe = new AxeBuilder({ page, ...(isInjected ? { axeSource: 'undefined' } : {}) })
+    .setLegacyMode()
+    .options({ resultTypes: ['violations'] });
+  if (within !== undefined) axe.include(within);
+  if (rules !== undefined) axe.withRules([...rules]);
+  const { violations, passes } = await axe.analyze();
+  expect(
+    violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')}: ${node.failureSummary}`)),
+  ).toEqual([]);
+  expect(passes.length, 'axe checked something').toBeGreaterThan(0);
+}
