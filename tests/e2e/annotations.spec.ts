@@ -1,12 +1,10 @@
-/**
- * What somebody says at moments of a run: set and read by keyboard, sent in a link, kept over a reload. Time stands where somebody speaks.
- */
+/** Notes and questions on a run: added by keyboard, shared in a link and kept after a reload. Playback pauses at each of them. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, drop, inPage, openPlainly, ready, SECOND } from './helpers.ts';
 
-/** A mark at the moment shown. */
-async function say(page: Page, text: string): Promise<void> {
+/** Adds a note at the playhead. */
+async function addNote(page: Page, text: string): Promise<void> {
   await page.keyboard.press('m');
   await page.getByRole('textbox', { name: 'What is there to say?' }).fill(text);
   await page.keyboard.press('Enter');
@@ -15,13 +13,13 @@ async function say(page: Page, text: string): Promise<void> {
 
 const playhead = (page: Page) => inPage(page, (run) => run.playhead());
 
-test('a question is set by keyboard, sent in a link, and answered in another browser', async ({ page, browser }) => {
+test('a question is added by keyboard, shared in a link, and answered in another browser', async ({ page, browser }) => {
   await openPlainly(page);
   await page.keyboard.press('m');
   await expect(page.getByRole('textbox', { name: 'What is there to say?' })).toBeFocused();
   await page.keyboard.type('Who leads next?');
   await page.getByRole('checkbox', { name: 'With answers to choose from' }).press('Space');
-  // Nothing is saved that nobody could answer.
+  // A question without answers is not saved.
   await page.getByRole('textbox', { name: 'What do you ask?' }).press('Enter');
   await expect(page.getByText('A question has two answers at least')).toBeVisible();
   await page.getByRole('textbox', { name: 'Answer A' }).fill('n1');
@@ -37,10 +35,10 @@ test('a question is set by keyboard, sent in a link, and answered in another bro
   const other = await context.newPage();
   await openPlainly(other, link);
   await expect(other.getByRole('heading', { name: 'Who leads next?' })).toBeVisible();
-  // What the page explains could be the answer.
+  // The page's explanation could give the answer away.
   const needed = other.locator('[data-region="needed"] > *').first();
   await expect(needed).toBeHidden();
-  // Nor does a picture that somebody takes of it tell.
+  // Exporting an image does not reveal it.
   await other.getByRole('button', { name: 'Send this moment' }).click();
   await other.getByRole('button', { name: 'Make a picture' }).click();
   await expect(other.getByRole('dialog').getByRole('img')).toBeVisible();
@@ -56,16 +54,16 @@ test('a question is set by keyboard, sent in a link, and answered in another bro
   await context.close();
 });
 
-test('time stands where somebody speaks, also after a reload, and what is said can be moved and taken back', async ({ page }) => {
+test('playback pauses at a note, also after a reload; notes can be moved and deleted, with Undo', async ({ page }) => {
   await openPlainly(page);
   const first = await playhead(page);
   await page.getByRole('button', { name: 'Say something at this moment' }).click();
   await page.getByRole('textbox', { name: 'What is there to say?' }).fill('Here it begins.');
   await page.getByRole('button', { name: 'Save' }).click();
   await advanceBy(page, SECOND / 4);
-  await say(page, 'Here it ends.');
+  await addNote(page, 'Here it ends.');
   const second = await playhead(page);
-  await expect.poll(() => shelved(page)).toBe(2);
+  await expect.poll(() => savedAnnotations(page)).toBe(2);
   await page.reload();
   await ready(page);
   await expect(page.getByRole('heading', { name: 'Here it ends.' })).toBeVisible();
@@ -82,10 +80,10 @@ test('time stands where somebody speaks, also after a reload, and what is said c
   await expect(page.getByRole('heading', { name: 'Here it ends.' })).toBeVisible();
   expect(await inPage(page, (run) => [run.playhead(), run.state().playing])).toEqual([second, false]);
 
-  // Dragged to another moment, and back again.
+  // Drag it to another time, and undo.
   const mark = page.getByRole('navigation', { name: 'Marks' }).getByRole('button').first();
   const box = await mark.boundingBox();
-  if (box === null) throw new Error('the mark is in sight');
+  if (box === null) throw new Error('the note has no box');
   await page.mouse.move(box.x + 8, box.y + 8);
   await page.mouse.down();
   await page.mouse.move(box.x - 100, box.y + 8, { steps: 4 });
@@ -96,7 +94,7 @@ test('time stands where somebody speaks, also after a reload, and what is said c
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeHidden();
   await mark.click();
   expect(await playhead(page)).toBe(first);
-  // Deleted, and back again.
+  // Delete it, and undo.
   await page.keyboard.press('m');
   await page.getByRole('button', { name: 'Delete' }).click();
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeHidden();
@@ -104,8 +102,8 @@ test('time stands where somebody speaks, also after a reload, and what is said c
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeVisible();
 });
 
-/** How many marks of its run this browser has kept. */
-function shelved(page: Page): Promise<number> {
+/** The number of annotations in the autosaved run. */
+function savedAnnotations(page: Page): Promise<number> {
   return page.evaluate(async () => {
     const opening = indexedDB.open('etcdscope');
     await new Promise((resolve) => opening.addEventListener('success', resolve));
@@ -116,23 +114,23 @@ function shelved(page: Page): Promise<number> {
   });
 }
 
-test('a run that goes otherwise than when it was saved says from when on', async ({ page }) => {
+test('a run that diverges from its saved digests says from when', async ({ page }) => {
   const file = readFileSync(new URL('../recorded/runs/marks.etcdscope.json', import.meta.url), 'utf8');
   await openPlainly(page);
   await drop(page, 'same.etcdscope.json', Buffer.from(file));
   await expect(page.getByRole('heading', { name: 'n3 is stopped. Does a write work?' })).toBeVisible();
   await ready(page);
-  // The page has asked as often, and has nothing to say.
+  // After these queries the page's own check has finished too, without a warning.
   await inPage(page, async (run) => {
     for (let i = 0; i < 10; i++) await run.meaningAt(run.live());
   });
   await expect(page.getByRole('status')).not.toContainText('differently');
-  // As a release had it that answered something else at six seconds.
+  // As if saved by a release that had another result at six seconds.
   const other = file.replace(/("at": 6, "digest": "1:)\w{4}/, '$10000');
   expect(other).not.toBe(file);
   await drop(page, 'other.etcdscope.json', Buffer.from(other));
   await expect(page.getByRole('status')).toContainText('After 00:04.250 this run goes differently than when it was saved');
-  // The same of a run that the tab had, where the page has another engine after a reload.
+  // The same for an autosaved run that is reloaded with another engine.
   await page.addInitScript(() => {
     const tail = JSON.parse(sessionStorage.getItem('etcdscope.tail') ?? '{}');
     tail.place.meant = { engine: 'another', digests: [{ at: 4_000_000, digest: '1:0' }] };

@@ -1,30 +1,30 @@
 /**
- * The past can be gone on from: what is done there begins a branch, and the future that was is kept beside it. That it is the same is compared
- * by digests of all members' whole states.
+ * An action in the past starts a new branch, and the old branch is kept. Branches are compared by digests of every member's whole
+ * state.
  */
 import { expect, type Page, test } from '@playwright/test';
-import { advanceBy, holdStore, inPage, keysOf, openPage, pause, runLine, SECOND, standing } from './helpers.ts';
+import { advanceBy, blockStoreWrites, inPage, keysOf, openPage, pause, runLine, SECOND, standing } from './helpers.ts';
 
 const digests = (page: Page) => inPage(page, async (run) => ({ live: run.live(), members: await run.digests() }));
 
-/** A branch has come, and stands. */
-async function arrive(page: Page): Promise<void> {
+/** Waits for the new branch, and pauses it. */
+async function waitForBranch(page: Page): Promise<void> {
   await expect(page.getByRole('status').filter({ hasText: 'The old future is kept' })).toBeVisible();
   await pause(page);
 }
 
-/** Goes on otherwise from a second ago. */
+/** Starts a branch one second ago, by stopping the leader. */
 async function stopInPast(page: Page): Promise<void> {
   await inPage(page, (run) => run.seek(run.live() - 1_000_000));
   await page.getByRole('button', { name: 'Stop leader' }).click();
-  await arrive(page);
+  await waitForBranch(page);
 }
 
-/** The tab's, under which its run is kept. */
-const nameOf = (page: Page) => page.evaluate(() => sessionStorage.getItem('etcdscope.tab') ?? '');
+/** The tab's id, under which its run is autosaved. */
+const tabId = (page: Page) => page.evaluate(() => sessionStorage.getItem('etcdscope.tab') ?? '');
 
-/** A run whose tab keeps it, with a future in which the leader was stopped. @returns the other one */
-async function beginTwo(page: Page, seconds = 2) {
+/** Opens an autosaved run and starts a second branch. @returns the digests of the first branch, and the branch list */
+async function openTwoBranches(page: Page, seconds = 2) {
   await page.goto('./');
   await standing(page);
   await advanceBy(page, seconds * SECOND);
@@ -34,12 +34,12 @@ async function beginTwo(page: Page, seconds = 2) {
     ['etcdscope', 'places'],
     ['etcdscope.branches', 'trees'],
   ] as const)
-    await expect.poll(async () => (await keysOf(page, database, store)).includes(await nameOf(page))).toBe(true);
+    await expect.poll(async () => (await keysOf(page, database, store)).includes(await tabId(page))).toBe(true);
   const tree = page.getByRole('list', { name: 'Futures of this run' });
   return { old, tree };
 }
 
-test('a leader that is stopped in the past leads on in the old future, which comes back', async ({ page }) => {
+test('stopping the leader in the past starts a branch, and Undo returns to the old one', async ({ page }) => {
   await openPage(page);
   expect(await runLine(page, 'put color blue')).toEqual(['OK']);
   const at = await inPage(page, (run) => run.live());
@@ -48,26 +48,26 @@ test('a leader that is stopped in the past leads on in the old future, which com
 
   await inPage(page, (run, time) => run.seek(time), at);
   await page.getByRole('button', { name: 'Stop leader' }).click();
-  await arrive(page);
+  await waitForBranch(page);
   await advanceBy(page, 3 * SECOND);
   const stopped = await inPage(page, (run) => run.journal().find(({ action }) => action.type === 'crash'));
   expect(stopped?.at).toBe(at + 1);
-  // What was typed before is there, and a command goes on from there.
+  // Earlier writes exist on the new branch.
   expect(await runLine(page, 'get color')).toEqual(['color', 'blue']);
 
   await page.getByRole('status').getByRole('button', { name: 'Undo' }).click();
   await expect.poll(() => digests(page)).toEqual(old);
   expect(await inPage(page, (run) => run.playhead())).toBe(at);
 
-  // Whoever is quick types while the new future is still on its way.
+  // Input typed while the branch is being built is kept.
   await page.getByRole('button', { name: 'Stop leader' }).click();
   await page.keyboard.press('/');
   await page.keyboard.type('get color', { delay: 30 });
-  await arrive(page);
+  await waitForBranch(page);
   await expect(page.locator('[data-region="prompt"] input')).toHaveValue('get color');
 });
 
-test('two futures stand side by side on one clock, from where they part, and are gone back to from the tree', async ({ page }) => {
+test('two branches are compared side by side on one clock, and the list switches between them', async ({ page }) => {
   await openPage(page);
   await advanceBy(page, 2 * SECOND);
   const at = await inPage(page, (run) => run.live() - 1_000_000);
@@ -77,32 +77,32 @@ test('two futures stand side by side on one clock, from where they part, and are
 
   await inPage(page, (run, time) => run.seek(time), at);
   await page.getByRole('button', { name: 'Stop leader' }).click();
-  await arrive(page);
+  await waitForBranch(page);
   await advanceBy(page, SECOND / 2);
   const left = tree.getByRole('listitem').filter({ hasText: 'n4 not stopped' });
   await left.hover();
   await left.getByRole('button', { name: 'More for “n4 not stopped”' }).click();
   await page.getByRole('menuitem', { name: 'Compare side by side' }).click();
 
-  const beside = page.getByRole('dialog', { name: 'Side by side' });
-  const lane = (half: string) => beside.getByRole('region', { name: half }).locator('[data-twin="lanes"] [data-member="n4"]');
-  await expect(beside.getByText('Different now: n4')).toBeVisible();
+  const comparison = page.getByRole('dialog', { name: 'Side by side' });
+  const lane = (half: string) => comparison.getByRole('region', { name: half }).locator('[data-twin="lanes"] [data-member="n4"]');
+  await expect(comparison.getByText('Different now: n4')).toBeVisible();
   await expect(lane('n4 stopped at 5.1 s')).toHaveAttribute('data-role', 'stopped');
   await expect(lane('n4 not stopped')).toHaveAttribute('data-role', 'leader');
-  await beside.getByRole('button', { name: 'Back to the decision before' }).click();
-  await expect(beside.getByText('Both are the same now')).toBeVisible();
-  const playheads = beside.getByRole('slider', { name: 'Timeline' });
+  await comparison.getByRole('button', { name: 'Back to the decision before' }).click();
+  await expect(comparison.getByText('Both are the same now')).toBeVisible();
+  const playheads = comparison.getByRole('slider', { name: 'Timeline' });
   await expect(playheads.nth(1)).toHaveAttribute('aria-valuetext', (await playheads.first().getAttribute('aria-valuetext')) ?? '');
   await page.keyboard.press('Escape');
-  await expect(beside).toHaveCount(0);
+  await expect(comparison).toHaveCount(0);
 
   await left.getByRole('button', { name: 'n4 not stopped', exact: true }).click();
   await expect.poll(() => digests(page)).toEqual(old);
 });
 
-test('a reload keeps all futures, with their names', async ({ page }) => {
-  const { old, tree } = await beginTwo(page);
-  await holdStore(page, 'etcdscope.branches', 'trees');
+test('a reload keeps all branches and their names', async ({ page }) => {
+  const { old, tree } = await openTwoBranches(page);
+  await blockStoreWrites(page, 'etcdscope.branches', 'trees');
   await tree.getByRole('button', { name: 'More for “n4 not stopped”' }).click();
   await page.getByRole('menuitem', { name: 'Rename' }).click();
   await tree.getByRole('textbox', { name: 'Name' }).fill('All is well');
@@ -114,7 +114,7 @@ test('a reload keeps all futures, with their names', async ({ page }) => {
   await expect.poll(() => digests(page)).toEqual(old);
   await expect(tree.getByRole('listitem')).toHaveCount(2);
 
-  // A page of a seed keeps nothing: its futures do not take the place of these.
+  // A page with a seed has no autosave, so its branches do not overwrite these.
   await openPage(page, { seed: 3 });
   await advanceBy(page, 2 * SECOND);
   await stopInPast(page);
@@ -122,12 +122,12 @@ test('a reload keeps all futures, with their names', async ({ page }) => {
   await expect(tree.getByRole('button', { name: /^All is well/ }).first()).toBeVisible();
 });
 
-test('tabs that were closed come back with all futures, one after the other', async ({ page, context }) => {
+test('closed tabs are recovered with all their branches, the latest first', async ({ page, context }) => {
   const other = await context.newPage();
-  const first = { ...(await beginTwo(page)), stopped: await digests(page) };
-  const second = { ...(await beginTwo(other, 3)), stopped: await digests(other) };
+  const first = { ...(await openTwoBranches(page)), stopped: await digests(page) };
+  const second = { ...(await openTwoBranches(other, 3)), stopped: await digests(other) };
   await page.close();
-  // What was done last is not lost either.
+  // A change just before the tab closes is kept too.
   await second.tree.getByRole('button', { name: 'n4 not stopped', exact: true }).click();
   await expect(second.tree.locator('[aria-current]')).toHaveAccessibleName(/n4 not stopped/);
   await other.close();
@@ -144,8 +144,8 @@ test('tabs that were closed come back with all futures, one after the other', as
   }
 });
 
-test('a lesson gives all futures back, also after a reload, and a saved run has them', async ({ page }) => {
-  const { old, tree } = await beginTwo(page);
+test('branches survive a lesson with a reload in it, and are part of a saved run', async ({ page }) => {
+  const { old, tree } = await openTwoBranches(page);
   const others = tree.getByRole('button', { name: 'n4 not stopped', exact: true });
 
   await page.getByRole('button', { name: 'Lessons' }).click();

@@ -1,14 +1,11 @@
-// The console in the page: what a person types, sees and must not see. What etcdctl prints word for word is checked without a browser.
+// The console's input, completion, scrollback and layout. etcdctl's exact output is checked without a browser.
 import { expect, test } from '@playwright/test';
 import { advanceBy, advanceUntilAnswered, consoleLines, inPage, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
 
 // Tests share a context.
 test.afterEach(({ context }) => context.setOffline(false));
 
-test('the console, a chunk of its own, is there with the cluster, also where the network has gone after that', async ({
-  page,
-  context,
-}) => {
+test('the console is loaded with the first view, and works offline afterwards', async ({ page, context }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
   await expect(prompt(page)).toBeVisible();
@@ -20,7 +17,7 @@ test('the console, a chunk of its own, is there with the cluster, also where the
   await expect.poll(texts).toContain('  get - reads one key, or all keys of a range');
 });
 
-test('a password is typed unseen and kept nowhere', async ({ page }) => {
+test('a password is masked, and is in neither the history nor the page', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
   await typeLine(page, 'user add bob');
@@ -38,7 +35,7 @@ test('a password is typed unseen and kept nowhere', async ({ page }) => {
   expect(await page.content()).not.toContain('s3cret');
 });
 
-test('what the client library logs stands beside the error, dimmed', async ({ page }) => {
+test('a log line of the client library is dimmed, and expands on click', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
   const printed = await runLine(page, 'get a --rev=99');
@@ -53,11 +50,11 @@ test('what the client library logs stands beside the error, dimmed', async ({ pa
   expect(await colour(/retrying of unary invoker failed/)).not.toBe(await colour(/^Error/));
   const aside = page.getByRole('log').locator('[data-aside]');
   const height = async () => (await aside.boundingBox())?.height ?? 0;
-  const begun = await height();
+  const initialHeight = await height();
   await aside.click();
-  expect(await height()).toBeGreaterThan(begun * 1.9);
+  expect(await height()).toBeGreaterThan(initialHeight * 1.9);
   await aside.click();
-  expect(await height()).toBe(begun);
+  expect(await height()).toBe(initialHeight);
 });
 
 test('Tab completes what exists in the cluster: keys, members, leases', async ({ page }) => {
@@ -82,14 +79,14 @@ test('Tab completes what exists in the cluster: keys, members, leases', async ({
   ).toHaveCount(5);
 });
 
-test('after a look at the scrollback, what is typed goes to the line; what is offered hides no line', async ({ page }) => {
+test('typing in the scrollback goes to the input, and completions hide no line', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
   await typeLine(page, 'help get');
   const log = page.getByRole('log');
-  // A long answer is read from its beginning.
+  // Long output is shown from its start.
   await expect(log.getByText('n1 $ help get')).toBeInViewport();
-  // What helps on stands at its end.
+  // A hint at the end of the output is scrolled into view.
   await typeLine(page, 'set name maya');
   await expect(log.getByText('Today: put name maya')).toBeInViewport({ ratio: 1 });
   await typeLine(page, 'echo done');
@@ -99,13 +96,13 @@ test('after a look at the scrollback, what is typed goes to the line; what is of
   await page.keyboard.type('lock --');
   await expect(prompt(page)).toHaveValue('lock --');
   await prompt(page).press('Tab');
-  const offers = page.getByRole('status').filter({ hasText: '--ttl=' }).getByRole('button');
-  // Its own before what every command has.
-  await expect(offers.first()).toHaveText('--ttl=');
+  const completions = page.getByRole('status').filter({ hasText: '--ttl=' }).getByRole('button');
+  // The command's own flags come before the global ones.
+  await expect(completions.first()).toHaveText('--ttl=');
   await expect.poll(leftBelow).toBeLessThan(2);
 });
 
-test('it opens when asked, keeps its height, and the cluster gives way to it; a tool of the stage folds it', async ({ page }) => {
+test('the console opens on request, keeps its height, never covers the stage, and collapses for a stage tool', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page);
   await advanceUntilAnswered(page);
@@ -121,24 +118,24 @@ test('it opens when asked, keeps its height, and the cluster gives way to it; a 
     expect(stage.height).toBeGreaterThan(149);
     return console.height;
   };
-  const folded = await expectApart();
+  const collapsed = await expectApart();
 
-  // A write that fails says so where it stands.
+  // The collapsed console shows an error without growing.
   const members = await inPage(page, (run) => run.frame().members.length);
   for (let member = 2; member <= members; member++) await inPage(page, (run, member) => run.act({ type: 'crash', member }), member);
   await page.getByRole('button', { name: 'Put a key' }).click();
   await advanceUntilAnswered(page);
   await expect(prompt(page)).toHaveAttribute('placeholder', 'Error: context deadline exceeded');
-  expect(await expectApart()).toBe(folded);
+  expect(await expectApart()).toBe(collapsed);
 
   await page.keyboard.press('/');
   await expect(prompt(page)).toBeFocused();
   await expect(page.getByRole('log')).toContainText('Error: context deadline exceeded');
   const open = await expectApart();
-  expect(open).toBeGreaterThan(folded);
+  expect(open).toBeGreaterThan(collapsed);
   await typeLine(page, 'help get');
   expect(await expectApart()).toBe(open);
-  // Scrolled up, it comes back for what is entered.
+  // Entering a command scrolls back to the end.
   const log = page.getByRole('log');
   await log.evaluate((element) => element.scrollTo(0, 0));
   await typeLine(page, 'version');
@@ -146,17 +143,17 @@ test('it opens when asked, keeps its height, and the cluster gives way to it; a 
 
   await page.getByRole('button', { name: 'Cut a link' }).click();
   await expect(region.getByRole('button', { name: 'Open the console' })).toBeVisible();
-  expect(await expectApart()).toBe(folded);
+  expect(await expectApart()).toBe(collapsed);
 });
 
-test('a description in help goes on below its beginning, on a phone below its name', async ({ page }) => {
+test('a description in help wraps with a hanging indent, and on a phone below its flag', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page);
   await advanceUntilAnswered(page);
   await typeLine(page, 'help get');
   const line = page.getByRole('log').locator('[data-form="help"]').filter({ hasText: '--insecure-skip-tls-verify' });
-  /** px from the line's left edge: its name, where its description begins, and where that goes on. */
-  const places = () =>
+  /** Left offsets in px of the flag, and of the description's first and last row. */
+  const offsets = () =>
     line.evaluate((element) => {
       const rowsOf = (node: Node | null) => {
         const range = document.createRange();
@@ -167,12 +164,12 @@ test('a description in help goes on below its beginning, on a phone below its na
       const rows = rowsOf(element.lastChild);
       return { name, begins: rows[0] ?? 0, goesOn: rows.at(-1) ?? 0 };
     });
-  const wide = await places();
+  const wide = await offsets();
   expect(wide.goesOn).toBeCloseTo(wide.begins, 0);
   expect(wide.begins).toBeGreaterThan(wide.name + 200);
   await page.setViewportSize({ width: 390, height: 844 });
-  await expect.poll(async () => (await places()).goesOn).toBeLessThan(wide.begins / 2);
-  const narrow = await places();
+  await expect.poll(async () => (await offsets()).goesOn).toBeLessThan(wide.begins / 2);
+  const narrow = await offsets();
   expect(narrow.goesOn).toBeGreaterThan(narrow.name);
   expect(narrow.begins).toBeGreaterThan(narrow.goesOn);
 });

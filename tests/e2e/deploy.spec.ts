@@ -1,29 +1,28 @@
-// The build as a site: it works from the root and below a path of a plain file server, under its own security policy, and asks no other
-// host for anything.
+// The build as a static site: it works at the root and under a sub-path, with its Content-Security-Policy, and contacts no other host.
 import { expect, test } from '@playwright/test';
 import { serve } from '../../src/cli/page/serve.ts';
 
 for (const base of ['/', '/courses/distributed systems/etcd/'.replaceAll(' ', '%20')]) {
   test(`the page starts at ${base}`, async ({ page }) => {
     const server = await serve({ root: 'dist', base });
-    const troubles: string[] = [];
-    const asked: string[] = [];
+    const problems: string[] = [];
+    const requested: string[] = [];
     page.on('console', (message) => {
-      if (message.type() === 'error' || message.type() === 'warning') troubles.push(message.text());
+      if (message.type() === 'error' || message.type() === 'warning') problems.push(message.text());
     });
-    page.on('pageerror', (error) => troubles.push(error.message));
-    page.on('requestfailed', (request) => troubles.push(`${request.url()} ${request.failure()?.errorText}`));
+    page.on('pageerror', (error) => problems.push(error.message));
+    page.on('requestfailed', (request) => problems.push(`${request.url()} ${request.failure()?.errorText}`));
     page.on('response', (response) => {
-      if (response.status() >= 400) troubles.push(`${response.url()} ${response.status()}`);
+      if (response.status() >= 400) problems.push(`${response.url()} ${response.status()}`);
     });
-    page.context().on('request', (request) => asked.push(request.url()));
+    page.context().on('request', (request) => requested.push(request.url()));
     await page.goto(server.url);
     await expect(page.locator('#root')).not.toBeEmpty();
     await expect(page.getByRole('main').or(page.getByRole('heading')).first()).toBeVisible();
     await expect.poll(() => page.workers().length).toBeGreaterThan(0);
     await expect(page.locator('meta[http-equiv="Content-Security-Policy"]')).toHaveAttribute('content', /default-src 'self'/);
-    expect(troubles).toEqual([]);
-    expect(asked.filter((url) => !url.startsWith(server.url))).toEqual([]);
+    expect(problems).toEqual([]);
+    expect(requested.filter((url) => !url.startsWith(server.url))).toEqual([]);
     await server.close();
   });
 }

@@ -1,11 +1,11 @@
-// A run is (scenario, seed, journal): the page with its eight workers, and Node in one thread, come to the same trace and the same
-// members, to the bit; also where hands act while time runs, and where a member throws.
+// A run is determined by scenario, seed and journal: the page with its workers and single-threaded Node reach the same trace and the
+// same member states, also with actions during playback and with a member that throws.
 import { expect, type Page, test } from '@playwright/test';
 import type { Bytes, Id64 } from '../../src/base/index.ts';
 import type { JournalEntry, Pacing, Scenario } from '../../src/sim/index.ts';
-import { advanceBy, advanceUntil, inPage, memberWorkers, openPage, SECOND, twin } from './helpers.ts';
-import { troubledJournal, unevenScenario } from './randomJournal.ts';
-import { type Outcome, rerun } from './replayInNode.ts';
+import { advanceBy, advanceUntil, inPage, memberState, memberWorkers, openPage, SECOND } from './helpers.ts';
+import { randomJournal, unevenScenario } from './randomJournal.ts';
+import { type Outcome, replayInNode } from './replayInNode.ts';
 
 const MINUTE = 60 * SECOND;
 
@@ -35,10 +35,9 @@ async function openPlan(
   await inPage(page, (run) => run.whenIdle());
 }
 
-test('a minute of cuts, crashes, uneven links and commands, by every driver', async ({ page }) => {
-  test.setTimeout(120_000);
+test('a minute of cuts, crashes, uneven links and requests gives the same result with every driver', async ({ page }) => {
   const scenario = unevenScenario(11);
-  const journal = troubledJournal(11, MINUTE);
+  const journal = randomJournal(11, MINUTE);
   const kinds = new Map<string, number>();
   for (const { action } of journal) kinds.set(action.type, (kinds.get(action.type) ?? 0) + 1);
   expect(kinds.get('call')).toBeGreaterThan(500);
@@ -53,20 +52,20 @@ test('a minute of cuts, crashes, uneven links and commands, by every driver', as
     expect(live.plan.journal).toEqual(journal);
     expect(live.proof).toBe('same');
     outcomes.push({ hash: live.hash, digests: live.digests });
-    outcomes.push(rerun({ scenario: live.plan.scenario, journal }, MINUTE, pacing));
+    outcomes.push(replayInNode({ scenario: live.plan.scenario, journal }, MINUTE, pacing));
   }
   expect(outcomes).toEqual(outcomes.map(() => outcomes[0]));
   const terms = await inPage(page, (run) => run.frame().members.map((member) => member.term));
   expect(Math.max(...terms)).toBeGreaterThan(2);
 });
 
-test('hands that act while time runs, replayed from the journal', async ({ page }) => {
+test('actions during playback replay identically from the journal', async ({ page }) => {
   await openPage(page);
-  // Nobody waits for anything: each act falls into whatever is under way, and gets its place there.
+  // The actions do not wait for the run, so each arrives in the middle of other work.
   await inPage(page, async (run) => {
     run.play();
     run.setPace(1);
-    const going = (async () => {
+    const acting = (async () => {
       let shown = run.live();
       for (let act = 0; act < 60; act++) {
         await new Promise((resolve) => setTimeout(resolve, 5));
@@ -109,7 +108,7 @@ test('hands that act while time runs, replayed from the journal', async ({ page 
         shown = run.live();
       }
     })();
-    await going;
+    await acting;
     run.pause();
     await run.whenIdle();
     await run.advanceTo(run.live() + 3_000_000);
@@ -117,15 +116,15 @@ test('hands that act while time runs, replayed from the journal', async ({ page 
   const live = await liveOf(page);
   expect(live.plan.journal.length).toBeGreaterThan(60);
   expect(live.digests.filter((digest) => digest !== '').length).toBeGreaterThan(2);
-  expect(rerun(live.plan, live.at)).toEqual({ hash: live.hash, digests: live.digests });
+  expect(replayInNode(live.plan, live.at)).toEqual({ hash: live.hash, digests: live.digests });
   expect(live.proof).toBe('same');
 });
 
-test('a member that throws stops alone; the page says so and goes on', async ({ page }) => {
+test('a member that throws stops alone, and the page reports it and continues', async ({ page }) => {
   await openPage(page);
   await advanceBy(page, 200_000);
   await expect.poll(() => memberWorkers(page)).toBe(5);
-  // A put whose lease is nothing at all: no console asks for that, and a member that is asked has met a bug of ours.
+  // No console sends a null lease; it stands in for a bug in the engine.
   await inPage(page, (run) =>
     run.act({
       type: 'call',
@@ -147,7 +146,7 @@ test('a member that throws stops alone; the page says so and goes on', async ({ 
     }),
   );
   await advanceUntil(page, (run) => run.state().thrown.length > 0);
-  await expect(twin(page, 3)).toHaveAttribute('data-health', 'threw');
+  await expect(memberState(page, 3)).toHaveAttribute('data-health', 'threw');
   const alert = page.getByRole('alert');
   await expect(alert).toContainText('n3 failed and was stopped');
   await alert.locator('summary').click();
@@ -155,7 +154,7 @@ test('a member that throws stops alone; the page says so and goes on', async ({ 
   await expect.poll(() => memberWorkers(page)).toBe(4);
   expect(await inPage(page, (run) => run.state().phase)).toBe('ready');
 
-  // The others commit on; and it comes back from its disk.
+  // The others keep committing, and the member restarts from its disk.
   await page.getByRole('button', { name: 'Put a key' }).click();
   await advanceUntil(page, (run) => {
     const up = run.frame().members.filter((member) => member.health === 'up');
@@ -169,7 +168,7 @@ test('a member that throws stops alone; the page says so and goes on', async ({ 
   await expect.poll(() => memberWorkers(page)).toBe(5);
 
   const live = await liveOf(page);
-  expect(rerun(live.plan, live.at)).toEqual({ hash: live.hash, digests: live.digests });
-  expect(rerun(live.plan, live.at, 'oneByOne')).toEqual({ hash: live.hash, digests: live.digests });
+  expect(replayInNode(live.plan, live.at)).toEqual({ hash: live.hash, digests: live.digests });
+  expect(replayInNode(live.plan, live.at, 'oneByOne')).toEqual({ hash: live.hash, digests: live.digests });
   expect(live.proof).toBe('same');
 });

@@ -1,4 +1,4 @@
-// Parts of the page in a page of another origin: two on one slide, one below what is seen.
+// Embed mode in a page of another origin: two frames on a slide, and a third off screen.
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Frame, type Page, test } from '@playwright/test';
@@ -10,7 +10,7 @@ test.afterEach(() => {
   host.closeAllConnections();
 });
 
-/** A slide turns by its keys and does not scroll: a click in a guest that moves away would miss. */
+/** The slide handles keys itself and does not scroll, because a click on a moving frame would miss. */
 async function openSlide(page: Page, baseURL: string | undefined): Promise<readonly Frame[]> {
   const frame = (query: string) => `<iframe src="${baseURL}?embed=${query}" width="800" height="420"></iframe>`;
   const slide = `<!doctype html><h1 tabindex="0">Consensus</h1>${frame('stage,log&theme=dark')}${frame('statement,stage&language=zh')}
@@ -20,7 +20,7 @@ async function openSlide(page: Page, baseURL: string | undefined): Promise<reado
   const { port } = host.address() as AddressInfo;
   await page.goto(`http://localhost:${port}/`);
   const frames = page.frames().filter((each) => each !== page.mainFrame());
-  // A browser gives no frames to a guest that nobody sees.
+  // An off-screen frame gets no animation frames, so poll on a timer.
   for (const each of frames)
     await each.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready', undefined, { polling: 100 });
   return frames;
@@ -28,7 +28,7 @@ async function openSlide(page: Page, baseURL: string | undefined): Promise<reado
 
 const isPlaying = (frame: Frame | undefined) => frame?.evaluate(() => window.etcdscope?.run().state().playing);
 
-test('parts of the page stand on a slide, leave its keys alone, and rest while nobody sees them', async ({ page, baseURL }) => {
+test('embedded frames show their regions, leave keys to the host page, and pause off screen', async ({ page, baseURL }) => {
   const [first, second, third] = await openSlide(page, baseURL);
   expect(first).toBeDefined();
   if (first === undefined || second === undefined) return;
@@ -43,11 +43,11 @@ test('parts of the page stand on a slide, leave its keys alone, and rest while n
   await first.locator('[data-action="play"]').click();
   await expect.poll(() => isPlaying(first)).toBe(false);
   expect(await isPlaying(second)).toBe(true);
-  // The next key is still the slide's.
+  // The next key still goes to the slide.
   await page.keyboard.press('PageDown');
   await expect.poll(() => page.title()).toBe('PageDown');
 
-  // A page that is opened without an opener is nobody's popup.
+  // A page opened without an opener raises no popup event.
   const [whole] = await Promise.all([page.context().waitForEvent('page'), first.locator('[data-action="whole"]').click()]);
   await whole.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
   await expect(whole.locator('[data-region="topbar"]')).toBeVisible();
@@ -55,11 +55,11 @@ test('parts of the page stand on a slide, leave its keys alone, and rest while n
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 700 }, hasTouch: true, isMobile: true });
-  test('a finger that goes past means the article, until it has tapped the picture', async ({ page, baseURL }) => {
+  test('touches go to the host page until the frame is tapped', async ({ page, baseURL }) => {
     const [frame] = await openSlide(page, baseURL);
     const [held, reached] = [
       () => frame?.locator('main').getAttribute('data-held'),
-      // Where a finger lands in the middle of a link or a member.
+      // A point on a link or a member.
       () => frame?.evaluate(() => document.elementFromPoint(200, 120)?.tagName),
     ];
     expect([await held(), await reached()]).toEqual(['false', 'MAIN']);

@@ -1,5 +1,5 @@
-// Programs outside and the cluster in the tab. The page is served as `etcdscope` serves it, with ports of the system's choice, and a gRPC client of
-// the tests' own asks at the addresses that the page shows.
+// Real clients connected to the cluster in the tab. The page is served as by `etcdscope`, on ports that the system chooses, and the
+// tests' gRPC client uses the addresses that the page shows.
 import { expect, type Page, test } from '@playwright/test';
 import { TAB } from '../../src/channel/index.ts';
 import { type Server, serve } from '../../src/cli/page/serve.ts';
@@ -24,7 +24,7 @@ test.afterAll(async () => {
 
 const bar = (page: Page) => page.getByRole('region', { name: 'Programs outside' });
 
-/** Of each member, as the page says them. */
+/** Each member's address, as the page shows it. */
 async function endpoints(page: Page): Promise<readonly string[]> {
   const line = await bar(page).getByRole('textbox').inputValue();
   const addresses = line.replace('export ETCDCTL_ENDPOINTS=', '').split(',');
@@ -38,22 +38,22 @@ async function dialMember(page: Page, member: number): Promise<GrpcClient> {
   return client;
 }
 
-test('a put from outside is seen on the stage, waits while time stands, and finds no majority behind a split', async ({ page }) => {
+test('an external put is shown on the stage, waits while the run is paused, and times out in a minority', async ({ page }) => {
   await openPlainly(page, server.url);
   await page.getByRole('button', { name: /^Cluster:/ }).click();
   await page.getByRole('menuitemcheckbox', { name: /Let programs in/ }).click();
   await expect(bar(page)).toContainText('Nobody is connected');
   const first = await dialMember(page, 1);
 
-  // Time stands: it waits, and the page says so.
+  // The run is paused, so the request waits.
   const put = first.ask(PUT, { 1: 'from', 2: 'outside' });
   await expect(bar(page)).toContainText('a request waits');
   await expect(page.getByText('put from outside').first()).toBeVisible();
-  // Whoever gives up meanwhile has asked nothing.
-  const impatient = first.open(PUT);
-  impatient.send({ 1: 'from', 2: 'nobody' });
+  // A request that is cancelled meanwhile is dropped.
+  const cancelled = first.open(PUT);
+  cancelled.send({ 1: 'from', 2: 'nobody' });
   await expect(bar(page)).toContainText('2 requests wait');
-  impatient.stream.close();
+  cancelled.stream.close();
   await expect(bar(page)).toContainText('a request waits');
   expect(await inPage(page, (run) => run.state().waiting.length)).toBe(1);
   await page.getByRole('button', { name: 'Play' }).click();
@@ -61,7 +61,7 @@ test('a put from outside is seen on the stage, waits while time stands, and find
   await expect(bar(page)).toContainText('Connected, in real time');
   expect(await inPage(page, (run) => run.state().pace)).toBe(1);
 
-  // The minority side has nobody to agree with. Time goes faster than outside: nobody waits for etcd's seven seconds.
+  // The minority has no quorum. Tenfold speed shortens etcd's timeout of seven seconds.
   await inPage(page, (run) => {
     run.setPace(10);
     run.act({
@@ -81,7 +81,7 @@ test('a put from outside is seen on the stage, waits while time stands, and find
   await expect(first.ask(PUT, { 1: 'from', 2: 'nowhere' })).rejects.toThrow(/^14: etcdserver: request timed out/);
   await (await dialMember(page, 4)).ask(PUT, { 1: 'from', 2: 'the other side' });
 
-  // Loaded anew, the page goes on with its run, at the same ports.
+  // After a reload the run continues, on the same ports.
   const before = await endpoints(page);
   await page.reload();
   await expect(bar(page)).toContainText('Nobody is connected');

@@ -1,12 +1,12 @@
-// The first picture is the cluster. Each frame of the browser is looked at just before it is painted, from the first that has any content until
-// the workers have taken over: the members stand in it, nobody moves, and what is seen is what the run then tells.
+// The first paint already shows the cluster. Every frame is inspected, from the first with content until the workers have taken over:
+// the members are present, do not move, and have the roles that the run later reports.
 import { devices, expect, type Page, test } from '@playwright/test';
 import { inPage, pause } from './helpers.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
 interface Seen {
-  /** Where the members stood, and how the page looked: an entry for each change. */
+  /** Member positions, roles and theme; one entry per change. */
   readonly pictures: { readonly places: string; readonly roles: string; readonly look: string; readonly statement: string }[];
   /** Layout shifts below the top bar. */
   readonly jumps: string[];
@@ -21,22 +21,22 @@ interface LayoutShift extends PerformanceEntry {
   readonly sources: readonly { readonly node: Node | null }[];
 }
 
-/** Looks at the page in every frame until its clock runs. */
-async function watchOpening(page: Page, address: string, settings: object): Promise<Seen> {
-  await page.addInitScript((kept) => {
-    localStorage.setItem('etcdscope.settings', JSON.stringify(kept));
+/** Inspects the page in every frame until playback has started. */
+async function recordFirstFrames(page: Page, address: string, settings: object): Promise<Seen> {
+  await page.addInitScript((stored) => {
+    localStorage.setItem('etcdscope.settings', JSON.stringify(stored));
     const seen: Seen = { pictures: [], jumps: [] };
     window.seen = seen;
     new PerformanceObserver((list) => {
       for (const entry of list.getEntries() as LayoutShift[]) {
-        // The bar above tells how fast time goes, and that begins here.
+        // The top bar is excluded, because its speed label changes when playback starts.
         const moved = entry.sources.filter(({ node }) => node?.parentElement?.closest('main') != null);
         if (moved.length > 0) seen.jumps.push(JSON.stringify(moved));
       }
     }).observe({ type: 'layout-shift', buffered: true });
     const look = () => {
       const run = window.etcdscope?.run();
-      // First a picture alone, then the page, never both and never neither.
+      // First the static placeholder, then the app; never both and never neither.
       const shown = [document.getElementById('opening'), document.getElementById('root')?.firstElementChild].filter(
         (each) => each != null,
       );
@@ -64,15 +64,20 @@ async function watchOpening(page: Page, address: string, settings: object): Prom
   return page.evaluate(() => window.seen);
 }
 
-const KEPT = { theme: 'light', language: 'en', visits: 9, chipsDone: [] };
+const SETTINGS = { theme: 'light', language: 'en', visits: 9, chipsDone: [] };
 const CASES = [
   { name: 'a first visit', settings: {}, look: 'light desk', leads: 'leads' },
-  { name: 'a dark page', settings: { ...KEPT, theme: 'dark' }, look: 'dark desk', leads: 'leads' },
-  { name: 'a page in 中文', settings: { ...KEPT, language: 'zh' }, look: 'light desk', leads: '是任期' },
-  { name: 'a hall', settings: { ...KEPT, hall: true, sizes: { column: 500 } }, look: 'light projector', leads: 'leads' },
+  { name: 'a dark page', settings: { ...SETTINGS, theme: 'dark' }, look: 'dark desk', leads: 'leads' },
+  { name: 'a page in 中文', settings: { ...SETTINGS, language: 'zh' }, look: 'light desk', leads: '是任期' },
+  {
+    name: 'presentation mode',
+    settings: { ...SETTINGS, hall: true, sizes: { column: 500 } },
+    look: 'light projector',
+    leads: 'leads',
+  },
 ];
 
-/** The picture, then the page in its place, in which the members stand as they stood and are what they were. */
+/** Expects the placeholder and then the app, with the same positions and roles. */
 async function expectOneCluster(page: Page, { pictures, jumps }: Seen, look: string, leads: string): Promise<void> {
   const roles = await inPage(page, (run) =>
     run
@@ -91,28 +96,28 @@ async function expectOneCluster(page: Page, { pictures, jumps }: Seen, look: str
 }
 
 for (const { name, settings, look, leads } of CASES) {
-  test(`${name} begins with the cluster`, async ({ page }) => {
-    await expectOneCluster(page, await watchOpening(page, './', settings), look, leads);
+  test(`${name} starts with the cluster`, async ({ page }) => {
+    await expectOneCluster(page, await recordFirstFrames(page, './', settings), look, leads);
   });
 }
 
 test.describe('on a phone', () => {
   const { defaultBrowserType: _, ...phone } = devices['iPhone 13'];
   test.use(phone);
-  test('it begins with the cluster as well', async ({ page }) => {
-    await expectOneCluster(page, await watchOpening(page, './', KEPT), 'light desk', 'leads');
+  test('the page starts with the cluster', async ({ page }) => {
+    await expectOneCluster(page, await recordFirstFrames(page, './', SETTINGS), 'light desk', 'leads');
   });
 });
 
-test('another run begins with its members, of whom nothing is said before it is known', async ({ page }) => {
-  const { pictures, jumps } = await watchOpening(page, './?seed=7', KEPT);
+test('another seed starts with its members in place, without roles until they are known', async ({ page }) => {
+  const { pictures, jumps } = await recordFirstFrames(page, './?seed=7', SETTINGS);
   expect(new Set(pictures.map(({ places }) => places)).size).toBe(1);
   expect(pictures[0]?.roles).toBe(Array(5).fill('stopped follower').join(', '));
   expect(pictures.at(-1)?.roles).toContain('up leader');
   expect(jumps).toEqual([]);
 });
 
-test('what the page loads before its first picture is few files', async ({ page }) => {
+test('few files are loaded before the first paint', async ({ page }) => {
   await page.goto('/');
   await page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint').length > 0);
   const files = await page.evaluate(() =>
@@ -121,6 +126,6 @@ test('what the page loads before its first picture is few files', async ({ page 
       .filter(({ startTime }) => startTime < (performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? 0))
       .map(({ name }) => name.replace(/^.*\/(.*)-.*\.js$/, '$1').replace(/^.*\//, '')),
   );
-  // The page's code, the bundler's own, the worker's entry and what it asks for: in 50 files they kept the picture waiting.
+  // The page's code, the bundler's runtime, and the worker's entry with its imports. Split into 50 files, they delayed the paint.
   expect(files.length, files.join(', ')).toBeLessThan(14);
 });

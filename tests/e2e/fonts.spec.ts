@@ -1,5 +1,5 @@
-// The page brings its own letters: they are there before anything is drawn, on canvases too, and nothing jumps for them. Where they come late
-// or not at all the page starts all the same, and keeps the face in which it was first seen.
+// The bundled fonts load before the first render, apply to canvases too, and cause no layout shift. If they are late or missing, the
+// page starts anyway and keeps the system font.
 import { expect, type Page, test } from '@playwright/test';
 import { openPage } from './helpers.ts';
 
@@ -16,7 +16,7 @@ function families(page: Page): Promise<string[]> {
   return page.evaluate(() => [...document.fonts].map((face) => face.family.replaceAll('"', '')));
 }
 
-test('they are there from the first picture on', async ({ page }) => {
+test('the bundled fonts are used from the first render on', async ({ page }) => {
   await page.addInitScript(() => {
     const jumps: string[] = [];
     window.jumps = jumps;
@@ -28,21 +28,21 @@ test('they are there from the first picture on', async ({ page }) => {
   await openPage(page);
   expect(await families(page)).toEqual(FAMILIES);
   expect(await page.evaluate(() => window.jumps)).toEqual([]);
-  // A canvas writes in them, and not in the system's.
+  // Canvases use them too.
   const widths = await page.evaluate(() => {
-    const pen = document.createElement('canvas').getContext('2d');
+    const context = document.createElement('canvas').getContext('2d');
     const family = getComputedStyle(document.documentElement).getPropertyValue('--font-ui');
-    if (pen === null) throw new Error('no canvas');
+    if (context === null) throw new Error('no canvas');
     return [family, '"Inter Variable"', 'sans-serif'].map((each) => {
-      pen.font = `600 100px ${each}`;
-      return Math.round(pen.measureText('cannot commit').width);
+      context.font = `600 100px ${each}`;
+      return Math.round(context.measureText('cannot commit').width);
     });
   });
   expect(widths[0]).toBe(widths[1]);
   expect(widths[0]).toBeLessThan(widths[2] ?? 0);
 });
 
-test('late ones change nothing that can be read', async ({ page }) => {
+test('fonts that arrive late are not applied', async ({ page }) => {
   let release = () => {};
   const late = new Promise<void>((fulfil) => {
     release = fulfil;
@@ -51,9 +51,9 @@ test('late ones change nothing that can be read', async ({ page }) => {
     await late;
     await route.continue();
   });
-  // The browser calls a page loaded when its fonts are: this one does not wait for that.
+  // The load event would wait for the fonts.
   await page.goto('./?seed=1', { waitUntil: 'domcontentloaded' });
-  // Scripts find their handle when they always did, with the page's code.
+  // The scripting API does not wait for them.
   expect(await page.evaluate(() => typeof window.etcdscope?.run)).toBe('function');
   await page.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
   await expect(page.locator('[data-stage-member]')).toHaveCount(5);
@@ -63,7 +63,7 @@ test('late ones change nothing that can be read', async ({ page }) => {
   expect(await families(page)).toEqual([]);
 });
 
-test('without them the page is there in the system’s', async ({ page }) => {
+test('the page uses the system font if the fonts fail to load', async ({ page }) => {
   await page.route('**/*.woff2', (route) => route.abort());
   await openPage(page);
   await expect(page.locator('[data-stage-member]')).toHaveCount(5);

@@ -36,7 +36,7 @@ export async function openPlainly(page: Page, address = './'): Promise<void> {
 }
 
 /** Applies only where no settings are stored yet, so that choices made in the page survive a reload. */
-async function setInitialSettings(page: Page, settings: object): Promise<void> {
+export async function setInitialSettings(page: Page, settings: object): Promise<void> {
   await page.addInitScript((json) => {
     if (localStorage.getItem('etcdscope.settings') === null) localStorage.setItem('etcdscope.settings', json);
   }, JSON.stringify(settings));
@@ -74,7 +74,7 @@ function whenIdle(page: Page): Promise<void> {
   return page.evaluate(() => window.etcdscope?.whenIdle());
 }
 
-/** Stops the page's clock and waits until nothing is under way. */
+/** Pauses the run and waits until it has no work in progress. */
 export async function pause(page: Page): Promise<void> {
   await inPage(page, async (run) => {
     run.pause();
@@ -83,40 +83,40 @@ export async function pause(page: Page): Promise<void> {
 }
 
 /**
- * Evaluates a function of the run inside the page. It stands alone: of what is around it in the test, only `given` reaches it.
- * The page forbids `eval` to itself, so the function goes in as text, as a developer console would send it.
+ * Evaluates a function of the run inside the page. It cannot use variables of the test; pass them as `given`. The page's CSP forbids
+ * `eval`, so the function is sent as text, as a developer console would send it.
  */
-export function inPage<T, G = undefined>(page: Page, look: (run: Run, given: G) => T | Promise<T>, given?: G): Promise<T> {
-  return page.evaluate(`(${look.toString()})(window.etcdscope.run(), ${JSON.stringify(given) ?? 'undefined'})`);
+export function inPage<T, G = undefined>(page: Page, callback: (run: Run, given: G) => T | Promise<T>, given?: G): Promise<T> {
+  return page.evaluate(`(${callback.toString()})(window.etcdscope.run(), ${JSON.stringify(given) ?? 'undefined'})`);
 }
 
-/** Lets virtual time pass, µs. */
+/** Advances virtual time, µs. */
 export async function advanceBy(page: Page, duration: number): Promise<void> {
   await inPage(page, (run, by) => run.advanceTo(run.live() + by), duration);
 }
 
 export interface Bound<G> {
-  /** Virtual µs; beyond it the state is held to never come. */
+  /** Virtual µs after which the wait fails. */
   readonly within?: number;
-  /** Virtual µs between two looks. */
+  /** Virtual µs between two checks. */
   readonly stride?: number;
   readonly given?: G;
 }
 
-/** Lets virtual time pass until a state of the run holds; fails beyond the bound. @returns the virtual time then */
+/** Advances virtual time until a condition holds; fails after `within`. @returns the virtual time at which it held */
 export async function advanceUntil<G = undefined>(
   page: Page,
-  holds: (run: Run, given: G) => boolean,
+  condition: (run: Run, given: G) => boolean,
   { within = 10 * SECOND, stride = 20_000, given }: Bound<G> = {},
 ): Promise<number> {
-  const text = holds.toString();
+  const text = condition.toString();
   const reached = await page.evaluate<number | string>(`(async () => {
     const run = window.etcdscope.run();
     const end = run.live() + ${within};
     const holds = ${text};
     while (!holds(run, ${JSON.stringify(given) ?? 'undefined'})) {
       if (run.state().phase === 'failed') return run.state().failure;
-      if (run.live() >= end) return 'it did not come';
+      if (run.live() >= end) return 'the condition did not hold';
       await run.advanceTo(Math.min(end, run.live() + ${stride}));
     }
     return run.live();
@@ -125,7 +125,7 @@ export async function advanceUntil<G = undefined>(
   throw new Error(`within ${within / SECOND} virtual seconds: ${reached}: ${text}`);
 }
 
-/** Lets time pass until no command waits for an answer. An open watch waits for nothing. */
+/** Advances time until every request has its response. Open watches do not count. */
 export async function advanceUntilAnswered(page: Page, within = 10 * SECOND): Promise<void> {
   await advanceUntil(
     page,
@@ -134,7 +134,7 @@ export async function advanceUntilAnswered(page: Page, within = 10 * SECOND): Pr
   );
 }
 
-/** One network, and all running members have the same log, committed and applied to its end: for {@link advanceUntil}. */
+/** For {@link advanceUntil}: there is no partition, and all running members have committed and applied the same log. */
 export function allAgree(run: Run): boolean {
   const { islands, members, flag } = run.frame();
   return (
@@ -148,26 +148,26 @@ export function prompt(page: Page): Locator {
   return page.locator('[data-region="prompt"] input');
 }
 
-/** The tab of a session, by the order in which they were opened. */
+/** A session's tab; sessions are numbered in the order in which they were opened. */
 export function sessionTab(page: Page, client: number): Locator {
   return page.locator(`[data-region="prompt"] [role="tab"][data-client="${client}"]`);
 }
 
-/** Letters of a line that are typed: every key is one for the page to take, and takes the time of one. */
-const BY_KEYS = 4;
+/** How many characters at the end of a line are typed as key presses, each of which costs a render. */
+const TYPED_CHARACTERS = 4;
 
-/** Types the end of a line by keys, after the rest came at once, and enters it. */
+/** Fills in the start of a line, types the rest, and presses Enter. */
 export async function typeLine(page: Page, line: string): Promise<void> {
-  const rest = line.slice(0, -BY_KEYS);
+  const rest = line.slice(0, -TYPED_CHARACTERS);
   if (rest !== '') await prompt(page).fill(rest);
-  await prompt(page).pressSequentially(`${line.slice(-BY_KEYS)}\n`);
+  await prompt(page).pressSequentially(`${line.slice(-TYPED_CHARACTERS)}\n`);
 }
 
-/** Types a line that asks the cluster something, lets time pass until it is answered, and reads what etcdctl printed. Empty lines are lines; hints are not etcdctl's. */
+/** Enters a command that sends a request, advances time until it is answered, and returns etcdctl's output, without hints. */
 export async function runLine(page: Page, line: string): Promise<readonly string[]> {
   const before = (await consoleLines(page)).length;
   await typeLine(page, line);
-  // While time stands it waits to be sent, under the number that it will have.
+  // While the run is paused the request is pending, and already has its id.
   const call = await inPage(page, (run) => run.state().waiting.find((action) => action.type === 'call')?.call ?? 0);
   await advanceUntil(page, (run, id) => run.frame().calls.some((each) => each.id === id && each.state !== 'open'), { given: call });
   await expect(prompt(page)).not.toHaveAttribute('data-waiting', /./);
@@ -177,20 +177,20 @@ export async function runLine(page: Page, line: string): Promise<readonly string
   return printed.filter(({ kind }) => kind !== 'hint').map(({ text }) => text);
 }
 
-/** What stands in the front session's scrollback. Hints are ours, the rest is etcdctl's. */
+/** The scrollback of the active session. Lines of kind `hint` are the page's own; the others are etcdctl's. */
 export function consoleLines(page: Page): Promise<{ readonly kind: string; readonly text: string }[]> {
   return page
     .locator('[role="log"] [data-kind]')
     .evaluateAll((lines) => lines.map((line) => ({ kind: line.getAttribute('data-kind') ?? '', text: line.textContent ?? '' })));
 }
 
-/** Points the front session at another member, by its menu. */
-export async function askMember(page: Page, name: string): Promise<void> {
+/** Points the active session at another member, through its menu. */
+export async function chooseEndpoint(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: /^Asks n\d: choose another member$/ }).click();
   await page.getByRole('menuitemradio', { name: new RegExp(`^${name}\\b`) }).click();
 }
 
-/** A file is dragged over the page and dropped. @param invitation what the page says meanwhile */
+/** Drags a file over the page and drops it. @param invitation the text that the page shows during the drag */
 export async function drop(
   page: Page,
   name: string,
@@ -211,8 +211,8 @@ export async function drop(
   await expect(page.getByText(invitation)).toBeHidden();
 }
 
-/** A member as the stage's twin tells it. */
-export function twin(page: Page, member: number): Locator {
+/** A member's item in the visually hidden list that mirrors the stage; its attributes hold the member's state. */
+export function memberState(page: Page, member: number): Locator {
   return page.locator(`li[data-member="${member}"][data-term]`).and(page.locator('[data-commit]'));
 }
 
@@ -226,7 +226,7 @@ export function logCell(page: Page, member: number, index: number): Locator {
   return page.locator(`td[data-member="${member}"][data-index="${index}"]`);
 }
 
-/** Closes what tells of the last act. It goes by itself after some seconds, which a slow machine may have taken: then there is nothing to do. */
+/** Closes the toast, unless it has already timed out, as it may on a slow machine. */
 export async function closeToast(page: Page): Promise<void> {
   await page
     .getByRole('status')
@@ -234,22 +234,22 @@ export async function closeToast(page: Page): Promise<void> {
     .evaluateAll((buttons) => buttons.at(-1)?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
 }
 
-/** Ordinal of the leader of the highest term; fails where nobody leads. */
+/** The leader with the highest term; fails if there is none. */
 export async function leaderOf(page: Page): Promise<{ readonly leader: number; readonly term: number }> {
   return await inPage(page, (run) => {
     const leaders = run.frame().members.filter((member) => member.health === 'up' && member.role === 'leader');
     leaders.sort((a, b) => b.term - a.term);
     const [first] = leaders;
-    if (first === undefined) throw new Error('nobody leads');
+    if (first === undefined) throw new Error('there is no leader');
     return { leader: first.ordinal, term: first.term };
   });
 }
 
-/** What stands in a part of the browser's store, by its keys; nothing where the page has not made it yet. */
+/** The keys of an IndexedDB object store; empty if the page has not created the database yet. */
 export function keysOf(page: Page, database: string, store: string): Promise<readonly IDBValidKey[]> {
   return page.evaluate(
     async ([name, part]) => {
-      // Whoever opens one that is not there makes it, and the page's would lack its parts.
+      // Opening a missing database would create it, without the page's object stores.
       if ((await indexedDB.databases()).every((each) => each.name !== name)) return [];
       const done = <T>(request: IDBRequest<T>) =>
         new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)));
@@ -262,22 +262,22 @@ export function keysOf(page: Page, database: string, store: string): Promise<rea
   );
 }
 
-/** Other writes to this store of the browser wait until the page ends, and are lost with it. */
-export async function holdStore(page: Page, database: string, store: string): Promise<void> {
+/** Keeps a transaction open on an IndexedDB object store, so that the page's writes to it are lost when the page unloads. */
+export async function blockStoreWrites(page: Page, database: string, store: string): Promise<void> {
   await expect.poll(() => keysOf(page, database, store)).not.toEqual([]);
   await page.evaluate(
     async ([name, part]) => {
       const opening = indexedDB.open(name);
       await new Promise((resolve) => opening.addEventListener('success', resolve));
       const held = opening.result.transaction(part, 'readwrite').objectStore(part);
-      const goOn = (): void => held.count().addEventListener('success', goOn);
-      goOn();
+      const keepAlive = (): void => held.count().addEventListener('success', keepAlive);
+      keepAlive();
     },
     [database, store] as const,
   );
 }
 
-/** How many members have a worker of their own: each, from its first second on. */
+/** Counts the member workers. Each running member has one after the first second. */
 export async function memberWorkers(page: Page): Promise<number> {
   const names = await Promise.all(page.workers().map((worker) => worker.evaluate(() => self.name).catch(() => '')));
   return names.filter((name) => name.startsWith('member:')).length;

@@ -1,4 +1,4 @@
-// Hands do what they expect: a key, a click or a tap in the middle of a talk does what it did everywhere else, and nothing besides.
+// Keys, clicks and taps have their usual effect and no other: the space bar, double clicks, menus, stepping, links and the timeline.
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import {
   advanceBy,
@@ -12,7 +12,7 @@ import {
   stageMember,
 } from './helpers.ts';
 
-/** Opens the page in a quiet cluster: a leader, no command, time stands. */
+/** Opens the page paused, with a leader and no open requests. */
 async function openQuiet(page: Page): Promise<void> {
   await openPage(page);
   await advanceUntilAnswered(page);
@@ -20,26 +20,26 @@ async function openQuiet(page: Page): Promise<void> {
 }
 
 const isPlaying = (page: Page) => inPage(page, (run) => run.state().playing);
-/** What somebody did since, in the order of the journal; while time stands it waits. */
-const waiting = (page: Page) => inPage(page, (run) => run.state().waiting.map(({ type }) => type));
+/** The types of the actions that are pending while the run is paused, in order. */
+const pendingActions = (page: Page) => inPage(page, (run) => run.state().waiting.map(({ type }) => type));
 
-test('the space bar is play and pause after any click, and presses what the keyboard has reached', async ({ page }) => {
+test('the space bar toggles playback after any click, and presses a button that was focused by keyboard', async ({ page }) => {
   await openQuiet(page);
   const clicked = [
-    stageMember(page, 3), // its verbs open
+    stageMember(page, 3), // opens its menu
     page.locator('td[data-member="2"]').last(),
     page.getByRole('button', { name: 'Theme' }), // its menu opens
     page.getByRole('button', { name: 'Fold the console' }).or(page.getByRole('button', { name: 'Open the console' })),
     page.getByRole('slider', { name: 'Timeline' }),
     page.locator('[data-region="stage"]'),
   ];
-  for (const thing of clicked) {
+  for (const target of clicked) {
     await inPage(page, (run) => run.backToLive());
-    await thing.click();
+    await target.click();
     await page.keyboard.press('Space');
-    expect(await isPlaying(page), `after a click on ${thing}`).toBe(true);
+    expect(await isPlaying(page), `after a click on ${target}`).toBe(true);
     await page.keyboard.press('Space');
-    expect(await isPlaying(page), `again, after ${thing}`).toBe(false);
+    expect(await isPlaying(page), `again, after ${target}`).toBe(false);
     await page.keyboard.press('Escape');
   }
   const help = page.getByRole('button', { name: 'Help' });
@@ -50,7 +50,7 @@ test('the space bar is play and pause after any click, and presses what the keyb
   expect(await isPlaying(page), 'after the help').toBe(true);
   await page.keyboard.press('Space');
   expect(await isPlaying(page), 'after the help, again').toBe(false);
-  expect(await waiting(page)).toEqual([]);
+  expect(await pendingActions(page)).toEqual([]);
 
   await inPage(page, (run) => run.backToLive());
   await page.getByRole('button', { name: 'Theme' }).click();
@@ -66,17 +66,17 @@ test('the space bar is play and pause after any click, and presses what the keyb
   expect(await isPlaying(page)).toBe(false);
 });
 
-test('the second click of a double-click presses nothing that has come in the place of the first', async ({ page }) => {
+test('the second click of a double click is ignored if the button has changed', async ({ page }) => {
   await openPage(page);
   const stop = page.getByRole('button', { name: 'Stop leader' });
   const box = await stop.boundingBox();
-  if (box === null) throw new Error('the verb has no place');
+  if (box === null) throw new Error('the button has no box');
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   await page.mouse.click(x, y);
   await advanceBy(page, 1_000);
   const start = page.getByRole('button', { name: 'Start n4' }).first();
   await expect(start).toBeVisible();
-  const deeds = () =>
+  const actions = () =>
     inPage(page, (run) =>
       run
         .journal()
@@ -86,13 +86,13 @@ test('the second click of a double-click presses nothing that has come in the pl
   await page.mouse.down({ clickCount: 2 });
   await page.mouse.up({ clickCount: 2 });
   await advanceBy(page, 1_000);
-  expect(await deeds()).toEqual(['crash']);
+  expect(await actions()).toEqual(['crash']);
   await page.mouse.click(x, y);
   await advanceBy(page, 1_000);
-  expect(await deeds()).toEqual(['crash', 'restart']);
+  expect(await actions()).toEqual(['crash', 'restart']);
 });
 
-test('a press beside an open menu only closes it, and Esc closes it wherever the focus is', async ({ page }) => {
+test('a click outside an open menu only closes it, and Esc closes it wherever the focus is', async ({ page }) => {
   await openQuiet(page);
   const menus = page.locator('[role="menu"], [data-region="stage"] [role="toolbar"]');
   const openings: readonly (() => Promise<void>)[] = [
@@ -101,7 +101,7 @@ test('a press beside an open menu only closes it, and Esc closes it wherever the
     () => stageMember(page, 3).click(),
     () => page.locator('[data-link="1-2"]').click({ button: 'right' }),
   ];
-  const beside = [
+  const outside = [
     page.getByRole('button', { name: 'Stop leader' }),
     page.locator('[data-link="2-5"]'),
     stageMember(page, 1),
@@ -110,10 +110,10 @@ test('a press beside an open menu only closes it, and Esc closes it wherever the
   for (const [i, open] of openings.entries()) {
     await open();
     await expect(menus).toHaveCount(1);
-    const { x, y, width, height } = (await beside[i]?.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
+    const { x, y, width, height } = (await outside[i]?.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
     await page.mouse.click(x + width / 2, y + height / 2);
     await expect(menus).toHaveCount(0);
-    expect(await waiting(page)).toEqual([]);
+    expect(await pendingActions(page)).toEqual([]);
     await expect(prompt(page)).not.toBeFocused();
     await open();
     await expect(menus).toHaveCount(1);
@@ -122,14 +122,12 @@ test('a press beside an open menu only closes it, and Esc closes it wherever the
     await expect(menus).toHaveCount(0);
     await expect(prompt(page)).not.toBeFocused();
   }
-  // The next press is free again.
+  // The next click works as usual.
   await page.getByRole('button', { name: 'Stop leader' }).click();
-  expect(await waiting(page)).toEqual(['crash']);
+  expect(await pendingActions(page)).toEqual(['crash']);
 });
 
-test('steps end where a write begins, and where nothing is decided when heartbeats go out and are heard; what stands is not shown as live', async ({
-  page,
-}) => {
+test('steps stop at writes and, in an idle cluster, at heartbeats; a paused run is not shown as running', async ({ page }) => {
   await openQuiet(page);
   const live = page.locator('[data-live] [data-runs]');
   await expect(live).toHaveAttribute('data-runs', 'false');
@@ -143,14 +141,14 @@ test('steps end where a write begins, and where nothing is decided when heartbea
     }));
     expect(sent).toBeGreaterThan(0);
     expect(at - quiet).toBeLessThanOrEqual(beats * 100_000);
-    // The next press shows them heard, and not the same picture once more.
+    // The next step shows the heartbeats received.
     await page.keyboard.press('ArrowRight');
     await inPage(page, (run) => run.whenIdle());
     expect(await inPage(page, (run) => run.frame().flights.filter(({ kind }) => kind === 'heartbeat').length)).toBe(0);
     expect((await inPage(page, (run) => run.live())) - at).toBeLessThan(20_000);
   }
 
-  // Back to where the put of the opening begins, through what was decided of it.
+  // Step back to the start of the last example put.
   const begins = await inPage(page, (run) => run.timeline().events.findLast(({ kind }) => kind === 'call')?.time ?? 0);
   const playhead = () => inPage(page, (run) => run.playhead());
   while ((await playhead()) > begins) await page.keyboard.press('ArrowLeft');
@@ -161,7 +159,7 @@ test('steps end where a write begins, and where nothing is decided when heartbea
   await expect(live).toHaveAttribute('data-runs', 'true');
 });
 
-/** Lets time pass until a message is half of its way: in the middle of its link, where a click would cut that. */
+/** Advances until a message is in the middle of its link, where a click would otherwise cut the link. */
 async function messageHalfWay(page: Page): Promise<{ readonly link: Locator; readonly says: string }> {
   await advanceUntil(
     page,
@@ -179,24 +177,24 @@ async function messageHalfWay(page: Page): Promise<{ readonly link: Locator; rea
   return { link, says: `n${from} → n${to}, term` };
 }
 
-test('a message that is clicked tells what it is, and its link is not cut', async ({ page }) => {
+test('clicking a message shows its tooltip and does not cut its link', async ({ page }) => {
   await openQuiet(page);
   const { link, says } = await messageHalfWay(page);
   await link.click();
   await page.mouse.move(2, 2);
   const tip = page.getByRole('tooltip').filter({ hasText: says });
   await expect(tip).toContainText('heartbeat');
-  expect(await waiting(page)).toEqual([]);
-  // It is told also after it has arrived.
+  expect(await pendingActions(page)).toEqual([]);
+  // The tooltip stays after the message has arrived.
   await advanceBy(page, 50_000);
   await expect(tip).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(tip).toHaveCount(0);
   await link.click();
-  expect(await waiting(page)).toEqual(['cut']);
+  expect(await pendingActions(page)).toEqual(['cut']);
   await page.keyboard.press('Control+z');
-  expect(await waiting(page)).toEqual([]);
-  // While time runs nobody can aim past it: the scissors take the press.
+  expect(await pendingActions(page)).toEqual([]);
+  // During playback a user cannot avoid the messages, so the click cuts the link.
   const next = await messageHalfWay(page);
   await next.link.hover();
   await page.keyboard.press('Space');
@@ -204,7 +202,7 @@ test('a message that is clicked tells what it is, and its link is not cut', asyn
   await expect(next.link).toHaveAttribute('data-cut', 'both');
 });
 
-test('one way only: beside the scissors, and the other way again; what is undone says what stays lost', async ({ page }) => {
+test('a link is cut in one direction, then in the other; Undo says that lost messages stay lost', async ({ page }) => {
   await openQuiet(page);
   const cut = () =>
     inPage(
@@ -228,36 +226,36 @@ test('one way only: beside the scissors, and the other way again; what is undone
   await expect(link).toHaveAttribute('data-cut', 'backward');
   expect(await cut()).toBe(1);
 
-  const said = page.getByRole('status').filter({ hasText: 'Undone' });
+  const toast = page.getByRole('status').filter({ hasText: 'Undone' });
   await closeToast(page);
   await page.keyboard.press('Control+z');
-  await expect(said).toContainText('Cut n3 → n1. Lost messages stay lost.');
+  await expect(toast).toContainText('Cut n3 → n1. Lost messages stay lost.');
   await advanceBy(page, 1_000);
   await expect(link).toHaveAttribute('data-cut', 'forward');
   await page.keyboard.press('Control+z');
   await advanceBy(page, 1_000);
   await expect(link).toHaveAttribute('data-cut', 'none');
 
-  // What waits for play has not happened: it goes without a trace.
+  // Undoing a pending action leaves nothing in the journal.
   const done = await inPage(page, (run) => run.journal().length);
   await page.getByRole('button', { name: 'Stop leader' }).click();
-  expect(await waiting(page)).toEqual(['crash']);
+  expect(await pendingActions(page)).toEqual(['crash']);
   await page.keyboard.press('Control+z');
-  expect(await waiting(page)).toEqual([]);
+  expect(await pendingActions(page)).toEqual([]);
   await advanceBy(page, SECOND);
   expect(await inPage(page, (run) => run.journal().length)).toBe(done);
   await page.keyboard.press('Control+z');
   await expect(page.getByRole('status').filter({ hasText: 'There is nothing to undo' })).toBeVisible();
 });
 
-test('a click on a mark of the timeline, or on its words, goes to just before it, and it is shown again', async ({ page }) => {
+test('clicking a timeline marker or its label seeks to just before the event, and Show again replays it', async ({ page }) => {
   await openQuiet(page);
   const put = await inPage(page, (run) => run.timeline().events.findLast(({ kind }) => kind === 'call')?.time ?? 0);
   const slider = page.getByRole('slider', { name: 'Timeline' });
   const box = await slider.boundingBox();
   if (box === null) throw new Error('there is no timeline');
   const playhead = () => inPage(page, (run) => run.playhead());
-  // The last mark on the left of now: its line between the lanes, then its words.
+  // The latest marker: first its line across the lanes, then its label.
   for (const y of [box.height / 2, 14]) {
     await page.keyboard.press('l');
     let x = box.x + box.width;
@@ -280,10 +278,10 @@ test('a click on a mark of the timeline, or on its words, goes to just before it
   expect(await inPage(page, (run) => run.state().atLive)).toBe(true);
 });
 
-test.describe('by finger', () => {
+test.describe('by touch', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('a message tells what it is, a tap beside a menu only closes it, and one way is cut', async ({ page }) => {
+  test('a message shows its tooltip, a tap outside a menu only closes it, and a link is cut one way', async ({ page }) => {
     await openQuiet(page);
     const middleOf = (link: Locator) =>
       link.evaluate((element) => {
@@ -297,18 +295,18 @@ test.describe('by finger', () => {
     const { link, says } = await messageHalfWay(page);
     await tap(link);
     await expect(page.getByRole('tooltip')).toContainText(says);
-    expect(await waiting(page)).toEqual([]);
+    expect(await pendingActions(page)).toEqual([]);
 
     await advanceBy(page, 50_000);
     await stageMember(page, 1).getByText('n1', { exact: true }).tap();
-    const verbs = page.getByRole('toolbar', { name: 'What can be done with n1' });
-    await expect(verbs).toBeVisible();
+    const menu = page.getByRole('toolbar', { name: 'What can be done with n1' });
+    await expect(menu).toBeVisible();
     await tap(page.locator('[data-region="statement"] [data-verb="stop"]'));
-    await expect(verbs).toHaveCount(0);
-    expect(await waiting(page)).toEqual([]);
+    await expect(menu).toHaveCount(0);
+    expect(await pendingActions(page)).toEqual([]);
 
     await tap(link);
-    expect(await waiting(page)).toEqual(['cut']);
+    expect(await pendingActions(page)).toEqual(['cut']);
     await page.locator('[data-more]').tap();
     await page.getByRole('menuitem', { name: 'Cut only' }).first().tap();
     await advanceBy(page, 1_000);
@@ -316,9 +314,7 @@ test.describe('by finger', () => {
   });
 });
 
-test('the page puts a key where it can be answered, and says at whom; what is typed goes to the member of the prompt', async ({
-  page,
-}) => {
+test('Put a key goes to a member that can answer, and the console shows which', async ({ page }) => {
   await openQuiet(page);
   await inPage(page, (run) => void run.act({ type: 'crash', member: 1 }));
   await advanceUntil(page, (run) => {

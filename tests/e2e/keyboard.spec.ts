@@ -1,4 +1,4 @@
-// The partition story by keyboard alone: no pointer is moved, nothing is clicked, the focus goes where the keys take it.
+// The partition scenario by keyboard only, without pointer events or programmatic focus.
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import {
   advanceBy,
@@ -8,22 +8,22 @@ import {
   consoleLines,
   inPage,
   leaderOf,
+  memberState,
   openPage,
   prompt,
   SECOND,
-  twin,
 } from './helpers.ts';
 
-/** Goes by Tab until the focus stands on something; it has to be seen there. */
-async function tabTo(page: Page, thing: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {
+/** Presses Tab until the element has the focus, and checks that it is in the viewport. */
+async function tabTo(page: Page, target: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {
   for (let presses = 0; presses < 80; presses++) {
-    if (await thing.evaluate((element) => element === document.activeElement)) {
-      await expect(thing).toBeInViewport();
+    if (await target.evaluate((element) => element === document.activeElement)) {
+      await expect(target).toBeInViewport();
       return;
     }
     await page.keyboard.press(key);
   }
-  throw new Error(`the keyboard does not reach ${thing}`);
+  throw new Error(`the keyboard does not reach ${target}`);
 }
 
 /** Types into whatever has the focus. */
@@ -32,15 +32,14 @@ async function enter(page: Page, line: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('the partition story by keyboard alone', async ({ page }) => {
-  test.setTimeout(90_000);
+test('the partition scenario by keyboard only', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
   const { leader, term } = await leaderOf(page);
-  const verbs = page.getByRole('toolbar', { name: 'What can be done', exact: true });
+  const toolbar = page.getByRole('toolbar', { name: 'What can be done', exact: true });
 
-  await test.step('Split, twice: the wall that the stage offers', async () => {
-    await tabTo(page, verbs.getByRole('button', { name: 'Split', exact: true }));
+  await test.step('Split, pressed twice, builds the suggested partition', async () => {
+    await tabTo(page, toolbar.getByRole('button', { name: 'Split', exact: true }));
     await page.keyboard.press('Enter');
     await page.keyboard.press('Enter');
     await advanceBy(page, 1_000);
@@ -49,7 +48,7 @@ test('the partition story by keyboard alone', async ({ page }) => {
     expect((await ofLeader.getAttribute('data-members'))?.split(' ')).toContain(String(leader));
   });
 
-  await test.step('the prompt by /, its member by the menu of its tab', async () => {
+  await test.step("/ focuses the console, and the tab's menu chooses its member", async () => {
     await page.keyboard.press('/');
     await expect(prompt(page)).toBeFocused();
     await tabTo(page, page.getByRole('button', { name: /^Asks n\d: choose another member$/ }), 'Shift+Tab');
@@ -74,17 +73,17 @@ test('the partition story by keyboard alone', async ({ page }) => {
   const second = await leaderOf(page);
   expect(second.leader).not.toBe(leader);
 
-  await test.step('heal, by its verb', async () => {
+  await test.step('the partition is healed by its button', async () => {
     await page.keyboard.press('Escape');
-    await tabTo(page, verbs.getByRole('button', { name: 'Heal the split' }), 'Shift+Tab');
+    await tabTo(page, toolbar.getByRole('button', { name: 'Heal the split' }), 'Shift+Tab');
     await page.keyboard.press('Enter');
     await advanceUntil(page, allAgree);
     await expect(page.locator('li[data-island]')).toHaveCount(0);
-    await expect(twin(page, leader)).toHaveAttribute('data-term', String(second.term));
+    await expect(memberState(page, leader)).toHaveAttribute('data-term', String(second.term));
   });
 
   const beforeStop = await inPage(page, (run) => run.live());
-  await test.step('a link by arrow keys and M: one way cut and healed, slow and as before', async () => {
+  await test.step('a link is chosen by arrow keys, cut one way, healed, slowed and reset', async () => {
     const links = page.getByRole('group', { name: 'Links between members', exact: true }).getByRole('button');
     await tabTo(page, links.and(page.locator('[tabindex="0"]')));
     await page.keyboard.press('Home');
@@ -102,34 +101,34 @@ test('the partition story by keyboard alone', async ({ page }) => {
     await page.keyboard.press('Enter');
     await advanceBy(page, 1_000);
     await expect(link).toBeFocused();
-    for (const [verb, then] of [
+    for (const [label, then] of [
       ['Slow: 200 ms', page.getByRole('button', { name: 'Link n1–n3, slow: 200 ms. Press to cut' })],
       ['As fast as before', link],
     ] as const) {
       await page.keyboard.press('m');
       await page.keyboard.press('ArrowUp');
-      await expect(page.getByRole('menuitem', { name: verb })).toBeFocused();
+      await expect(page.getByRole('menuitem', { name: label })).toBeFocused();
       await page.keyboard.press('Enter');
       await advanceBy(page, 1_000);
       await expect(then).toBeFocused();
     }
   });
 
-  await test.step('the leader, chosen by arrow keys, is paused, stopped and started by its own verbs', async () => {
+  await test.step('the leader is chosen by arrow keys, paused, stopped and started', async () => {
     const members = page.getByRole('group', { name: 'Members', exact: true }).getByRole('button');
     await tabTo(page, members.and(page.locator('[tabindex="0"]')));
     await page.keyboard.press('Home');
     for (let right = 1; right < second.leader; right++) await page.keyboard.press('ArrowRight');
-    for (const [verb, isPaused] of [
+    for (const [label, isPaused] of [
       ['Pause', true],
       ['Resume', false],
     ] as const) {
       await page.keyboard.press('Enter');
       await page.keyboard.press('ArrowDown');
-      await expect(page.getByRole('button', { name: `${verb} n${second.leader}` })).toBeFocused();
+      await expect(page.getByRole('button', { name: `${label} n${second.leader}` })).toBeFocused();
       await page.keyboard.press('Enter');
       await advanceBy(page, 1_000);
-      await expect(twin(page, second.leader)).toHaveAttribute('data-paused', String(isPaused));
+      await expect(memberState(page, second.leader)).toHaveAttribute('data-paused', String(isPaused));
     }
     await page.keyboard.press('Enter');
     await expect(page.getByRole('button', { name: `Stop n${second.leader}` })).toBeFocused();
@@ -153,14 +152,14 @@ test('the partition story by keyboard alone', async ({ page }) => {
     ).toBeFocused();
     await page.keyboard.press('Enter');
     await advanceUntil(page, allAgree);
-    await expect(twin(page, second.leader)).toHaveAttribute('data-role', 'follower');
+    await expect(memberState(page, second.leader)).toHaveAttribute('data-role', 'follower');
   });
 
-  await test.step('back by the keys of the timeline, and to live again', async () => {
+  await test.step("the timeline's keys go back, and return to live", async () => {
     const slider = page.getByRole('slider', { name: 'Timeline' });
     await tabTo(page, slider);
     while ((await inPage(page, (run) => run.playhead())) > beforeStop) await page.keyboard.press('PageUp');
-    await expect(twin(page, second.leader)).toHaveAttribute('data-health', 'up');
+    await expect(memberState(page, second.leader)).toHaveAttribute('data-health', 'up');
     await page.keyboard.press('Home');
     await expect(slider).toHaveAttribute('aria-valuenow', '0');
     await page.keyboard.press('PageDown');
@@ -171,7 +170,7 @@ test('the partition story by keyboard alone', async ({ page }) => {
     expect(await inPage(page, (run) => run.state().atLive)).toBe(true);
   });
 
-  await test.step('the prompt again: a line from the history, edited and entered', async () => {
+  await test.step('a command from the history is edited and run', async () => {
     await page.keyboard.press('/');
     await page.keyboard.press('ArrowUp');
     await expect(prompt(page)).toHaveValue('put color blue');
@@ -180,11 +179,11 @@ test('the partition story by keyboard alone', async ({ page }) => {
     await advanceUntilAnswered(page);
     await expect.poll(async () => (await consoleLines(page)).filter(({ kind }) => kind === 'stdout').at(-1)?.text).toBe('OK');
     await advanceUntil(page, allAgree);
-    await expect(twin(page, leader)).toHaveAttribute('data-value', 'green');
+    await expect(memberState(page, leader)).toHaveAttribute('data-value', 'green');
   });
 });
 
-test('Tab passes the prompt without opening the console; what is typed there opens it', async ({ page }) => {
+test('Tab passes the input line without opening the console, and typing opens it', async ({ page }) => {
   await openPage(page);
   const log = page.getByRole('log');
   await tabTo(page, prompt(page));

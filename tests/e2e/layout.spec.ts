@@ -13,7 +13,7 @@ import {
   prompt,
   runLine,
 } from './helpers.ts';
-import { coveredChoices, coveredThings, expectRoom, SMALLEST_IN_HALL, watchCanvases } from './layoutChecks.ts';
+import { coveredControls, coveredMenuItems, expectLayout, MIN_PRESENTATION_FONT_SIZE, recordCanvasFonts } from './layoutChecks.ts';
 
 /** For tests that a wider font does not affect: Chinese always uses a system font, and box widths are fixed. */
 const BUNDLED_FONTS = { tag: '@bundled-fonts' };
@@ -54,12 +54,12 @@ async function expectLayoutAtSizes(page: Page, sizes: readonly Size[], smallest?
 async function expectLayoutAt(page: Page, size: Size, smallest?: number): Promise<void> {
   await page.setViewportSize(size);
   await settle(page);
-  await expectRoom(page, size, smallest);
+  await expectLayout(page, size, smallest);
   if (size.width > 719) return;
   for (const tab of ['log', 'time', 'stage']) {
     await page.locator(`[role="tab"][data-tab="${tab}"]`).click();
     await settle(page);
-    await expectRoom(page, size, smallest);
+    await expectLayout(page, size, smallest);
   }
 }
 
@@ -71,7 +71,7 @@ async function settle(page: Page): Promise<void> {
 }
 
 test('with and without a partition', async ({ page }) => {
-  await watchCanvases(page);
+  await recordCanvasFonts(page);
   await openPage(page);
   await expect(page.locator('[data-stage-member]')).toHaveCount(5);
   await expectLayoutAtSizes(page, SIZES);
@@ -111,13 +111,13 @@ for (const count of ['Seven', 'Nine']) {
 
 test('in presentation mode', async ({ page }) => {
   const sizes = SIZES.filter(({ width }) => width > 719);
-  await watchCanvases(page);
+  await recordCanvasFonts(page);
   await openPage(page, { hall: true });
   await expect(page.locator('html')).toHaveAttribute('data-mode', 'projector');
-  await expectLayoutAtSizes(page, sizes, SMALLEST_IN_HALL);
+  await expectLayoutAtSizes(page, sizes, MIN_PRESENTATION_FONT_SIZE);
   await partitionAndElect(page);
   await closeToast(page);
-  await expectLayoutAtSizes(page, sizes, SMALLEST_IN_HALL);
+  await expectLayoutAtSizes(page, sizes, MIN_PRESENTATION_FONT_SIZE);
 });
 
 /** A desktop, presentation mode, phones in portrait and landscape, and 1280×720 at 200 % zoom. */
@@ -142,7 +142,7 @@ test('nothing covers a member, a link or the input line, in any scene and window
     for (const size of WINDOWS) {
       await page.setViewportSize(size);
       if (size.hall) await togglePresentation();
-      await expect.poll(() => coveredThings(page), `${scene}, ${size.width}×${size.height}`).toEqual([]);
+      await expect.poll(() => coveredControls(page), `${scene}, ${size.width}×${size.height}`).toEqual([]);
       if (size.hall) await togglePresentation();
     }
     await page.setViewportSize({ width: 1280, height: 720 });
@@ -153,13 +153,13 @@ test('nothing covers a member, a link or the input line, in any scene and window
     await page.setViewportSize(size);
     // On a phone the console sheet covers the top bar and the headline, but not the cluster.
     const covered = async () =>
-      (await coveredThings(page)).filter((what) => /^(?:n\d|link .*|the cluster is not there)$/.test(what));
+      (await coveredControls(page)).filter((what) => /^(?:n\d|link .*|the cluster is not there)$/.test(what));
     await expect.poll(covered, `typing, ${size.width}×${size.height}`).toEqual([]);
     await expect(prompt(page)).toBeInViewport({ ratio: 1 });
   }
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.locator('[data-stage-member="3"]').click();
-  await expect.poll(() => coveredChoices(page), 'a menu beside the open console').toEqual([]);
+  await expect.poll(() => coveredMenuItems(page), 'a menu beside the open console').toEqual([]);
   await page.keyboard.press('Escape');
   await prompt(page).focus();
   await prompt(page).press('Escape');
@@ -216,16 +216,16 @@ test(
     await expect(edge('column')).toHaveAttribute('aria-valuenow', '384');
     await drag('column', { x: -100, y: 0 });
     await expect(edge('column')).toHaveAttribute('aria-valuenow', '484');
-    await expectRoom(page, size);
+    await expectLayout(page, size);
     await edge('column').press('ArrowRight');
     await expect(edge('column')).toHaveAttribute('aria-valuenow', '468');
     await edge('column').press('Home');
     await expect(edge('column')).toHaveAttribute('aria-valuenow', '320');
-    await expectRoom(page, size);
+    await expectLayout(page, size);
     // The stage keeps half of the window.
     await edge('column').press('End');
     await expect(edge('column')).toHaveAttribute('aria-valuenow', '640');
-    await expectRoom(page, size);
+    await expectLayout(page, size);
 
     await page.keyboard.press('1');
     await expect(edge('panels')).toHaveAttribute('aria-valuenow', '516');
@@ -306,7 +306,7 @@ for (const size of [
         await expect(page.locator(`[data-stage-member="${member}"]`)).toContainText(termLabel);
       await expect(page.locator(`[data-stage-member="${leader}"]`)).toContainText(language === 'en' ? 'leader' : 'Leader');
       await expect(page.locator('[data-stage-member="6"]')).toContainText('learner');
-      await expectRoom(page, size, size.hall ? SMALLEST_IN_HALL : undefined);
+      await expectLayout(page, size, size.hall ? MIN_PRESENTATION_FONT_SIZE : undefined);
     });
   }
 }
@@ -327,5 +327,5 @@ test('pending actions do not change the size of the stage', BUNDLED_FONTS, async
     expect(await height()).toBe(before);
   }
   await closeToast(page);
-  await expectRoom(page, { width: 1280, height: 720 });
+  await expectLayout(page, { width: 1280, height: 720 });
 });

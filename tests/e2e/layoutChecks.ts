@@ -1,13 +1,13 @@
-/** Whether everything on the page has room, by looking at it. */
+/** Layout checks on the rendered page: overlaps, clipping, minimum font sizes and covered controls. */
 import { expect, type Page } from '@playwright/test';
 
-/** px that two things may share before they overlap: lines of text have air above and below their letters. */
-const AIR = 3;
-/** px by which a corner of a line of text may reach into the ring round a member. */
-const RING = 0;
-/** px; the smallest text, and in a hall. */
-const SMALLEST = 12;
-export const SMALLEST_IN_HALL = 16;
+/** Allowed overlap, px: a line of text has space above and below its glyphs. */
+const TOLERANCE = 3;
+/** How far a corner of a text may reach into a member's ring, px. */
+const RING_TOLERANCE = 0;
+/** The minimum font size in px, normally and in presentation mode. */
+const MIN_FONT_SIZE = 12;
+export const MIN_PRESENTATION_FONT_SIZE = 16;
 
 interface Box {
   readonly what: string;
@@ -24,18 +24,18 @@ interface Disc {
   readonly radius: number;
 }
 
-interface Seen {
+interface Measurements {
   readonly regions: readonly Box[];
-  /** Buttons and members: whatever can be pressed. */
+  /** Buttons, inputs and sliders. */
   readonly targets: readonly Box[];
   readonly texts: readonly Box[];
-  /** Entries in the members' own little logs. */
+  /** Entries of the small logs beside the members. */
   readonly cells: readonly Box[];
-  /** The dots of those who collect votes. */
+  /** The vote dots of candidates. */
   readonly tallies: readonly Box[];
   /** Members with the rings around them. */
   readonly discs: readonly Disc[];
-  /** What an ancestor cuts off, or the window. */
+  /** Texts that an ancestor or the window clips. */
   readonly clipped: readonly string[];
   readonly small: readonly string[];
   readonly scrolls: readonly string[];
@@ -48,8 +48,8 @@ declare global {
   }
 }
 
-/** Remembers what canvases write. */
-export async function watchCanvases(page: Page): Promise<void> {
+/** Records the font sizes of text drawn on canvases. */
+export async function recordCanvasFonts(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const fonts = new Map<number, string>();
     window.drawnFonts = fonts;
@@ -62,11 +62,11 @@ export async function watchCanvases(page: Page): Promise<void> {
   });
 }
 
-function lookAround(page: Page, smallest: number): Promise<Seen> {
+function measure(page: Page, minFontSize: number): Promise<Measurements> {
   return page.evaluate(
-    ({ smallest }) => {
+    ({ smallest: minFontSize }) => {
       const boxOf = (what: string, { x, y, width, height }: DOMRect) => ({ what, x, y, width, height });
-      const isSeen = (element: Element) => {
+      const isVisible = (element: Element) => {
         if (element.closest('.visually-hidden, dialog:not([open])') !== null) return false;
         for (let each: Element | null = element; each !== null; each = each.parentElement) {
           const style = getComputedStyle(each);
@@ -77,21 +77,21 @@ function lookAround(page: Page, smallest: number): Promise<Seen> {
       const root = document.getElementById('root');
       if (root === null) throw new Error('there is no page');
       const regions = [...root.querySelectorAll('[data-region]')]
-        .filter(isSeen)
+        .filter(isVisible)
         .map((element) => boxOf(element.getAttribute('data-region') ?? '', element.getBoundingClientRect()));
       const targets = [...root.querySelectorAll('button, input, [role="slider"], [data-wall] [role="button"]')]
-        .filter(isSeen)
+        .filter(isVisible)
         .map((element) => boxOf(element.getAttribute('aria-label') ?? element.textContent ?? '', element.getBoundingClientRect()));
 
       const marks = (what: string, selector: string) =>
         [...root.querySelectorAll(`[data-stage-member] ${selector}`)]
-          .filter(isSeen)
+          .filter(isVisible)
           .map((element, i) => boxOf(`${what} ${i}`, element.getBoundingClientRect()));
       const cells = marks('entry', 'g[data-fill]');
-      // They hang on a ring that has no other around it.
+      // They are drawn on the outermost ring.
       const tallies = marks('votes', 'g[data-tally]');
       // The first circle keeps links away from the outermost ring, by six units.
-      const discs = [...root.querySelectorAll('[data-stage-member]')].filter(isSeen).flatMap((element) => {
+      const discs = [...root.querySelectorAll('[data-stage-member]')].filter(isVisible).flatMap((element) => {
         const circle = element.querySelector('circle')?.getBoundingClientRect();
         if (circle === undefined) return [];
         const what = `n${element.getAttribute('data-stage-member')}`;
@@ -105,20 +105,20 @@ function lookAround(page: Page, smallest: number): Promise<Seen> {
       for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
         const text = node.textContent?.trim() ?? '';
         const element = node.parentElement;
-        if (text === '' || element === null || !isSeen(element)) continue;
+        if (text === '' || element === null || !isVisible(element)) continue;
         const range = document.createRange();
         range.selectNodeContents(node);
         const style = getComputedStyle(element);
         const scale = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : 1;
         const size = Number.parseFloat(style.fontSize) * scale;
-        if (size < smallest - 0.05) small.push(`${text}: ${size} px`);
+        if (size < minFontSize - 0.05) small.push(`${text}: ${size} px`);
         for (const rect of range.getClientRects()) {
           let visible = { left: rect.left, top: rect.top, right: rect.right, bottom: rect.bottom };
           let mayScroll = false;
-          let endsInDots = false;
+          let hasEllipsis = false;
           for (let each: Element | null = element; each !== null && each !== root; each = each.parentElement) {
             const around = getComputedStyle(each);
-            if (around.textOverflow === 'ellipsis') endsInDots = true;
+            if (around.textOverflow === 'ellipsis') hasEllipsis = true;
             if (around.overflowX === 'visible' && around.overflowY === 'visible') continue;
             if (each instanceof SVGElement && !(each instanceof SVGSVGElement)) continue;
             if (around.overflowX === 'auto' || around.overflowY === 'auto' || around.overflowY === 'scroll') mayScroll = true;
@@ -137,7 +137,7 @@ function lookAround(page: Page, smallest: number): Promise<Seen> {
             bottom: Math.min(innerHeight, visible.bottom),
           };
           const lost = { x: rect.width - (visible.right - visible.left), y: rect.height - (visible.bottom - visible.top) };
-          if (!mayScroll && !endsInDots && (lost.x > 1 || lost.y > 4))
+          if (!mayScroll && !hasEllipsis && (lost.x > 1 || lost.y > 4))
             clipped.push(`${text}: ${lost.x.toFixed(1)} × ${lost.y.toFixed(1)} px`);
           if (visible.right > visible.left && visible.bottom > visible.top)
             texts.push({
@@ -149,30 +149,33 @@ function lookAround(page: Page, smallest: number): Promise<Seen> {
             });
         }
       }
-      for (const [size, text] of window.drawnFonts ?? []) if (size < smallest - 0.05) small.push(`${text} on a canvas: ${size} px`);
+      for (const [size, text] of window.drawnFonts ?? [])
+        if (size < minFontSize - 0.05) small.push(`${text} on a canvas: ${size} px`);
       const { scrollWidth, scrollHeight } = document.documentElement;
       const scrolls: string[] = [];
       if (scrollWidth > innerWidth) scrolls.push(`${scrollWidth} px wide`);
       if (scrollHeight > innerHeight) scrolls.push(`${scrollHeight} px high`);
       return { regions, targets, texts, cells, tallies, discs, clipped, small, scrolls };
     },
-    { smallest },
+    { smallest: minFontSize },
   );
 }
 
 /** Pairs that share more than `air` in both directions. */
-function overlaps(boxes: readonly Box[], air: number): string[] {
+function overlaps(boxes: readonly Box[], tolerance: number): string[] {
   return boxes.flatMap((a, i) =>
     boxes.slice(i + 1).flatMap((b) => {
       const width = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
       const height = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y);
-      return width > air && height > air ? [`${a.what} and ${b.what} share ${width.toFixed(1)} × ${height.toFixed(1)} px`] : [];
+      return width > tolerance && height > tolerance
+        ? [`${a.what} and ${b.what} share ${width.toFixed(1)} × ${height.toFixed(1)} px`]
+        : [];
     }),
   );
 }
 
-/** What lies on a member without being written in its middle. */
-function onDiscs(discs: readonly Disc[], boxes: readonly Box[], air: number): string[] {
+/** Boxes that overlap a member, other than the label in its centre. */
+function onDiscs(discs: readonly Disc[], boxes: readonly Box[], tolerance: number): string[] {
   return discs.flatMap((disc) =>
     boxes.flatMap((box) => {
       const middle = Math.hypot(box.x + box.width / 2 - disc.x, box.y + box.height / 2 - disc.y);
@@ -181,7 +184,7 @@ function onDiscs(discs: readonly Disc[], boxes: readonly Box[], air: number): st
         Math.max(box.x - disc.x, 0, disc.x - box.x - box.width),
         Math.max(box.y - disc.y, 0, disc.y - box.y - box.height),
       );
-      return nearest < disc.radius - air ? [`${box.what} lies ${(disc.radius - nearest).toFixed(1)} px on ${disc.what}`] : [];
+      return nearest < disc.radius - tolerance ? [`${box.what} lies ${(disc.radius - nearest).toFixed(1)} px on ${disc.what}`] : [];
     }),
   );
 }
@@ -192,51 +195,51 @@ function outside(boxes: readonly Box[], size: { readonly width: number; readonly
     .map(({ what }) => what);
 }
 
-/** What lacks room, by what ought to be. */
-function lacksOf(
-  seen: Seen,
+/** The violations of each layout rule. */
+function violationsOf(
+  measured: Measurements,
   size: { readonly width: number; readonly height: number },
 ): Readonly<Record<string, readonly string[]>> {
   return {
-    'the page does not scroll': seen.scrolls,
-    'regions are inside the window': outside(seen.regions, size),
-    'regions stand side by side': overlaps(seen.regions, 1),
-    'what can be pressed stands side by side': overlaps(seen.targets, 1),
-    'no text stands on another, or on an entry': overlaps([...seen.texts, ...seen.cells, ...seen.tallies], AIR),
-    'labels stand beside their members': onDiscs(seen.discs, [...seen.texts, ...seen.cells], RING),
-    'no text is cut off': seen.clipped,
-    'every text can be read': seen.small,
+    'the page does not scroll': measured.scrolls,
+    'regions are inside the window': outside(measured.regions, size),
+    'regions do not overlap': overlaps(measured.regions, 1),
+    'controls do not overlap': overlaps(measured.targets, 1),
+    'texts and entries do not overlap': overlaps([...measured.texts, ...measured.cells, ...measured.tallies], TOLERANCE),
+    'labels do not overlap members': onDiscs(measured.discs, [...measured.texts, ...measured.cells], RING_TOLERANCE),
+    'no text is clipped': measured.clipped,
+    'no text is too small': measured.small,
   };
 }
 
-export async function expectRoom(
+export async function expectLayout(
   page: Page,
   size: { readonly width: number; readonly height: number },
-  smallest = SMALLEST,
+  minFontSize = MIN_FONT_SIZE,
 ): Promise<void> {
-  let lacks: ReturnType<typeof lacksOf> = {};
+  let violations: ReturnType<typeof violationsOf> = {};
   let before: string;
   do {
-    before = JSON.stringify(lacks);
+    before = JSON.stringify(violations);
     await page.evaluate(() => Promise.allSettled(document.getAnimations().map((animation) => animation.finished)));
-    const seen = await lookAround(page, smallest);
-    expect(seen.texts.length, 'there is something to look at').toBeGreaterThan(12);
-    lacks = lacksOf(seen, size);
-    // What still moves into its place has another room the next time.
-  } while (Object.values(lacks).some((each) => each.length > 0) && JSON.stringify(lacks) !== before);
-  for (const [ought, lack] of Object.entries(lacks)) expect.soft(lack, ought).toEqual([]);
+    const measured = await measure(page, minFontSize);
+    expect(measured.texts.length, 'the page has content').toBeGreaterThan(12);
+    violations = violationsOf(measured, size);
+    // Measure again while the violations change: something is still moving.
+  } while (Object.values(violations).some((each) => each.length > 0) && JSON.stringify(violations) !== before);
+  for (const [rule, found] of Object.entries(violations)) expect.soft(found, rule).toEqual([]);
 }
 
 /**
- * Members, links, buttons and the line to type in that something covers: whoever aims at their middle hits it. Links cross each other, and
- * the nearest is hit: one place where that is the link itself is enough.
+ * Members, links, buttons and inputs that a click at their centre would miss. Links cross each other, so one free point on a link is
+ * enough.
  */
-export function coveredThings(page: Page): Promise<string[]> {
+export function coveredControls(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const covered: string[] = [];
-    const isHit = (thing: Element, x: number, y: number) => {
+    const isHit = (element: Element, x: number, y: number) => {
       const hit = document.elementFromPoint(x, y);
-      return hit !== null && (thing === hit || thing.contains(hit));
+      return hit !== null && (element === hit || element.contains(hit));
     };
     const members = document.querySelectorAll('[data-stage-member]');
     if (members.length === 0) covered.push('the cluster is not there');
@@ -267,20 +270,20 @@ export function coveredThings(page: Page): Promise<string[]> {
         lines.every((other) => other.name === name || other.points.every((point) => Math.hypot(point.x - x, point.y - y) > 4));
       if (!points.some(isFree)) covered.push(`link ${name}`);
     }
-    for (const thing of document.querySelectorAll('#root :is(button, input)')) {
-      const box = thing.getBoundingClientRect();
-      // What scrolls sideways is reached by scrolling.
-      const mayScroll = thing.closest('[role="toolbar"], [role="log"]') !== null;
-      if (mayScroll || !thing.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
-      if (!isHit(thing, box.x + box.width / 2, box.y + box.height / 2))
-        covered.push(thing.getAttribute('aria-label') ?? thing.textContent ?? '');
+    for (const element of document.querySelectorAll('#root :is(button, input)')) {
+      const box = element.getBoundingClientRect();
+      // Controls in a scrolling container are reached by scrolling.
+      const mayScroll = element.closest('[role="toolbar"], [role="log"]') !== null;
+      if (mayScroll || !element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
+      if (!isHit(element, box.x + box.width / 2, box.y + box.height / 2))
+        covered.push(element.getAttribute('aria-label') ?? element.textContent ?? '');
     }
     return covered;
   });
 }
 
-/** Choices of an open menu that are outside the window, or under something. */
-export function coveredChoices(page: Page): Promise<string[]> {
+/** Items of an open menu that are outside the window or covered. */
+export function coveredMenuItems(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const choices = [...document.querySelectorAll('[role="menu"] button, [data-region="stage"] [role="toolbar"] button')];
     if (choices.length === 0) return ['no menu is open'];

@@ -1,6 +1,6 @@
 /**
- * Lessons as people go through them: by pointer with a way of their own in between, by keyboard alone, on a phone, and by what a screen reader
- * is told, with a reload in the middle. What they teach is tested without a browser.
+ * The lesson player by pointer, by keyboard with a reload, on a phone, and through the accessibility tree. The lessons' content is
+ * tested without a browser.
  */
 import { expect, type Page, test } from '@playwright/test';
 import { inPage, openPlainly, ready } from './helpers.ts';
@@ -8,22 +8,20 @@ import { inPage, openPlainly, ready } from './helpers.ts';
 const next = (page: Page) => page.getByRole('button', { name: /^(Next|Skip)$/ });
 const answers = (page: Page) => page.getByRole('group', { name: 'Answers' });
 const heading = (page: Page, name: string | RegExp) => page.getByRole('heading', { name });
-const runs = (page: Page) => inPage(page, (run) => run.state().playing);
+const isPlaying = (page: Page) => inPage(page, (run) => run.state().playing);
 
-/** Time is on its way: it need not be waited for. */
+/** Skips the playback that has just started. */
 async function skip(page: Page): Promise<void> {
-  await expect.poll(() => runs(page)).toBe(true);
+  await expect.poll(() => isPlaying(page)).toBe(true);
   await next(page).click();
 }
 
-test('a lesson by pointer: locked, seen, explained; what is done on the way is a branch, and the lesson goes on where it was', async ({
-  page,
-}) => {
+test('a lesson by pointer: answer, playback, explanation, a detour on a branch, and the challenge', async ({ page }) => {
   await openPlainly(page);
   await page.getByRole('button', { name: 'Lessons' }).click();
   await page.getByRole('button', { name: /The leader stops/ }).click();
   await expect(heading(page, /How long will there be no leader/)).toBeVisible();
-  // What the page explains would be the answer, and nobody is carried past the question.
+  // The explanation would give the answer away, and the question cannot be skipped.
   await expect(page.locator('[data-region="needed"] > *').first()).toBeHidden();
   await expect(next(page)).toBeDisabled();
   const before = await inPage(page, (run) => run.live());
@@ -55,10 +53,10 @@ test('a lesson by pointer: locked, seen, explained; what is done on the way is a
   await expect(heading(page, /n1 does not take over again/)).toBeVisible();
   await next(page).click();
 
-  // On a cluster of one's own.
+  // The challenge, on a cluster of its own.
   await page.getByRole('button', { name: 'Try it' }).click();
   await expect(page.getByRole('region', { name: 'Lesson 3: The leader stops' })).toHaveAttribute('data-where', 'challenge');
-  // A try that misses it is told what it was not to do, and there is a way to begin again.
+  // A failed attempt gets a hint, and can be restarted.
   await page.getByRole('button', { name: 'Stop leader' }).click();
   await expect(page.getByText('a leader can hand over by itself')).toBeVisible();
   await page.getByRole('button', { name: 'Begin again' }).click();
@@ -69,7 +67,7 @@ test('a lesson by pointer: locked, seen, explained; what is done on the way is a
   await expect(page.getByRole('button', { name: /^Next: / })).toBeVisible();
 });
 
-test('a lesson by keyboard alone, with a reload in the middle', async ({ page }) => {
+test('a lesson by keyboard only, with a reload in the middle', async ({ page }) => {
   await openPlainly(page);
   const focus = (name: string | RegExp) => expect(page.getByRole('button', { name }).and(page.locator(':focus'))).toBeVisible();
   const tabTo = async (name: string | RegExp) => {
@@ -84,21 +82,21 @@ test('a lesson by keyboard alone, with a reload in the middle', async ({ page })
   await page.keyboard.press('Enter');
   const question = page.locator('[data-marked="question"]').getByRole('heading');
   await expect(question).toBeVisible();
-  // The way on leads to the answers.
+  // At a question, the key for the next step focuses the answers.
   await page.keyboard.press('ArrowRight');
   await focus(/^A /);
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await expect.poll(() => runs(page)).toBe(true);
+  await expect.poll(() => isPlaying(page)).toBe(true);
   await page.keyboard.press('ArrowRight');
   await expect(page.locator('li[data-verdict="right"]')).toBeVisible();
   await page.keyboard.press('ArrowRight');
-  const said = await page.locator('[data-marked="caption"]').getByRole('heading').innerText();
+  const caption = await page.locator('[data-marked="caption"]').getByRole('heading').innerText();
   const at = await inPage(page, (run) => run.playhead());
 
   await page.reload();
   await ready(page);
-  await expect(heading(page, said)).toBeVisible();
+  await expect(heading(page, caption)).toBeVisible();
   expect(await inPage(page, (run) => run.playhead())).toBe(at);
   await expect(page.locator('[data-lesson][data-where="step"]')).toBeVisible();
   await page.keyboard.press('ArrowLeft');
@@ -106,7 +104,7 @@ test('a lesson by keyboard alone, with a reload in the middle', async ({ page })
   await expect(question).toBeVisible();
   expect(await inPage(page, (run) => run.playhead())).toBeLessThan(at);
 
-  // Whoever asks for another run in this tab has it, by its seed or by a link, and a way back.
+  // A seed or a link in this tab opens that run, with a button that returns to the lesson.
   await page.goto('./?seed=3');
   const back = page.getByRole('button', { name: 'Back to the lesson' });
   await expect(back).toBeVisible();
@@ -121,7 +119,7 @@ test('a lesson by keyboard alone, with a reload in the middle', async ({ page })
   await expect(question).toBeVisible();
 });
 
-test('a lesson on a phone, in Chinese: one question at a time, nothing beyond the edge', async ({ browser }) => {
+test('a lesson on a phone, in Chinese, fits the screen', async ({ browser }) => {
   const context = await browser.newContext({
     viewport: { width: 390, height: 844 },
     hasTouch: true,
@@ -133,27 +131,27 @@ test('a lesson on a phone, in Chinese: one question at a time, nothing beyond th
   await ready(page);
   await page.getByRole('button', { name: '课程' }).tap();
   await page.getByRole('button', { name: /一次写入，两个阶段/ }).tap();
-  const on = page.getByRole('button', { name: /^(下一步|跳过)$/ });
+  const nextButton = page.getByRole('button', { name: /^(下一步|跳过)$/ });
   await expect(heading(page, /等写入安全了/)).toBeInViewport({ ratio: 1 });
-  await on.tap();
+  await nextButton.tap();
   const choices = page.getByRole('group', { name: '答案' }).getByRole('button');
   await expect(choices).toHaveCount(4);
-  for (const target of [...(await choices.all()), on]) {
+  for (const target of [...(await choices.all()), nextButton]) {
     const box = await target.boundingBox();
     expect(box?.height).toBeGreaterThanOrEqual(44);
     expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(390);
   }
   await choices.first().tap();
-  await expect.poll(() => runs(page)).toBe(true);
-  await on.tap();
+  await expect.poll(() => isPlaying(page)).toBe(true);
+  await nextButton.tap();
   await expect(page.locator('li[data-verdict="right"]')).toBeInViewport({ ratio: 1 });
-  await on.click(); // so soon a tap would be the second of two
+  await nextButton.click(); // a tap this soon would count as a double tap
   await expect(heading(page, /第一阶段/)).toBeInViewport({ ratio: 1 });
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   await context.close();
 });
 
-test('a lesson through the accessibility tree: what it is, where one is, what is said', async ({ page }) => {
+test('a lesson exposes its name, progress and text to screen readers', async ({ page }) => {
   await openPlainly(page);
   await page.keyboard.press('1');
   const keys = page.locator('[data-region="panel"][data-panel="keys"]');
@@ -165,7 +163,7 @@ test('a lesson through the accessibility tree: what it is, where one is, what is
   await expect(keys).toHaveCount(0);
   await expect(lesson.locator('[aria-live]')).toHaveText(/^You are the client/);
   await next(page).click();
-  // Whoever does not see the page is told the answers with the question.
+  // The answers are announced with the question.
   await expect(lesson.locator('[aria-live]')).toHaveText(/When will the client see OK\? A: .* B: .* C: .* D: /);
   await answers(page)
     .getByRole('button', { name: /As soon as n1 has it/ })
@@ -175,12 +173,12 @@ test('a lesson through the accessibility tree: what it is, where one is, what is
     /^Not quite\. One copy of three may be lost with n1.* n1 and n2 are two of three/,
   );
   await expect(lesson.getByRole('img', { name: 'Step 3 of 6' })).toBeVisible();
-  // The line to what is spoken of says nothing.
+  // The line that points at a region is decorative.
   await next(page).click();
   await expect(page.locator('[data-speaks-of="log"]')).toHaveAttribute('aria-hidden', 'true');
   await lesson.getByRole('button', { name: 'Leave the lesson' }).click();
   await expect(lesson).toBeHidden();
-  // What was on the page before is back.
+  // The previous run and panel are back.
   await expect.poll(() => inPage(page, (run) => run.scenario.members)).toBe(5);
   await expect(keys).toBeVisible();
 });

@@ -1,9 +1,9 @@
-/** The page over a real cluster, played by our own: members, prompt, the switch that allows to write, and a deletion that asks first. */
+/** The live page, connected to our own server in place of a real cluster: members, console, the write switch and bulk deletes. */
 import { expect, test } from '@playwright/test';
 import { startLive } from '../../src/cli/live/server.ts';
 import { startServer } from '../../src/cli/serve/server.ts';
 
-test('a real cluster is seen, and written to once that is allowed', async ({ page }) => {
+test('the live page shows a cluster, and writes to it only when allowed', async ({ page }) => {
   const server = await startServer({ members: 3, port: 0, seed: 1 });
   const live = await startLive({ endpoints: server.endpoints, security: undefined, login: undefined }, { root: 'dist' });
   try {

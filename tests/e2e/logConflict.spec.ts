@@ -1,4 +1,4 @@
-// The sentence that decides is read whole: what becomes of the entry that loses, where two stand at one index.
+// The explanation of a log conflict (two entries at one index) is shown in full, in both languages.
 import { expect, test } from '@playwright/test';
 import { advanceBy, advanceUntil, inPage, openPage } from './helpers.ts';
 
@@ -7,7 +7,9 @@ for (const { width, height, hall } of [
   { width: 1280, height: 720, hall: false },
 ]) {
   for (const language of ['en', 'zh'] as const) {
-    test(`${width}×${height}${hall ? ' in a hall' : ''}, ${language}`, async ({ page }) => {
+    test(`the explanation of a conflict fits, ${width}×${height}${hall ? ' in presentation mode' : ''}, ${language}`, async ({
+      page,
+    }) => {
       await page.setViewportSize({ width, height });
       await openPage(page, { seed: 7, hall, language });
       await advanceBy(page, 350_000);
@@ -24,7 +26,7 @@ for (const { width, height, hall } of [
       await expect(needed).toHaveAttribute('data-needed', 'twice');
       await expect(needed.locator('li')).toHaveCount(2);
       expect(await needed.evaluate((region) => region.scrollHeight - region.clientHeight)).toBeLessThanOrEqual(0);
-      // The legend gives way by whole lines, and what fills mean stays.
+      // The legend drops whole lines to make space, and keeps the line that explains the fills.
       const lines = await page.locator('[data-region="legend"]').evaluate((legend) => {
         const frame = legend.getBoundingClientRect();
         return [...legend.querySelectorAll('p')].map((line) => {

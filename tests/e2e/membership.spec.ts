@@ -1,5 +1,4 @@
-// A cluster changes its members while it runs: by the page's verbs, and by etcdctl in the prompt. Everything is seen on the stage and in
-// the log; time is virtual.
+// Membership changes through the member menus and through etcdctl, as shown on the stage and in the log.
 import { expect, type Page, test } from '@playwright/test';
 import {
   advanceBy,
@@ -8,6 +7,7 @@ import {
   consoleLines,
   inPage,
   leaderOf,
+  memberState,
   memberWorkers,
   openPage,
   pause,
@@ -16,25 +16,24 @@ import {
   SECOND,
   sessionTab,
   stageMember,
-  twin,
   typeLine,
 } from './helpers.ts';
 
-/** etcd lets nobody join before its members have been connected for five seconds (strict-reconfig-check). */
+/** etcd adds no member until the existing ones have been connected for five seconds (strict-reconfig-check). */
 const HEALTHY = 5 * SECOND;
 
-/** A verb of a member, by its popover. */
-async function press(page: Page, member: number, verb: string): Promise<void> {
+/** Presses a button in a member's menu. */
+async function pressInMenu(page: Page, member: number, label: string): Promise<void> {
   await stageMember(page, member).click();
   await page
     .getByRole('toolbar', { name: new RegExp(`n${member}`) })
-    .getByRole('button', { name: verb })
+    .getByRole('button', { name: label })
     .click();
 }
 
 /** The last line that etcdctl printed. */
 async function lastPrinted(page: Page): Promise<string | undefined> {
-  await prompt(page).focus(); // unfolds it
+  await prompt(page).focus(); // expands the console
   await expect(page.getByRole('log')).toBeVisible();
   const text = (await consoleLines(page)).filter(({ kind }) => kind === 'stdout').at(-1)?.text;
   await prompt(page).press('Escape');
@@ -46,11 +45,11 @@ function row(page: Page, member: number) {
   return page.locator(`tr[data-member-row="${member}"]`);
 }
 
-test('by the verbs: a learner joins, catches up, is promoted; the leader hands over; a member is removed', async ({ page }) => {
+test('by menu: a learner joins, catches up and is promoted; leadership is transferred; a member is removed', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
   const { leader, term } = await leaderOf(page);
-  // Too early: what was said to be done is said to be refused.
+  // Too early, so etcd rejects it.
   await stageMember(page, leader).click();
   const add = page.getByRole('toolbar').getByRole('button', { name: 'Add a learner' });
   await expect(add).toContainText('etcd takes it from 00:05.');
@@ -58,7 +57,7 @@ test('by the verbs: a learner joins, catches up, is promoted; the leader hands o
   await advanceBy(page, SECOND / 4);
   const refusal = page.getByText('Refused: etcdserver: unhealthy cluster. Ask again at 00:05.');
   await expect(refusal).toBeVisible();
-  expect(await refusal.evaluate((text) => text.scrollHeight - text.clientHeight), 'it is read to its end').toBeLessThanOrEqual(1);
+  expect(await refusal.evaluate((text) => text.scrollHeight - text.clientHeight), 'it is not clipped').toBeLessThanOrEqual(1);
   await advanceBy(page, HEALTHY);
   await stageMember(page, leader).click();
   await expect(add).toHaveText('Add a learner');
@@ -68,50 +67,50 @@ test('by the verbs: a learner joins, catches up, is promoted; the leader hands o
   await expect(page.getByRole('log')).toBeHidden();
   await expect.poll(() => memberWorkers(page)).toBe(5);
 
-  await press(page, leader, 'Add a learner');
-  // Until its machine is switched on it has not started, wherever that is said.
+  await pressInMenu(page, leader, 'Add a learner');
+  // Until its process starts, the timeline and the console's menu both show it as not started.
   await advanceUntil(page, (run) => run.frame().members[5]?.isLearner === true, { stride: 1_000 });
   await expect(page.locator('[data-twin="lanes"] [data-member="n6"]')).toHaveText('n6: not started, term 0');
   await page.getByRole('button', { name: /^Asks n\d: choose another member$/ }).click();
   await expect(page.getByRole('menuitemradio', { name: /^n6/ })).toHaveText('n6not started');
   await page.keyboard.press('Escape');
   await advanceUntil(page, (run) => run.frame().members[5]?.isLearner === true && run.frame().members[5]?.health === 'up');
-  await expect(twin(page, 6)).toHaveAttribute('data-standing', 'learner');
+  await expect(memberState(page, 6)).toHaveAttribute('data-standing', 'learner');
   await expect(stageMember(page, 6)).toHaveAttribute('data-standing', 'learner');
   await expect(row(page, 6)).toHaveAttribute('data-standing', 'learner');
   await expect.poll(() => memberWorkers(page)).toBe(6);
-  // It counts for nothing: of five voters three are needed, as before.
+  // A learner does not change the quorum.
   expect(await inPage(page, (run) => run.frame().quorum)).toBe(3);
   await advanceUntil(page, (run) => run.frame().members[5]?.appliedIndex === run.frame().flag);
   await advanceUntilAnswered(page);
   expect(await lastPrinted(page)).toContain('ETCD_INITIAL_CLUSTER_STATE="existing"');
 
-  // The prompt follows the learner, which takes no such request: the verb asks somebody else.
+  // The console is connected to the learner, which rejects this request, so the menu sends it to another member.
   await stageMember(page, 6).click();
   await expect(page.getByRole('toolbar').getByRole('button', { name: 'Put here' })).toContainText('a learner takes no writes');
   await page.keyboard.press('Escape');
-  await press(page, 6, 'Follow in the prompt');
-  await press(page, 6, 'Promote to voter');
+  await pressInMenu(page, 6, 'Follow in the prompt');
+  await pressInMenu(page, 6, 'Promote to voter');
   await advanceUntil(page, (run) => run.frame().members[5]?.isVoter === true);
-  await expect(twin(page, 6)).toHaveAttribute('data-standing', 'voter');
+  await expect(memberState(page, 6)).toHaveAttribute('data-standing', 'voter');
   await expect(row(page, 6)).toHaveAttribute('data-standing', 'voter');
   expect(await inPage(page, (run) => run.frame().quorum)).toBe(4);
   await expect(page.getByRole('button', { name: 'Cluster: Six members' })).toBeVisible();
   await advanceUntilAnswered(page);
   expect(await lastPrinted(page)).toMatch(/^Member +[0-9a-f]+ promoted in cluster +[0-9a-f]+$/);
 
-  await press(page, 6, 'Make it the leader');
+  await pressInMenu(page, 6, 'Make it the leader');
   await advanceUntil(page, (run) => run.frame().members[5]?.role === 'leader', { within: SECOND });
-  await expect(twin(page, 6)).toHaveAttribute('data-role', 'leader');
-  await expect(twin(page, 6)).toHaveAttribute('data-term', String(term + 1));
+  await expect(memberState(page, 6)).toHaveAttribute('data-role', 'leader');
+  await expect(memberState(page, 6)).toHaveAttribute('data-term', String(term + 1));
   await advanceUntilAnswered(page);
   expect(await lastPrinted(page)).toMatch(/^Leadership transferred from [0-9a-f]+ to [0-9a-f]+$/);
 
   const removed = leader;
-  await press(page, removed, 'Remove from cluster');
+  await pressInMenu(page, removed, 'Remove from cluster');
   await advanceUntil(page, (run, gone) => run.frame().members[gone - 1]?.health === 'stopped', { given: removed });
   await expect(stageMember(page, removed)).toHaveCount(0);
-  await expect(twin(page, removed)).toHaveCount(0);
+  await expect(memberState(page, removed)).toHaveCount(0);
   await expect(row(page, removed)).toHaveCount(0);
   await expect.poll(() => memberWorkers(page)).toBe(5);
   expect(await inPage(page, (run) => run.frame().quorum)).toBe(3);
@@ -119,25 +118,25 @@ test('by the verbs: a learner joins, catches up, is promoted; the leader hands o
   expect(await lastPrinted(page)).toMatch(/^Member +[0-9a-f]+ removed from cluster +[0-9a-f]+$/);
 });
 
-test('by a verb of its own: a voter for a voter, through two majorities that are drawn', async ({ page }) => {
+test('by menu: a voter is replaced through joint consensus', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
   const { leader } = await leaderOf(page);
   await advanceBy(page, HEALTHY);
   const leaving = leader === 1 ? 2 : 1;
-  await press(page, leaving, 'Replace it by n6 in one step');
+  await pressInMenu(page, leaving, 'Replace it by n6 in one step');
   await advanceUntil(page, (run) => run.frame().config.votersOutgoing.length > 0);
   await expect(page.locator('[data-joint]')).toBeVisible();
   await advanceUntil(page, (run, gone) => run.frame().members[gone - 1]?.health === 'stopped', { given: leaving });
   await expect(page.locator('[data-joint]')).toHaveCount(0);
-  await expect(twin(page, 6)).toHaveAttribute('data-standing', 'voter');
+  await expect(memberState(page, 6)).toHaveAttribute('data-standing', 'voter');
   await expect(stageMember(page, leaving)).toHaveCount(0);
   expect(await inPage(page, (run) => run.frame().quorum)).toBe(3);
 });
 
 test('by etcdctl: a learner whose entries are compacted gets a snapshot', async ({ page }) => {
   await openPage(page);
-  // Snapshots after a handful of entries, and a link on which one takes a while.
+  // Frequent snapshots, and links slow enough to see one in flight.
   await page.evaluate(() => {
     window.etcdscope?.open({ scenario: { members: 3, seed: 4, snapshotCount: 4, catchUpEntries: 1, bandwidth: 20_000 } }).pause();
   });
@@ -159,23 +158,23 @@ test('by etcdctl: a learner whose entries are compacted gets a snapshot', async 
   await advanceUntil(page, (run) => run.frame().flights.some((flight) => flight.kind === 'snapshot' && flight.to === 4), {
     stride: 2_000,
   });
-  await expect(twin(page, 4)).toHaveAttribute('data-catching', 'snapshot');
+  await expect(memberState(page, 4)).toHaveAttribute('data-catching', 'snapshot');
   await expect(row(page, 4)).toHaveAttribute('data-catching', 'snapshot');
   await expect(page.locator('[data-badge="snapshot"]')).toBeVisible();
   await expect(page.locator('[data-needed]')).toHaveAttribute('data-needed', 'catching');
 
   await advanceUntil(page, (run) => run.frame().members[3]?.appliedIndex === run.frame().flag);
-  await expect(twin(page, 4)).not.toHaveAttribute('data-catching', /./);
+  await expect(memberState(page, 4)).not.toHaveAttribute('data-catching', /./);
   // It never had the entries before the snapshot.
-  expect(Number(await twin(page, 4).getAttribute('data-first'))).toBeGreaterThan(1);
-  await expect(twin(page, 4)).toHaveAttribute('data-value', 'shade8');
+  expect(Number(await memberState(page, 4).getAttribute('data-first'))).toBeGreaterThan(1);
+  await expect(memberState(page, 4)).toHaveAttribute('data-value', 'shade8');
   expect(await runLine(page, `member promote ${id}`)).toEqual([
     expect.stringMatching(/^Member +[0-9a-f]+ promoted in cluster +[0-9a-f]+$/),
   ]);
-  await expect(twin(page, 4)).toHaveAttribute('data-standing', 'voter');
+  await expect(memberState(page, 4)).toHaveAttribute('data-standing', 'voter');
 });
 
-test('a session whose member was removed says so, and asks another where somebody wants that', async ({ page }) => {
+test('a session whose member was removed says so, and offers another member', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
   await advanceBy(page, HEALTHY);
@@ -187,7 +186,7 @@ test('a session whose member was removed says so, and asks another where somebod
   await sessionTab(page, 2).click();
   await expect(prompt(page)).toHaveAccessibleName('etcdctl, n2');
   await expect(prompt(page)).toHaveAttribute('placeholder', 'n2 was removed from the cluster.');
-  // Whoever asks it all the same is told why there is no answer.
+  // A command sent anyway gets a hint that explains the timeout.
   await typeLine(page, 'get a');
   await advanceBy(page, 6 * SECOND);
   await expect

@@ -1,4 +1,4 @@
-// The page keeps itself: after one visit it opens without a network, below any path, and a newer version waits until somebody asks for it.
+// The service worker: after one visit the page opens offline, under any path, and an update is installed only when the user accepts it.
 
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -27,22 +27,22 @@ test('after one visit it opens without a network, in both languages; a newer ver
   await ready(page);
   await page.locator('[data-action="language"]').click();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await page.getByRole('button', { name: '分享这一刻' }).click(); // a part that the first visit had no use for
+  await page.getByRole('button', { name: '分享这一刻' }).click(); // a chunk that the first visit did not load
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
   await context.setOffline(false);
 
-  // The site is renewed while the page is open.
+  // Deploy a new version while the page is open.
   const index = join(root, 'index.html');
   writeFileSync(index, readFileSync(index, 'utf8').replace('<title>', '<title>newer: '));
   const worker = readFileSync(join(root, 'sw.js'), 'utf8');
-  const renewed = worker.replace('.scope} ', '.scope} next');
-  expect(renewed).not.toBe(worker);
-  writeFileSync(join(root, 'sw.js'), renewed);
+  const updated = worker.replace('.scope} ', '.scope} next');
+  expect(updated).not.toBe(worker);
+  writeFileSync(join(root, 'sw.js'), updated);
   await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
   const offer = page.getByRole('button', { name: '使用' });
   await expect(offer).toBeVisible();
-  await page.reload(); // in the middle of a class
+  await page.reload(); // a reload must not install it
   await ready(page);
   expect(await page.title()).not.toContain('newer');
   await offer.click();

@@ -1,4 +1,4 @@
-// For somebody who knows nothing: words say what they mean, what the page wrote itself is called an example, and the help has a first step.
+// Help for first-time users: glossary tooltips, the label on example data, hint chips, and a first step in the help dialog.
 import { expect, test } from '@playwright/test';
 import {
   advanceBy,
@@ -12,7 +12,7 @@ import {
   stageMember,
 } from './helpers.ts';
 
-test('a word, the example on its way, and a first step', async ({ page }) => {
+test('a glossary tooltip, the label on example data, and the first step in the help', async ({ page }) => {
   await openPage(page);
   const meaning = page.getByRole('tooltip');
   await page
@@ -39,7 +39,7 @@ test('a word, the example on its way, and a first step', async ({ page }) => {
   await expect(stageMember(page, leader)).toHaveAccessibleName(/stopped/);
 });
 
-test('hints on the stage come with the thing at hand, look like no fault, and go', async ({ page }) => {
+test('hint chips appear with their tool, do not look like faults, and disappear', async ({ page }) => {
   await openPage(page, { chips: true });
   await advanceUntilAnswered(page);
   await advanceBy(page, SECOND);
@@ -58,7 +58,7 @@ test('hints on the stage come with the thing at hand, look like no fault, and go
   await page.getByRole('button', { name: 'Split' }).click();
   await expect(chip).toHaveText('drag to split');
   const line = page.locator('[data-is="offered"]');
-  // A wall that is drawn is red.
+  // A real wall has another colour.
   expect(await line.evaluate((element) => getComputedStyle(element).stroke)).not.toBe(
     await line.evaluate((element) => {
       element.removeAttribute('data-is');
@@ -70,7 +70,7 @@ test('hints on the stage come with the thing at hand, look like no fault, and go
   await expect(line).toHaveCount(0);
 });
 
-test('who writes at once has the key to themselves: the example that was about to come does not', async ({ page }) => {
+test('a write right after opening cancels the remaining example put', async ({ page }) => {
   await openPage(page);
   expect(await inPage(page, (run) => run.live())).toBeLessThan(4_150_000);
   await expect(runLine(page, 'put color blue')).resolves.toEqual(['OK']);
@@ -79,7 +79,7 @@ test('who writes at once has the key to themselves: the example that was about t
   expect(
     await inPage(page, (run) => run.journal().map(({ action }) => (action.type === 'call' ? action.text : action.type))),
   ).toEqual(['put name etcd', 'put color red', 'put color blue', 'get color']);
-  // The run is still the one that its journal tells.
+  // The run still matches a replay of its journal.
   await inPage(page, (run) => run.prove());
   expect(await inPage(page, (run) => run.state().proof)).toBe('same');
 });

@@ -1,39 +1,38 @@
-// The story this page is for: a split, a stale leader, a heal, a crash, a restart, a look back. Everything is done by pointer and prompt,
-// and in the end the same journal run inline in Node comes to the same members, to the bit.
+// The main scenario, by pointer and console: a partition, a stale leader, healing, a crash, a restart and a look at the past. Finally
+// the same journal, replayed in Node, must give identical members.
 import { expect, test } from '@playwright/test';
 import {
   advanceBy,
   advanceUntil,
   advanceUntilAnswered,
   allAgree,
-  askMember,
+  chooseEndpoint,
   consoleLines,
   inPage,
   leaderOf,
   logCell,
+  memberState,
   memberWorkers,
   openPage,
   runLine,
   SECOND,
   sessionTab,
   stageMember,
-  twin,
   typeLine,
 } from './helpers.ts';
-import { rerun } from './replayInNode.ts';
+import { replayInNode } from './replayInNode.ts';
 import { wallBetween } from './wallGeometry.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
 test('a partition, a stale leader, a crash, a restart, and the past', async ({ page }) => {
-  test.setTimeout(120_000);
   await openPage(page);
   await advanceUntilAnswered(page);
   const { leader, term } = await leaderOf(page);
   const follower = (leader % 5) + 1;
   const others = [1, 2, 3, 4, 5].filter((member) => member !== leader && member !== follower);
 
-  await test.step('a drag across the empty stage parts the leader and one follower from the rest', async () => {
+  await test.step('a drag across the stage separates the leader and one follower from the rest', async () => {
     const line = await wallBetween(page, [leader, follower]);
     await page.mouse.move(line.from.x, line.from.y);
     await page.mouse.down();
@@ -51,7 +50,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
 
   let stale = 0;
   await test.step('a put to the old leader waits; the majority elects another in a higher term', async () => {
-    await askMember(page, `n${leader}`);
+    await chooseEndpoint(page, `n${leader}`);
     await typeLine(page, 'put color blue');
     await advanceUntil(page, (run, member) => run.frame().calls.some((call) => call.member === member && call.index > 0), {
       given: leader,
@@ -71,11 +70,11 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
   const second = await leaderOf(page);
   expect(others).toContain(second.leader);
   expect(second.term).toBeGreaterThan(term);
-  await expect(twin(page, second.leader)).toHaveAttribute('data-role', 'leader');
+  await expect(memberState(page, second.leader)).toHaveAttribute('data-role', 'leader');
 
   await test.step('the majority commits', async () => {
     await sessionTab(page, 2).click();
-    await askMember(page, `n${second.leader}`);
+    await chooseEndpoint(page, `n${second.leader}`);
     expect(await runLine(page, 'put color amber')).toEqual(['OK']);
     await advanceUntil(
       page,
@@ -84,11 +83,11 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
         given: others,
       },
     );
-    for (const member of others) await expect(twin(page, member)).toHaveAttribute('data-value', 'amber');
-    await expect(twin(page, leader)).not.toHaveAttribute('data-value', 'amber');
+    for (const member of others) await expect(memberState(page, member)).toHaveAttribute('data-value', 'amber');
+    await expect(memberState(page, leader)).not.toHaveAttribute('data-value', 'amber');
   });
 
-  await test.step("the minority's put times out as etcdctl says it", async () => {
+  await test.step("the minority's put times out with etcdctl's message", async () => {
     await advanceUntilAnswered(page, 6 * SECOND);
     await sessionTab(page, 1).click();
     await expect(page.getByRole('log').locator('[data-kind="stderr"]').last()).toHaveText('Error: context deadline exceeded');
@@ -102,7 +101,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
     await expect(page.locator('li[data-island]')).toHaveCount(0);
     for (const member of [1, 2, 3, 4, 5]) {
       await expect(logCell(page, member, stale)).toHaveAttribute('data-term', String(second.term));
-      await expect(twin(page, member)).toHaveAttribute('data-value', 'amber');
+      await expect(memberState(page, member)).toHaveAttribute('data-value', 'amber');
     }
     const stores = await inPage(page, (run) => Promise.all([1, 2, 3, 4, 5].map((member) => run.memberAt(member, run.live()))));
     for (const { pairs, revision } of stores)
@@ -114,8 +113,8 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
   const crashed = (await leaderOf(page)).leader;
   const crashedTerm = (await leaderOf(page)).term;
   const beforeCrash = await inPage(page, (run) => run.live());
-  const logBefore = Number(await twin(page, crashed).getAttribute('data-last'));
-  await test.step('the leader is crashed: a worker less, and a new leader', async () => {
+  const logBefore = Number(await memberState(page, crashed).getAttribute('data-last'));
+  await test.step('the leader crashes: its worker ends, and a new leader is elected', async () => {
     await stageMember(page, crashed).click();
     await page
       .getByRole('toolbar', { name: `What can be done with n${crashed}` })
@@ -123,7 +122,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
       .click();
     await advanceUntil(page, (run, member) => run.frame().members[member - 1]?.health === 'stopped', { given: crashed });
     await expect.poll(() => memberWorkers(page)).toBe(4);
-    await expect(twin(page, crashed)).toHaveAttribute('data-health', 'stopped');
+    await expect(memberState(page, crashed)).toHaveAttribute('data-health', 'stopped');
     await advanceUntil(
       page,
       (run, before) =>
@@ -132,7 +131,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
     );
     expect((await leaderOf(page)).leader).not.toBe(crashed);
     await sessionTab(page, 2).click();
-    await askMember(page, `n${(await leaderOf(page)).leader}`);
+    await chooseEndpoint(page, `n${(await leaderOf(page)).leader}`);
     expect(await runLine(page, 'put color violet')).toEqual(['OK']);
   });
 
@@ -143,14 +142,14 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
       .click();
     await advanceBy(page, 1);
     await expect.poll(() => memberWorkers(page)).toBe(5);
-    await expect(twin(page, crashed)).toHaveAttribute('data-health', 'up');
-    // Nothing has reached it yet: what it has is from its disk.
-    await expect(twin(page, crashed)).toHaveAttribute('data-last', String(logBefore));
+    await expect(memberState(page, crashed)).toHaveAttribute('data-health', 'up');
+    // No message has reached it yet, so its log comes from its disk.
+    await expect(memberState(page, crashed)).toHaveAttribute('data-last', String(logBefore));
     await advanceUntil(page, allAgree, { within: 5 * SECOND });
-    await expect(twin(page, crashed)).toHaveAttribute('data-value', 'violet');
+    await expect(memberState(page, crashed)).toHaveAttribute('data-value', 'violet');
   });
 
-  await test.step('the timeline goes back to before the crash: the dead leader is there', async () => {
+  await test.step('the timeline shows the crashed leader as it was before the crash', async () => {
     const slider = page.getByRole('slider', { name: 'Timeline' });
     const box = await slider.boundingBox();
     if (box === null) throw new Error('the timeline has no box');
@@ -159,19 +158,19 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
     for (let x = box.width - 2; x > 40 && Number(await slider.getAttribute('aria-valuenow')) * 1_000 >= beforeCrash; x -= 4)
       await page.mouse.move(box.x + x, box.y + box.height / 2);
     await page.mouse.up();
-    await expect(twin(page, crashed)).toHaveAttribute('data-role', 'leader');
-    await expect(twin(page, crashed)).toHaveAttribute('data-health', 'up');
-    await expect(twin(page, crashed)).toHaveAttribute('data-term', String(crashedTerm));
-    await expect(twin(page, crashed)).toHaveAttribute('data-last', String(logBefore));
+    await expect(memberState(page, crashed)).toHaveAttribute('data-role', 'leader');
+    await expect(memberState(page, crashed)).toHaveAttribute('data-health', 'up');
+    await expect(memberState(page, crashed)).toHaveAttribute('data-term', String(crashedTerm));
+    await expect(memberState(page, crashed)).toHaveAttribute('data-last', String(logBefore));
     await expect(logCell(page, crashed, stale)).toHaveAttribute('data-term', String(second.term));
     const then = await inPage(page, (run, member) => run.memberAt(member, run.playhead()), crashed);
     expect(then.isUp).toBe(true);
     expect(then.pairs.find((pair) => pair.key === 'color')?.value).toBe('amber');
     await page.getByRole('button', { name: 'Back to live' }).first().click();
-    await expect(twin(page, crashed)).toHaveAttribute('data-value', 'violet');
+    await expect(memberState(page, crashed)).toHaveAttribute('data-value', 'violet');
   });
 
-  await test.step('the same journal, inline in Node, comes to the same members', async () => {
+  await test.step('the same journal, replayed in Node, gives the same members', async () => {
     const live = await inPage(page, async (run) => {
       await run.prove();
       return { at: run.live(), hash: run.traceHash(), digests: await run.digests(), proof: run.state().proof };
@@ -181,7 +180,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
       expect.arrayContaining(['call', 'cut', 'heal', 'crash', 'restart']),
     );
     expect(live.digests).toHaveLength(5);
-    expect(rerun(plan, live.at)).toEqual({ hash: live.hash, digests: live.digests });
+    expect(replayInNode(plan, live.at)).toEqual({ hash: live.hash, digests: live.digests });
     expect(live.proof).toBe('same');
     await expect(page.getByRole('alert')).toHaveCount(0);
   });

@@ -1,7 +1,7 @@
-// On a phone: one view at a time, everything by finger.
+// The phone layout: one view at a time, operated by touch.
 import { expect, type Locator, test } from '@playwright/test';
-import { advanceBy, inPage, openPage, prompt, sessionTab, twin, typeLine } from './helpers.ts';
-import { coveredChoices } from './layoutChecks.ts';
+import { advanceBy, inPage, memberState, openPage, prompt, sessionTab, typeLine } from './helpers.ts';
+import { coveredMenuItems } from './layoutChecks.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -9,7 +9,7 @@ test('a tap on a link cuts it, and a tap heals it', async ({ page }) => {
   await openPage(page);
   const link = page.locator('[data-link="1-2"]');
   await expect(link).toHaveAttribute('data-cut', 'none');
-  // A line has a thin box: the finger goes for its middle.
+  // A line's box is thin, so tap its centre.
   const middle = await link.evaluate((element) => {
     const box = element.getBoundingClientRect();
     return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
@@ -23,7 +23,7 @@ test('a tap on a link cuts it, and a tap heals it', async ({ page }) => {
   await expect(link).toHaveAttribute('data-cut', 'none');
 });
 
-test('a tap beside everything leaves what Split has begun', async ({ page }) => {
+test('a tap on the empty stage cancels Split', async ({ page }) => {
   await openPage(page);
   const split = page.getByRole('button', { name: 'Split', exact: true });
   await split.tap();
@@ -33,31 +33,29 @@ test('a tap beside everything leaves what Split has begun', async ({ page }) => 
   expect(await inPage(page, (run) => run.state().waiting)).toEqual([]);
 });
 
-test('the console ends above the keyboard; a long name leaves the other sessions in reach, and the list of members is whole', async ({
-  page,
-}) => {
-  const seen = 430;
+test('the console fits above the keyboard, with all session tabs and the member menu in reach', async ({ page }) => {
+  const visibleHeight = 430;
   await page.addInitScript((height) => {
     Object.defineProperty(window, 'visualViewport', { value: Object.assign(new EventTarget(), { height, offsetTop: 0 }) });
-  }, seen);
+  }, visibleHeight);
   await openPage(page);
   await prompt(page).tap();
-  const bottom = async (thing: Locator) => {
-    const box = await thing.boundingBox();
+  const bottom = async (element: Locator) => {
+    const box = await element.boundingBox();
     return box === null ? Number.NaN : box.y + box.height;
   };
-  await expect.poll(() => bottom(page.getByRole('toolbar', { name: 'Keys' }))).toBeLessThanOrEqual(seen);
-  expect(await bottom(prompt(page))).toBeLessThan(seen);
+  await expect.poll(() => bottom(page.getByRole('toolbar', { name: 'Keys' }))).toBeLessThanOrEqual(visibleHeight);
+  expect(await bottom(prompt(page))).toBeLessThan(visibleHeight);
   await typeLine(page, 'watch "/cron/jobs/" --prefix');
   await advanceBy(page, 100_000);
   await expect(sessionTab(page, 1)).toContainText('watch "/cron/jobs/" --prefix');
   for (const other of [sessionTab(page, 2), page.getByRole('button', { name: 'New session' })])
     await expect(other).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: /^Asks n1/ }).tap();
-  await expect.poll(() => coveredChoices(page)).toEqual([]);
+  await expect.poll(() => coveredMenuItems(page)).toEqual([]);
 });
 
-test('above the keyboard a first put is seen, and so is what is answered; help is read from its beginning', async ({ page }) => {
+test('a put, its response and the start of the help are visible above the keyboard', async ({ page }) => {
   await page.addInitScript(() => {
     const viewport = Object.assign(new EventTarget(), { height: 480, offsetTop: 0 });
     Object.defineProperty(window, 'visualViewport', { value: viewport });
@@ -66,7 +64,7 @@ test('above the keyboard a first put is seen, and so is what is answered; help i
   await prompt(page).tap();
   await typeLine(page, 'put greeting hello');
   const sheet = page.locator('[data-region="prompt"]');
-  // The rest of what the keyboard leaves shows the cluster.
+  // The remaining space shows the cluster.
   expect((await sheet.boundingBox())?.height).toBeLessThanOrEqual(300);
   await expect(prompt(page)).toHaveAttribute('placeholder', 'On play: put greeting hello');
   const log = page.getByRole('log');
@@ -75,7 +73,7 @@ test('above the keyboard a first put is seen, and so is what is answered; help i
   await typeLine(page, 'help');
   await expect(log.getByText('n1 $ help')).toBeInViewport();
 
-  // On its side there is room for an answer all the same, and every verb is in sight.
+  // In landscape a response still fits, and so do the buttons.
   await page.setViewportSize({ width: 844, height: 390 });
   await page.evaluate(() => {
     Object.assign(window.visualViewport as object, { height: 195 });
@@ -92,7 +90,7 @@ test('above the keyboard a first put is seen, and so is what is answered; help i
   await expect(page.getByRole('button', { name: 'Put', exact: true })).toBeInViewport({ ratio: 1 });
 });
 
-test('its first tabs are Stage, Log and Time', async ({ page }) => {
+test('the first tabs are Stage, Log and Time', async ({ page }) => {
   await openPage(page);
   const tabs = page.getByRole('navigation', { name: 'Views' }).getByRole('tab');
   await expect.poll(async () => (await tabs.allTextContents()).slice(0, 3)).toEqual(['Stage', 'Log', 'Time']);
@@ -107,12 +105,12 @@ test('its first tabs are Stage, Log and Time', async ({ page }) => {
   if (box === null) throw new Error('the timeline has no box');
   await page.touchscreen.tap(box.x + 60, box.y + box.height / 2);
   expect(await inPage(page, (run) => run.state().atLive)).toBe(false);
-  // What happened is a list to go to: to just before it.
+  // Tapping an event in the list seeks to just before it.
   await page.getByRole('button', { name: /put name etcd$/ }).tap();
   expect(await inPage(page, (run) => run.playhead())).toBe(2_999_999);
   await page.getByRole('button', { name: 'Back to live' }).tap();
   await tabs.nth(0).tap();
-  await expect(twin(page, 1)).toHaveAttribute('data-health', 'up');
+  await expect(memberState(page, 1)).toHaveAttribute('data-health', 'up');
 });
 
 test('the ⋯ menu holds language, theme and help', async ({ page }) => {
@@ -133,7 +131,7 @@ test('the ⋯ menu holds language, theme and help', async ({ page }) => {
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).tap();
   await expect(page.getByRole('dialog')).toBeHidden();
-  // What was chosen is still chosen after a reload.
+  // The choice survives a reload.
   await page.reload();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
 });

@@ -1,10 +1,10 @@
-// Time is the visitor's: it stands still when told to, goes by steps, and can be gone back in; what stood there later is hidden.
+// Playback: pausing, stepping and seeking. In the past, later console lines are hidden.
 import { expect, test } from '@playwright/test';
 import { advanceBy, consoleLines, inPage, openPage, prompt, runLine, SECOND } from './helpers.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
-test('paused, nothing is drawn; steps go to decisions and to rows, and back', async ({ page }) => {
+test('a paused page paints nothing; steps go forward to decisions and rows, and back', async ({ page }) => {
   await openPage(page);
   await page.getByRole('group', { name: 'Time' }).getByRole('button', { name: 'Play' }).click();
   await expect.poll(() => inPage(page, (run) => run.state().playing)).toBe(true);
@@ -12,17 +12,17 @@ test('paused, nothing is drawn; steps go to decisions and to rows, and back', as
   await expect.poll(() => page.evaluate(() => window.etcdscope?.paints() ?? 0)).toBeGreaterThan(before);
   await page.getByRole('button', { name: 'Pause' }).click();
   await inPage(page, (run) => run.whenIdle());
-  // The loop looks on for a moment after the last thing that moved; then a hundred frames of the browser pass without one of ours.
+  // The frame loop lingers briefly; then a hundred browser frames pass without a paint.
   await expect.poll(() => framesWithoutPaint(page.evaluate(framesAndPaints))).toBe(true);
 
   const clock = page.locator('[data-clock]');
-  const stood = await clock.textContent();
+  const pausedAt = await clock.textContent();
   const start = await inPage(page, (run) => run.live());
   await page.getByRole('button', { name: 'On to the next decision' }).click();
   await expect.poll(() => inPage(page, (run) => run.live())).toBeGreaterThan(start);
   await inPage(page, (run) => run.whenIdle());
   const decided = await inPage(page, (run) => run.playhead());
-  await expect(clock).not.toHaveText(stood ?? '');
+  await expect(clock).not.toHaveText(pausedAt ?? '');
 
   await page.locator('body').press('Shift+ArrowRight');
   await expect.poll(() => inPage(page, (run) => run.live())).toBeGreaterThan(decided);
@@ -33,7 +33,7 @@ test('paused, nothing is drawn; steps go to decisions and to rows, and back', as
   await inPage(page, (run) => run.whenIdle());
   const decision = await inPage(page, (run) => run.live());
 
-  // Back: to the decision before, and again, each earlier; forward through what is known comes to the same places.
+  // Each step back goes to an earlier decision, and stepping forward returns to the same times.
   await page.getByRole('button', { name: 'Back to the decision before' }).click();
   const back = await inPage(page, (run) => ({ at: run.playhead(), atLive: run.state().atLive, live: run.live() }));
   expect(back.atLive).toBe(false);
@@ -48,7 +48,7 @@ test('paused, nothing is drawn; steps go to decisions and to rows, and back', as
   expect(await inPage(page, (run) => run.state().atLive)).toBe(true);
 });
 
-test('in the past later lines are hidden, and looking changes nothing', async ({ page }) => {
+test('in the past later lines are hidden, and seeking changes nothing', async ({ page }) => {
   await openPage(page);
   expect(await runLine(page, 'put color green')).toEqual(['OK']);
   const between = await inPage(page, (run) => run.live());
@@ -65,7 +65,7 @@ test('in the past later lines are hidden, and looking changes nothing', async ({
 
   await expect(prompt(page)).toHaveAttribute('placeholder', 'A command goes on from this moment.');
   const journal = await inPage(page, (run) => run.journal().length);
-  // A script that means now does not change the past unawares.
+  // A script's action is rejected while the playhead is in the past.
   expect(await inPage(page, (run) => run.act({ type: 'crash', member: 1 }))).toBe(false);
 
   await slider.press('Home');
@@ -82,7 +82,7 @@ interface Count {
   readonly paints: number;
 }
 
-/** Counts frames of the browser, and those of them that drew something. */
+/** Counts the paints during a hundred browser frames. */
 async function framesAndPaints(): Promise<Count> {
   const before = window.etcdscope?.paints() ?? 0;
   for (let frame = 0; frame < 100; frame++) await new Promise((resolve) => requestAnimationFrame(resolve));
@@ -94,7 +94,7 @@ async function framesWithoutPaint(count: Promise<Count>): Promise<boolean> {
   return frames === 100 && paints === 0;
 }
 
-test('a run that a script has just opened can be acted on and moved at once', async ({ page }) => {
+test('a run that a script has just opened accepts actions and advances at once', async ({ page }) => {
   await openPage(page);
   const seen = await page.evaluate(async () => {
     const run = window.etcdscope?.open({ scenario: { members: 3, seed: 7 }, openAt: 3_000_000 });

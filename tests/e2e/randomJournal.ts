@@ -1,16 +1,16 @@
-/** A minute of trouble, drawn from a seed: what several drivers have to come to the same end with. */
+/** A seeded journal of random requests and faults, for comparing drivers. */
 import { below, createPrng, type Prng, utf8Encode, ZERO_ID } from '../../src/base/index.ts';
 import type { Action, JournalEntry, Scenario } from '../../src/sim/index.ts';
 
 const SECOND = 1_000_000;
 
-/** Links of uneven length: the third member lives far away, and one way to it is longer than the other. */
+/** Links with different latencies: the third member is far away, and its links are asymmetric. */
 export function unevenScenario(seed: number): Partial<Scenario> {
   return { seed, members: 5, uneven: { '1>3': 45_000, '3>1': 30_000, '2>3': 60_000, '4>5': 4_000 } };
 }
 
-/** Puts, gets and deletes through all members, one-way cuts, isolations, crashes of any member, and the way back from all of them. */
-export function troubledJournal(seed: number, until: number): readonly JournalEntry[] {
+/** Puts, gets and deletes through all members, with one-way cuts, isolations and crashes, each of which is later undone. */
+export function randomJournal(seed: number, until: number): readonly JournalEntry[] {
   const prng = createPrng(seed, 'trouble');
   const planned: { at: number; action: Action }[] = [];
   let call = 0;
@@ -18,13 +18,13 @@ export function troubledJournal(seed: number, until: number): readonly JournalEn
     planned.push({ at, action: command(prng, ++call) });
   }
   for (let at = 3 * SECOND; at < until - 4 * SECOND; at += 2 * SECOND + below(prng, 2 * SECOND)) {
-    planned.push(...trouble(prng, at));
+    planned.push(...fault(prng, at));
   }
   planned.sort((a, b) => a.at - b.at);
   return planned.map(({ at, action }, order) => ({ at, order, action }));
 }
 
-/** One command of a console session, at the only address that it knows. */
+/** One request of a console session to a single endpoint. */
 export function command(prng: Prng, call: number): Action {
   const key = utf8Encode(`k${below(prng, 8)}`);
   const none = utf8Encode('');
@@ -61,27 +61,27 @@ export function command(prng: Prng, call: number): Action {
   };
 }
 
-function trouble(prng: Prng, at: number): { at: number; action: Action }[] {
+function fault(prng: Prng, at: number): { at: number; action: Action }[] {
   const member = 1 + below(prng, 5);
   const other = 1 + ((member + below(prng, 4)) % 5);
-  const back = at + 500_000 + below(prng, 3 * SECOND);
+  const recoveryAt = at + 500_000 + below(prng, 3 * SECOND);
   const others = [1, 2, 3, 4, 5].filter((each) => each !== member);
   const links = others.flatMap((each) => [[member, each] as const, [each, member] as const]);
   switch (below(prng, 3)) {
     case 0:
       return [
         { at, action: { type: 'crash', member } },
-        { at: back, action: { type: 'restart', member } },
+        { at: recoveryAt, action: { type: 'restart', member } },
       ];
     case 1:
       return [
         { at, action: { type: 'cut', cause: `isolate:${member}`, links } },
-        { at: back, action: { type: 'heal', cause: `isolate:${member}`, links } },
+        { at: recoveryAt, action: { type: 'heal', cause: `isolate:${member}`, links } },
       ];
     default:
       return [
         { at, action: { type: 'cut', cause: 'hand', links: [[member, other]] } },
-        { at: back, action: { type: 'heal', cause: 'all', links: [[member, other]] } },
+        { at: recoveryAt, action: { type: 'heal', cause: 'all', links: [[member, other]] } },
       ];
   }
 }

@@ -1,8 +1,7 @@
 /**
- * Sessions typed into the page's console, as a person does it: in tabs, with Ctrl-C and Ctrl-D, beside faults. They (typed/, of the form of
- * tests/recorded/etcdctl) were recorded from a real etcd and etcdctl 3.6.14; those in which the console has no part of its own are played
- * without a browser (tests/cli/sessions.test.ts). What is typed here was chosen for what runs beside it, reads on, or is asked by curl:
- * what the page shows must be what they printed, to the letter, after the normaliser of the recordings. Exit codes are asked for by `echo $?`.
+ * Types sessions recorded from etcd and etcdctl 3.6.14 (typed/, in the format of tests/recorded/etcdctl) into the page's console, and
+ * expects the same normalized output. tests/cli/sessions.test.ts plays all of them without a browser; the ones here also depend on
+ * the console's tabs, interactive input, Ctrl-C, Ctrl-D or curl. Exit codes are read with `echo $?`.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
@@ -28,7 +27,7 @@ for (const file of ['failover.3.json', 'gateway.json', 'lock.json', 'txn.json', 
   });
 }
 
-test('check perf: a bar that grows, until Ctrl-C (what a whole minute comes to is checked without a browser)', async ({ page }) => {
+test('check perf shows a progress bar until Ctrl-C', async ({ page }) => {
   await openPage(page);
   await openCluster(page, { members: 1 });
   const printed = async () => (await consoleLines(page)).filter(({ kind }) => kind !== 'hint').map(({ text }) => text);
@@ -49,7 +48,7 @@ test('check perf: a bar that grows, until Ctrl-C (what a whole minute comes to i
   ]);
 });
 
-/** What can be seen of a record, without the newline at its end. Where the page has n1 and n1:2380, the recordings have m1 and a port. */
+/** The visible parts of a record, without the final newline, and with the page's member names mapped to the recording's. */
 function shown({ args, http, stdout, stderr, response, exit, signal }: TypedRecord) {
   const asRecorded = (text: string) => text.replace(/http:\/\/n\d:2380/g, 'http://<PEER>').replace(/\bn(\d)\b(?!:)/g, 'm$1');
   const [out, err, body] = [stdout, stderr, response].map((text) => text && asRecorded(text).replace(/\n$/, ''));

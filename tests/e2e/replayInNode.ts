@@ -1,4 +1,4 @@
-/** The page's run once more, inline in Node: the judge of what workers, ports and a browser have come to. */
+/** Replays the page's run inline in Node, as the reference for the result of the browser's workers. */
 import {
   advanceInline,
   createInlineRun,
@@ -15,8 +15,8 @@ export interface Outcome {
   readonly digests: readonly string[];
 }
 
-/** What the run is at `until`, from its scenario and journal alone. */
-export function rerun(
+/** The outcome at `until`, computed from scenario and journal alone. */
+export function replayInNode(
   plan: { readonly scenario: Scenario; readonly journal: readonly JournalEntry[] },
   until: number,
   pacing: Pacing = 'horizons',

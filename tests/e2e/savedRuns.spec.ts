@@ -1,12 +1,12 @@
 /**
- * Saved runs: what was saved comes back after a reload as the same cluster, compared by digests of all members' whole states, with what
- * stood in its console; what was deleted comes back at a press. Pictures: their files are opened alone, in a window that knows nothing of the page.
+ * Saved runs come back after a reload with the same member digests and console, and a deletion can be undone. Exported images are
+ * self-contained.
  */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, advanceUntil, consoleLines, inPage, openPage, ready, runLine, SECOND } from './helpers.ts';
 
-async function openLibrary(page: Page): Promise<void> {
+async function openSavedRuns(page: Page): Promise<void> {
   await page.getByRole('button', { name: /^Cluster: / }).click();
   await page.getByRole('menuitem', { name: 'My runs' }).click();
 }
@@ -15,7 +15,7 @@ function stateOf(page: Page): Promise<unknown> {
   return inPage(page, async (run) => ({ live: run.live(), hash: run.traceHash(), digests: await run.digests() }));
 }
 
-test('a run is saved under a name, opened after a reload, deleted, and back again', async ({ page }) => {
+test('a run is saved under a name, deleted, undeleted and opened after a reload', async ({ page }) => {
   await openPage(page);
   await inPage(page, (run) => run.act({ type: 'crash', member: 2 }));
   await runLine(page, 'get nothing');
@@ -23,7 +23,7 @@ test('a run is saved under a name, opened after a reload, deleted, and back agai
   const saved = await stateOf(page);
   const lines = await consoleLines(page);
   expect(lines.map(({ kind }) => kind)).toEqual(['echo', 'hint']);
-  await openLibrary(page);
+  await openSavedRuns(page);
   await page.getByRole('textbox', { name: 'Save the run on the page' }).fill('n2 is <b>down</b> 了');
   await page.keyboard.press('Enter');
   const mine = page.getByRole('list', { name: 'Saved runs' }).getByRole('button', { name: /^n2 is <b>down<\/b> 了 \d/ });
@@ -31,7 +31,7 @@ test('a run is saved under a name, opened after a reload, deleted, and back agai
 
   await openPage(page, { seed: 3 });
   expect(await stateOf(page)).not.toEqual(saved);
-  await openLibrary(page);
+  await openSavedRuns(page);
   await page.getByRole('button', { name: /: rename, save as a file, delete$/ }).click();
   await page.getByRole('menuitem', { name: 'Delete' }).click();
   await expect(mine).toBeHidden();
@@ -42,12 +42,12 @@ test('a run is saved under a name, opened after a reload, deleted, and back agai
   await inPage(page, (run) => run.whenIdle());
   expect(await stateOf(page)).toEqual(saved);
   expect(await consoleLines(page)).toEqual(lines);
-  // What was there before can come back.
+  // Undo returns to the previous run.
   await page.getByRole('button', { name: 'Undo' }).click();
   await expect.poll(() => inPage(page, (run) => run.scenario.seed)).toBe(3);
 });
 
-test('where the browser keeps nothing, the run is saved as a file, and opened from it', async ({ page }) => {
+test('without IndexedDB, a run is saved as a file and opened from it', async ({ page }) => {
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => {
       throw new DOMException('forbidden', 'SecurityError');
@@ -57,7 +57,7 @@ test('where the browser keeps nothing, the run is saved as a file, and opened fr
   await inPage(page, (run) => run.act({ type: 'crash', member: 2 }));
   await advanceBy(page, SECOND);
   const saved = await stateOf(page);
-  await openLibrary(page);
+  await openSavedRuns(page);
   await expect(page.getByText('This browser keeps nothing for this page. Save the run as a file')).toBeVisible();
   await page.getByRole('textbox', { name: 'Save the run on the page' }).fill('Two/three: 了');
   const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
@@ -70,7 +70,7 @@ test('where the browser keeps nothing, the run is saved as a file, and opened fr
   expect(await stateOf(page)).toEqual(saved);
 });
 
-test('a picture for a slide has names, letters and what flies, and asks nobody for anything', async ({ page, context }) => {
+test('an exported image has names, fonts and messages in flight, and makes no requests', async ({ page, context }) => {
   await openPage(page, { theme: 'dark', language: 'zh' });
   await advanceUntil(page, (run) => run.frame().flights.some(({ kind }) => kind === 'heartbeat'), { stride: 3_000 });
   await page.keyboard.press('m');
@@ -95,24 +95,24 @@ test('a picture for a slide has names, letters and what flies, and asks nobody f
   const svg = readFileSync(await save('SVG'), 'utf8');
   for (const name of ['n1', 'n2', 'n3', 'n4', 'n5']) expect(svg).toContain(`>${name}</text>`);
   expect(svg).toContain('>任期 2</text>');
-  // What is said there, and no way to say something else.
+  // The annotation is included, without its edit icon.
   expect(svg).toContain('>Here it stood still</text>');
   expect(svg).not.toContain('d="M3 13l.7-3');
   expect(svg.match(/\w+:\/\/[^"')\s]+/g)).toEqual(['http://www.w3.org/2000/svg']);
   expect(svg).not.toContain('<image');
-  // Light, though the page is dark: the ground, and the ring of a follower in the hue of term 2.
+  // The chosen light theme applies, although the page is dark.
   expect(svg).toMatch(/<rect width="1024" height="576" fill="#fbfaf7"\/>/);
   // A heartbeat is a small open circle.
   expect(svg).toMatch(/d="M5 0A5 5 [^"]*" fill="#fbfaf7"/);
 
   const alone = await context.newPage();
-  const asked: string[] = [];
-  alone.on('request', (request) => asked.push(request.url()));
+  const requested: string[] = [];
+  alone.on('request', (request) => requested.push(request.url()));
   await alone.route('**/alone.svg', (route) => route.fulfill({ contentType: 'image/svg+xml', body: svg }));
   await alone.goto('./alone.svg');
   const faces = await alone.evaluate(
     'document.fonts.ready.then((fonts) => [...fonts].map((face) => face.family + " " + face.status).sort())',
   );
   expect(faces).toEqual(['Inter loaded', 'JetBrains Mono loaded']);
-  expect(asked.filter((url) => !url.startsWith('data:'))).toEqual([alone.url()]);
+  expect(requested.filter((url) => !url.startsWith('data:'))).toEqual([alone.url()]);
 });

@@ -1,6 +1,6 @@
 /**
- * A run is kept, sent and opened: by a link in another browser, by a reload in the same tab. What it was is compared by digests of all
- * members' whole states, and by what stands in the consoles.
+ * Sharing a run by link or file, and restoring it after a reload. Runs are compared by digests of every member's whole state and by
+ * their consoles. Over 400 lines, because these tests share their scenes and comparisons.
  */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
@@ -9,9 +9,9 @@ import {
   advanceBy,
   advanceUntil,
   advanceUntilAnswered,
+  blockStoreWrites,
   consoleLines,
   drop,
-  holdStore,
   inPage,
   openPlainly,
   pause,
@@ -22,8 +22,8 @@ import {
   typeLine,
 } from './helpers.ts';
 
-/** A link that somebody has prepared: three members, of whom one was stopped, at six seconds. */
-function prepared(): string {
+/** A link to three members at six seconds, one of them stopped. */
+function preparedLink(): string {
   const run = { format: 'etcdscope run 1', scenario: { members: 3 }, journal: [{ at: 5, stop: 2 }], place: { at: 6 } };
   const read = readRunFile(JSON.stringify(run));
   const address = read.ok ? encodeRunLink(read.value.run) : read;
@@ -31,8 +31,8 @@ function prepared(): string {
   return `./#run=${address.value}`;
 }
 
-/** Two islands, a watch that has said something, and a put that nobody can commit. */
-async function prepare(page: Page): Promise<void> {
+/** Builds a scene with a watch that has seen an event, and a partition. */
+async function buildScene(page: Page): Promise<void> {
   await advanceUntilAnswered(page);
   await runLine(page, 'put color blue');
   await typeLine(page, 'watch color');
@@ -47,7 +47,7 @@ async function prepare(page: Page): Promise<void> {
   });
 }
 
-interface Moment {
+interface RunSummary {
   readonly live: number;
   readonly digests: readonly string[];
   readonly hash: string;
@@ -55,7 +55,7 @@ interface Moment {
   readonly playing: boolean;
 }
 
-function momentOf(page: Page): Promise<Moment> {
+function summaryOf(page: Page): Promise<RunSummary> {
   return inPage(page, async (run) => ({
     live: run.live(),
     digests: await run.digests(),
@@ -78,24 +78,24 @@ async function linkOf(page: Page): Promise<string> {
   return link;
 }
 
-test('a link opens its moment in another browser: the same members, with history and watch', async ({ page, browser }) => {
+test('a link opens the same state in another browser, with command history and watch', async ({ page, browser }) => {
   await openPlainly(page);
-  await prepare(page);
-  const sent = await momentOf(page);
+  await buildScene(page);
+  const sent = await summaryOf(page);
   const link = await linkOf(page);
 
   const context = await browser.newContext();
   const other = await context.newPage();
   await openPlainly(other, link);
-  expect(await momentOf(other)).toEqual(sent);
+  expect(await summaryOf(other)).toEqual(sent);
   expect(sent.islands).toBe(2);
   expect(new URL(other.url()).hash).toBe('');
 
-  // The second session is in front, as it was; its history is there.
+  // The second session is still active, and has its history.
   await prompt(other).press('ArrowUp');
   await expect(prompt(other)).toHaveValue('put color gold');
   await prompt(other).fill('');
-  // The watch goes on where it was, and the cluster is alive.
+  // The watch continues, and the cluster works.
   await other.getByRole('tab', { name: 'watch color' }).click();
   await expect.poll(async () => (await consoleLines(other)).map(({ text }) => text)).toContain('gold');
   await inPage(other, (run) => run.act({ type: 'heal', cause: 'all', links: run.frame().walls.flatMap((wall) => wall.links) }));
@@ -107,10 +107,10 @@ test('a link opens its moment in another browser: the same members, with history
   await context.close();
 });
 
-test('a run is sent from its start as well, and shows itself up to the moment', async ({ page, browser }) => {
+test('a link can open at the start of its run', async ({ page, browser }) => {
   await openPlainly(page);
   await advanceBy(page, SECOND);
-  const sent = await momentOf(page);
+  const sent = await summaryOf(page);
   await page.getByRole('button', { name: 'Send this moment' }).click();
   const field = page.getByRole('textbox', { name: 'Link' });
   const link = await field.inputValue();
@@ -121,31 +121,31 @@ test('a run is sent from its start as well, and shows itself up to the moment', 
   const other = await context.newPage();
   await openPlainly(other, await field.inputValue());
   expect(await inPage(other, (run) => run.playhead())).toBeLessThan(sent.live);
-  expect(await momentOf(other)).toEqual(sent);
+  expect(await summaryOf(other)).toEqual(sent);
   await context.close();
 });
 
-test('a reload goes on in the middle of a partition, with all that stood in the consoles', async ({ page }) => {
+test('a reload during a partition keeps the run and the consoles', async ({ page }) => {
   await openPlainly(page);
-  await prepare(page);
-  const before = await momentOf(page);
+  await buildScene(page);
+  const before = await summaryOf(page);
   const lines = await consoleLines(page);
   await reload(page);
-  expect(await momentOf(page)).toEqual(before);
+  expect(await summaryOf(page)).toEqual(before);
   expect(await consoleLines(page)).toEqual(lines);
   await expect(page.locator('[data-wall]').first()).toBeVisible();
   await page.getByRole('tab', { name: 'watch color' }).click();
   await expect.poll(async () => (await consoleLines(page)).map(({ text }) => text)).toContain('gold');
-  // And once more, of the run that was brought back, while the browser has no time to write.
-  await holdStore(page, 'etcdscope', 'places');
+  // Reload the restored run again, this time before IndexedDB can write.
+  await blockStoreWrites(page, 'etcdscope', 'places');
   await advanceBy(page, SECOND);
-  const later = await momentOf(page);
+  const later = await summaryOf(page);
   await reload(page);
-  expect(await momentOf(page)).toEqual(later);
+  expect(await summaryOf(page)).toEqual(later);
 });
 
-/** Everything in the browser's store of runs, by the names of its parts. */
-function shelfOf(page: Page): Promise<Readonly<Record<string, readonly unknown[]>>> {
+/** The keys of every object store in the autosave database. */
+function keysByStore(page: Page): Promise<Readonly<Record<string, readonly unknown[]>>> {
   return page.evaluate(async () => {
     const done = <T>(request: IDBRequest<T>) =>
       new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)));
@@ -158,15 +158,15 @@ function shelfOf(page: Page): Promise<Readonly<Record<string, readonly unknown[]
   });
 }
 
-test('a reload goes on from a checkpoint, and the past comes back meanwhile', async ({ page }) => {
+test('a reload continues from a checkpoint, and the history is rebuilt in the background', async ({ page }) => {
   await openPlainly(page);
   const puts = Array.from({ length: 500 }, (_, i) => ({ at: 4 + i / 100, client: 3 + (i % 4), put: [`k${i % 9}`, `v${i}`] }));
   const busy = { format: 'etcdscope run 1', journal: [...puts, { at: 9.5, stop: 4 }], place: { at: 10 } };
   await drop(page, 'busy.json', Buffer.from(JSON.stringify(busy)));
   await page.waitForFunction(() => window.etcdscope?.run().live() === 10_000_000);
-  await expect.poll(async () => (await shelfOf(page)).checkpoints).toHaveLength(1);
+  await expect.poll(async () => (await keysByStore(page)).checkpoints).toHaveLength(1);
   await advanceBy(page, SECOND);
-  const before = await momentOf(page);
+  const before = await summaryOf(page);
   const members = await inPage(page, (run) => run.digestsAt(7_000_000));
 
   await page.addInitScript(() => {
@@ -178,8 +178,8 @@ test('a reload goes on from a checkpoint, and the past comes back meanwhile', as
     look();
   });
   await reload(page);
-  expect(await momentOf(page)).toEqual(before);
-  // It was not played from its start: no more than the last second.
+  expect(await summaryOf(page)).toEqual(before);
+  // Only the last second was replayed.
   await expect(page.locator('html')).toHaveAttribute('data-resumed', '10000000');
   expect(await inPage(page, (run) => run.timeline().events.length)).toBe(501);
   await inPage(page, (run) => run.prove());
@@ -190,20 +190,20 @@ test('a reload goes on from a checkpoint, and the past comes back meanwhile', as
   expect(await inPage(page, (run) => run.frame().members.map(({ health }) => health))).toEqual(['up', 'up', 'up', 'stopped', 'up']);
 });
 
-test('what the first version of the store has kept opens whole', async ({ page }) => {
+test('version 1 of the database opens in full', async ({ page }) => {
   await openPlainly(page);
-  await prepare(page);
-  const before = await momentOf(page);
+  await buildScene(page);
+  const before = await summaryOf(page);
   const lines = await consoleLines(page);
   await page.goto('about:blank');
-  await page.goto('./run-1.schema.json'); // the same origin, and no page that writes
+  await page.goto('./run-1.schema.json'); // the same origin, without autosave
   await page.evaluate(async () => {
     const done = <T>(request: IDBRequest<T>) =>
       new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)));
     const db = await done(indexedDB.open('etcdscope'));
     const names = ['places', 'scenarios', 'journals', 'sessions'];
     const look = db.transaction(names);
-    const kept = await Promise.all(
+    const stores = await Promise.all(
       names.map(async (name) => {
         const store = look.objectStore(name);
         const [keys, values] = await Promise.all([done(store.getAllKeys()), done(store.getAll())]);
@@ -211,20 +211,20 @@ test('what the first version of the store has kept opens whole', async ({ page }
       }),
     );
     db.close();
-    // What was planned stood with the place then, also in what a page leaves behind as it ends.
-    const age = (place: { live: number; examples: object; hasActed?: boolean }) => {
+    // Version 1 stored planned actions in the `places` record, also in the copy in sessionStorage.
+    const toVersion1 = (place: { live: number; examples: object; hasActed?: boolean }) => {
       const planned = [{ at: place.live + 2_000_000, order: 99, action: { type: 'crash', member: 5 } }];
       place.examples = { ...place.examples, planned };
       delete place.hasActed;
     };
-    for (const place of kept[0]?.values ?? []) age(place as Parameters<typeof age>[0]);
-    const tail = JSON.parse(sessionStorage.getItem('etcdscope.tail') ?? '{}') as { place?: Parameters<typeof age>[0] };
-    if (tail.place !== undefined) age(tail.place);
+    for (const place of stores[0]?.values ?? []) toVersion1(place as Parameters<typeof toVersion1>[0]);
+    const tail = JSON.parse(sessionStorage.getItem('etcdscope.tail') ?? '{}') as { place?: Parameters<typeof toVersion1>[0] };
+    if (tail.place !== undefined) toVersion1(tail.place);
     sessionStorage.setItem('etcdscope.tail', JSON.stringify(tail));
     await done(indexedDB.deleteDatabase('etcdscope'));
     const opening = indexedDB.open('etcdscope', 1);
     opening.addEventListener('upgradeneeded', () => {
-      for (const { name, keys, values } of kept) {
+      for (const { name, keys, values } of stores) {
         const store = opening.result.createObjectStore(name, name === 'places' ? { keyPath: 'tab' } : {});
         if (name === 'places') store.createIndex('savedAt', 'savedAt');
         for (const [i, value] of values.entries()) store.put(value, name === 'places' ? undefined : keys[i]);
@@ -235,13 +235,13 @@ test('what the first version of the store has kept opens whole', async ({ page }
   await page.goto('./');
   await ready(page);
   await inPage(page, (run) => run.whenIdle());
-  expect(await momentOf(page)).toEqual(before);
+  expect(await summaryOf(page)).toEqual(before);
   expect(await consoleLines(page)).toEqual(lines);
-  expect(Object.keys(await shelfOf(page))).toEqual(expect.arrayContaining(['checkpoints', 'plans']));
+  expect(Object.keys(await keysByStore(page))).toEqual(expect.arrayContaining(['checkpoints', 'plans']));
   expect(await inPage(page, (run) => run.planned().map(({ action }) => action.type))).toEqual(['crash']);
 });
 
-test('what is planned still comes after a reload, and once', async ({ page }) => {
+test('planned actions happen exactly once across reloads', async ({ page }) => {
   await openPlainly(page);
   const crashes = [2, 3, 4].map((member, order) => ({
     at: (5 + order) * SECOND,
@@ -260,7 +260,7 @@ test('what is planned still comes after a reload, and once', async ({ page }) =>
   expect(await inPage(page, (run) => run.journal().map(({ at }) => at))).toEqual(crashes.map(({ at }) => at));
 });
 
-test('a write that nobody can answer waits on after a reload, and a script is interrupted', async ({ page }) => {
+test('after a reload, an unanswered write keeps waiting and a script is interrupted', async ({ page }) => {
   await openPlainly(page);
   await advanceUntilAnswered(page);
   await typeLine(page, 'for i in 1 2 3; do etcdctl put a $i; sleep 2; done');
@@ -273,14 +273,14 @@ test('a write that nobody can answer waits on after a reload, and a script is in
   });
   await typeLine(page, 'put b 2');
   await advanceBy(page, SECOND);
-  // It has not happened yet: time stands.
+  // It stays pending, because the run is paused.
   await inPage(page, (run) => run.act({ type: 'restart', member: 3 }));
-  const before = await momentOf(page);
+  const before = await summaryOf(page);
   await reload(page);
-  expect(await momentOf(page)).toEqual(before);
+  expect(await summaryOf(page)).toEqual(before);
   expect(await inPage(page, (run) => run.state().waiting.map(({ type }) => type))).toContain('restart');
   await advanceUntil(page, (run) => run.frame().calls.some((call) => call.key === 'b' && call.state !== 'open'));
-  // Its member had nobody to hand it to, and says so.
+  // Its member had no leader to forward it to.
   await expect
     .poll(async () => (await consoleLines(page)).map(({ text }) => text))
     .toContainEqual(expect.stringMatching(/^Error: /));
@@ -290,7 +290,7 @@ test('a write that nobody can answer waits on after a reload, and a script is in
   expect((await consoleLines(page)).filter(({ kind }) => kind === 'exit')).toHaveLength(1);
 });
 
-test('time that ran goes on after a reload', async ({ page }) => {
+test('a playing run keeps playing after a reload', async ({ page }) => {
   await openPlainly(page);
   await inPage(page, (run) => {
     run.setPace(1);
@@ -298,67 +298,65 @@ test('time that ran goes on after a reload', async ({ page }) => {
   });
   await page.waitForFunction(() => (window.etcdscope?.run().live() ?? 0) > 6_000_000);
   await reload(page);
-  const { live, playing } = await momentOf(page);
+  const { live, playing } = await summaryOf(page);
   expect(playing).toBe(true);
   expect(live).toBeGreaterThan(6_000_000);
 });
 
-for (const [language, said] of [
+for (const [language, labels] of [
   ['en', ['This link cannot be opened', 'Close']],
   ['zh', ['这个链接无法打开', '关闭']],
 ] as const) {
-  test(`a damaged link is refused, and the page works as without it: ${language}`, async ({ page }) => {
+  test(`a damaged link is rejected, and the page opens as usual: ${language}`, async ({ page }) => {
     await page.addInitScript((language) => {
       localStorage.setItem('etcdscope.settings', JSON.stringify({ theme: 'light', language, visits: 9, chipsDone: [] }));
     }, language);
     await page.goto('./#run=1nothing');
-    const dialog = page.getByRole('dialog', { name: said[0] });
+    const dialog = page.getByRole('dialog', { name: labels[0] });
     await expect(dialog).toBeVisible();
-    await dialog.getByRole('button', { name: said[1] }).click();
+    await dialog.getByRole('button', { name: labels[1] }).click();
     await ready(page);
     await pause(page);
-    expect((await momentOf(page)).live).toBeGreaterThanOrEqual(4_100_000);
+    expect((await summaryOf(page)).live).toBeGreaterThanOrEqual(4_100_000);
     expect(new URL(page.url()).hash).toBe('');
   });
 }
 
-test('a link that is put into the address of an open page can be undone', async ({ page }) => {
+test('opening a link in the address bar of an open page can be undone', async ({ page }) => {
   await openPlainly(page);
   await advanceBy(page, 2 * SECOND);
   const link = await linkOf(page);
   await advanceBy(page, SECOND);
-  const later = await momentOf(page);
+  const later = await summaryOf(page);
   await page.evaluate((hash) => {
     window.location.hash = hash;
   }, new URL(link).hash);
   await expect(page.getByRole('status')).toContainText('Opened a run');
   await ready(page);
-  expect((await momentOf(page)).live).toBe(later.live - SECOND);
+  expect((await summaryOf(page)).live).toBe(later.live - SECOND);
   await page.getByRole('status').getByRole('button', { name: 'Undo' }).click();
-  expect(await momentOf(page)).toEqual(later);
+  expect(await summaryOf(page)).toEqual(later);
 });
 
-test('a link in a tab that had a run opens beside it', async ({ page }) => {
+test('a link opened in a tab that had a run keeps that run for Undo', async ({ page }) => {
   await openPlainly(page);
   await advanceBy(page, 3 * SECOND);
-  const own = await momentOf(page);
+  const own = await summaryOf(page);
   await page.goto('about:blank');
-  await page.goto(prepared());
+  await page.goto(preparedLink());
   await expect(page.getByRole('status')).toContainText('Opened a run');
   await ready(page);
   expect(await inPage(page, (run) => [run.live(), run.scenario.members])).toEqual([6_000_000, 3]);
   await page.getByRole('status').getByRole('button', { name: 'Undo' }).click();
   await ready(page);
-  expect(await momentOf(page)).toEqual(own);
+  expect(await summaryOf(page)).toEqual(own);
 });
 
-test('a file that was saved in the past is dropped, and opens its moment with what came later; a damaged one is refused with the place', async ({
-  page,
-}) => {
+test('a file saved in the past opens with the later history, and a damaged one is rejected with its line', async ({ page }) => {
   await openPlainly(page);
-  await prepare(page);
+  await buildScene(page);
   await inPage(page, (run) => run.seek(run.live() - 1_000_000));
-  const sent = await momentOf(page);
+  const sent = await summaryOf(page);
   await page.getByRole('button', { name: 'Send this moment' }).click();
   const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as a file' }).click()]);
   expect(saved.suggestedFilename()).toMatch(/^5-members-\d\dm\d\ds\.etcdscope\.json$/);
@@ -369,50 +367,50 @@ test('a file that was saved in the past is dropped, and opens its moment with wh
   const refused = page.getByRole('dialog', { name: 'mine.etcdscope.json cannot be opened' });
   await expect(refused).toContainText(/Line \d+, journal\[0\]/);
   await refused.getByRole('button', { name: 'Close' }).click();
-  expect(await momentOf(page)).toEqual(sent);
+  expect(await summaryOf(page)).toEqual(sent);
 
   await advanceBy(page, SECOND);
   await drop(page, 'mine.txt', file);
   await expect(page.getByRole('status')).toContainText('Opened a run');
   await ready(page);
-  expect(await momentOf(page)).toEqual(sent);
+  expect(await summaryOf(page)).toEqual(sent);
 });
 
-test('a long run tells how far it is, and can be done without', async ({ page }) => {
+test('opening a long run shows progress, and can be cancelled', async ({ page }) => {
   await openPlainly(page);
-  const before = await momentOf(page);
+  const before = await summaryOf(page);
   const hours = { format: 'etcdscope run 1', place: { at: 20_000 } };
   await drop(page, 'long.json', Buffer.from(JSON.stringify(hours)));
   const progress = page.getByRole('progressbar', { name: 'Playing the run up to its moment' });
   await expect(progress).toBeVisible();
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(progress).toBeHidden();
-  expect(await momentOf(page)).toEqual(before);
+  expect(await summaryOf(page)).toEqual(before);
   await page.getByRole('status').getByRole('button', { name: 'Undo' }).click();
   await expect(progress).toBeVisible();
 });
 
-test('two tabs keep a run each, also where one was made from the other', async ({ page, context }) => {
+test('each tab autosaves its own run, also if it is a duplicate', async ({ page, context }) => {
   await openPlainly(page);
   await advanceBy(page, 2 * SECOND);
-  const first = await momentOf(page);
-  // A tab that another opens begins with a copy of its session storage, as a duplicate does.
+  const first = await summaryOf(page);
+  // A tab that another one opens starts with a copy of its sessionStorage, as a duplicate does.
   const [second] = await Promise.all([context.waitForEvent('page'), page.evaluate(() => void window.open('./'))]);
   await ready(second);
   await pause(second);
-  expect((await momentOf(second)).live).toBe(first.live);
+  expect((await summaryOf(second)).live).toBe(first.live);
   await advanceBy(second, 5 * SECOND);
-  const other = await momentOf(second);
+  const other = await summaryOf(second);
   await reload(second);
   await reload(page);
-  expect(await momentOf(page)).toEqual(first);
-  expect(await momentOf(second)).toEqual(other);
+  expect(await summaryOf(page)).toEqual(first);
+  expect(await summaryOf(second)).toEqual(other);
   const third = await context.newPage();
   await openPlainly(third);
-  expect((await momentOf(third)).live).toBeLessThan(first.live);
+  expect((await summaryOf(third)).live).toBeLessThan(first.live);
 });
 
-test('where the browser keeps nothing the page says so once, and works', async ({ page }) => {
+test('without IndexedDB the page says so, and works', async ({ page }) => {
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => {
       throw new DOMException('forbidden', 'SecurityError');

@@ -1,4 +1,4 @@
-// Scripts in the page: pasted as people copy them, in the built page under its Content-Security-Policy. What they print is checked without a browser.
+// Shell scripts pasted into the built page, under its Content-Security-Policy. Their output is checked in detail without a browser.
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, advanceUntilAnswered, consoleLines, openPage, prompt, SECOND, typeLine } from './helpers.ts';
@@ -13,7 +13,7 @@ async function paste(page: Page, text: string): Promise<void> {
   }, text);
 }
 
-/** Lets time pass until the console has printed a line. */
+/** Advances time until the console has printed a line. */
 async function waitForLine(page: Page, line: string): Promise<void> {
   const printed = async () => {
     await advanceBy(page, SECOND / 2);
@@ -31,7 +31,7 @@ while true; do
 done
 `;
 
-test('a tutorial, pasted as it stands on the screen', async ({ page }) => {
+test('a tutorial is pasted with its prompts and output', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
   const tutorial = readFileSync(new URL('../shell/testdata/tutorial.txt', import.meta.url), 'utf8');
@@ -43,7 +43,7 @@ test('a tutorial, pasted as it stands on the screen', async ({ page }) => {
   expect(shown).toEqual(tutorial.trimEnd().split('\n'));
 });
 
-test('a loop prints as it goes, and Ctrl-C stops it; the policy has nothing to refuse', async ({ page }) => {
+test('a loop prints as it runs, Ctrl-C stops it, and the CSP is not violated', async ({ page }) => {
   await page.addInitScript(() => {
     const refused: string[] = [];
     Object.assign(window, { refused });
@@ -56,7 +56,7 @@ test('a loop prints as it goes, and Ctrl-C stops it; the policy has nothing to r
   page.on('pageerror', (error) => failed.push(String(error)));
   await openPage(page);
   await advanceUntilAnswered(page);
-  // It is heard of.
+  // Check that the listener sees violations.
   await page.evaluate(() => document.head.append(Object.assign(document.createElement('script'), { textContent: '1' })));
   expect(await refused()).toEqual([expect.stringMatching(/^script-src/)]);
   await paste(page, LOOP);
@@ -69,13 +69,13 @@ test('a loop prints as it goes, and Ctrl-C stops it; the policy has nothing to r
   const printed = (await consoleLines(page)).map(({ text }) => text);
   expect(printed).not.toContain('turn 6');
   expect([await refused(), failed]).toEqual([[], []]);
-  // It comes back as it was entered, and goes on counting.
+  // The history has the whole loop, which counts on.
   await prompt(page).press('ArrowUp');
   await prompt(page).press('Enter');
   await waitForLine(page, 'turn 6');
 });
 
-test('a command is typed over several lines, dropped, and comes back as one', async ({ page }) => {
+test('a command of several lines can be discarded, and is one entry in the history', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
   const log = page.getByRole('log');
@@ -99,24 +99,24 @@ test('a command is typed over several lines, dropped, and comes back as one', as
   await expect(prompt(page)).toHaveValue('for i in 1 2; do⏎put k$i "turn $i"⏎done');
 });
 
-test('where a script takes long, the page says who makes time faster', async ({ page }) => {
+test('during a slow script, the page points to the speed menu', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
   await paste(page, 'for i in 1 2 3 4 5 6 7 8 9; do put k $i; done\nput k end\n');
-  const told = page.getByRole('status').filter({ hasText: 'The menu “Pace” beside the clock (“Auto”) makes it faster.' });
-  await expect(told).toHaveCount(0);
+  const notice = page.getByRole('status').filter({ hasText: 'The menu “Pace” beside the clock (“Auto”) makes it faster.' });
+  await expect(notice).toHaveCount(0);
   await page.getByRole('button', { name: 'Play' }).click();
-  await expect(told).toBeVisible();
+  await expect(notice).toBeVisible();
   await prompt(page).press('Control+c');
-  await expect(told).toHaveCount(0);
+  await expect(notice).toHaveCount(0);
 });
 
-test('a watch in the background tells what happens while others run', async ({ page }) => {
+test('a background watch prints events while other commands run', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
   await paste(page, 'etcdctl watch beside | grep -v PUT &\nsleep 0.2\netcdctl put beside 1\n');
   await waitForLine(page, '1');
-  // It goes on behind an empty prompt.
+  // The job continues while the prompt is free.
   await expect(prompt(page)).not.toHaveAttribute('data-waiting', /./);
   await typeLine(page, 'put beside 2');
   await waitForLine(page, '2');

@@ -1,18 +1,16 @@
-// A split vote at the first try: from a quiet cluster to several candidates of whom none can win, by pointer, by finger and by keyboard.
+// Causing a split vote at the first try, by pointer, keyboard and touch.
 import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, advanceUntil, leaderOf, openPage, stageMember } from './helpers.ts';
 
-const deed = (page: Page) => page.getByRole('button', { name: /^Stop n\d, let them run out$/ });
+const confirmButton = (page: Page) => page.getByRole('button', { name: /^Stop n\d, let them run out$/ });
 
 /** The next term has candidates with a vote each and ends without a leader. */
 async function expectSplitVote(page: Page, term: number, candidates: number): Promise<void> {
   await advanceUntil(
     page,
     (run, { term, candidates }) => {
-      const standing = run.frame().members.filter((member) => member.role === 'candidate' && member.term === term);
-      return (
-        standing.length === candidates && standing.every(({ votes }) => votes.filter((vote) => vote === 'granted').length === 1)
-      );
+      const running = run.frame().members.filter((member) => member.role === 'candidate' && member.term === term);
+      return running.length === candidates && running.every(({ votes }) => votes.filter((vote) => vote === 'granted').length === 1);
     },
     { given: { term, candidates }, within: 100_000, stride: 1_000 },
   );
@@ -30,30 +28,30 @@ async function expectSplitVote(page: Page, term: number, candidates: number): Pr
   ).toBe(0);
 }
 
-/** Any member but the leader. */
+/** Opens the page. @returns a follower, and the next term */
 async function begin(page: Page): Promise<{ readonly member: number; readonly term: number }> {
   await openPage(page);
   const { leader, term } = await leaderOf(page);
   return { member: leader === 3 ? 2 : 3, term: term + 1 };
 }
 
-test('by pointer; whoever is left out keeps its timer', async ({ page }) => {
+test('by pointer; a member that is left out keeps its timer', async ({ page }) => {
   const { member, term } = await begin(page);
   await stageMember(page, member).click();
   await page.getByRole('button', { name: 'Split the vote …' }).click();
-  const marks = page.getByRole('group', { name: 'Timers that run out together' }).getByRole('button');
-  await expect(marks).toHaveCount(4);
-  await marks.nth(0).click();
+  const timers = page.getByRole('group', { name: 'Timers that run out together' }).getByRole('button');
+  await expect(timers).toHaveCount(4);
+  await timers.nth(0).click();
   await expect(page.getByText('Each votes for itself: nobody gets 3 votes.')).toBeVisible();
-  await marks.nth(1).click();
+  await timers.nth(1).click();
   await expect(page.getByText('For a split vote choose 3 or more.')).toBeVisible();
-  await marks.nth(1).click();
-  await deed(page).click();
+  await timers.nth(1).click();
+  await confirmButton(page).click();
   await expectSplitVote(page, term, 3);
   await expect(page.locator('[data-twin="events"] [data-kind="timeout"]')).toHaveText(/timeouts$/);
 });
 
-test('by keyboard; one timer alone is ignored before', async ({ page }) => {
+test('by keyboard; a single election timeout is ignored', async ({ page }) => {
   const { member, term } = await begin(page);
   await stageMember(page, member).focus();
   await page.keyboard.press('Enter');
@@ -67,7 +65,7 @@ test('by keyboard; one timer alone is ignored before', async ({ page }) => {
   await page.keyboard.press('Enter');
   for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  await expect(deed(page)).toBeFocused();
+  await expect(confirmButton(page)).toBeFocused();
   await page.keyboard.press('Enter');
   await expectSplitVote(page, term, 4);
 });
@@ -75,11 +73,11 @@ test('by keyboard; one timer alone is ignored before', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('by finger', async ({ page }) => {
+  test('by touch', async ({ page }) => {
     const { member, term } = await begin(page);
     await stageMember(page, member).tap();
     await page.getByRole('button', { name: 'Split the vote …' }).tap();
-    await deed(page).tap();
+    await confirmButton(page).tap();
     await expectSplitVote(page, term, 4);
   });
 });

@@ -1,4 +1,4 @@
-// What a browser does to a page without asking: its process ends, its disk is full.
+// Autosave when the tab's process crashes, and when the storage quota is exhausted.
 import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, advanceUntilAnswered, inPage, ready, runLine, SECOND, standing } from './helpers.ts';
 
@@ -7,19 +7,19 @@ async function open(page: Page): Promise<void> {
   await standing(page);
 }
 
-const momentOf = (page: Page) => inPage(page, async (run) => ({ live: run.live(), digests: await run.digests() }));
+const summaryOf = (page: Page) => inPage(page, async (run) => ({ live: run.live(), digests: await run.digests() }));
 
-test('the run of a tab that was killed goes on in a new one', async ({ page, context }) => {
+test('the run of a crashed tab continues in a new one', async ({ page, context }) => {
   await open(page);
   await advanceUntilAnswered(page);
   await runLine(page, 'put color blue');
   await advanceBy(page, SECOND);
-  const before = await momentOf(page);
-  // It is written while the page stands, and not as it ends.
+  const before = await summaryOf(page);
+  // Autosave must write while the page is paused, because a crash fires no unload event.
   await expect.poll(() => savedAt(page)).toBe(before.live);
   const session = await context.newCDPSession(page);
   const crashed = page.waitForEvent('crash');
-  session.send('Page.crash').catch(() => undefined); // nobody is left to answer
+  session.send('Page.crash').catch(() => undefined); // the crashed page cannot reply
   await crashed;
 
   const next = await context.newPage();
@@ -27,10 +27,10 @@ test('the run of a tab that was killed goes on in a new one', async ({ page, con
   await next.getByRole('status').getByRole('button', { name: 'Go on with it' }).click();
   await ready(next);
   await expect.poll(() => inPage(next, (run) => run.live())).toBe(before.live);
-  expect(await momentOf(next)).toEqual(before);
+  expect(await summaryOf(next)).toEqual(before);
 });
 
-test('where the disk is full the page says so, and works', async ({ page, context, baseURL }) => {
+test('with a full disk the page says so, and works', async ({ page, context, baseURL }) => {
   const session = await context.newCDPSession(page);
   await session.send('Storage.overrideQuotaForOrigin', { origin: new URL(String(baseURL)).origin, quotaSize: 1 });
   await open(page);
@@ -39,7 +39,7 @@ test('where the disk is full the page says so, and works', async ({ page, contex
   await runLine(page, 'put color blue');
 });
 
-/** Virtual time up to which the browser has the page's run. */
+/** The virtual time up to which the run has been autosaved. */
 function savedAt(page: Page): Promise<number | undefined> {
   return page.evaluate(async () => {
     const opening = indexedDB.open('etcdscope');

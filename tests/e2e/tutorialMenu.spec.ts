@@ -1,11 +1,11 @@
 /**
- * The tutorial as a menu: all of its lines are walked through by keyboard, from top to bottom, and those are opened that lead to something of
- * their own kind. Whether every line's goal exists is seen without a page (tests/ui/features/tutorial).
+ * The tutorial menu: every row is reached by keyboard, and one row of each kind is opened. That every row's target exists is checked
+ * without a browser (tests/ui/features/tutorial).
  */
 import { expect, test } from '@playwright/test';
 import { advanceBy, advanceUntilAnswered, inPage, openPage, ready, SECOND } from './helpers.ts';
 
-test('the tutorial is gone through from top to bottom', async ({ page }) => {
+test('the tutorial menu lists all rows, and opens a command, a lesson and Go code', async ({ page }) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Cluster: Five members' }).click();
   await page.getByRole('menuitem', { name: 'Follow the tutorial' }).click();
@@ -19,7 +19,7 @@ test('the tutorial is gone through from top to bottom', async ({ page }) => {
   expect(lines.map((line) => Number.parseInt(line, 10))).toEqual(Array.from({ length: 56 }, (_, i) => i + 1));
   expect(lines.filter((line) => line.includes('Lesson:')).length).toBeGreaterThan(15);
 
-  // A command waits at the prompt of a cluster that has what it needs, and has not run: the second session watches already.
+  // The row's command is filled in but not run, on a prepared cluster whose second session already watches.
   await search.fill('第一个终端 job2');
   await search.press('Enter');
   const guide = page.getByRole('region', { name: 'Follow the tutorial' });
@@ -36,10 +36,10 @@ test('the tutorial is gone through from top to bottom', async ({ page }) => {
   await page.getByRole('tab', { name: 'watch /cron/jobs/ --prefix' }).click();
   await expect(page.getByRole('log')).toContainText('{111}');
 
-  // The next line is a lesson, at its step.
+  // The next row opens a lesson at a given step.
   await guide.getByRole('button', { name: 'The next line' }).click();
   await expect(page.getByRole('heading', { name: 'The watch is connected to n2.' })).toBeVisible();
-  // And behind it the page is free again.
+  // The row after it leaves the lesson.
   await guide.getByRole('button', { name: 'The next line' }).click();
   await expect(page.getByRole('textbox', { name: 'Go program' })).toHaveValue(/clientv3/);
   await expect(page.getByRole('heading', { name: 'The watch is connected to n2.' })).toHaveCount(0);

@@ -1,4 +1,4 @@
-// The tutorial's session, typed key by key, answers to the letter as etcdctl does; and so with keys and values drawn from a seed.
+// The tutorial's etcdctl session, typed into the console, gives etcdctl's exact output, also with seeded random keys and values.
 import { expect, type Page, test } from '@playwright/test';
 import { below, createPrng } from '../../src/base/index.ts';
 import { advanceBy, advanceUntil, advanceUntilAnswered, consoleLines, openPage, runLine, sessionTab, typeLine } from './helpers.ts';
@@ -6,7 +6,7 @@ import { advanceBy, advanceUntil, advanceUntilAnswered, consoleLines, openPage, 
 interface Session {
   readonly name: string;
   readonly value: string;
-  /** A folder of keys, with a slash at its end. */
+  /** A key prefix that ends with a slash. */
   readonly folder: string;
   readonly jobs: readonly [string, string];
   readonly values: readonly [string, string];
@@ -22,7 +22,7 @@ const TUTORIAL: Session = {
   changed: '{111}',
 };
 
-test("the tutorial's session, word for word", async ({ page }) => {
+test("the tutorial's session", async ({ page }) => {
   await openPage(page);
   await playSession(page, TUTORIAL);
 });
@@ -50,13 +50,13 @@ async function playSession(page: Page, { name, value, folder, jobs, values, chan
   await sessionTab(page, 2).click();
   const watch = `watch "${folder}" --prefix`;
   await typeLine(page, watch);
-  // The watch stands at its member before anything is written.
+  // The watch must reach its member before the writes.
   await advanceUntil(page, (run) => run.frame().calls.some((call) => call.kind === 'watch' && call.arrivesAt < run.live()));
   await advanceBy(page, 50_000);
   await sessionTab(page, 1).click();
   expect(await runLine(page, `put "${second}" "${changed}"`)).toEqual(['OK']);
   expect(await runLine(page, `del "${second}"`)).toEqual(['1']);
-  // The watcher's member hears of the second commit with the next message of its leader.
+  // The watcher's member learns of the second commit with the leader's next message.
   await advanceUntil(page, (run) => {
     const [leader] = run.frame().members.filter((member) => member.role === 'leader');
     return run.frame().members[1]?.appliedIndex === leader?.appliedIndex;
@@ -69,20 +69,21 @@ async function playSession(page: Page, { name, value, folder, jobs, values, chan
   expect(seen).toEqual(['PUT', second, changed, 'DELETE', second, ''].map((text) => ({ kind: 'stdout', text })));
 }
 
-/** Words without what a shell would read, jobs in the order of their bytes. */
+/** Random names without shell syntax, and job names in byte order. */
 function drawSession(seed: number): Session {
   const prng = createPrng(seed, 'tutorial');
-  const pick = (letters: string) => letters[below(prng, letters.length)] ?? '';
-  const word = (letters: string, longest: number) => Array.from({ length: 1 + below(prng, longest) }, () => pick(letters)).join('');
+  const pick = (alphabet: string) => alphabet[below(prng, alphabet.length)] ?? '';
+  const word = (alphabet: string, longest: number) =>
+    Array.from({ length: 1 + below(prng, longest) }, () => pick(alphabet)).join('');
   const small = 'abcdefghijklmnopqrstuvwxyz0123456789_';
-  const loud = `${small}ABCDEFGHIJKLMNOPQRSTUVWXYZ{}[]:;,.+=()<>|&*?~ %#@^-`;
+  const special = `${small}ABCDEFGHIJKLMNOPQRSTUVWXYZ{}[]:;,.+=()<>|&*?~ %#@^-`;
   const jobs = [`a${word(small, 12)}`, `b${word(small, 12)}`] as const;
   return {
     name: `k${word(small, 14)}`,
     value: `v${word(small, 14)}`,
     folder: `/${word(small, 8)}/${word(small, 8)}/`,
     jobs: [jobs[0], jobs[1]],
-    values: [`x${word(loud, 20)}x`, `y${word(loud, 20)}y`],
-    changed: `z${word(loud, 20)}z`,
+    values: [`x${word(special, 20)}x`, `y${word(special, 20)}y`],
+    changed: `z${word(special, 20)}z`,
   };
 }

@@ -1,11 +1,11 @@
 /**
- * A recorded session (tests/recorded/etcdctl/README.md) typed into the page's console as its steps say: what a person
- * would type, in a tab of its own for what runs beside it. Faults are done to the cluster by hand.
+ * Types the steps of a recorded session (tests/recorded/etcdctl/README.md) into the page's console. Background commands get their own
+ * tabs, and faults are applied through the scripting API.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { quoteWord } from '../../src/console/index.ts';
 import { advanceInline, clusterOf, createInlineRun, freshScenario, leaderInline, type Scenario } from '../../src/sim/index.ts';
-import { advanceBy, advanceUntil, askMember, inPage, prompt, ready, SECOND, typeLine } from './helpers.ts';
+import { advanceBy, advanceUntil, chooseEndpoint, inPage, prompt, ready, SECOND, typeLine } from './helpers.ts';
 
 const MS = 1_000;
 
@@ -35,7 +35,7 @@ export interface TypedStep {
   };
 }
 
-/** What a command or a request came to: the fields of a record that a console can show. */
+/** The fields of a record that a console can show. */
 export interface TypedRecord {
   readonly args?: readonly string[];
   readonly http?: TypedStep['http'];
@@ -54,7 +54,7 @@ export interface TypedSession {
   readonly records: readonly TypedRecord[];
 }
 
-/** Puts a cluster on the page as the recordings' was: settled, and its first member leads. Time stands. */
+/** Opens a paused cluster like the recorded one: settled, with its first member as the leader. */
 export async function openCluster(page: Page, { members, quota }: Pick<TypedSession, 'members' | 'quota'>): Promise<void> {
   const settled = 6 * SECOND;
   const scenario = leadingFirst(members, settled, { boot: 'etcd', ...(quota === undefined ? {} : { quotaBytes: quota }) });
@@ -64,7 +64,7 @@ export async function openCluster(page: Page, { members, quota }: Pick<TypedSess
   await expect(prompt(page)).toBeVisible();
 }
 
-/** Of the seeds, counted from 1, the first one with which the first member leads. */
+/** The scenario with the lowest seed in which the first member becomes the leader. */
 function leadingFirst(members: number, settled: number, options: Partial<Scenario>): Scenario {
   for (let seed = 1; seed < 100; seed++) {
     const scenario = { ...freshScenario(members, seed), ...options };
@@ -95,8 +95,8 @@ class Typist {
   readonly #page: Page;
   readonly #endpoints: readonly string[];
   readonly #variables: Map<string, string>;
-  /** Tabs of what runs beside the rest, and what was typed there. */
-  readonly #beside = new Map<string, { readonly tab: Locator; readonly step: TypedStep; readonly shownBefore: number }>();
+  /** Background commands by name, with their tabs. */
+  readonly #background = new Map<string, { readonly tab: Locator; readonly step: TypedStep; readonly shownBefore: number }>();
 
   constructor(page: Page, endpoints: readonly string[], variables: Map<string, string>) {
     this.#page = page;
@@ -104,45 +104,45 @@ class Typist {
     this.#variables = variables;
   }
 
-  /** @param failing its exit code is asked for by `echo $?` */
+  /** @param failing its exit code is read with `echo $?` */
   async play(step: TypedStep, failing: boolean, at: number): Promise<void> {
     if (step.sleepMs !== undefined) await advanceBy(this.#page, step.sleepMs * MS);
     else if (step.member !== undefined) await this.#fault(step);
-    else if (step.http !== undefined) await this.#ask(step.http);
+    else if (step.http !== undefined) await this.#curl(step.http);
     else if (step.write !== undefined) await this.#write(step.write, step.stdin ?? '');
     else if (step.stop !== undefined) await this.#stop(step.stop, step, failing);
     else if (step.await !== undefined) await this.#stop(step.await, step, failing);
-    else if (step.args === undefined) throw new Error(`step ${at} says nothing to do`);
-    else if (step.background === true) await this.#startBeside(step);
+    else if (step.args === undefined) throw new Error(`step ${at} has no command`);
+    else if (step.background === true) await this.#startInBackground(step);
     else await this.#run(step, failing);
   }
 
   async #run(step: TypedStep, failing: boolean): Promise<void> {
     await this.#choose(step);
-    const shownBefore = await this.#shown();
+    const shownBefore = await this.#lastLineNumber();
     await typeLine(this.#page, this.#line(step));
     await this.#feed(step.stdin);
     if (await this.#reads()) await prompt(this.#page).press('Control+d');
-    await this.#untilFree();
+    await this.#advanceUntilDone();
     await this.#record(step, shownBefore, failing);
-    if (typeof step.endpoints === 'number') await askMember(this.#page, 'n1');
+    if (typeof step.endpoints === 'number') await chooseEndpoint(this.#page, 'n1');
   }
 
-  async #startBeside(step: TypedStep): Promise<void> {
+  async #startInBackground(step: TypedStep): Promise<void> {
     await this.#page.getByRole('button', { name: 'New session' }).click();
     const tab = this.#page.getByRole('tab', { selected: true }).and(this.#page.locator('[data-client]'));
     const client = await tab.getAttribute('data-client');
     await this.#choose(step);
-    const shownBefore = await this.#shown();
+    const shownBefore = await this.#lastLineNumber();
     await typeLine(this.#page, this.#line(step));
     await this.#feed(step.stdin);
     await advanceBy(this.#page, (step.waitMs ?? 400) * MS);
-    this.#beside.set(step.name ?? '', { tab: this.#page.locator(`[role="tab"][data-client="${client}"]`), step, shownBefore });
+    this.#background.set(step.name ?? '', { tab: this.#page.locator(`[role="tab"][data-client="${client}"]`), step, shownBefore });
     await this.#toFirst();
   }
 
   async #write(name: string, text: string): Promise<void> {
-    await this.#bring(this.#runningAs(name).tab);
+    await this.#activate(this.#runningAs(name).tab);
     await this.#feed(text);
     await advanceBy(this.#page, 300 * MS);
     await this.#toFirst();
@@ -150,29 +150,29 @@ class Typist {
 
   async #stop(name: string, { closeStdin, waitMs = 300, await: awaited }: TypedStep, failing: boolean): Promise<void> {
     const { tab, step, shownBefore } = this.#runningAs(name);
-    this.#beside.delete(name);
+    this.#background.delete(name);
     if (awaited === undefined) await advanceBy(this.#page, waitMs * MS);
-    await this.#bring(tab);
+    await this.#activate(tab);
     if (closeStdin === true) await prompt(this.#page).press('Control+d');
     else if (awaited === undefined) await prompt(this.#page).press('Control+c');
-    await this.#untilFree();
+    await this.#advanceUntilDone();
     await this.#record(step, shownBefore, failing);
     await this.#page.getByRole('button', { name: /^Close / }).click();
     await this.#toFirst();
   }
 
-  async #ask(http: NonNullable<TypedStep['http']>): Promise<void> {
+  async #curl(http: NonNullable<TypedStep['http']>): Promise<void> {
     const body = http.raw === true ? String(http.body) : JSON.stringify(http.body);
     const data = http.body === undefined ? '' : ` -d ${quoteWord(body)}`;
     const method = http.method ?? (http.body === undefined ? 'POST' : undefined);
     const verb = method === undefined ? '' : ` -X ${method}`;
-    const shownBefore = await this.#shown();
+    const shownBefore = await this.#lastLineNumber();
     await typeLine(this.#page, `curl -sN${verb} http://${this.#endpoints[0]}${http.path}${data}`);
     if (http.streamMs !== undefined) {
       await advanceBy(this.#page, http.streamMs * MS);
       await prompt(this.#page).press('Control+c');
     }
-    await this.#untilFree();
+    await this.#advanceUntilDone();
     const printed = await this.#printed(shownBefore);
     this.records.push({ http: { ...http, body }, response: printed.stdout });
   }
@@ -189,7 +189,7 @@ class Typist {
     return text.replace(/\{\{(\w+)\}\}/g, (whole, name: string) => this.#variables.get(name) ?? whole);
   }
 
-  /** The words as a shell takes them, variables before them. */
+  /** The command line: environment variables, then the quoted arguments. */
   #line({ args = [], env = {}, endpoints }: TypedStep): string {
     const aboutAll = args.some((word) => word === 'endpoint' || word === 'move-leader' || word === 'defrag');
     const all = endpoints === 'all' || (endpoints === undefined && aboutAll);
@@ -199,10 +199,10 @@ class Typist {
   }
 
   async #choose({ endpoints }: TypedStep): Promise<void> {
-    if (typeof endpoints === 'number' && endpoints > 0) await askMember(this.#page, `n${endpoints + 1}`);
+    if (typeof endpoints === 'number' && endpoints > 0) await chooseEndpoint(this.#page, `n${endpoints + 1}`);
   }
 
-  /** Types lines into a command that reads. One that reads no more gets no more. */
+  /** Types lines into a command for as long as it reads standard input. */
   async #feed(text: string | undefined): Promise<void> {
     for (const line of text?.split('\n').slice(0, -1) ?? []) {
       if (!(await this.#reads())) return;
@@ -214,25 +214,25 @@ class Typist {
     return this.#page.getByRole('button', { name: 'End the input (Ctrl-D)' }).isVisible();
   }
 
-  /** Lets time pass until the command in front has ended. */
-  async #untilFree(): Promise<void> {
+  /** Advances time until the active session's command has ended. */
+  async #advanceUntilDone(): Promise<void> {
     const isFree = () => document.querySelector('[data-region="prompt"][data-busy]') === null;
     await advanceUntil(this.#page, isFree, { within: 60 * SECOND });
   }
 
-  async #bring(tab: Locator): Promise<void> {
+  async #activate(tab: Locator): Promise<void> {
     await tab.click();
     await expect(tab).toHaveAttribute('aria-selected', 'true');
     await expect(prompt(this.#page)).toBeFocused();
   }
 
   #toFirst(): Promise<void> {
-    return this.#bring(this.#page.locator('[role="tab"][data-client]').first());
+    return this.#activate(this.#page.locator('[role="tab"][data-client]').first());
   }
 
   #runningAs(name: string) {
-    const one = this.#beside.get(name);
-    if (one === undefined) throw new Error(`nothing runs as ${name}`);
+    const one = this.#background.get(name);
+    if (one === undefined) throw new Error(`no background command is named ${name}`);
     return one;
   }
 
@@ -240,8 +240,8 @@ class Typist {
     return this.#page.getByRole('log').locator('[data-kind]');
   }
 
-  /** Number of the newest line; old ones may not be shown any more. */
-  async #shown(): Promise<number> {
+  /** The number of the newest line; old lines may have left the scrollback. */
+  async #lastLineNumber(): Promise<number> {
     const last = this.#lines().last();
     return (await this.#lines().count()) === 0 ? 0 : Number(await last.getAttribute('data-line'));
   }
@@ -254,9 +254,9 @@ class Typist {
         text: line.textContent ?? '',
       })),
     );
-    const said = lines.flatMap(({ kind, number, text }) => (number > shownBefore ? [{ kind, text }] : []));
-    const on = (kind: string) => said.flatMap((line) => (line.kind === kind ? [`${line.text}\n`] : [])).join('');
-    return { stdout: on('stdout'), stderr: on('stderr'), isCut: said.some(({ kind }) => kind === 'exit') };
+    const added = lines.flatMap(({ kind, number, text }) => (number > shownBefore ? [{ kind, text }] : []));
+    const on = (kind: string) => added.flatMap((line) => (line.kind === kind ? [`${line.text}\n`] : [])).join('');
+    return { stdout: on('stdout'), stderr: on('stderr'), isCut: added.some(({ kind }) => kind === 'exit') };
   }
 
   async #record(step: TypedStep, shownBefore: number, failing: boolean): Promise<void> {
@@ -269,7 +269,7 @@ class Typist {
   }
 
   async #status(): Promise<number> {
-    const shownBefore = await this.#shown();
+    const shownBefore = await this.#lastLineNumber();
     await typeLine(this.#page, 'echo $?');
     return Number((await this.#printed(shownBefore)).stdout);
   }

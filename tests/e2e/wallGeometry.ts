@@ -1,4 +1,4 @@
-/** Where things are on the stage, by looking at it. */
+/** Finds where to drag a wall on the rendered stage. */
 import type { Page } from '@playwright/test';
 
 export interface Point {
@@ -7,7 +7,7 @@ export interface Point {
 }
 
 /**
- * A line that parts some members from the others and begins and ends on empty stage, where a hand would draw it.
+ * A line that separates some members from the others, and starts and ends on empty parts of the stage.
  *
  * @returns both ends in page coordinates
  */
@@ -34,7 +34,7 @@ export async function wallBetween(page: Page, side: readonly number[]): Promise<
     const along = { x: -across.y, y: across.x };
     const depth = ({ x, y }: { x: number; y: number }) => x * across.x + y * across.y;
     const [front, back] = [Math.min(...near.map(depth)), Math.max(...far.map(depth))];
-    if (front <= back) throw new Error('no straight line parts these members');
+    if (front <= back) throw new Error('no straight line separates these members');
     const on = (shift: number, distance: number) => {
       const d = (front + back) / 2 + shift - depth(a);
       return { x: a.x + across.x * d + along.x * distance, y: a.y + across.y * d + along.y * distance };

@@ -1,15 +1,15 @@
-// A wall that stands is moved at its label: it parts others then, Undo puts it back, and whoever drags it off the members takes it away.
+// Moving a partition's wall by its label: it then separates other members, Undo moves it back, and dragging it away removes it.
 import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openPage } from './helpers.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
 async function dragLabel(page: Page, by: { readonly x: number; readonly y: number }): Promise<void> {
-  // One that was moved fades where it stood, for a moment.
+  // A moved wall briefly fades out at its old position.
   const label = page.locator('[data-wall] [role="button"]');
   await expect(label).toHaveCount(1);
   const box = await label.boundingBox();
-  if (box === null) throw new Error('a wall has a label');
+  if (box === null) throw new Error('the wall has no label');
   const [x, y] = [box.x + 20, box.y + box.height / 2];
   await page.mouse.move(x, y);
   await page.mouse.down();
@@ -20,7 +20,7 @@ async function dragLabel(page: Page, by: { readonly x: number; readonly y: numbe
   await advanceBy(page, 1_000);
 }
 
-/** The verb offers a line, and builds it where it is pressed again. */
+/** The first press suggests a wall, and the second builds it. */
 async function splitOnce(page: Page): Promise<void> {
   const split = page.getByRole('button', { name: 'Split', exact: true });
   await split.click();
@@ -42,9 +42,9 @@ test('a wall is dragged elsewhere, back by Undo, and away', async ({ page }) => 
   await openSplit(page);
   const before = await islands(page);
   expect(before).toHaveLength(2);
-  const standing = await inPage(page, (run) => run.frame().walls.map(({ id, line }) => ({ id, line })));
+  const original = await inPage(page, (run) => run.frame().walls.map(({ id, line }) => ({ id, line })));
 
-  // Towards the right of the stage, by a third of it: it parts the cluster elsewhere.
+  // Drag it across a third of the stage, so that it separates other members.
   const width = (await page.locator('[data-region="stage"]').boundingBox())?.width ?? 0;
   const { leader } = await leaderOf(page);
   const x = await page.locator(`[data-stage-member="${leader}"] circle`).first().boundingBox();
@@ -59,13 +59,13 @@ test('a wall is dragged elsewhere, back by Undo, and away', async ({ page }) => 
   await page.getByRole('button', { name: 'Undo' }).click();
   await advanceBy(page, 1_000);
   expect(await islands(page)).toEqual(before);
-  expect(await inPage(page, (run) => run.frame().walls.map(({ id, line }) => ({ id, line })))).toEqual(standing);
+  expect(await inPage(page, (run) => run.frame().walls.map(({ id, line }) => ({ id, line })))).toEqual(original);
 
   await dragLabel(page, { x: -towards * width, y: 0 });
   await expect(page.locator('[data-wall]')).toHaveCount(0);
-  expect(await islands(page)).toHaveLength(0); // one network needs no name
+  expect(await islands(page)).toHaveLength(0); // islands are listed only during a partition
 
-  // A click on the label is still what it was.
+  // A click on the label still removes the wall.
   await splitOnce(page);
   await expect(page.locator('[data-wall]')).toHaveCount(1);
   await page.locator('[data-wall] [role="button"]').click();
@@ -73,7 +73,7 @@ test('a wall is dragged elsewhere, back by Undo, and away', async ({ page }) => 
   await expect(page.locator('[data-wall]')).toHaveCount(0);
 });
 
-test('a wall is moved with arrow keys, left where it was by Esc, and put down by Enter', async ({ page }) => {
+test('a wall is moved with arrow keys; Esc cancels and Enter confirms', async ({ page }) => {
   await openSplit(page);
   const label = page.locator('[data-wall] [role="button"]');
   await expect(label).toHaveCount(1);
@@ -93,7 +93,7 @@ test('a wall is moved with arrow keys, left where it was by Esc, and put down by
   await advanceBy(page, 1_000);
   await expect(page.getByText('The wall was moved')).toBeVisible();
   await expect(label).toHaveCount(1);
-  // The keyboard stays with it: Enter at rest takes it away.
+  // The label keeps the focus, and another Enter removes the wall.
   await expect(label).toBeFocused();
   expect(await inPage(page, (run) => run.frame().walls.map(({ line }) => line))).not.toEqual(before);
   await page.keyboard.press('Enter');
@@ -101,7 +101,7 @@ test('a wall is moved with arrow keys, left where it was by Esc, and put down by
   await expect(page.locator('[data-wall]')).toHaveCount(0);
 });
 
-test('a wall runs through no words of a request that waits', async ({ page }) => {
+test('a wall does not cross the label of a pending request', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page, { seed: 7 });
   await advanceUntilAnswered(page);

@@ -13,7 +13,7 @@ import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
 import { serve } from '../../src/cli/page/serve.ts';
-import { advanceBy, inPage, openPlainly, pause, runLine, SECOND } from '../e2e/helpers.ts';
+import { advanceBy, inPage, pause, prompt, runLine, SECOND, setInitialSettings } from '../e2e/helpers.ts';
 
 const checkout = process.argv[2] ?? '';
 const files = fileURLToPath(new URL('recorded/7237d82/', import.meta.url));
@@ -37,7 +37,12 @@ async function recordBrowser(): Promise<void> {
     return { ...origins[0], origin: undefined, sessionStorage: await page.evaluate(() => ({ ...sessionStorage })) };
   };
 
-  await openPlainly(page);
+  // That release has no `etcdscope.whenIdle()`, on which the tests' own way to open a page relies.
+  await setInitialSettings(page, { theme: 'light', language: 'en', visits: 9, chipsDone: [] });
+  await page.goto('./');
+  await page.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
+  await pause(page);
+  await prompt(page).waitFor();
   await runLine(page, 'put mine 123');
   await advanceBy(page, 2 * SECOND);
   const otherBranch = await identify(page);
