@@ -228,7 +228,7 @@ function* version(): Steps<ExitCode> {
   return EXIT.success;
 }
 
-function* helpCommand(topic: readonly Bytes[], words: NonNullable<CommandOptions['words']>): Steps<ExitCode> {
+function* helpCommand(topic: readonly Bytes[], words: NonNullable<CommandOptions['helpTexts']>): Steps<ExitCode> {
   const found = findCommand(topic);
   if (!found.ok) {
     yield* printError(`Unknown help topic [${topic.map(goBackquote).join(' ')}]\n`);
@@ -245,7 +245,7 @@ function* helpCommand(topic: readonly Bytes[], words: NonNullable<CommandOptions
 function* reportFlagError(
   path: readonly CommandSpec[],
   error: FlagError,
-  words: NonNullable<CommandOptions['words']>,
+  words: NonNullable<CommandOptions['helpTexts']>,
   moved: Hint | undefined,
 ): Steps<ExitCode> {
   const command = commandName(path);
