@@ -18,7 +18,7 @@ export function createBash(
   files: readonly (readonly [path: string, data: Bytes, written: Date])[],
   clock: Clock,
   reportsHiddenErrors: boolean,
-): ScriptShell & Pick<Scripts, 'save' | 'read' | 'hasFolder'> {
+): ScriptShell & Pick<Scripts, 'save' | 'read' | 'hasFolder' | 'hasUserData'> {
   const home = new SessionState(functions, unmade, clock);
   home.reportsHiddenErrors = reportsHiddenErrors;
   for (const [path, data, written] of files) home.save(path, data, written);
@@ -31,6 +31,7 @@ export function createBash(
     run: (script, target, io) => new ScriptRun(home, script, target, io),
     save: (path, data) => home.save(path, data),
     hasFolder: (path) => home.diskAt(home.folder).hasFolder(path),
+    hasUserData: () => functions.size > 0 || home.fs.hasUserFiles(),
     read: (path) => readBytes(home.fs, home.folder, path),
   };
 }

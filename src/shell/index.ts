@@ -18,7 +18,7 @@ export function createScripts({ reportsHiddenErrors = false } = {}): Scripts {
   const clock = new Clock(() => source());
   const functions = new Set<string>();
   const unmade: MissingValues = new Map();
-  let shell: (ScriptShell & Pick<Scripts, 'save' | 'read' | 'hasFolder'>) | undefined;
+  let shell: (ScriptShell & Pick<Scripts, 'save' | 'read' | 'hasFolder' | 'hasUserData'>) | undefined;
   return {
     startClock: (now) => {
       source = now;
@@ -45,6 +45,7 @@ export function createScripts({ reportsHiddenErrors = false } = {}): Scripts {
       const folder = absolutePath(HOME, path);
       return FOLDERS.includes(folder) || files.some(([saved]) => foldersOf(saved).includes(folder));
     },
+    hasUserData: () => shell?.hasUserData() ?? files.length > 0,
     read: async (path) => {
       if (shell !== undefined) return await shell.read(path);
       return files.findLast(([saved]) => saved === absolutePath(HOME, path))?.[1];

@@ -7,11 +7,24 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { below, createPrng } from '../../src/base/index.ts';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
-import { closeToast, consoleLines, drop, inPage, keysOf, openPlainly, prompt, ready, runLine, standing } from './helpers.ts';
+import {
+  advanceBy,
+  closeToast,
+  consoleLines,
+  drop,
+  inPage,
+  keysOf,
+  openPlainly,
+  prompt,
+  ready,
+  runLine,
+  SECOND,
+  standing,
+} from './helpers.ts';
 
 const SMALL_RUN = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
 
-const backButton = (page: Page) => page.getByRole('button', { name: 'Back to my run' });
+const backButton = (page: Page) => page.locator('[data-action="backToMyRun"]');
 const recentRuns = (page: Page) => page.getByRole('list', { name: 'Recent runs' });
 
 function smallLink(): string {
@@ -221,11 +234,57 @@ test('failed writes are retried, and the messages about them are true', async ({
   expect(await workOf(next)).toEqual(faults);
 });
 
+test('a seeded page starts fresh at every load, with the edited run one click away and listed once', async ({ page }) => {
+  await openPlainly(page, './?seed=7');
+  await work(page, 'seeded');
+  await expect.poll(() => keysOf(page, 'etcdscope', 'places')).toHaveLength(1);
+  for (let i = 0; i < 2; i++) {
+    await reload(page);
+    expect(await workOf(page)).toEqual([]);
+    await expect(backButton(page)).toHaveAccessibleName('Back to my run · Five members · put mine seeded');
+  }
+  await replacing(page, () => backButton(page).click());
+  expect(await workOf(page)).toEqual(['seeded']);
+  // The run came from the records of a closed tab.
+  await replacing(page, () => choose(page, '1'));
+  await choose(page, 'library');
+  await expect(recentRuns(page).getByRole('listitem')).toHaveText([/put mine seeded/]);
+});
+
+test('work survives a simulator failure, and a database that opens only later', async ({ page }) => {
+  await page.addInitScript(() => {
+    const { open } = IDBFactory.prototype;
+    IDBFactory.prototype.open = function (this: IDBFactory, name, version) {
+      if (sessionStorage.getItem('fault') !== null) throw new DOMException('busy', 'UnknownError');
+      return open.call(this, name, version);
+    };
+  });
+  await openPlainly(page);
+  await runLine(page, 'put mine first');
+  await reload(page);
+  await inPage(page, (run) => run.act({ type: 'crash', member: 99 }));
+  await advanceBy(page, SECOND);
+  await expect(page.locator('[data-failure="run"]')).toBeVisible();
+
+  await page.evaluate(() => sessionStorage.setItem('fault', 'open'));
+  await reload(page);
+  await work(page, 'second');
+  await expect(page.getByRole('alert')).toContainText('Autosave failed');
+  await page.evaluate(() => sessionStorage.removeItem('fault'));
+  await expect(page.getByText('Autosave works again')).toBeVisible();
+  await reload(page);
+  expect(await workOf(page)).toEqual(['second']);
+  await expect(backButton(page)).toHaveAccessibleName(/^My previous run/);
+  await replacing(page, () => backButton(page).click());
+  expect(await workOf(page)).toEqual(['first']);
+});
+
 test('a run saved after a deletion gets a new id, and the list warns of eviction and exports every run', async ({ page }) => {
   await page.addInitScript(removeSecureApis);
   await openPlainly(page);
   await work(page, 'replaced');
   await replacing(page, () => choose(page, '1'));
+  await work(page, 'current');
   await closeToast(page);
   await choose(page, 'library');
   const saved = page.getByRole('list', { name: 'Saved runs' }).locator('[data-saved]');
@@ -241,12 +300,12 @@ test('a run saved after a deletion gets a new id, and the list warns of eviction
     await page.getByRole('dialog').getByRole('button', { name: 'Undo' }).first().click();
     await expect(saved).toHaveCount(i + 1);
   }
-  await expect(page.getByText('The browser may delete these runs')).toBeVisible();
+  await expect(page.getByText('The browser may delete your runs')).toBeVisible();
   const files: string[] = [];
   page.on('download', async (download) => files.push(readFileSync(await download.path(), 'utf8')));
   await page.getByRole('button', { name: 'Export all as files' }).click();
-  await expect.poll(() => files.length).toBe(4);
+  await expect.poll(() => files.length).toBe(5);
   const runs = files.map((file) => readRunFile(file)).flatMap((read) => (read.ok ? [read.value.run] : []));
-  expect(runs.map(({ title }) => title).sort()).toEqual(['', ...names]);
+  expect(runs.map(({ title }) => title).sort()).toEqual(['', ...names, 'third']);
   expect(runs.find(({ title }) => title === '')?.consoles.tabs[0]?.history).toEqual(['put mine replaced']);
 });

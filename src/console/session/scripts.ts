@@ -22,6 +22,8 @@ export interface Scripts extends Disk {
   loaded(): ScriptShell | undefined;
   /** Rejects if loading fails, and may then be called again. */
   load(): Promise<ScriptShell>;
+  /** Whether it holds files or functions, which are not part of the session's state and cannot be restored from it. */
+  hasUserData(): boolean;
   /** Reads a file; undefined if it does not exist. */
   read(path: string): Promise<Bytes | undefined>;
 }

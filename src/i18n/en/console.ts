@@ -7,6 +7,7 @@ export const console = {
   toType: 'to type',
   example: (key: string) => `etcdctl put ${key} blue`,
   empty: 'Type an etcdctl command. The word etcdctl itself may be left out.',
+  shellReset: 'The shell was restarted: the files and functions created above are gone.',
   add: 'New session',
   news: 'new lines',
   close: (name: string) => `Close ${name}`,

@@ -9,6 +9,7 @@ export const console: typeof english = {
   example: (key) => `etcdctl put ${key} blue`,
   empty: '输入 etcdctl 命令，开头的 etcdctl 可以省略。',
   news: '有新输出',
+  shellReset: 'shell 已重启：之前创建的文件和函数没有保留。',
   add: '新会话',
   close: (name) => `关闭 ${name}`,
   endpoint: (member) => `已连接 ${member}：换一个成员`,

@@ -20,6 +20,9 @@ const DEVICES: ReadonlyMap<string, (random: Prng) => number> = new Map([
   ['/dev/zero', () => 0],
 ]);
 
+/** The directories that just-bash fills by itself. */
+const SYSTEM_PATH = /^\/(bin|dev|proc|usr\/bin)(\/|$)/;
+
 type Options = Parameters<InMemoryFs['writeFile']>[2];
 
 export class Files extends InMemoryFs {
@@ -36,6 +39,10 @@ export class Files extends InMemoryFs {
 
   hasFolder(path: string): boolean {
     return path === '/' || this.getAllPaths().some((one) => one === path || one.startsWith(`${path}/`));
+  }
+
+  hasUserFiles(): boolean {
+    return this.getAllPaths().some((path) => !SYSTEM_PATH.test(path) && !FOLDERS.includes(path));
   }
 
   /** Sizes the devices for a script. @param largest its largest `head -c`; a filter may drop most random bytes before that */

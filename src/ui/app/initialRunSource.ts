@@ -10,8 +10,8 @@ export interface InitialRunSource {
 }
 
 /** @returns undefined: the page starts with a fresh cluster */
-export function initialRunSource({ hash }: Pick<Location, 'hash'>, hasAutosave: boolean): InitialRunSource | undefined {
+export function initialRunSource({ hash }: Pick<Location, 'hash'>, resumes: boolean): InitialRunSource | undefined {
   const link = runParamOf(hash);
-  const tab = hasAutosave ? previousTabName() : undefined;
+  const tab = resumes ? previousTabName() : undefined;
   return link === undefined && tab === undefined ? undefined : { link, tab };
 }

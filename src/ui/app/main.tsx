@@ -13,7 +13,7 @@ import { type StartRun, whenStarted } from '../core/stores/runs.ts';
 import { loadClass } from '../features/classroom/storedClass.ts';
 import { recordReplacedRuns } from '../features/recentRuns/loadManager.ts';
 import { runParamOf } from '../persistence/importExport/runLink.ts';
-import { WEB_STORAGE } from '../persistence/storage.ts';
+import { selectSeededKeys, WEB_STORAGE } from '../persistence/storage.ts';
 import { browserSettings, mount } from './mount.tsx';
 import { createScriptingApi } from './scriptingApi.ts';
 import { enableAutosave, loadInitialRun, openLinksOnHashChange } from './startup.ts';
@@ -23,8 +23,9 @@ import { readUrlParams } from './urlParams.ts';
 const SERVICE_WORKER_DELAY_MS = 4_000;
 
 const { seed: givenSeed, quotaBytes, embed, notes, isLive } = readUrlParams(window.location.search);
-/** Pages with `?seed=` or `?embed=` must start the same way each time, so they have no autosave. */
-const hasAutosave = givenSeed === undefined && embed === undefined;
+/** Pages with `?seed=` or `?embed=` must start the same way each time, so they never continue the tab's stored run. */
+const resumes = givenSeed === undefined && embed === undefined;
+if (givenSeed !== undefined) selectSeededKeys();
 const hasLink = runParamOf(window.location.hash) !== undefined;
 const seed = givenSeed ?? DEFAULT_RUN.seed;
 const element = document.getElementById('root');
@@ -42,7 +43,7 @@ else if (canStart) {
     restored === undefined
       ? openRun(members, seed, quotaBytes)
       : openRestoredRun(members, seed, restored.snapshot, restored.options, quotaBytes);
-  const loading = loadInitialRun(window.location, hasAutosave);
+  const loading = loadInitialRun(window.location, resumes);
   const begin = (first: Run): AppServices => {
     // The scripting API is available at once; the first render waits for the fonts.
     const { app, drawn } = mount(element, first, start, browserSettings(embed), installFonts(PRELOADED_FONTS, whenStarted(first)));
@@ -55,8 +56,8 @@ else if (canStart) {
         ({ resumeLesson }) => resumeLesson(app, hasLink),
         app.actions.reportChunkError,
       );
-    if (loading === undefined && hasAutosave)
-      void Promise.all([whenStarted(first), drawn.then(afterFirstPaint)]).then(() => enableAutosave(app));
+    if (resumes ? loading === undefined : embed === undefined)
+      void Promise.all([whenStarted(first), drawn.then(afterFirstPaint)]).then(() => enableAutosave(app, resumes));
     // Precaching must not compete with the first view. The development server's files change too often to cache.
     if (import.meta.env.PROD)
       setTimeout(

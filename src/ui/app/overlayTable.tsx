@@ -15,6 +15,7 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
   goCode: () => import('../regions/console/GoCodeDialog.tsx').then((m) => m.GoCodeDialog),
   startClass: () => import('../features/classroom/StartClassDialog.tsx').then((m) => m.StartClassDialog),
   tutorial: () => import('../features/tutorial/TutorialDialog.tsx').then((m) => m.TutorialDialog),
+  unsavedWork: () => import('../features/savedRuns/UnsavedWorkBanner.tsx').then((m) => m.UnsavedWorkBanner),
   tutorialBar: () => import('../features/tutorial/TutorialBar.tsx').then((m) => m.TutorialBar),
   externalClientsBar: () => import('../features/externalClients/ExternalClientsBar.tsx').then((m) => m.ExternalClientsBar),
   projector: () => import('../features/classroom/ProjectorView.tsx').then((m) => m.ProjectorView),

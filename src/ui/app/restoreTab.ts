@@ -4,66 +4,65 @@ import type { AppServices } from '../core/appContext.tsx';
 import { loadPorts } from '../features/externalClients/persistedPorts.ts';
 import { archiveClosedTabs, offerClosedTab } from '../features/recentRuns/closedTabs.ts';
 import { loadRecentManager } from '../features/recentRuns/loadManager.ts';
-import { historyOf } from '../features/recentRuns/records.ts';
+import { historyOf, recentKey } from '../features/recentRuns/records.ts';
 import { autosave } from '../persistence/autosave.ts';
-import { openAutosaveDb } from '../persistence/autosaveDb.ts';
+import { type AutosaveDb, openAutosaveDb, type TabRun } from '../persistence/autosaveDb.ts';
 import { readTree } from '../persistence/branchDb.ts';
 import { isOtherEngine } from '../persistence/digestSampler.ts';
 import type { OpenedRun } from '../persistence/importExport/importRun.ts';
 import { warnIfReplayDiffers } from '../persistence/importExport/resultDigests.ts';
 import { reopenRun } from '../persistence/reopenRun.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
-import { acquireTabName } from '../persistence/tabName.ts';
-import { reportUnavailable } from '../persistence/writeStatus.ts';
+import { acquireTabName, previousTabName } from '../persistence/tabName.ts';
+import { retryDelayMs } from '../persistence/writeQueue.ts';
+import { reportWrite } from '../persistence/writeStatus.ts';
 
 export interface RestoredTab {
   /** The run that this tab had before the reload. */
   readonly storedRun: OpenedRun | undefined;
-  /**
-   * Gives {@link RestoredTab.serializeCluster} its consoles, branches and recent runs, and starts autosave. @param isNewTab offers the run
-   * of a closed tab
-   */
-  start(app: AppServices, isNewTab: boolean): void;
+  /** Gives {@link RestoredTab.storedRun} its consoles, branches and recent runs, and starts autosave. */
+  start(app: AppServices): void;
 }
 
-/** Never rejects: if storage is unavailable, {@link RestoredTab.start} reports it. @param before this tab's previous name */
+/** A page takes its name once, however often it tries to open the database. */
+let tabName: Promise<string> | undefined;
+
+/** The name is taken only after the database has opened: until then a reload still finds the tab's stored run. */
+async function openDb(takeName: () => Promise<string>): Promise<AutosaveDb> {
+  // Autosave overwrites the stored run when another replaces it, so the code that keeps a replaced run must be loaded first.
+  const chunks = Promise.all([import('../features/recentRuns/manager.ts'), import('../features/branches/branchManager.ts')]);
+  const opening = openAutosaveDb(() => {
+    tabName ??= takeName();
+    return tabName;
+  });
+  return (await Promise.all([opening, chunks]))[0];
+}
+
+/** Never rejects: if storage is unavailable, the page starts without a stored run. @param before this tab's previous name */
 export async function restoreTab(before: string | undefined): Promise<RestoredTab> {
   try {
-    // Autosave overwrites the stored run when another replaces it, so the code that keeps a replaced run must be loaded first.
-    const [mine] = await Promise.all([
-      acquireTabName(before),
-      import('../features/recentRuns/manager.ts'),
-      import('../features/branches/branchManager.ts'),
-    ]);
-    const shelf = await openAutosaveDb(mine);
-    const shelved = before === undefined ? undefined : await shelf.read(before);
-    const treeKey = shelved && WEB_STORAGE.branchTreeKey.read();
+    const db = await openDb(() => acquireTabName(before));
+    const stored = before === undefined ? undefined : await db.read(before);
+    if (before === undefined || stored === undefined) return { storedRun: undefined, start: (app) => startAutosave(app, db) };
+    const treeKey = WEB_STORAGE.branchTreeKey.read();
     const tree = treeKey === undefined ? undefined : await readTree(treeKey);
-    const history = shelved && historyOf(before ?? mine, shelved, WEB_STORAGE.lessonPosition.read() !== undefined);
-    const arrived = shelved && reopenRun(shelved);
-    if (arrived !== undefined) shelf.markAsStored(arrived.run);
+    const isInLesson = WEB_STORAGE.lessonPosition.read() !== undefined;
+    const { info, keys } = historyOf(before, stored, isInLesson);
+    const opened = reopenRun(stored);
+    db.markAsStored(opened.run);
     return {
-      storedRun: arrived,
-      start(app, isNewTab) {
-        if (arrived !== undefined && history !== undefined) {
-          app.attachSessions(arrived);
-          app.recent.getState().track(arrived.run, { ...history.info, isEdited: history.info.isEdited || tree !== undefined });
-          app.recent.setState({ keys: history.keys });
-          const { loadManager } = app.branches.getState();
-          if (tree !== undefined) void loadManager().then((loaded) => loaded?.attach(arrived.run, tree));
-        }
-        autosave(app, shelf, arrived !== undefined);
-        void loadRecentManager(app)
-          .then(async (manager) => {
-            if (manager === undefined) return;
-            await archiveClosedTabs(shelf, manager);
-            if (isNewTab) await offerClosedTab(app, shelf, manager);
-            manager.refresh();
-          })
-          .catch(() => undefined); // The runs of closed tabs stay where they are until the next visit.
-        const meant = shelved?.meant;
-        if (arrived !== undefined && meant !== undefined && isOtherEngine(meant))
-          void warnIfReplayDiffers(app, arrived.run, meant.digests);
+      storedRun: opened,
+      start(app) {
+        app.attachSessions(opened);
+        // The tutorial bar does not survive a reload.
+        const origin = info.isGuided && !isInLesson ? { isGuided: false, isScene: true } : {};
+        app.recent.getState().track(opened.run, { ...info, ...origin, isEdited: info.isEdited || tree !== undefined });
+        app.recent.setState({ keys });
+        const { loadManager } = app.branches.getState();
+        if (tree !== undefined) void loadManager().then((manager) => manager?.attach(opened.run, tree));
+        startAutosave(app, db, { isRestored: true });
+        if (stored.meant !== undefined && isOtherEngine(stored.meant))
+          void warnIfReplayDiffers(app, opened.run, stored.meant.digests);
         // Reopen the ports that were open before the reload: external clients will reconnect.
         if (loadPorts() !== undefined)
           import('../features/externalClients/portBridge.ts')
@@ -72,6 +71,49 @@ export async function restoreTab(before: string | undefined): Promise<RestoredTa
       },
     };
   } catch {
-    return { storedRun: undefined, start: reportUnavailable };
+    return { storedRun: undefined, start: (app) => void autosaveNewRun(app, false) };
   }
+}
+
+/**
+ * Starts autosave on a page that does not continue a stored run. If the tab has one (`?seed=`, or the database could not be read at
+ * startup), it becomes a recent run. Retries until the database opens.
+ *
+ * @param isNewTab offers the run of a closed tab
+ */
+export async function autosaveNewRun(app: AppServices, isNewTab: boolean): Promise<void> {
+  const before = previousTabName();
+  for (let failureCount = 1; ; failureCount++) {
+    try {
+      const db = await openDb(() => acquireTabName(undefined));
+      // The key refers to the branches of the stored run, unless the new run has already branched.
+      if (app.branches.getState().tree === undefined) WEB_STORAGE.branchTreeKey.write(undefined);
+      const stored = before === undefined ? undefined : await db.read(before);
+      if (before !== undefined && stored !== undefined) await keepStoredRun(app, before, stored);
+      return startAutosave(app, db, { isNewTab });
+    } catch {
+      reportWrite(app, 'run', failureCount, false);
+      await new Promise((resolve) => setTimeout(resolve, retryDelayMs(failureCount)));
+    }
+  }
+}
+
+/** Makes the tab's stored run, and the recent runs that preceded it, reachable through "Back to my run". */
+async function keepStoredRun(app: AppServices, tab: string, run: TabRun): Promise<void> {
+  await (await loadRecentManager(app))?.recordClosed({ tab, savedAt: run.savedAt, run });
+  const { info, keys } = historyOf(tab, run, false);
+  const own = info.isEdited ? [recentKey(tab, info.id)] : [];
+  app.recent.setState((recent) => ({ keys: [...new Set([...keys, ...own, ...recent.keys])] }));
+}
+
+/** Also adds the runs of closed tabs to the recent runs. If that fails, they stay where they are until the next visit. */
+function startAutosave(app: AppServices, db: AutosaveDb, { isRestored = false, isNewTab = false } = {}): void {
+  autosave(app, db, isRestored);
+  void loadRecentManager(app).then(async (manager) => {
+    if (manager === undefined) return;
+    await archiveClosedTabs(db, manager)
+      .then(() => (isNewTab ? offerClosedTab(app, db, manager) : undefined))
+      .catch(() => undefined);
+    manager.refresh();
+  });
 }

@@ -3,16 +3,15 @@ import type { Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { runParamOf } from '../persistence/importExport/runLink.ts';
 import { initialRunSource } from './initialRunSource.ts';
-import type { RestoredTab } from './restoreTab.ts';
 
 /**
  * Mounts the page with its first run. @param begin mounts the page around a run @param start starts the fallback, a fresh cluster
  */
 export type StartPage = (begin: (first: Run) => AppServices, start: () => Run) => void;
 
-/** @param hasAutosave whether this page persists its runs @returns undefined: start a fresh cluster at once */
-export function loadInitialRun(location: Location, hasAutosave: boolean): Promise<StartPage> | undefined {
-  const given = initialRunSource(location, hasAutosave);
+/** @param resumes whether the page continues its tab's stored run @returns undefined: start a fresh cluster at once */
+export function loadInitialRun(location: Location, resumes: boolean): Promise<StartPage> | undefined {
+  const given = initialRunSource(location, resumes);
   if (given === undefined) return undefined;
   const { link, tab } = given;
   const loaded = Promise.all([import('./restoreTab.ts'), import('../persistence/importExport/importRun.ts')]);
@@ -20,7 +19,7 @@ export function loadInitialRun(location: Location, hasAutosave: boolean): Promis
     async ([{ restoreTab }, { importRun, startImportedRun, warnIfReplayDiffers, readLink }]) => {
       const read = link === undefined ? undefined : await readLink(link);
       if (link !== undefined) removeLinkFromUrl();
-      const restored = hasAutosave ? await restoreTab(tab) : undefined;
+      const restored = resumes ? await restoreTab(tab) : undefined;
       return (begin, start) => {
         const own = restored?.storedRun;
         const first = own ?? (read?.ok === true ? startImportedRun(read.value) : undefined);
@@ -33,7 +32,7 @@ export function loadInitialRun(location: Location, hasAutosave: boolean): Promis
           app.actions.announceOpened(read.value.run.title, read.value.ignored);
           void warnIfReplayDiffers(app, app.runs.getState().run, read.value.run.digests);
         }
-        restored?.start(app, false);
+        restored?.start(app);
         // The link replaces the tab's own run, which becomes a recent run. A damaged link is refused.
         if (read !== undefined && (own !== undefined || !read.ok)) importRun(app, '', read);
       };
@@ -42,16 +41,12 @@ export function loadInitialRun(location: Location, hasAutosave: boolean): Promis
   );
 }
 
-/** Starts autosave on a page that began with a fresh cluster. */
-export async function enableAutosave(app: AppServices): Promise<void> {
-  let restored: RestoredTab;
-  try {
-    const { restoreTab } = await import('./restoreTab.ts');
-    restored = await restoreTab(undefined);
-  } catch {
-    return app.actions.reportStorageUnavailable(); // offline
-  }
-  restored.start(app, true);
+/** Starts autosave on a page that does not continue its tab's stored run. @param isNewTab offers the run of a closed tab */
+export function enableAutosave(app: AppServices, isNewTab: boolean): Promise<void> {
+  return import('./restoreTab.ts').then(
+    ({ autosaveNewRun }) => autosaveNewRun(app, isNewTab),
+    () => app.actions.reportStorageUnavailable(), // offline
+  );
 }
 
 /** Opens a `#run=` link that is pasted into the address bar of a loaded page, which does not reload for a hash change. */

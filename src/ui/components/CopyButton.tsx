@@ -6,20 +6,22 @@ import { copyFieldToClipboard } from './copyToClipboard.ts';
 interface CopyButtonProps {
   readonly ref?: Ref<HTMLButtonElement>;
   readonly field: RefObject<HTMLInputElement | HTMLTextAreaElement | null>;
+  /** The field's text. The confirmation ends when it changes. */
+  readonly text: string;
   readonly labels: { readonly copy: string; readonly copied: string };
 }
 
-export function CopyButton({ ref, field, labels }: CopyButtonProps) {
-  const [isCopied, setCopied] = useState(false);
+export function CopyButton({ ref, field, text, labels }: CopyButtonProps) {
+  const [copied, setCopied] = useState<string>();
   return (
     <button
       ref={ref}
       type="button"
       className={controls.button}
       data-kind="primary"
-      onClick={() => void copyFieldToClipboard(field.current).then(setCopied)}
+      onClick={() => void copyFieldToClipboard(field.current).then((isDone) => setCopied(isDone ? text : undefined))}
     >
-      <span aria-live="polite">{isCopied ? labels.copied : labels.copy}</span>
+      <span aria-live="polite">{copied === text ? labels.copied : labels.copy}</span>
     </button>
   );
 }

@@ -9,7 +9,7 @@ const LINES = {
   send: 'M8 10V2.5M5 5l3-3l3 3M3 8.5v5h10v-5',
   download: 'M8 2.5V10M5 7l3 3l3-3M3 13.5h10',
   mark: 'M4.5 2.5h7v11L8 10.7l-3.5 2.8z',
-  undo: 'M6 3L3 6l3 3M3 6h6.5a3.5 3.5 0 0 1 0 7H6',
+  history: 'M2.6 9.5A5.6 5.6 0 1 0 3 5.5M2.5 2.5v3.2h3.2M8 5.2V8l2 1.4',
   more: 'M3.5 8h.1M8 8h.1M12.5 8h.1',
   pause: 'M5 3v10M11 3v10',
 } as const;

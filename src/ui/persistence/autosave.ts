@@ -33,10 +33,10 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean):
     before = [];
   });
 
-  /** A run that failed through a simulator bug would fail again on every reload. */
-  function isLost(run: Run): boolean {
+  /** A run that failed through a simulator bug would fail again on every reload, so the last state before the failure stays stored. */
+  function canSave(run: Run): boolean {
     const { phase, isPartMissing } = run.state();
-    return phase === 'failed' && !isPartMissing;
+    return hasReplayed(run) && (phase !== 'failed' || isPartMissing);
   }
 
   /** The run on the page or, until that has started, the one that it replaced. */
@@ -70,13 +70,13 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean):
       ...time,
     ];
     const isSame = now.every((each, i) => each === before[i]) && !checkpoints.hasNew();
-    if (isWriting || !hasReplayed(run) || performance.now() < retryAt) return;
+    if (isWriting || !canSave(run) || performance.now() < retryAt) return;
     if (phase === 'ready' && run === app.runs.getState().run) sampleDigests(run);
     if (isSame) return;
     before = now;
     writtenAt = performance.now();
     isWriting = true;
-    const work = isLost(run) ? db.clear() : db.write(run, context, checkpoints.take(run, sessions));
+    const work = db.write(run, context, checkpoints.take(run, sessions));
     const settle = (failures: number) => {
       isWriting = false;
       failureCount = failures;
@@ -95,7 +95,7 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean):
 
   function onUnload(): void {
     const run = runToSave();
-    if (hasReplayed(run) && !isLost(run)) db.writeOnUnload(run, contextOf(run));
+    if (canSave(run)) db.writeOnUnload(run, contextOf(run));
   }
 
   setInterval(poll, POLL_INTERVAL_MS);

@@ -28,7 +28,7 @@ interface Schema extends DBSchema {
 
 const STORES = ['places', 'scenarios', 'journals', 'sessions', 'checkpoints', 'plans'] as const;
 
-export interface TabRun extends SerializedRun, Pick<TabRecord, 'meant'> {
+export interface TabRun extends SerializedRun, Pick<TabRecord, 'meant' | 'savedAt'> {
   /** Undefined: stored by release 7237d82 or earlier. */
   readonly history: TabHistory | undefined;
 }
@@ -66,8 +66,6 @@ export interface AutosaveDb {
   write(run: Run, context: RunContext, checkpoint?: Checkpoint): Promise<void>;
   /** Like `write`, but stashes the changes synchronously because the page is unloading. */
   writeOnUnload(run: Run, context: RunContext): void;
-  /** Deletes this tab's run. */
-  clear(): Promise<void>;
 }
 
 /** What has been written of a run. */
@@ -102,9 +100,10 @@ function connect(): Promise<IDBPDatabase<Schema>> {
   });
 }
 
-/** @param mine this tab's name */
-export async function openAutosaveDb(mine: string): Promise<AutosaveDb> {
+/** @param takeName returns this tab's name; called once the database has opened */
+export async function openAutosaveDb(takeName: () => Promise<string>): Promise<AutosaveDb> {
   let db = await connect();
+  const mine = await takeName();
   /** The last write failed, perhaps because the browser closed the connection. */
   let needsReconnect = false;
   let written: Written | undefined;
@@ -249,10 +248,6 @@ export async function openAutosaveDb(mine: string): Promise<AutosaveDb> {
       unloadBuffer.stash(change);
       // sessionStorage is lost when the tab is closed, so also try the write: the browser may still complete it.
       put(change).catch(() => undefined);
-    },
-    async clear() {
-      written = undefined;
-      await drop(mine);
     },
   };
 }

@@ -27,13 +27,13 @@ export const WEB_STORAGE = {
   tutorialProgress: jsonItem('localStorage', 'etcdscope.tutorial'),
 
   /** The name under which this tab's run is autosaved. */
-  tabName: textItem('sessionStorage', 'etcdscope.tab'),
+  tabName: autosaveItem(textItem, 'etcdscope.tab'),
   /** Present while a page uses the tab name. A reload finds it removed; a duplicate inherits it, even from a tab too busy to answer a ping. */
   tabNameInUse: textItem('sessionStorage', 'etcdscope.tab.inUse'),
   /** The key of this tab's branch tree, if it has one, so that a reload knows without opening the branch database. */
-  branchTreeKey: textItem('sessionStorage', 'etcdscope.branches'),
+  branchTreeKey: autosaveItem(textItem, 'etcdscope.branches'),
   /** The unload buffers of autosave and of the branch database (unloadBuffer.ts). */
-  pendingAutosave: jsonItem('sessionStorage', 'etcdscope.tail'),
+  pendingAutosave: autosaveItem(jsonItem, 'etcdscope.tail'),
   pendingBranches: jsonItem('sessionStorage', 'etcdscope.branches.tail'),
   /** Present while the tab is in a lesson. */
   lessonPosition: jsonItem('sessionStorage', 'etcdscope.lesson'),
@@ -45,6 +45,18 @@ export const WEB_STORAGE = {
 } as const;
 
 type Area = 'localStorage' | 'sessionStorage';
+
+let autosaveSuffix = '';
+
+/** Gives a `?seed=` page autosave keys of its own, so that the tab's run at the plain address stays as it was. */
+export function selectSeededKeys(): void {
+  autosaveSuffix = '.seeded';
+}
+
+function autosaveItem<T>(create: (area: Area, key: string) => StorageItem<T>, key: string): StorageItem<T> {
+  const current = () => create('sessionStorage', key + autosaveSuffix);
+  return { read: () => current().read(), write: (value) => current().write(value) };
+}
 
 function jsonItem(area: Area, key: string): StorageItem {
   return item<unknown>(area, key, JSON.parse, JSON.stringify);

@@ -1,33 +1,56 @@
-/** Tells the user when writes to IndexedDB keep failing, and when they succeed again. */
-import { savedRunsMessages } from '../../i18n/index.ts';
+/** Warns the user while writes to IndexedDB keep failing: with a banner and a prompt on unload if work is at risk. */
+import { type Messages, savedRunsMessages } from '../../i18n/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 
-type Source = 'run' | 'branches' | 'database';
+type Source = 'run' | 'branches';
 
-const failing = new Set<Source>();
+/** Edits are polled, as in autosave. */
+const POLL_INTERVAL_MS = 400;
+
+const resumedText = (messages: Messages) => savedRunsMessages(messages).autosaveResumed;
+
+const failures = new WeakMap<AppServices, { readonly sources: Set<Source>; readonly stopWarning: () => void }>();
 
 /**
- * A single failure is retried without a message.
+ * A single failure is retried without a warning.
  *
  * @param failureCount consecutive failures; 0 after a success
  * @param isStored an earlier state of the tab's run is in the database
  */
-export function reportWrite({ toasts }: Pick<AppServices, 'toasts'>, source: Source, failureCount: number, isStored = true): void {
-  const wasFailing = failing.size > 0;
-  if (failureCount === 0) failing.delete(source);
-  else if (failureCount > 1) failing.add(source);
-  const isFailing = failing.size > 0;
-  if (isFailing === wasFailing) return;
-  const failure = isStored ? 'autosaveFailed' : 'nothingStored';
-  toasts.getState().show({
-    text: (messages) => savedRunsMessages(messages)[isFailing ? failure : 'autosaveResumed'],
-    undo: undefined,
-    tone: isFailing ? 'refused' : 'done',
-  });
+export function reportWrite(app: AppServices, source: Source, failureCount: number, isStored = true): void {
+  const failure = failures.get(app);
+  if (failureCount > 1) {
+    if (failure !== undefined) failure.sources.add(source);
+    else failures.set(app, { sources: new Set([source]), stopWarning: startWarning(app, isStored) });
+  } else if (failureCount === 0 && failure?.sources.delete(source) === true && failure.sources.size === 0) {
+    failures.delete(app);
+    failure.stopWarning();
+  }
 }
 
-/** The database cannot be opened. Failed writes need no further message. */
-export function reportUnavailable({ actions }: AppServices): void {
-  failing.add('database');
-  actions.reportStorageUnavailable();
+/** @returns a callback that ends the warning */
+function startWarning({ overlay, recent, runs, toasts }: AppServices, isStored: boolean): () => void {
+  const hasWork = () => recent.getState().infoOf(runs.getState().run).isEdited || recent.getState().previous !== undefined;
+  let isShown = false;
+  const showBanner = () => {
+    if (isShown || !hasWork()) return;
+    isShown = true;
+    overlay.getState().open('unsavedWork');
+  };
+  const confirmUnload = (event: Event) => {
+    if (hasWork()) event.preventDefault();
+  };
+  const timer = setInterval(showBanner, POLL_INTERVAL_MS);
+  window.addEventListener('beforeunload', confirmUnload);
+  showBanner();
+  const { current, dismiss } = toasts.getState();
+  if (current?.text === resumedText) dismiss(current.id);
+  if (!isStored && !hasWork())
+    toasts.getState().show({ text: (messages) => savedRunsMessages(messages).nothingStored, undo: undefined, tone: 'refused' });
+  return () => {
+    clearInterval(timer);
+    window.removeEventListener('beforeunload', confirmUnload);
+    overlay.getState().close('unsavedWork');
+    toasts.getState().show({ text: resumedText, undo: undefined, tone: 'done' });
+  };
 }

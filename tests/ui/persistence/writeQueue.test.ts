@@ -1,10 +1,7 @@
-/** The write queue retries failed batches until the store matches the latest writes, and the status messages follow what happened. */
+/** The write queue retries failed batches until the store matches the latest writes. */
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { ENGLISH } from '../../../src/i18n/index.ts';
-import { createToasts } from '../../../src/ui/core/stores/toasts.ts';
 import { createWriteQueue } from '../../../src/ui/persistence/writeQueue.ts';
-import { reportWrite } from '../../../src/ui/persistence/writeStatus.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -32,17 +29,4 @@ it('commits the latest value of every key, whichever attempts fail', { tags: 'lo
     expect(queue.pending.size).toBe(0);
   });
   await fc.assert(property, { seed: 1, numRuns: 40 });
-});
-
-it('reports repeated failures once, and recovery only when every store works again', () => {
-  const toasts = createToasts();
-  const said: string[] = [];
-  toasts.subscribe(({ current }) => said.push(current?.text(ENGLISH) ?? ''));
-  for (const count of [1, 0]) reportWrite({ toasts }, 'run', count);
-  expect(said).toEqual([]);
-  for (const source of ['run', 'branches'] as const) for (const count of [1, 2, 3]) reportWrite({ toasts }, source, count);
-  reportWrite({ toasts }, 'run', 0);
-  expect(said).toEqual([expect.stringContaining('Autosave failed')]);
-  reportWrite({ toasts }, 'branches', 0);
-  expect(said.slice(1)).toEqual(['Autosave works again']);
 });

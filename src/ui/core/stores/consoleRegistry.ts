@@ -1,5 +1,5 @@
 /** Maps each run to its console store, which is created on first use and garbage collected with the run. */
-import { describeHelp, ENGLISH, type Messages } from '../../../i18n/index.ts';
+import { describeHelp, type Messages } from '../../../i18n/index.ts';
 import { loadSnapshotReader, type Run } from '../../../workers/index.ts';
 import { type ConsoleOptions, type ConsoleStore, createConsoles, type Sessions } from './consoles.ts';
 import { bytesOf, download } from './download.ts';
@@ -9,7 +9,7 @@ export interface ConsoleRegistry {
   storeFor(run: Run): ConsoleStore;
   /** Undefined: the run has no store yet. */
   sessionsOf(run: Run): Sessions | undefined;
-  /** Sets the language of `--help`. */
+  /** Sets the language of `--help` and of notices. */
   setMessages(messages: Messages): void;
 }
 
@@ -26,15 +26,16 @@ export interface ConsoleRegistryOptions {
   readonly initialSessions: (run: Run) => Sessions | undefined;
 }
 
-export function createConsoleRegistry(options: ConsoleRegistryOptions): ConsoleRegistry {
+export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMessages: Messages): ConsoleRegistry {
   const consoles = new WeakMap<Run, ConsoleStore>();
-  let messages = ENGLISH;
+  let messages = initialMessages;
   function of(run: Run): ConsoleStore {
     let store = consoles.get(run);
     if (store === undefined) {
       const storeOptions: ConsoleOptions = {
         ...options,
         helpText: (key) => describeHelp(messages, key),
+        shellResetText: () => messages.console.shellReset,
         save: download,
         readSnapshot: async (file) => (await loadSnapshotReader()).snapshotStatus(file),
         offerRestore: (name, file) => options.offerRestore(new File([bytesOf(file)], name)),

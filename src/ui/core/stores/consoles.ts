@@ -34,6 +34,8 @@ export interface ConsoleTab {
   readonly asked: readonly { readonly fromLine: number; readonly member: number }[];
   /** Number of the first line that the user has not seen. */
   readonly seen: number;
+  /** The session's shell holds files or functions, which are not persisted. Missing in records of release 7237d82 and earlier. */
+  readonly hasShellData?: boolean;
 }
 
 export interface Consoles {
@@ -68,6 +70,8 @@ export interface ConsoleOptions {
   readonly wake: () => void;
   /** Descriptions for `--help`, in the current language. */
   readonly helpText: (key: HelpKey) => string;
+  /** The notice for a restored session whose shell has lost its files and functions, in the current language. */
+  readonly shellResetText: () => string;
   /** Downloads a file that a command wrote. `data` has one byte per character. */
   readonly save: (name: string, data: string) => void;
   /** For `etcdutl`; see {@link ShellOptions}. */
@@ -104,21 +108,22 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
     /** Creates a session without adding its tab. */
     const begin = (member: number, before?: ConsoleTab): ConsoleTab => {
       const client = before?.client ?? next++;
+      const scripts = createScripts();
       const alone = createShell(
         run.target(client),
         endpointsOf(run, member),
         {
           helpTexts: options.helpText,
           save: options.save,
-          scripts: createScripts(),
+          scripts,
           ...(options.readSnapshot === undefined ? {} : { readSnapshot: options.readSnapshot }),
           ...(options.offerRestore === undefined ? {} : { offerRestore: options.offerRestore }),
           timestampOf: (at) => formatTimestamp(run.scenario.epoch, at),
           enrichHint: (hint, own) => diagnoseHint(run.frame(), hint, own, client),
-          initialState: before && { ...requeueRunningCommand(before.session), endpoints: endpointsOf(run, member) },
+          initialState: before && { ...restoredSession(before, options), endpoints: endpointsOf(run, member) },
         },
         (session) => {
-          change(client, { session });
+          change(client, { session, hasShellData: scripts.hasUserData() });
           const tab = get().tabs.find((each) => each.client === client);
           // An error does not expand a collapsed console: its tab becomes active and keeps its unread marker.
           if (!get().open && tab !== undefined && unreadError(tab) !== undefined) set({ active: client });
@@ -204,6 +209,21 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
   });
   if (kept !== undefined) void run.whenIdle().then(() => resume(run, kept.tabs, store.getState()));
   return store;
+}
+
+/** The state that a stored session continues from. It gets a new shell, and says so if the old one held files or functions. */
+function restoredSession({ session, hasShellData }: ConsoleTab, { shellResetText }: ConsoleOptions): SessionState {
+  const state = requeueRunningCommand(session);
+  if (hasShellData !== true) return state;
+  const { lines, nextLine, nextCommand } = state;
+  const notice = {
+    kind: 'said',
+    text: shellResetText(),
+    number: nextLine,
+    command: nextCommand - 1,
+    at: lines.at(-1)?.at ?? 0,
+  } as const;
+  return { ...state, lines: [...lines, notice], nextLine: nextLine + 1 };
 }
 
 /** Resumes the commands that were running. A script cannot be resumed and is interrupted. */

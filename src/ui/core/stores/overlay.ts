@@ -7,7 +7,12 @@ import type { ComparedRun } from './branches.ts';
 /** The dialogs that a button or menu opens. Opening one closes the others; all other overlays stay open. */
 const EXCLUSIVE_DIALOGS = ['share', 'savedRuns', 'lessons', 'imageExport', 'goCode', 'startClass', 'tutorial', 'help'] as const;
 
-type OverlayWithoutProps = (typeof EXCLUSIVE_DIALOGS)[number] | 'projector' | 'externalClientsBar' | 'replayProgress';
+type OverlayWithoutProps =
+  | (typeof EXCLUSIVE_DIALOGS)[number]
+  | 'projector'
+  | 'externalClientsBar'
+  | 'unsavedWork'
+  | 'replayProgress';
 
 /** The props of each overlay's component. */
 export interface OverlayProps extends Readonly<Record<OverlayWithoutProps, object>> {

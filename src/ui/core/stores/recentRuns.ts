@@ -10,15 +10,17 @@ export interface RunInfo {
   readonly id: string;
   /** Opened by a lesson or by the tutorial. */
   readonly isGuided: boolean;
+  /** One of the page's examples: a scene, or a tutorial row that has lost its tutorial bar. */
+  readonly isScene: boolean;
   /** The user has acted, typed a command, changed a note or started a branch. */
   readonly isEdited: boolean;
 }
 
 /**
- * 'own': edited by the user. 'exercise': a run of a lesson or the tutorial, edited by the user. 'untouched': not edited, and kept only so
- * that leaving a lesson can return to it.
+ * 'exercise': an edited run of a lesson or the tutorial. 'scene': an edited scene. 'own': any other edited run. 'untouched': not edited, and
+ * kept only so that leaving a lesson can return to it.
  */
-export type RecentKind = 'own' | 'exercise' | 'untouched';
+export type RecentKind = 'own' | 'scene' | 'exercise' | 'untouched';
 
 /** The summary of a recent run. The run itself is stored under `key`. */
 export interface RecentRun {
@@ -47,8 +49,8 @@ export interface RecentActions {
 export interface Recent {
   /** Storage keys of the recent runs that left this tab. */
   readonly keys: readonly string[];
-  /** Key of the run that "Back to my run" opens. */
-  readonly previous: string | undefined;
+  /** The run that "Back to my run" opens. */
+  readonly previous: RecentRun | undefined;
   /** Lazy-loads the manager. Undefined: its chunk failed to load, or this page has none (embed mode). */
   readonly loadManager: () => Promise<RecentActions | undefined>;
   infoOf(run: Run): RunInfo;
@@ -63,6 +65,11 @@ export function randomId(): string {
   return crypto.getRandomValues(new Uint32Array(4)).join('-');
 }
 
+/** Whether the user has worked in a run that is not one of the page's examples. */
+export function isOwnWork({ isEdited, isGuided, isScene }: RunInfo): boolean {
+  return isEdited && !isGuided && !isScene;
+}
+
 interface Tracked {
   info: RunInfo;
   /** Notes and number of typed commands that the run came with. */
@@ -75,7 +82,7 @@ export function createRecent(runs: RunStore, sessionsOf: (run: Run) => Sessions 
   const countCommands = (run: Run) => (sessionsOf(run)?.tabs ?? []).reduce((sum, { session }) => sum + session.history.length, 0);
 
   function track(run: Run, given?: Partial<RunInfo>): Tracked {
-    const info = { id: randomId(), isGuided: false, isEdited: false, ...given };
+    const info = { id: randomId(), isGuided: false, isScene: false, isEdited: false, ...given };
     const entry = { info, marks: run.state().about.marks, commandCount: countCommands(run) };
     tracked.set(run, entry);
     return entry;
@@ -96,5 +103,11 @@ export function createRecent(runs: RunStore, sessionsOf: (run: Run) => Sessions 
     if (generation === old.generation) for (const each of [old.run, run]) track(each, { ...infoOf(old.run), isEdited: true });
     else infoOf(run);
   });
-  return createStore<Recent>()(() => ({ keys: [], previous: undefined, loadManager: async () => undefined, infoOf, track }));
+  return createStore<Recent>()(() => ({
+    keys: [],
+    previous: undefined,
+    loadManager: async () => undefined,
+    infoOf,
+    track,
+  }));
 }

@@ -93,6 +93,7 @@ function EndpointsCommand({ ports }: { readonly ports: readonly number[] }) {
     shallow,
   );
   const endpoints = members.map((member) => `127.0.0.1:${ports[member - 1]}`);
+  const command = `export ETCDCTL_ENDPOINTS=${endpoints.join(',')}`;
   return (
     <span className={styles.way}>
       <input
@@ -101,10 +102,10 @@ function EndpointsCommand({ ports }: { readonly ports: readonly number[] }) {
         aria-label={messages.line}
         title={messages.line}
         readOnly
-        value={`export ETCDCTL_ENDPOINTS=${endpoints.join(',')}`}
+        value={command}
         onFocus={(event) => event.currentTarget.select()}
       />
-      <CopyButton field={field} labels={messages} />
+      <CopyButton field={field} text={command} labels={messages} />
     </span>
   );
 }

@@ -9,6 +9,7 @@ import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
+import { endTutorial } from '../tutorial/endTutorial.ts';
 import styles from './LessonListDialog.module.css';
 import { openLesson } from './openLesson.ts';
 import { readProgress } from './storedProgress.ts';
@@ -22,8 +23,7 @@ export function LessonListDialog() {
   const close = () => app.overlay.getState().close('lessons');
   const open = (id: string, step: number) => {
     close();
-    // Choosing a lesson here ends the tutorial.
-    app.overlay.getState().close('tutorialBar');
+    endTutorial(app, 'scene');
     void openLesson(app, id, step);
   };
   const next = LESSONS.find(({ id }) => progress[id]?.isDone !== true);

@@ -8,7 +8,7 @@ import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
 import type { ClosedTab } from '../../persistence/autosaveDb.ts';
 import { onTreeWrite, readTree } from '../../persistence/branchDb.ts';
 import { hasReplayed, reopenRun } from '../../persistence/reopenRun.ts';
-import { ownTabName } from '../../persistence/tabName.ts';
+import { ownTabName, tabsInUse } from '../../persistence/tabName.ts';
 import { reportWrite } from '../../persistence/writeStatus.ts';
 import { singleBranchTree } from '../branches/branchTree.ts';
 import { deleteRecent, historyOf, listRecent, recentKey, writeRecent } from './records.ts';
@@ -29,7 +29,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
   const { actions, pageState, recent, runs, scheduler, toasts } = app;
   const { infoOf, track } = recent.getState();
   const current = () => infoOf(runs.getState().run);
-  /** A page without autosave (`?seed=`) never takes a tab name. */
+  /** Stands in until autosave has taken a tab name. */
   let tab = randomId();
   void ownTabName.then((name) => {
     tab = name;
@@ -49,7 +49,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     for (const { key } of dropped) deleteRecent(key);
     if (dropped.some(({ kind }) => kind !== 'untouched')) reportDropped();
     recent.setState(({ keys }) => ({ keys: keys.filter((key) => !dropped.some((each) => each.key === key)) }));
-    recent.setState({ previous: previousRun(ofTab(all), current())?.key });
+    recent.setState({ previous: previousRun(ofTab(all), current()) });
   }
 
   let refreshing = refresh();
@@ -80,8 +80,9 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
 
   async function recordClosed({ tab: closed, savedAt, run }: ClosedTab): Promise<void> {
     const { tree, left }: SerializedTree = (await readTree(closed)) ?? { tree: singleBranchTree(), left: new Map() };
-    const { id, isGuided, isEdited } = historyOf(closed, run, false).info;
-    const kind = kindOf({ id, isGuided, isEdited: isEdited || left.size > 0 }, false);
+    const { info } = historyOf(closed, run, false);
+    const { id } = info;
+    const kind = kindOf({ ...info, isEdited: info.isEdited || left.size > 0 }, false);
     if (kind === undefined) return;
     const key = recentKey(closed, id);
     const all = new Map(left).set(tree.present, { ...run, checkpoint: undefined });
@@ -94,14 +95,21 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     const summary = choose(await listRecent());
     const serialized = summary && (await readTree(summary.key));
     const shelved = serialized?.left.get(serialized.tree.present);
+    const isOwn = summary?.key === recentKey(tab, summary?.id ?? '');
+    const openTabs = summary === undefined || isOwn ? [] : [...(await tabsInUse())];
     if (request !== requestCount || summary === undefined || serialized === undefined || shelved === undefined) return false;
     const { id, key, kind } = summary;
     pageState.getState().guide?.close();
     app.overlay.getState().close('tutorialBar');
-    // Another tab's run continues here as a copy: that tab may still write to the record.
-    const isOwn = key === recentKey(tab, id);
-    if (!isOwn) recent.setState(({ keys }) => ({ keys: keys.filter((other) => other !== key) }));
-    const info = { id: isOwn ? id : randomId(), isEdited: kind !== 'untouched' };
+    const info = { id: isOwn ? id : randomId(), isScene: kind === 'scene', isEdited: kind !== 'untouched' };
+    if (!isOwn) {
+      recent.setState(({ keys }) => ({ keys: keys.filter((other) => other !== key) }));
+      // The record of a closed tab moves to this one. An open tab keeps its record, and the run continues here as a copy.
+      if (!openTabs.some((name) => key === recentKey(name, id))) {
+        writeRecent({ ...summary, key: recentKey(tab, info.id), id: info.id }, serialized);
+        deleteRecent(key);
+      }
+    }
     const { before } = runs.getState();
     // A run that is still in memory comes back at once, with its undo history.
     if (isOwn && before !== undefined && infoOf(before).id === id && before.state().phase !== 'failed') {

@@ -16,9 +16,12 @@ export function recentKey(tab: string, id: string): string {
 }
 
 /** The stored history of a tab, or one inferred from the records of an earlier release. */
-export function historyOf(tab: string, run: TabRun, isInLesson: boolean): TabHistory {
+export function historyOf(tab: string, run: Omit<TabRun, 'savedAt'>, isInLesson: boolean): TabHistory {
   if (run.history !== undefined) return run.history;
-  return { info: { id: tab, isGuided: isInLesson, isEdited: looksEdited(run) }, keys: [recentKey(tab, migratedId(tab))] };
+  return {
+    info: { id: tab, isGuided: isInLesson, isScene: false, isEdited: looksEdited(run) },
+    keys: [recentKey(tab, migratedId(tab))],
+  };
 }
 
 /** Earlier releases did not record edits, so anything beyond the page's example counts as one. */

@@ -1,12 +1,12 @@
 /** Decides which replaced runs are kept, which are dropped, and which one the user returns to. Pure. */
 import type { RecentKind, RecentRun, RunInfo } from '../../core/stores/recentRuns.ts';
 
-/** Applies to each kind separately, so that exercises never push out the user's own runs. */
+/** Applies to each kind separately, so that scenes and exercises never push out the user's own runs. */
 export const RECENT_LIMIT = 20;
 
 /** Undefined: the replaced run need not be kept. */
 export function kindOf(replaced: RunInfo, isReplacedByGuide: boolean): RecentKind | undefined {
-  if (replaced.isEdited) return replaced.isGuided ? 'exercise' : 'own';
+  if (replaced.isEdited) return replaced.isGuided ? 'exercise' : replaced.isScene ? 'scene' : 'own';
   return isReplacedByGuide && !replaced.isGuided ? 'untouched' : undefined;
 }
 
@@ -17,7 +17,7 @@ export function othersOf(all: readonly RecentRun[], current: RunInfo): readonly 
 
 /** The runs beyond the limit of their kind. */
 export function overLimit(all: readonly RecentRun[], current: RunInfo): readonly RecentRun[] {
-  const counts = { own: 0, exercise: 0, untouched: 0 };
+  const counts = { own: 0, scene: 0, exercise: 0, untouched: 0 };
   return othersOf(all, current).filter(({ kind }) => ++counts[kind] > RECENT_LIMIT);
 }
 
@@ -25,7 +25,8 @@ export function overLimit(all: readonly RecentRun[], current: RunInfo): readonly
 export function previousRun(ofTab: readonly RecentRun[], current: RunInfo): RecentRun | undefined {
   const others = othersOf(ofTab, current);
   return (
-    others.find(({ kind }) => kind === 'own') ?? (current.isGuided ? undefined : others.find(({ kind }) => kind === 'exercise'))
+    others.find(({ kind }) => kind === 'own') ??
+    others.find(({ kind }) => kind === 'scene' || (kind === 'exercise' && !current.isGuided))
   );
 }
 

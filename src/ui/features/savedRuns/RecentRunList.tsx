@@ -4,7 +4,7 @@ import controls from '../../components/controls.module.css';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { useSettings } from '../../core/hooks.ts';
+import { useOverlay, useSettings } from '../../core/hooks.ts';
 import { RECENT_LIMIT } from '../recentRuns/retentionPolicy.ts';
 import { ClusterThumbnail } from './ClusterThumbnail.tsx';
 import { formatDate } from './SavedRunItem.tsx';
@@ -15,11 +15,12 @@ export function RecentRunList({ library }: { readonly library: SavedRuns }) {
   const all = useMessages();
   const messages = savedRunsMessages(all);
   const language = useSettings((settings) => settings.language);
+  const hasUnsavedWork = useOverlay(({ opened }) => 'unsavedWork' in opened);
   if (library.recent.length === 0) return undefined;
   return (
-    <section className={styles.recent}>
+    <section className={styles.section}>
       <h3 id="recent-runs">{messages.recent}</h3>
-      <p>{messages.recentLimit(RECENT_LIMIT)}</p>
+      {!hasUnsavedWork && <p>{messages.recentLimit(RECENT_LIMIT)}</p>}
       <ul className={styles.list} aria-labelledby="recent-runs">
         {library.recent.map((run) => {
           const name = run.title || (run.kind === 'exercise' ? messages.exercise : all.chrome.scene(run.members));

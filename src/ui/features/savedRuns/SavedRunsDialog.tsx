@@ -7,7 +7,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useRun } from '../../core/hooks.ts';
+import { useOverlay, useRun } from '../../core/hooks.ts';
 import { MAX_NAME_LENGTH } from '../../persistence/savedRunSummary.ts';
 import { RecentRunList } from './RecentRunList.tsx';
 import { SavedRunItem } from './SavedRunItem.tsx';
@@ -21,6 +21,9 @@ export function SavedRunsDialog() {
   const library = useSavedRuns(app);
   const { summaries, add, close } = library;
   const content = useDrop(add);
+  const hasUnsavedWork = useOverlay(({ opened }) => 'unsavedWork' in opened);
+  const saved = typeof summaries === 'object' ? summaries : [];
+  const hasRuns = library.isCurrentEdited || saved.length - library.deleted.size + library.recent.length > 0;
   return (
     <Dialog labelledBy="library-title" size="text" onClose={close}>
       <div ref={content}>
@@ -30,23 +33,26 @@ export function SavedRunsDialog() {
         <p className={styles.note} role="status" hidden={library.partialExport === undefined}>
           {library.partialExport !== undefined && messages.oneFuture(library.partialExport || messages.unnamed)}
         </p>
-        {library.mayEvict && Array.isArray(summaries) && summaries.length - library.deleted.size + library.recent.length > 0 && (
+        {hasRuns && (hasUnsavedWork || library.mayEvict) && (
           <p className={styles.eviction}>
-            <span>{messages.mayEvict}</span>
+            <span className={hasUnsavedWork ? styles.trouble : undefined}>
+              {hasUnsavedWork ? messages.autosaveFailed : messages.mayEvict}
+            </span>
             <button type="button" className={controls.button} onClick={() => void library.exportAll()}>
               {messages.exportAll}
             </button>
           </p>
         )}
-        {Array.isArray(summaries) && summaries.length === 0 && library.recent.length === 0 && (
-          <p className={styles.note}>{messages.none}</p>
-        )}
-        {Array.isArray(summaries) && summaries.length > 0 && (
-          <ul className={styles.list} aria-label={messages.list}>
-            {summaries.map((note) => (
-              <SavedRunItem key={note.id} note={note} library={library} />
-            ))}
-          </ul>
+        {Array.isArray(summaries) && saved.length === 0 && !hasRuns && <p className={styles.note}>{messages.none}</p>}
+        {saved.length > 0 && (
+          <section className={styles.section}>
+            <h3 id="saved-runs">{messages.list}</h3>
+            <ul className={styles.list} aria-labelledby="saved-runs">
+              {saved.map((summary) => (
+                <SavedRunItem key={summary.id} note={summary} library={library} />
+              ))}
+            </ul>
+          </section>
         )}
         <RecentRunList library={library} />
         <footer className={styles.foot}>

@@ -4,6 +4,7 @@ import type { Bytes } from '../../../base/index.ts';
 import { savedRunsMessages } from '../../../i18n/index.ts';
 import { loadRunFormat, type RunReadError } from '../../../workers/index.ts';
 import { type AppServices, useMessages } from '../../core/appContext.tsx';
+import { useRun } from '../../core/hooks.ts';
 import { download } from '../../core/stores/download.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
 import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
@@ -37,6 +38,8 @@ export interface SavedRuns {
   readonly deleted: ReadonlyMap<number, Bytes>;
   /** Edited runs that were replaced, or whose tab was closed. */
   readonly recent: readonly RecentRun[];
+  /** The user has worked in the run on the page. */
+  readonly isCurrentEdited: boolean;
   /** The browser has not promised to keep this site's storage. */
   readonly mayEvict: boolean;
   readonly error: SavedRunsError | undefined;
@@ -52,7 +55,7 @@ export interface SavedRuns {
   export(note: SavedRunSummary): Promise<void>;
   openRecent(run: RecentRun): Promise<void>;
   exportRecent(run: RecentRun): Promise<void>;
-  /** Downloads every listed run, one file each. */
+  /** Downloads every listed run and, if it is edited, the run on the page, one file each. */
   exportAll(): Promise<void>;
   delete(note: SavedRunSummary): Promise<void>;
   undelete(note: SavedRunSummary): Promise<void>;
@@ -70,6 +73,8 @@ export function useSavedRuns(app: AppServices): SavedRuns {
   const [mayEvict, setMayEvict] = useState(false);
   const { actions, overlay, branches, runs, sessions, toasts } = app;
   const messages = useMessages();
+  const current = useRun();
+  const isCurrentEdited = app.recent.getState().infoOf(current).isEdited;
 
   useEffect(() => {
     openSavedRunDb()
@@ -128,6 +133,13 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     if (run.state().phase === 'ready') await store.current?.change({ ...note, sketch: thumbnailDataOf(run.frame()) });
   }
 
+  async function exportCurrent(name: string): Promise<void> {
+    const { kept, file } = (await encodeCurrent(name)) ?? {};
+    if (kept === undefined || file === undefined) return;
+    download(fileNameOf(kept), file);
+    setInPart(branches.getState().tree && kept.title);
+  }
+
   async function exportSaved(note: SavedRunSummary): Promise<void> {
     const file = await fileOf(note);
     if (file === undefined) return;
@@ -171,6 +183,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     summaries: notes,
     deleted,
     recent,
+    isCurrentEdited,
     mayEvict,
     error: trouble,
     partialExport: inPart,
@@ -184,12 +197,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
       const { tree, loadManager } = branches.getState();
       if (saved !== undefined && tree !== undefined) writeTree(savedKey(saved.id), (await loadManager())?.snapshot(run));
     }),
-    download: orChunkError(async (typed) => {
-      const { kept, file } = (await encodeCurrent(typed)) ?? {};
-      if (kept === undefined || file === undefined) return;
-      download(fileNameOf(kept), file);
-      setInPart(branches.getState().tree && kept.title);
-    }),
+    download: orChunkError(exportCurrent),
     open: orChunkError(async (note) => {
       const file = await fileOf(note);
       if (file === undefined) return;
@@ -228,7 +236,9 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     exportRecent: orChunkError(exportRecent),
     exportAll: orChunkError(async () => {
       const saved = known.filter(({ id }) => !deleted.has(id));
-      for (const start of [...saved.map((note) => () => exportSaved(note)), ...recent.map((run) => () => exportRecent(run))]) {
+      const downloads = [...saved.map((note) => () => exportSaved(note)), ...recent.map((run) => () => exportRecent(run))];
+      if (isCurrentEdited) downloads.unshift(() => exportCurrent(current.state().about.title));
+      for (const start of downloads) {
         await start();
         await new Promise((resolve) => setTimeout(resolve, DOWNLOAD_INTERVAL_MS));
       }

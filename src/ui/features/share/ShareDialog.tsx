@@ -182,7 +182,7 @@ function LinkField({ link }: { readonly link: string }) {
         value={link}
         onFocus={(event) => event.currentTarget.select()}
       />
-      <CopyButton ref={first} field={field} labels={messages} />
+      <CopyButton ref={first} field={field} text={link} labels={messages} />
     </>
   );
 }

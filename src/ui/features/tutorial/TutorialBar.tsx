@@ -6,6 +6,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
+import { endTutorial } from './endTutorial.ts';
 import { openRow } from './openRow.ts';
 import styles from './TutorialBar.module.css';
 import { ROWS } from './tutorialRows.ts';
@@ -54,7 +55,7 @@ export function TutorialBar({ number }: OverlayProps['tutorialBar']) {
           data-icon="only"
           aria-label={messages.leave}
           title={messages.leave}
-          onClick={() => app.overlay.getState().close('tutorialBar')}
+          onClick={() => endTutorial(app, 'own')}
         >
           <Icon name="close" />
         </button>

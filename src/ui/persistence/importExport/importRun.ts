@@ -3,6 +3,7 @@ import type { Result } from '../../../base/index.ts';
 import { loadRunFormat, openSavedRun, type ReadRun, type Run, type RunReadError } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { Sessions } from '../../core/stores/consoles.ts';
+import type { RunInfo } from '../../core/stores/recentRuns.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { importSessions } from './importSessions.ts';
 import { warnIfReplayDiffers } from './resultDigests.ts';
@@ -47,17 +48,22 @@ export async function importRunFile(app: AppServices, file: File): Promise<void>
 
 /**
  * @param name the file's name; '' for a link
- * @param isGuided opened by the tutorial
+ * @param origin marks a scene, or a run of the tutorial
  * @returns the new current run; undefined if `read` is an error
  */
-export function importRun(app: AppServices, name: string, read: Result<ReadRun, RunReadError>, isGuided = false): Run | undefined {
+export function importRun(
+  app: AppServices,
+  name: string,
+  read: Result<ReadRun, RunReadError>,
+  origin?: Partial<RunInfo>,
+): Run | undefined {
   if (!read.ok) {
     app.overlay.getState().open('openError', { name, error: read.error });
     return undefined;
   }
   const opened = startImportedRun(read.value);
   app.attachSessions(opened);
-  app.recent.getState().track(opened.run, { isGuided });
+  app.recent.getState().track(opened.run, origin);
   app.actions.open(opened.run, read.value.run.title, read.value.ignored);
   void warnIfReplayDiffers(app, opened.run, read.value.run.digests);
   return opened.run;

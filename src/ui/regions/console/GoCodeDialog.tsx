@@ -53,7 +53,7 @@ function Program({ text }: { readonly text: string }) {
         value={text.trimEnd()}
       />
       <div className={styles.foot}>
-        <CopyButton ref={first} field={field} labels={messages} />
+        <CopyButton ref={first} field={field} text={text} labels={messages} />
         <p>
           {messages.start} <code>{SETUP_COMMAND}</code>
         </p>

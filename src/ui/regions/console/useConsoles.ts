@@ -13,18 +13,21 @@ export function useConsoles(): { readonly store: ConsoleStore; readonly consoles
   const { branches, consoles: getRegistry, overlay, pageState, runs, scheduler, sessions } = useApp();
   const run = useRun();
   const registry = getRegistry(() =>
-    createConsoleRegistry({
-      followKey: (key) => pageState.getState().followKey(key),
-      wake: () => scheduler.wake(),
-      isReadOnly: (target) => pageState.getState().guide?.isReadOnly(target) === true,
-      runInNewBranch: (act) =>
-        void branches
-          .getState()
-          .loadManager()
-          .then((futures) => futures?.startBranch(() => act(runs.getState().run))),
-      offerRestore: (file) => void offerRestore(overlay, file),
-      initialSessions: sessions,
-    }),
+    createConsoleRegistry(
+      {
+        followKey: (key) => pageState.getState().followKey(key),
+        wake: () => scheduler.wake(),
+        isReadOnly: (target) => pageState.getState().guide?.isReadOnly(target) === true,
+        runInNewBranch: (act) =>
+          void branches
+            .getState()
+            .loadManager()
+            .then((futures) => futures?.startBranch(() => act(runs.getState().run))),
+        offerRestore: (file) => void offerRestore(overlay, file),
+        initialSessions: sessions,
+      },
+      messages,
+    ),
   );
   useEffect(() => registry.setMessages(messages), [registry, messages]);
   const store = registry.storeFor(run);

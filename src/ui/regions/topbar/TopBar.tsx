@@ -10,7 +10,18 @@ import { Icon } from '../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../components/Menu.tsx';
 import { Toasts } from '../../components/Toasts.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { PHONE, useFrame, useFrameValue, useMedia, useRecent, useRun, useRuns, useSettings } from '../../core/hooks.ts';
+import {
+  PHONE,
+  useFrame,
+  useFrameValue,
+  useMedia,
+  useRecent,
+  useRun,
+  useRunState,
+  useRuns,
+  useSettings,
+} from '../../core/hooks.ts';
+import { isOwnWork } from '../../core/stores/recentRuns.ts';
 import type { ThemeChoice } from '../../core/stores/settings.ts';
 import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
 import { Clock, LiveIndicator, PlaybackButtons, SpeedMenu } from './PlaybackControls.tsx';
@@ -138,24 +149,28 @@ function ClusterMenu() {
   );
 }
 
-/** Appears once a run that the user worked in has been replaced. */
+/** Appears once a run that the user worked in has been replaced. Where space is short, it has a shorter label below its icon. */
 function BackToMyRun() {
-  const label = useMessages().persistence.backToMyRun;
-  const key = useRecent((recent) => recent.previous);
-  const loadManager = useRecent((recent) => recent.loadManager);
-  if (key === undefined) return undefined;
+  const messages = useMessages();
+  const { infoOf, loadManager, previous: target } = useRecent((recent) => recent);
+  const run = useRun();
+  const isInOwnRun = useRunState(() => isOwnWork(infoOf(run)));
+  if (target === undefined) return undefined;
+  const { long, short } = isInOwnRun ? messages.persistence.toPreviousRun : messages.persistence.backToMyRun;
+  const name = [long, target.title || messages.chrome.scene(target.members), target.lastCommand].filter(Boolean).join(' · ');
   return (
     <button
       type="button"
       className={`${controls.button} ${styles.back}`}
       data-kind="quiet"
       data-action="backToMyRun"
-      aria-label={label}
-      title={label}
-      onClick={() => void loadManager().then((loaded) => loaded?.open(key))}
+      aria-label={name}
+      title={name}
+      onClick={() => void loadManager().then((manager) => manager?.open(target.key))}
     >
-      <Icon name="undo" />
-      <span>{label}</span>
+      <Icon name="history" />
+      <span>{long}</span>
+      <small>{short}</small>
     </button>
   );
 }

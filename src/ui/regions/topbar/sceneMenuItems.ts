@@ -35,7 +35,7 @@ export async function externalClientMenuItems(app: AppServices, messages: Messag
 export async function openScene(app: AppServices, id: string, title: string, isGuided = false): Promise<void> {
   try {
     const run = { ...(await loadScene(id)), title };
-    importRun(app, '', { ok: true, value: { run, ignored: [] } }, isGuided);
+    importRun(app, '', { ok: true, value: { run, ignored: [] } }, { isGuided, isScene: true });
   } catch {
     app.actions.reportChunkError();
   }

@@ -14,6 +14,8 @@ interface Held {
 let held: Held[];
 let followed: string[];
 let store: ConsoleStore;
+/** Continues the sessions in a new store, as a reload does. */
+let restore: () => void;
 
 beforeEach(() => {
   held = [];
@@ -50,17 +52,20 @@ beforeEach(() => {
     openStream: () => ({ id: undefined, cancel() {} }),
     sleep: () => ({ id: undefined, cancel() {} }),
   });
-  store = createConsoles(
-    { ...createSceneRun('open'), target },
-    {
-      followKey: (key) => followed.push(key),
-      wake: () => {},
-      runInNewBranch: () => {},
-      save: () => {},
-      helpText: () => '',
-      firstClient: 1,
-    },
-  );
+  const run = { ...createSceneRun('open'), target };
+  const options = {
+    followKey: (key: string) => followed.push(key),
+    wake: () => {},
+    runInNewBranch: () => {},
+    save: () => {},
+    helpText: () => '',
+    shellResetText: () => '',
+    firstClient: 1,
+  };
+  store = createConsoles(run, options);
+  restore = () => {
+    store = createConsoles(run, options, store.getState());
+  };
 });
 
 const texts = (client: number) =>
@@ -70,6 +75,23 @@ const texts = (client: number) =>
     ?.session.lines.map((line) =>
       line.kind === 'echo' || line.kind === 'stdout' || line.kind === 'stderr' ? line.text : line.kind,
     );
+
+describe('a restored session', { tags: 'long' }, () => {
+  it.each([
+    ['echo hello > notes.txt', 1],
+    ['mkdir /tmp/backup', 1],
+    ['greet() { echo hello; }', 1],
+    ['echo hello | cat; for i in 1 2; do echo $i > /dev/null; done', 0],
+    ['echo hello > notes.txt; rm notes.txt', 0],
+  ])('after `%s` has %i notices that files and functions are gone', async (line, count) => {
+    const finished = new Promise((resolve) => store.subscribe(({ tabs }) => tabs[0]?.session.finished[0] && resolve(undefined)));
+    store.getState().submit(1, line);
+    await finished;
+    restore();
+    restore();
+    expect(texts(1)?.filter((text) => text === 'said')).toHaveLength(count);
+  });
+});
 
 describe('sessions', () => {
   it('are two at first, each with its own client and member', () => {

@@ -3,11 +3,13 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import type { RunInfo } from '../../../../src/ui/core/stores/recentRuns.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { createBranchManager } from '../../../../src/ui/features/branches/branchManager.ts';
 import { loadRecentManager, recordReplacedRuns } from '../../../../src/ui/features/recentRuns/loadManager.ts';
 import { deleteRecent, historyOf, listRecent } from '../../../../src/ui/features/recentRuns/records.ts';
 import { RECENT_LIMIT } from '../../../../src/ui/features/recentRuns/retentionPolicy.ts';
+import { endTutorial } from '../../../../src/ui/features/tutorial/endTutorial.ts';
 import { readTree, writeTree } from '../../../../src/ui/persistence/branchDb.ts';
 import { parseWrites, serializeWrites } from '../../../../src/ui/persistence/branchRecords.ts';
 import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
@@ -32,9 +34,9 @@ async function openPage() {
       run().setAnnotations({ ...run().state().about, title });
       run().act({ type: 'crash', member: 1 });
     },
-    async replace(isGuided = false) {
+    async replace(origin: Partial<RunInfo> = {}) {
       const next = fresh();
-      app.recent.getState().track(next, { isGuided });
+      app.recent.getState().track(next, origin);
       app.actions.open(next, '', []);
       await settle();
     },
@@ -43,8 +45,7 @@ async function openPage() {
 
 const settle = () => vi.advanceTimersByTimeAsync(0);
 const titles = async () => (await listRecent()).map(({ title }) => title).sort();
-const previousTitle = async ({ recent }: AppServices) =>
-  (await listRecent()).find(({ key }) => key === recent.getState().previous)?.title;
+const previousTitle = ({ recent }: AppServices) => recent.getState().previous?.title;
 const toast = ({ toasts }: AppServices) => toasts.getState().current?.text(ENGLISH);
 
 beforeEach(() => void vi.useFakeTimers());
@@ -65,7 +66,7 @@ describe('a replaced run', { tags: 'long' }, () => {
     await replace();
     edit(app, run());
     for (let i = 0; i < 3; i++) await replace();
-    expect(await listRecent()).toMatchObject([{ kind: 'own', key: app.recent.getState().previous }]);
+    expect(await listRecent()).toMatchObject([{ kind: 'own', key: app.recent.getState().previous?.key }]);
   });
 
   it('is listed once, however often the user returns to it', async () => {
@@ -76,7 +77,7 @@ describe('a replaced run', { tags: 'long' }, () => {
     for (const expected of ['b', 'a', 'b']) {
       app.actions.goBack();
       await settle();
-      expect(await previousTitle(app)).toBe(expected);
+      expect(previousTitle(app)).toBe(expected);
     }
     expect(await titles()).toEqual(['a', 'b']);
   });
@@ -94,14 +95,17 @@ describe('a replaced run', { tags: 'long' }, () => {
     expect(app.toasts.getState().current?.undo).toBeDefined();
   });
 
-  it('stays the way back through any number of exercises', async () => {
+  it.each([
+    ['exercises', { isGuided: true }],
+    ['edited scenes', { isScene: true }],
+  ])('stays the way back through any number of %s', async (_, origin) => {
     const { app, work, replace } = await openPage();
     work('mine');
     for (let i = 0; i < RECENT_LIMIT + 3; i++) {
-      await replace(true);
+      await replace(origin);
       work('exercise');
     }
-    expect(await previousTitle(app)).toBe('mine');
+    expect(previousTitle(app)).toBe('mine');
     expect(await titles()).toHaveLength(RECENT_LIMIT + 1);
   });
 
@@ -109,14 +113,40 @@ describe('a replaced run', { tags: 'long' }, () => {
     const { app, run, work, replace } = await openPage();
     const leave = async () => (await loadRecentManager(app))?.returnFromGuide();
     const first = run();
-    await replace(true);
+    await replace({ isGuided: true });
     await leave();
     expect(run()).toBe(first);
-    await replace(true);
+    await replace({ isGuided: true });
     await replace();
     work('new');
     await leave();
     expect(run().state().about.title).toBe('new');
+  });
+});
+
+describe('work in a scene or a tutorial row', { tags: 'long' }, () => {
+  it.each([
+    ['a scene', { isScene: true }, undefined, 'mine'],
+    ['a row whose bar was closed', { isGuided: true }, 'own', 'homework'],
+    ['a row that was left for a lesson', { isGuided: true }, 'scene', 'mine'],
+  ] as const)('in %s comes back on leaving a lesson', async (_, origin, keepAs, wayBack) => {
+    const { app, run, work, replace } = await openPage();
+    work('mine');
+    await replace(origin);
+    if (keepAs !== undefined) endTutorial(app, keepAs);
+    work('homework');
+    await replace({ isGuided: true });
+    expect(previousTitle(app)).toBe(wayBack);
+    await (await loadRecentManager(app))?.returnFromGuide();
+    expect(run().state().about.title).toBe('homework');
+  });
+
+  it('is the way back from a lesson if the user has no other run', async () => {
+    const { app, work, replace } = await openPage();
+    await replace({ isScene: true });
+    work('scene');
+    await replace({ isGuided: true });
+    expect(previousTitle(app)).toBe('scene');
   });
 });
 

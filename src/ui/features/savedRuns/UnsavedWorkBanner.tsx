@@ -1,0 +1,18 @@
+/** The banner shown for as long as autosave fails and work is at risk. Its button opens "My runs", which exports the work as files. */
+import { savedRunsMessages } from '../../../i18n/index.ts';
+import controls from '../../components/controls.module.css';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import styles from './UnsavedWorkBanner.module.css';
+
+export function UnsavedWorkBanner() {
+  const messages = savedRunsMessages(useMessages());
+  const { overlay } = useApp();
+  return (
+    <div className={styles.banner} role="alert">
+      <p>{messages.autosaveFailed}</p>
+      <button type="button" className={controls.button} onClick={() => overlay.getState().open('savedRuns')}>
+        {messages.exportRuns}
+      </button>
+    </div>
+  );
+}
