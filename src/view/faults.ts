@@ -9,7 +9,7 @@ import type { Frame } from './frame/frame.ts';
 import { isCut } from './frame/links.ts';
 
 interface FaultView<F extends Fault> {
-  describe(fault: F): Omit<ActionDescription, 'text'>;
+  describe(fault: F): Omit<ActionDescription, 'text'> & { readonly text?: string };
   /** Whether it harms the cluster, unlike a repair. */
   isHarmful(fault: F): boolean;
   /** Applies the state that no trace row records. */
@@ -110,7 +110,7 @@ function viewOf<Type extends Fault['type']>({ type }: { readonly type: Type }): 
 }
 
 export function describeFault(fault: Fault): ActionDescription {
-  return { ...viewOf(fault).describe(fault), text: '' };
+  return { text: '', ...viewOf(fault).describe(fault) };
 }
 
 /** Undefined for an action that is not shown: a cancellation, or a call without a label. */

@@ -30,6 +30,12 @@ it('compiles the example of docs/lessons.md into a run that the page opens', asy
   expect(run && readRunFile(writeRunFile(run))).toEqual({ ok: true, value: { run, ignored: [] } });
 });
 
+it('resolves leader when a fault line runs, and fails if there is none', async () => {
+  const { scenes } = await play('- do: stop leader');
+  expect(scenes[0]?.journal.map(({ action }) => action)).toEqual([{ type: 'crash', member: 1 }]);
+  await expect(play('- do: [stop leader, wait 1ms, pause leader]')).rejects.toThrow('FILE:5: do: there is no leader now');
+});
+
 it('reports each failed expectation with its line and the actual value', async () => {
   const { report } = await play(
     '- until: leader() == n2',

@@ -32,6 +32,7 @@ test.each<[string, unknown]>([
   ['slow 2 200ms', [{ slow: '1-2 2>3,4,5 3,4,5>2', latency: 0.2 }]],
   ['slow n1>n2 0.5 s', [{ slow: '1>2', latency: 0.5 }]],
   ['slow 1-2 2-3 7 ms', [{ slow: '1-2 2-3', latency: 0.007 }]],
+  ['slow 1-3 .5ms', [{ slow: '1-3', latency: 0.0005 }]],
   ['slow 1-3', [{ slow: '1-3' }]],
   ['stop 6', 'there is no n6'],
   ['cut leader-4', 'n4 is the leader, so the line names it twice'],

@@ -87,6 +87,6 @@ export const DURATION: Operand<SimTime> = {
 
 /** Parses `500us`, `300ms` or `1.5 s`. */
 export function parseDuration(text: string): SimTime | undefined {
-  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?(us|ms|s)$/.exec(text) ?? [];
+  const [, amount, unit = ''] = /^(\d+(?:\.\d*)?|\.\d+) ?(us|ms|s)$/.exec(text) ?? [];
   return amount === undefined ? undefined : Math.round(Number(amount) * (UNITS[unit] ?? 0));
 }

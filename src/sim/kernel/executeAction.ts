@@ -1,5 +1,5 @@
 /** Executes user actions from the journal: crashes, restarts, pauses, election timeouts, link faults and client calls. */
-
+import { unreachable } from '../../base/index.ts';
 import type { JournalEntry } from '../run/action.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
@@ -95,6 +95,8 @@ export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerat
     case 'cancel':
       for (const client of kernel.clients.values()) applyClientEffects(kernel, client, at, cancelCall(client.client, action.call));
       return;
+    default:
+      unreachable(action);
   }
 }
 

@@ -16,7 +16,7 @@ export interface ActionDescription {
   readonly is: 'stop' | 'start' | 'pause' | 'resume' | 'timeout' | 'cut' | 'isolate' | 'split' | 'heal' | 'slow' | 'call';
   /** The members that it names, or the two ends of its link. Empty if it affects several links. */
   readonly members: readonly number[];
-  /** The command line of a call. */
+  /** The command line of a call, or a fault's argument if its texts show it; otherwise ''. */
   readonly text: string;
   /** `oneWay`: a cut from the first member to the second. `split`: a heal that removes a wall. `reset`: the usual latency. */
   readonly variant?: 'oneWay' | 'split' | 'reset';
