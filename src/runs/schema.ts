@@ -1,7 +1,7 @@
 /** JSON Schema of the run format, for completion and validation in editors. */
 import { REQUEST_DEFINITIONS } from './format/requests.ts';
 import { RUN_SCHEMA } from './format/run.ts';
-import { BYTES } from './format/units.ts';
+import { BYTES } from './notation/units.ts';
 import type { JsonObject } from './shape/shape.ts';
 
 export function runSchema(): JsonObject {

@@ -11,13 +11,14 @@ export {
 export { mainVoteRejection, toVoteRejection } from './explain/voteRejections.ts';
 export type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from './explain.ts';
 export { explain } from './explain.ts';
-export { describeAction, describeFault, isPaused, linkDelayOf, undoFault } from './faults.ts';
+export { describeAction, describeFault, undoFault } from './faults.ts';
 export { formatCallFrame } from './formatCall.ts';
 export { type Alarm, alarmAt, nextSpaceRecoveryStep, type SpaceRecoveryStep } from './frame/alarms.ts';
 export { betterEndpoint, type RequestNeed, reconfigAllowedAt } from './frame/chooseEndpoint.ts';
 export { diagnoseMember, type MemberDiagnosis, unreachableVoters } from './frame/diagnoseMember.ts';
 export { committedTerm, type EntryFate, fateOf, finalFateOf, forwardingStateOf, isDoomed } from './frame/entryFate.ts';
 export { entryText } from './frame/entryTexts.ts';
+export { isPaused, linkDelayOf } from './frame/faultSelectors.ts';
 export { type ActionDescription, type ActiveFaults, NO_FAULTS } from './frame/faultTypes.ts';
 export type * from './frame/frame.ts';
 export { type IslandPower, islandOf, islandPower } from './frame/islands.ts';

@@ -1,8 +1,8 @@
 /** The types of a fault's fields. Each has a shape in a run file, and one in memory, by which actions from scripts are validated. */
 import type { CutCause, Links, SimTime, WallLine } from '../../sim/index.ts';
 import { MAX_MEMBERS } from '../../sim/index.ts';
-import { LINKS } from '../format/links.ts';
-import { duration, MEMBER } from '../format/units.ts';
+import { LINKS } from '../notation/links.ts';
+import { duration, MEMBER } from '../notation/units.ts';
 import { type Field, list, optional, record, required } from '../shape/containers.ts';
 import { errorAt, type Shape } from '../shape/shape.ts';
 import { fraction, integer, pattern, text } from '../shape/values.ts';

@@ -1,7 +1,7 @@
 /** The operands of fault lines (`1,2`, `1-3`, `1,2|3`, `200ms`), and the type of a line's form. */
 import { type Fault, type Links, MILLISECOND, SECOND, type SimTime } from '../../sim/index.ts';
-import { linksIn } from '../format/links.ts';
-import { MAX_DURATION } from '../format/units.ts';
+import { linksIn } from '../notation/links.ts';
+import { MAX_DURATION } from '../notation/units.ts';
 
 /** The cluster that a line applies to. */
 export interface FaultContext {
@@ -59,7 +59,7 @@ export const GROUPS: Operand<readonly (readonly number[])[]> = {
   },
 };
 
-/** As in a run file (`format/links.ts`); also a single member, for all of its links. */
+/** As in a run file (`notation/links.ts`); also a single member, for all of its links. */
 export const LINKS: Operand<Links> = {
   pattern: 'all|(?:leader|[\\d,> -])+?',
   namesMembers: true,

@@ -1,6 +1,6 @@
 /** Derives from the table of faults the shapes of their entries in a run file, and of their actions in memory. */
 import type { Fault, SimTime } from '../../sim/index.ts';
-import { ENTRY_TIME } from '../format/units.ts';
+import { ENTRY_TIME } from '../notation/units.ts';
 import { type Field, record } from '../shape/containers.ts';
 import type { Shape } from '../shape/shape.ts';
 import type { FaultField } from './fields.ts';

@@ -4,12 +4,12 @@ import type { ApiRequest } from '../../engine/server/index.ts';
 import { type Fault, MAX_MEMBERS, type SimTime } from '../../sim/index.ts';
 import { FAULT_ENTRIES } from '../faults/shapes.ts';
 import { FAULTS } from '../faults/table.ts';
+import { BYTES, CALL, CLIENT, duration, ENTRY_TIME, TEXT } from '../notation/units.ts';
 import { list, optional, record, required, withDefault } from '../shape/containers.ts';
 import { errorAt, inside, isObject, type JsonObject, type Shape, unknownField } from '../shape/shape.ts';
 import { flag, integer } from '../shape/values.ts';
 import { REQUEST } from './requests.ts';
 import { type ShorthandKey, shorthand } from './shorthand.ts';
-import { BYTES, CALL, CLIENT, duration, ENTRY_TIME, TEXT } from './units.ts';
 
 /** Has exactly one of `fault`, `cancel` and the keys of requests. Omitted options have their defaults. */
 export interface CompactEntry extends CallOptions, Partial<Readonly<Record<ShorthandKey | 'ask', ApiRequest | undefined>>> {

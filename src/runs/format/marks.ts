@@ -3,10 +3,10 @@
 import type { SimTime } from '../../sim/index.ts';
 import { MAX_ANSWERS, MAX_MARKS, MAX_TEXT_LENGTH } from '../model/limits.ts';
 import { type Answer, type Mark, type MarkText, TOPICS, type Topic } from '../model/savedRun.ts';
+import { MOMENT } from '../notation/units.ts';
 import { list, optional, record, required, withDefault } from '../shape/containers.ts';
 import { errorAt, inside, isObject, type Json, type Shape } from '../shape/shape.ts';
 import { flag, text, word } from '../shape/values.ts';
-import { MOMENT } from './units.ts';
 
 const MARK_TEXT = text(MAX_TEXT_LENGTH);
 const BILINGUAL = record({ en: required(MARK_TEXT), zh: required(MARK_TEXT) });

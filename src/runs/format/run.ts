@@ -10,6 +10,7 @@ import {
   type RunningCommand,
   type SavedRun,
 } from '../model/savedRun.ts';
+import { CALL, CLIENT, MEMBER, MOMENT, TEXT } from '../notation/units.ts';
 import { list, optional, record, required, withDefault } from '../shape/containers.ts';
 import { type CheckContext, errorAt, inside, isObject, type Json, type ShapeError } from '../shape/shape.ts';
 import { flag, integer, text, word } from '../shape/values.ts';
@@ -17,7 +18,6 @@ import { CONSOLE_LINES, MAX_CALLS } from './consoleLines.ts';
 import { JOURNAL } from './journal.ts';
 import { MARKS } from './marks.ts';
 import { SCENARIO } from './scenario.ts';
-import { CALL, CLIENT, MEMBER, MOMENT, TEXT } from './units.ts';
 
 /** Identifies the file type and the format version. */
 const NAME = `etcdscope run ${FORMAT_VERSION}`;

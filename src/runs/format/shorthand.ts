@@ -1,9 +1,9 @@
 /** Shorthand for simple requests: `"put": ["name", "etcd"]` means `"ask": {"type": "put", "key": "name", "value": "etcd"}`. */
 import type { ApiRequest } from '../../engine/server/index.ts';
+import { BYTES } from '../notation/units.ts';
 import { list } from '../shape/containers.ts';
 import type { Json, JsonObject, Shape } from '../shape/shape.ts';
 import { REQUEST } from './requests.ts';
-import { BYTES } from './units.ts';
 
 /** Shorthand keys, for requests that have only a key (and a value, for `put`). */
 const TYPES = { put: 'put', get: 'range', del: 'deleteRange', watch: 'watch' } as const;

@@ -2,7 +2,7 @@
  * Selects the quorum status of a frame by priority: an election, a log conflict, the next commit, a blocked call, a member catching
  * up, or a healthy cluster.
  */
-import { withPausedHealth } from '../faults.ts';
+import { withPausedHealth } from '../frame/faultSelectors.ts';
 import type { Frame } from '../frame/frame.ts';
 import { leaderWithQuorum } from '../frame/reachability.ts';
 import { blockedCallStatus, leaderlessStatus, noQuorumStatus, oneWayLeaderStatus, overwrittenCallStatus } from './blocked.ts';
