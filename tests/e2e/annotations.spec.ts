@@ -1,7 +1,7 @@
 /** Notes and questions on a run: added by keyboard, shared in a link and kept after a reload. Playback pauses at each of them. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { advanceBy, drop, inPage, openPlainly, ready, SECOND } from './helpers.ts';
+import { advanceBy, drop, inPage, openUnseeded, ready, SECOND } from './helpers.ts';
 
 /** Adds a note at the playhead. */
 async function addNote(page: Page, text: string): Promise<void> {
@@ -14,7 +14,7 @@ async function addNote(page: Page, text: string): Promise<void> {
 const playhead = (page: Page) => inPage(page, (run) => run.playhead());
 
 test('a question is added by keyboard, shared in a link, and answered in another browser', async ({ page, browser }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await page.keyboard.press('m');
   await expect(page.getByRole('textbox', { name: 'What is there to say?' })).toBeFocused();
   await page.keyboard.type('Who leads next?');
@@ -33,7 +33,7 @@ test('a question is added by keyboard, shared in a link, and answered in another
 
   const context = await browser.newContext();
   const other = await context.newPage();
-  await openPlainly(other, link);
+  await openUnseeded(other, link);
   await expect(other.getByRole('heading', { name: 'Who leads next?' })).toBeVisible();
   // The page's explanation could give the answer away.
   const needed = other.locator('[data-region="needed"] > *').first();
@@ -55,7 +55,7 @@ test('a question is added by keyboard, shared in a link, and answered in another
 });
 
 test('playback pauses at a note, also after a reload; notes can be moved and deleted, with Undo', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   const first = await playhead(page);
   await page.getByRole('button', { name: 'Say something at this moment' }).click();
   await page.getByRole('textbox', { name: 'What is there to say?' }).fill('Here it begins.');
@@ -116,7 +116,7 @@ function savedAnnotations(page: Page): Promise<number> {
 
 test('a run that diverges from its saved digests says from when', async ({ page }) => {
   const file = readFileSync(new URL('../recorded/runs/marks.etcdscope.json', import.meta.url), 'utf8');
-  await openPlainly(page);
+  await openUnseeded(page);
   await drop(page, 'same.etcdscope.json', Buffer.from(file));
   await expect(page.getByRole('heading', { name: 'n3 is stopped. Does a write work?' })).toBeVisible();
   await ready(page);

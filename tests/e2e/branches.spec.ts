@@ -3,7 +3,7 @@
  * state.
  */
 import { expect, type Page, test } from '@playwright/test';
-import { advanceBy, blockStoreWrites, inPage, keysOf, openPage, pause, runLine, SECOND, standing } from './helpers.ts';
+import { advanceBy, blockStoreWrites, inPage, openPage, pause, pauseWhenReady, runLine, SECOND, storedKeys } from './helpers.ts';
 
 const digests = (page: Page) => inPage(page, async (run) => ({ live: run.live(), members: await run.digests() }));
 
@@ -26,7 +26,7 @@ const tabId = (page: Page) => page.evaluate(() => sessionStorage.getItem('etcdsc
 /** Opens an autosaved run and starts a second branch. @returns the digests of the first branch, and the branch list */
 async function openTwoBranches(page: Page, seconds = 2) {
   await page.goto('./');
-  await standing(page);
+  await pauseWhenReady(page);
   await advanceBy(page, seconds * SECOND);
   const old = await digests(page);
   await stopInPast(page);
@@ -34,7 +34,7 @@ async function openTwoBranches(page: Page, seconds = 2) {
     ['etcdscope', 'places'],
     ['etcdscope.branches', 'trees'],
   ] as const)
-    await expect.poll(async () => (await keysOf(page, database, store)).includes(await tabId(page))).toBe(true);
+    await expect.poll(async () => (await storedKeys(page, database, store)).includes(await tabId(page))).toBe(true);
   const tree = page.getByRole('list', { name: 'Futures of this run' });
   return { old, tree };
 }
@@ -114,7 +114,7 @@ test('a reload keeps all branches and their names', async ({ page }) => {
   await expect.poll(() => digests(page)).toEqual(old);
   await expect(tree.getByRole('listitem')).toHaveCount(2);
 
-  // A page with a seed has no autosave, so its branches do not overwrite these.
+  // A page with a seed autosaves under other keys, so its branches do not overwrite these.
   await openPage(page, { seed: 3 });
   await advanceBy(page, 2 * SECOND);
   await stopInPast(page);

@@ -5,14 +5,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
-import { inPage, openPlainly } from './helpers.ts';
+import { inPage, openUnseeded } from './helpers.ts';
 
 test('the notes window controls the presentation, which shows no controls', async ({ page }) => {
   const run = readRunFile(readFileSync(new URL('../recorded/runs/marks.etcdscope.json', import.meta.url), 'latin1'));
   if (!run.ok) throw new Error('the recorded run is invalid');
   const link = encodeRunLink(run.value.run);
   if (!link.ok) throw new Error('the run does not fit in a link');
-  await openPlainly(page, `./#run=${link.value}`);
+  await openUnseeded(page, `./#run=${link.value}`);
   await expect(page.getByRole('heading', { name: 'n3 is stopped. Does a write work?' })).toBeVisible();
   await inPage(page, (run) => run.setPace(10));
   await page.getByRole('button', { name: 'Theme' }).click();

@@ -5,7 +5,7 @@ import { TAB } from '../../src/channel/index.ts';
 import { type Server, serve } from '../../src/cli/page/serve.ts';
 import { tabPorts } from '../../src/cli/serve/tab.ts';
 import { dial, type GrpcClient } from '../cli/serve/grpcClient.ts';
-import { inPage, openPlainly } from './helpers.ts';
+import { inPage, openUnseeded } from './helpers.ts';
 
 const PUT = '/etcdserverpb.KV/Put';
 const RANGE = '/etcdserverpb.KV/Range';
@@ -39,7 +39,7 @@ async function dialMember(page: Page, member: number): Promise<GrpcClient> {
 }
 
 test('an external put is shown on the stage, waits while the run is paused, and times out in a minority', async ({ page }) => {
-  await openPlainly(page, server.url);
+  await openUnseeded(page, server.url);
   await page.getByRole('button', { name: /^Cluster:/ }).click();
   await page.getByRole('menuitemcheckbox', { name: /Let programs in/ }).click();
   await expect(bar(page)).toContainText('Nobody is connected');

@@ -18,7 +18,7 @@ export interface PageOptions {
   readonly hall?: boolean;
 }
 
-/** Opens the page with a seed, and so without autosave. The run is paused at exactly its opening time. */
+/** Opens the page with a seed, so that every load starts a new run. The run is paused at exactly its opening time. */
 export async function openPage(page: Page, options: PageOptions = {}): Promise<void> {
   const { seed = 1, theme = 'light', language = 'en', chips = false, hall = false } = options;
   await setInitialSettings(page, { theme, language, visits: chips ? 0 : 9, chipsDone: [], hall });
@@ -28,11 +28,11 @@ export async function openPage(page: Page, options: PageOptions = {}): Promise<v
   await ready(page);
 }
 
-/** Opens the page without a seed, so that its run is autosaved, and pauses it. */
-export async function openPlainly(page: Page, address = './'): Promise<void> {
+/** Opens the page without a seed, so that a reload continues its run, and pauses it. */
+export async function openUnseeded(page: Page, address = './'): Promise<void> {
   await setInitialSettings(page, { theme: 'light', language: 'en', visits: 9, chipsDone: [] });
   await page.goto(address);
-  await standing(page);
+  await pauseWhenReady(page);
 }
 
 /** Applies only where no settings are stored yet, so that choices made in the page survive a reload. */
@@ -54,7 +54,7 @@ function pauseFirstRun(): void {
 }
 
 /** Pauses the run in the first frame in which it is ready, and waits until the page is idle. */
-export async function standing(page: Page): Promise<void> {
+export async function pauseWhenReady(page: Page): Promise<void> {
   await page.waitForFunction(() => {
     const run = window.etcdscope?.run();
     if (run?.state().phase !== 'ready') return false;
@@ -246,7 +246,7 @@ export async function leaderOf(page: Page): Promise<{ readonly leader: number; r
 }
 
 /** The keys of an IndexedDB object store; empty if the page has not created the database yet. */
-export function keysOf(page: Page, database: string, store: string): Promise<readonly IDBValidKey[]> {
+export function storedKeys(page: Page, database: string, store: string): Promise<readonly IDBValidKey[]> {
   return page.evaluate(
     async ([name, part]) => {
       // Opening a missing database would create it, without the page's object stores.
@@ -264,7 +264,7 @@ export function keysOf(page: Page, database: string, store: string): Promise<rea
 
 /** Keeps a transaction open on an IndexedDB object store, so that the page's writes to it are lost when the page unloads. */
 export async function blockStoreWrites(page: Page, database: string, store: string): Promise<void> {
-  await expect.poll(() => keysOf(page, database, store)).not.toEqual([]);
+  await expect.poll(() => storedKeys(page, database, store)).not.toEqual([]);
   await page.evaluate(
     async ([name, part]) => {
       const opening = indexedDB.open(name);

@@ -161,17 +161,18 @@ test('steps stop at writes and, in an idle cluster, at heartbeats; a paused run 
 
 /** Advances until a message is in the middle of its link, where a click would otherwise cut the link. */
 async function messageHalfWay(page: Page): Promise<{ readonly link: Locator; readonly says: string }> {
-  await advanceUntil(
-    page,
-    (run) =>
-      run.frame().flights.some(({ sentAt, arrivesAt }) => Math.abs((run.playhead() - sentAt) / (arrivesAt - sentAt) - 0.5) < 0.02),
-    { stride: 200 },
-  );
-  const { from, to } = await inPage(page, (run) => {
-    const half = ({ sentAt, arrivesAt }: { sentAt: number; arrivesAt: number }) =>
-      Math.abs((run.playhead() - sentAt) / (arrivesAt - sentAt) - 0.5);
-    const [first] = [...run.frame().flights].sort((a, b) => half(a) - half(b));
-    return { from: first?.from ?? 0, to: first?.to ?? 0 };
+  await advanceUntil(page, (run) => run.frame().flights.some(({ sentAt, arrivesAt }) => (sentAt + arrivesAt) / 2 > run.live()), {
+    stride: 3_000,
+  });
+  const { from, to } = await inPage(page, async (run) => {
+    const [first] = run
+      .frame()
+      .flights.map(({ from, to, sentAt, arrivesAt }) => ({ from, to, halfWay: Math.round((sentAt + arrivesAt) / 2) }))
+      .filter(({ halfWay }) => halfWay >= run.live())
+      .sort((a, b) => a.halfWay - b.halfWay);
+    if (first === undefined) throw new Error('no message is in flight');
+    await run.advanceTo(first.halfWay);
+    return first;
   });
   const link = page.locator(`[data-link="${Math.min(from, to)}-${Math.max(from, to)}"]`);
   return { link, says: `n${from} → n${to}, term` };

@@ -3,7 +3,7 @@
  * tested without a browser.
  */
 import { expect, type Page, test } from '@playwright/test';
-import { inPage, openPlainly, ready } from './helpers.ts';
+import { inPage, openUnseeded, ready } from './helpers.ts';
 
 const next = (page: Page) => page.getByRole('button', { name: /^(Next|Skip)$/ });
 const answers = (page: Page) => page.getByRole('group', { name: 'Answers' });
@@ -17,7 +17,7 @@ async function skip(page: Page): Promise<void> {
 }
 
 test('a lesson by pointer: answer, playback, explanation, a detour on a branch, and the challenge', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await page.getByRole('button', { name: 'Lessons' }).click();
   await page.getByRole('button', { name: /The leader stops/ }).click();
   await expect(heading(page, /How long will there be no leader/)).toBeVisible();
@@ -68,7 +68,7 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
 });
 
 test('a lesson by keyboard only, with a reload in the middle', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   const focus = (name: string | RegExp) => expect(page.getByRole('button', { name }).and(page.locator(':focus'))).toBeVisible();
   const tabTo = async (name: string | RegExp) => {
     const target = page.getByRole('button', { name }).and(page.locator(':focus'));
@@ -152,7 +152,7 @@ test('a lesson on a phone, in Chinese, fits the screen', async ({ browser }) => 
 });
 
 test('a lesson exposes its name, progress and text to screen readers', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await page.keyboard.press('1');
   const keys = page.locator('[data-region="panel"][data-panel="keys"]');
   await expect(keys).toBeVisible();

@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { networkAddresses } from '../../src/cli/page/networkAddresses.ts';
 import { serve } from '../../src/cli/page/serve.ts';
-import { openPlainly } from './helpers.ts';
+import { openUnseeded } from './helpers.ts';
 
 test('a server on all interfaces lists its network URLs, and one on loopback lists none', async ({ request }) => {
   const server = await serve({ root: 'dist', host: '0.0.0.0', base: '/class/' });
@@ -20,7 +20,7 @@ test('the share dialog uses the first network URL, and offers the others', async
   await page.route('**/network-addresses.txt', (route) =>
     route.fulfill({ body: 'http://192.0.2.5:8080/\nhttp://192.0.2.6:8080/' }),
   );
-  await openPlainly(page);
+  await openUnseeded(page);
   await page.getByRole('button', { name: 'Send this moment' }).click();
   const link = page.getByRole('textbox', { name: 'Link' });
   await expect(link).toHaveValue(/^http:\/\/192\.0\.2\.5:8080\/#run=1/);

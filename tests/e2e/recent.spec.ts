@@ -13,13 +13,13 @@ import {
   consoleLines,
   drop,
   inPage,
-  keysOf,
-  openPlainly,
+  openUnseeded,
+  pauseWhenReady,
   prompt,
   ready,
   runLine,
   SECOND,
-  standing,
+  storedKeys,
 } from './helpers.ts';
 
 const SMALL_RUN = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
@@ -44,7 +44,7 @@ async function replacing(page: Page, action: () => Promise<unknown>): Promise<vo
   const old = await page.evaluateHandle(() => window.etcdscope?.run());
   await action();
   await page.waitForFunction((run) => window.etcdscope?.run() !== run, old);
-  await standing(page);
+  await pauseWhenReady(page);
 }
 
 async function openRow(page: Page, row: number): Promise<void> {
@@ -70,7 +70,7 @@ function workOf(page: Page): Promise<readonly string[]> {
 
 async function reload(page: Page): Promise<void> {
   await page.reload();
-  await standing(page);
+  await pauseWhenReady(page);
 }
 
 test('in a random sequence of replacements, undo and reload, every run that was worked in stays reachable', async ({ page }) => {
@@ -99,7 +99,7 @@ test('in a random sequence of replacements, undo and reload, every run that was 
 
   // The model: the names of the user's runs, ordered by when each was last on the page.
   let model = ['run0'];
-  await openPlainly(page);
+  await openUnseeded(page);
   await work(page, 'run0');
   for (const step of steps) {
     const [before] = await workOf(page);
@@ -137,7 +137,7 @@ test('in a random sequence of replacements, undo and reload, every run that was 
 });
 
 test('Undo in the tutorial returns to the run from before the tutorial, and the exercise is kept too', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await work(page, 'own');
   await replacing(page, () => openRow(page, 10));
   await work(page, 'exercise');
@@ -150,7 +150,7 @@ test('Undo in the tutorial returns to the run from before the tutorial, and the 
 });
 
 test('a link in the address of a reload keeps the run of the tab with its branches', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await runLine(page, 'put mine first');
   await inPage(page, (run) => run.seek(run.live() - 1));
   await replacing(page, () => page.getByRole('button', { name: 'Stop leader' }).click());
@@ -176,7 +176,7 @@ function removeSecureApis(): void {
 test('without Web Locks, a duplicated tab and its duplicate stay apart from the original', async ({ page, context }) => {
   await context.addInitScript(removeSecureApis);
   const tabOf = (tab: Page) => tab.evaluate(() => sessionStorage.getItem('etcdscope.tab'));
-  await openPlainly(page);
+  await openUnseeded(page);
   await runLine(page, 'put mine shared');
   const name = await tabOf(page);
   const tabs = [page];
@@ -185,7 +185,7 @@ test('without Web Locks, a duplicated tab and its duplicate stay apart from the 
     await reload(original);
     // A tab that another one opens starts with a copy of its sessionStorage, as a duplicate does.
     const [copy] = await Promise.all([context.waitForEvent('page'), original.evaluate(() => void window.open('./'))]);
-    await standing(copy);
+    await pauseWhenReady(copy);
     tabs.push(copy);
   }
   for (const [i, tab] of tabs.entries()) await work(tab, `tab${i}`);
@@ -194,7 +194,7 @@ test('without Web Locks, a duplicated tab and its duplicate stay apart from the 
     expect(await workOf(tab)).toEqual(['shared', `tab${i}`]);
   }
   expect(await tabOf(page)).toBe(name);
-  expect(await keysOf(page, 'etcdscope', 'places')).toHaveLength(3);
+  expect(await storedKeys(page, 'etcdscope', 'places')).toHaveLength(3);
 });
 
 test('failed writes are retried, and the messages about them are true', async ({ page, context }) => {
@@ -213,8 +213,8 @@ test('failed writes are retried, and the messages about them are true', async ({
       return request;
     };
   });
-  await openPlainly(page);
-  await expect.poll(() => keysOf(page, 'etcdscope', 'places')).toHaveLength(1);
+  await openUnseeded(page);
+  await expect.poll(() => storedKeys(page, 'etcdscope', 'places')).toHaveLength(1);
   const faults = ['throw', 'abort', 'close'];
   for (const fault of faults) {
     await page.evaluate((value) => sessionStorage.setItem('fault', value), fault);
@@ -229,15 +229,15 @@ test('failed writes are retried, and the messages about them are true', async ({
   // A new tab sees only what reached the database.
   await page.close();
   const next = await context.newPage();
-  await openPlainly(next);
+  await openUnseeded(next);
   await replacing(next, () => next.getByRole('button', { name: 'Go on with it' }).click());
   expect(await workOf(next)).toEqual(faults);
 });
 
 test('a seeded page starts fresh at every load, with the edited run one click away and listed once', async ({ page }) => {
-  await openPlainly(page, './?seed=7');
+  await openUnseeded(page, './?seed=7');
   await work(page, 'seeded');
-  await expect.poll(() => keysOf(page, 'etcdscope', 'places')).toHaveLength(1);
+  await expect.poll(() => storedKeys(page, 'etcdscope', 'places')).toHaveLength(1);
   for (let i = 0; i < 2; i++) {
     await reload(page);
     expect(await workOf(page)).toEqual([]);
@@ -259,7 +259,7 @@ test('work survives a simulator failure, and a database that opens only later', 
       return open.call(this, name, version);
     };
   });
-  await openPlainly(page);
+  await openUnseeded(page);
   await runLine(page, 'put mine first');
   await reload(page);
   await inPage(page, (run) => run.act({ type: 'crash', member: 99 }));
@@ -281,7 +281,7 @@ test('work survives a simulator failure, and a database that opens only later', 
 
 test('a run saved after a deletion gets a new id, and the list warns of eviction and exports every run', async ({ page }) => {
   await page.addInitScript(removeSecureApis);
-  await openPlainly(page);
+  await openUnseeded(page);
   await work(page, 'replaced');
   await replacing(page, () => choose(page, '1'));
   await work(page, 'current');

@@ -12,9 +12,9 @@ import {
   drop,
   inPage,
   openPage,
+  pauseWhenReady,
   prompt,
   SECOND,
-  standing,
   typeLine,
 } from './helpers.ts';
 
@@ -86,7 +86,7 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
     await dialog.getByRole('radio', { name: '3', exact: true }).press('Space');
     await page.keyboard.press('Enter');
     await expect(dialog).toBeHidden();
-    await standing(page);
+    await pauseWhenReady(page);
   });
 
   await test.step('each member starts with the saved store', async () => {
@@ -120,7 +120,7 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
   await test.step('the previous cluster comes back unchanged', async () => {
     await page.getByRole('button', { name: /^Cluster:/ }).click();
     await page.getByRole('menuitem', { name: 'Back to the cluster before' }).click();
-    await standing(page);
+    await pauseWhenReady(page);
     expect(await inPage(page, (run) => run.scenario.snapshot === undefined && run.scenario.members === 5)).toBe(true);
     await prompt(page).focus();
     expect((await consoleLines(page)).length).toBe(before.lines);
@@ -158,7 +158,7 @@ test('a revision bump needs both options, as in etcdutl, and compacts all earlie
   await expect(dialog.getByText('--bump-revision=1000')).toContainText('--mark-compacted');
   await bump.press('Enter');
   await expect(dialog).toBeHidden();
-  await standing(page);
+  await pauseWhenReady(page);
   await advanceUntil(page, (run) => run.frame().members.some((member) => member.role === 'leader'));
   await advanceBy(page, SECOND);
   expect(await runCommand(page, 'get color -w fields')).toEqual(expect.arrayContaining(['"Revision" : 1008', '"ModRevision" : 5']));
@@ -210,9 +210,9 @@ test('an invalid or damaged snapshot is rejected with the position of the error,
     .getByRole('dialog', { name: 'A new cluster from cluster.db' })
     .getByRole('button', { name: 'Start the cluster' })
     .click();
-  await standing(page);
+  await pauseWhenReady(page);
   await expect(page.getByText('Restored from cluster.db')).toBeVisible();
   await page.getByRole('button', { name: 'Undo' }).click();
-  await standing(page);
+  await pauseWhenReady(page);
   expect(await inPage(page, (run) => run.scenario.snapshot === undefined)).toBe(true);
 });

@@ -13,7 +13,7 @@ import {
   consoleLines,
   drop,
   inPage,
-  openPlainly,
+  openUnseeded,
   pause,
   prompt,
   ready,
@@ -79,14 +79,14 @@ async function linkOf(page: Page): Promise<string> {
 }
 
 test('a link opens the same state in another browser, with command history and watch', async ({ page, browser }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await buildScene(page);
   const sent = await summaryOf(page);
   const link = await linkOf(page);
 
   const context = await browser.newContext();
   const other = await context.newPage();
-  await openPlainly(other, link);
+  await openUnseeded(other, link);
   expect(await summaryOf(other)).toEqual(sent);
   expect(sent.islands).toBe(2);
   expect(new URL(other.url()).hash).toBe('');
@@ -108,7 +108,7 @@ test('a link opens the same state in another browser, with command history and w
 });
 
 test('a link can open at the start of its run', async ({ page, browser }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await advanceBy(page, SECOND);
   const sent = await summaryOf(page);
   await page.getByRole('button', { name: 'Send this moment' }).click();
@@ -119,14 +119,14 @@ test('a link can open at the start of its run', async ({ page, browser }) => {
   await expect(page.getByText(/sees this cluster from its start up to \d/)).toBeVisible();
   const context = await browser.newContext();
   const other = await context.newPage();
-  await openPlainly(other, await field.inputValue());
+  await openUnseeded(other, await field.inputValue());
   expect(await inPage(other, (run) => run.playhead())).toBeLessThan(sent.live);
   expect(await summaryOf(other)).toEqual(sent);
   await context.close();
 });
 
 test('a reload during a partition keeps the run and the consoles', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await buildScene(page);
   const before = await summaryOf(page);
   const lines = await consoleLines(page);
@@ -159,7 +159,7 @@ function keysByStore(page: Page): Promise<Readonly<Record<string, readonly unkno
 }
 
 test('a reload continues from a checkpoint, and the history is rebuilt in the background', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   const puts = Array.from({ length: 500 }, (_, i) => ({ at: 4 + i / 100, client: 3 + (i % 4), put: [`k${i % 9}`, `v${i}`] }));
   const busy = { format: 'etcdscope run 1', journal: [...puts, { at: 9.5, stop: 4 }], place: { at: 10 } };
   await drop(page, 'busy.json', Buffer.from(JSON.stringify(busy)));
@@ -191,7 +191,7 @@ test('a reload continues from a checkpoint, and the history is rebuilt in the ba
 });
 
 test('version 1 of the database opens in full', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await buildScene(page);
   const before = await summaryOf(page);
   const lines = await consoleLines(page);
@@ -242,7 +242,7 @@ test('version 1 of the database opens in full', async ({ page }) => {
 });
 
 test('planned actions happen exactly once across reloads', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   const crashes = [2, 3, 4].map((member, order) => ({
     at: (5 + order) * SECOND,
     order,
@@ -261,7 +261,7 @@ test('planned actions happen exactly once across reloads', async ({ page }) => {
 });
 
 test('after a reload, an unanswered write keeps waiting and a script is interrupted', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await advanceUntilAnswered(page);
   await typeLine(page, 'for i in 1 2 3; do etcdctl put a $i; sleep 2; done');
   await expect(prompt(page)).toHaveAttribute('data-waiting', /./);
@@ -291,7 +291,7 @@ test('after a reload, an unanswered write keeps waiting and a script is interrup
 });
 
 test('a playing run keeps playing after a reload', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await inPage(page, (run) => {
     run.setPace(1);
     run.play();
@@ -323,7 +323,7 @@ for (const [language, labels] of [
 }
 
 test('opening a link in the address bar of an open page can be undone', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await advanceBy(page, 2 * SECOND);
   const link = await linkOf(page);
   await advanceBy(page, SECOND);
@@ -339,7 +339,7 @@ test('opening a link in the address bar of an open page can be undone', async ({
 });
 
 test('a link opened in a tab that had a run keeps that run for Undo', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await advanceBy(page, 3 * SECOND);
   const own = await summaryOf(page);
   await page.goto('about:blank');
@@ -353,7 +353,7 @@ test('a link opened in a tab that had a run keeps that run for Undo', async ({ p
 });
 
 test('a file saved in the past opens with the later history, and a damaged one is rejected with its line', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await buildScene(page);
   await inPage(page, (run) => run.seek(run.live() - 1_000_000));
   const sent = await summaryOf(page);
@@ -377,7 +377,7 @@ test('a file saved in the past opens with the later history, and a damaged one i
 });
 
 test('opening a long run shows progress, and can be cancelled', async ({ page }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   const before = await summaryOf(page);
   const hours = { format: 'etcdscope run 1', place: { at: 20_000 } };
   await drop(page, 'long.json', Buffer.from(JSON.stringify(hours)));
@@ -391,7 +391,7 @@ test('opening a long run shows progress, and can be cancelled', async ({ page })
 });
 
 test('each tab autosaves its own run, also if it is a duplicate', async ({ page, context }) => {
-  await openPlainly(page);
+  await openUnseeded(page);
   await advanceBy(page, 2 * SECOND);
   const first = await summaryOf(page);
   // A tab that another one opens starts with a copy of its sessionStorage, as a duplicate does.
@@ -406,7 +406,7 @@ test('each tab autosaves its own run, also if it is a duplicate', async ({ page,
   expect(await summaryOf(page)).toEqual(first);
   expect(await summaryOf(second)).toEqual(other);
   const third = await context.newPage();
-  await openPlainly(third);
+  await openUnseeded(third);
   expect((await summaryOf(third)).live).toBeLessThan(first.live);
 });
 
@@ -416,7 +416,7 @@ test('without IndexedDB the page says so, and works', async ({ page }) => {
       throw new DOMException('forbidden', 'SecurityError');
     };
   });
-  await openPlainly(page);
+  await openUnseeded(page);
   await expect(page.getByRole('status')).toContainText('This browser keeps nothing for this page');
   await advanceUntilAnswered(page);
   await runLine(page, 'put color blue');

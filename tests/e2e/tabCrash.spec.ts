@@ -1,10 +1,10 @@
 // Autosave when the tab's process crashes, and when the storage quota is exhausted.
 import { expect, type Page, test } from '@playwright/test';
-import { advanceBy, advanceUntilAnswered, inPage, ready, runLine, SECOND, standing } from './helpers.ts';
+import { advanceBy, advanceUntilAnswered, inPage, pauseWhenReady, ready, runLine, SECOND } from './helpers.ts';
 
 async function open(page: Page): Promise<void> {
   await page.goto('./');
-  await standing(page);
+  await pauseWhenReady(page);
 }
 
 const summaryOf = (page: Page) => inPage(page, async (run) => ({ live: run.live(), digests: await run.digests() }));

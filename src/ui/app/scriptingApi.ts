@@ -52,11 +52,18 @@ export function createScriptingApi({ runs, scheduler }: AppServices, drawn: Prom
       for (;;) {
         const { run } = runs.getState();
         const { phase, playing } = run.state();
-        if (phase === 'ready' && !playing) await run.whenIdle();
-        // The timer fires after the frame's other callbacks and its paint.
-        await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-        if (phase !== 'starting' && run === runs.getState().run && !isComponentLoading()) return;
+        // A run that is playing, or has been disposed of, may never become idle.
+        const isSettled = await Promise.race([
+          run.whenIdle().then(() => true),
+          afterNextPaint().then(() => phase === 'ready' && playing),
+        ]);
+        await afterNextPaint();
+        if (isSettled && run === runs.getState().run && !isComponentLoading()) return;
       }
     },
   };
+}
+
+function afterNextPaint(): Promise<void> {
+  return new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 }
