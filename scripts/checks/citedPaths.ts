@@ -6,7 +6,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { Violation } from './checkImports.ts';
-import { parse } from './syntaxTree.ts';
+import { commentsOf } from './syntaxTree.ts';
 
 /** Folders to scan: the comments of source files, and the whole text of Markdown files. */
 const ROOTS = ['src', 'tests', 'scripts', 'docs', '.'];
@@ -38,7 +38,7 @@ function list(root: string, folder: string, names: Set<string>): string[] {
 }
 
 function citationsOf(file: string, text: string): { readonly path: string; readonly line: number }[] {
-  const texts = file.endsWith('.md') ? [{ start: 0, value: text }] : parse(file, text).comments;
+  const texts = file.endsWith('.md') ? [{ start: 0, value: text }] : commentsOf(file, text);
   return texts.flatMap(({ start, value }) =>
     [...value.matchAll(PATH)]
       .filter(([path]) => !path.endsWith('.go'))

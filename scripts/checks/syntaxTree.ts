@@ -21,17 +21,21 @@ export interface Comment {
   readonly value: string;
 }
 
-/** Parses JavaScript or TypeScript, by file extension, into a syntax tree, comments and syntax errors. */
+/** Parses JavaScript or TypeScript, by file extension, into a syntax tree and syntax errors. */
 export function parse(
   file: string,
   text: string,
-): { readonly program: Node; readonly comments: readonly Comment[]; readonly errors: readonly { at: number; message: string }[] } {
-  const { program, comments, errors } = parseSync(file, text);
+): { readonly program: Node; readonly errors: readonly { at: number; message: string }[] } {
+  const { program, errors } = parseSync(file, text);
   return {
-    comments,
     program: program as unknown as Node, // only read, by fields that are checked when used
     errors: errors.map((error) => ({ at: error.labels[0]?.start ?? 0, message: error.message })),
   };
+}
+
+/** Much faster than `parse`, because the parser transfers the tree to JavaScript only when it is read. */
+export function commentsOf(file: string, text: string): readonly Comment[] {
+  return parseSync(file, text).comments;
 }
 
 /** Visits a node and its descendants in preorder; `field` is the parent's property that holds the node. */
@@ -42,8 +46,10 @@ export function walk(
   field = '',
 ): void {
   visit(node, parent, field);
-  for (const [name, value] of Object.entries(node)) {
-    for (const child of Array.isArray(value) ? value : [value]) if (isNode(child)) walk(child, visit, node, name);
+  for (const name in node) {
+    const value = node[name];
+    if (isNode(value)) walk(value, visit, node, name);
+    else if (Array.isArray(value)) for (const child of value) if (isNode(child)) walk(child, visit, node, name);
   }
 }
 
