@@ -8,29 +8,23 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-
-function bench(...args: readonly string[]): { readonly status: number | null; readonly out: string; readonly err: string } {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['node_modules/tsx/dist/cli.mjs', 'src/cli/bench.ts', ...args], {
-    encoding: 'utf8',
-  });
-  return { status, out: stdout, err: stderr };
-}
+import { runCli } from './support.ts';
 
 describe('bench', () => {
   it('lists the suites in its help', () => {
-    const { status, out } = bench('--help');
-    expect(status).toBe(0);
-    expect(out).toMatch(/^usage: npm run -s bench/);
-    expect(out).toMatch(/^ {2}ui {9}/m);
+    const { code, stdout } = runCli('bench', ['--help']);
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/^usage: npm run -s bench/);
+    expect(stdout).toMatch(/^ {2}ui {9}/m);
   });
 
   it('rejects and names an unknown suite or option', () => {
-    const name = bench('ui', 'nothing');
-    expect([name.status, name.out]).toEqual([2, '']);
-    expect(name.err).toMatch(/^bench: unknown name nothing: there is .*\bui\b/);
-    const option = bench('--fast');
-    expect([option.status, option.out]).toEqual([2, '']);
-    expect(option.err).toContain('bench: unknown option --fast');
+    const name = runCli('bench', ['ui', 'nothing']);
+    expect([name.code, name.stdout]).toEqual([2, '']);
+    expect(name.stderr).toMatch(/^bench: unknown name nothing: there is .*\bui\b/);
+    const option = runCli('bench', ['--fast']);
+    expect([option.code, option.stdout]).toEqual([2, '']);
+    expect(option.stderr).toContain('bench: unknown option --fast');
   });
 });
 

@@ -1,6 +1,6 @@
 // Each text file that the CLI reads gives the same result in every encoding and line ending that editors write. Invalid text is
 // refused with the position of the first bad byte.
-import { spawnSync } from 'node:child_process';
+
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,6 +9,7 @@ import { readText } from '../../src/base/index.ts';
 import { checkDataFile, rewriteDataFile } from '../../src/cli/conformance/files.ts';
 import { UsageError } from '../../src/cli/shared/options.ts';
 import { readSession } from '../../src/cli/transcript/session.ts';
+import { runCli } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'saved-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -56,8 +57,7 @@ describe.each(WAYS)('saved %s', (_, saved) => {
 
 test('a paste from a file is the same in UTF-16', { tags: 'long' }, () => {
   const input = utf16('\ufeffput naïve 数\r\nget naïve\r\n');
-  const { status, stdout } = spawnSync(process.execPath, ['--import', 'tsx', 'src/cli/shell.ts'], { input, encoding: 'utf8' });
-  expect({ status, stdout }).toEqual({ status: 0, stdout: 'OK\nnaïve\n数\n' });
+  expect(runCli('shell', [], input)).toMatchObject({ code: 0, stdout: 'OK\nnaïve\n数\n' });
 });
 
 test.each<[string, Buffer, string]>([

@@ -1,8 +1,11 @@
-/** Runs a CLI command as a child process. */
-import { spawnSync } from 'node:child_process';
+/** Runs a CLI command as a child process, from a bundle of the current sources (scripts/test/bundleCommands.ts). */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+
+type Command = 'bench' | 'serve' | 'shell' | 'sim' | 'transcript';
 
 export interface Ran {
   readonly code: number | null;
@@ -10,12 +13,25 @@ export interface Ran {
   readonly stderr: string;
 }
 
+let bundle: string | undefined;
+
+/** The folder of the bundle. Each Vitest worker builds its own on first use. */
+export function bundleFolder(): string {
+  if (bundle === undefined) {
+    const folder = join(ROOT, 'node_modules', '.cache', `commands-${process.env.VITEST_POOL_ID}`);
+    execFileSync(process.execPath, ['--import', 'tsx', 'scripts/test/bundleCommands.ts', folder], { cwd: ROOT });
+    bundle = folder;
+  }
+  return bundle;
+}
+
+/** The file that Node runs for a command. */
+export function scriptOf(command: Command): string {
+  return join(bundleFolder(), `${command}.js`);
+}
+
 /** @param input its standard input */
-export function runCli(command: 'serve' | 'shell' | 'sim' | 'transcript', args: readonly string[], input = ''): Ran {
-  const ran = spawnSync(process.execPath, ['--import', 'tsx', `src/cli/${command}.ts`, ...args], {
-    cwd: ROOT,
-    encoding: 'utf8',
-    input,
-  });
+export function runCli(command: Command, args: readonly string[], input: string | Buffer = ''): Ran {
+  const ran = spawnSync(process.execPath, [scriptOf(command), ...args], { cwd: ROOT, encoding: 'utf8', input });
   return { code: ran.status, stdout: ran.stdout, stderr: ran.stderr };
 }

@@ -1,12 +1,14 @@
 /**
  * Each command line recorded for a release (`RELEASE/commands.txt`) still has the same exit code and output. Output may gain
- * fields, and error messages may be reworded.
+ * fields, and error messages may be reworded. For speed, `npm run` starts a bundle of the sources; one line also runs with npm itself.
  *
  * @module-tag long
  */
 import { readdirSync, readFileSync } from 'node:fs';
+import { delimiter } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { bundleFolder } from '../cli/support.ts';
 import { type Program, readObject, readPrograms, runLine } from './programs.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -16,12 +18,18 @@ describe.each(releases)('%s', (release) => {
   const files = fileURLToPath(new URL(`recorded/${release}/`, import.meta.url));
   const programs = readPrograms(readFileSync(`${files}commands.txt`, 'utf8'));
 
-  test.each(programs.map((program) => [program.line, program] as const))('%s', (_, before) => {
-    const now = runLine(before.line, ROOT, files);
+  function expectUnchanged(before: Program, path?: string): void {
+    const now = runLine(before.line, ROOT, files, path);
     expect(now.exit, now.stderr).toBe(before.exit);
     expect(errorPrefix(now.stderr)).toBe(errorPrefix(before.stderr));
     expectSame(now.stdout, before);
+  }
+
+  test.each(programs.map((program) => [program.line, program] as const))('%s', (_, before) => {
+    expectUnchanged(before, `${bundleFolder()}${delimiter}${process.env.PATH}`);
   });
+
+  test.each(programs.slice(0, 1))('with npm and tsx: $line', (before) => expectUnchanged(before));
 });
 
 /** The command name that prefixes an error, as in `sim: …`; '' if there is no error. */

@@ -18,16 +18,19 @@ export interface Program extends Answer {
 const FILES = 'FILES/';
 
 /**
- * Runs a line in a shell. @param checkout the working directory @param files the release's folder, absolute, with a trailing slash
+ * Runs a line in a shell.
+ * @param checkout the working directory
+ * @param files the release's folder, absolute, with a trailing slash
+ * @param path the shell's PATH
  */
-export function runLine(line: string, checkout: string, files: string): Answer {
+export function runLine(line: string, checkout: string, files: string, path = process.env.PATH): Answer {
   const scratch = mkdtempSync(join(tmpdir(), 'etcdscope-released-'));
   const { status, stdout, stderr } = spawnSync(line.replaceAll(FILES, files), {
     shell: true,
     cwd: checkout,
     encoding: 'utf8',
     // A user's shell lacks the variables that npm and Vitest set for their children.
-    env: { PATH: process.env.PATH, HOME: process.env.HOME, SCRATCH: scratch },
+    env: { PATH: path, HOME: process.env.HOME, SCRATCH: scratch },
   });
   rmSync(scratch, { recursive: true });
   return { exit: status, stdout: stdout.replaceAll(files, FILES), stderr: stderr.replaceAll(files, FILES) };

@@ -9,6 +9,7 @@ import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { isPipe } from '../../../src/cli/serve/lifecycle.ts';
 import { readRunFile } from '../../../src/runs/index.ts';
+import { scriptOf } from '../support.ts';
 import { temporaryFolders } from './keepSupport.ts';
 
 const newFolder = temporaryFolders();
@@ -23,7 +24,7 @@ test.each<[string, (child: ChildProcessWithoutNullStreams) => unknown, number]>(
 ])('the run is saved after %s', async (_, end, exitCode) => {
   const path = join(newFolder(), 'run.json');
   const options = ['--port', '0', '--members', '1', '--save', path];
-  const child = spawn(process.execPath, ['--import', 'tsx', '--import', BUG, 'src/cli/serve.ts', ...options]);
+  const child = spawn(process.execPath, ['--import', BUG, scriptOf('serve'), ...options]);
   await once(child.stdout, 'data');
   child.stdin.write('pause 1\n');
   await once(child.stdout, 'data');
