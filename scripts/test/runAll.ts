@@ -1,6 +1,6 @@
 /**
- * Runs all CI steps in order: types, lint, imports, unit tests, simulations, build and bundle size, browser tests. The last line is
- * the total, `N passed, N failed`; a skipped test counts as failed. Exits non-zero on any failure.
+ * Runs all CI steps: types, lint, imports, build and bundle size, in parallel with the unit tests and simulations; then the browser
+ * tests. The last line is the total, `N passed, N failed`; a skipped test counts as failed. Exits non-zero on any failure.
  *
  *     npm test
  *     npm run test:quick
@@ -29,32 +29,34 @@ const REPORTS = join('test-results', 'reports');
 const TSX = ['node_modules/tsx/dist/cli.mjs'];
 const VITEST = ['node_modules/vitest/vitest.mjs', 'run'];
 
-const STEPS: readonly Step[] = [
-  { name: 'types', run: () => check([...TSX, 'scripts/checks/typecheck.ts']) },
-  { name: 'lint', run: () => check(['node_modules/@biomejs/biome/bin/biome', 'check', '.']) },
-  { name: 'imports', run: () => check([...TSX, 'scripts/checks/checkImports.ts']) },
-  { name: 'unit', run: () => vitest('unit') },
-  { name: 'simulation', run: () => vitest('sim') },
-  {
-    name: 'build',
-    run: () =>
-      check(
-        ['node_modules/vite/bin/vite.js', 'build'],
-        [...TSX, 'scripts/checks/checkSize.ts'],
-        [...TSX, 'scripts/build/buildCli.ts'],
-      ),
-  },
-  { name: 'browser', run: (done) => browser(done.get('build')?.failed === 0) },
-];
-
 /**
  * Loads each module once for all test files, and caches its compiled form. Uses processes, because a thread whose tests opened
  * sockets may never exit (Node 20 waits for a handle that is already closed).
  */
 const SHARED_MODULES = ['--no-isolate', '--pool', 'forks', '--experimental.fsModuleCache'];
-const CHECKS = STEPS.filter(({ name }) => name === 'types' || name === 'lint' || name === 'imports');
-/** The lists run in parallel; the steps of a list run in order. */
-const QUICK: readonly (readonly Step[])[] = [CHECKS, [{ name: 'unit', run: quickTests }]];
+
+const CHECKS: readonly Step[] = [
+  { name: 'types', run: () => check([...TSX, 'scripts/checks/typecheck.ts']) },
+  { name: 'lint', run: () => check(['node_modules/@biomejs/biome/bin/biome', 'check', '.']) },
+  { name: 'imports', run: () => check([...TSX, 'scripts/checks/checkImports.ts']) },
+];
+const BUILD: Step = {
+  name: 'build',
+  run: () =>
+    check(
+      ['node_modules/vite/bin/vite.js', 'build'],
+      [...TSX, 'scripts/checks/checkSize.ts'],
+      [...TSX, 'scripts/build/buildCli.ts'],
+    ),
+};
+const UNIT: Step = { name: 'unit', run: () => report('unit', [...SHARED_MODULES, '--reporter=default'], tallyVitest) };
+const BROWSER: Step = { name: 'browser', run: (done) => browser(done.get('build')?.failed === 0) };
+
+/** The lists of a stage run in parallel; the steps of a list run in order. */
+type Stage = readonly (readonly Step[])[];
+/** The browser tests run alone, because the page's animations and timeouts depend on the CPU that it gets. */
+const FULL: readonly Stage[] = [[[...CHECKS, BUILD], [UNIT]], [[BROWSER]]];
+const QUICK: readonly Stage[] = [[CHECKS, [{ name: 'unit', run: quickTests }]]];
 
 /**
  * Tallies a Vitest JSON report. Skipped and todo tests count as failed, and so does a file that failed to load, which only the exit
@@ -87,10 +89,6 @@ function settle(tally: Tally, exitCode: number): Tally {
 async function check(...commands: readonly (readonly string[])[]): Promise<Tally> {
   for (const command of commands) if ((await node(command)) !== 0) return { passed: 0, failed: 1 };
   return { passed: 1, failed: 0 };
-}
-
-function vitest(project: string): Promise<Tally> {
-  return report(project, ['--project', project, ...(project === 'unit' ? SHARED_MODULES : []), '--reporter=default'], tallyVitest);
 }
 
 function quickTests(): Promise<Tally> {
@@ -143,7 +141,7 @@ function node(command: readonly string[], env: Readonly<Record<string, string>> 
   });
 }
 
-async function main(lists: readonly (readonly Step[])[]): Promise<void> {
+async function main(stages: readonly Stage[]): Promise<void> {
   rmSync(REPORTS, { recursive: true, force: true });
   mkdirSync(REPORTS, { recursive: true });
   const done = new Map<string, Tally>();
@@ -151,7 +149,7 @@ async function main(lists: readonly (readonly Step[])[]): Promise<void> {
   const runAll = async (steps: readonly Step[]) => {
     for (const step of steps) await runOne(step);
   };
-  const count = lists.flat().length;
+  const count = stages.flat(2).length;
   let started = 0;
   const runOne = async ({ name, run }: Step) => {
     console.log(`\n── ${++started}/${count} ${name}`);
@@ -162,11 +160,11 @@ async function main(lists: readonly (readonly Step[])[]): Promise<void> {
     const verdict = tally.failed === 0 ? 'ok    ' : 'FAILED';
     lines.push(`${verdict} ${name.padEnd(10)} ${tally.passed} passed, ${tally.failed} failed, ${seconds} s`);
   };
-  await Promise.all(lists.map(runAll));
+  for (const lists of stages) await Promise.all(lists.map(runAll));
   const passed = [...done.values()].reduce((total, tally) => total + tally.passed, 0);
   const failed = [...done.values()].reduce((total, tally) => total + tally.failed, 0);
   console.log(`\n${lines.join('\n')}\n\n${passed} passed, ${failed} failed`);
   if (failed > 0) process.exitCode = 1;
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) await main(process.argv.includes('--quick') ? QUICK : [STEPS]);
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) await main(process.argv.includes('--quick') ? QUICK : FULL);
