@@ -138,7 +138,7 @@ describe('cycles of folders', () => {
     write('src/ui/log/c.ts', "import '../stage/other.ts';\n");
     write('src/ui/stage/other.ts', '');
     expect(violations()).toEqual([
-      'src/ui/walls/b.ts:2 closes a cycle of folders: src/ui/regions/log → src/ui/regions/stage → src/ui/walls → src/ui/regions/log',
+      'src/ui/walls/b.ts:2 closes a cycle of folders: src/ui/log → src/ui/stage → src/ui/walls → src/ui/log',
     ]);
   });
 
@@ -184,7 +184,7 @@ describe('cited paths', () => {
   it.each([
     'src/sim/inner.ts',
     'sim/inner.ts',
-    'childScript.ts',
+    'inner.ts',
     '../ui/inner.ts',
     'src/sim',
     'src/*/inner.ts',
