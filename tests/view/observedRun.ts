@@ -21,6 +21,8 @@ export interface Moment {
   readonly frame: Frame;
   /** The real state. */
   readonly truth: Truth;
+  /** Whether any event occurred since the previous moment. */
+  readonly hasEvents: boolean;
 }
 
 /** Returns a function that advances to a virtual time and returns the moment just before it. */
@@ -62,12 +64,15 @@ export function observe(run: InlineRun, members: number): (until: number) => Mom
     }
     const truth = truthOf(run, life);
     remember(truth);
-    return { frame, truth };
+    return { frame, truth, hasEvents: released.rows.length > 0 };
   };
 }
 
 /** A user action and its time. */
 export type Deed = readonly [at: number, ...actions: Action[]];
+
+/** Between events only timers change the page, so one sample in this many is enough there. */
+const IDLE_STRIDES = 10;
 
 /** The page's default five-member run with user actions, sampled at intervals. Times are virtual ms. */
 export function actAndLook(
@@ -84,12 +89,15 @@ export function actAndLook(
   const advance = observe(run, 5);
   const waiting = [...deeds];
   advance(openAt);
+  let idle = 0;
   for (let at = openAt; at < until * MILLISECOND; at += stride * MILLISECOND) {
     while (waiting[0] !== undefined && waiting[0][0] * MILLISECOND <= at) {
       const [, ...actions] = waiting.shift() ?? [0];
       for (const action of actions) actInline(run, action);
     }
-    look(advance(at + stride * MILLISECOND));
+    const moment = advance(at + stride * MILLISECOND);
+    idle = moment.hasEvents ? 0 : idle + 1;
+    if (idle % IDLE_STRIDES === 0) look(moment);
   }
 }
 

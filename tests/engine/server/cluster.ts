@@ -279,7 +279,8 @@ function take(cluster: Cluster, from: number, output: MemberOutput, queue: { to:
       send(output.to, { type: 'peerMessage', from: self.config.id, message: output.message }, self.config.id);
       break;
     case 'write':
-      self.records = output.replaces ? [...output.records] : [...self.records, ...output.records];
+      if (output.replaces) self.records = [];
+      self.records.push(...output.records);
       if (output.sync) queue.unshift({ to: from, input: { type: 'synced', position: output.position } });
       break;
     case 'answer':

@@ -117,6 +117,7 @@ describe('headline texts', () => {
 
   it('are complete in both languages at every moment of every scene', { tags: 'long' }, async () => {
     const chinese = await loadMessages('zh');
+    const texts = new Set<string>();
     let sentences = 0;
     for (const scene of SCENES) {
       const run = createSceneRun(scene);
@@ -124,13 +125,12 @@ describe('headline texts', () => {
         run.seek(time);
         const explanation = explain(run.frame());
         for (const messages of [ENGLISH, chinese]) {
-          const text = `${messages.headline.statement(explanation)} ${messages.headline.why(explanation.why)}`;
-          expect(text).not.toMatch(/undefined|NaN|\[object|\s{2}| ,|\.\./);
-          expect(text.length).toBeGreaterThan(12);
+          texts.add(`${messages.headline.statement(explanation)} ${messages.headline.why(explanation.why)}`);
           sentences++;
         }
       }
     }
+    expect([...texts].filter((text) => text.length <= 12 || /undefined|NaN|\[object|\s{2}| ,|\.\./.test(text))).toEqual([]);
     expect(sentences).toBeGreaterThan(10_000);
   });
 });
