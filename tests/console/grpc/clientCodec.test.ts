@@ -1,0 +1,69 @@
+// Tests the gRPC client codec: the server decodes every request that the client encodes, and responses recorded from a real etcd
+// decode completely.
+// @module-tag long
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { hexEncode, ZERO_ID } from '../../../src/base/index.ts';
+import { toApiRequest, type UnaryWireRequest } from '../../../src/console/gateway/requests.ts';
+import { errorOfStatus, grpcStatusOf } from '../../../src/console/gateway/responses.ts';
+import { encodeGrpcResponse } from '../../../src/console/grpc/call.ts';
+import { decodeGrpcResponse, encodeGrpcRequest } from '../../../src/console/grpc/clientCodec.ts';
+import { GRPC_UNARY } from '../../../src/console/grpc/methods.ts';
+import { describeApiError } from '../../../src/console/index.ts';
+import { decode } from '../../../src/engine/server/codec/decode.ts';
+import { REQUESTS, WatchRequest } from '../../../src/engine/server/codec/messages.ts';
+import type { ApiRequest } from '../../../src/engine/server/index.ts';
+import { anyRequest } from '../../runs/anyRequest.ts';
+
+/** Request types that are streams or are not part of etcd's API. */
+const OTHERS = ['snapshot', 'leaseKeepAlive', 'watchProgress', 'memberReplace', 'inspect', 'health'];
+
+function heard(request: ApiRequest): unknown {
+  const { path = '', message = '' } = encodeGrpcRequest(request) ?? {};
+  if (request.type === 'watch') {
+    const said = decode(WatchRequest, message);
+    return said.ok && said.value.create;
+  }
+  const type = GRPC_UNARY.get(path);
+  const read = type && decode<UnaryWireRequest>(REQUESTS[type], message);
+  return read?.ok && toApiRequest(read.value);
+}
+
+test('every encoded request decodes to the same request', () => {
+  const asked = anyRequest.filter(({ type }) => !OTHERS.includes(type));
+  fc.assert(
+    fc.property(asked, (request) => {
+      const isRefused = request.type === 'range' && request.key === '';
+      const whole = request.type === 'watch' ? { fragment: false, watchId: ZERO_ID, ...request } : request;
+      expect(heard(request)).toEqual(isRefused ? 'emptyKey' : whole);
+    }),
+    { numRuns: 2_000, seed: 1 },
+  );
+});
+
+test('responses from a real etcd decode completely', () => {
+  const path = new URL('../../recorded/etcdctl/golden/protobuf.json', import.meta.url);
+  const golden = JSON.parse(readFileSync(path, 'utf8')) as readonly { readonly args?: readonly string[]; readonly hex?: string }[];
+  const types = { put: 'put', get: 'range', del: 'deleteRange', txn: 'txn' } as const;
+  let count = 0;
+  for (const { args = [], hex = '' } of golden) {
+    const type = types[args[0] as keyof typeof types]; // undefined for all others
+    if (type === undefined || hex === '') continue;
+    const read = decodeGrpcResponse(type, Buffer.from(hex, 'hex').toString('latin1'));
+    expect(hexEncode(read.ok ? encodeGrpcResponse(read.value) : '')).toBe(hex);
+    count++;
+  }
+  expect(count).toBeGreaterThan(8);
+});
+
+test('known errors round-trip through gRPC statuses, and unknown ones keep their text', () => {
+  for (const code of ['compacted', 'invalidAuthToken', 'unknownMethod', 'noLeader'] as const)
+    expect(errorOfStatus(grpcStatusOf({ code }))).toEqual({ code });
+  const strange = errorOfStatus({ code: 12, message: 'unknown method Downgrade' });
+  expect(describeApiError(strange)).toEqual({
+    grpc: 'Unimplemented',
+    text: 'rpc error: code = Unimplemented desc = unknown method Downgrade',
+  });
+  expect(grpcStatusOf(strange)).toEqual({ code: 12, message: 'unknown method Downgrade' });
+});
