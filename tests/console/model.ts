@@ -60,6 +60,8 @@ const SECOND = 1_000_000;
 export function createModelEtcd(memberHex: string, clientUrl: string, clusterId = 0xcdf818194e3a8c32n): ModelEtcd {
   const memberId = BigInt(`0x${memberHex}`);
   const versions: { readonly revision: number; readonly event: WatchEvent }[] = [];
+  /** The pairs after all versions. Without it, thousands of puts would take quadratic time. */
+  const current = new Map<Bytes, KeyValue>();
   const watchers = new Set<Watcher>();
   const leases = new Map<Id64, Lease>();
   const timers = new Set<{ readonly at: number; readonly wake: () => void }>();
@@ -83,13 +85,16 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
     revision: at,
     raftTerm: 2,
   });
-  const at = (when: number): Map<Bytes, KeyValue> => {
+  const apply = (pairs: Map<Bytes, KeyValue>, { type, kv }: WatchEvent) =>
+    type === 'put' ? pairs.set(kv.key, kv) : pairs.delete(kv.key);
+  const write = (main: number, event: WatchEvent) => {
+    versions.push({ revision: main, event });
+    apply(current, event);
+  };
+  const at = (when: number): ReadonlyMap<Bytes, KeyValue> => {
+    if (when >= (versions.at(-1)?.revision ?? 0)) return current;
     const pairs = new Map<Bytes, KeyValue>();
-    for (const { revision: written, event } of versions) {
-      if (written > when) break;
-      if (event.type === 'put') pairs.set(event.kv.key, event.kv);
-      else pairs.delete(event.kv.key);
-    }
+    for (const { revision: written, event } of versions) if (written <= when) apply(pairs, event);
     return pairs;
   };
 
@@ -159,7 +164,7 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
       value: request.ignoreValue ? (old?.value ?? '') : request.value,
       lease,
     };
-    versions.push({ revision: main, event: { type: 'put', kv, prevKv: old } });
+    write(main, { type: 'put', kv, prevKv: old });
     return { type: 'put', header: headOf(transaction), prevKv: request.prevKv ? old : undefined } as const;
   };
   const remove = (request: DeleteRangeRequest, transaction: Transaction) => {
@@ -169,7 +174,7 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
     for (const old of gone) {
       leases.get(old.lease)?.keys.delete(old.key);
       const kv = { key: old.key, createRevision: 0, modRevision: main, version: 0, value: '', lease: ZERO_ID };
-      versions.push({ revision: main, event: { type: 'delete', kv, prevKv: old } });
+      write(main, { type: 'delete', kv, prevKv: old });
       transaction.wrote++;
     }
     const prevKvs = request.prevKv ? gone : [];

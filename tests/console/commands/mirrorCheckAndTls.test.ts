@@ -99,7 +99,7 @@ describe('make-mirror', () => {
 
 describe('check', () => {
   test('perf writes for a minute, shows progress, cleans up and prints a verdict', { tags: 'long' }, () => {
-    const terminal = openTerminal(3);
+    const terminal = openTerminal(1);
     const ran = terminal.type('check perf --auto-compact --auto-defrag', 70);
     expect(ran.out).toMatch(
       /^Compacting with revision (\d+)\nCompacted with revision \1\nDefragmenting "n1:2379"\nDefragmented "n1:2379"\nPASS: Throughput is 15[01] writes\/s\nPASS: Slowest request took 0\.\d{6}s\nPASS: Stddev is 0\.\d{6}s\nPASS\n$/,
