@@ -1,4 +1,4 @@
-/** Words an `ActionDescription` for each place that names an action. */
+/** Formats an `ActionDescription` for each place that names an action. */
 import type { ActionDescription } from '../view/index.ts';
 import type { ActionTexts } from './en/actions.ts';
 import type { Messages } from './en/messages.ts';

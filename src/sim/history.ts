@@ -107,7 +107,7 @@ export function replayHistory(history: History, entries: readonly JournalEntry[]
 
 /**
  * Replays the same run, as far as this history has, with --log-level debug. It needs a separate history, because at that level etcd
- * also words some other lines differently. Only the log lines differ.
+ * also phrases some other lines differently. Only the log lines differ.
  *
  * @param before the previous result, which is continued
  */

@@ -128,8 +128,8 @@ export function createRealTarget(connectionTo: (endpoint: string) => GrpcConnect
   }
 
   /**
-   * Whether a call that a learner has refused goes on to the next endpoint: yes, until all of them have refused it. The simulated client does this
-   * for unary calls only, which would leave out watches, keep-alives and log-ins.
+   * Whether a call that a learner refused is retried at the next endpoint: true until all endpoints have refused it. The
+   * simulated client does this only for unary calls, which excludes watches, keep-alives and logins.
    */
   function skipsLearner(call: number, member: number): boolean {
     const refused = (learners.get(call) ?? new Set()).add(member);

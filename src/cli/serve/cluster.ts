@@ -201,7 +201,7 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
     },
     pace: () => pace,
     setPace(next) {
-      pump(); // events due so far happen at the old pace
+      pump(); // events due so far happen at the old speed
       since = { wall: performance.now(), virtual: kernel.now };
       pace = next;
       if (pace > 0) for (const action of held.splice(0)) act(action);

@@ -1,4 +1,4 @@
-/** Confines an exception to the connection whose request caused it: that connection is closed, and the server goes on. */
+/** Confines an exception to the connection whose request caused it: that connection is closed, and the server keeps running. */
 import type { ConsoleTarget } from '../../console/index.ts';
 import { maxMessageBytes } from '../../engine/server/index.ts';
 import type { ClientSession } from './memberSource.ts';

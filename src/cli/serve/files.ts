@@ -108,7 +108,7 @@ export function attempt(operation: () => void): void {
   try {
     operation();
   } catch {
-    // The caller goes on either way.
+    // The caller continues either way.
   }
 }
 

@@ -88,7 +88,7 @@ function sinkOf(response: ServerResponse): HttpSink {
       response.writeHead(status, kept.flat());
       response.flushHeaders();
     },
-    // biome-ignore lint/correctness/useYield: a socket takes it at once
+    // biome-ignore lint/correctness/useYield: the socket buffers the write
     *body(part) {
       response.write(Buffer.from(part, 'latin1'));
     },

@@ -1,4 +1,4 @@
-/** Reads a keep file of any version as a stream of lines, and tells an interrupted append from damage. Never changes the file. */
+/** Reads a keep file of any version as a stream of lines, and distinguishes an interrupted append from damage. Read-only. */
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { findInvalidPath, type StateSnapshot } from '../../engine/server/index.ts';
 import { attempt, FileError, messageOf } from './files.ts';

@@ -14,7 +14,7 @@ export interface MemberPort {
   readonly port: number;
   /** Stops listening and resets every connection, like a crashed process. */
   close(): Promise<void>;
-  /** Resets every connection, and goes on listening. */
+  /** Resets every connection, and keeps listening. */
   drop(): void;
   /** Stops or resumes reading while still accepting connections, like a paused process. */
   hold(isHeld: boolean): void;

@@ -44,7 +44,7 @@ export function serveWebSocket(
   server.handleUpgrade(request, socket, head, (client) => {
     const sink: HttpSink = {
       *head() {},
-      // biome-ignore lint/correctness/useYield: a socket takes it at once
+      // biome-ignore lint/correctness/useYield: the socket buffers the write
       *body(part) {
         for (const line of part.split('\n')) if (line !== '') client.send(Buffer.from(line, 'latin1'), { binary: false });
       },

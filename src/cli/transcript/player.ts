@@ -362,11 +362,11 @@ class Player {
 /** One HTTP exchange as a program. The response accumulates in `answer`. */
 function* exchange(request: HttpRequest, endpoint: string, answer: { head: HttpHead | undefined; body: Bytes }): Program {
   yield* serveHttp(request, endpoint, {
-    // biome-ignore lint/correctness/useYield: what comes is only kept
+    // biome-ignore lint/correctness/useYield: the sink only stores the response
     *head(head) {
       answer.head = head;
     },
-    // biome-ignore lint/correctness/useYield: what comes is only kept
+    // biome-ignore lint/correctness/useYield: the sink only stores the response
     *body(part) {
       answer.body += part;
     },

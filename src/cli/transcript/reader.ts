@@ -75,7 +75,7 @@ export const string: Shape<string> = pattern('text', /^/);
 
 export const anyJson: Shape<Json> = { check: () => undefined, read: (json) => json, write: (json) => json, schema: {} };
 
-/** A field with a default, for which `null` also stands. */
+/** A field with a default. `null` also selects the default. */
 export function orDefault<T>(shape: Shape<T>, value: T): Field<T> {
   return {
     ...withDefault(shape, value),

@@ -10,7 +10,7 @@ import { isTombstone, sweepChunk, type Version } from './versionLog.ts';
 /** Number of compaction hashes retained. etcd: hashStorageMaxSize. */
 const STORED_HASHES = 10;
 
-/** What one step of physical compaction did. */
+/** The result of one step of physical compaction. */
 export interface CompactStepResult {
   /** The compaction that this step finished, for the log line; undefined if none. */
   readonly finished: number | undefined;

@@ -234,7 +234,7 @@ function addLearner(context: ChangeContext, draft: Draft, id: MemberId): void {
   remove(draft.voters, id);
   remove(draft.learners, id);
   remove(draft.learnersNext, id);
-  // Still a voter of the outgoing half: it becomes a learner when that half goes.
+  // Still a voter of the outgoing half: it becomes a learner when the joint configuration is left.
   if (draft.outgoing.includes(id)) insert(draft.learnersNext, id);
   else {
     progress.isLearner = true;

@@ -65,7 +65,7 @@ export function broadcastAppend(raft: Raft): void {
 }
 
 /**
- * Sends a peer what it lacks, as far as its window and the message limit let it; a snapshot if the entries are gone.
+ * Sends a peer its missing entries, within its inflight window and the message size limit; a snapshot if they were compacted.
  *
  * @param emptyAllowed send also if there are no entries
  * @returns whether a message was sent

@@ -230,7 +230,7 @@ export interface TrackerConfig {
 
 export type ProgressState = 'StateProbe' | 'StateReplicate' | 'StateSnapshot';
 
-/** What a leader knows about a peer; a copy. Thesis §10.2.1 (pipelining). */
+/** A copy of a leader's replication progress for one peer. Thesis §10.2.1 (pipelining). */
 export interface ProgressView {
   readonly id: MemberId;
   /** etcd: Progress.Match. */

@@ -40,7 +40,7 @@ const LINES = {
 } as const;
 
 type Word = keyof typeof LINES;
-const WORDS = Object.keys(LINES) as Word[]; // its own names
+const WORDS = Object.keys(LINES) as Word[]; // the keys of a constant
 
 const LINE: Shape<ConsoleLine> = {
   check(json, spot) {
@@ -56,7 +56,7 @@ const LINE: Shape<ConsoleLine> = {
 
 /** Works on a parsed line and on its JSON. */
 function shapeOf(line: object): Shape<ConsoleLine> {
-  return LINES[WORDS.find((each) => each in line) ?? 'out'] as Shape<ConsoleLine>; // it takes the lines that have its word
+  return LINES[WORDS.find((each) => each in line) ?? 'out'] as Shape<ConsoleLine>; // the key selects the shape
 }
 
 export const CONSOLE_LINES = list(LINE, { most: MAX_CONSOLE_LINES });

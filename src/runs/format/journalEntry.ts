@@ -14,7 +14,7 @@ import { type ShorthandKey, shorthand } from './shorthand.ts';
 /** Has exactly one of `fault`, `cancel` and the keys of requests. Omitted options have their defaults. */
 export interface CompactEntry extends CallOptions, Partial<Readonly<Record<ShorthandKey | 'ask', ApiRequest | undefined>>> {
   readonly at: SimTime;
-  /** Written as the table of faults says. */
+  /** Encoded as defined in the fault table. */
   readonly fault?: Fault | undefined;
   readonly cancel?: number | undefined;
 }

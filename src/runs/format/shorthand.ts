@@ -13,7 +13,7 @@ const PAIR = list(BYTES, { least: 2, most: 2 });
 
 /** The shorthand that expresses the whole request, if there is one. */
 export function shorthandKeyOf(request: ApiRequest): ShorthandKey | undefined {
-  const words = Object.keys(TYPES) as ShorthandKey[]; // its own names
+  const words = Object.keys(TYPES) as ShorthandKey[]; // the keys of a constant
   const word = words.find((each) => TYPES[each] === request.type);
   if (word === undefined) return undefined;
   const fields = Object.keys(REQUEST.write(request) as JsonObject); // a record's

@@ -136,6 +136,6 @@ export interface Answer {
 
 export interface MomentDigest {
   readonly at: SimTime;
-  /** Computed by `meaningOf`. */
+  /** Computed by `resultDigest`. */
   readonly digest: string;
 }

@@ -106,9 +106,9 @@ export function record<T extends object>(fields: Fields<T>, others: 'refused' | 
       for (const [name, field] of entries) {
         const item = given[name];
         const own = item === undefined ? field.usual?.value : field.read(item);
-        if (own !== undefined) value[name] = own as T[typeof name]; // of that name
+        if (own !== undefined) value[name] = own as T[typeof name]; // read by this field's shape
       }
-      return value as T; // each field is there, or may be left out
+      return value as T; // every field is set or optional
     },
     write(value) {
       const json: Record<string, Json> = {};
@@ -134,7 +134,7 @@ export function variants<Tag extends string, T extends { readonly [Name in Tag]:
   tag: Tag,
   shapes: { readonly [Name in T[Tag]]: Shape<Omit<Extract<T, { readonly [Key in Tag]: Name }>, Tag>> },
 ): Shape<T> {
-  const byName = new Map(Object.entries(shapes) as [string, Shape<object>][]); // each takes the rest of its own records
+  const byName = new Map(Object.entries(shapes) as [string, Shape<object>][]); // each gets only its own variant
   const words = [...byName.keys()];
   const split = (json: Json) => {
     const { [tag]: name = null, ...rest } = json as JsonObject; // an object, as checked

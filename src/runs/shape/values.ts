@@ -43,7 +43,7 @@ export function text(most: number): Shape<string> {
 
 /** A string enum. */
 export function word<const W extends string>(...words: readonly W[]): Shape<W> {
-  return plain({ enum: words }, (json) => (words.includes(json as W) ? undefined : { code: 'word', words })); // includes compares whatever it is given
+  return plain({ enum: words }, (json) => (words.includes(json as W) ? undefined : { code: 'word', words })); // any value works
 }
 
 /** A string that matches `form`; `expected` names it in errors. */

@@ -1,4 +1,4 @@
-/** What static analysis knows about the shell around a script, and the error that it reports for an unsupported construct. */
+/** The shell state available to the static analysis of a script, and its error for an unsupported construct. */
 import type { ScriptNode } from 'just-bash';
 import { type Hint, isHostProgram } from '../../console/index.ts';
 import { isNode } from './syntaxTree.ts';

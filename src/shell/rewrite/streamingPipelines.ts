@@ -18,7 +18,7 @@ export const STREAM_COMMANDS = {
   /** The downstream loop has read the whole batch. */
   dry: '__dry',
   head: '__head',
-  /** Runs the command of a watch for each event that comes. */
+  /** Runs a watch's command for each event. */
   react: '__react',
   enough: '__enough',
 } as const;
@@ -156,7 +156,7 @@ function appendOnly(writer: CommandNode): StatementNode[] {
   return emptied;
 }
 
-/** `while read l` goes on with the next batch; only a `break` ends it. */
+/** `while read l` continues with the next batch; only a `break` ends it. */
 function asksForMore(condition: StatementNode[]): void {
   const last = condition.at(-1);
   if (last === undefined) return;

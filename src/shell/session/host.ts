@@ -44,7 +44,7 @@ export interface Host {
   startJob(job: StatementNode, text: string, context: Context): Job;
 }
 
-/** Suspends an interrupted script for good; the promise is garbage-collected with it. */
+/** Suspends an interrupted script permanently; the promise is garbage-collected with it. */
 export function never(): Promise<never> {
   return new Promise(() => {});
 }

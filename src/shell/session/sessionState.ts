@@ -35,7 +35,7 @@ const BRINGS_FUNCTIONS = /(?:^|[\s;&|(])(?:source|\.|eval|alias)\s/;
 /** The `set -o` options that persist between lines. */
 const LASTING: ReadonlySet<string> = new Set(['errexit', 'pipefail', 'nounset', 'noglob', 'noclobber']);
 
-/** What lives on between scripts. */
+/** The shell state that persists between scripts. */
 export class SessionState {
   readonly clock: Clock;
   readonly fs: Files;

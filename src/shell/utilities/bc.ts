@@ -7,7 +7,7 @@ interface Decimal {
   readonly scale: number;
 }
 
-/** An error that the real bc reports too; it goes on with the next statement. */
+/** An error that the real bc reports too; it continues with the next statement. */
 class Fault extends Error {}
 /** Valid bc that is not implemented here. */
 class Unsupported extends Error {}

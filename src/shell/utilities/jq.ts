@@ -72,7 +72,7 @@ function standInsFor(text: string): ReadonlyMap<string, string> {
   return standIns;
 }
 
-/** After an error jq goes on with the next input. just-bash discards all output, so the filter is run again with its errors caught. */
+/** After an error, jq continues with the next input. just-bash discards all output, so the filter is rerun with errors caught. */
 async function runEachInput(filter: string, run: (filter: string) => Promise<ExecResult>): Promise<ExecResult> {
   const result = await run(filter);
   if (result.exitCode !== FILTER_FAILED) return result;

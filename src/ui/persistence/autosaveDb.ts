@@ -68,7 +68,7 @@ export interface AutosaveDb {
   writeOnUnload(run: Run, context: RunContext): void;
 }
 
-/** What has been written of a run. */
+/** Tracks which parts of a run have been persisted. */
 interface Written {
   readonly run: Run;
   /** Number of journal entries written. Those before `whole` are in segments that will not be merged again. */

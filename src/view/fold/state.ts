@@ -37,7 +37,7 @@ export interface FoldedMember {
   passed: Pick<Flight, 'id' | 'sentAt' | 'arrivesAt'> | undefined;
   changedAt: number;
   since: number;
-  /** When it was last told to start; undefined after a crash. */
+  /** The time of its last start action; undefined after a crash. */
   startedAt: number | undefined;
   /** Incremented on every change. */
   version: number;

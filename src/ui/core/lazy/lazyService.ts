@@ -2,7 +2,7 @@
 import type { AppServices } from '../appContext.tsx';
 
 /**
- * The returned function resolves to undefined if a chunk fails to load. A toast has then said so, and the next call tries again.
+ * The returned function resolves to undefined if a chunk fails to load. A toast reports the failure, and the next call tries again.
  *
  * @param create imports and creates the service; undefined if a service that it needs failed to load
  */

@@ -1,4 +1,4 @@
-/** Persists every edited run that leaves the page, whatever replaced it, and brings it back with its branches and consoles. */
+/** Persists every edited run when another run replaces it, and reopens it with its branches and consoles. */
 import { type Messages, savedRunsMessages } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -111,7 +111,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
       }
     }
     const { before } = runs.getState();
-    // A run that is still in memory comes back at once, with its undo history.
+    // A run that is still in memory is reopened immediately, with its undo history.
     if (isOwn && before !== undefined && infoOf(before).id === id && before.state().phase !== 'failed') {
       track(before, info);
       runs.getState().goBack();

@@ -7,7 +7,7 @@ import { isLocalHost } from '../../persistence/importExport/runLink.ts';
 /** A server that has stopped answering must not keep the share dialog empty. */
 const TIMEOUT_MS = 3_000;
 
-/** Empty where the page's own address will do, or where the server knows no other. */
+/** Empty if the page's own address is sufficient, or if the server has no other. */
 export async function fetchNetworkUrls(): Promise<readonly string[]> {
   if (!isLocalHost(window.location.hostname)) return [];
   try {

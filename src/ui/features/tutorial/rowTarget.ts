@@ -1,4 +1,4 @@
-/** What a tutorial row opens. */
+/** Types for the target that a tutorial row opens. */
 import type { PanelId } from '../../core/stores/panels.ts';
 
 export type RowTarget =

@@ -1,4 +1,4 @@
-/** The part of a run that changes the cluster: faults, client requests, and the journal that records them. */
+/** `Run`'s interface for changing the cluster: faults, client requests, and the journal that records them. */
 import type { ConsoleTarget } from '../../../console/index.ts';
 import type { Action, JournalEntry } from '../../../sim/index.ts';
 

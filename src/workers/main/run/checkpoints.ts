@@ -1,4 +1,4 @@
-/** The part of a run that saving and reopening need, besides the journal: how it was opened, and checkpoints to resume from. */
+/** `Run`'s interface for saving and reopening, besides the journal: how it was opened, and checkpoints to resume from. */
 import type { Scenario } from '../../../sim/index.ts';
 import type { Checkpoint } from '../../shared/checkpoint.ts';
 

@@ -1,4 +1,4 @@
-/** The part of a run that reads its past: the historian's queries, and the digests that verify a replay. */
+/** `Run`'s interface for reading past states: the historian's queries, and the digests that verify a replay. */
 import type { QueryArgs, QueryName, QueryResult } from '../../historian/queries.ts';
 
 export interface RunHistory {

@@ -1,4 +1,4 @@
-/** The part of a run that shows it: its state, the frame at the playhead, and the controls that move the playhead. */
+/** `Run`'s playback interface: its state, the frame at the playhead, and the controls that move the playhead. */
 import type { Action } from '../../../sim/index.ts';
 import type { Frame, Timeline } from '../../../view/index.ts';
 import type { RunAnnotations } from '../../shared/runSetup.ts';
