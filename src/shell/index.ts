@@ -17,7 +17,7 @@ export function createScripts({ reportsHiddenErrors = false } = {}): Scripts {
   let source = (): number => 0;
   const clock = new Clock(() => source());
   const functions = new Set<string>();
-  const unmade: MissingValues = new Map();
+  const missingValues: MissingValues = new Map();
   let shell: (ScriptShell & Pick<Scripts, 'save' | 'read' | 'hasFolder' | 'hasUserData'>) | undefined;
   return {
     startClock: (now) => {
@@ -27,13 +27,15 @@ export function createScripts({ reportsHiddenErrors = false } = {}): Scripts {
     takes: (line, env) => {
       const isEmpty = (name: string) => name.startsWith('$') && (env[name.slice(1)] ?? '') === '';
       const uses = (name: string) => new RegExp(`\\$\\{?${name.slice(1)}\\b`).test(line);
-      return execNeedsShell(line, (name) => functions.has(name)) || [...unmade.keys()].some((name) => isEmpty(name) && uses(name));
+      return (
+        execNeedsShell(line, (name) => functions.has(name)) || [...missingValues.keys()].some((name) => isEmpty(name) && uses(name))
+      );
     },
     loaded: () => shell,
     load: async () => {
       if (shell !== undefined) return shell;
       const { createBash } = await import('./bash.ts');
-      shell ??= createBash(functions, unmade, files, clock, reportsHiddenErrors);
+      shell ??= createBash(functions, missingValues, files, clock, reportsHiddenErrors);
       return shell;
     },
     save: (path, data) => {

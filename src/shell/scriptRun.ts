@@ -47,6 +47,8 @@ export class ScriptRun implements RunningProgram, Host {
   readonly #abort = new AbortController();
   /** The foreground program, or else the current wait. A script waits for one thing at a time. */
   #program: RunningProgram | undefined;
+  /** The program that `timeout` has signalled last. */
+  #signalled: RunningProgram | undefined;
   #pause: { readonly asked: () => Waiting | undefined; readonly cancel: () => void } | undefined;
   readonly #kills: (() => void)[] = [];
   /** The stream letters of an enclosing command such as `bash -c` or `xargs`. */
@@ -66,8 +68,8 @@ export class ScriptRun implements RunningProgram, Host {
   #typed: Bytes = '';
   #isClosed = false;
 
-  constructor(home: SessionState, script: Script, target: ConsoleTarget, io: ProgramIo, part?: Part) {
-    this.session = home;
+  constructor(session: SessionState, script: Script, target: ConsoleTarget, io: ProgramIo, part?: Part) {
+    this.session = session;
     this.script = script;
     this.target = target;
     this.io = io;
@@ -109,9 +111,18 @@ export class ScriptRun implements RunningProgram, Host {
     this.stop('SIGKILL');
   }
 
-  killProgram(): boolean {
-    this.#program?.kill();
-    return this.#program !== undefined;
+  signalProgram(signal: 'SIGINT' | 'SIGKILL'): boolean {
+    const program = this.#program;
+    this.#signalled = program;
+    if (signal === 'SIGINT') program?.interrupt();
+    else program?.kill();
+    return program !== undefined;
+  }
+
+  propagateInterrupt(program: RunningProgram, exit: ProgramExit | undefined): boolean {
+    const isInterrupted = exit?.signal === 'SIGINT' && program !== this.#signalled;
+    if (isInterrupted) this.stop('SIGINT');
+    return isInterrupted;
   }
 
   /** The running command may still write its file; after that only a trap's action runs. */
@@ -198,16 +209,16 @@ export class ScriptRun implements RunningProgram, Host {
     return this.#around + (context.env.get(STREAMS_VARIABLE) ?? '');
   }
 
-  async withStreams<T>(ends: string, work: () => Promise<T>): Promise<T> {
+  async withStreams<T>(streams: string, work: () => Promise<T>): Promise<T> {
     const around = this.#around;
-    this.#around = ends;
+    this.#around = streams;
     const result = await work();
     this.#around = around;
     return result;
   }
 
-  show(result: ExecResult, ends: string, hint?: Hint): ExecResult {
-    return showResult(this.io, result, ends, hint);
+  show(result: ExecResult, streams: string, hint?: Hint): ExecResult {
+    return showResult(this.io, result, streams, hint);
   }
 
   finish(arrays: readonly string[]): void {
@@ -261,7 +272,7 @@ export class ScriptRun implements RunningProgram, Host {
         ...(last === undefined ? {} : { [LAST_JOB]: String(last) }),
         ...(session.isTraced ? { [TRACED]: '1' } : {}),
       },
-      customCommands: commandsOf(this, this.#jobs, (context) => this.#hear(context)),
+      customCommands: commandsOf(this, this.#jobs, (context) => this.#beforeCommand(context)),
       sleep: (ms) => this.sleep(ms * 1000),
       processInfo: { uid: 0, gid: 0 },
       // just-bash's sandbox would block our own code, which runs between a script's commands.
@@ -294,13 +305,13 @@ export class ScriptRun implements RunningProgram, Host {
     if (result.stderr !== '') this.io.stderr(toBytes(result.stderr));
     // just-bash discards the variables of a script that exits early.
     const env = this.#isWhole ? result.env : { ...result.env, ...this.variables() };
-    if (this.#part === undefined) await this.#leaveBehind(text, env);
+    if (this.#part === undefined) await this.#persistState(text, env);
     else await this.#runTraps([...session.allTraps.takeInner(this.shell), session.allTraps.take(this.shell)], env);
     return { code: result.exitCode, signal: undefined };
   }
 
   /** Persists functions, options, variables and the working directory. If the shell exited, runs its EXIT traps. */
-  async #leaveBehind(text: string, env: Readonly<Record<string, string>>): Promise<void> {
+  async #persistState(text: string, env: Readonly<Record<string, string>>): Promise<void> {
     const { session } = this;
     session.define(text);
     session.folder = env.PWD ?? session.folder;
@@ -327,7 +338,7 @@ export class ScriptRun implements RunningProgram, Host {
   }
 
   /** Records the variables before each command. @returns false if the script has been stopped */
-  #hear(context: Context): boolean {
+  #beforeCommand(context: Context): boolean {
     if (this.#isStopped) return false;
     this.#seen = [...context.env];
     return true;
@@ -360,8 +371,8 @@ export class ScriptRun implements RunningProgram, Host {
   #keep(variables: readonly (readonly [name: string, value: string])[]): void {
     if (this.#part !== undefined) return;
     const { options, setEnv } = this.script;
-    const isOwn = (name: string, value: string) => Object.hasOwn(options.env, name) || this.#before.get(name) !== value;
-    setEnv(Object.fromEntries(variables.filter(([name, value]) => !isOfShell(name) && isOwn(name, value))));
+    const isUserVariable = (name: string, value: string) => Object.hasOwn(options.env, name) || this.#before.get(name) !== value;
+    setEnv(Object.fromEntries(variables.filter(([name, value]) => !isOfShell(name) && isUserVariable(name, value))));
   }
 }
 

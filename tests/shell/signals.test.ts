@@ -76,3 +76,19 @@ test.each([
 ])('an address in brackets: %s', { tags: 'long' }, async (line, status) => {
   expect((await openPrompt().paste(line)).at(-1)?.exit).toBe(status);
 });
+
+test.each([
+  ['timeout 1 etcdctl lock a', 124, 0],
+  ['timeout -s INT 1 etcdctl elect a v', 124, 0],
+  [`timeout 1 etcdctl lock a -- sh -c 'echo; sleep 5'`, 124, 0],
+  ['timeout -s KILL 1 etcdctl lock a', 137, 1],
+  [`timeout 1 bash -c 'etcdctl watch a | grep x'`, 124, 0],
+  [`timeout 1 bash -c 'while true; do etcdctl watch a; done'`, 124, 0],
+  [`timeout 1.5 watch -n1 'etcdctl get a'`, 124, 0],
+  ['timeout 0 sleep 1', 0, 0],
+])('%s exits with %i and leaves %i keys', { tags: 'long' }, async (line, status, keys) => {
+  const prompt = openPrompt();
+  const [entered] = await prompt.paste(`${line}; echo "status $?"; sleep 0.5`, 4);
+  expect(entered).toMatchObject({ out: expect.stringContaining(`status ${status}`), err: '', exit: 0 });
+  expect(Object.keys(await prompt.store())).toHaveLength(keys);
+});

@@ -33,6 +33,24 @@ test.each([
   'echo a | dd conv=ucase',
   'echo a | head -n -1 -v',
   'jobs -l',
+  `jq -n '${ID} - 7587883619834343433'`,
+  `echo ${ID} | jq 'select(. % 3 == 0) | 1'`,
+  `echo '[${ID}, 1]' | jq add`,
+  `echo '"${ID}"' | jq 'tonumber / 1000'`,
+  `echo '{"a":${ID}}' | jq '.a -= 1'`,
+  `echo ${ID} | jq '(. - 1)?'`,
+  `echo ${ID} | jq 'try (. - 1) catch 0'`,
+  "echo '{}' | jq '.a[]? |= 1'",
+  "printf '1700000000.123456789\\n1700000000.123456788\\n' | sort -n",
+  'echo {9007199254740993..9007199254740995}',
+  'echo {1..-9007199254740995}',
+  'echo a | read -Z x',
+  'echo a | mapfile -C f x',
+  'cd -Z',
+  `k=1; let "a[$k]=${ID}"`,
+  `awk 'BEGIN { "echo x" | getline v }'`,
+  `echo ${ID} | awk '{ print $1 + 0 }'`,
+  `awk 'BEGIN { print 2^53 }'`,
 ])('%s', { tags: 'long' }, async (line) => {
   const [entered] = await openPrompt().paste(line);
   expect(entered).toMatchObject({ out: '', err: expect.stringContaining('in this shell') });
@@ -41,6 +59,11 @@ test.each([
 
 test.each([
   ['.', '{"id":7587883619834343435,"ids":[7587883619834343437,7587883619834343436]}'],
+  ['.id | tojson | @base64', `"${btoa(ID)}"`],
+  ['.ids | join(",") | .[17:22]', '"37,75"'],
+  ['"id \\(.id)" | .[-3:]', '"435"'],
+  ['.ids | map(tostring | tonumber) | min', '7587883619834343436'],
+  ['(.ids | length) * -2 + 1', '-3'],
   ['.ids | sort', '[7587883619834343436,7587883619834343437]'],
   ['.ids[] | select(. == 7587883619834343436) | "id \\(.)"', '"id 7587883619834343436"'],
 ])('jq passes 64-bit ids through: %s', { tags: 'long' }, async (filter, printed) => {
@@ -48,6 +71,11 @@ test.each([
     `echo '{"id":${ID},"ids":[7587883619834343437,7587883619834343436]}' | jq -c '${filter}'`,
   );
   expect(entered?.out).toBe(`${printed}\n`);
+});
+
+test('jq passes through the integers of a stored JSON value', { tags: 'long' }, async () => {
+  const entered = await openPrompt().paste(`put k '{"t":${ID}}'\nget k -w json | jq '.kvs[0].value | @base64d | fromjson | .t'`);
+  expect(entered.at(-1)?.out).toBe(`${ID}\n`);
 });
 
 test.each([

@@ -18,7 +18,7 @@ import { failed } from '../system/result.ts';
 /** Linux's limit for one argument, in bytes: MAX_ARG_STRLEN without the NUL. */
 const LONGEST_ARGUMENT = 131_071;
 
-interface Begun {
+interface StartedProgram {
   readonly program: RunningProgram;
   /** Resolves after the program's files have been written. */
   readonly exit: Promise<ProgramExit>;
@@ -30,7 +30,7 @@ export function startConsoleProgram(
   words: readonly string[],
   context: Context,
   print: (to: 'stdout' | 'stderr', data: Bytes) => boolean,
-): Begun {
+): StartedProgram {
   const marks = host.streamsOf(context);
   const stdin = stdinBytes(context.stdin, marks);
   const isPiped = hasPipedInput(marks) || stdin !== '';
@@ -83,18 +83,18 @@ export function startConsoleProgram(
 
 /** Runs a program to its end. */
 export async function runConsoleProgram(host: Host, words: readonly string[], context: Context): Promise<ExecResult> {
-  const ends = host.streamsOf(context);
+  const streams = host.streamsOf(context);
   if (words.some((each) => toBytes(each).length > LONGEST_ARGUMENT))
-    return host.show(failed('bash: /usr/local/bin/etcdctl: Argument list too long', 126), ends, { code: 'longArgument' });
-  const head = /h(\d+),/.exec(ends)?.[1];
+    return host.show(failed('bash: /usr/local/bin/etcdctl: Argument list too long', 126), streams, { code: 'longArgument' });
+  const head = /h(\d+),/.exec(streams)?.[1];
   const kept = { stdout: '', stderr: '' };
   let program: RunningProgram | undefined;
   const stopAtHead = (): void => {
     if (head !== undefined && kept.stdout.split('\n').length > Number(head)) program?.kill();
   };
-  const begun = startConsoleProgram(host, words, context, (to, data) => {
-    if (!ends.includes(to === 'stdout' ? 'o' : 'e')) {
-      if (to === 'stderr' || !ends.includes('s')) return false;
+  const started = startConsoleProgram(host, words, context, (to, data) => {
+    if (!streams.includes(to === 'stdout' ? 'o' : 'e')) {
+      if (to === 'stderr' || !streams.includes('s')) return false;
       host.io.stderr(data);
       return true;
     }
@@ -102,12 +102,12 @@ export async function runConsoleProgram(host: Host, words: readonly string[], co
     stopAtHead();
     return true;
   });
-  ({ program } = begun);
+  ({ program } = started);
   stopAtHead();
-  const letGo = host.attachForeground(program);
-  const exit = await begun.exit;
-  letGo();
-  if (exit.signal === 'SIGINT') host.stop('SIGINT');
+  const detach = host.attachForeground(program);
+  const exit = await started.exit;
+  detach();
+  host.propagateInterrupt(started.program, exit);
   const code = exit.code ?? (exit.signal === 'SIGINT' ? 130 : head === undefined ? 137 : 141);
   return { stdout: toText(kept.stdout), stderr: utf8Decode(kept.stderr), exitCode: code, stdoutKind: 'text' };
 }

@@ -10,35 +10,36 @@ import { exitWith, failed } from '../system/result.ts';
 import { startConsoleProgram } from './etcdCommands.ts';
 
 export async function runWithExecCommand(host: Host, { kind, words, command }: ExecCommand, context: Context): Promise<ExecResult> {
-  const ends = host.streamsOf(context);
+  const streams = host.streamsOf(context);
   const queue: Bytes[] = [];
   let exit: ProgramExit | undefined;
   let wake = (): void => {};
   const asked = kind === 'lock' ? [...words, '--write-out=json'] : [...words, ...PRINT_EVENT_ARGS];
-  const begun = startConsoleProgram(host, ['etcdctl', ...asked], context, (to, data) => {
+  const started = startConsoleProgram(host, ['etcdctl', ...asked], context, (to, data) => {
     if (to === 'stderr') return false;
     queue.push(data);
     wake();
     return true;
   });
-  const { program } = begun;
-  void begun.exit.then((how) => {
+  const { program } = started;
+  void started.exit.then((how) => {
     exit = how;
     wake();
   });
   host.onStop(() => program.interrupt());
+  context.signal?.addEventListener('abort', () => program.interrupt());
   const printed = { ...exitWith(0), stdoutKind: 'text' as const };
   const show = (result: ExecResult): void => {
-    const left = host.show(result, ends);
+    const left = host.show(result, streams);
     printed.stdout += left.stdout;
     printed.stderr += left.stderr;
   };
   for (;;) {
     while (queue.length === 0 && exit === undefined) {
-      const letGo = host.attachForeground(program);
+      const detach = host.attachForeground(program);
       await new Promise<void>((resolve) => {
         wake = () => {
-          letGo();
+          detach();
           resolve();
         };
       });
@@ -50,10 +51,10 @@ export async function runWithExecCommand(host: Host, { kind, words, command }: E
       show(result);
       const status = result.exitCode;
       // Releasing the lock takes virtual time.
-      const letGo = host.attachForeground(program);
+      const detach = host.attachForeground(program);
       program.interrupt();
-      await begun.exit;
-      letGo();
+      await started.exit;
+      detach();
       if (status !== 0) show(failed(`Error: exit status ${status}`));
       return { ...printed, exitCode: status };
     }
@@ -64,17 +65,17 @@ export async function runWithExecCommand(host: Host, { kind, words, command }: E
           : await runFor(host, command, event, context),
       );
   }
-  if (exit?.signal === 'SIGINT') host.stop('SIGINT');
+  host.propagateInterrupt(program, exit);
   return { ...printed, exitCode: exit?.code ?? 130 };
 }
 
 /** `watch k -- CMD | grep x`: runs CMD for each event that arrives on stdin. */
 export async function runForEvents(host: Host, command: readonly string[], context: Context): Promise<ExecResult> {
-  const ends = host.streamsOf(context);
+  const streams = host.streamsOf(context);
   const printed = { ...exitWith(0), stdoutKind: 'text' as const };
-  for (const event of eventsIn(stdinBytes(context.stdin, ends))) {
+  for (const event of eventsIn(stdinBytes(context.stdin, streams))) {
     const result = typeof event === 'string' ? { ...exitWith(0), stdout: event } : await runFor(host, command, event, context);
-    const left = host.show(result, ends);
+    const left = host.show(result, streams);
     printed.stdout += left.stdout;
     printed.stderr += left.stderr;
   }

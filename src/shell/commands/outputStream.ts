@@ -37,19 +37,16 @@ export class OutputStream {
   async more(host: Host, isLoop: boolean): Promise<ExecResult> {
     if (isLoop && !this.isDrained) this.end();
     while (!this.#lines.includes('\n') && this.#exit === undefined) {
-      const letGo = host.attachForeground(this.#program);
+      const detach = host.attachForeground(this.#program);
       await new Promise<void>((resolve) => {
         // Detach at once: the script then counts as busy, so no virtual time passes until the batch is processed.
         this.#wake = () => {
-          letGo();
+          detach();
           resolve();
         };
       });
     }
-    if (this.#exit?.signal === 'SIGINT') {
-      host.stop('SIGINT');
-      return await never();
-    }
+    if (host.propagateInterrupt(this.#program, this.#exit)) return await never();
     return exitWith(this.#lines === '' ? 1 : 0);
   }
 

@@ -27,6 +27,7 @@ import { runGrep } from '../utilities/grep.ts';
 import { runJq } from '../utilities/jq.ts';
 import { checkOptions, unsupported } from '../utilities/options.ts';
 import { runPrintf } from '../utilities/printf.ts';
+import { runSort } from '../utilities/sort.ts';
 import type { Tool } from '../utilities/tool.ts';
 import { negativeHead, TOOLS } from '../utilities/tools.ts';
 import { runXargs } from '../utilities/xargs.ts';
@@ -41,41 +42,42 @@ import { repeatCommand } from './watch.ts';
 
 const BUNDLED: ReadonlySet<string> = new Set(getCommandNames());
 
-/** Every TURNS loop iterations take TURNS_TAKE µs of virtual time, so that Ctrl-C can interrupt an infinite loop. */
-const TURNS = 50;
-const TURNS_TAKE = 25_000;
+/** Every ITERATIONS_PER_PAUSE loop iterations take PAUSE_DURATION µs of virtual time, so that Ctrl-C can interrupt an infinite loop. */
+const ITERATIONS_PER_PAUSE = 50;
+const PAUSE_DURATION = 25_000;
 
 type Run = (args: string[], context: Context) => Promise<ExecResult>;
 
-/** @param hear called before each command; returns false if the script has been stopped */
+/** @param beforeCommand called before each command; returns false if the script has been stopped */
 export function commandsOf(
   host: Host,
   jobs: Parameters<Host['startJob']>[0][],
-  hear: (context: Context) => boolean,
+  beforeCommand: (context: Context) => boolean,
 ): CustomCommand[] {
   const own = (name: string, run: Run): CustomCommand =>
     defineCommand(name, async (args, context) => {
-      if (!hear(context)) return await never();
-      const told = name === INTERNAL_COMMANDS.wait ? 'wait' : name;
-      if (context.env.get(TRACED) === '1' && !told.startsWith('__')) host.io.stderr(toBytes(traceOf([told, ...args], context)));
+      if (!beforeCommand(context)) return await never();
+      const displayName = name === INTERNAL_COMMANDS.wait ? 'wait' : name;
+      if (context.env.get(TRACED) === '1' && !displayName.startsWith('__'))
+        host.io.stderr(toBytes(traceOf([displayName, ...args], context)));
       const refusal = checkOptions(name, args);
       return refusal === undefined ? await run(args, context) : host.show(refusal, host.streamsOf(context));
     });
   const { clock, fs: files } = host.session;
   const tool = async (name: string, run: Tool, args: string[], context: Context): Promise<ExecResult> => {
-    const ends = host.streamsOf(context);
-    const lines = /h(\d+),/.exec(ends)?.[1];
+    const streams = host.streamsOf(context);
+    const lines = /h(\d+),/.exec(streams)?.[1];
     const result = await run(args, {
-      stdin: () => stdinBytes(context.stdin, ends),
+      stdin: () => stdinBytes(context.stdin, streams),
       fs: files,
       folder: context.cwd,
       lines: lines === undefined ? undefined : Number(lines),
       now: () => clock.now(),
       random: clock.random(),
     });
-    return host.show(result, ends, BUNDLED.has(name) ? hintForFailedProgram(name, args, result) : undefined);
+    return host.show(result, streams, BUNDLED.has(name) ? hintForFailedProgram(name, args, result) : undefined);
   };
-  let turns = 0;
+  let iterations = 0;
   let flow: OutputStream | undefined;
   const clocks: number[] = [];
 
@@ -118,32 +120,32 @@ export function commandsOf(
 
   const bundled = [...BUNDLED].map((name) =>
     own(name, async (args, context) => {
-      const ends = host.streamsOf(context);
-      const butLast = name === 'head' ? negativeHead(args) : undefined;
-      if (butLast !== undefined) return await tool(name, butLast, args, context);
-      const filter = await adaptFilter(name, adaptArguments(name, args), clock, readerOf(context, ends));
+      const streams = host.streamsOf(context);
+      const allButLast = name === 'head' ? negativeHead(args) : undefined;
+      if (allButLast !== undefined) return await tool(name, allButLast, args, context);
+      const filter = await adaptFilter(name, adaptArguments(name, args), clock, readerOf(context, streams));
       const adapted = await adaptTimes(name, filter, context, host.session);
-      const raw = BYTEWISE.has(name) ? await callRaw(name, adapted, context, ends) : undefined;
+      const raw = BYTEWISE.has(name) ? await callRaw(name, adapted, context, streams) : undefined;
       if (raw !== undefined) return raw;
       const isShell = name === 'bash' || name === 'sh';
-      const inner = isShell ? await readChildScript(args, readerOf(context, ends)) : undefined;
+      const inner = isShell ? await readChildScript(args, readerOf(context, streams)) : undefined;
       const sources = host.sources();
       const shared = [...host.session.exportedFunctions].map((each) => `${sources.get(each) ?? ''}\n`).join('');
       const missing = inner === undefined ? undefined : host.session.missingIn(inner.text, host.session.exportedFunctions);
       if (missing !== undefined)
-        return host.show(failed(`${inner?.name}: line ${missing.line}: ${missing.text}`, 127), ends, missing.hint);
+        return host.show(failed(`${inner?.name}: line ${missing.line}: ${missing.text}`, 127), streams, missing.hint);
       const words = inner === undefined ? adapted : ['-c', shared + inner.text, inner.name, ...inner.args];
-      const call = () => callBundled(name, words, context, ends);
-      const result = await host.withStreams(ends, () =>
+      const call = () => callBundled(name, words, context, streams);
+      const result = await host.withStreams(streams, () =>
         isShell ? inShell(context, sourcesIn(host.session.read(inner?.text ?? '')?.statements ?? []), call) : call(),
       );
-      return host.show(adaptResult(name, args, result), ends, hintForFailedProgram(name, args, result));
+      return host.show(adaptResult(name, args, result), streams, hintForFailedProgram(name, args, result));
     }),
   );
   const ours = ['etcdctl', 'etcdutl', 'curl', ...COMMAND_NAMES].map((name) =>
     own(name, async (args, context) => {
-      const ends = host.streamsOf(context);
-      if (name === 'watch' && isWatchUtility(args)) return host.show(await repeatCommand(host, args, context, ends), ends);
+      const streams = host.streamsOf(context);
+      if (name === 'watch' && isWatchUtility(args)) return host.show(await repeatCommand(host, args, context, streams), streams);
       const held = findExecCommand(
         name === 'etcdctl' ? args : [name, ...args],
         (program) => isShellName(program) || host.session.functions.has(program),
@@ -160,18 +162,18 @@ export function commandsOf(
     ...tools,
     own('xargs', async (args, context) => {
       const { cwd, env, exec } = context;
-      const ends = host.streamsOf(context);
+      const streams = host.streamsOf(context);
       const run = async ([name = '', ...words]: readonly string[]) =>
         (await exec?.(quoteWord(name), { cwd, env: Object.fromEntries(env), args: words })) ?? exitWith(127);
-      return host.show(await host.withStreams(ends, () => runXargs(args, readerOf(context, ends), run)), ends);
+      return host.show(await host.withStreams(streams, () => runXargs(args, readerOf(context, streams), run)), streams);
     }),
     // A script does not clear the scrollback.
     own('clear', async () => exitWith(0)),
     own('dd', async (args, context) => {
       const { stdin, fs, cwd } = context;
-      const ends = host.streamsOf(context);
+      const streams = host.streamsOf(context);
       const readDevice = (path: string, size: number) => host.session.fs.readDevice(path, size);
-      return host.show(await runDd(args, stdinBytes(stdin, ends), fs, cwd, readDevice), ends);
+      return host.show(await runDd(args, stdinBytes(stdin, streams), fs, cwd, readDevice), streams);
     }),
     own('flock', (args, context) => runLocked(host, args, context)),
     own(INTERNAL_COMMANDS.look, async (_args, context) => exitWith(statusIn(context))),
@@ -180,7 +182,7 @@ export function commandsOf(
         flag.includes('n') ? host.session.exportedFunctions.delete(each) : host.session.exportedFunctions.add(each);
       return exitWith(0);
     }),
-    // Bypasses `hear`, so that the recorded variables remain the subshell's.
+    // Bypasses `beforeCommand`, so that the recorded variables remain the subshell's.
     defineCommand(INTERNAL_COMMANDS.left, async (_args, context) => {
       const said = { ...exitWith(statusIn(context)), stdoutKind: 'text' as const };
       for (const action of host.session.allTraps.takeInner(context.env.get(SHELL) ?? ''))
@@ -240,10 +242,11 @@ export function commandsOf(
       host.finish(arrays);
       return exitWith(Number(status));
     }),
+    own(INTERNAL_COMMANDS.usageError, async ([message = ''], context) => host.show(failed(message, 2), host.streamsOf(context))),
     own(INTERNAL_COMMANDS.missing, async (words, context) => miss(words, context)),
     own(INTERNAL_COMMANDS.unneeded, async (words, context) => ({ ...miss(words, context), exitCode: 0 })),
     own(INTERNAL_COMMANDS.turn, async (_args, context) => {
-      if (++turns % TURNS === 0) await host.sleep(TURNS_TAKE);
+      if (++iterations % ITERATIONS_PER_PAUSE === 0) await host.sleep(PAUSE_DURATION);
       return exitWith(statusIn(context));
     }),
     own(INTERNAL_COMMANDS.clock, async ([form], context) => {
@@ -294,25 +297,26 @@ export function commandsOf(
 }
 
 /** Runs one of just-bash's utilities, through the wrapper that corrects it if there is one. */
-async function callBundled(name: string, args: string[], context: Context, ends: string): Promise<ExecResult> {
+async function callBundled(name: string, args: string[], context: Context, streams: string): Promise<ExecResult> {
   const run = async (words: string[]) => (await context.origCommand?.(words)) ?? exitWith(1);
   if (name === 'printf') return await runPrintf(args, run);
-  if (name === 'awk') return await runAwk(args, run, readerOf(context, ends));
-  if (name === 'jq') return await runJq(args, run, readerOf(context, ends), context.fs);
-  if (/^[ef]?grep$/.test(name)) return await runGrep(name, args, run, readerOf(context, ends));
+  if (name === 'awk') return await runAwk(args, run, readerOf(context, streams));
+  if (name === 'sort') return await runSort(args, run, readerOf(context, streams), context.fs);
+  if (name === 'jq') return await runJq(args, run, readerOf(context, streams), context.fs);
+  if (/^[ef]?grep$/.test(name)) return await runGrep(name, args, run, readerOf(context, streams));
   const result = isRounded(name, args, '') ? undefined : await run(args);
   return result === undefined || isRounded(name, args, result.stdout) ? unsupported(name, 'an integer beyond 2^53') : result;
 }
 
 /** Calls a utility again with its input unescaped; undefined if the input has no escaped bytes. */
-async function callRaw(name: string, args: string[], context: Context, ends: string): Promise<ExecResult | undefined> {
+async function callRaw(name: string, args: string[], context: Context, streams: string): Promise<ExecResult | undefined> {
   const stdin = String(context.stdin);
-  const raw = stdinBytes(stdin, ends);
+  const raw = stdinBytes(stdin, streams);
   if (raw === stdin) return undefined;
   const { cwd, env } = context;
   return await context.exec?.(name, {
     cwd,
-    env: { ...Object.fromEntries(env), [STREAMS_VARIABLE]: `${ends}f` },
+    env: { ...Object.fromEntries(env), [STREAMS_VARIABLE]: `${streams}f` },
     stdin: raw,
     stdinKind: 'bytes',
     args,
@@ -320,9 +324,9 @@ async function callRaw(name: string, args: string[], context: Context, ends: str
 }
 
 /** Reads a file as text, or standard input. */
-function readerOf({ stdin, fs, cwd }: Context, ends: string): (path: string | undefined) => Promise<string | undefined> {
+function readerOf({ stdin, fs, cwd }: Context, streams: string): (path: string | undefined) => Promise<string | undefined> {
   return async (path) => {
-    const data = path === undefined ? stdinBytes(stdin, ends) : await readBytes(fs, cwd, path);
+    const data = path === undefined ? stdinBytes(stdin, streams) : await readBytes(fs, cwd, path);
     return data === undefined ? undefined : toText(data);
   };
 }

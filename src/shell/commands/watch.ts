@@ -8,7 +8,7 @@ import { parseOptions, unsupported } from '../utilities/options.ts';
 
 const MIN_INTERVAL_SECONDS = 0.1;
 
-export async function repeatCommand(host: Host, args: readonly string[], { exec, cwd, env, signal }: Context, ends: string) {
+export async function repeatCommand(host: Host, args: readonly string[], { exec, cwd, env, signal }: Context, streams: string) {
   const parsed = parseOptions('watch', '+ n,interval= t,no-title x,exec', args);
   if (!parsed.ok) return parsed.error;
   const options = new Map(parsed.value.options);
@@ -17,15 +17,15 @@ export async function repeatCommand(host: Host, args: readonly string[], { exec,
   const text = parsed.value.operands.map((word) => (options.has('x') ? quoteWord(word) : word)).join(' ');
   if (!Number.isFinite(seconds)) return failed(`watch: failed to parse argument: '${interval}'`);
   if (text === '') return failed('Usage: watch [-n SECONDS] [-t] [-x] COMMAND');
-  if (ends.includes('o')) return unsupported('watch', 'output to a pipe or a file');
+  if (streams.includes('o')) return unsupported('watch', 'output to a pipe or a file');
   const title: ExecResult = { ...exitWith(0), stdout: `Every ${seconds.toFixed(1)}s: ${text}\n\n`, stdoutKind: 'text' };
-  // `timeout` ends the loop by aborting it or by killing the command.
+  // `timeout` ends the loop by aborting it or by signalling the command.
   while (signal?.aborted !== true) {
-    if (!options.has('t')) host.show(title, ends);
+    if (!options.has('t')) host.show(title, streams);
     const result =
-      (await host.withStreams(ends, async () => await exec?.(text, { cwd, env: Object.fromEntries(env) }))) ?? exitWith(127);
-    host.show(result, ends);
-    if (result.exitCode === SIGNALS.KILL?.status) break;
+      (await host.withStreams(streams, async () => await exec?.(text, { cwd, env: Object.fromEntries(env) }))) ?? exitWith(127);
+    host.show(result, streams);
+    if (result.exitCode === SIGNALS.KILL?.status || result.exitCode === SIGNALS.INT?.status) break;
     await host.sleep(Math.round(seconds * 1_000_000));
   }
   return exitWith(0);

@@ -135,7 +135,10 @@ export function rewriteArithmetic(script: ScriptNode, parse: (text: string) => S
       name === 'let' && !args.includes(undefined) && args.join().includes('[') ? commandIn(`(( ${args.join(', ')} ))`) : undefined;
     if (parsed?.type === 'ArithmeticCommand') return evaluation(parsed.expression);
     // With both an element and an expansion, the expression is known only at run time.
-    if (name === 'let' && /"(?:pattern":"|value":"[^"]*\w)\[/.test(JSON.stringify(node.args))) return node;
+    if (name === 'let' && /"(?:pattern":"|value":"[^"]*\w)\[/.test(JSON.stringify(node.args))) {
+      const expressions = node.args.flatMap((arg, at) => [word(at === 0 ? '((' : ','), quoteParts(arg)]);
+      return { ...node, name: word('eval'), args: [...expressions, word('))')] };
+    }
     if (name === 'let') return { ...node, name: word(ARITHMETIC.let) };
     const compares =
       args.some((arg) => COMPARISONS.has(arg ?? '')) || (args.length > 2 && args[1] === undefined && args[0] === undefined);

@@ -8,13 +8,13 @@ export function normalizeInvocation(command: SimpleCommandNode): void {
   if (command.name === null) return;
   skipWrappers(command);
   const words = [command.name, ...command.args];
-  const { first, set } = locateCommand(words.map((each) => literalOf(each) ?? beginOf(each)));
+  const { first, set } = locateCommand(words.map((each) => literalOf(each) ?? literalPrefixOf(each)));
   for (const each of words.slice(first - set, first)) command.assignments.push(toAssignment(each));
   command.name = words[first] ?? null;
   command.args = words.slice(first + 1);
   if (first > 0) skipWrappers(command);
   if (command.name === null) return;
-  const name = literalOf(command.name) ?? beginOf(command.name);
+  const name = literalOf(command.name) ?? literalPrefixOf(command.name);
   if (canonicalProgramName(name) !== name) command.name = word(canonicalProgramName(name));
   else if (name.startsWith('-')) {
     command.args.unshift(command.name);
@@ -58,7 +58,7 @@ function replacement(command: SimpleCommandNode): Partial<SimpleCommandNode> | u
 }
 
 /** The literal prefix of a word with expansions: `NAME=$X` is still an assignment. */
-function beginOf({ parts: [first] }: WordNode): string {
+function literalPrefixOf({ parts: [first] }: WordNode): string {
   return first?.type === 'Literal' ? first.value : '?';
 }
 

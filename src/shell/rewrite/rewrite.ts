@@ -4,6 +4,7 @@
  */
 import type { CommandNode, PipelineNode, ScriptNode, SimpleCommandNode, StatementNode, WordNode } from 'just-bash';
 import { type Hint, isHostProgram } from '../../console/index.ts';
+import { checkBuiltinOptions } from '../utilities/options.ts';
 import { type AnalysisContext, CONTAINER_TOOLS, collectFunctions, isMissing, type ScriptError } from './analysisContext.ts';
 import { rewriteArithmetic } from './arithmetic.ts';
 import { openForLocks } from './flockDescriptors.ts';
@@ -45,6 +46,8 @@ export const INTERNAL_COMMANDS = {
   missing: '__missing',
   /** Like `missing`, but exits with 0. */
   unneeded: '__unneeded',
+  /** Prints its argument as an error, and exits with 2. */
+  usageError: '__usage_error',
   turn: '__turn',
   clock: '__clock',
   job: '__job',
@@ -77,48 +80,48 @@ const SILENT = new Set('local declare typeset export readonly return break conti
  */
 export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: StatementNode[] = []): ScriptError | undefined {
   const defined = new Set<string>();
-  const objections: ScriptError[] = [];
+  const scriptErrors: ScriptError[] = [];
   let subshells = 0;
-  /** Commands that `withOwn` has already wrapped. */
+  /** Commands that `withInternalCommands` has already wrapped. */
   const inner = new Set<CommandNode>();
   /** The current command's line; `outside` is the enclosing command's, because a substitution numbers its own lines. */
   let line = 1;
   let outside: number | undefined;
 
-  const visit = (node: unknown, ends: Streams): void => {
-    if (Array.isArray(node)) for (const item of node) visit(item, ends);
-    else if (isNode(node)) visitNode(node, ends);
-    else if (typeof node === 'object' && node !== null) visitParts(node, ends);
+  const visit = (node: unknown, streams: Streams): void => {
+    if (Array.isArray(node)) for (const item of node) visit(item, streams);
+    else if (isNode(node)) visitNode(node, streams);
+    else if (typeof node === 'object' && node !== null) visitParts(node, streams);
   };
 
-  const visitNode = (node: TreeNode, ends: Streams): void => {
+  const visitNode = (node: TreeNode, streams: Streams): void => {
     switch (node.type) {
       case 'Statement':
-        if (node.background) startBeside(node, ends);
-        else visitParts(node, ends);
+        if (node.background) startInBackground(node, streams);
+        else visitParts(node, streams);
         return;
       case 'Pipeline':
-        visitPipeline(node, ends);
+        visitPipeline(node, streams);
         return;
       case 'SimpleCommand':
-        visitSimple(node, ends, undefined);
+        visitSimple(node, streams, undefined);
         return;
       case 'CommandSubstitution':
       case 'ProcessSubstitution': {
         const before = outside;
         outside ??= line;
-        visitParts(node, { ...ends, output: true });
+        visitParts(node, { ...streams, output: true });
         outside = before;
         return;
       }
       case 'Subshell': {
-        visitParts(node, redirected(ends, node.redirections));
+        visitParts(node, redirected(streams, node.redirections));
         node.body.unshift(statement(pipeline(assign([appendAssignment(SHELL, `${++subshells}.`)]))));
         return;
       }
       case 'ParameterExpansion':
         if (node.parameter === '!') node.parameter = LAST_JOB;
-        tellVirtualTime(node);
+        rewriteClockVariable(node);
         break;
       case 'ArithmeticExpression':
         // Otherwise just-bash would parse the text again and ignore the rewritten tree.
@@ -134,7 +137,9 @@ export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: State
           Object.assign(node, { name: '__since', value: substitution(INTERNAL_COMMANDS.seconds, [node.value]) });
         break;
       case 'BraceExpansion':
-        node.items = node.items.flatMap(splitRange);
+        if (node.items.some(isUnsafeRange))
+          scriptErrors.push({ text: 'a range of integers beyond 2^53 is not supported in this shell', hint: undefined, line });
+        else node.items = node.items.flatMap(splitRange);
         break;
       case 'FunctionDef':
         // A function's streams are its caller's.
@@ -143,52 +148,52 @@ export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: State
       case 'For':
         // Without a word list, just-bash would split the positional parameters.
         node.words ??= [{ type: 'Word', parts: [{ type: 'DoubleQuoted', parts: [ALL] }] }];
-        visitLoop(node, ends);
+        visitLoop(node, streams);
         return;
       case 'While':
       case 'Until':
-        visitLoop(node, ends);
+        visitLoop(node, streams);
         return;
       default:
     }
-    visitParts(node, 'redirections' in node ? redirected(ends, node.redirections) : ends);
+    visitParts(node, 'redirections' in node ? redirected(streams, node.redirections) : streams);
   };
 
-  const visitLoop = (node: Extract<CommandNode, { readonly type: 'For' | 'While' | 'Until' }>, ends: Streams): void => {
-    visitParts(node, redirected(ends, node.redirections));
+  const visitLoop = (node: Extract<CommandNode, { readonly type: 'For' | 'While' | 'Until' }>, streams: Streams): void => {
+    visitParts(node, redirected(streams, node.redirections));
     node.body.unshift(statement(pipeline(command(INTERNAL_COMMANDS.turn))));
   };
 
-  const visitParts = (node: object, ends: Streams): void => {
-    for (const part of Object.values(node)) visit(part, ends);
+  const visitParts = (node: object, streams: Streams): void => {
+    for (const part of Object.values(node)) visit(part, streams);
   };
 
-  const startBeside = (node: StatementNode, ends: Streams): void => {
+  const startInBackground = (node: StatementNode, streams: Streams): void => {
     const { sourceText = '' } = node;
-    visit(node.pipelines, { ...ends, input: true, isFile: false });
+    visit(node.pipelines, { ...streams, input: true, isFile: false });
     const number = jobs.push({ ...node, background: false }) - 1;
     const start = command(INTERNAL_COMMANDS.job, String(number), sourceText.replace(/\s*&\s*$/, ''));
     Object.assign(node, { background: false, operators: [], pipelines: [pipeline(start)] });
   };
 
-  const visitPipeline = (node: PipelineNode, ends: Streams): void => {
+  const visitPipeline = (node: PipelineNode, streams: Streams): void => {
     for (const each of node.commands) if (each.type === 'SimpleCommand') normalizeInvocation(each);
     // Drop the later stages: a grep would fail on the empty output.
     if (outside !== undefined && isUnneeded(node.commands[0])) node.commands.length = 1;
-    const flow = rewriteStream(node.commands, ends.output, (name) => defined.has(name) || around.knows(name));
+    const flow = rewriteStream(node.commands, streams.output, (name) => defined.has(name) || around.knows(name));
     if (flow !== undefined) Object.assign(node, { commands: [flow], pipeStderr: [] });
     const { commands, pipeStderr = [] } = node;
     for (const [at, command] of commands.entries()) {
-      const each = inner.has(command) ? command : withOwn(command);
+      const each = inner.has(command) ? command : withInternalCommands(command);
       inner.add(command);
       commands[at] = each;
       const next = commands[at + 1];
       const own: Streams = {
-        ...ends,
-        input: ends.input || at > 0,
-        isFile: ends.isFile && at === 0,
-        output: ends.output || next !== undefined,
-        errors: ends.errors || pipeStderr[at] === true,
+        ...streams,
+        input: streams.input || at > 0,
+        isFile: streams.isFile && at === 0,
+        output: streams.output || next !== undefined,
+        errors: streams.errors || pipeStderr[at] === true,
       };
       const traced = each.type === 'SimpleCommand' ? splitTracing(each) : undefined;
       const sums = each.type === 'ArithmeticCommand' ? hoistSubstitutions(each, around.read) : [];
@@ -199,9 +204,9 @@ export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: State
         commands[at] = { type: 'Group', body, redirections: [] };
       } else if (each.type === 'SimpleCommand') visitSimple(each, own, linesOfHead(next));
       else visit(each, own);
-      commands[at] = tellClosed(commands[at] ?? each);
+      commands[at] = reportClosedDescriptors(commands[at] ?? each);
     }
-    if (node.timed === true) timeIt(node);
+    if (node.timed === true) rewriteTimed(node);
   };
 
   /** `POD=$(kubectl get pod …)`: the name is not needed here, so the missing program must not trigger `set -e`. */
@@ -213,21 +218,25 @@ export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: State
   const visitSimple = (node: SimpleCommandNode, outer: Streams, head: number | undefined): void => {
     if (outside === undefined) line = lineOf(node);
     node.assignments.unshift(...hoistSubstitutions(node, around.read));
-    const ends = redirected(outer, node.redirections);
+    const streams = redirected(outer, node.redirections);
     visitParts(node, outer);
-    const object = (text: string, hint?: Hint): void => {
-      objections.push({ text, hint, line: outside ?? lineOf(node) });
+    const reject = (text: string, hint?: Hint): void => {
+      scriptErrors.push({ text, hint, line: outside ?? lineOf(node) });
     };
+    const [called = '', ...args] = wordsOf(node);
+    const usageError = defined.has(called) ? undefined : checkBuiltinOptions(called, args);
+    if (usageError !== undefined)
+      [node.name, node.args] = [word(INTERNAL_COMMANDS.usageError), [quotedWord(usageError.stderr.trim())]];
     const name = literalOf(node.name);
     if (name === 'export' && /^-\w*f/.test(literalOf(node.args[0]) ?? '')) node.name = word(INTERNAL_COMMANDS.share);
     if (name === 'eval') node.args = [substitution(INTERNAL_COMMANDS.text, node.args)];
     if (name === 'source' || name === '.') node.args.splice(0, 1, substitution(INTERNAL_COMMANDS.file, node.args.slice(0, 1)));
-    if (ends.isKnown && !ends.input && readsTyped(node))
-      object(`${name} takes its input from a pipe or a file here, not what is typed`);
+    if (streams.isKnown && !streams.input && readsKeyboard(node))
+      reject(`${name} takes its input from a pipe or a file here, not what is typed`);
     const never = name === 'trap' ? wordsOf(node).find((each, at) => at > 1 && /^(?:DEBUG|RETURN)$/.test(each)) : undefined;
-    if (never !== undefined) object(`trap: ${never} never comes here, EXIT, INT and ERR do`);
+    if (never !== undefined) reject(`trap: ${never} never comes here, EXIT, INT and ERR do`);
     if (name === 'exec' && node.args.length === 0 && node.redirections.some(({ fd }) => (fd ?? 1) < 3))
-      object('exec does not redirect what follows here: { COMMANDS; } > FILE does');
+      reject('exec does not redirect what follows here: { COMMANDS; } > FILE does');
     if (name === undefined || SILENT.has(name)) {
       if (node.name === null || name !== undefined) return;
       // `$CMD get a`, `"$@"`: after an empty command name, just-bash splits the next word into name and arguments.
@@ -242,17 +251,17 @@ export function rewrite(script: ScriptNode, around: AnalysisContext, jobs: State
       node.args.unshift(word(name));
       node.name = word(missing);
     }
-    const endless = outer.output && ends.output && head === undefined ? streamingCommandName(node) : undefined;
+    const endless = outer.output && streams.output && head === undefined ? streamingCommandName(node) : undefined;
     if (endless !== undefined)
-      object(`${endless} does not end, and its output is waited for`, { code: 'endless', command: endless });
-    markStreams(node, ends, head);
+      reject(`${endless} does not end, and its output is waited for`, { code: 'endless', command: endless });
+    markStreams(node, streams, head);
   };
 
   collectFunctions(script, defined);
   openForLocks(script);
   rewriteArithmetic(script, around.read);
   visit(script, TERMINAL);
-  return objections[0];
+  return scriptErrors[0];
 }
 
 /** `$@`. */
@@ -266,7 +275,7 @@ const CLOCKS: ReadonlyMap<string, readonly [name: string, ...args: string[]]> = 
   ['RANDOM', [INTERNAL_COMMANDS.random]],
 ]);
 
-function tellVirtualTime(node: Extract<TreeNode, { readonly type: 'ParameterExpansion' }>): void {
+function rewriteClockVariable(node: Extract<TreeNode, { readonly type: 'ParameterExpansion' }>): void {
   const [name, ...args] = CLOCKS.get(node.parameter) ?? [];
   if (name === undefined || node.operation !== null) return;
   const body: ScriptNode = { type: 'Script', statements: [statement(pipeline(command(name, ...args)))] };
@@ -276,6 +285,10 @@ function tellVirtualTime(node: Extract<TreeNode, { readonly type: 'ParameterExpa
 /** `${X+}`, which is empty whether or not X is set. */
 const NOTHING: Operation = { type: 'UseAlternative', word: { type: 'Word', parts: [] }, checkEmpty: false };
 
+function quotedWord(value: string): WordNode {
+  return { type: 'Word', parts: [{ type: 'SingleQuoted', value }] };
+}
+
 /** `"$(NAME ARGS)"`. */
 function substitution(name: string, args: readonly WordNode[]): WordNode {
   const call: SimpleCommandNode = { ...command(name), args: [...args] };
@@ -284,7 +297,7 @@ function substitution(name: string, args: readonly WordNode[]): WordNode {
 }
 
 /** Adds internal commands around a command that just-bash handles incompletely. */
-function withOwn(one: CommandNode): CommandNode {
+function withInternalCommands(one: CommandNode): CommandNode {
   const name = one.type === 'SimpleCommand' ? literalOf(one.name) : undefined;
   // Record the subshell's variables once more, for its trap.
   if (name === 'exit') return group(command(INTERNAL_COMMANDS.look), one);
@@ -299,7 +312,7 @@ function group(...commands: CommandNode[]): CommandNode {
 }
 
 /** `( flock 200; … ) 200>FILE`: closing the descriptor releases the lock. */
-function tellClosed(around: CommandNode): CommandNode {
+function reportClosedDescriptors(around: CommandNode): CommandNode {
   const isExec = around.type === 'SimpleCommand' && literalOf(around.name) === 'exec' && around.args.length === 0;
   if (around.type === 'FunctionDef' || (around.type === 'SimpleCommand' && !isExec)) return around;
   const isClosed = ({ target }: Redirection) => target.type === 'Word' && /^-$/.test(literalOf(target) ?? '') === isExec;
@@ -309,7 +322,7 @@ function tellClosed(around: CommandNode): CommandNode {
 }
 
 /** `time` in virtual time: reads the clock before and after the pipeline. */
-function timeIt(node: PipelineNode): void {
+function rewriteTimed(node: PipelineNode): void {
   const inner: PipelineNode = { ...node, timed: false };
   const form = node.timePosix === true ? 'posix' : 'bash';
   const look = (...args: string[]): StatementNode => statement(pipeline(command(INTERNAL_COMMANDS.clock, ...args)));
@@ -343,6 +356,10 @@ function splitTracing(node: SimpleCommandNode): CommandNode | undefined {
 /** just-bash silently truncates a range after 10,000 items. */
 const LONGEST_RANGE = 10_000;
 
+function isUnsafeRange(item: BraceItem): boolean {
+  return item.type === 'Range' && [item.start, item.end].some((end) => typeof end === 'number' && !Number.isSafeInteger(end));
+}
+
 /** `{1..20000}` as `{1..10000}` and `{10001..20000}`. */
 function splitRange(item: BraceItem): BraceItem[] {
   if (item.type !== 'Range' || typeof item.start !== 'number' || typeof item.end !== 'number') return [item];
@@ -359,7 +376,7 @@ function splitRange(item: BraceItem): BraceItem[] {
 }
 
 /** Commands that would read from the keyboard: `cat > f`, `read X`. */
-function readsTyped({ name, args }: SimpleCommandNode): boolean {
+function readsKeyboard({ name, args }: SimpleCommandNode): boolean {
   const called = literalOf(name);
   if (called === 'read' && args.some((arg) => literalOf(arg)?.startsWith('-u'))) return false;
   if (called === 'cat') return args.every((arg) => literalOf(arg)?.startsWith('-'));

@@ -2,7 +2,7 @@
 import type { StatementNode } from 'just-bash';
 import type { defineCommand, ExecResult } from 'just-bash/browser';
 import type { Bytes } from '../../base/index.ts';
-import type { ConsoleTarget, Hint, ProgramIo, RunningProgram, Script, Waiting } from '../../console/index.ts';
+import type { ConsoleTarget, Hint, ProgramExit, ProgramIo, RunningProgram, Script, Waiting } from '../../console/index.ts';
 import type { Job } from './jobs.ts';
 import type { SessionState } from './sessionState.ts';
 
@@ -27,17 +27,19 @@ export interface Host {
   sleep(duration: number): Promise<void>;
   /** Takes the input that was typed before any program read it. */
   takeTyped(): { readonly data: Bytes; readonly isClosed: boolean };
-  /** Kills the foreground program. @returns false if there is none */
-  killProgram(): boolean;
+  /** Signals the foreground program without ending the script. @returns false if there is none */
+  signalProgram(signal: 'SIGINT' | 'SIGKILL'): boolean;
+  /** Ends the script if the foreground program has died from Ctrl-C, as opposed to {@link signalProgram}. @returns whether it did */
+  propagateInterrupt(program: RunningProgram, exit: ProgramExit | undefined): boolean;
   stop(signal: 'SIGINT' | 'SIGKILL'): void;
   /** Registers a callback for {@link stop}, to end a program that is not in the foreground. */
   onStop(kill: () => void): void;
   /** A command's stream letters, including those of the commands that run it. */
   streamsOf(context: Context): string;
   /** Runs a command such as `bash -c` or `xargs`, whose children inherit its redirections. */
-  withStreams<T>(ends: string, work: () => Promise<T>): Promise<T>;
+  withStreams<T>(streams: string, work: () => Promise<T>): Promise<T>;
   /** Writes the streams that go to the terminal, and returns the rest for just-bash. */
-  show(result: ExecResult, ends: string, hint?: Hint): ExecResult;
+  show(result: ExecResult, streams: string, hint?: Hint): ExecResult;
   /** Called after the script's last line. @param arrays the output of `declare -a` and `declare -A` */
   finish(arrays: readonly string[]): void;
   /** Starts a background job. @param text its source text */
@@ -49,11 +51,11 @@ export function never(): Promise<never> {
   return new Promise(() => {});
 }
 
-const OF_SHELL: ReadonlySet<string> = new Set('? _ PWD OLDPWD OPTIND SHELLOPTS BASHOPTS'.split(' '));
+const SHELL_VARIABLES: ReadonlySet<string> = new Set('? _ PWD OLDPWD OPTIND SHELLOPTS BASHOPTS'.split(' '));
 
 /** True for variables set by just-bash or by the rewriter, not by the user. */
 export function isOfShell(name: string): boolean {
-  return OF_SHELL.has(name) || name.startsWith('__');
+  return SHELL_VARIABLES.has(name) || name.startsWith('__');
 }
 
 export function variablesIn(context: Context): Record<string, string> {

@@ -3,8 +3,8 @@ import type { ExecResult } from 'just-bash/browser';
 import type { Hint, ProgramIo } from '../../console/index.ts';
 import { toBytes, toText } from '../system/binaryText.ts';
 
-/** Writes the streams that go to the terminal. @param ends the command's stream letters @returns the rest, for the script */
-export function showResult(io: ProgramIo, result: ExecResult, ends: string, hint: Hint | undefined): ExecResult {
+/** Writes the streams that go to the terminal. @param streams the command's stream letters @returns the rest, for the script */
+export function showResult(io: ProgramIo, result: ExecResult, streams: string, hint: Hint | undefined): ExecResult {
   const { stderr, exitCode, internalStdinConsumed } = result;
   const isBytes = result.stdoutKind === 'bytes' || (result.stdoutKind === undefined && result.stdoutEncoding === 'binary');
   const stdout = isBytes ? toText(result.stdout) : result.stdout;
@@ -14,14 +14,14 @@ export function showResult(io: ProgramIo, result: ExecResult, ends: string, hint
     exitCode,
     ...(internalStdinConsumed === undefined ? {} : { internalStdinConsumed }),
   };
-  if (ends.includes('o')) Object.assign(left, { stdout, stdoutKind: 'text' });
+  if (streams.includes('o')) Object.assign(left, { stdout, stdoutKind: 'text' });
   else if (stdout !== '') {
-    if (ends.includes('s')) io.stderr(toBytes(stdout));
+    if (streams.includes('s')) io.stderr(toBytes(stdout));
     else io.stdout(toBytes(stdout), undefined);
   }
-  if (ends.includes('e')) left.stderr = stderr;
+  if (streams.includes('e')) left.stderr = stderr;
   else if (stderr !== '') io.stderr(toBytes(stderr));
   // Show a hint only if its subject is visible: an error, or an empty list.
-  if (hint !== undefined && !ends.includes(exitCode === 0 ? 'o' : 'e')) io.hint(hint);
+  if (hint !== undefined && !streams.includes(exitCode === 0 ? 'o' : 'e')) io.hint(hint);
   return left;
 }

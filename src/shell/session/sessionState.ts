@@ -27,13 +27,13 @@ const OPEN = /Expected (\w+), got EOF|got EOF|looking for matching [`'](.)/;
 /** The closing word for each token that the parser can expect. */
 const ENDINGS: Readonly<Record<string, string>> = { DONE: 'done', FI: 'fi', ESAC: 'esac', RBRACE: '}', RPAREN: ')' };
 /** A sentinel appended to a text. The text is complete if the sentinel parses as a command of its own. */
-const BEHIND = '__behind';
+const SENTINEL = '__behind';
 
 /** Commands that can define functions which are known only at run time. */
-const BRINGS_FUNCTIONS = /(?:^|[\s;&|(])(?:source|\.|eval|alias)\s/;
+const DEFINES_FUNCTIONS_AT_RUN_TIME = /(?:^|[\s;&|(])(?:source|\.|eval|alias)\s/;
 
 /** The `set -o` options that persist between lines. */
-const LASTING: ReadonlySet<string> = new Set(['errexit', 'pipefail', 'nounset', 'noglob', 'noclobber']);
+const PERSISTENT_OPTIONS: ReadonlySet<string> = new Set(['errexit', 'pipefail', 'nounset', 'noglob', 'noclobber']);
 
 /** The shell state that persists between scripts. */
 export class SessionState {
@@ -66,9 +66,9 @@ export class SessionState {
   folder = HOME;
   readonly #parser: Bash;
 
-  constructor(functions: Set<string>, unmade: MissingValues, clock: Clock) {
+  constructor(functions: Set<string>, missingValues: MissingValues, clock: Clock) {
     this.functions = functions;
-    this.missingValues = unmade;
+    this.missingValues = missingValues;
     this.clock = clock;
     this.fs = new Files(clock);
     this.#parser = new Bash({ fs: this.fs, cwd: HOME, defenseInDepth: false });
@@ -108,7 +108,7 @@ export class SessionState {
 
   /** @param all the value of `$SHELLOPTS` */
   keepOptions(all: string): void {
-    this.options = all.split(':').filter((option) => LASTING.has(option));
+    this.options = all.split(':').filter((option) => PERSISTENT_OPTIONS.has(option));
   }
 
   /**
@@ -175,15 +175,17 @@ export class SessionState {
   judgePaste(env: Readonly<Record<string, string>>): PasteChecker {
     const defined = new Set<string>();
     // Skip variables that the user has set since.
-    const unmade: MissingValues = new Map([...this.missingValues].filter(([name]) => (env[name.replace('$', '')] ?? '') === ''));
+    const missingValues: MissingValues = new Map(
+      [...this.missingValues].filter(([name]) => (env[name.replace('$', '')] ?? '') === ''),
+    );
     let knowsAll = false;
     const around: AnalysisContext = { read: this.read, knows: (name) => knowsAll || defined.has(name) || this.knows(name) };
     return (text, isPlain) => {
-      if (isPlain) return unmade.size === 0 ? { is: 'whole' } : this.#judgeValues(text, around, unmade);
-      const verdict = this.#judge(text, around, unmade);
+      if (isPlain) return missingValues.size === 0 ? { is: 'whole' } : this.#judgeValues(text, around, missingValues);
+      const verdict = this.#judge(text, around, missingValues);
       if (verdict.is === 'whole') {
         collectFunctions(this.read(text), defined);
-        knowsAll ||= BRINGS_FUNCTIONS.test(text);
+        knowsAll ||= DEFINES_FUNCTIONS_AT_RUN_TIME.test(text);
       }
       return verdict;
     };
@@ -192,27 +194,27 @@ export class SessionState {
   /** Finds a missing program in a child script whose output would be used as a value. */
   missingIn(text: string, functions: ReadonlySet<string>): ScriptError | undefined {
     const script = this.read(text);
-    const knows = (name: string) => BRINGS_FUNCTIONS.test(text) || functions.has(name) || this.knows(name);
+    const knows = (name: string) => DEFINES_FUNCTIONS_AT_RUN_TIME.test(text) || functions.has(name) || this.knows(name);
     return script === undefined ? undefined : findMissingValue(script, { read: this.read, knows }, new Map());
   }
 
   /** Checks a line of plain words, in which only the variables can be at fault. */
-  #judgeValues(text: string, around: AnalysisContext, unmade: MissingValues): SyntaxVerdict {
+  #judgeValues(text: string, around: AnalysisContext, missingValues: MissingValues): SyntaxVerdict {
     const script = this.read(text);
-    const objection = script === undefined ? undefined : findMissingValue(script, around, unmade);
+    const objection = script === undefined ? undefined : findMissingValue(script, around, missingValues);
     return objection === undefined ? { is: 'whole' } : { is: 'wrong', fault: { code: 'shell', ...objection } };
   }
 
-  #judge(text: string, around: AnalysisContext, unmade: MissingValues): SyntaxVerdict {
+  #judge(text: string, around: AnalysisContext, missingValues: MissingValues): SyntaxVerdict {
     const open: SyntaxVerdict = {
       is: 'open',
       until: undefined,
       fault: { code: 'shell', text: 'syntax error: unexpected end of file', hint: undefined, line: text.split('\n').length },
     };
     const alone = this.#read(text);
-    const behind = this.#read(`${text}\n${BEHIND}\n`);
+    const behind = this.#read(`${text}\n${SENTINEL}\n`);
     // The sentinel was absorbed, so the text continues on the next line: `a &&`, `a \\`.
-    if (behind.fault === undefined && nameOf(behind.script.statements.at(-1)) !== BEHIND) return open;
+    if (behind.fault === undefined && nameOf(behind.script.statements.at(-1)) !== SENTINEL) return open;
     if (alone.fault !== undefined) {
       const { message, line } = alone.fault;
       if (/unexpected token `select'/.test(message)) return wrong('select waits for somebody to choose: use for, or case', line);
@@ -225,7 +227,7 @@ export class SessionState {
     const { script } = alone;
     const late = script.statements.find((statement) => statement.deferredError !== undefined);
     if (late?.deferredError !== undefined) return wrong(late.deferredError.message, late.line ?? 1);
-    const objection = findMissingValue(script, around, unmade) ?? rewrite(script, around);
+    const objection = findMissingValue(script, around, missingValues) ?? rewrite(script, around);
     return objection === undefined ? { is: 'whole' } : { is: 'wrong', fault: { code: 'shell', ...objection } };
   }
 

@@ -176,3 +176,12 @@ export async function saveBytes(files: IFileSystem, folder: string, path: string
 export function toBuffer(data: Bytes): Uint8Array {
   return Uint8Array.from(data, (byte) => byte.charCodeAt(0));
 }
+
+let temporaryFiles = 0;
+
+/** Passes a text to a utility whose standard input cannot be replaced. */
+export async function withTemporaryFile<T>(fs: IFileSystem, text: string, use: (path: string) => Promise<T>): Promise<T> {
+  const path = `/tmp/.input-${temporaryFiles++}`;
+  await fs.writeFile(path, text);
+  return await use(path).finally(() => fs.rm(path));
+}

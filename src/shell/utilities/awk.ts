@@ -18,6 +18,7 @@ const UNSUPPORTED_VARIABLES = /^(?:RS|RT|FPAT|FIELDWIDTHS|IGNORECASE|CONVFMT|PRO
  * expression, so the program sees `__FS` instead. Its `split` reads a string always literally, so `__cut` replaces the matches by `__mark`.
  */
 const FUNCTIONS_ADDED = String.raw`
+function __text(value) { return "!" value }
 function __setFS(text) { __FS = text; FS = length(text) == 1 && index("\\^$.[]|()*+?{}", text) ? "\\" text : text; return text }
 function __cut(text, separator) { __mark = separator; if (length(separator) > 1) { __mark = "\f\v"; gsub(separator, __mark, text) }; return text }`;
 
@@ -52,23 +53,61 @@ export async function runAwk(
   const begin = (statements: readonly string[]) => `BEGIN { ${statements.join('; ')} }`;
   const parts = [
     begin(['__FS = " "', ...assignments.map(assign)]),
-    rewriteSeparators(tokens),
+    rewriteSeparators(forceStringComparisons(tokens).join('').match(TOKEN) ?? []),
     begin(late.map(assign)),
     FUNCTIONS_ADDED,
   ];
   const files = operands.join() === '-' ? [] : operands;
   const result = await run([...variables, parts.join('\n'), ...files]);
   if (/start index out of bounds/.test(result.stderr)) return unsupported('awk', 'a separator that can be empty');
-  if (!/%[-+ \d.]*[diu]/.test(program)) return result;
-  // `%d` pads the 17 significant digits of a large number with zeros, which no real awk does.
-  const padded =
-    result.stdout.match(/\d{17,}/g)?.filter((digits) => digits.endsWith('0') && String(Number(digits)) === digits) ?? [];
-  const input = padded.length === 0 ? [] : await Promise.all((files.length === 0 ? [undefined] : files).map(read));
-  const isRounded = padded.some((digits) => !input.some((text) => text?.includes(digits)));
-  return isRounded ? unsupported('awk', '%d of an integer beyond 2^53') : result;
+  // `%d` pads the 17 significant digits of a large number with zeros, and `print` gives it an exponent. No real awk does either.
+  const padded = /%[-+ \d.]*[diu]/.test(program) ? (result.stdout.match(/\d{16,}0(?!\d)/g) ?? []) : [];
+  const shortened = /%[-+ \d.]*[eg]/.test(program) ? [] : (result.stdout.match(/\b\d(?:\.\d+)?e\+\d\d\b/g) ?? []);
+  const suspects = [
+    ...padded.filter((digits) => String(Number(digits)) === digits),
+    ...shortened.filter((number) => Number(number) > 9e15),
+  ];
+  const input = suspects.length === 0 ? [] : await Promise.all((files.length === 0 ? [undefined] : files).map(read));
+  const isRounded = suspects.some((number) => !input.some((text) => text?.includes(number)));
+  return isRounded ? unsupported('awk', 'printing a computed number beyond 2^53') : result;
+}
+
+/** The tokens that bind less tightly than a comparison. */
+const ENDS_OPERAND = /^(?:[&|{};,?:~\n=]|#.*|[-+*/%^]=|printf?|return|else|do|in)$/;
+
+/** A comparison with a string literal compares strings, but just-bash compares numbers if both look like one. `__text` prevents that. */
+function forceStringComparisons(given: readonly string[]): readonly string[] {
+  const tokens = [...given];
+  /** The position of the operand's outermost token. */
+  const edgeOf = (operator: number, step: 1 | -1): number => {
+    let edge = operator;
+    for (let depth = 0; given[edge + step] !== undefined; edge += step) {
+      const token = given[edge + step] ?? '';
+      depth += /^[([]$/.test(token) ? step : /^[)\]]$/.test(token) ? -step : 0;
+      if (depth < 0 || (depth === 0 && ENDS_OPERAND.test(token))) break;
+    }
+    return edge;
+  };
+  for (const [at, token] of given.entries()) {
+    if (!/^(?:[=!<>]=|[<>])$/.test(token)) continue;
+    const [first, last] = [edgeOf(at, -1), edgeOf(at, 1)];
+    const operands = [given.slice(first, at), given.slice(at + 1, last + 1)].map((operand) => operand.join('').trim());
+    const statement = given.slice(given.findLastIndex((each, place) => place < at && /^[{;\n]$/.test(each)) + 1, at);
+    const isInParentheses = given[first - 1] === '(' || given[last + 1] === ')';
+    const isRedirection =
+      token.length === 1 &&
+      (statement.includes('getline') || (!isInParentheses && statement.some((each) => /^printf?$/.test(each))));
+    if (isRedirection || !operands.some((operand) => /^"\s*[-+.]?\d[^"]*"$/.test(operand))) continue;
+    tokens[first] = ` __text(${tokens[first]}`;
+    tokens[at] = `) ${token} __text(`;
+    tokens[last] = `${tokens[last]}) `;
+  }
+  return tokens;
 }
 
 function findUnsupported(tokens: readonly string[], assignments: readonly string[]): string | undefined {
+  if (tokens.some((token, at) => token === '|' && tokens[at - 1] !== '|' && tokens[at + 1] !== '|'))
+    return 'a pipe to or from a command';
   const defined = tokens.filter((_, at) => /^func(?:tion)?$/.test(tokens[at - 2] ?? ''));
   const known = [...FUNCTIONS.split(' '), ...KEYWORDS.split(' '), ...defined];
   const call = tokens.find(

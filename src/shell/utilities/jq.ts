@@ -1,15 +1,17 @@
 /** Wraps just-bash's jq: rejects the options it ignores, adds type checks, and passes 64-bit ids through unrounded as jq 1.7 does. */
 import type { ExecResult, IFileSystem } from 'just-bash/browser';
+import { withTemporaryFile } from '../system/fileSystem.ts';
 import { failed } from '../system/result.ts';
-import { addChecks } from './jqChecks.ts';
+import { addChecks, INEXACT } from './jqChecks.ts';
 import { unsupported } from './options.ts';
+import { invert, replaceIntegers, standInsFor } from './standIns.ts';
 
 const TAKES_NAME_AND_VALUE = /^--(?:arg|argjson|slurpfile|rawfile)$/;
-const LONG_NUMBER = /(?<![\w.])\d{16,21}(?![\w.])/g;
-const STRING = /"(?:[^"\\]|\\.)*"/g;
+const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*"|[\w.]+/g;
+const BASE64 = /(?<=")(?:[A-Za-z\d+/]{4}){5,}(?:[A-Za-z\d+/]{2}==|[A-Za-z\d+/]{3}=)?(?=")/g;
+const NO_OUTPUT = 4;
 const FILTER_FAILED = 5;
 const CAUGHT = '__caught_error__';
-let tempFiles = 0;
 
 /** @param run just-bash's jq @param read a file's text, or standard input's */
 export async function runJq(
@@ -26,50 +28,45 @@ export async function runJq(
     (/^-[-a-zA-Z]/.test(arg) ? options : operands).push(...rest.splice(0, TAKES_NAME_AND_VALUE.test(arg) ? 3 : 1));
   }
   const [given = '.', ...files] = operands;
-  const { filter, freeVariables, unsupported: construct } = addChecks(given);
-  if (construct !== undefined) return unsupported('jq', construct);
-  const undefinedVariable = freeVariables.find((name) => !variables.includes(name));
-  if (undefinedVariable !== undefined) return failed(`jq: error: $${undefinedVariable} is not defined\njq: 1 compile error`, 3);
-
-  const readsFiles = !options.some((option) => /^(?:-[a-zA-Z]*n|--null-input|--(?:json)?args$)/.test(option));
+  const hasOption = (pattern: RegExp) => options.some((option) => pattern.test(option));
+  const readsFiles = !hasOption(/^(?:-[a-zA-Z]*n|--null-input|--(?:json)?args$)/);
   const texts = readsFiles
     ? await Promise.all((files.length === 0 ? ['-'] : files).map((path) => read(path === '-' ? undefined : path)))
     : [];
   const input = texts.join('');
-  const standIns = standInsFor([input, given, ...options].join('\n'));
-  if (standIns.size === 0 || texts.includes(undefined))
-    return await runEachInput(filter, (each) => run([...options, each, ...files]));
-
-  const substitute = (text: string, map = standIns) => text.replace(LONG_NUMBER, (digits) => map.get(digits) ?? digits);
-  const path = `/tmp/.jq-input-${tempFiles++}`;
-  await fs.writeFile(path, substitute(input));
-  const result = await runEachInput(filter, (each) =>
-    run([...[...options, each].map((arg) => substitute(arg)), ...(readsFiles ? [path] : files)]),
-  );
-  await fs.rm(path);
-  const originals = new Map([...standIns].map(([original, standIn]) => [standIn, original]));
-  const printed = result.stdout.match(LONG_NUMBER)?.filter(isUnsafe) ?? [];
-  // Adding a small number leaves a stand-in unchanged, so arithmetic with a literal is recognized in the filter.
-  const computes = /[-+*/]=?\s*\d|\d\s*[-+*/]/.test(given.replace(STRING, '""'));
-  if (printed.some((digits) => (originals.has(digits) ? computes : !input.includes(digits))))
-    return unsupported('jq', 'arithmetic in a filter that prints an integer beyond 2^53');
-  return { ...result, stdout: substitute(result.stdout, originals), stderr: substitute(result.stderr, originals) };
-}
-
-function isUnsafe(digits: string): boolean {
-  return !Number.isSafeInteger(Number(digits));
-}
-
-/** Maps each integer that a double cannot hold to a nearby double of its own, in the same order, so that comparing and sorting stay right. */
-function standInsFor(text: string): ReadonlyMap<string, string> {
-  const integers = [...new Set(text.replace(STRING, '""').match(LONG_NUMBER)?.filter(isUnsafe))].map(BigInt);
-  const standIns = new Map<string, string>();
-  let last = 0;
-  for (const integer of integers.sort((a, b) => (a < b ? -1 : 1))) {
-    last = Math.max(Number(integer), last * (1 + Number.EPSILON));
-    standIns.set(String(integer), String(last));
+  const sources = [input, ...args];
+  for (const [at, option] of options.entries()) {
+    const text = /^--(?:slurp|raw)file$/.test(option) ? ((await read(options[at + 2] ?? '')) ?? '') : '';
+    if (option === '--slurpfile' && standInsFor(text).size > 0) return unsupported('jq', '--slurpfile with an integer beyond 2^53');
+    sources.push(text);
   }
-  return standIns;
+  // A stored value may itself be JSON: `.value | @base64d | fromjson`.
+  if (given.includes('@base64d')) sources.push((input.match(BASE64) ?? []).map((text) => atob(text)).join('\n'));
+  const standIns = standInsFor(sources.join('\n'));
+  const { filter, freeVariables, unsupported: construct } = addChecks(given, standIns);
+  if (construct !== undefined) return unsupported('jq', construct);
+  const undefinedVariable = freeVariables.find((name) => !variables.includes(name));
+  if (undefinedVariable !== undefined) return failed(`jq: error: $${undefinedVariable} is not defined\njq: 1 compile error`, 3);
+
+  // Only numbers get stand-ins. Strings keep their digits.
+  const substitute = (json: string) => json.replace(STRING_OR_NUMBER, (token) => standIns.get(token) ?? token);
+  const flags = options.map((option, at) => (options[at - 2] === '--argjson' ? substitute(option) : option));
+  const runOn = async (paths: readonly string[]): Promise<ExecResult> => {
+    const runFilter = (text: string) => run([...flags, text, ...paths]);
+    const result = await runEachInput(filter, runFilter);
+    if (result.exitCode > 1 || !hasOption(/^(?:-[a-zA-Z]*e|--exit-status)/)) return result;
+    // With -e the last output decides, whereas just-bash looks at all of them.
+    const last = (await runFilter(`(${filter}) | if . then 0 else 1 end`)).stdout.trim().at(-1);
+    return { ...result, exitCode: Number(last ?? NO_OUTPUT) };
+  };
+  const isUnchanged = standIns.size === 0 || !readsFiles || texts.includes(undefined) || hasOption(/^(?:-[a-zA-Z]*R|--raw-input)/);
+  const result = await (isUnchanged
+    ? runOn(hasOption(/^--jsonargs$/) ? files.map(substitute) : files)
+    : withTemporaryFile(fs, substitute(input), (path) => runOn([path])));
+  if (result.stderr.includes(INEXACT) || result.stdout.includes(INEXACT))
+    return unsupported('jq', 'computing with an integer beyond 2^53');
+  const originals = invert(standIns);
+  return { ...result, stdout: replaceIntegers(result.stdout, originals), stderr: replaceIntegers(result.stderr, originals) };
 }
 
 /** After an error, jq continues with the next input. just-bash discards all output, so the filter is rerun with errors caught. */

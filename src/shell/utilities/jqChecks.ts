@@ -1,4 +1,5 @@
 /** Inserts type checks into a jq filter. Where jq reports an error, just-bash's jq yields null or nothing and exits with 0. */
+import { invert } from './standIns.ts';
 
 /** The input types that builtins accept. */
 const ACCEPTED: ReadonlyMap<string, string> = new Map(
@@ -20,6 +21,26 @@ def __index(i): i as $i | if [type, ($i | type)] | .[0] == "null" or . == ["arra
 def __computed: if . == null then error("the operands of an arithmetic operator have the wrong types") else . end;
 `;
 
+/** The error that a filter raises where a stand-in or a rounded integer would lead to a wrong result. */
+export const INEXACT = '__inexact__';
+
+/** `__exact` guards an operand, `__digits` restores the integers in a string, and `__parsed` gives parsed integers their stand-ins. */
+function integerDefinitions(standIns: ReadonlyMap<string, string>): string {
+  const table = (map: ReadonlyMap<string, string>) => JSON.stringify(Object.fromEntries(map));
+  return `
+${table(standIns)} as $__standIns | ${table(invert(standIns))} as $__originals |
+def __exact: if type == "number" and (. > ${Number.MAX_SAFE_INTEGER} or . < -${Number.MAX_SAFE_INTEGER}) then error("${INEXACT}") else . end;
+def __replace(t): reduce ([scan("[0-9]{16,}")] | unique[]) as $n (.; split($n) | join((t | .[$n]) // $n));
+def __digits: __replace($__originals);
+def __text: if type == "string" or (tojson | test("[0-9]{16}") | not) then . else tojson | __digits end;
+def __parsed: if type == "string" then __replace($__standIns) else . end;
+`;
+}
+
+const CAUGHT_ARITHMETIC = 'arithmetic under try or ? on input with an integer beyond 2^53';
+const TO_TEXT = /^(?:tostring|tojson|@(?:text|json|csv|tsv|sh))$/;
+const OPERATOR = /^[-+*/%]$/;
+const ASSIGNMENT = /^(?![=!<>]=).*=$/;
 const TOKEN = /#.*|\d+(?:\.\d*)?(?:[eE][-+]?\d+)?|[.$@]?[A-Za-z_]\w*|\?\/\/|\/\/=?|[-+*/%|=!<>]=|\s+|[\s\S]/y;
 /** Everything that binds less tightly than arithmetic. */
 const SEPARATOR = /^(?:[|,;:<>]|\??\/\/|.*=|and|or|as|def|if|then|elif|else|end|try|catch|reduce|foreach|label)$/;
@@ -36,7 +57,28 @@ function expandDelete(paths: string): string {
       ?.map((each) => `del(${each})`)
       .join(' | ')})`;
   const [, each, rest] = new RegExp(`^(${path}\\[\\s*\\])(\\.[^,|]+)$`).exec(paths) ?? [];
-  return rest === undefined ? 'error("this form of del is not supported in this shell")' : `(${each} |= ${expandDelete(rest)})`;
+  return rest === undefined
+    ? 'error("this form of del is not supported in this shell")'
+    : `(${checkIterations(each ?? '')}${each} |= ${expandDelete(rest)})`;
+}
+
+/** A prefix for an assignment to `path` that fails if a `[]` in it meets a value that cannot be iterated. */
+function checkIterations(path: string): string {
+  const checked = path.replace(/"(?:[^"\\]|\\.)*"|\[\s*\](?!\?)/g, (token) => (token.startsWith('"') ? token : '[__indexes]'));
+  return checked === path ? '' : ` [${checked}] as $__checked | `;
+}
+
+/** Passes each operand of the arithmetic operators through `__exact`. A sign alone changes no digits. */
+function guardOperands(tokens: readonly string[]): string {
+  const isOperator = (token: string) => OPERATOR.test(token.trim());
+  if (!tokens.some((token, at) => isOperator(token) && at > 0)) return tokens.join('');
+  const guard = (operand: string) => (operand === '' ? '' : ` (${operand} | __exact)`);
+  let [done, operand] = ['', ''];
+  for (const token of tokens) {
+    if (isOperator(token)) [done, operand] = [done + guard(operand) + token, ''];
+    else operand += token;
+  }
+  return done + guard(operand);
 }
 
 interface CheckedFilter {
@@ -47,7 +89,9 @@ interface CheckedFilter {
   readonly unsupported: string | undefined;
 }
 
-export function addChecks(filter: string): CheckedFilter {
+/** @param standIns for the 64-bit integers of the input and the filter */
+export function addChecks(filter: string, standIns: ReadonlyMap<string, string>): CheckedFilter {
+  const hasIds = standIns.size > 0;
   const usesPaths = USES_PATHS.test(filter.replace(/"(?:[^"\\]|\\.)*"/g, ''));
   const seen: string[] = [];
   let at = 0;
@@ -58,7 +102,8 @@ export function addChecks(filter: string): CheckedFilter {
     while (at < filter.length) {
       const part = filter.slice(at, at + (filter[at] === '\\' ? 2 : 1));
       at += part.length;
-      text += part === '\\(' ? `\\(${readUntil(')')}` : part;
+      if (part !== '\\(') text += part;
+      else text += hasIds ? `\\((${readUntil(')')} | __text)` : `\\(${readUntil(')')}`;
       if (part === '"') break;
     }
     return text;
@@ -74,26 +119,35 @@ export function addChecks(filter: string): CheckedFilter {
       at += token.length;
       seen.push(token);
       if (token === closer || SEPARATOR.test(token)) {
-        done += `${checkOperand(tokens, separator, token)} ${token}`;
+        done += `${checkOperand(tokens, separator, token, closer === '')} ${token}`;
         if (token === closer) return done;
         [tokens, separator] = [[], token];
       } else if (token === '"') tokens.push(readString());
       else if ('([{'.includes(token)) tokens.push(token + readUntil(')]}'.charAt('([{'.indexOf(token))));
-      else if (!/^[\s#]/.test(token)) tokens.push(token);
+      else if (!/^[\s#]/.test(token)) tokens.push(standIns.get(token) ?? token);
     }
-    return done + checkOperand(tokens, separator, '');
+    return done + checkOperand(tokens, separator, '', closer === '');
   };
 
   /** @param tokens between two separators */
-  const checkOperand = (tokens: readonly string[], before: string, after: string): string => {
+  const checkOperand = (tokens: readonly string[], before: string, after: string, isTopLevel: boolean): string => {
+    const isAssigned = ASSIGNMENT.test(after);
+    const mayBePath = usesPaths && (isAssigned || !isTopLevel);
+    if (hasIds && /^[-+*/%]=$/.test(after)) unsupported = `${after} on input with an integer beyond 2^53`;
     // just-bash computes wrong paths for these.
-    if (/^(?![=!<>]=).*=$/.test(after) && /^\(.*\|/s.test(tokens[0] ?? '')) unsupported = 'assignment to a pipeline';
+    if (isAssigned && /^\(.*\|/s.test(tokens[0] ?? '')) unsupported = 'assignment to a pipeline';
+    const touchesIf =
+      (before === 'end' && OPERATOR.test(tokens[0] ?? '')) || (after === 'if' && OPERATOR.test(tokens.at(-1) ?? ''));
+    if (hasIds && touchesIf) unsupported = 'arithmetic on an if without parentheses, on input with an integer beyond 2^53';
+    if (isAssigned && tokens.includes('?')) unsupported = 'assignment to a path with ?';
     if (tokens[0] === 'path' && /[,|]|\[\s*\]/.test(tokens[1] ?? '')) unsupported = 'this form of path';
     const isPlain = !/^(?:as|def|label|\?\/\/)$/.test(before);
+    const isCall = (name: string) =>
+      ACCEPTED.has(name) && isPlain && after !== ':' && !new RegExp(`def\\s+${name}\\b`).test(filter);
     let needsInput = false;
     const checked = tokens.map((token, place) => {
       const [previous = '', next = ''] = [tokens[place - 1], tokens[place + 1]];
-      const isSuffix = token.startsWith('[') && /[\w.)\]}"?]$/.test(previous) && !usesPaths;
+      const isSuffix = token.startsWith('[') && /[\w.)\]}"?]$/.test(previous) && !mayBePath;
       // just-bash evaluates an index with the indexed value as its input. Two rewrites rely on that, the third corrects it.
       if (isSuffix && /^\[\s*\]$/.test(token) && next !== '?') return '[__indexes]';
       if (isSuffix && /^\[\s*(?:\d+|"[^"]*"|\$\w+)\s*\]$/.test(token)) return `[__index(${token.slice(1, -1)})]`;
@@ -101,21 +155,28 @@ export function addChecks(filter: string): CheckedFilter {
         needsInput = true;
         return `[$__input | ${token.slice(1)}`;
       }
-      if (/^@(?:base64|uri|html)$/.test(token)) return `(tostring | ${token})`;
+      if (/^@(?:base64|uri|html)$/.test(token) && !next.startsWith('"')) return `(${hasIds ? '__text | ' : ''}tostring | ${token})`;
+      if (hasIds && isPlain && after !== ':' && !next.startsWith('"')) {
+        if (TO_TEXT.test(token)) return `(${token === '@tsv' ? '__expect("@tsv"; "array") | ' : ''}${token} | __digits)`;
+        if (token === 'tonumber' || token === 'fromjson')
+          return `(${token === 'fromjson' ? '__expect("fromjson"; "string") | ' : ''}__parsed | ${token})`;
+        if (token === 'add') return '(__expect("add"; "array object") | [.[] | __exact] | add)';
+        if (previous === 'join' && token.startsWith('(') && isCall(previous)) return `${token} | __digits)`;
+        if (token === '?' && /^\(.*__exact/s.test(previous)) unsupported = CAUGHT_ARITHMETIC;
+      }
       if (token === 'del' && next.startsWith('(')) return '';
       if (previous === 'del' && token.startsWith('(')) return expandDelete(token.slice(1, -1).trim());
       const check = (name: string) => `(__expect("${name}"; "${ACCEPTED.get(name)}") | ${name}`;
-      const isCall = (name: string) =>
-        ACCEPTED.has(name) && isPlain && after !== ':' && !new RegExp(`def\\s+${name}\\b`).test(filter);
       if (token.startsWith('(') && isCall(previous)) return `${token})`;
       return isCall(token) && !next.startsWith('"') ? check(token) + (next.startsWith('(') ? '' : ')') : token;
     });
-    const text = checked
-      .map((token, place) =>
-        /^[[?]/.test(token) || (token.startsWith('.') && place > 0) || tokens[place - 1] === '.' ? token : ` ${token}`,
-      )
-      .join('');
-    const operators = tokens.filter((token) => /^[-+*/%]$/.test(token));
+    const spaced = checked.map((token, place) =>
+      /^[[?]/.test(token) || (token.startsWith('.') && place > 0) || tokens[place - 1] === '.' ? token : ` ${token}`,
+    );
+    const text = hasIds ? guardOperands(spaced) : spaced.join('');
+    // `as` extends to the end of the pipeline, so the check fits only at the start of a stage.
+    if (isAssigned && /^(?:\||then|else|)$/.test(before)) return checkIterations(text) + text;
+    const operators = tokens.filter((token) => OPERATOR.test(token));
     // Only `null + null` is null without being an error.
     const computes =
       operators.some((each) => each !== '+') || (operators.length > 0 && tokens.some((token) => /^[\d"]/.test(token)));
@@ -126,7 +187,12 @@ export function addChecks(filter: string): CheckedFilter {
   };
 
   const rewritten = readUntil('');
+  if (seen.includes('try') && rewritten.includes('__exact')) unsupported = CAUGHT_ARITHMETIC;
   const binds = seen.some((token) => /^(?:as|def|label)$/.test(token));
   const freeVariables = binds ? [] : seen.filter((token) => /^\$\w/.test(token)).map((token) => token.slice(1));
-  return { filter: DEFINITIONS + (rewritten.trim() || '.'), freeVariables, unsupported };
+  return {
+    filter: (hasIds ? integerDefinitions(standIns) : '') + DEFINITIONS + (rewritten.trim() || '.'),
+    freeVariables,
+    unsupported,
+  };
 }

@@ -66,7 +66,6 @@ const SUPPORTED: ReadonlyMap<string, string> = new Map(
     nproc: 'all',
     printenv: '',
     shuf: 'n,head-count= i,input-range= e,echo r,repeat',
-    timeout: '+ s,signal= k,kill-after= foreground',
     touch: 'a c,no-create m f d,date= r,reference= t=',
     trap: '+ p',
     truncate: 's,size=',
@@ -81,5 +80,27 @@ const SUPPORTED: ReadonlyMap<string, string> = new Map(
 export function checkOptions(command: string, args: readonly string[]): ExecResult | undefined {
   const specification = SUPPORTED.get(command);
   const parsed = specification === undefined ? undefined : parseOptions(command, specification, args);
+  return parsed?.ok === false ? parsed.error : undefined;
+}
+
+/** The builtins of just-bash that skip an unknown option, with the options that they implement. */
+const BUILTINS: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    cd: '+ L P',
+    command: '+ p v V',
+    local: '+ a A i l n r u x',
+    mapfile: '+ t d= n= O= s=',
+    pwd: '+ L P',
+    read: '+ r s e a= d= i= n= N= p= t= u=',
+    readarray: '+ t d= n= O= s=',
+    readonly: '+ a A p',
+    type: '+ a f p P t',
+  }),
+);
+
+/** @returns the error for the first option that the builtin does not support */
+export function checkBuiltinOptions(builtin: string, args: readonly string[]): ExecResult | undefined {
+  const specification = BUILTINS.get(builtin);
+  const parsed = specification === undefined ? undefined : parseOptions(`bash: ${builtin}`, specification, args);
   return parsed?.ok === false ? parsed.error : undefined;
 }

@@ -3,6 +3,8 @@ import type { ExecResult } from 'just-bash/browser';
 import { failed } from '../system/result.ts';
 
 const DIRECTIVE = /%(?:%|([-+ #0']*)(\*|\d*)(?:\.(\*|\d*))?(?:\([^)]*\)(?=T)|[hjlLtz]*)(.?))/gs;
+/** just-bash prints its help if any argument is `--help`. */
+const ESCAPED_HELP = '\\x2d-help';
 const RADIX: Readonly<Record<string, number>> = { d: 10, i: 10, u: 10, o: 8, x: 16, X: 16 };
 
 /** @param run just-bash's printf */
@@ -39,8 +41,10 @@ export async function runPrintf(args: readonly string[], run: (args: string[]) =
     const radix = RADIX[type];
     const isLongFloat = /f/i.test(type) && /^-?\d{16,20}$/.test(operand);
     if (radix === undefined && !isLongFloat) {
-      passed.push(...Array.from({ length: next - first }, (_, place) => operands[first + place] ?? ''));
-      return directive;
+      passed.push(...Array.from({ length: next - first - 1 }, (_, place) => operands[first + place] ?? ''));
+      const isHelp = operand === '--help' && /[sbq]/.test(type);
+      passed.push(isHelp ? ESCAPED_HELP : type === 'c' ? operand.replace(/^--help$/, '-') : operand);
+      return isHelp ? `${directive.slice(0, -1)}b` : directive;
     }
     const value = isLongFloat ? BigInt(operand) : integer(operand, /[di]/.test(type));
     let digits = (value < 0n ? -value : value).toString(radix);
@@ -58,7 +62,7 @@ export async function runPrintf(args: readonly string[], run: (args: string[]) =
   do unrolled += format.replace(DIRECTIVE, convert);
   while (next > 0 && next < operands.length);
   if (isInvalid) return failed(`bash: printf: ${format}: invalid or unsupported format character`);
-  const result = await run([...args.slice(0, at), unrolled, ...passed]);
+  const result = await run([...args.slice(0, at), unrolled === '--help' ? ESCAPED_HELP : unrolled, ...passed]);
   const stderr = warnings.map((warning) => `bash: printf: ${warning}\n`).join('') + result.stderr;
   return { ...result, stderr, exitCode: isFailed ? 1 : result.exitCode };
 }

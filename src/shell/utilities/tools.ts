@@ -22,7 +22,7 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
   ['ls', list],
   ['touch', touch],
   ...GENERATORS,
-  ['yes', sayAgain],
+  ['yes', repeatLine],
   ['truncate', setSize],
   ['fallocate', setSize],
   ['mktemp', makeFile],
@@ -101,7 +101,7 @@ export function negativeHead(args: readonly string[]): Tool | undefined {
 }
 
 /** `yes`: prints as many lines as a following `head` takes. */
-async function sayAgain(args: readonly string[], { lines = ENOUGH_LINES }: ToolInput): Promise<ExecResult> {
+async function repeatLine(args: readonly string[], { lines = ENOUGH_LINES }: ToolInput): Promise<ExecResult> {
   return { stdout: `${args.length === 0 ? 'y' : args.join(' ')}\n`.repeat(lines), stderr: '', exitCode: 0, stdoutKind: 'text' };
 }
 
