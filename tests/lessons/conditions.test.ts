@@ -131,7 +131,7 @@ it('evaluates a goal for the page', () => {
   expect(isReached('commit(n3) == 0', seen)).toBe(false);
 });
 
-it('fuzz: any text is rejected at a position inside it, or evaluates without an exception', () => {
+it('fuzz: any text is rejected at a position inside it, or evaluates without an exception', { tags: 'long' }, () => {
   const atom = fc.constantFrom(
     ...'n1 n3 n7 n 0 2 1.5 5s x "a" leader stop true leader() since() term(n1) role(n) kv(n1,x)'.split(' '),
   );

@@ -50,7 +50,7 @@ test('common address forms reach a member, in etcdctl and curl', async () => {
   expect((await enter('--endpoints=localhost:2379 --command-timeout=1us put k v')).err).toContain('/localhost:2379"');
 });
 
-test('large values: a pipe is limited by the request size, an argument by the system limit', async () => {
+test('large values: a pipe is limited by the request size, an argument by the system limit', { tags: 'long' }, async () => {
   const enter = openPrompt();
   const limit = (await enter("head -c 2000000 /dev/zero | tr '\\0' x | etcdctl put big")).err;
   expect(limit).toContain('etcdserver: request is too large');

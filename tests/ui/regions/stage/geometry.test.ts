@@ -397,7 +397,7 @@ describe('on a small stage', () => {
     expect(layout.radius).toBeGreaterThanOrEqual(48);
   });
 
-  test('members lose their labels rather than overlap', () => {
+  test('members lose their labels rather than overlap', { tags: 'long' }, () => {
     for (let count = 2; count <= 9; count++) {
       for (const [width, height] of [
         [352, 260],
