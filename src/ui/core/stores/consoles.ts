@@ -143,7 +143,9 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
       shells.set(client, shell);
       const session = shell.state();
       const fresh = { client, member, session, begun: '', asked: [{ fromLine: 0, member }], seen: session.nextLine };
-      return before === undefined ? fresh : { ...fresh, asked: before.asked, seen: before.seen };
+      if (before === undefined) return fresh;
+      // The notice about the restarted shell does not count as unread output.
+      return { ...fresh, asked: before.asked, seen: before.seen + (before.hasShellData === true ? 1 : 0) };
     };
 
     const [first, ...others] = kept?.tabs ?? [];
