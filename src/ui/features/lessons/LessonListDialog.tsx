@@ -9,7 +9,7 @@ import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
-import { endTutorial } from '../tutorial/endTutorial.ts';
+import { endTutorial } from '../recentRuns/endTutorial.ts';
 import styles from './LessonListDialog.module.css';
 import { openLesson } from './openLesson.ts';
 import { readProgress } from './storedProgress.ts';

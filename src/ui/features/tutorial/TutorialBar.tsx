@@ -6,7 +6,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
-import { endTutorial } from './endTutorial.ts';
+import { endTutorial } from '../recentRuns/endTutorial.ts';
 import { openRow } from './openRow.ts';
 import styles from './TutorialBar.module.css';
 import { ROWS } from './tutorialRows.ts';

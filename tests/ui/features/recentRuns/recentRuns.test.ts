@@ -6,10 +6,10 @@ import { type AppServices, createAppServices } from '../../../../src/ui/core/app
 import type { RunInfo } from '../../../../src/ui/core/stores/recentRuns.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { createBranchManager } from '../../../../src/ui/features/branches/branchManager.ts';
+import { endTutorial } from '../../../../src/ui/features/recentRuns/endTutorial.ts';
 import { loadRecentManager, recordReplacedRuns } from '../../../../src/ui/features/recentRuns/loadManager.ts';
 import { deleteRecent, historyOf, listRecent } from '../../../../src/ui/features/recentRuns/records.ts';
 import { RECENT_LIMIT } from '../../../../src/ui/features/recentRuns/retentionPolicy.ts';
-import { endTutorial } from '../../../../src/ui/features/tutorial/endTutorial.ts';
 import { readTree, writeTree } from '../../../../src/ui/persistence/branchDb.ts';
 import { parseWrites, serializeWrites } from '../../../../src/ui/persistence/branchRecords.ts';
 import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
