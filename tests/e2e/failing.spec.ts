@@ -6,6 +6,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { expectAccessible } from './axe.ts';
 import { advanceBy, advanceUntilAnswered, inPage, pause, prompt, ready, SECOND, typeLine } from './helpers.ts';
 
@@ -112,6 +113,22 @@ test('members whose chunk cannot be loaded run in the bus worker, also after a r
   await expect(failure(page)).toHaveCount(0);
   site.close();
 });
+
+for (const chunk of ['overlayTable', 'HelpDialog'])
+  test(`a dialog whose chunk is missing (${chunk}) is reported and closes`, async ({ page }) => {
+    const site = await openSite();
+    site.missing = [chunk];
+    await page.goto(site.url);
+    await ready(page);
+    await page.keyboard.press('?');
+    await expect(page.getByText(ENGLISH.panels.missing).first()).toBeVisible();
+    // The toast appears again only if the help was closed after the first attempt.
+    await page.getByRole('button', { name: ENGLISH.chrome.dismiss }).click();
+    await expect(page.getByText(ENGLISH.panels.missing)).toHaveCount(0);
+    await page.keyboard.press('?');
+    await expect(page.getByText(ENGLISH.panels.missing).first()).toBeVisible();
+    site.close();
+  });
 
 test('a rejection inside a worker reaches the page', async ({ page }) => {
   const site = await openSite();
