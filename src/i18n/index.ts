@@ -11,6 +11,7 @@ export { compareMessages } from './en/compare.ts';
 export { externalClientsMessages } from './en/externalClients.ts';
 export { externalClientsBarMessages } from './en/externalClientsBar.ts';
 export { goCodeMessages } from './en/goCode.ts';
+export { helpMessages } from './en/help.ts';
 export { imageExportMessages } from './en/imageExport.ts';
 export { lessonMessages } from './en/lessons.ts';
 export { liveMessages } from './en/live.ts';

@@ -1,4 +1,5 @@
 /** Messages of the help dialog. */
+import { lazyGroup } from './lazyGroup.ts';
 
 export const help = {
   title: 'etcd and Raft, reimplemented in this tab',
@@ -37,3 +38,5 @@ export const help = {
   words: 'What the words mean',
   close: 'Close',
 };
+
+export const helpMessages = lazyGroup('help', help);

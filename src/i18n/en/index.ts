@@ -5,11 +5,10 @@ import { chrome } from './chrome.ts';
 import { console } from './console.ts';
 import { diagnoses } from './diagnoses.ts';
 import { headline } from './headline.ts';
-import { help } from './help.ts';
 import { log } from './log.ts';
 import { panels } from './panels.ts';
 import { persistence } from './persistence.ts';
 import { snapshotRestore } from './snapshotRestore.ts';
 import { stage } from './stage.ts';
 
-export const en = { actions, stage, chrome, log, console, headline, diagnoses, help, panels, snapshotRestore, persistence };
+export const en = { actions, stage, chrome, log, console, headline, diagnoses, panels, snapshotRestore, persistence };

@@ -9,6 +9,7 @@ import type { etcdctlHelp } from './etcdctlHelp.ts';
 import type { externalClients } from './externalClients.ts';
 import type { externalClientsBar } from './externalClientsBar.ts';
 import type { goCode } from './goCode.ts';
+import type { help } from './help.ts';
 import type { imageExport } from './imageExport.ts';
 import type { en } from './index.ts';
 import type { lessons } from './lessons.ts';
@@ -26,6 +27,7 @@ export interface LazyMessages {
   readonly classroom: typeof classroom;
   readonly etcdctlHelp: typeof etcdctlHelp;
   readonly goCode: typeof goCode;
+  readonly help: typeof help;
   readonly lessons: typeof lessons;
   readonly savedRuns: typeof savedRuns;
   readonly externalClients: typeof externalClients;

@@ -3,7 +3,7 @@
 import { act, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, it, onTestFinished } from 'vitest';
-import { ENGLISH } from '../../../src/i18n/index.ts';
+import { ENGLISH, helpMessages } from '../../../src/i18n/index.ts';
 import { useShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
 import { type ComponentShortcut, SHORTCUTS } from '../../../src/ui/core/shortcutTable.ts';
 
@@ -72,5 +72,5 @@ it('leaves other keys to a field, to an element that uses them, and to the brows
 });
 
 it('lists each description of the help once', () => {
-  expect(SHORTCUTS.flatMap(({ help }) => help?.[1] ?? [])).toEqual(Object.keys(ENGLISH.help.shortcuts));
+  expect(SHORTCUTS.flatMap(({ help }) => help?.[1] ?? [])).toEqual(Object.keys(helpMessages(ENGLISH).shortcuts));
 });

@@ -1,6 +1,7 @@
 /** The help dialog: introduction, first steps, a legend of the stage, available actions, keyboard shortcuts and the glossary. */
 
 import type { ReactNode } from 'react';
+import { helpMessages } from '../../../i18n/index.ts';
 import { topLeader } from '../../../view/index.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -15,7 +16,7 @@ import styles from './HelpDialog.module.css';
 const LISTED_SHORTCUTS = SHORTCUTS.flatMap(({ help }) => (help === undefined ? [] : [help]));
 
 export function HelpDialog() {
-  const { help } = useMessages();
+  const help = helpMessages(useMessages());
   const { overlay } = useApp();
   const close = () => overlay.getState().close('help');
   return (
@@ -89,7 +90,8 @@ export function HelpDialog() {
 
 /** Suggests a first action to new users, with a button that stops the leader. */
 function FirstStep() {
-  const { help, chrome } = useMessages();
+  const messages = useMessages();
+  const help = helpMessages(messages);
   const { actions, overlay, scheduler } = useApp();
   const run = useRun();
   const leader = useFrame((frame) => topLeader(frame)?.ordinal);
@@ -105,7 +107,7 @@ function FirstStep() {
       <span className={styles.step}>{help.first}</span>
       {mayAct && (
         <button type="button" className={controls.button} data-kind="primary" onClick={stopLeader}>
-          {chrome.stopLeader}
+          {messages.chrome.stopLeader}
         </button>
       )}
     </HelpItem>
