@@ -100,5 +100,5 @@ test('events compacted during a gap are reported as lost', () => {
   tell(message(40, {}, 35));
   expect(seen).toMatchObject({ state: 'open', items: [{ is: 'gap', missed: 1, compacted: 30 }, { revision: 35 }] });
   tell(message(41, { canceled: true, cancelReason: 'etcdserver: permission denied' }));
-  expect(seen).toMatchObject({ state: 'over', why: 'etcdserver: permission denied' });
+  expect(seen).toMatchObject({ state: 'over', reason: 'etcdserver: permission denied' });
 });
