@@ -89,6 +89,8 @@ test.each([
 ])('%s exits with %i and leaves %i keys', { tags: 'long' }, async (line, status, keys) => {
   const prompt = openPrompt();
   const [entered] = await prompt.paste(`${line}; echo "status $?"; sleep 0.5`, 4);
-  expect(entered).toMatchObject({ out: expect.stringContaining(`status ${status}`), err: '', exit: 0 });
+  // `lock` reports that its command was signalled.
+  const err = line.includes(' -- ') ? 'Error: signal: interrupt\n' : '';
+  expect(entered).toMatchObject({ out: expect.stringContaining(`status ${status}`), err, exit: 0 });
   expect(Object.keys(await prompt.store())).toHaveLength(keys);
 });

@@ -3,7 +3,7 @@ import type { ExecResult } from 'just-bash/browser';
 import { failed } from '../system/result.ts';
 
 const DIRECTIVE = /%(?:%|([-+ #0']*)(\*|\d*)(?:\.(\*|\d*))?(?:\([^)]*\)(?=T)|[hjlLtz]*)(.?))/gs;
-/** just-bash prints its help if any argument is `--help`. */
+/** just-bash prints its help if any argument is `--help`, so such an operand is written into the format, and such a format escaped. */
 const ESCAPED_HELP = '\\x2d-help';
 const RADIX: Readonly<Record<string, number>> = { d: 10, i: 10, u: 10, o: 8, x: 16, X: 16 };
 
@@ -38,13 +38,15 @@ export async function runPrintf(args: readonly string[], run: (args: string[]) =
     const size = (given: string) => Number(given === '*' ? (operands[next++] ?? 0) : given);
     const [width, precision] = [size(givenWidth), givenPrecision === undefined ? -1 : size(givenPrecision)];
     const operand = operands[next++] ?? '';
+    if (operand === '--help' && /[sbqc]/.test(type)) {
+      const text = operand.slice(0, type === 'c' ? 1 : precision < 0 ? undefined : precision);
+      return flags.includes('-') || width < 0 ? text.padEnd(Math.abs(width)) : text.padStart(width);
+    }
     const radix = RADIX[type];
     const isLongFloat = /f/i.test(type) && /^-?\d{16,20}$/.test(operand);
     if (radix === undefined && !isLongFloat) {
-      passed.push(...Array.from({ length: next - first - 1 }, (_, place) => operands[first + place] ?? ''));
-      const isHelp = operand === '--help' && /[sbq]/.test(type);
-      passed.push(isHelp ? ESCAPED_HELP : type === 'c' ? operand.replace(/^--help$/, '-') : operand);
-      return isHelp ? `${directive.slice(0, -1)}b` : directive;
+      passed.push(...Array.from({ length: next - first }, (_, place) => operands[first + place] ?? ''));
+      return directive;
     }
     const value = isLongFloat ? BigInt(operand) : integer(operand, /[di]/.test(type));
     let digits = (value < 0n ? -value : value).toString(radix);
