@@ -39,11 +39,8 @@ function useFinder(): Find | undefined {
 
 async function loadFinder(language: Language): Promise<Find | undefined> {
   await afterFirstPaint();
-  const { attachPunctuation, createTermFinder } = await import('./glossary.ts');
-  if (!finders.has(language)) {
-    const find = createTermFinder(language);
-    finders.set(language, (text) => attachPunctuation(find(text)));
-  }
+  const { createPunctuatedFinder } = await import('./termFinder.ts');
+  if (!finders.has(language)) finders.set(language, createPunctuatedFinder(language));
   return finders.get(language);
 }
 
