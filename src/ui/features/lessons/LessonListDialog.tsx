@@ -1,6 +1,6 @@
 /** The dialog that lists the lessons with the user's progress in each. */
 import { useState } from 'react';
-import { lessonMessages } from '../../../i18n/index.ts';
+import { helpMessages, lessonMessages } from '../../../i18n/index.ts';
 import { LESSONS } from '../../../lessons/index.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -32,7 +32,7 @@ export function LessonListDialog() {
       <DialogHeader id="lessons-title" title={messages.list} close={messages.close} onClose={close} />
       {next === LESSONS[0] && (
         <p className={styles.lead}>
-          <GlossaryText>{all.help.etcd}</GlossaryText>
+          <GlossaryText>{helpMessages(all).etcd}</GlossaryText>
         </p>
       )}
       <p className={styles.lead}>{messages.lead}</p>
