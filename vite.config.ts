@@ -135,7 +135,7 @@ const TARGET = project.browserslist.map((browser) => browser.replace('ios_saf', 
 /** Configuration shared by the main build and the throwaway build of `firstViewChunk`. */
 const sharedConfig = (): InlineConfig => ({
   // The shell's gzip imports it, and browsers do not have it.
-  resolve: { alias: { 'node:zlib': pathOf('src/shell/noZlib.ts') } },
+  resolve: { alias: { 'node:zlib': pathOf('src/shell/zlibStub.ts') } },
   plugins: [react(), engineId(), precompute],
   build: { target: TARGET },
 });

@@ -10,12 +10,12 @@ import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright';
 import { build } from 'vite';
-import { serve } from '../../src/cli/page/serve.ts';
+import { serve } from '../../src/cli/page/staticServer.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
 import { median } from './median.ts';
 import { startPutWorkload } from './putWorkload.ts';
-import { ETCDSCOPE, measureStartup } from './startup.ts';
+import { ETCDSCOPE, measureStartup } from './startupTime.ts';
 
 const SECONDS = 8;
 const ROUNDS = 3;

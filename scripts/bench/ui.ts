@@ -7,12 +7,12 @@
 import { loadavg } from 'node:os';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright';
 import { build } from 'vite';
-import { serve } from '../../src/cli/page/serve.ts';
+import { serve } from '../../src/cli/page/staticServer.ts';
 import { measureBundle } from '../checks/checkSize.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
 import { measureInputLatency } from './inputLatency.ts';
-import { ETCDSCOPE, measureStartup } from './startup.ts';
+import { ETCDSCOPE, measureStartup } from './startupTime.ts';
 
 interface Figure {
   readonly id: string;

@@ -4,7 +4,7 @@
  */
 import { mkdirSync } from 'node:fs';
 import { chromium, type Page } from 'playwright';
-import { serve } from '../../src/cli/page/serve.ts';
+import { serve } from '../../src/cli/page/staticServer.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 
 const FOLDER = 'docs/images';

@@ -15,10 +15,10 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { build } from 'vite';
 import { type Server, startServer } from '../../src/cli/serve/server.ts';
-import { addressesFrom } from './address.ts';
-import { buildGo, buildOthers, type Client } from './programs.ts';
+import { buildGo, buildOthers, type Client } from './buildTestClients.ts';
+import { addressesFrom } from './loopbackEndpoints.ts';
+import { startTab } from './openClusterInTab.ts';
 import { runSuite } from './suite/suite.ts';
-import { startTab } from './tab.ts';
 
 const SESSIONS = 'tests/recorded/etcdctl/sessions';
 /** Sessions that use only their own cluster's addresses and do not depend on process startup time (Node is slower than Go). */
@@ -61,7 +61,7 @@ if (isWanted('tab')) {
   if (!existsSync('dist/index.html')) await build({ logLevel: 'warn' });
   console.log('in a tab:');
   await runPrograms(clients, await startTab());
-  for (const name of IN_TAB) await replay(name, 'session.ts tab');
+  for (const name of IN_TAB) await replay(name, 'replayWithRealEtcdctl.ts tab');
 }
 const names = readdirSync(SESSIONS)
   .filter((name) => wanted.length === 0 || wanted.some((each) => name.startsWith(each)))
@@ -108,7 +108,7 @@ async function testLive(): Promise<void> {
     console.log('set ETCD to the path of etcd');
     process.exit(1);
   }
-  const input = { console: 'scripts/clients/console.ts' };
+  const input = { console: 'scripts/clients/consoleEtcdctl.ts' };
   const outputOptions = { entryFileNames: '[name].mjs', banner: '#!/usr/bin/env node' };
   await build({
     configFile: false,
@@ -120,7 +120,7 @@ async function testLive(): Promise<void> {
   const program = join(folder, 'console.mjs');
   chmodSync(program, 0o755);
   const isOld = execFileSync(process.env.ETCD, ['--version'], { encoding: 'utf8' }).startsWith('etcd Version: 3.4.');
-  for (const name of LIVE) await replay(name, 'real.ts', program, isOld ? withoutNewer(name) : undefined);
+  for (const name of LIVE) await replay(name, 'replayAgainstRealEtcd.ts', program, isOld ? withoutNewer(name) : undefined);
   console.log('with TLS and users:');
   const tlsTest = spawn(process.execPath, ['--import', 'tsx', 'scripts/clients/liveTlsAndAuth.ts'], {
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -143,7 +143,7 @@ function withoutNewer(name: string): string {
 /** Replays one session in its own process, and adds its step counts to the tally. */
 async function replay(
   name: string,
-  player = 'session.ts',
+  player = 'replayWithRealEtcdctl.ts',
   etcdctl = join(folder, 'etcdctl'),
   session = join(SESSIONS, name),
 ): Promise<void> {

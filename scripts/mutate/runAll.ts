@@ -11,10 +11,10 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, syml
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { DETECTED } from './detected.ts';
 import { applyEdit, type Mutant } from './mutant.ts';
+import { DETECTED } from './mutantsCaughtUpstream.ts';
+import { UNDETECTED } from './mutantsMissedUpstream.ts';
 import { randomMutants } from './randomMutants.ts';
-import { UNDETECTED } from './undetected.ts';
 
 const ENGINE = 'src/engine/raft';
 /** The files that are copied. Upstream's test data is not among them, so only this repository's tests can catch a mutant. */
@@ -22,8 +22,8 @@ const COPIED_PATHS = [
   'src/base',
   ENGINE,
   'src/cli/conformance',
-  'src/cli/shared/options.ts',
-  'src/cli/shared/program.ts',
+  'src/cli/shared/parseArguments.ts',
+  'src/cli/shared/installation.ts',
   'tests/setup.ts',
   'tests/engine/raft',
   'tests/recorded/raft',

@@ -1,5 +1,5 @@
 import { build } from 'vite';
-import { serve } from '../../src/cli/page/serve.ts';
+import { serve } from '../../src/cli/page/staticServer.ts';
 import { buildCli } from '../build/buildCli.ts';
 
 /**

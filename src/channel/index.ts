@@ -8,6 +8,6 @@ export {
   type Subchannel,
   type SubchannelHandler,
   UNKNOWN,
-} from './channel.ts';
-export { EXTERNAL_CLIENT, type MemberState, TAB, type TabGreeting, type TabPorts, type TabUpdate } from './tab.ts';
-export { openRemoteTarget, type RemoteTarget, serveTarget } from './target.ts';
+} from './multiplexer.ts';
+export { openRemoteTarget, type RemoteTarget, serveTarget } from './remoteConsoleTarget.ts';
+export { EXTERNAL_CLIENT, type MemberState, TAB, type TabGreeting, type TabPorts, type TabUpdate } from './tabClusterMessages.ts';

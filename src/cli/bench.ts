@@ -2,11 +2,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Figure } from './bench/figure.ts';
-import { measureServe } from './bench/serve.ts';
+import { measureServe } from './bench/serveSuite.ts';
 import { runScript } from './bench/subprocess.ts';
 import { SUITES, type Suite } from './bench/suites.ts';
-import { parseCommandLine, UsageError } from './shared/options.ts';
-import { invocationOf } from './shared/program.ts';
+import { invocationOf } from './shared/installation.ts';
+import { parseCommandLine, UsageError } from './shared/parseArguments.ts';
 
 const HELP = `usage: ${invocationOf('bench')} [--json] [--etcd PATH] [--raftscope FOLDER] [NAME...]
 

@@ -1,9 +1,9 @@
 /** `etcdscope conformance`: runs the data-driven test files of etcd-io/raft against our Raft engine. */
 import { existsSync, writeFileSync } from 'node:fs';
-import { FormatError } from './conformance/directives.ts';
-import { checkDataFile, type Difference, listDataFiles, MemberPanic, rewriteDataFile } from './conformance/files.ts';
-import { UsageError } from './shared/options.ts';
-import { invocationOf } from './shared/program.ts';
+import { FormatError } from './conformance/dataDrivenFormat.ts';
+import { checkDataFile, type Difference, listDataFiles, MemberPanic, rewriteDataFile } from './conformance/runTestFiles.ts';
+import { invocationOf } from './shared/installation.ts';
+import { UsageError } from './shared/parseArguments.ts';
 
 const HELP = `usage: ${invocationOf('conformance')} [--rewrite] [--help] FILE|DIR...
 

@@ -3,9 +3,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { type Channel, TAB } from '../channel/index.ts';
 import { isWildcard } from './page/networkAddresses.ts';
 import { openBrowser } from './page/openBrowser.ts';
-import { LOOPBACK, type Server, serve, serveWithFallbackPort } from './page/serve.ts';
-import { integerOption, type ParsedArgs, reportUsageError, runCommand, UsageError } from './shared/options.ts';
-import { invocationOf, PROGRAM, packageRoot } from './shared/program.ts';
+import { LOOPBACK, type Server, serve, serveWithFallbackPort } from './page/staticServer.ts';
+import { invocationOf, PROGRAM, packageRoot } from './shared/installation.ts';
+import { integerOption, type ParsedArgs, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
 
 /**
  * A fixed default port, because browser storage is per origin: at another port the saved runs would be missing. It is 2 followed by
@@ -89,7 +89,7 @@ function servePage(args: ParsedArgs): number {
 
 /** Offers the server's services to a page. They are lazy-loaded when the first page connects. */
 async function offer(page: Channel): Promise<void> {
-  const { tabPorts } = await import('./serve/tab.ts');
+  const { tabPorts } = await import('./serve/tabClusterPorts.ts');
   page.offer(TAB, tabPorts(page, FIRST_PORT));
 }
 

@@ -2,12 +2,12 @@
 import { writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { writeRunFile } from '../runs/index.ts';
-import { compiledFiles, compiledPath, compileLesson, compileScene, LESSON_IDS, SCENE_IDS } from './lesson/builtIn.ts';
 import { compile } from './lesson/compile.ts';
+import { compiledFiles, compiledPath, compileLesson, compileScene, LESSON_IDS, SCENE_IDS } from './lesson/compileBuiltIn.ts';
+import { readSource } from './lesson/readLessonFile.ts';
 import { formatReport } from './lesson/report.ts';
-import { readSource } from './lesson/source.ts';
-import { readTextFile, reportUsageError, runCommand, UsageError } from './shared/options.ts';
-import { invocationOf } from './shared/program.ts';
+import { invocationOf } from './shared/installation.ts';
+import { readTextFile, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
 
 const HELP = `usage: ${invocationOf('lesson')} [--help] FILE…
        ${invocationOf('lesson')} --ours

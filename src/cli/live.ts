@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { CONNECTION_OPTIONS, readConnectionConfig } from './live/connectionConfig.ts';
 import { startLive } from './live/server.ts';
 import { openBrowser } from './page/openBrowser.ts';
-import { integerOption, type ParsedArgs, reportUsageError, runCommand, UsageError } from './shared/options.ts';
-import { invocationOf, packageRoot } from './shared/program.ts';
+import { invocationOf, packageRoot } from './shared/installation.ts';
+import { integerOption, type ParsedArgs, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
 
 const HELP = `usage: ${invocationOf('live')} --endpoints HOST:PORT,… [OPTIONS]
 

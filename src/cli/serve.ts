@@ -2,12 +2,12 @@
 
 import { CONTROL_HELP } from './serve/controlLines.ts';
 import { ETCD_OPTIONS, translateEtcdFlags } from './serve/etcdFlags.ts';
-import { checkWritable, FileError, isSameFile } from './serve/files.ts';
-import { clusterSettingsOf, FLAGS, memberOptionsOf } from './serve/flags.ts';
-import { report, runUntilExit } from './serve/lifecycle.ts';
+import { clusterSettingsOf, FLAGS, memberOptionsOf } from './serve/memberFlags.ts';
+import { checkWritable, FileError, isSameFile } from './serve/outputFiles.ts';
+import { report, runUntilExit } from './serve/processLifecycle.ts';
 import { type ServerOptions, startServer } from './serve/server.ts';
-import { integerOption, type ParsedArgs, reportUsageError, runCommand, UsageError } from './shared/options.ts';
-import { invocationOf } from './shared/program.ts';
+import { invocationOf } from './shared/installation.ts';
+import { integerOption, type ParsedArgs, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
 
 const HELP = `usage: ${invocationOf('serve')} [OPTIONS]
 

@@ -3,8 +3,8 @@ import { buffer } from 'node:stream/consumers';
 import { utf8Decode } from '../base/index.ts';
 import { ENGLISH, formatHint } from '../i18n/index.ts';
 import { SECOND } from '../sim/index.ts';
-import { decodeText, integerOption, quotaOption, reportUsageError, runCommand, UsageError } from './shared/options.ts';
-import { invocationOf } from './shared/program.ts';
+import { invocationOf } from './shared/installation.ts';
+import { decodeText, integerOption, quotaOption, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
 import { runRepl } from './shell/repl.ts';
 import { type CommandResult, Terminal } from './shell/terminal.ts';
 

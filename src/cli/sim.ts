@@ -1,13 +1,13 @@
 /** `etcdscope sim`: runs seeded random workloads under random faults, and checks all invariants. */
 import { SECOND, type SimTime } from '../sim/index.ts';
-import { type ParsedArgs, runCommand } from './shared/options.ts';
-import { invocationOf } from './shared/program.ts';
+import { invocationOf } from './shared/installation.ts';
+import { type ParsedArgs, runCommand } from './shared/parseArguments.ts';
 import type { Report } from './sim/checkedRun.ts';
-import { readSimConfig, SIM_OPTIONS, type SimConfig } from './sim/config.ts';
 import { describeViolation } from './sim/describeViolation.ts';
-import { runExperiment } from './sim/experiment.ts';
+import { runExperiment } from './sim/executePlan.ts';
 import { initialSizeOf, runChurn } from './sim/membershipChurn.ts';
-import { planRun } from './sim/plan.ts';
+import { readSimConfig, SIM_OPTIONS, type SimConfig } from './sim/parseSimArguments.ts';
+import { planRun } from './sim/randomPlan.ts';
 
 const HELP = `usage: ${invocationOf('sim')} [OPTIONS]
 

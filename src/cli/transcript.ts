@@ -1,9 +1,9 @@
 /** Plays a session file of etcdctl commands and faults on a fresh cluster in virtual time: `npm run transcript -- FILE`. */
 
-import { runCommand, UsageError } from './shared/options.ts';
-import { invocationOf } from './shared/program.ts';
-import { playSession } from './transcript/player.ts';
-import { readSession } from './transcript/session.ts';
+import { invocationOf } from './shared/installation.ts';
+import { runCommand, UsageError } from './shared/parseArguments.ts';
+import { readSession } from './transcript/readSessionFile.ts';
+import { playSession } from './transcript/sessionPlayer.ts';
 
 const HELP = `usage: ${invocationOf('transcript')} [--help] FILE
 

@@ -1,14 +1,14 @@
 /** The built-in lessons and scenes (lazy-loaded), and the condition language. */
 import type { SavedRun } from '../runs/index.ts';
 import heads from './compiled/heads.json';
-import type { Lesson, LessonHead, SceneHead } from './lesson.ts';
+import type { Lesson, LessonHead, SceneHead } from './types.ts';
 
-export { compileCondition, describeUnknown, type Scope, type Signature } from './conditions/check.ts';
+export { CLUSTER_FUNCTIONS, factsOf, type RunMoment } from './conditions/clusterFunctions.ts';
 export { describeActual, type Expression, holds, type Value, type Vocabulary } from './conditions/evaluate.ts';
-export { CLUSTER_FUNCTIONS, factsOf, type RunMoment } from './conditions/facts.ts';
 export { isReached } from './conditions/goal.ts';
-export type { BilingualText, Challenge, Lesson, LessonHead, Miss, SceneHead } from './lesson.ts';
+export { compileCondition, describeUnknown, type Scope, type Signature } from './conditions/typeCheck.ts';
 export type { CompiledLesson } from './load.ts';
+export type { BilingualText, Challenge, Lesson, LessonHead, Miss, SceneHead } from './types.ts';
 
 /** The lessons of the 45-minute class in order, then Figure 8. */
 export const LESSONS: readonly LessonHead[] = heads.lessons;

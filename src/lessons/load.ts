@@ -1,7 +1,7 @@
 /** Lazy-loads the compiled lessons and scenes, one chunk each. */
 import { assert } from '../base/index.ts';
 import { type Json, readRun, type SavedRun } from '../runs/index.ts';
-import type { BilingualText, Challenge, Lesson, LessonHead } from './lesson.ts';
+import type { BilingualText, Challenge, Lesson, LessonHead } from './types.ts';
 
 /** A lesson in `compiled/`, with its runs in the run file format. */
 export interface CompiledLesson extends LessonHead {

@@ -2,9 +2,9 @@
 import { MAX_MEMBERS } from '../sim/index.ts';
 import { UNLIMITED } from './faults/fields.ts';
 import { FAULT_ACTIONS } from './faults/shapes.ts';
-import { list, optional, record, required, variants } from './shape/containers.ts';
-import type { Json, ShapeError } from './shape/shape.ts';
-import { integer, pattern, text } from './shape/values.ts';
+import { list, optional, record, required, variants } from './validation/containers.ts';
+import { integer, pattern, text } from './validation/scalars.ts';
+import type { Json, ShapeError } from './validation/shape.ts';
 
 const COUNT = integer(1, UNLIMITED);
 const BYTES = optional(pattern('bytes', /^[^\u0100-\uffff]*$/));

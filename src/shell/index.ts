@@ -34,7 +34,7 @@ export function createScripts({ reportsHiddenErrors = false } = {}): Scripts {
     loaded: () => shell,
     load: async () => {
       if (shell !== undefined) return shell;
-      const { createBash } = await import('./bash.ts');
+      const { createBash } = await import('./lazyEntry.ts');
       shell ??= createBash(functions, missingValues, files, clock, reportsHiddenErrors);
       return shell;
     },

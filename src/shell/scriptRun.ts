@@ -15,17 +15,17 @@ import {
 import { commandsOf } from './commands/registry.ts';
 import { preprocessSource } from './rewrite/preprocess.ts';
 import { INTERNAL_COMMANDS, LAST_JOB, rewrite } from './rewrite/rewrite.ts';
-import { SHELL, STREAMS_VARIABLE, TRACED } from './rewrite/streams.ts';
 import { isDefinition, nameOf, sourcesIn } from './rewrite/syntaxTree.ts';
+import { SHELL, STREAMS_VARIABLE, TRACED } from './rewrite/trackRedirections.ts';
 import { rewriteErrorHandling } from './session/errorHandling.ts';
-import { type Context, type Host, isOfShell, never, variablesIn } from './session/host.ts';
 import type { Job } from './session/jobs.ts';
 import { showResult } from './session/routeOutput.ts';
+import { type Context, type Host, isOfShell, never, variablesIn } from './session/scriptHostInterface.ts';
 import type { SessionState } from './session/sessionState.ts';
 import { toBytes } from './system/binaryText.ts';
+import { largestCut } from './system/parseSize.ts';
 import { HOME } from './system/paths.ts';
-import { largestCut } from './system/sizes.ts';
-import { HOSTNAME } from './utilities/generators.ts';
+import { HOSTNAME } from './utilities/randomAndSystemInfo.ts';
 
 /** A background job: already rewritten statements of the parent script. */
 interface Part {

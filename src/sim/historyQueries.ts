@@ -13,11 +13,11 @@ import {
 } from '../engine/kv/index.ts';
 import { formatLogLine } from '../engine/raft/index.ts';
 import type { KeyValue, ServerLine } from '../engine/server/index.ts';
-import { type EndedWatch, type History, runAt, type WatchOrigin } from './history.ts';
+import { watchesOf } from './environment/client/state.ts';
 import { type Host, type HostLine, hostDigest, hostLines } from './host/index.ts';
 import { digestsInline } from './inlineDriver.ts';
+import { type EndedWatch, type History, runAt, type WatchOrigin } from './replayHistory.ts';
 import { addressOf, type SimTime } from './run/scenario.ts';
-import { watchesOf } from './world/client/state.ts';
 
 /** Limit when counting a watcher's missed changes. */
 const MAX_MISSED = 1000;

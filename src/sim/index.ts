@@ -1,17 +1,18 @@
 /** Public API of the simulation. */
-export { type Caller, type Callers, createCallers } from './callers.ts';
+
 export * from './checkers/index.ts';
+export { type Caller, type Callers, createCallers } from './consoleClients.ts';
 export {
-  copyAt,
-  createHistory,
-  debugLevelHistory,
-  type EndedWatch,
-  type History,
-  type HistoryObserver,
-  historyFrom,
-  prependHistory,
-  replayHistory,
-} from './history.ts';
+  type CallEnd,
+  type CallSpec,
+  type Client,
+  type ClientEffect,
+  type ClientEvent,
+  createClient,
+  type FailedAttempt,
+} from './environment/client/state.ts';
+export { beginCall, cancelCall, handleClientEvent } from './environment/client.ts';
+export { connectedComponents, isCut, isLinked, linkIndex, linkTable, PEER_TIMEOUT, pairIndex } from './environment/linkTable.ts';
 export * from './historyQueries.ts';
 export {
   bootHost,
@@ -57,6 +58,17 @@ export {
   type Work,
   withdrawCalls,
 } from './kernel/index.ts';
+export {
+  copyAt,
+  createHistory,
+  debugLevelHistory,
+  type EndedWatch,
+  type History,
+  type HistoryObserver,
+  historyFrom,
+  prependHistory,
+  replayHistory,
+} from './replayHistory.ts';
 export * from './run/action.ts';
 export { callText } from './run/callText.ts';
 export * from './run/initialCluster.ts';
@@ -72,14 +84,3 @@ export {
   serializeCluster,
   serializeHost,
 } from './serializeCluster.ts';
-export {
-  type CallEnd,
-  type CallSpec,
-  type Client,
-  type ClientEffect,
-  type ClientEvent,
-  createClient,
-  type FailedAttempt,
-} from './world/client/state.ts';
-export { beginCall, cancelCall, handleClientEvent } from './world/client.ts';
-export { connectedComponents, isCut, isLinked, linkIndex, linkTable, PEER_TIMEOUT, pairIndex } from './world/linkTable.ts';

@@ -4,12 +4,12 @@
  */
 import { assert, isSameData } from '../base/index.ts';
 import type { DiskRecord } from '../engine/server/index.ts';
+import type { Disk } from './environment/disk.ts';
 import type { Host } from './host/index.ts';
 import type { InlineRun } from './inlineDriver.ts';
 import { ETCD_RULES, type Kernel } from './kernel/index.ts';
 import type { JournalEntry } from './run/action.ts';
 import type { Scenario } from './run/scenario.ts';
-import type { Disk } from './world/disk.ts';
 
 export type SerializedKernel = Omit<Kernel, 'scenario' | 'rules' | 'journal'>;
 

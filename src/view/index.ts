@@ -9,8 +9,8 @@ export {
   withTimersDue,
 } from './electionTimers.ts';
 export { mainVoteRejection, toVoteRejection } from './explain/voteRejections.ts';
-export type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from './explain.ts';
-export { explain } from './explain.ts';
+export type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from './explainHeadline.ts';
+export { explain } from './explainHeadline.ts';
 export { describeAction, describeFault, undoFault } from './faults.ts';
 export { formatCallFrame } from './formatCall.ts';
 export { type Alarm, alarmAt, nextSpaceRecoveryStep, type SpaceRecoveryStep } from './frame/alarms.ts';
@@ -52,6 +52,7 @@ export {
 export { hasQuorum, initialConfig } from './frame/quorum.ts';
 export { hears, reaches, reachesQuorum, votersReached } from './frame/reachability.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
+export { createProjector, type Projector, project, projectorRevision } from './frameBuilder.ts';
 export {
   defaultStoreMember,
   entryOfRevision,
@@ -67,11 +68,9 @@ export {
   type RibbonBar,
   revisionOfEntry,
   versionAt,
-} from './keys.ts';
-export { type LeaseClock, leaseClock, type PastLease, type PastLeases } from './leases.ts';
-export { createProjector, type Projector, project, projectorRevision } from './projector.ts';
+} from './keysPanelData.ts';
+export { type LeaseClock, leaseClock, type PastLease, type PastLeases } from './leasesPanelData.ts';
 export * from './quorumStatus/index.ts';
-export { createRecording, type Increment, type Recording, record, recordedRow, rowsUpTo } from './recording.ts';
 export { appendBackfill, type Backfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
 export {
   jsonLine,
@@ -84,9 +83,10 @@ export {
   type PastLines,
   passesFilter,
   prettyField,
-} from './serverLog.ts';
+} from './serverLogPanelData.ts';
 export * from './stageSelectors.ts';
 export { createTimelineBuilder, type TimelineBuilder, updateTimeline } from './timelineBuilder.ts';
+export { createRecording, type Increment, type Recording, record, recordedRow, rowsUpTo } from './traceRecording.ts';
 export {
   cloneViewCheckpoint,
   createViewCheckpoint,
@@ -104,4 +104,4 @@ export {
   type WatchPosition,
   watchCoversKey,
   watchPosition,
-} from './watches.ts';
+} from './watchesPanelData.ts';

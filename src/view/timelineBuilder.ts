@@ -2,7 +2,7 @@
 import { type Action, type Fault, ROW_KIND, type Row } from '../sim/index.ts';
 import { describeAction, isHarmful, membersOf } from './faults.ts';
 import type { LaneSegment, Role, TermBand, Timeline, TimelineEvent } from './frame/frame.ts';
-import { type Recording, recordedRow } from './recording.ts';
+import { type Recording, recordedRow } from './traceRecording.ts';
 
 export interface TimelineBuilder {
   position: number;

@@ -6,10 +6,10 @@ import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '.
 import type { Action, ChangeNote, EntryRecord, ReleasedOutput, StoreNote } from '../sim/index.ts';
 import { makeRow, ROW_KIND, type Row, type SimTime } from '../sim/index.ts';
 import { cloneFold, createFold, type Fold } from './fold/state.ts';
-import { foldRow, settleFold } from './fold.ts';
+import { foldRow, settleFold } from './foldTrace.ts';
 import { addEntryTexts } from './frame/entryTexts.ts';
 import type { EntryText } from './frame/frame.ts';
-import { SETTLE_INTERVAL } from './projector.ts';
+import { SETTLE_INTERVAL } from './frameBuilder.ts';
 
 export interface ViewCheckpoint {
   readonly fold: Fold;

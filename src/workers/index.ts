@@ -12,10 +12,10 @@ export type {
 } from '../runs/index.ts';
 export { MAX_ANSWERS } from '../runs/index.ts';
 export type { Action, CutCause, Fault, JournalEntry, Links, Scenario, WallLine } from '../sim/index.ts';
-export type { ClientBridgeState } from './main/externalClients/clientBridge.ts';
-export { prestartBus } from './main/prestartBus.ts';
-export type { EditedAs, SnapshotReadError, SnapshotSummary } from './main/readSnapshot.ts';
-export type { Pace, Run, RunActions, RunCheckpoints, RunHistory, RunPlayback, RunState } from './main/run.ts';
+export type { ClientBridgeState } from './mainThread/externalClients/clientBridge.ts';
+export { prestartBus } from './mainThread/prestartBus.ts';
+export type { EditedAs, SnapshotReadError, SnapshotSummary } from './mainThread/readSnapshot.ts';
+export type { Pace, Run, RunActions, RunCheckpoints, RunHistory, RunPlayback, RunState } from './mainThread/runInterface.ts';
 export { openPlannedRun, openRestoredRun, openRun, openSavedRun, type RunPlan } from './openRun.ts';
 export { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
 export type { Checkpoint } from './shared/checkpoint.ts';
@@ -23,13 +23,13 @@ export { ENGINE_ID } from './shared/engineId.ts';
 export { DEFAULT_RUN, type ExampleCalls, plannedEntries, type RunAnnotations } from './shared/runSetup.ts';
 
 /** Lazy-loads the reader for files written by `snapshot save`. */
-export const loadSnapshotReader = () => import('./main/readSnapshot.ts');
+export const loadSnapshotReader = () => import('./mainThread/readSnapshot.ts');
 
 /** Lazy-loads the run format, for files and links. */
 export const loadRunFormat = () => import('../runs/index.ts');
 
 /** Lazy-loads the connection to the local server that served the page, if there is one. */
-export const loadLocalServer = () => import('./main/localServer.ts');
+export const loadLocalServer = () => import('./mainThread/localServer.ts');
 
 /** Lazy-loads the bridge that connects external clients to a run. */
-export const loadExternalClients = () => import('./main/externalClients/clientBridge.ts');
+export const loadExternalClients = () => import('./mainThread/externalClients/clientBridge.ts');

@@ -1,9 +1,9 @@
 /** Reading a lesson file: texts survive YAML, and mistakes are rejected with their line before anything plays. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { COMMAND_FUNCTIONS } from '../../src/cli/lesson/commands.ts';
-import { readSource } from '../../src/cli/lesson/source.ts';
-import { decodeText, UsageError } from '../../src/cli/shared/options.ts';
+import { COMMAND_FUNCTIONS } from '../../src/cli/lesson/commandRunner.ts';
+import { readSource } from '../../src/cli/lesson/readLessonFile.ts';
+import { decodeText, UsageError } from '../../src/cli/shared/parseArguments.ts';
 import { CLUSTER_FUNCTIONS } from '../../src/lessons/index.ts';
 
 /** The first step is on line 3. */

@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { readText } from '../../src/base/index.ts';
-import { checkDataFile, rewriteDataFile } from '../../src/cli/conformance/files.ts';
-import { UsageError } from '../../src/cli/shared/options.ts';
-import { readSession } from '../../src/cli/transcript/session.ts';
+import { checkDataFile, rewriteDataFile } from '../../src/cli/conformance/runTestFiles.ts';
+import { UsageError } from '../../src/cli/shared/parseArguments.ts';
+import { readSession } from '../../src/cli/transcript/readSessionFile.ts';
 import { runCli } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'saved-'));

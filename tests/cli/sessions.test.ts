@@ -6,8 +6,8 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { playSession } from '../../src/cli/transcript/player.ts';
-import { readSession } from '../../src/cli/transcript/session.ts';
+import { readSession } from '../../src/cli/transcript/readSessionFile.ts';
+import { playSession } from '../../src/cli/transcript/sessionPlayer.ts';
 
 interface Played {
   readonly head: unknown;

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
-import { UsageError } from '../../src/cli/shared/options.ts';
-import { playSession } from '../../src/cli/transcript/player.ts';
-import { readSession } from '../../src/cli/transcript/session.ts';
+import { UsageError } from '../../src/cli/shared/parseArguments.ts';
+import { readSession } from '../../src/cli/transcript/readSessionFile.ts';
+import { playSession } from '../../src/cli/transcript/sessionPlayer.ts';
 import { runCli } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'transcript-'));

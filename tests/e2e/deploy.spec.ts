@@ -1,6 +1,6 @@
 // The build as a static site: it works at the root and under a sub-path, with its Content-Security-Policy, and contacts no other host.
 import { expect, test } from '@playwright/test';
-import { serve } from '../../src/cli/page/serve.ts';
+import { serve } from '../../src/cli/page/staticServer.ts';
 
 for (const base of ['/', '/courses/distributed systems/etcd/'.replaceAll(' ', '%20')]) {
   test(`the page starts at ${base}`, async ({ page }) => {

@@ -2,8 +2,8 @@
 // tests' gRPC client uses the addresses that the page shows.
 import { expect, type Page, test } from '@playwright/test';
 import { TAB } from '../../src/channel/index.ts';
-import { type Server, serve } from '../../src/cli/page/serve.ts';
-import { tabPorts } from '../../src/cli/serve/tab.ts';
+import { type Server, serve } from '../../src/cli/page/staticServer.ts';
+import { tabPorts } from '../../src/cli/serve/tabClusterPorts.ts';
 import { dial, type GrpcClient } from '../cli/serve/grpcClient.ts';
 import { inPage, openUnseeded } from './helpers.ts';
 

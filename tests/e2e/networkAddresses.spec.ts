@@ -1,7 +1,7 @@
 // A classroom on plain http: links made in the teacher's own tab carry an address that other machines can reach.
 import { expect, test } from '@playwright/test';
 import { networkAddresses } from '../../src/cli/page/networkAddresses.ts';
-import { serve } from '../../src/cli/page/serve.ts';
+import { serve } from '../../src/cli/page/staticServer.ts';
 import { openUnseeded } from './helpers.ts';
 
 test('a server on all interfaces lists its network URLs, and one on loopback lists none', async ({ request }) => {

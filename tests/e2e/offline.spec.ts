@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { serve } from '../../src/cli/page/serve.ts';
+import { serve } from '../../src/cli/page/staticServer.ts';
 import { ready } from './helpers.ts';
 
 test.use({ serviceWorkers: 'allow' });

@@ -6,10 +6,17 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { compiledFiles, compiledPath, compileLesson, compileScene, LESSON_IDS, SCENE_IDS } from '../../src/cli/lesson/builtIn.ts';
 import { rehearse } from '../../src/cli/lesson/compile.ts';
+import {
+  compiledFiles,
+  compiledPath,
+  compileLesson,
+  compileScene,
+  LESSON_IDS,
+  SCENE_IDS,
+} from '../../src/cli/lesson/compileBuiltIn.ts';
+import type { SceneSource } from '../../src/cli/lesson/readLessonFile.ts';
 import type { ReportEntry } from '../../src/cli/lesson/report.ts';
-import type { SceneSource } from '../../src/cli/lesson/source.ts';
 import { LESSONS, loadLesson, loadScene, SCENES } from '../../src/lessons/index.ts';
 import { hashResponses, type ResponseHashes, resultDigest, type SavedRun } from '../../src/runs/index.ts';
 import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun, MILLISECOND } from '../../src/sim/index.ts';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright';
 import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
-import { serve } from '../../src/cli/page/serve.ts';
+import { serve } from '../../src/cli/page/staticServer.ts';
 import { readPrograms, runLine, writePrograms } from './programs.ts';
 
 const [checkout, release] = process.argv.slice(2);

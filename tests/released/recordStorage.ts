@@ -12,7 +12,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { CHROMIUM_ARGS, obtainChromium } from '../../scripts/test/findChromium.ts';
-import { serve } from '../../src/cli/page/serve.ts';
+import { serve } from '../../src/cli/page/staticServer.ts';
 import { advanceBy, inPage, pause, prompt, runLine, SECOND, setInitialSettings } from '../e2e/helpers.ts';
 
 const checkout = process.argv[2] ?? '';

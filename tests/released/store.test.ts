@@ -5,7 +5,7 @@ import type { UnaryRequest } from '../../src/engine/server/index.ts';
 import { SECOND } from '../../src/sim/index.ts';
 import { createSettings } from '../../src/ui/core/stores/settings.ts';
 import { WEB_STORAGE } from '../../src/ui/persistence/storage.ts';
-import { readSnapshot } from '../../src/workers/main/readSnapshot.ts';
+import { readSnapshot } from '../../src/workers/mainThread/readSnapshot.ts';
 import { ask, createLedCluster, endOf, pass } from '../sim/support.ts';
 import { stubWebStorage } from '../ui/persistence/stubWebStorage.ts';
 

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { below, createPrng, fail, type Prng, type Result } from '../../src/base/index.ts';
 import { compress, decompress } from '../../src/runs/compression/arithmeticCoder.ts';
-import { primedModel } from '../../src/runs/compression/sample.ts';
+import { primedModel } from '../../src/runs/compression/primingText.ts';
 import { decodeRunLink, encodeRunLink, type ReadRun, type RunReadError, readRunFile, writeRunFile } from '../../src/runs/index.ts';
 import { assertScenario, createInlineRun } from '../../src/sim/index.ts';
 import { longDemo, preparedState } from './lectures.ts';

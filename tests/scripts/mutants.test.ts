@@ -1,9 +1,9 @@
 /** `npm run mutate` is too slow for CI, so this test notices a change to the engine that invalidates a mutant. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { DETECTED } from '../../scripts/mutate/detected.ts';
 import { applyEdit } from '../../scripts/mutate/mutant.ts';
-import { UNDETECTED } from '../../scripts/mutate/undetected.ts';
+import { DETECTED } from '../../scripts/mutate/mutantsCaughtUpstream.ts';
+import { UNDETECTED } from '../../scripts/mutate/mutantsMissedUpstream.ts';
 
 test('every mutant applies to the source', () => {
   for (const { id, edits } of [...DETECTED, ...UNDETECTED]) {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { completeLine, historyOf } from '../../src/cli/shell/repl.ts';
 import { decodeNewlines, withMultilineInput } from '../../src/console/index.ts';
-import { mayBeIncomplete, unclosedQuoteIn } from '../../src/console/parse/continuation.ts';
+import { mayBeIncomplete, unclosedQuoteIn } from '../../src/console/parse/detectContinuation.ts';
 import { SECOND } from '../../src/sim/index.ts';
 import { openPrompt } from './support.ts';
 

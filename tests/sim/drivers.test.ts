@@ -5,7 +5,7 @@
  * @module-tag long
  */
 import { describe, expect, test } from 'vitest';
-import { type FaultKind, planRun } from '../../src/cli/sim/plan.ts';
+import { type FaultKind, planRun } from '../../src/cli/sim/randomPlan.ts';
 import { etcdRules } from '../../src/engine/raft/index.ts';
 import { etcdServerRules } from '../../src/engine/server/index.ts';
 import {

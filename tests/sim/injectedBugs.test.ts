@@ -5,8 +5,8 @@
  * @module-tag long
  */
 import { expect, test } from 'vitest';
-import { runExperiment } from '../../src/cli/sim/experiment.ts';
-import { planRun } from '../../src/cli/sim/plan.ts';
+import { runExperiment } from '../../src/cli/sim/executePlan.ts';
+import { planRun } from '../../src/cli/sim/randomPlan.ts';
 import { etcdRules, type RaftRules } from '../../src/engine/raft/index.ts';
 import { etcdServerRules, type ServerRules } from '../../src/engine/server/index.ts';
 import { type CheckedInvariant, type KernelRules, SECOND } from '../../src/sim/index.ts';

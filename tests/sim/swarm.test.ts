@@ -9,8 +9,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Counts, Report } from '../../src/cli/sim/checkedRun.ts';
 import { describeViolation } from '../../src/cli/sim/describeViolation.ts';
-import { runExperiment } from '../../src/cli/sim/experiment.ts';
-import { type FaultKind, type PlanOptions, planRun } from '../../src/cli/sim/plan.ts';
+import { runExperiment } from '../../src/cli/sim/executePlan.ts';
+import { type FaultKind, type PlanOptions, planRun } from '../../src/cli/sim/randomPlan.ts';
 import { SECOND } from '../../src/sim/index.ts';
 
 const SEEDS = 70;

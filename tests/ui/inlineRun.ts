@@ -19,7 +19,7 @@ import {
 } from '../../src/sim/index.ts';
 import { startHistorian } from '../../src/workers/historian/historian.ts';
 import type { Run } from '../../src/workers/index.ts';
-import { openPageRun } from '../../src/workers/main/pageRun.ts';
+import { openPageRun } from '../../src/workers/mainThread/runImplementation.ts';
 import type { Batch } from '../../src/workers/shared/protocol.ts';
 
 type Script = readonly (readonly [seconds: number, action: Action])[];

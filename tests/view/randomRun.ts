@@ -3,7 +3,7 @@
  * election timeouts and continuous calls. The frame and the real members are always of the same instant.
  */
 import { below, chance, createPrng, type Prng, pick, ZERO_ID } from '../../src/base/index.ts';
-import { drawLinks, drawPartition, healAll } from '../../src/cli/sim/plan.ts';
+import { drawLinks, drawPartition, healAll } from '../../src/cli/sim/randomPlan.ts';
 import { rangeRequest } from '../../src/console/program/defaultRequests.ts';
 import {
   type Action,

@@ -7,7 +7,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pack, unpack } from '../../src/base/index.ts';
-import { FAULT_KINDS, planRun } from '../../src/cli/sim/plan.ts';
+import { FAULT_KINDS, planRun } from '../../src/cli/sim/randomPlan.ts';
 import { advanceInline, createInlineRun, packRows, SECOND } from '../../src/sim/index.ts';
 import {
   appendBackfill,

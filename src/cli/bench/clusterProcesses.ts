@@ -6,7 +6,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { isInstalled } from '../shared/program.ts';
+import { isInstalled } from '../shared/installation.ts';
 
 const MEMBERS = 3;
 

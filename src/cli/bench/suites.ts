@@ -1,9 +1,9 @@
 /** The table of benchmark suites. */
-import { isInstalled } from '../shared/program.ts';
-import { measureBuilt } from './built.ts';
+import { isInstalled } from '../shared/installation.ts';
 import type { Figure } from './figure.ts';
-import { measurePage } from './page.ts';
-import { measureServe, measureServeMemory } from './serve.ts';
+import { measureBuilt } from './runBundled.ts';
+import { measureServe, measureServeMemory } from './serveSuite.ts';
+import { measurePage } from './uiSuite.ts';
 
 export interface Suite {
   readonly name: string;

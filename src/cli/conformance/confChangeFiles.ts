@@ -12,8 +12,8 @@ import {
   leaveJoint,
   type Membership,
 } from '../../engine/raft/index.ts';
-import { CommandArguments, type Directive } from './directives.ts';
-import { parseOperations } from './operations.ts';
+import { CommandArguments, type Directive } from './dataDrivenFormat.ts';
+import { parseOperations } from './parseConfChange.ts';
 
 /** Creates the state for one file. @returns a function that runs each command and returns its output */
 export function createConfChangePlayer(): (directive: Directive) => string {

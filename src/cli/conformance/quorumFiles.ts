@@ -1,7 +1,7 @@
 /** Runs quorum files (etcd-io/raft:quorum/datadriven_test.go): prints the engine's result, and any cross-check that disagrees. */
 import { byNumber, byText, formatDecimal, formatHex, type Id64, toId64 } from '../../base/index.ts';
 import { etcdRules, jointVoteResult, quorumIndex, type VoteResult, voteResult } from '../../engine/raft/index.ts';
-import { CommandArguments, type Directive } from './directives.ts';
+import { CommandArguments, type Directive } from './dataDrivenFormat.ts';
 
 /** Runs one command; commands are independent of each other. */
 export function answerQuorumCommand(directive: Directive): string {

@@ -6,10 +6,10 @@ import { hashResponses, type Mark, type ResponseHashes, resultDigest, type Saved
 import { advanceInline, createInlineRun, MILLISECOND, SECOND, type SimTime, traceDigest } from '../../sim/index.ts';
 import { explain } from '../../view/index.ts';
 import { describeViolation } from '../sim/describeViolation.ts';
+import { type ChallengeSource, type LessonSource, runTitle, type SceneSource } from './readLessonFile.ts';
+import type { Condition, Step } from './readSteps.ts';
 import type { ReportEntry } from './report.ts';
 import { ScenePlayer } from './scenePlayer.ts';
-import { type ChallengeSource, type LessonSource, runTitle, type SceneSource } from './source.ts';
-import type { Condition, Step } from './steps.ts';
 
 export interface Compiled {
   readonly scenes: readonly SavedRun[];

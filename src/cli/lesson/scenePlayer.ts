@@ -27,9 +27,9 @@ import {
   type Violation,
 } from '../../sim/index.ts';
 import { createProjector, createRecording, type Projector, project, record } from '../../view/index.ts';
-import { type ActionLine, actionsOf, type CommandLine, type LessonFault, membersIn } from './actions.ts';
-import { CommandRunner } from './commands.ts';
-import type { Condition } from './steps.ts';
+import { CommandRunner } from './commandRunner.ts';
+import { type ActionLine, actionsOf, type CommandLine, type LessonFault, membersIn } from './parseDoLines.ts';
+import type { Condition } from './readSteps.ts';
 
 const NAMES = Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`);
 /** Enough for several round trips. */

@@ -1,7 +1,7 @@
 /** Reads and validates the TLS files before connecting, because OpenSSL's later errors would not name the file or the flag. */
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { UsageError } from '../shared/options.ts';
+import { UsageError } from '../shared/parseArguments.ts';
 import type { TlsConfig } from './grpcConnection.ts';
 
 type Files = Pick<TlsConfig, 'ca' | 'cert' | 'key'>;

@@ -2,7 +2,7 @@
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { type Bytes, utf8Encode } from '../../base/index.ts';
-import { type ParsedArgs, UsageError } from '../shared/options.ts';
+import { type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
 import { readCertificates } from './certificates.ts';
 import type { TlsConfig } from './grpcConnection.ts';
 

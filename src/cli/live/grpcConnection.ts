@@ -4,7 +4,7 @@ import { connect as connectTcp, isIP, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { type Bytes, utf8Encode } from '../../base/index.ts';
 import type { GrpcRequest, GrpcStatus } from '../../console/index.ts';
-import { encodeFrame, readFrames } from '../serve/frames.ts';
+import { encodeFrame, readFrames } from '../serve/grpcFraming.ts';
 
 export interface TlsConfig {
   /** PEM; omitted: Node's default trusted CAs. */

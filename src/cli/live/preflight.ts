@@ -3,8 +3,8 @@ import { utf8Decode } from '../../base/index.ts';
 import { type ConsoleTarget, describeApiError, rangeRequest } from '../../console/index.ts';
 import type { CallOutcome, UnaryRequest } from '../../engine/server/index.ts';
 import { SECOND } from '../../sim/index.ts';
-import { UsageError } from '../shared/options.ts';
-import type { RealCluster } from './cluster.ts';
+import { UsageError } from '../shared/parseArguments.ts';
+import type { RealCluster } from './clusterProxy.ts';
 import { explainConnectError } from './connectErrors.ts';
 import type { ConnectionConfig } from './connectionConfig.ts';
 

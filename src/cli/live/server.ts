@@ -1,8 +1,8 @@
 /** Assembles `etcdscope live`: connects to the cluster, and serves the page with a channel to it. */
 import { utf8Decode } from '../../base/index.ts';
 import { type Channel, serveTarget } from '../../channel/index.ts';
-import { type ServeOptions, serve } from '../page/serve.ts';
-import { openCluster, type RealCluster } from './cluster.ts';
+import { type ServeOptions, serve } from '../page/staticServer.ts';
+import { openCluster, type RealCluster } from './clusterProxy.ts';
 import type { ConnectionConfig } from './connectionConfig.ts';
 import { preflight } from './preflight.ts';
 

@@ -1,11 +1,11 @@
 /**
  * Lets `serve` start with a command line that was written for etcd 3.6 (etcd-io/etcd:server/etcdmain/help.go). Each of etcd's flags is applied
- * (`flags.ts`), translated to a flag of ours, reported as having no effect, or refused with what to use instead.
+ * (`memberFlags.ts`), translated to a flag of ours, reported as having no effect, or refused with what to use instead.
  */
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { type KnownOptions, type ParsedArgs, UsageError } from '../shared/options.ts';
-import { BOOLEAN_FLAGS, FLAGS } from './flags.ts';
+import { type KnownOptions, type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
+import { BOOLEAN_FLAGS, FLAGS } from './memberFlags.ts';
 
 const names = (list: string): readonly string[] => list.split(/\s+/);
 

@@ -5,7 +5,7 @@
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { FileError } from './files.ts';
+import { FileError } from './outputFiles.ts';
 
 /** A process's start time in any unit, which tells it from a later process with the same id. undefined: there is no such process. */
 type StartTime = (pid: number) => string | undefined;

@@ -15,9 +15,9 @@ import {
   SECOND,
   TICK,
 } from '../../sim/index.ts';
-import { UsageError } from '../shared/options.ts';
-import type { ClusterSettings } from './flags.ts';
-import { exceedsRunFile } from './runFile.ts';
+import { UsageError } from '../shared/parseArguments.ts';
+import { exceedsRunFile } from './encodeRunFile.ts';
+import type { ClusterSettings } from './memberFlags.ts';
 
 /** Virtual time before the ports open: a leader is elected, and members have been connected long enough to allow reconfiguration. */
 const HEAD_START = 10 * SECOND;

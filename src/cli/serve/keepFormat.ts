@@ -8,7 +8,7 @@ import type { StoredVersion } from '../../engine/kv/index.ts';
 import { type Entry, type EntryType, makeEntry, type Snapshot } from '../../engine/raft/index.ts';
 import type { ServerOptions, StateSnapshot } from '../../engine/server/index.ts';
 import { freshScenario } from '../../sim/index.ts';
-import type { CommittedLog, SnapshotRecord } from './replay.ts';
+import type { CommittedLog, SnapshotRecord } from './rebuildStore.ts';
 
 /** The header is overwritten in place, so its line count has a fixed width. */
 const COUNT_DIGITS = 12;

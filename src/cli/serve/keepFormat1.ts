@@ -6,7 +6,7 @@ import { decodeConfChange, type Entry, makeEntry } from '../../engine/raft/index
 import { type DiskRecord, decodeClusterCommand, decodeCommand, findInvalidPath } from '../../engine/server/index.ts';
 import { assertScenario, initialDiskRecords, type Scenario } from '../../sim/index.ts';
 import type { KeepParser } from './keepFormat.ts';
-import type { SnapshotRecord } from './replay.ts';
+import type { SnapshotRecord } from './rebuildStore.ts';
 
 /** Throws if the header is damaged. */
 export function createVersion1Parser(header: string): KeepParser {

@@ -1,10 +1,10 @@
 /** Reads a keep file of any version as a stream of lines, and distinguishes an interrupted append from damage. Read-only. */
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { findInvalidPath, type StateSnapshot } from '../../engine/server/index.ts';
-import { attempt, FileError, messageOf } from './files.ts';
 import { createParser, type KeepParser } from './keepFormat.ts';
 import { createVersion1Parser } from './keepFormat1.ts';
-import { replay } from './replay.ts';
+import { attempt, FileError, messageOf } from './outputFiles.ts';
+import { replay } from './rebuildStore.ts';
 
 const CHUNK_BYTES = 64 * 1024;
 const NEWLINE = 0x0a;

@@ -7,8 +7,8 @@ import { assert } from '../../base/index.ts';
 import { confStateOf, type Entry, raftEntryAt, raftTermAt } from '../../engine/raft/index.ts';
 import { captureState, type Member } from '../../engine/server/index.ts';
 import type { InlineRun } from '../../sim/index.ts';
-import { attempt, FileError, followLinks, messageOf, replaceFile } from './files.ts';
 import { encodeHeader, encodeLine, entryRecord, type KeepRecord, snapshotRecords, snapshotSize } from './keepFormat.ts';
+import { attempt, FileError, followLinks, messageOf, replaceFile } from './outputFiles.ts';
 
 /** Entries after the snapshot, at most: bounds the replay at startup. */
 const MAX_ENTRIES = 50_000;

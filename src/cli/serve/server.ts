@@ -1,19 +1,19 @@
 /** Assembles a served cluster: member ports, the control port, the keep file and the recording of the run. */
 import type { ServerOptions as MemberOptions, StateSnapshot } from '../../engine/server/index.ts';
 import { type InlineRun, MAX_MEMBERS, SECOND } from '../../sim/index.ts';
-import { UsageError } from '../shared/options.ts';
-import { type LiveCluster, startCluster } from './cluster.ts';
+import { UsageError } from '../shared/parseArguments.ts';
 import { controlContextOf } from './controlContext.ts';
 import { parseControlLine } from './controlLines.ts';
 import { type ControlResponse, openControl } from './controlPort.ts';
+import { encodeRun, exceedsRunFile } from './encodeRunFile.ts';
 import { acquireFileLock } from './fileLock.ts';
-import { checkWritable, FileError, followLinks, isRegularOrMissing, messageOf } from './files.ts';
 import { createServedRun, readRun, replayRun, type ServedRunOptions } from './initialRun.ts';
 import { readKeepFile } from './keepReader.ts';
 import { createKeepWriter, type KeepWriter, newestMember } from './keepWriter.ts';
-import { endpointAt, openPorts, portsFrom } from './ports.ts';
-import { createRecorder, type Recorder } from './recorder.ts';
-import { encodeRun, exceedsRunFile } from './runFile.ts';
+import { endpointAt, openPorts, portsFrom } from './memberPortManager.ts';
+import { checkWritable, FileError, followLinks, isRegularOrMissing, messageOf } from './outputFiles.ts';
+import { type LiveCluster, startCluster } from './realTimeCluster.ts';
+import { createRecorder, type Recorder } from './runRecorder.ts';
 
 export interface ServerOptions {
   readonly members: number;

@@ -25,7 +25,7 @@ import {
   traceDigest,
   type Violation,
 } from '../../sim/index.ts';
-import { readOf } from './plan.ts';
+import { readOf } from './randomPlan.ts';
 
 /** Activity counts, which show that the run exercised something. */
 export interface Counts {

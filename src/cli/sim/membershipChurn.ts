@@ -23,7 +23,7 @@ import {
   type SimTime,
 } from '../../sim/index.ts';
 import { advanceAndCheck, type CheckedRun, conclude, observe, type Report } from './checkedRun.ts';
-import { drawLinks, drawPartition, drawRequest, healAll, restoreAll } from './plan.ts';
+import { drawLinks, drawPartition, drawRequest, healAll, restoreAll } from './randomPlan.ts';
 
 export interface ChurnOptions {
   readonly seed: number;

@@ -4,8 +4,8 @@ import type { AuthRequest, AuthResponse, Permission } from '../../engine/server/
 import { ROLE_PERMISSION, USER_ADD, USER_GET, USER_PASSWD } from '../parse/commandTable.ts';
 import { boolFlag, textFlag } from '../parse/flags.ts';
 import { describeRole } from '../print/print.ts';
+import { callWithin, type ExitCode, print, type ResponseTo, readLine, type Steps } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
-import { callWithin, type ExitCode, print, type ResponseTo, readLine, type Steps } from '../program/program.ts';
 import {
   askPassword,
   type CommandContext,
@@ -16,7 +16,7 @@ import {
   exitForError,
   exitWithUsage,
   openClient,
-} from './context.ts';
+} from './commandHelpers.ts';
 
 /** `auth enable`: creates and grants the root role if it is missing. */
 export function* authEnable(context: CommandContext): Steps<ExitCode> {

@@ -7,7 +7,6 @@ import { boolFlag, textFlag } from '../parse/flags.ts';
 import { goQuote } from '../parse/goText.ts';
 import { renderBar } from '../print/progressBar.ts';
 import { defaultPut, rangeRequest } from '../program/defaultRequests.ts';
-import { keyRange } from '../program/keyRange.ts';
 import {
   type Connection,
   call,
@@ -20,7 +19,8 @@ import {
   print,
   printError,
   type Steps,
-} from '../program/program.ts';
+} from '../program/effects.ts';
+import { keyRange } from '../program/keyRange.ts';
 import {
   type Client,
   type CommandContext,
@@ -30,7 +30,7 @@ import {
   exitWithError,
   exitWithUsage,
   openClient,
-} from './context.ts';
+} from './commandHelpers.ts';
 
 const SECOND = 1_000_000;
 const LOAD_NAMES: Readonly<Record<string, 's' | 'm' | 'l' | 'xl'>> = {

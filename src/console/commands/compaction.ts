@@ -3,8 +3,8 @@
 import { COMPACTION } from '../parse/commandTable.ts';
 import { boolFlag } from '../parse/flags.ts';
 import { goQuote, parseGoInt } from '../parse/goText.ts';
-import { type ExitCode, print, type Steps } from '../program/program.ts';
-import { type CommandContext, callOrExit, commandTimeout, EXIT, exitWithUsage, openClient } from './context.ts';
+import { type ExitCode, print, type Steps } from '../program/effects.ts';
+import { type CommandContext, callOrExit, commandTimeout, EXIT, exitWithUsage, openClient } from './commandHelpers.ts';
 
 /** `compaction [--physical] REVISION`. The output is the same for every writer. */
 export function* compaction(context: CommandContext): Steps<ExitCode> {

@@ -1,7 +1,7 @@
 /** Emulates curl 7.88 for HTTP requests to members' client ports, with curl's messages and exit codes. */
 import { type Bytes, utf8Decode } from '../../base/index.ts';
-import { headerOf } from '../gateway/http.ts';
-import { type ExitCode, emitHint, now, type Program, print, printError, readInput, type Steps } from '../program/program.ts';
+import { headerOf } from '../gateway/httpTypes.ts';
+import { type ExitCode, emitHint, now, type Program, print, printError, readInput, type Steps } from '../program/effects.ts';
 import { exchange, type Transfer } from './curl/exchange.ts';
 import { type CurlOptions, help, parseCurlOptions } from './curl/options.ts';
 import { writeOut } from './curl/output.ts';

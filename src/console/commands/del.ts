@@ -4,9 +4,9 @@ import type { DeleteRangeRequest } from '../../engine/server/api/index.ts';
 import { DEL } from '../parse/commandTable.ts';
 import { boolFlag } from '../parse/flags.ts';
 import { goQuote } from '../parse/goText.ts';
+import { type ExitCode, printError, type Steps } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
-import { type ExitCode, printError, type Steps } from '../program/program.ts';
-import { type CommandContext, callOrExit, commandTimeout, display, exitWithUsage, openClient } from './context.ts';
+import { type CommandContext, callOrExit, commandTimeout, display, exitWithUsage, openClient } from './commandHelpers.ts';
 
 /** The delay (µs) during which the user can cancel a range deletion. */
 const RANGE_PAUSE = 2_000_000;

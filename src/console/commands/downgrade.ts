@@ -1,8 +1,8 @@
 /** The `downgrade` commands. */
 import { utf8Decode, utf8Encode } from '../../base/index.ts';
 import type { DowngradeRequest } from '../../engine/server/api/index.ts';
-import type { ExitCode, Steps } from '../program/program.ts';
-import { type CommandContext, callOrExit, commandTimeout, display, exitWithUsage, openClient } from './context.ts';
+import type { ExitCode, Steps } from '../program/effects.ts';
+import { type CommandContext, callOrExit, commandTimeout, display, exitWithUsage, openClient } from './commandHelpers.ts';
 
 /** `downgrade validate TARGET_VERSION`. */
 export function downgradeValidate(context: CommandContext): Steps<ExitCode> {

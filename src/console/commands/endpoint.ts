@@ -7,7 +7,7 @@ import { boolFlag, type FlagSpec, intFlag } from '../parse/flags.ts';
 import { printEndpoints, printHealth } from '../print/print.ts';
 import type { EndpointHealth, EndpointResponse } from '../print/printable.ts';
 import { rangeRequest } from '../program/defaultRequests.ts';
-import { callWithin, type ExitCode, now, print, printError, runConcurrently, type Steps } from '../program/program.ts';
+import { callWithin, type ExitCode, now, print, printError, runConcurrently, type Steps } from '../program/effects.ts';
 import {
   type Client,
   type CommandContext,
@@ -19,7 +19,7 @@ import {
   exitWithError,
   logIn,
   openClient,
-} from './context.ts';
+} from './commandHelpers.ts';
 
 /** `endpoint health`: checks all endpoints concurrently, each with a linearizable read and an alarm query. */
 export function* endpointHealth(context: CommandContext): Steps<ExitCode> {

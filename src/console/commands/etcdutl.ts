@@ -5,8 +5,8 @@ import { bool, boolFlag, type ParsedFlags, parseFlags, text, textFlag, uint } fr
 import { goQuote } from '../parse/goText.ts';
 import { API_VERSION, ETCDCTL_VERSION } from '../parse/help.ts';
 import { renderTable } from '../print/printTable.ts';
-import { type ExitCode, emitHint, type OpenedSnapshot, type Program, print, printError, type Steps } from '../program/program.ts';
-import { type CommandOptions, EXIT, exitWithError, timestamp } from './context.ts';
+import { type ExitCode, emitHint, type OpenedSnapshot, type Program, print, printError, type Steps } from '../program/effects.ts';
+import { type CommandOptions, EXIT, exitWithError, timestamp } from './commandHelpers.ts';
 
 const WRITE_OUT = text('write-out', 'simple', 'w');
 const FLAGS = {

@@ -4,8 +4,8 @@ import type { RangeRequest, SortOrder, SortTarget } from '../../engine/server/ap
 import { GET } from '../parse/commandTable.ts';
 import { bigFlag, boolFlag, intFlag, textFlag } from '../parse/flags.ts';
 import { goQuote } from '../parse/goText.ts';
+import { type ExitCode, emitHint, type Steps } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
-import { type ExitCode, emitHint, type Steps } from '../program/program.ts';
 import {
   type CommandContext,
   callOrExit,
@@ -15,7 +15,7 @@ import {
   exitWithError,
   exitWithUsage,
   openClient,
-} from './context.ts';
+} from './commandHelpers.ts';
 import { hintForEmptyResult } from './emptyResultHint.ts';
 
 const ORDERS: Readonly<Record<string, SortOrder>> = { '': 'none', ASCEND: 'ascend', DESCEND: 'descend' };

@@ -5,8 +5,8 @@ import type { LeaseTimeToLiveResponse, ResponseHeader, UnaryRequest } from '../.
 import { GLOBAL, LEASE_KEEP_ALIVE, LEASE_TIMETOLIVE } from '../parse/commandTable.ts';
 import { boolFlag, durationFlag } from '../parse/flags.ts';
 import { goQuote, parseGoInt, signedHex } from '../parse/goText.ts';
-import { createLeaseKeeper, nextKeeperEvent } from '../program/leaseKeeper.ts';
-import { callWithin, type ExitCode, now, print, type Steps } from '../program/program.ts';
+import { callWithin, type ExitCode, now, print, type Steps } from '../program/effects.ts';
+import { createLeaseKeeper, nextKeeperEvent } from '../program/leaseKeepAlive.ts';
 import {
   type Client,
   type CommandContext,
@@ -17,7 +17,7 @@ import {
   exitWithError,
   exitWithUsage,
   openClient,
-} from './context.ts';
+} from './commandHelpers.ts';
 
 /** `lease grant TTL`. */
 export function* leaseGrant(context: CommandContext): Steps<ExitCode> {

@@ -10,16 +10,6 @@ import type { KeyValue, RangeRequest, RangeResponse, ResponseHeader, TxnRequest 
 import { ELECT, GLOBAL, LOCK } from '../parse/commandTable.ts';
 import { boolFlag, durationFlag, intFlag } from '../parse/flags.ts';
 import { defaultDelete, defaultPut, defaultWatch, rangeRequest } from '../program/defaultRequests.ts';
-import { keyRange } from '../program/keyRange.ts';
-import {
-  callWithKeepAlive,
-  createLeaseKeeper,
-  type LeaseKeeper,
-  nextKeeperEvent,
-  nextStreamEvent,
-  openKeeperStream,
-  runChildProgram,
-} from '../program/leaseKeeper.ts';
 import {
   call,
   type ExitCode,
@@ -29,7 +19,18 @@ import {
   type Program,
   printError,
   type Steps,
-} from '../program/program.ts';
+} from '../program/effects.ts';
+import { keyRange } from '../program/keyRange.ts';
+import {
+  callWithKeepAlive,
+  createLeaseKeeper,
+  type LeaseKeeper,
+  nextKeeperEvent,
+  nextStreamEvent,
+  openKeeperStream,
+  runChildProgram,
+} from '../program/leaseKeepAlive.ts';
+import { execute } from './builtInPrograms.ts';
 import {
   type Client,
   type CommandContext,
@@ -40,8 +41,7 @@ import {
   exitWithUsage,
   openClient,
   timestamp,
-} from './context.ts';
-import { execute } from './exec.ts';
+} from './commandHelpers.ts';
 
 /** The TTL of an election's lease, in seconds. */
 const ELECT_TTL = 60;

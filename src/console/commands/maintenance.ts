@@ -6,8 +6,8 @@ import { DEFRAG, GLOBAL } from '../parse/commandTable.ts';
 import { durationFlag } from '../parse/flags.ts';
 import { formatGoDuration, goQuote, parseGoUint } from '../parse/goText.ts';
 import { quoteWord } from '../parse/tokenize.ts';
-import { wireError } from '../program/clientLog.ts';
-import { callWithin, type ExitCode, emitHint, now, print, printError, type Steps } from '../program/program.ts';
+import { wireError } from '../program/clientRetryWarnings.ts';
+import { callWithin, type ExitCode, emitHint, now, print, printError, type Steps } from '../program/effects.ts';
 import {
   type CommandContext,
   callOrExit,
@@ -23,7 +23,7 @@ import {
   logInOrExit,
   openClient,
   timestamp,
-} from './context.ts';
+} from './commandHelpers.ts';
 import { endpointsOf } from './endpoint.ts';
 import { panic } from './txn.ts';
 

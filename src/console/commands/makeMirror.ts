@@ -10,7 +10,6 @@ import type { TxnOperation, UnaryRequest, WatchResponse } from '../../engine/ser
 import { MAKE_MIRROR } from '../parse/commandTable.ts';
 import { boolFlag, intFlag, textFlag } from '../parse/flags.ts';
 import { defaultDelete, defaultPut, defaultWatch, rangeRequest } from '../program/defaultRequests.ts';
-import { keyRange } from '../program/keyRange.ts';
 import {
   type Connection,
   type ExitCode,
@@ -20,7 +19,8 @@ import {
   print,
   type Reply,
   type Steps,
-} from '../program/program.ts';
+} from '../program/effects.ts';
+import { keyRange } from '../program/keyRange.ts';
 import {
   type Client,
   type CommandContext,
@@ -33,7 +33,7 @@ import {
   openClient,
   readLogin,
   resolveTls,
-} from './context.ts';
+} from './commandHelpers.ts';
 
 /** Keys per page of the initial copy. */
 const BATCH = 1000;

@@ -4,7 +4,7 @@ import type { MemberInfo, UnaryRequest } from '../../engine/server/api/index.ts'
 import { GET, MEMBER_ADD, MEMBER_LIST, MEMBER_UPDATE } from '../parse/commandTable.ts';
 import { boolFlag, textFlag } from '../parse/flags.ts';
 import { goQuote, parseGoUint } from '../parse/goText.ts';
-import { type ExitCode, print, type ResponseTo, type Steps } from '../program/program.ts';
+import { type ExitCode, print, type ResponseTo, type Steps } from '../program/effects.ts';
 import {
   type CommandContext,
   callOrExit,
@@ -15,7 +15,7 @@ import {
   exitWithoutId,
   exitWithUsage,
   openClient,
-} from './context.ts';
+} from './commandHelpers.ts';
 
 /** `member list`; arguments are ignored. */
 export function* memberList(context: CommandContext): Steps<ExitCode> {

@@ -4,8 +4,8 @@ import type { PutRequest } from '../../engine/server/api/index.ts';
 import { PUT } from '../parse/commandTable.ts';
 import { boolFlag, textFlag } from '../parse/flags.ts';
 import { goQuote, parseGoInt } from '../parse/goText.ts';
-import { type ExitCode, readInput, type Steps } from '../program/program.ts';
-import { type CommandContext, callOrExit, commandTimeout, display, exitWithUsage, openClient } from './context.ts';
+import { type ExitCode, readInput, type Steps } from '../program/effects.ts';
+import { type CommandContext, callOrExit, commandTimeout, display, exitWithUsage, openClient } from './commandHelpers.ts';
 
 const NEEDS_ARGUMENTS = 'put command needs 1 argument and input from stdin or 2 arguments';
 

@@ -6,10 +6,10 @@ import { commandName, findCommandBelow, visibleFlags } from '../parse/findComman
 import { boolFlag, parseFlags } from '../parse/flags.ts';
 import { goBackquote } from '../parse/goText.ts';
 import { fallbackHelpTexts, type HelpTexts, renderUsage, renderUsageHelp } from '../parse/help.ts';
-import { lookalikeIn } from '../parse/lookalikes.ts';
+import { lookalikeIn } from '../parse/lookalikeCharacters.ts';
+import { type ExitCode, emitHint, print, printError, type Steps } from '../program/effects.ts';
 import type { Hint } from '../program/hints.ts';
-import { type ExitCode, emitHint, print, printError, type Steps } from '../program/program.ts';
-import { type CommandContext, callOrExit, display, EXIT, exitWithError, exitWithUsage, openClient } from './context.ts';
+import { type CommandContext, callOrExit, display, EXIT, exitWithError, exitWithUsage, openClient } from './commandHelpers.ts';
 import { delRequest } from './del.ts';
 import { getRequest } from './get.ts';
 import { hintForIgnoredArguments } from './ignoredArguments.ts';

@@ -1,7 +1,7 @@
 /** Suggests corrections for lines that `txn` rejects. */
 import { utf8Encode } from '../../base/index.ts';
 import { callsEtcdctl, isCommandLine } from '../parse/classifyLine.ts';
-import { type Lookalike, lookalikeIn } from '../parse/lookalikes.ts';
+import { type Lookalike, lookalikeIn } from '../parse/lookalikeCharacters.ts';
 import type { Hint } from '../program/hints.ts';
 import { parseCompare } from './txnParser.ts';
 

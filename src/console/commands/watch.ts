@@ -5,8 +5,6 @@ import type { WatchRequest, WatchResponse } from '../../engine/server/api/index.
 import { WATCH } from '../parse/commandTable.ts';
 import { boolFlag, intFlag, type ParsedFlags, parseFlags } from '../parse/flags.ts';
 import { goQuote } from '../parse/goText.ts';
-import { keyRange } from '../program/keyRange.ts';
-import { createIdleKeeper, type LeaseKeeper, nextKeeperEvent, runChildProgram } from '../program/leaseKeeper.ts';
 import {
   type ExitCode,
   emitHint,
@@ -16,7 +14,10 @@ import {
   type Steps,
   type StreamEvent,
   type StreamNumber,
-} from '../program/program.ts';
+} from '../program/effects.ts';
+import { keyRange } from '../program/keyRange.ts';
+import { createIdleKeeper, type LeaseKeeper, nextKeeperEvent, runChildProgram } from '../program/leaseKeepAlive.ts';
+import { execute } from './builtInPrograms.ts';
 import {
   type Client,
   type CommandContext,
@@ -26,8 +27,7 @@ import {
   exitWithError,
   exitWithUsage,
   openClient,
-} from './context.ts';
-import { execute } from './exec.ts';
+} from './commandHelpers.ts';
 import { splitWords } from './txnParser.ts';
 
 /** The parsed arguments of a watch. */

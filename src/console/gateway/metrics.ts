@@ -1,8 +1,8 @@
 /** `/metrics` in Prometheus' text format 0.0.4. */
 import { byText } from '../../base/index.ts';
 import type { HistogramSample, InspectResponse } from '../../engine/server/api/index.ts';
-import type { HttpHeader } from './http.ts';
-import { describeMetric } from './metricTexts.ts';
+import type { HttpHeader } from './httpTypes.ts';
+import { describeMetric } from './metricHelpTexts.ts';
 
 export const METRICS_TYPE: HttpHeader = ['Content-Type', 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores'];
 

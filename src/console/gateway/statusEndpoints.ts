@@ -2,7 +2,7 @@
 import { type Bytes, utf8Decode, utf8Encode } from '../../base/index.ts';
 import { type ApiError, describeApiError, stripStatusPrefix } from '../../engine/server/api/errors.ts';
 import { HEALTH_CHECKS, type HealthRequest, type HealthResponse, type InspectResponse } from '../../engine/server/api/index.ts';
-import { type Connection, call, type Steps } from '../program/program.ts';
+import { type Connection, call, type Steps } from '../program/effects.ts';
 import {
   connectionEnd,
   type HttpEnd,
@@ -15,7 +15,7 @@ import {
   plainError,
   sendResponse,
   TEXT_TYPE,
-} from './http.ts';
+} from './httpTypes.ts';
 import { METRICS_TYPE, renderMetrics } from './metrics.ts';
 
 /** A request to one of these endpoints. */

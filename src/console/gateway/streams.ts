@@ -3,10 +3,10 @@ import { type Bytes, ZERO_ID } from '../../base/index.ts';
 import type { ApiError } from '../../engine/server/api/errors.ts';
 import type { Message } from '../../engine/server/codec/descriptor.ts';
 import { REQUESTS } from '../../engine/server/codec/messages.ts';
-import { type Connection, call, now, type Reply, type Steps, type StreamNumber } from '../program/program.ts';
-import type { JsonBody } from './body.ts';
-import { CORS, connectionEnd, type HttpEnd, type HttpHeader, type HttpSink, JSON_TYPE } from './http.ts';
+import { type Connection, call, now, type Reply, type Steps, type StreamNumber } from '../program/effects.ts';
+import { CORS, connectionEnd, type HttpEnd, type HttpHeader, type HttpSink, JSON_TYPE } from './httpTypes.ts';
 import { encodeProtoJson } from './protoJson.ts';
+import type { JsonBody } from './readJsonBody.ts';
 import { encodeStreamError, encodeStreamed, type GrpcStatus, grpcStatusOf, httpStatusOf } from './responses.ts';
 
 /** The state of one HTTP request to a member. */

@@ -6,9 +6,9 @@
 import { assert, type Id64, toId64, ZERO_ID } from '../../base/index.ts';
 import type { ResponseHeader, WatchResponse } from '../../engine/server/api/index.ts';
 import { type WatchCreation, WatchRequest, type WatchStreamRequest } from '../../engine/server/codec/messages.ts';
-import { now, type Reply, type Steps, type StreamNumber } from '../program/program.ts';
-import type { HttpEnd } from './http.ts';
-import { checkMessageSize } from './requests.ts';
+import { now, type Reply, type Steps, type StreamNumber } from '../program/effects.ts';
+import type { HttpEnd } from './httpTypes.ts';
+import { checkMessageSize } from './requestRoutes.ts';
 import { encodeStreamed } from './responses.ts';
 import { beginStream, type Exchange, endOfStream, probeMember, type StreamEnd, type StreamSink } from './streams.ts';
 

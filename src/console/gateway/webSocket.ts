@@ -6,8 +6,8 @@
  * own framing and serves {@link proxiedRequest}.
  */
 import { base64Encode, sha1 } from '../../base/index.ts';
-import type { Steps } from '../program/program.ts';
-import { type HttpEnd, type HttpHeader, type HttpRequest, type HttpResponse, headerOf, reasonOf, TEXT_TYPE } from './http.ts';
+import type { Steps } from '../program/effects.ts';
+import { type HttpEnd, type HttpHeader, type HttpRequest, type HttpResponse, headerOf, reasonOf, TEXT_TYPE } from './httpTypes.ts';
 import { type Exchange, probeMember } from './streams.ts';
 
 /** RFC 6455 4.2.2. */

@@ -1,7 +1,7 @@
 /** Maps gRPC method paths to the gateway's handlers (etcd-io/etcd:api/etcdserverpb/rpc.proto, v3lock.proto, v3election.proto). */
 import { GRPC_METHODS } from '../../engine/server/api/index.ts';
-import { CONCURRENCY_METHODS, type ConcurrencyMethod } from '../gateway/locks.ts';
-import { UNARY_METHODS, type UnaryWireRequest } from '../gateway/requests.ts';
+import { CONCURRENCY_METHODS, type ConcurrencyMethod } from '../gateway/lockAndElectionServices.ts';
+import { UNARY_METHODS, type UnaryWireRequest } from '../gateway/requestRoutes.ts';
 
 /** By gRPC's path: `/etcdserverpb.KV/Put`. */
 export const GRPC_UNARY: ReadonlyMap<string, UnaryWireRequest['type']> = new Map(

@@ -8,9 +8,9 @@ import { type Bytes, type Id64, toId64, ZERO_ID } from '../../base/index.ts';
 import type { ResponseHeader, WatchRequest, WatchResponse } from '../../engine/server/api/index.ts';
 import { type WatchCreation, WatchRequest as WatchMessage } from '../../engine/server/codec/messages.ts';
 import { NO_WATCH } from '../gateway/watch.ts';
-import type { StreamEvent } from '../program/program.ts';
-import type { TargetHandle } from '../program/target.ts';
-import { encodeGrpcResponse, failCall, type GrpcCall, type GrpcHandler, readMessage } from './call.ts';
+import type { TargetHandle } from '../program/consoleTarget.ts';
+import type { StreamEvent } from '../program/effects.ts';
+import { encodeGrpcResponse, failCall, type GrpcCall, type GrpcHandler, readMessage } from './callInterface.ts';
 
 const DUPLICATE = 'mvcc: duplicate watch ID provided on the WatchStream';
 

@@ -4,7 +4,7 @@ import { COMMAND_NAMES, type CommandSpec, HELP_FLAG } from './commandTable.ts';
 import { commandName, findCommand, visibleFlags } from './findCommand.ts';
 import { type ParsedFlags, parseFlags } from './flags.ts';
 import { isHostProgram } from './hostPrograms.ts';
-import { canonicalProgramName, isEtcdctl, stripWrappers } from './invocation.ts';
+import { canonicalProgramName, isEtcdctl, stripWrappers } from './normalizeInvocation.ts';
 import { tokenize, type Variables } from './tokenize.ts';
 
 /** A parsed etcdctl command line. */

@@ -1,7 +1,7 @@
 /** Recognizes programs and files that exist only on a real host, and builds hints that point to the page's equivalent. */
 import type { Hint, HostFeature } from '../program/hints.ts';
-import { isEtcdctl } from './invocation.ts';
 import { replacementCommand } from './legacyCommands.ts';
+import { isEtcdctl } from './normalizeInvocation.ts';
 import { quoteWord } from './tokenize.ts';
 
 const PROGRAMS_BY_FEATURE: Readonly<Record<HostFeature, string>> = {

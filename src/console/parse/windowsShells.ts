@@ -1,5 +1,5 @@
 /** Translates simple cmd and PowerShell lines (paths, variables, quotes) to bash, and detects PowerShell syntax that it cannot. */
-import { maskQuoted } from './expansions.ts';
+import { maskQuoted } from './detectExpansions.ts';
 
 /** A path to etcdctl or etcdutl with backslashes: `.\etcdctl.exe`, `& C:\etcd\etcdctl`. */
 const CALL = /^\s*(?:& )?(?:[A-Za-z]:|\.{1,2})?(?:\\[^\\\s"']+)*\\etcd[cu]tl(?:\.exe)?(?=\s|$)/;

@@ -1,6 +1,6 @@
 /** Hints that explain a command's error or empty result to a student. They are plain data; src/i18n has their texts. */
 import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
-import type { Diagnosis, OpenWrite, UnreachableVoters, WriteOutcome } from './diagnosis.ts';
+import type { Diagnosis, OpenWrite, UnreachableVoters, WriteOutcome } from './timeoutDiagnosis.ts';
 
 /** Discriminated by `code`. Hints are stored in run files, so codes and field names must not change. */
 export type Hint =
@@ -78,7 +78,7 @@ export type Hint =
   | { readonly code: 'txnEnd' }
   /** The lazy-loaded shell failed to load. */
   | { readonly code: 'notLoaded' }
-  /** A program that the console does not have; exec.ts lists the available ones. */
+  /** A program that the console does not have; builtInPrograms.ts lists the available ones. */
   | { readonly code: 'noProgram'; readonly name: string }
   /** The real etcdctl panics on this input. */
   | { readonly code: 'etcdctlPanics' }

@@ -1,8 +1,8 @@
 /** Emits one hint for a line with lookalike characters, when its command starts waiting on a stream or input, or exits. */
 
-import { lookalikeIn } from '../parse/lookalikes.ts';
+import { lookalikeIn } from '../parse/lookalikeCharacters.ts';
 import type { Hint } from '../program/hints.ts';
-import type { ProgramIo } from '../program/io.ts';
+import type { ProgramIo } from '../program/programIo.ts';
 
 /** Hints that are suppressed because the lookalike character is their real cause. */
 const SUPERSEDED_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([

@@ -1,7 +1,7 @@
 /** Line-by-line input: buffers an incomplete command until it is complete, then submits it as a whole. */
-import { mayBeIncomplete } from '../parse/continuation.ts';
-import { wantsInput } from './session.ts';
-import type { Shell } from './shell.ts';
+import { mayBeIncomplete } from '../parse/detectContinuation.ts';
+import type { Shell } from './sessionDriver.ts';
+import { wantsInput } from './sessionReducer.ts';
 
 export interface MultilineShell extends Shell {
   /** The buffered lines of an incomplete command, each with its newline; '' if there are none. */

@@ -1,10 +1,10 @@
 /** Replaces a command's hint with an `unset` hint when an unset variable in the line probably caused the missing argument. */
 
-import { isShellVariable } from '../parse/expansions.ts';
+import { isShellVariable } from '../parse/detectExpansions.ts';
 import type { Hint } from '../program/hints.ts';
-import type { ProgramIo } from '../program/io.ts';
+import type { ProgramIo } from '../program/programIo.ts';
 import { withLookalikeHint } from './lookalikeHints.ts';
-import type { SessionState } from './session.ts';
+import type { SessionState } from './sessionReducer.ts';
 
 /** The session state when the line starts. */
 type LineContext = Pick<SessionState, 'env' | 'endpoints'>;

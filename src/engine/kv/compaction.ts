@@ -1,7 +1,7 @@
 /** MVCC compaction: takes effect for reads immediately, then removes superseded versions in incremental steps. */
 import { assert, fail, ok, type Result } from '../../base/index.ts';
 import { survivesCompaction } from './compactionRetention.ts';
-import { finishHash, hashVersion, startHash } from './hash.ts';
+import { finishHash, hashVersion, startHash } from './hashKv.ts';
 import { findNewest, removeKey } from './keyTree.ts';
 import type { CompactionJob, Kv } from './state.ts';
 import type { HashKvResult, RevisionError } from './types.ts';

@@ -4,8 +4,7 @@
  */
 
 export { type CompactStepResult, compact, compactStep } from './compaction.ts';
-export { compareHolds } from './compare.ts';
-export { hashKv } from './hash.ts';
+export { hashKv } from './hashKv.ts';
 export { type KeyHistory, keyHistories, missedChanges, newestChanges } from './keyHistory.ts';
 export { checkRevision, DEFAULT_RANGE_OPTIONS, range } from './range.ts';
 export { installSnapshot, type KvSnapshot, restoreKv, snapshotKv } from './snapshot.ts';
@@ -23,6 +22,7 @@ export {
   type StoredVersion,
   storedSizes,
 } from './store.ts';
+export { compareHolds } from './txnCompare.ts';
 export type * from './types.ts';
 export { storedSizeOf } from './versionLog.ts';
 export {

@@ -11,20 +11,20 @@ import { retryLogin } from './calls/logins.ts';
 import { onFirstCommitInTerm, releaseReads } from './calls/reads.ts';
 import { answerWrite, detachPendingWrite, raiseNoSpaceAlarm, refuseWrite } from './calls/writes.ts';
 import { applyConfiguration } from './cluster/applyConfChange.ts';
-import { applyClusterCommand, monitorVersions } from './cluster/clusterCommand.ts';
+import { applyClusterCommand, monitorVersions } from './cluster/attributeAndVersionEntries.ts';
 import { applyReplacement } from './cluster/replaceMember.ts';
 import { isAuthQuery, withoutReads } from './codec/loggedRequests.ts';
 import { type Command, decodeClusterCommand, decodeCommand } from './codec/requestCodec.ts';
 import { clusterCommandText, commandText } from './codec/requestText.ts';
 import { settleCompactions } from './disk/compaction.ts';
-import { executeCommand } from './execute.ts';
-import { createCounters } from './localState/counters.ts';
+import { executeCommand } from './executeCommand.ts';
+import { createCounters } from './localState/metricCounters.ts';
 import { logApplied, observeApply } from './logging/applyLog.ts';
 import { isDebugEnabled, writeServerLine } from './logging/logger.ts';
 import { logSlowWrite } from './logging/slowRequestLog.ts';
+import type { Member } from './state/memberState.ts';
 import { fitsQuota } from './state/quota.ts';
 import { isLocalRequestId } from './state/requestId.ts';
-import type { Member } from './state/state.ts';
 
 /** Applies entries and responds to this member's clients that were waiting for them. */
 export function applyEntries(member: Member, entries: readonly Entry[]): void {

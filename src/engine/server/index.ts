@@ -11,9 +11,10 @@ export {
   encodeCommand,
   type LoggedRequest,
 } from './codec/requestCodec.ts';
-export { handleInput, takeOutputs } from './member.ts';
-export type { MemberConfig } from './process/config.ts';
-export type { CallId, DiskRecord, MemberInput, MemberOutput, PeerMessage } from './process/input.ts';
+export { handleInput, takeOutputs } from './memberLoop.ts';
+export type { CallId, DiskRecord, MemberInput, MemberOutput, PeerMessage } from './process/inputsAndOutputs.ts';
+export type { MemberConfig } from './process/memberConfig.ts';
+export { etcdServerRules, type ServerRules } from './process/safetyRules.ts';
 export {
   type AutoCompaction,
   type FeatureGate,
@@ -21,16 +22,15 @@ export {
   optionsError,
   type ServerOptions,
   tickIntervalOf,
-} from './process/options.ts';
-export { etcdServerRules, type ServerRules } from './process/rules.ts';
-export type { LineField, LineLevel, ServerLine } from './process/serverLine.ts';
+} from './process/serverFlags.ts';
+export type { LineField, LineLevel, ServerLine } from './process/serverLogLine.ts';
 export { restoredRecords } from './restore/restore.ts';
 export { type RestoreOptions, readRestoreOptions } from './restore/restoreOptions.ts';
 export { decodeSnapshotFile, encodeSnapshotFile, type SnapshotFileError, snapshotFileId } from './restore/snapshotFile.ts';
 export { countKeys, snapshotStatus } from './restore/snapshotStatus.ts';
 export { findInvalidPath } from './restore/validateSnapshot.ts';
+export { cloneMember, type Member, memberDigest } from './state/memberState.ts';
 export { type PutHeadroom, putHeadroom } from './state/quota.ts';
-export { cloneMember, type Member, memberDigest } from './state/state.ts';
-export { type ClusterIdentity, identifyCluster, type MemberAddress } from './stateMachine/identity.ts';
+export { type ClusterIdentity, identifyCluster, type MemberAddress } from './stateMachine/memberAndClusterIds.ts';
 export type { Membership } from './stateMachine/membership.ts';
 export { captureState, type StateSnapshot } from './stateMachine/stateSnapshot.ts';

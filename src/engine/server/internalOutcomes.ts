@@ -3,7 +3,7 @@ import { unreachable } from '../../base/index.ts';
 import { onCheckpointCleared } from './calls/leaseRequests.ts';
 import { onCheckpointed, onRevoked } from './calls/lessor.ts';
 import { onCompacted } from './disk/autoCompaction.ts';
-import type { Member } from './state/state.ts';
+import type { Member } from './state/memberState.ts';
 
 /** Handles all queued outcomes. A handler can start a write that fails immediately, hence the loop. */
 export function handleInternalOutcomes(member: Member): void {

@@ -1,6 +1,13 @@
 /** Messages of the headline, which describes the cluster's state and explains it. */
 import { unreachable } from '../../base/index.ts';
-import type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from '../../view/explain.ts';
+import type {
+  ClientOperation,
+  ClusterActivity,
+  Explanation,
+  LeaderStatus,
+  Rationale,
+  VoteRejection,
+} from '../../view/explainHeadline.ts';
 
 const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 

@@ -1,6 +1,13 @@
 /** Chinese messages of the headline, which describes the cluster's state and explains it. */
 import { unreachable } from '../../base/index.ts';
-import type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from '../../view/explain.ts';
+import type {
+  ClientOperation,
+  ClusterActivity,
+  Explanation,
+  LeaderStatus,
+  Rationale,
+  VoteRejection,
+} from '../../view/explainHeadline.ts';
 import type { headline as english } from '../en/headline.ts';
 
 const NUMBERS = ['零', '一', '两', '三', '四', '五', '六', '七', '八', '九'];

@@ -1,8 +1,8 @@
 /** Evaluates the goal of a challenge on the page. */
 import { MAX_MEMBERS } from '../../sim/index.ts';
-import { compileCondition } from './check.ts';
+import { CLUSTER_FUNCTIONS, factsOf, type RunMoment } from './clusterFunctions.ts';
 import { holds } from './evaluate.ts';
-import { CLUSTER_FUNCTIONS, factsOf, type RunMoment } from './facts.ts';
+import { compileCondition } from './typeCheck.ts';
 
 /** Whether a goal holds at this moment. Call it on every frame, because some goals hold only briefly. */
 export function isReached(goal: string, seen: RunMoment): boolean {

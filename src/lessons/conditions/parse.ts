@@ -1,6 +1,6 @@
 /**
  * Recursive-descent parser for lesson conditions such as `leader() == n1 && all(n => commit(n) >= 2)`. It builds a syntax tree only:
- * `check.ts` decides what bare words and literals mean.
+ * `typeCheck.ts` decides what bare words and literals mean.
  */
 import { fail, ok, type Result } from '../../base/index.ts';
 

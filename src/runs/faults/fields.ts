@@ -2,10 +2,10 @@
 import type { CutCause, Links, SimTime, WallLine } from '../../sim/index.ts';
 import { MAX_MEMBERS } from '../../sim/index.ts';
 import { LINKS } from '../notation/links.ts';
-import { duration, MEMBER } from '../notation/units.ts';
-import { type Field, list, optional, record, required } from '../shape/containers.ts';
-import { errorAt, type Shape } from '../shape/shape.ts';
-import { fraction, integer, pattern, text } from '../shape/values.ts';
+import { duration, MEMBER } from '../notation/sharedShapes.ts';
+import { type Field, list, optional, record, required } from '../validation/containers.ts';
+import { fraction, integer, pattern, text } from '../validation/scalars.ts';
+import { errorAt, type Shape } from '../validation/shape.ts';
 
 interface FieldType<T> {
   readonly file: Shape<T>;

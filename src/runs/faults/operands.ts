@@ -1,7 +1,7 @@
 /** The operands of fault lines (`1,2`, `1-3`, `1,2|3`, `200ms`), and the type of a line's form. */
 import { type Fault, type Links, MILLISECOND, SECOND, type SimTime } from '../../sim/index.ts';
 import { linksIn } from '../notation/links.ts';
-import { MAX_DURATION } from '../notation/units.ts';
+import { MAX_DURATION } from '../notation/sharedShapes.ts';
 
 /** The cluster that a line applies to. */
 export interface FaultContext {

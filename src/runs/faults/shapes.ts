@@ -1,8 +1,8 @@
 /** Derives from the table of faults the shapes of their entries in a run file, and of their actions in memory. */
 import type { Fault, SimTime } from '../../sim/index.ts';
-import { ENTRY_TIME } from '../notation/units.ts';
-import { type Field, record } from '../shape/containers.ts';
-import type { Shape } from '../shape/shape.ts';
+import { ENTRY_TIME } from '../notation/sharedShapes.ts';
+import { type Field, record } from '../validation/containers.ts';
+import type { Shape } from '../validation/shape.ts';
 import type { FaultField } from './fields.ts';
 import { FAULT_ROWS, type FaultRow } from './table.ts';
 

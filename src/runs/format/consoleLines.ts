@@ -2,10 +2,10 @@
 
 import { MAX_CONSOLE_LINES } from '../model/limits.ts';
 import type { ConsoleLine, ErrorLine, HintLine, PrintedLine, ReadLine, TypedLine } from '../model/savedRun.ts';
-import { CALL, MEMBER, MOMENT, TEXT } from '../notation/units.ts';
-import { list, optional, record, required, withDefault } from '../shape/containers.ts';
-import { errorAt, isObject, type Shape } from '../shape/shape.ts';
-import { integer, word } from '../shape/values.ts';
+import { CALL, MEMBER, MOMENT, TEXT } from '../notation/sharedShapes.ts';
+import { list, optional, record, required, withDefault } from '../validation/containers.ts';
+import { integer, word } from '../validation/scalars.ts';
+import { errorAt, isObject, type Shape } from '../validation/shape.ts';
 
 /** Maximum number of calls saved for one command. */
 export const MAX_CALLS = 1_000;

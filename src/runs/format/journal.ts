@@ -2,8 +2,8 @@
 import type { ApiRequest } from '../../engine/server/index.ts';
 import { type Action, callText, isFault, type JournalEntry, SECOND } from '../../sim/index.ts';
 import { MAX_JOURNAL_ENTRIES } from '../model/limits.ts';
-import { list } from '../shape/containers.ts';
-import { type CheckContext, errorAt, inside, type Json, type Shape, type ShapeError } from '../shape/shape.ts';
+import { list } from '../validation/containers.ts';
+import { type CheckContext, errorAt, inside, type Json, type Shape, type ShapeError } from '../validation/shape.ts';
 import { COMPACT_ENTRY, type CompactEntry } from './journalEntry.ts';
 import { shorthandKeyOf } from './shorthand.ts';
 

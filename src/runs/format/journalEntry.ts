@@ -4,10 +4,10 @@ import type { ApiRequest } from '../../engine/server/index.ts';
 import { type Fault, MAX_MEMBERS, type SimTime } from '../../sim/index.ts';
 import { FAULT_ENTRIES } from '../faults/shapes.ts';
 import { FAULTS } from '../faults/table.ts';
-import { BYTES, CALL, CLIENT, duration, ENTRY_TIME, TEXT } from '../notation/units.ts';
-import { list, optional, record, required, withDefault } from '../shape/containers.ts';
-import { errorAt, inside, isObject, type JsonObject, type Shape, unknownField } from '../shape/shape.ts';
-import { flag, integer } from '../shape/values.ts';
+import { BYTES, CALL, CLIENT, duration, ENTRY_TIME, TEXT } from '../notation/sharedShapes.ts';
+import { list, optional, record, required, withDefault } from '../validation/containers.ts';
+import { flag, integer } from '../validation/scalars.ts';
+import { errorAt, inside, isObject, type JsonObject, type Shape, unknownField } from '../validation/shape.ts';
 import { REQUEST } from './requests.ts';
 import { type ShorthandKey, shorthand } from './shorthand.ts';
 

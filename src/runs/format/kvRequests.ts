@@ -1,10 +1,10 @@
 /** Shapes of KV requests: the fields of etcd's API, with zero values omitted. */
 import { ZERO_ID } from '../../base/index.ts';
 import type { Compare, RangeRequest, TxnOperation, TxnRequest } from '../../engine/server/index.ts';
-import { BYTES, NUMBER } from '../notation/units.ts';
-import { list, type Named, named, record, required, variants, withDefault } from '../shape/containers.ts';
-import type { Shape } from '../shape/shape.ts';
-import { flag, id64, word } from '../shape/values.ts';
+import { BYTES, NUMBER } from '../notation/sharedShapes.ts';
+import { list, type Named, named, record, required, variants, withDefault } from '../validation/containers.ts';
+import { flag, id64, word } from '../validation/scalars.ts';
+import type { Shape } from '../validation/shape.ts';
 
 const LIST = { most: 100_000 };
 const RESULT = word('equal', 'greater', 'less', 'notEqual');

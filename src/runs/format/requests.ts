@@ -1,10 +1,10 @@
 /** Shapes of all API requests. A new request field does not compile until it is added here. */
 import { ZERO_ID } from '../../base/index.ts';
 import type { ApiRequest, Permission, SnapshotRequest, WatchRequest } from '../../engine/server/index.ts';
-import { BYTES, NUMBER, TEXT } from '../notation/units.ts';
-import { list, named, optional, record, required, variants, withDefault } from '../shape/containers.ts';
-import type { Shape } from '../shape/shape.ts';
-import { flag, id64, integer, word } from '../shape/values.ts';
+import { BYTES, NUMBER, TEXT } from '../notation/sharedShapes.ts';
+import { list, named, optional, record, required, variants, withDefault } from '../validation/containers.ts';
+import { flag, id64, integer, word } from '../validation/scalars.ts';
+import type { Shape } from '../validation/shape.ts';
 import { DELETE_RANGE, KV_DEFINITIONS, PUT, RANGE, TXN } from './kvRequests.ts';
 
 const NOTHING = record({});

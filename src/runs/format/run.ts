@@ -10,13 +10,13 @@ import {
   type RunningCommand,
   type SavedRun,
 } from '../model/savedRun.ts';
-import { CALL, CLIENT, MEMBER, MOMENT, TEXT } from '../notation/units.ts';
-import { list, optional, record, required, withDefault } from '../shape/containers.ts';
-import { type CheckContext, errorAt, inside, isObject, type Json, type ShapeError } from '../shape/shape.ts';
-import { flag, integer, text, word } from '../shape/values.ts';
+import { CALL, CLIENT, MEMBER, MOMENT, TEXT } from '../notation/sharedShapes.ts';
+import { list, optional, record, required, withDefault } from '../validation/containers.ts';
+import { flag, integer, text, word } from '../validation/scalars.ts';
+import { type CheckContext, errorAt, inside, isObject, type Json, type ShapeError } from '../validation/shape.ts';
+import { MARKS } from './annotations.ts';
 import { CONSOLE_LINES, MAX_CALLS } from './consoleLines.ts';
 import { JOURNAL } from './journal.ts';
-import { MARKS } from './marks.ts';
 import { SCENARIO } from './scenario.ts';
 
 /** Identifies the file type and the format version. */

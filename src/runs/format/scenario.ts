@@ -11,11 +11,11 @@ import {
 } from '../../engine/server/index.ts';
 import { areLogsPossible, MAX_MEMBERS, MILLISECOND, type PresetLog, type Scenario } from '../../sim/index.ts';
 import { MAX_BCRYPT_COST } from '../model/limits.ts';
-import { BYTES, duration, MEMBER, NUMBER, TEXT } from '../notation/units.ts';
-import { list, optional, record, required, variants, withDefault } from '../shape/containers.ts';
-import { type CheckContext, errorAt, inside, type Shape, type ShapeError } from '../shape/shape.ts';
-import { flag, integer, scaled, word } from '../shape/values.ts';
-import { byLink, byMember } from './tables.ts';
+import { BYTES, duration, MEMBER, NUMBER, TEXT } from '../notation/sharedShapes.ts';
+import { list, optional, record, required, variants, withDefault } from '../validation/containers.ts';
+import { flag, integer, scaled, word } from '../validation/scalars.ts';
+import { type CheckContext, errorAt, inside, type Shape, type ShapeError } from '../validation/shape.ts';
+import { byLink, byMember } from './perMemberSettings.ts';
 
 const COUNT = integer(1, Number.MAX_SAFE_INTEGER);
 /** A pinned election timeout in ticks. etcd draws from 10 to 19; a large value keeps a member from campaigning. */

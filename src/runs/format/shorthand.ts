@@ -1,8 +1,8 @@
 /** Shorthand for simple requests: `"put": ["name", "etcd"]` means `"ask": {"type": "put", "key": "name", "value": "etcd"}`. */
 import type { ApiRequest } from '../../engine/server/index.ts';
-import { BYTES } from '../notation/units.ts';
-import { list } from '../shape/containers.ts';
-import type { Json, JsonObject, Shape } from '../shape/shape.ts';
+import { BYTES } from '../notation/sharedShapes.ts';
+import { list } from '../validation/containers.ts';
+import type { Json, JsonObject, Shape } from '../validation/shape.ts';
 import { REQUEST } from './requests.ts';
 
 /** Shorthand keys, for requests that have only a key (and a value, for `put`). */

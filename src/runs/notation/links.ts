@@ -3,7 +3,7 @@
  * `1,2,3` all links within a group, and `all` every possible link. Parts are separated by spaces.
  */
 import { type Links, MAX_MEMBERS } from '../../sim/index.ts';
-import { errorAt, type Shape } from '../shape/shape.ts';
+import { errorAt, type Shape } from '../validation/shape.ts';
 
 const PART = '([1-9](,[1-9])*[->][1-9](,[1-9])*|[1-9](,[1-9])+)';
 const FORM = new RegExp(`^(all|${PART}( ${PART})*)?$`);

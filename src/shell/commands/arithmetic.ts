@@ -1,8 +1,8 @@
 /** The commands that rewritten arithmetic calls, and the check that keeps `expr` and `seq` from rounding. */
 import type { ExecResult } from 'just-bash/browser';
 import { ARITHMETIC_FAILED, COMPARISONS } from '../rewrite/arithmetic.ts';
-import type { Context } from '../session/host.ts';
-import { exitWith, failed } from '../system/result.ts';
+import type { Context } from '../session/scriptHostInterface.ts';
+import { exitWith, failed } from '../system/commandResult.ts';
 import { ArithmeticError, evaluateArithmetic, type Scope } from '../utilities/evaluateArithmetic.ts';
 
 /** Runs `work` on the shell's variables, then stores what it assigned. An invalid expression exits with `failure`. */

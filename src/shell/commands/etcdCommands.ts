@@ -9,11 +9,11 @@ import {
   type RunningProgram,
   runProgram,
 } from '../../console/index.ts';
-import { hasPipedInput, stdinBytes } from '../rewrite/streams.ts';
-import { type Context, type Host, variablesIn } from '../session/host.ts';
+import { hasPipedInput, stdinBytes } from '../rewrite/trackRedirections.ts';
+import { type Context, type Host, variablesIn } from '../session/scriptHostInterface.ts';
 import { toBytes, toText } from '../system/binaryText.ts';
+import { failed } from '../system/commandResult.ts';
 import { readBytes, saveBytes } from '../system/fileSystem.ts';
-import { failed } from '../system/result.ts';
 
 /** Linux's limit for one argument, in bytes: MAX_ARG_STRLEN without the NUL. */
 const LONGEST_ARGUMENT = 131_071;

@@ -3,10 +3,10 @@ import type { ExecResult } from 'just-bash/browser';
 import { type Bytes, utf8Decode } from '../../base/index.ts';
 import { type ProgramExit, quoteWord } from '../../console/index.ts';
 import type { ExecCommand } from '../rewrite/execCommand.ts';
-import { stdinBytes } from '../rewrite/streams.ts';
-import { eventsIn, PRINT_EVENT_ARGS, type Variables } from '../rewrite/watchEvents.ts';
-import type { Context, Host } from '../session/host.ts';
-import { exitWith, failed } from '../system/result.ts';
+import { stdinBytes } from '../rewrite/trackRedirections.ts';
+import { eventsIn, PRINT_EVENT_ARGS, type Variables } from '../rewrite/watchEventVariables.ts';
+import type { Context, Host } from '../session/scriptHostInterface.ts';
+import { exitWith, failed } from '../system/commandResult.ts';
 import { startConsoleProgram } from './etcdCommands.ts';
 
 export async function runWithExecCommand(host: Host, { kind, words, command }: ExecCommand, context: Context): Promise<ExecResult> {

@@ -1,8 +1,8 @@
 /** `flock FILE COMMAND` and `flock 200`: mutual exclusion between jobs. */
 import type { ExecResult } from 'just-bash/browser';
 import { quoteWord, type Waiting } from '../../console/index.ts';
-import type { Context, Host } from '../session/host.ts';
-import { exitWith, failed } from '../system/result.ts';
+import type { Context, Host } from '../session/scriptHostInterface.ts';
+import { exitWith, failed } from '../system/commandResult.ts';
 
 interface Wish {
   readonly isPatient: boolean;

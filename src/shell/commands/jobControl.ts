@@ -1,8 +1,8 @@
 /** The job control builtins: `wait`, `fg`, `bg` and `kill`. */
 import type { ExecResult } from 'just-bash/browser';
-import type { Host } from '../session/host.ts';
 import { type Job, SIGNALS } from '../session/jobs.ts';
-import { exitWith, failed } from '../system/result.ts';
+import type { Host } from '../session/scriptHostInterface.ts';
+import { exitWith, failed } from '../system/commandResult.ts';
 import { parseOptions, unsupported } from '../utilities/options.ts';
 
 /** Linux's numbers. */

@@ -1,10 +1,10 @@
 /** Buffers the output of a streaming command and hands it out in batches, for the loop that {@link rewriteStream} generates. */
 import type { ExecResult } from 'just-bash/browser';
 import type { ProgramExit, RunningProgram } from '../../console/index.ts';
-import { stdinBytes } from '../rewrite/streams.ts';
-import { type Context, type Host, never } from '../session/host.ts';
+import { stdinBytes } from '../rewrite/trackRedirections.ts';
+import { type Context, type Host, never } from '../session/scriptHostInterface.ts';
 import { toText } from '../system/binaryText.ts';
-import { exitWith } from '../system/result.ts';
+import { exitWith } from '../system/commandResult.ts';
 import { startConsoleProgram } from './etcdCommands.ts';
 
 export class OutputStream {

@@ -1,7 +1,7 @@
 /** `timeout 5 etcdctl watch k`, in virtual time. */
 import type { ExecResult } from 'just-bash/browser';
-import type { Context, Host } from '../session/host.ts';
-import { exitWith, failed } from '../system/result.ts';
+import type { Context, Host } from '../session/scriptHostInterface.ts';
+import { exitWith, failed } from '../system/commandResult.ts';
 import { parseOptions, unsupported } from '../utilities/options.ts';
 
 const UNIT_SECONDS: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400 };

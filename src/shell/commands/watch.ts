@@ -1,9 +1,9 @@
 /** `watch -n 1 COMMAND`: repeats a command in virtual time. The console cannot redraw, so each run is printed below the last. */
 import type { ExecResult } from 'just-bash/browser';
 import { quoteWord } from '../../console/index.ts';
-import type { Context, Host } from '../session/host.ts';
 import { SIGNALS } from '../session/jobs.ts';
-import { exitWith, failed } from '../system/result.ts';
+import type { Context, Host } from '../session/scriptHostInterface.ts';
+import { exitWith, failed } from '../system/commandResult.ts';
 import { parseOptions, unsupported } from '../utilities/options.ts';
 
 const MIN_INTERVAL_SECONDS = 0.1;

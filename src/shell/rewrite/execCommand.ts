@@ -1,7 +1,7 @@
 /** Detects `lock NAME CMD` and `watch KEY -- CMD` whose command needs the shell. Available before the shell is loaded. */
 import { canonicalProgramName, endlessCommand, locateCommand, tokenize } from '../../console/index.ts';
 import { isShellName } from '../system/commandNames.ts';
-import { isWatchUtility } from './watchUsage.ts';
+import { isWatchUtility } from './disambiguateWatch.ts';
 
 export interface ExecCommand {
   readonly kind: 'lock' | 'watch';

@@ -6,7 +6,7 @@
 import type { CommandNode, PipelineNode, ScriptNode, SimpleCommandNode, StatementNode, WordNode } from 'just-bash';
 import { COMMAND_NAMES, formatMissingProgram, type Hint, hintForProgram } from '../../console/index.ts';
 import { type AnalysisContext, CONTAINER_TOOLS, collectFunctions, isMissing, type ScriptError } from './analysisContext.ts';
-import { normalizeInvocation } from './invocation.ts';
+import { normalizeInvocation } from './normalizeInvocation.ts';
 import { type Assignment, isNode, lineOf, literalOf, type Redirection, type TreeNode, wordsOf } from './syntaxTree.ts';
 
 /** Why a value is empty. */

@@ -9,19 +9,8 @@ import { type AnalysisContext, CONTAINER_TOOLS, collectFunctions, isMissing, typ
 import { rewriteArithmetic } from './arithmetic.ts';
 import { openForLocks } from './flockDescriptors.ts';
 import { hoistSubstitutions } from './hoistSubstitutions.ts';
-import { normalizeInvocation } from './invocation.ts';
+import { normalizeInvocation } from './normalizeInvocation.ts';
 import { rewriteStream, STREAM_COMMANDS, streamingCommandName } from './streamingPipelines.ts';
-import {
-  appendAssignment,
-  linesOfHead,
-  markStreams,
-  redirected,
-  SHELL,
-  STREAMS_VARIABLE,
-  type Streams,
-  TERMINAL,
-  TRACED,
-} from './streams.ts';
 import {
   assign,
   type BraceItem,
@@ -36,6 +25,17 @@ import {
   word,
   wordsOf,
 } from './syntaxTree.ts';
+import {
+  appendAssignment,
+  linesOfHead,
+  markStreams,
+  redirected,
+  SHELL,
+  STREAMS_VARIABLE,
+  type Streams,
+  TERMINAL,
+  TRACED,
+} from './trackRedirections.ts';
 
 /** The internal commands that a rewritten script calls. */
 export const INTERNAL_COMMANDS = {

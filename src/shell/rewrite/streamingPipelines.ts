@@ -4,11 +4,11 @@
  */
 import type { CommandNode, SimpleCommandNode, StatementNode } from 'just-bash';
 import { endlessCommand } from '../../console/index.ts';
+import { isWatchUtility } from './disambiguateWatch.ts';
 import { findExecCommand } from './execCommand.ts';
-import { linesOfHead } from './streams.ts';
 import { command, pipeline, type Redirection, statement, word, wordsOf } from './syntaxTree.ts';
-import { PRINT_EVENT_ARGS } from './watchEvents.ts';
-import { isWatchUtility } from './watchUsage.ts';
+import { linesOfHead } from './trackRedirections.ts';
+import { PRINT_EVENT_ARGS } from './watchEventVariables.ts';
 
 /** The internal commands that the rewritten pipeline calls. */
 export const STREAM_COMMANDS = {

@@ -1,6 +1,6 @@
 /** The `trap` builtin, and the table of each shell's traps. */
 import type { ExecResult } from 'just-bash/browser';
-import { exitWith, failed } from '../system/result.ts';
+import { exitWith, failed } from '../system/commandResult.ts';
 
 const NAMES: Readonly<Record<string, string>> = { 0: 'EXIT', 1: 'HUP', 2: 'INT', 3: 'QUIT', 15: 'TERM' };
 const KNOWN = /^(?:EXIT|HUP|INT|QUIT|TERM|ERR|DEBUG|RETURN|USR[12]|PIPE|CHLD|TSTP|WINCH)$/;

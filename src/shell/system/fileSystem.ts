@@ -3,9 +3,9 @@ import { type ExecResult, type IFileSystem, InMemoryFs } from 'just-bash/browser
 import { type Bytes, next, type Prng } from '../../base/index.ts';
 import { join, toBytes, toText } from './binaryText.ts';
 import type { Clock } from './clock.ts';
+import { failed } from './commandResult.ts';
+import { sizeOf } from './parseSize.ts';
 import { FOLDERS } from './paths.ts';
-import { failed } from './result.ts';
-import { sizeOf } from './sizes.ts';
 
 /** The limit for all of a session's files together. */
 const TOTAL_SIZE = 64 * 1024 * 1024;

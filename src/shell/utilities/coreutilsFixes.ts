@@ -1,7 +1,7 @@
 /** Adjusts the arguments and output of just-bash's utilities where they differ from GNU coreutils. */
 import type { ExecResult } from 'just-bash/browser';
 import { readHighEscapes, toText, unescapeBytes } from '../system/binaryText.ts';
-import { sizeOf } from '../system/sizes.ts';
+import { sizeOf } from '../system/parseSize.ts';
 import { toNormalDiff } from './normalDiff.ts';
 import { formatSequence, parseSeqFormat } from './seq.ts';
 

@@ -1,9 +1,9 @@
 /** `touch`, and the arguments that make `find`, `date` and `printf` use virtual time. */
 import type { ExecResult, IFileSystem } from 'just-bash/browser';
 import { type Clock, MicrosecondDate } from '../system/clock.ts';
-import { exitWith, failed } from '../system/result.ts';
+import { exitWith, failed } from '../system/commandResult.ts';
 import { adaptDate, readDate } from './date.ts';
-import type { ToolInput } from './tool.ts';
+import type { ToolInput } from './utilityInterface.ts';
 
 /** `touch -d '3 days ago' FILE`. */
 export async function touch(args: readonly string[], { fs, folder, now }: ToolInput): Promise<ExecResult> {

@@ -3,7 +3,7 @@
  * the first alternative to the longest. just-bash still selects the lines; the matches within them are extracted here.
  */
 import type { ExecResult } from 'just-bash/browser';
-import { exitWith, failed } from '../system/result.ts';
+import { exitWith, failed } from '../system/commandResult.ts';
 import { parseOptions, unsupported } from './options.ts';
 
 const OPTIONS =

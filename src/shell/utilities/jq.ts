@@ -1,7 +1,7 @@
 /** Wraps just-bash's jq: rejects the options it ignores, adds type checks, and passes 64-bit ids through unrounded as jq 1.7 does. */
 import type { ExecResult, IFileSystem } from 'just-bash/browser';
+import { failed } from '../system/commandResult.ts';
 import { withTemporaryFile } from '../system/fileSystem.ts';
-import { failed } from '../system/result.ts';
 import { addChecks, INEXACT } from './jqChecks.ts';
 import { unsupported } from './options.ts';
 import { invert, replaceIntegers, standInsFor } from './standIns.ts';

@@ -1,6 +1,6 @@
 /** `ls`, with the output that it gives to a pipe: one name per line. */
 import type { ExecResult, FsStat } from 'just-bash/browser';
-import type { ToolInput } from './tool.ts';
+import type { ToolInput } from './utilityInterface.ts';
 
 interface Entry {
   readonly name: string;

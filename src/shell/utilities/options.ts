@@ -1,7 +1,7 @@
 /** Parses command-line options as getopt_long does, and lists the options that each of our own utilities supports. */
 import type { ExecResult } from 'just-bash/browser';
 import { fail, ok, type Result } from '../../base/index.ts';
-import { failed } from '../system/result.ts';
+import { failed } from '../system/commandResult.ts';
 
 export interface ParsedOptions {
   /** In the order given, each under the first name that the specification has for it. */

@@ -1,6 +1,6 @@
 /** Makes `printf` exact for 64-bit integers: they are formatted here and passed to just-bash's printf as strings. */
 import type { ExecResult } from 'just-bash/browser';
-import { failed } from '../system/result.ts';
+import { failed } from '../system/commandResult.ts';
 
 const DIRECTIVE = /%(?:%|([-+ #0']*)(\*|\d*)(?:\.(\*|\d*))?(?:\([^)]*\)(?=T)|[hjlLtz]*)(.?))/gs;
 /** just-bash prints its help if any argument is `--help`, so such an operand is written into the format, and such a format escaped. */

@@ -1,6 +1,6 @@
 /** `xargs`, with quoting and `-L`. */
 import type { ExecResult } from 'just-bash/browser';
-import { exitWith, failed } from '../system/result.ts';
+import { exitWith, failed } from '../system/commandResult.ts';
 
 interface Asked {
   /** By default, whitespace separates items and quotes group them. */

@@ -16,7 +16,7 @@ import {
 import { tickIntervalOf } from '../../engine/server/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, PROGRESS_STATE_CODE, REFUSAL_CODE, REPEATED_ROW, ROLE_CODE, ROW_KIND, type Row } from '../run/trace.ts';
-import { noteEntries } from './notes.ts';
+import { noteEntries } from './displayNotes.ts';
 import type { Effects, Host } from './state.ts';
 
 export function emitRow(host: Host, effects: Effects, row: Row): void {

@@ -16,8 +16,8 @@ import {
 } from '../../engine/server/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND } from '../run/trace.ts';
+import { bootstrapEntries, noteChanges, noteOf, noteStore } from './displayNotes.ts';
 import { emitRestoredLog, emitRow, emitStateRows } from './emitRows.ts';
-import { bootstrapEntries, noteChanges, noteOf, noteStore } from './notes.ts';
 import { createEffects, type Delivery, type Effects, type Host, type HostConfig, type HostLine, type HostResult } from './state.ts';
 
 /** Number of server log lines retained per member. */

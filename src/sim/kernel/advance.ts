@@ -7,15 +7,15 @@ import type { JournalEntry } from '../run/action.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { StopAt } from '../run/trace.ts';
 import { runClient } from './clients.ts';
+import { performWork } from './commitWork.ts';
 import { settleConnections } from './connections.ts';
 import { executeAction } from './executeAction.ts';
 import { nextEvent, planHorizons } from './horizons.ts';
-import { takeDeliveries } from './messages.ts';
-import { performWork } from './performWork.ts';
+import { takeDeliveries } from './messageTransport.ts';
 import { bootWork } from './processLifecycle.ts';
 import { hasStopRow, releaseRows } from './releaseRows.ts';
 import { CLIENT_SOURCE, type Kernel } from './state.ts';
-import type { Work, WorkGenerator } from './work.ts';
+import type { Work, WorkGenerator } from './workItems.ts';
 
 /** How work is scheduled: each node up to its horizon, or one microsecond at a time. Both produce the same run. */
 export type Pacing = 'horizons' | 'oneByOne';

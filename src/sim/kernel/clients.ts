@@ -1,9 +1,9 @@
 /** Runs the simulated clients: feeds them their queued events, and turns their effects into deliveries, timers and trace rows. */
 import { assert } from '../../base/index.ts';
+import type { ClientEffect, ClientEvent } from '../environment/client/state.ts';
+import { handleClientEvent } from '../environment/client.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, OUTCOME_CODE, ROW_KIND } from '../run/trace.ts';
-import type { ClientEffect, ClientEvent } from '../world/client/state.ts';
-import { handleClientEvent } from '../world/client.ts';
 import { addRow } from './releaseRows.ts';
 import {
   CLIENT_SOURCE,

@@ -1,8 +1,8 @@
 /** Tracks the connections between members, and notifies both ends when one is established or lost. */
 
+import { linkIndex, PEER_TIMEOUT } from '../environment/linkTable.ts';
+import { isLinkCut, linkOf } from '../environment/network.ts';
 import type { SimTime } from '../run/scenario.ts';
-import { linkIndex, PEER_TIMEOUT } from '../world/linkTable.ts';
-import { isLinkCut, linkOf } from '../world/network.ts';
 import { ADDRESS_SOURCE, type Connection, type Kernel, notifyMember } from './state.ts';
 
 /** Recomputes every connection after a process or a link has changed, and queues the notifications. */

@@ -1,21 +1,21 @@
 /** Executes user actions from the journal: crashes, restarts, pauses, election timeouts, link faults and client calls. */
 import { unreachable } from '../../base/index.ts';
+import { createClient } from '../environment/client/state.ts';
+import { beginCall, cancelCall } from '../environment/client.ts';
+import { PEER_TIMEOUT } from '../environment/linkTable.ts';
+import { cutLink, healLink, linkOf, setLatency } from '../environment/network.ts';
 import type { JournalEntry } from '../run/action.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
-import { createClient } from '../world/client/state.ts';
-import { beginCall, cancelCall } from '../world/client.ts';
-import { PEER_TIMEOUT } from '../world/linkTable.ts';
-import { cutLink, healLink, linkOf, setLatency } from '../world/network.ts';
 import { applyClientEffects } from './clients.ts';
+import { performWork } from './commitWork.ts';
 import { settleConnections } from './connections.ts';
 import { claimSlot } from './memberSlots.ts';
-import { loseSnapshot } from './messages.ts';
-import { performWork } from './performWork.ts';
+import { loseSnapshot } from './messageTransport.ts';
 import { bootWork, killProcess, pauseProcess, resumeProcess } from './processLifecycle.ts';
 import { addRow } from './releaseRows.ts';
 import { type Kernel, type KernelMember, memberOf, notifyMember, type Queued } from './state.ts';
-import type { WorkGenerator } from './work.ts';
+import type { WorkGenerator } from './workItems.ts';
 
 export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerator {
   const { action, at } = entry;

@@ -3,9 +3,9 @@
  * time plus the shortest latency from there.
  */
 
+import { isActive } from '../environment/client/state.ts';
+import { lookahead } from '../environment/network.ts';
 import type { SimTime } from '../run/scenario.ts';
-import { isActive } from '../world/client/state.ts';
-import { lookahead } from '../world/network.ts';
 import { CLIENT_SOURCE, type Kernel, type KernelClient, type KernelMember } from './state.ts';
 
 /** The horizon of each node, by source number. No other node can affect it earlier. */

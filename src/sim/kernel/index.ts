@@ -15,4 +15,4 @@ export {
   type ReleasedOutput,
   takeReleased,
 } from './state.ts';
-export type { Work } from './work.ts';
+export type { Work } from './workItems.ts';

@@ -1,8 +1,8 @@
 /** Assigns members to the simulation's slots (ordinals) by peer URL, following the cluster's membership. */
 import { ZERO_ID } from '../../base/index.ts';
 import type { MemberOutput } from '../../engine/server/index.ts';
+import { createDisk } from '../environment/disk.ts';
 import { addressOf, MAX_MEMBERS } from '../run/scenario.ts';
-import { createDisk } from '../world/disk.ts';
 import type { Kernel, KernelMember } from './state.ts';
 
 export function updateRoster(kernel: Kernel, { index, members }: Extract<MemberOutput, { type: 'members' }>): void {

@@ -1,14 +1,14 @@
 /** The lifecycle of a member's process: boot, pause (SIGSTOP), resume and crash. */
 import { ZERO_ID } from '../../base/index.ts';
+import { type ClientEvent, callsAt } from '../environment/client/state.ts';
+import { KEEPALIVE_TIMEOUT } from '../environment/client.ts';
+import { diskCrash, diskRecords } from '../environment/disk.ts';
 import type { HostConfig } from '../host/index.ts';
 import { clusterOf } from '../run/initialCluster.ts';
 import { addressOf, MAX_MEMBERS, type SimTime } from '../run/scenario.ts';
-import { type ClientEvent, callsAt } from '../world/client/state.ts';
-import { KEEPALIVE_TIMEOUT } from '../world/client.ts';
-import { diskCrash, diskRecords } from '../world/disk.ts';
 import { notifyClient } from './clients.ts';
 import { ADDRESS_SOURCE, compareOrder, type Kernel, type KernelMember, type Queued } from './state.ts';
-import type { Work } from './work.ts';
+import type { Work } from './workItems.ts';
 
 export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Work {
   const { scenario, rules } = kernel;

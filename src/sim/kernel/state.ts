@@ -2,11 +2,6 @@
 import { assert, type Id64, ZERO_ID } from '../../base/index.ts';
 import { etcdRules, type MemberId, type RaftRules } from '../../engine/raft/index.ts';
 import { type DiskRecord, etcdServerRules, type MemberInfo, type ServerRules } from '../../engine/server/index.ts';
-import type { ChangeNote, Delivery, EntryNote, StoreNote } from '../host/index.ts';
-import type { JournalEntry } from '../run/action.ts';
-import { clusterOf, initialDiskRecords } from '../run/initialCluster.ts';
-import { MAX_MEMBERS, type Scenario, type SimTime } from '../run/scenario.ts';
-import { createTraceHash, type Row, type TraceHash } from '../run/trace.ts';
 import {
   type CallEnd,
   type Client,
@@ -14,10 +9,15 @@ import {
   type ClientEvent,
   cloneClient,
   type FailedAttempt,
-} from '../world/client/state.ts';
-import { cloneDisk, createDisk, type Disk, diskSynced, diskWrite } from '../world/disk.ts';
-import { linkTable } from '../world/linkTable.ts';
-import { cloneNetwork, createNetwork, type Network } from '../world/network.ts';
+} from '../environment/client/state.ts';
+import { cloneDisk, createDisk, type Disk, diskSynced, diskWrite } from '../environment/disk.ts';
+import { linkTable } from '../environment/linkTable.ts';
+import { cloneNetwork, createNetwork, type Network } from '../environment/network.ts';
+import type { ChangeNote, Delivery, EntryNote, StoreNote } from '../host/index.ts';
+import type { JournalEntry } from '../run/action.ts';
+import { clusterOf, initialDiskRecords } from '../run/initialCluster.ts';
+import { MAX_MEMBERS, type Scenario, type SimTime } from '../run/scenario.ts';
+import { createTraceHash, type Row, type TraceHash } from '../run/trace.ts';
 
 /** Display summary of an appended entry, with the call that proposed it. */
 export type EntryRecord = Omit<EntryNote, 'requestId'> & {

@@ -37,7 +37,7 @@ import {
 } from '../shared/protocol.ts';
 import { validateAction, validateAdvance } from '../shared/validateMessages.ts';
 import { failureOf } from '../shared/workerFailure.ts';
-import { createMemberPool } from './memberPool.ts';
+import { createMemberPool } from './memberWorkerPool.ts';
 
 /** Delay from the first batch to the start of the member workers, ms. Loading their code earlier would slow the page's startup. */
 const MEMBER_WORKER_DELAY_MS = 1_000;

@@ -8,8 +8,8 @@ import { Readable } from 'node:stream';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { CHANNEL_PATH, createChannel, openRemoteTarget, serveTarget } from '../../../src/channel/index.ts';
-import { openCluster, type RealCluster } from '../../../src/cli/live/cluster.ts';
-import { type Server, serve } from '../../../src/cli/page/serve.ts';
+import { openCluster, type RealCluster } from '../../../src/cli/live/clusterProxy.ts';
+import { type Server, serve } from '../../../src/cli/page/staticServer.ts';
 import { type ConsoleTarget, rangeRequest, type StreamEvent, type UnaryRequest } from '../../../src/console/index.ts';
 import { frame, message } from '../serve/grpcClient.ts';
 

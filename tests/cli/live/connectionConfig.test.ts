@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { bareAddress, CONNECTION_OPTIONS, readConnectionConfig } from '../../../src/cli/live/connectionConfig.ts';
-import { parseCommandLine } from '../../../src/cli/shared/options.ts';
+import { parseCommandLine } from '../../../src/cli/shared/parseArguments.ts';
 
 test('an endpoint needs a valid port', () => {
   expect(bareAddress('https://127.0.0.1:65535/')).toBe('127.0.0.1:65535');

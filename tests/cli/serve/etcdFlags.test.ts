@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { ETCD_OPTIONS, translateEtcdFlags } from '../../../src/cli/serve/etcdFlags.ts';
-import { clusterSettingsOf, memberOptionsOf } from '../../../src/cli/serve/flags.ts';
+import { clusterSettingsOf, memberOptionsOf } from '../../../src/cli/serve/memberFlags.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
-import { parseCommandLine } from '../../../src/cli/shared/options.ts';
+import { parseCommandLine } from '../../../src/cli/shared/parseArguments.ts';
 
 function read(line: string | readonly string[]) {
   const warnings: string[] = [];

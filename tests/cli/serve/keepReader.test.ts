@@ -4,11 +4,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { FileError } from '../../../src/cli/serve/files.ts';
 import { readKeepFile } from '../../../src/cli/serve/keepReader.ts';
+import { FileError } from '../../../src/cli/serve/outputFiles.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
 import { raftEntryAt } from '../../../src/engine/raft/index.ts';
-import { diskRecords } from '../../../src/sim/world/disk.ts';
+import { diskRecords } from '../../../src/sim/environment/disk.ts';
 import { keptRun, memberOf, newRun, put, send, stateOf, temporaryFolders } from './keepSupport.ts';
 
 const path = join(temporaryFolders()(), 'kept');

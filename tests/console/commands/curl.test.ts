@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { utf8Decode } from '../../../src/base/index.ts';
 import * as lockMessages from '../../../src/console/gateway/lockMessages.ts';
-import { UNARY_METHODS } from '../../../src/console/gateway/requests.ts';
+import { UNARY_METHODS } from '../../../src/console/gateway/requestRoutes.ts';
 import type { Message } from '../../../src/engine/server/codec/descriptor.ts';
 import { REQUESTS, WatchRequest } from '../../../src/engine/server/codec/messages.ts';
 import { actInline, MILLISECOND, SECOND } from '../../../src/sim/index.ts';

@@ -1,6 +1,6 @@
 /**
  * Ports of etcd's kv_test.go, each run standalone and inside a transaction. Its compaction, hash and restore tests are in
- * compaction.test.ts and hash.test.ts, and its blocking tests in write.test.ts.
+ * compaction.test.ts and hashKv.test.ts, and its blocking tests in write.test.ts.
  */
 import { describe, expect, test } from 'vitest';
 import { toId64, ZERO_ID } from '../../../src/base/index.ts';

@@ -4,7 +4,7 @@
  */
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { checkDataFile, listDataFiles } from '../../../src/cli/conformance/files.ts';
+import { checkDataFile, listDataFiles } from '../../../src/cli/conformance/runTestFiles.ts';
 
 const RECORDED = 'tests/recorded/raft';
 

@@ -16,7 +16,7 @@ beforeEach(() => {
     write(`src/${folder}/inner.ts`, 'export const inner = 1;\n');
   }
   for (const module of ['api/index', 'api/errors', 'member']) write(`src/engine/server/${module}.ts`, 'export const x = 1;\n');
-  write('src/view/explain.ts', 'export const x = 1;\n');
+  write('src/view/explainHeadline.ts', 'export const x = 1;\n');
 });
 
 afterEach(() => rmSync(root, { recursive: true }));

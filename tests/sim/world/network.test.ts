@@ -1,7 +1,7 @@
 /** Links, client connections, disks and processes: what arrives, when, and what is lost. */
 import { describe, expect, test } from 'vitest';
+import { linkOf } from '../../../src/sim/environment/network.ts';
 import { MESSAGE_CODE, MILLISECOND, ROW_KIND, type Row, SECOND } from '../../../src/sim/index.ts';
-import { linkOf } from '../../../src/sim/world/network.ts';
 import {
   act,
   ask,

@@ -6,7 +6,7 @@
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { FAULT_KINDS, planRun } from '../../../src/cli/sim/plan.ts';
+import { FAULT_KINDS, planRun } from '../../../src/cli/sim/randomPlan.ts';
 import { digestsAt, leasesAt, replayHistory, SECOND, watchesAt } from '../../../src/sim/index.ts';
 import {
   type CheckpointWriter,

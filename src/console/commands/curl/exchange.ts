@@ -1,8 +1,8 @@
 /** Performs one HTTP exchange between curl and a member, and maps connection failures and timeouts to curl's errors. */
 import { type Bytes, utf8Decode } from '../../../base/index.ts';
-import type { HttpEnd, HttpHead, HttpRequest } from '../../gateway/http.ts';
-import { serveHttp } from '../../gateway/serve.ts';
-import { type Effect, emitHint, now, print, type Reply, type Steps } from '../../program/program.ts';
+import type { HttpEnd, HttpHead, HttpRequest } from '../../gateway/httpTypes.ts';
+import { serveHttp } from '../../gateway/routeRequest.ts';
+import { type Effect, emitHint, now, print, type Reply, type Steps } from '../../program/effects.ts';
 import type { CurlOptions } from './options.ts';
 import { printHead } from './output.ts';
 import type { CurlError, Url } from './url.ts';

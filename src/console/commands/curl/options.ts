@@ -1,6 +1,6 @@
 /** Defines and parses the supported curl options. */
 import { type Bytes, fail, ok, type Result } from '../../../base/index.ts';
-import type { HttpHeader } from '../../gateway/http.ts';
+import type { HttpHeader } from '../../gateway/httpTypes.ts';
 
 /** The options of one curl invocation. */
 export interface CurlOptions {

@@ -1,6 +1,6 @@
 /** Formats curl's output other than the body: response headers and `--write-out`. */
 import { type Bytes, civilDate } from '../../../base/index.ts';
-import { type HttpHead, reasonOf } from '../../gateway/http.ts';
+import { type HttpHead, reasonOf } from '../../gateway/httpTypes.ts';
 
 /** Expands variables such as `%{http_code}`, and backslash escapes. */
 export function writeOut(format: Bytes, status: number, received: number): Bytes {

@@ -1,7 +1,7 @@
 /** Parses URLs as curl does. */
 import { type Bytes, fail, ok, type Result } from '../../../base/index.ts';
+import type { ExitCode } from '../../program/effects.ts';
 import type { Hint } from '../../program/hints.ts';
-import type { ExitCode } from '../../program/program.ts';
 
 export interface Url {
   readonly scheme: string;

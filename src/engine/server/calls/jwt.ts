@@ -12,7 +12,7 @@ import {
   utf8Encode,
 } from '../../../base/index.ts';
 import type { AuthInfo } from '../codec/loggedRequests.ts';
-import { isKnownMethod, JWT_HASHES, type JwtProvider } from '../process/authToken.ts';
+import { isKnownMethod, JWT_HASHES, type JwtProvider } from '../process/authTokenFlag.ts';
 
 const SECOND = 1_000_000;
 

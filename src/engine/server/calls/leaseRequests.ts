@@ -5,13 +5,13 @@
 import { type Bytes, ZERO_ID } from '../../../base/index.ts';
 import type { MemberId } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
-import type { LeaderCall, LeaderCaller } from '../localState/lessor.ts';
-import type { InternalOutcome } from '../localState/writes.ts';
+import type { LeaderCall, LeaderCaller } from '../localState/lessorState.ts';
+import type { InternalOutcome } from '../localState/writeState.ts';
 import { writeServerLine } from '../logging/logger.ts';
 import { electionTimeout, requestTimeout } from '../peers/timeouts.ts';
-import type { CallId, LeaderAnswer, LeaderOutcome, LeaderRequest } from '../process/input.ts';
-import { headerOf } from '../state/header.ts';
-import type { Member } from '../state/state.ts';
+import type { CallId, LeaderAnswer, LeaderOutcome, LeaderRequest } from '../process/inputsAndOutputs.ts';
+import type { Member } from '../state/memberState.ts';
+import { headerOf } from '../state/responseHeader.ts';
 import { keysOfLease } from '../stateMachine/leases.ts';
 import { checkLeaseRead, checkLeaseWrite } from '../stateMachine/permissions.ts';
 import { clearCheckpoint, hasCheckpoint, proposeRevokes, renewLease } from './lessor.ts';

@@ -5,13 +5,13 @@
  */
 import { byNumber, byText, type Id64 } from '../../../base/index.ts';
 import { ANONYMOUS, type LeaseCheckpointRequest } from '../codec/loggedRequests.ts';
-import type { InternalOutcome } from '../localState/writes.ts';
+import type { InternalOutcome } from '../localState/writeState.ts';
 import { isDebugEnabled, writeServerLine } from '../logging/logger.ts';
 import { electionTimeout, isPeriodDue, requestTimeout } from '../peers/timeouts.ts';
-import { isFeatureEnabled } from '../process/options.ts';
-import type { LineField } from '../process/serverLine.ts';
-import { isReplay } from '../state/replay.ts';
-import type { Member } from '../state/state.ts';
+import { isFeatureEnabled } from '../process/serverFlags.ts';
+import type { LineField } from '../process/serverLogLine.ts';
+import { isReplay } from '../state/isReplaying.ts';
+import type { Member } from '../state/memberState.ts';
 import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 import { checkpointLease, type Lease, listLeases } from '../stateMachine/leases.ts';
 import { logInternalToken } from './tokens.ts';

@@ -6,9 +6,9 @@ import { assert, BCRYPT_MAX_PASSWORD, BCRYPT_MIN_COST, type Bytes, bcryptHash, d
 import type { ApiErrorCode } from '../api/errors.ts';
 import { ANONYMOUS } from '../codec/loggedRequests.ts';
 import { writeServerLine } from '../logging/logger.ts';
-import type { CallId } from '../process/input.ts';
+import type { CallId } from '../process/inputsAndOutputs.ts';
+import type { Member } from '../state/memberState.ts';
 import { nextRequestId } from '../state/requestId.ts';
-import type { Member } from '../state/state.ts';
 import { checkPassword, findUser } from '../stateMachine/auth.ts';
 import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 import { makeTokenPrefix } from './tokens.ts';

@@ -8,11 +8,11 @@ import type { ApiErrorCode } from '../api/errors.ts';
 import { GRPC_METHODS, type TxnRequest, type UnaryRequest, type UnaryResponse } from '../api/index.ts';
 import { operationSize, requestSize, responseSize } from '../codec/messageSize.ts';
 import { deleteRangeText, rangeText, redactedPutText, redactedTxnText } from '../codec/requestText.ts';
-import type { IncomingRequest } from '../localState/calls.ts';
+import type { IncomingRequest } from '../localState/callState.ts';
 import { addCount, type Labels } from '../localState/labelledMetrics.ts';
 import { isDebugEnabled, writeServerLine } from '../logging/logger.ts';
-import type { CallId } from '../process/input.ts';
-import type { Member } from '../state/state.ts';
+import type { CallId } from '../process/inputsAndOutputs.ts';
+import type { Member } from '../state/memberState.ts';
 
 /** etcd: --warning-unary-request-duration, 300 ms. */
 const WARNING_DURATION = 300_000;

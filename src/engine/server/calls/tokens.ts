@@ -7,10 +7,10 @@ import type { ApiErrorCode } from '../api/errors.ts';
 import { ANONYMOUS, type AuthInfo } from '../codec/loggedRequests.ts';
 import { fingerprintOf } from '../logging/authLog.ts';
 import { isDebugEnabled, writeServerLine } from '../logging/logger.ts';
-import type { JwtProvider } from '../process/authToken.ts';
-import { isReplay } from '../state/replay.ts';
+import type { JwtProvider } from '../process/authTokenFlag.ts';
+import { isReplay } from '../state/isReplaying.ts';
+import type { Member } from '../state/memberState.ts';
 import { nextRequestId } from '../state/requestId.ts';
-import type { Member } from '../state/state.ts';
 import { signJwt, verifyJwt } from './jwt.ts';
 
 /** etcd: --auth-token-ttl, 300 s. */

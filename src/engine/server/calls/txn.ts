@@ -32,7 +32,7 @@ import type {
   TxnRequest,
   TxnResponse,
 } from '../api/index.ts';
-import { type Counters, countStoreTxn, createStoreTxnStats, type StoreTxnStats } from '../localState/counters.ts';
+import { type Counters, countStoreTxn, createStoreTxnStats, type StoreTxnStats } from '../localState/metricCounters.ts';
 import { moveKey } from '../stateMachine/leases.ts';
 import type { StateMachine } from '../stateMachine/stateMachine.ts';
 

@@ -7,11 +7,11 @@ import { cancelWatcher, createWatcher, progressRevision, syncWatchers, takeWatch
 import { type ApiErrorCode, describeApiError } from '../api/errors.ts';
 import type { WatchEvent, WatchRequest, WatchResponse } from '../api/index.ts';
 import { responseSize, watchEventSize } from '../codec/messageSize.ts';
-import type { IncomingRequest } from '../localState/calls.ts';
-import type { CallId } from '../process/input.ts';
-import { maxMessageBytes } from '../process/options.ts';
-import { headerOf } from '../state/header.ts';
-import type { Member } from '../state/state.ts';
+import type { IncomingRequest } from '../localState/callState.ts';
+import type { CallId } from '../process/inputsAndOutputs.ts';
+import { maxMessageBytes } from '../process/serverFlags.ts';
+import type { Member } from '../state/memberState.ts';
+import { headerOf } from '../state/responseHeader.ts';
 import { checkRange } from '../stateMachine/permissions.ts';
 import { authInfoOf } from './tokens.ts';
 

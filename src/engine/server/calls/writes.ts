@@ -8,13 +8,13 @@ import { propose, proposeConfChange } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import { ANONYMOUS, type AuthInfo, type LoggedRequest, type LoggedResponse } from '../codec/loggedRequests.ts';
 import { encodeCommand } from '../codec/requestCodec.ts';
-import { type InternalRequest, isInternalRequest, type PendingWrite } from '../localState/writes.ts';
+import { type InternalRequest, isInternalRequest, type PendingWrite } from '../localState/writeState.ts';
 import { requestTimeout, timeoutReason } from '../peers/timeouts.ts';
-import type { CallId } from '../process/input.ts';
-import { maxRequestBytes } from '../process/options.ts';
-import { headerOf } from '../state/header.ts';
+import type { CallId } from '../process/inputsAndOutputs.ts';
+import { maxRequestBytes } from '../process/serverFlags.ts';
+import type { Member } from '../state/memberState.ts';
 import { nextRequestId } from '../state/requestId.ts';
-import type { Member } from '../state/state.ts';
+import { headerOf } from '../state/responseHeader.ts';
 import { ROOT } from '../stateMachine/auth.ts';
 
 /** etcd: maxGapBetweenApplyAndCommitIndex. */

@@ -4,11 +4,11 @@ import { applyConfChange, type ConfChangeV1, type LogIndex } from '../../raft/in
 import type { ApiErrorCode } from '../api/errors.ts';
 import { idField, memberIdFields, writeServerLine } from '../logging/logger.ts';
 import { logPeerAdded, logPeerRemoved, logPeerUpdated } from '../logging/peerLog.ts';
-import { countInactive } from '../peers/peers.ts';
-import { maxLearners } from '../process/options.ts';
-import type { LineField } from '../process/serverLine.ts';
-import { isReplay } from '../state/replay.ts';
-import type { Member } from '../state/state.ts';
+import { countInactive } from '../peers/peerHealth.ts';
+import { maxLearners } from '../process/serverFlags.ts';
+import type { LineField } from '../process/serverLogLine.ts';
+import { isReplay } from '../state/isReplaying.ts';
+import type { Member } from '../state/memberState.ts';
 import {
   changeMembers,
   decodeMemberContext,

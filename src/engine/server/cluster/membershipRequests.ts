@@ -7,16 +7,16 @@ import { type ConfChange, type ConfChangeType, type ConfChangeV1, progressViews,
 import type { ApiError, ApiErrorCode } from '../api/errors.ts';
 import type { MemberInfo, MemberReplaceRequest } from '../api/index.ts';
 import { proposeWaiting } from '../calls/writes.ts';
-import type { MembershipChangeRequest, PendingConfiguration, PendingLeaderTransfer } from '../localState/clusterChanges.ts';
+import type { MembershipChangeRequest, PendingConfiguration, PendingLeaderTransfer } from '../localState/clusterChangeState.ts';
 import { addCount } from '../localState/labelledMetrics.ts';
 import { idField, memberIdFields, writeServerLine } from '../logging/logger.ts';
-import { countConnectedSince } from '../peers/peers.ts';
+import { countConnectedSince } from '../peers/peerHealth.ts';
 import { requestTimeout } from '../peers/timeouts.ts';
-import type { CallId } from '../process/input.ts';
-import type { LineField } from '../process/serverLine.ts';
-import { headerOf, NO_HEADER } from '../state/header.ts';
+import type { CallId } from '../process/inputsAndOutputs.ts';
+import type { LineField } from '../process/serverLogLine.ts';
+import type { Member } from '../state/memberState.ts';
 import { nextRequestId } from '../state/requestId.ts';
-import type { Member } from '../state/state.ts';
+import { headerOf, NO_HEADER } from '../state/responseHeader.ts';
 import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 import {
   addedMemberId,

@@ -6,11 +6,11 @@ import { assert, type Bytes, type Id64, toId64, utf8Decode, utf8Encode, ZERO_ID 
 import { applyConfChange, type ConfChangeV1, type ConfChangeV2, type LogIndex } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import type { MemberInfo, MemberReplaceRequest } from '../api/index.ts';
-import { countConnectedSince } from '../peers/peers.ts';
-import type { CallId } from '../process/input.ts';
-import { maxLearners } from '../process/options.ts';
+import { countConnectedSince } from '../peers/peerHealth.ts';
+import type { CallId } from '../process/inputsAndOutputs.ts';
+import { maxLearners } from '../process/serverFlags.ts';
+import type { Member } from '../state/memberState.ts';
 import { nextRequestId } from '../state/requestId.ts';
-import type { Member } from '../state/state.ts';
 import {
   changeMembers,
   decodeMemberContext,

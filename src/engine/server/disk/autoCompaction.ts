@@ -6,12 +6,12 @@ import { goDuration } from '../../../base/index.ts';
 import { currentRevision } from '../../kv/index.ts';
 import { beginInternalWrite } from '../calls/writes.ts';
 import { ANONYMOUS } from '../codec/loggedRequests.ts';
-import { type Compactor, compactorCheckInterval, HOUR } from '../localState/compaction.ts';
-import type { InternalOutcome } from '../localState/writes.ts';
+import { type Compactor, compactorCheckInterval, HOUR } from '../localState/compactionState.ts';
+import type { InternalOutcome } from '../localState/writeState.ts';
 import { writeServerLine } from '../logging/logger.ts';
-import type { AutoCompaction } from '../process/options.ts';
-import type { LineField, LineLevel } from '../process/serverLine.ts';
-import type { Member } from '../state/state.ts';
+import type { AutoCompaction } from '../process/serverFlags.ts';
+import type { LineField, LineLevel } from '../process/serverLogLine.ts';
+import type { Member } from '../state/memberState.ts';
 import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 
 /** Runs the compactor's check when it is due, and proposes a compaction if one is needed. */

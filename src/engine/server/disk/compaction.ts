@@ -8,11 +8,11 @@ import type { ApiErrorCode } from '../api/errors.ts';
 import type { UnaryResponse } from '../api/index.ts';
 import { sizeFields, writeServerLine } from '../logging/logger.ts';
 import { logSlowCompaction } from '../logging/slowRequestLog.ts';
-import type { LineField } from '../process/serverLine.ts';
-import { headerOf } from '../state/header.ts';
+import type { LineField } from '../process/serverLogLine.ts';
+import { isReplay } from '../state/isReplaying.ts';
+import type { Member } from '../state/memberState.ts';
 import { bytesInUse, databaseBytes, freePages } from '../state/quota.ts';
-import { isReplay } from '../state/replay.ts';
-import type { Member } from '../state/state.ts';
+import { headerOf } from '../state/responseHeader.ts';
 
 /** Revisions scanned per step. etcd: --compaction-batch-limit. */
 const BATCH = 1_000;

@@ -20,16 +20,16 @@ import {
 import type { MemberInfo } from '../api/index.ts';
 import { releaseReads } from '../calls/reads.ts';
 import { beginStop, emitMembers } from '../cluster/applyConfChange.ts';
-import type { SentSnapshot } from '../localState/disk.ts';
+import type { SentSnapshot } from '../localState/diskState.ts';
 import { addCount } from '../localState/labelledMetrics.ts';
 import { idField, isDebugEnabled, sizeFields, writeServerLine } from '../logging/logger.ts';
 import { logPeerActive, logPeerAdded, logPeerRemoved } from '../logging/peerLog.ts';
 import { logBackendOpened, logRecoveredCluster, logStoreRestored } from '../logging/startupLog.ts';
-import { raftMessageSize } from '../peers/traffic.ts';
-import type { DiskRecord } from '../process/input.ts';
-import type { LineField } from '../process/serverLine.ts';
+import { raftMessageSize } from '../peers/trafficMetrics.ts';
+import type { DiskRecord } from '../process/inputsAndOutputs.ts';
+import type { LineField } from '../process/serverLogLine.ts';
+import type { Member } from '../state/memberState.ts';
 import { defragment } from '../state/quota.ts';
-import type { Member } from '../state/state.ts';
 import { captureState, installState, type StateSnapshot, stateSize } from '../stateMachine/stateSnapshot.ts';
 
 /** etcd: memorySnapshotCount. */

@@ -9,13 +9,13 @@
  */
 import { assert, goDuration } from '../../../base/index.ts';
 import { advance, appendToStorage, applySnapshot, type Message, type Ready, setHardState, step } from '../../raft/index.ts';
-import type { PendingDiskWrite } from '../localState/disk.ts';
+import type { PendingDiskWrite } from '../localState/diskState.ts';
 import { observe } from '../localState/labelledMetrics.ts';
 import { writeServerLine } from '../logging/logger.ts';
-import { onPeerSend } from '../peers/peers.ts';
-import { checkHeartbeatDelay, countSent } from '../peers/traffic.ts';
-import type { DiskRecord } from '../process/input.ts';
-import type { Member } from '../state/state.ts';
+import { onPeerSend } from '../peers/peerHealth.ts';
+import { checkHeartbeatDelay, countSent } from '../peers/trafficMetrics.ts';
+import type { DiskRecord } from '../process/inputsAndOutputs.ts';
+import type { Member } from '../state/memberState.ts';
 import { captureState } from '../stateMachine/stateSnapshot.ts';
 import { sendSnapshot, takeSnapshots } from './snapshots.ts';
 

@@ -1,8 +1,8 @@
 /** Emits server log lines as member outputs, interleaved with Raft's lines in the order in which they were written. */
 import { formatHex, goSize, type Id64 } from '../../../base/index.ts';
 import { takeLogLines } from '../../raft/index.ts';
-import type { LineField, LineLevel } from '../process/serverLine.ts';
-import type { Member } from '../state/state.ts';
+import type { LineField, LineLevel } from '../process/serverLogLine.ts';
+import type { Member } from '../state/memberState.ts';
 
 /** Whether debug logging is enabled. Check it before building expensive fields. */
 export function isDebugEnabled({ config }: Member): boolean {

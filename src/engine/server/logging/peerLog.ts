@@ -1,8 +1,8 @@
 /** Log lines about peer connections (etcd-io/etcd:server/etcdserver/api/rafthttp). */
 import { formatHex, goDuration, type Id64 } from '../../../base/index.ts';
 import type { MemberInfo } from '../api/index.ts';
-import type { LineField } from '../process/serverLine.ts';
-import type { Member } from '../state/state.ts';
+import type { LineField } from '../process/serverLogLine.ts';
+import type { Member } from '../state/memberState.ts';
 import { idField, writeServerLine } from './logger.ts';
 
 const STREAMS = ['stream MsgApp v2', 'stream Message'] as const;

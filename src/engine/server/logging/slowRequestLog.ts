@@ -8,10 +8,10 @@ import type { ApiErrorCode } from '../api/errors.ts';
 import type { RangeRequest, TxnRequest, UnaryResponse } from '../api/index.ts';
 import { requestSize, responseSize } from '../codec/messageSize.ts';
 import { rangeText, redactedTxnText } from '../codec/requestText.ts';
-import type { ConfirmedReads } from '../localState/reads.ts';
-import type { PendingWrite } from '../localState/writes.ts';
-import type { LineField } from '../process/serverLine.ts';
-import type { Member } from '../state/state.ts';
+import type { ConfirmedReads } from '../localState/readState.ts';
+import type { PendingWrite } from '../localState/writeState.ts';
+import type { LineField } from '../process/serverLogLine.ts';
+import type { Member } from '../state/memberState.ts';
 import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 import { writeServerLine } from './logger.ts';
 

@@ -5,11 +5,11 @@
  */
 import { goDuration } from '../../../base/index.ts';
 import { currentRevision } from '../../kv/index.ts';
-import type { MemberConfig } from '../process/config.ts';
-import { type AutoCompaction, electionTicks, isFeatureEnabled, maxRequestBytes, tickIntervalOf } from '../process/options.ts';
-import type { LineField } from '../process/serverLine.ts';
+import type { MemberConfig } from '../process/memberConfig.ts';
+import { type AutoCompaction, electionTicks, isFeatureEnabled, maxRequestBytes, tickIntervalOf } from '../process/serverFlags.ts';
+import type { LineField } from '../process/serverLogLine.ts';
+import type { Member } from '../state/memberState.ts';
 import { bytesInUse, DEFAULT_QUOTA, databaseBytes } from '../state/quota.ts';
-import type { Member } from '../state/state.ts';
 import { describeMember } from '../stateMachine/membership.ts';
 import { idField, memberIdFields, sizeFields, writeServerLine } from './logger.ts';
 import { logPeerAdded, logRemoteAdded } from './peerLog.ts';

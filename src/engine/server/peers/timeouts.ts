@@ -1,10 +1,10 @@
 /** Election and request timeouts, periodic tick checks, and the choice of error for a timed-out request. */
 import { ZERO_ID } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
-import { electionTicks, tickIntervalOf } from '../process/options.ts';
-import type { Member } from '../state/state.ts';
+import { electionTicks, tickIntervalOf } from '../process/serverFlags.ts';
+import type { Member } from '../state/memberState.ts';
 import { quorumOf } from '../stateMachine/membership.ts';
-import { countConnectedSince, isConnectedSince } from './peers.ts';
+import { countConnectedSince, isConnectedSince } from './peerHealth.ts';
 
 /** Virtual µs. */
 export function electionTimeout({ config: { options } }: Member): number {

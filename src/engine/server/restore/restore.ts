@@ -7,7 +7,7 @@ import { assert, byText, ZERO_ID } from '../../../base/index.ts';
 import type { KvSnapshot } from '../../kv/index.ts';
 import type { ConfState, HardState, Snapshot } from '../../raft/index.ts';
 import type { MemberInfo } from '../api/index.ts';
-import type { DiskRecord } from '../process/input.ts';
+import type { DiskRecord } from '../process/inputsAndOutputs.ts';
 import { membershipOf } from '../stateMachine/membership.ts';
 import type { StateSnapshot } from '../stateMachine/stateSnapshot.ts';
 import { NO_BUMP, type RestoreOptions } from './restoreOptions.ts';

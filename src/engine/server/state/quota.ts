@@ -7,7 +7,7 @@ import type { TxnOperation, TxnRequest } from '../api/index.ts';
 import type { LoggedRequest } from '../codec/loggedRequests.ts';
 import { observe } from '../localState/labelledMetrics.ts';
 import { addPairs, compactDatabaseFile, createDatabaseFile, fileSize, usedSize } from '../stateMachine/databaseSize.ts';
-import type { Member } from './state.ts';
+import type { Member } from './memberState.ts';
 
 /** etcd: DefaultQuotaBytes, 2 GiB. */
 export const DEFAULT_QUOTA = 2_147_483_648;

@@ -1,6 +1,6 @@
 /** Generates request ids, which match applied entries to their waiting clients. */
 import type { Id64 } from '../../../base/index.ts';
-import type { Member } from './state.ts';
+import type { Member } from './memberState.ts';
 
 /**
  * Returns an id that is unique in the cluster: the low 16 bits of the member id, then a counter that began at the process start

@@ -6,8 +6,8 @@ import { type Bytes, byText, type Id64, sha1, utf8Decode, utf8Encode } from '../
 import type { ConfChangeV1 } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import type { MemberInfo } from '../api/index.ts';
-import { firstEightBytes } from './identity.ts';
 import { internalErrorText } from './internalErrorText.ts';
+import { firstEightBytes } from './memberAndClusterIds.ts';
 
 export interface Membership {
   /** Sorted by id. */

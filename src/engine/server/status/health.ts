@@ -5,12 +5,12 @@
 import { ZERO_ID } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import { HEALTH_CHECKS, type HealthRequest } from '../api/index.ts';
-import { countRange } from '../localState/counters.ts';
 import { addCount, setCount } from '../localState/labelledMetrics.ts';
+import { countRange } from '../localState/metricCounters.ts';
 import { isDebugEnabled, writeServerLine } from '../logging/logger.ts';
-import type { CallId } from '../process/input.ts';
-import { headerOf } from '../state/header.ts';
-import type { Member } from '../state/state.ts';
+import type { CallId } from '../process/inputsAndOutputs.ts';
+import type { Member } from '../state/memberState.ts';
+import { headerOf } from '../state/responseHeader.ts';
 import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 import { describeAlarm } from './maintenance.ts';
 

@@ -5,16 +5,16 @@
 import { digestOf, formatDecimal, goSize, ZERO_ID } from '../../../base/index.ts';
 import { hashKv, kvState } from '../../kv/index.ts';
 import type { AlarmMember, SnapshotRequest, StatusResponse } from '../api/index.ts';
-import { OLD_STORAGE_VERSION, STORAGE_VERSION } from '../codec/versions.ts';
+import { OLD_STORAGE_VERSION, STORAGE_VERSION } from '../codec/clusterVersions.ts';
 import { observe } from '../localState/labelledMetrics.ts';
 import { sizeFields, writeServerLine } from '../logging/logger.ts';
 import { logBboltOpened, logGrpcServing } from '../logging/startupLog.ts';
-import type { CallId } from '../process/input.ts';
-import type { LineField } from '../process/serverLine.ts';
+import type { CallId } from '../process/inputsAndOutputs.ts';
+import type { LineField } from '../process/serverLogLine.ts';
 import { encodeSnapshotFile, HASH_SIZE } from '../restore/snapshotFile.ts';
-import { headerOf, NO_HEADER } from '../state/header.ts';
+import type { Member } from '../state/memberState.ts';
 import { bytesInUse, databaseBytes, defragment, quotaOf } from '../state/quota.ts';
-import type { Member } from '../state/state.ts';
+import { headerOf, NO_HEADER } from '../state/responseHeader.ts';
 import { captureState } from '../stateMachine/stateSnapshot.ts';
 
 /** The etcd version that members report. */

@@ -8,11 +8,11 @@ import { status, statusJson } from '../../raft/index.ts';
 import type { HistogramSample, InspectResponse, MetricSample } from '../api/index.ts';
 import { boundsOf, type Histogram, type Labels } from '../localState/labelledMetrics.ts';
 import { commandLineOf } from '../logging/startupLog.ts';
-import { linkLabels } from '../peers/peers.ts';
-import { type FeatureGate, isFeatureEnabled } from '../process/options.ts';
-import { headerOf } from '../state/header.ts';
+import { linkLabels } from '../peers/peerHealth.ts';
+import { type FeatureGate, isFeatureEnabled } from '../process/serverFlags.ts';
+import type { Member } from '../state/memberState.ts';
 import { bytesInUse, DEFAULT_QUOTA, databaseBytes } from '../state/quota.ts';
-import type { Member } from '../state/state.ts';
+import { headerOf } from '../state/responseHeader.ts';
 import { statusOf } from './maintenance.ts';
 
 export function inspectionOf(member: Member): InspectResponse {

@@ -2,7 +2,7 @@
 import { formatAction } from '../../../i18n/index.ts';
 import { cutState, describeFault, isCut, undoFault } from '../../../view/index.ts';
 import type { Fault, Links } from '../../../workers/index.ts';
-import { allLinks, bothWays, causesPartition, linksOf, pendingOnLink } from '../run/linkCuts.ts';
+import { allLinks, bothWays, causesPartition, linksOf, pendingOnLink } from '../run/linkLists.ts';
 import type { FirstRunHintId } from '../stores/settings.ts';
 import type { WallPlan } from '../stores/stageTool.ts';
 import type { LocalizedText } from './clusterRequests.ts';

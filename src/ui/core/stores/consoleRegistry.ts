@@ -2,7 +2,7 @@
 import { describeHelp, type Messages } from '../../../i18n/index.ts';
 import { loadSnapshotReader, type Run } from '../../../workers/index.ts';
 import { type ConsoleOptions, type ConsoleStore, createConsoles, type Sessions } from './consoles.ts';
-import { bytesOf, download } from './download.ts';
+import { bytesOf, download } from './downloadFile.ts';
 
 export interface ConsoleRegistry {
   /** Always returns the same store for a run. */

@@ -7,7 +7,7 @@ import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun, useSettings } from '../../core/hooks.ts';
-import { downloadBlob } from '../../core/stores/download.ts';
+import { downloadBlob } from '../../core/stores/downloadFile.ts';
 import type { DisplayList } from './displayList.ts';
 import { IMAGE_LAYOUTS, type ImageLayout } from './ExportLayout.tsx';
 import { fetchFonts } from './fetchFonts.ts';

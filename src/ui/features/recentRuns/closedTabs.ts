@@ -36,14 +36,12 @@ export async function offerClosedTab(app: AppServices, db: AutosaveDb, manager: 
       // The next new tab offers the next run.
       db.amend(place, { savedAt: 0 }).catch(() => undefined);
     };
-    app.toasts
-      .getState()
-      .show({
-        text: (messages) => messages.persistence.left,
-        undo: accept,
-        button: (messages) => messages.persistence.takeLeft,
-        tone: 'done',
-      });
+    app.toasts.getState().show({
+      text: (messages) => messages.persistence.left,
+      undo: accept,
+      button: (messages) => messages.persistence.takeLeft,
+      tone: 'done',
+    });
     return;
   }
 }

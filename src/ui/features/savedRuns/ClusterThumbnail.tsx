@@ -2,7 +2,7 @@
 
 import type { ThumbnailData } from '../../core/stores/thumbnailData.ts';
 import { termHue } from '../../core/theme/termHue.ts';
-import { arrangements } from '../../regions/stage/geometry/arrangements.ts';
+import { arrangements } from '../../regions/stage/geometry/memberArrangements.ts';
 import { crownPath } from '../../regions/stage/geometry/svgPaths.ts';
 import styles from './ClusterThumbnail.module.css';
 

@@ -5,7 +5,7 @@ import { savedRunsMessages } from '../../../i18n/index.ts';
 import { loadRunFormat, type RunReadError } from '../../../workers/index.ts';
 import { type AppServices, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
-import { download } from '../../core/stores/download.ts';
+import { download } from '../../core/stores/downloadFile.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
 import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
 import { readTree, savedKey, setTemporary, writeTree } from '../../persistence/branchDb.ts';

@@ -9,7 +9,7 @@ import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useBranches, useRun } from '../../core/hooks.ts';
-import { download } from '../../core/stores/download.ts';
+import { download } from '../../core/stores/downloadFile.ts';
 import { exportToPlayhead, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
 import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
 import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';

@@ -18,7 +18,7 @@ import {
 import { describeHelp, liveMessages, type Messages } from '../../../i18n/index.ts';
 import { createScripts } from '../../../shell/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { download } from '../../core/stores/download.ts';
+import { download } from '../../core/stores/downloadFile.ts';
 import { applyCompletion, type CompletionList, Completions } from '../../regions/console/Completions.tsx';
 import { InputLine, isInterrupt } from '../../regions/console/InputLine.tsx';
 import { placeholderOf } from '../../regions/console/placeholder.ts';

@@ -4,7 +4,7 @@ import { useMessages } from '../../core/appContext.tsx';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import type { PanelId } from '../../core/stores/panels.ts';
 import { PANEL_TABLE } from './panelTable.ts';
-import { EmptyState, Panel } from './parts/Panel.tsx';
+import { EmptyState, Panel } from './shared/Panel.tsx';
 
 /** Cached, because React remounts a component whose identity changes. */
 const components: Partial<Record<PanelId, ComponentType>> = {};

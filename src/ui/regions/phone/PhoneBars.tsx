@@ -5,7 +5,7 @@ import { useMessages } from '../../core/appContext.tsx';
 import { usePageState } from '../../core/hooks.ts';
 import type { PhoneTab } from '../../core/stores/pageState.ts';
 import { PANEL_TABLE } from '../panels/panelTable.ts';
-import { OutlineIcon } from '../panels/parts/OutlineIcon.tsx';
+import { OutlineIcon } from '../panels/shared/OutlineIcon.tsx';
 import { LiveIndicator, PlaybackButtons, SpeedMenu } from '../topbar/PlaybackControls.tsx';
 import styles from './PhoneBars.module.css';
 

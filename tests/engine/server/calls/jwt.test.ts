@@ -6,7 +6,7 @@ import { createHmac } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, utf8Encode } from '../../../../src/base/index.ts';
 import { signJwt, verifyJwt } from '../../../../src/engine/server/calls/jwt.ts';
-import { type JwtProvider, readAuthToken } from '../../../../src/engine/server/process/authToken.ts';
+import { type JwtProvider, readAuthToken } from '../../../../src/engine/server/process/authTokenFlag.ts';
 
 const NOW = 1_795_615_000_000_000;
 const SECOND = 1_000_000;

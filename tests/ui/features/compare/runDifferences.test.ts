@@ -5,7 +5,7 @@
  * @module-tag long
  */
 import { expect, test } from 'vitest';
-import { FAULT_KINDS, planRun } from '../../../../src/cli/sim/plan.ts';
+import { FAULT_KINDS, planRun } from '../../../../src/cli/sim/randomPlan.ts';
 import {
   type Action,
   advanceInline,

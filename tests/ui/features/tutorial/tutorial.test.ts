@@ -7,9 +7,9 @@ import { type CommandResult, Terminal } from '../../../../src/cli/shell/terminal
 import { loadLesson, SCENES } from '../../../../src/lessons/index.ts';
 import { readRun } from '../../../../src/runs/index.ts';
 import { stepsOf } from '../../../../src/ui/features/lessons/steps.ts';
+import { matchesSearch, numberOf } from '../../../../src/ui/features/tutorial/filterRowsByQuery.ts';
 import { preparedRun } from '../../../../src/ui/features/tutorial/preparedRun.ts';
 import type { PageTarget } from '../../../../src/ui/features/tutorial/rowTarget.ts';
-import { matchesSearch, numberOf } from '../../../../src/ui/features/tutorial/searchRows.ts';
 import { readProgress, saveVisit } from '../../../../src/ui/features/tutorial/storedProgress.ts';
 import { ROWS, type Row, SECTIONS } from '../../../../src/ui/features/tutorial/tutorialRows.ts';
 import { stubWebStorage } from '../../persistence/stubWebStorage.ts';

@@ -6,7 +6,7 @@ import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
 import { createPanels, PANELS } from '../../../../src/ui/core/stores/panels.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { revisionAt, revisionScale, rulerTicks, slotAt } from '../../../../src/ui/regions/panels/keys/revisionScale.ts';
-import { createQueryThrottle } from '../../../../src/ui/regions/panels/parts/useHistoryQuery.ts';
+import { createQueryThrottle } from '../../../../src/ui/regions/panels/shared/useHistoryQuery.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
 describe('revision scale', () => {

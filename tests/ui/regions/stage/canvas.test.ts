@@ -1,9 +1,9 @@
 /** The deltas sent to the painter worker, its interpolation of the playhead, and the rings around members. */
 import { describe, expect, test } from 'vitest';
 import { applyCanvasDelta, canvasDelta } from '../../../../src/ui/regions/stage/canvas/canvasState.ts';
+import type { Pen } from '../../../../src/ui/regions/stage/canvas/glyphShapes.ts';
 import { createPlayheadInterpolator, MAX_EXTRAPOLATION_MS } from '../../../../src/ui/regions/stage/canvas/playheadInterpolator.ts';
-import { paintRings } from '../../../../src/ui/regions/stage/canvas/rings.ts';
-import type { Pen } from '../../../../src/ui/regions/stage/canvas/shapes.ts';
+import { paintRings } from '../../../../src/ui/regions/stage/canvas/timerRings.ts';
 import { layoutStage } from '../../../../src/ui/regions/stage/geometry/layout.ts';
 import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
 

@@ -1,7 +1,7 @@
 /** Paints the stage's canvas into a recording context and checks glyphs, positions, bundling and lost messages. */
 import { describe, expect, test } from 'vitest';
 import type { GlyphCache } from '../../../../src/ui/regions/stage/canvas/glyphCache.ts';
-import { drawGlyph } from '../../../../src/ui/regions/stage/canvas/glyphs.ts';
+import { drawGlyph } from '../../../../src/ui/regions/stage/canvas/messageGlyphs.ts';
 import {
   callPath,
   callPosition,

@@ -1,8 +1,8 @@
 /** The table of keys, values and revisions in a member's store at one revision. */
 import type { KeyRow } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import shared from '../parts/List.module.css';
-import { RevisionButton } from '../parts/RevisionButton.tsx';
+import shared from '../shared/List.module.css';
+import { RevisionButton } from '../shared/RevisionButton.tsx';
 import styles from './Keys.module.css';
 import { useRevisionEntries, useRevisionHighlight } from './revisionHooks.ts';
 

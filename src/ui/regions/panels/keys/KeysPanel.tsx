@@ -4,10 +4,10 @@ import { keyRows, oldestReadable, type PastLease, type PastStore } from '../../.
 import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
-import shared from '../parts/List.module.css';
-import { MemberSelect, usePanelMember } from '../parts/MemberSelect.tsx';
-import { EmptyState, Panel } from '../parts/Panel.tsx';
-import { useHistoryQuery } from '../parts/useHistoryQuery.ts';
+import shared from '../shared/List.module.css';
+import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
+import { EmptyState, Panel } from '../shared/Panel.tsx';
+import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
 import styles from './Keys.module.css';
 import { KeyTable } from './KeyTable.tsx';
 import { VersionChart } from './VersionChart.tsx';

@@ -4,8 +4,8 @@ import { keyRibbon, type PastLease, type PastStore } from '../../../../view/inde
 import { useMessages } from '../../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../../core/hooks.ts';
 import styles from './Keys.module.css';
+import { moveBarFocus, Ribbon } from './KeyVersionsRow.tsx';
 import { RevisionRuler } from './RevisionRuler.tsx';
-import { moveBarFocus, Ribbon } from './Ribbon.tsx';
 import { useRevisionEntries } from './revisionHooks.ts';
 import { KEY_COLUMN, revisionScale, slotAt } from './revisionScale.ts';
 

@@ -7,9 +7,9 @@ import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
 import { writeAttribute, writeText } from '../../../core/rendering/domWrites.ts';
-import shared from '../parts/List.module.css';
-import { EmptyState, Panel } from '../parts/Panel.tsx';
-import { useHistoryQuery } from '../parts/useHistoryQuery.ts';
+import shared from '../shared/List.module.css';
+import { EmptyState, Panel } from '../shared/Panel.tsx';
+import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
 import { LeaseRing } from './LeaseRing.tsx';
 import styles from './Leases.module.css';
 

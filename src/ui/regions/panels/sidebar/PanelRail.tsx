@@ -2,7 +2,7 @@
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { PANELS } from '../../../core/stores/panels.ts';
 import { PANEL_TABLE } from '../panelTable.ts';
-import { OutlineIcon } from '../parts/OutlineIcon.tsx';
+import { OutlineIcon } from '../shared/OutlineIcon.tsx';
 import styles from './PanelRail.module.css';
 import { useShownPanels } from './useShownPanels.ts';
 

@@ -16,10 +16,10 @@ import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
 import { deepEqual } from '../../log/deepEqual.ts';
 import { useHighlight } from '../../log/highlight.ts';
 import { useRevisionHighlight } from '../keys/revisionHooks.ts';
-import shared from '../parts/List.module.css';
-import { EmptyState, Panel } from '../parts/Panel.tsx';
-import { RevisionButton } from '../parts/RevisionButton.tsx';
-import { useHistoryQuery } from '../parts/useHistoryQuery.ts';
+import shared from '../shared/List.module.css';
+import { EmptyState, Panel } from '../shared/Panel.tsx';
+import { RevisionButton } from '../shared/RevisionButton.tsx';
+import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
 import styles from './Watches.module.css';
 
 /** Only the most recently ended watches are listed. */

@@ -1,6 +1,7 @@
 /** Caches message glyphs as bitmaps, because copying hundreds of bitmaps is cheaper than drawing hundreds of paths. */
-import { drawGlyph, type GlyphKind, type GlyphStyle, glyphExtent } from './glyphs.ts';
-import type { Pen } from './shapes.ts';
+
+import type { Pen } from './glyphShapes.ts';
+import { drawGlyph, type GlyphKind, type GlyphStyle, glyphExtent } from './messageGlyphs.ts';
 
 /** Bitmaps are created on first use. Clear the cache when colours or sizes may have changed. */
 export interface GlyphCache {

@@ -7,9 +7,9 @@ import { isPlaced, linkSegment, positionOf, type StageLayout } from '../geometry
 import { along, type Curve, curveUpTo, onCurve, type Point } from '../geometry/primitives.ts';
 import type { CanvasCall, CanvasState } from './canvasState.ts';
 import { drawGlyphWithBackdrop, type GlyphCache, glyphSide } from './glyphCache.ts';
-import { drawGlyph, drawHalo, drawSlash, type GlyphKind, type GlyphStyle, glyphExtent, glyphKind } from './glyphs.ts';
-import { paintRings } from './rings.ts';
-import type { Pen } from './shapes.ts';
+import type { Pen } from './glyphShapes.ts';
+import { drawGlyph, drawHalo, drawSlash, type GlyphKind, type GlyphStyle, glyphExtent, glyphKind } from './messageGlyphs.ts';
+import { paintRings } from './timerRings.ts';
 
 /** The 2D context of the stage's canvas. `drawImage` is optional because a context that records vector shapes has none. */
 export type StagePen = Pen &

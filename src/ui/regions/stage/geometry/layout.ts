@@ -3,9 +3,9 @@
  * left. The layout depends only on the membership and the box, so members do not move when the leader changes.
  */
 
-import { type Arrangement, arrangements, ellipseArrangement, smallArrangements } from './arrangements.ts';
-import { CAPTION_PLACEMENTS, captionRect, captionSize, chooseLabelSides, hiddenLinks, LABEL_PLACEMENTS } from './captions.ts';
+import { CAPTION_PLACEMENTS, captionRect, captionSize, chooseLabelSides, hiddenLinks, LABEL_PLACEMENTS } from './captionSides.ts';
 import type { BaseLayout, MemberPosition } from './layoutTypes.ts';
+import { type Arrangement, arrangements, ellipseArrangement, smallArrangements } from './memberArrangements.ts';
 import {
   BELOW_LABEL,
   BESIDE_LABEL,

@@ -1,5 +1,5 @@
 /** Sizes and bounding boxes, in px, of a member's label or caption, its vote tally and the member as a whole. */
-import { captionRect } from './captions.ts';
+import { captionRect } from './captionSides.ts';
 import type { BaseLayout, MemberPosition } from './layoutTypes.ts';
 import type { Point, Rect } from './primitives.ts';
 

@@ -1,5 +1,5 @@
 /** The two-line caption, role above term, that replaces a member's label on a small stage. */
-import { CAPTION } from '../geometry/captions.ts';
+import { CAPTION } from '../geometry/captionSides.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { round } from '../geometry/svgPaths.ts';
 import styles from './MemberLabel.module.css';

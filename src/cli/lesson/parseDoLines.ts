@@ -1,0 +1,91 @@
+/** Parses the lines of a `do` step: commands (`n1$ put x 1`), faults (`stop n2`) and `wait`. */
+import { lookalikeIn } from '../../console/index.ts';
+import { describeUnknown } from '../../lessons/index.ts';
+import { FAULT_WORDS, type FaultLine, faultsOfLine, parseDuration, parseFaultLine } from '../../runs/index.ts';
+import type { Action, InlineRun, SimTime } from '../../sim/index.ts';
+import { controlContextOf } from '../serve/controlContext.ts';
+import { describeFullWidth } from './fullWidthPunctuation.ts';
+import type { YamlNode } from './yaml.ts';
+
+export interface CommandLine {
+  readonly type: 'command';
+  readonly node: YamlNode;
+  /** The `w` of `w = n1$ …`; the whole line if it has no name. */
+  readonly name: string;
+  readonly member: number;
+  readonly command: string;
+}
+
+export interface LessonFault {
+  readonly type: 'fault';
+  readonly node: YamlNode;
+  readonly fault: FaultLine;
+}
+
+export type ActionLine = CommandLine | LessonFault | { readonly type: 'wait'; readonly node: YamlNode; readonly duration: SimTime };
+
+const WORDS = [...FAULT_WORDS, 'wait'];
+const COMMAND = /^(?:(\w+) *= *)?n(\d+)\$ *(.*)$/s;
+
+export function readActionLines(step: YamlNode): readonly ActionLine[] {
+  return step.oneOrMore().flatMap(splitLines).map(readActionLine);
+}
+
+/** One node per line, except that a command keeps its here-document, its indented lines and the line that closes its loop. */
+function splitLines(node: YamlNode): readonly YamlNode[] {
+  const parts: { text: string; readonly offset: number }[] = [];
+  let heredocEnd: string | undefined;
+  for (const [offset, line] of node.text().split('\n').entries()) {
+    const text = line.trim();
+    const last = parts.at(-1);
+    const startsAction = COMMAND.test(text) || WORDS.includes(text.split(' ')[0] ?? '');
+    const continues = heredocEnd !== undefined || (!startsAction && /^(\s+\S|(done|fi|esac)\b|\})/.test(line));
+    if (last !== undefined && COMMAND.test(last.text) && continues) last.text += `\n${line}`;
+    else if (text !== '' && !text.startsWith('#')) parts.push({ text, offset });
+    if (heredocEnd === undefined) heredocEnd = /(?<!<)<<-? *['"]?([A-Za-z_]\w*)/.exec(line)?.[1];
+    else if (text === heredocEnd) heredocEnd = undefined;
+  }
+  return parts.length === 0 ? node.refuse('is empty') : parts.map(({ text, offset }) => node.part(text, offset));
+}
+
+function readActionLine(node: YamlNode): ActionLine {
+  const text = node.text();
+  const [, name = text, member, command] = COMMAND.exec(text) ?? [];
+  if (command !== undefined) {
+    if (command === '') node.refuse('the command is missing');
+    // The prompt accepts any punctuation in a Chinese word. A full-width operator, or an ideographic space before a flag, is still a mistake.
+    const found = lookalikeIn(command)?.found ?? /[｜＄＆＜＞]|\u3000(?=[!-~])/.exec(command.replace(/'[^']*'|"[^"]*"/g, ''))?.[0];
+    if (found !== undefined) {
+      const why = describeFullWidth(found) ?? describeFullWidth(command) ?? `${found} is not ASCII`;
+      node.refuse(`${why}, or put it inside ASCII quotes if it is part of a value`);
+    }
+    return { type: 'command', node, name, member: Number(member), command };
+  }
+  const [, word = '', rest = ''] = /^([A-Za-z]*) *(.*)$/s.exec(text) ?? [];
+  if (word === 'wait') return { type: 'wait', node, duration: readDuration(node, rest) };
+  const fault = parseFaultLine(text);
+  if (fault === undefined) {
+    const unknown = describeUnknown('action', text.split(' ')[0] ?? '', WORDS);
+    return node.refuseSyntax(`${unknown}; a command starts with its member: n1$ put x 1`);
+  }
+  return fault.ok ? { type: 'fault', node, fault: fault.value } : node.refuseSyntax(fault.error);
+}
+
+/** Reads `300ms` or `1.5s`, which is all or part of the node's text. */
+export function readDuration(node: YamlNode, text = node.text()): SimTime {
+  return parseDuration(text) ?? node.refuseSyntax(`expected a time with the unit ms or s, such as 300ms or 5s, not “${text}”`);
+}
+
+/** Ordinals of the members that a line names, including the variables `$n1` to `$n9` of a command. */
+export function membersIn(line: CommandLine | LessonFault): readonly number[] {
+  if (line.type === 'fault') return line.fault.members;
+  const variables = line.command.replace(/'[^']*'/g, '').matchAll(/\$\{?n(\d)\b/g);
+  return [line.member, ...[...variables].map(([, ordinal]) => Number(ordinal))];
+}
+
+/** The simulation's actions for a fault, at the run's current state. */
+export function actionsOf({ node, fault }: LessonFault, run: InlineRun): readonly Action[] {
+  const members = run.kernel.members.map(({ ordinal }) => ordinal);
+  const actions = faultsOfLine(fault, { ...controlContextOf(run), dialect: 'lesson', members });
+  return actions.ok ? actions.value : node.refuse(actions.error);
+}

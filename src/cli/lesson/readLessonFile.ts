@@ -1,0 +1,183 @@
+/** Reads a lesson file (docs/lessons.md) and validates all of it before anything plays. */
+import { type BilingualText, CLUSTER_FUNCTIONS } from '../../lessons/index.ts';
+import type { JsonObject } from '../../runs/index.ts';
+import type { Scenario } from '../../sim/index.ts';
+import {
+  type Condition,
+  checkMember,
+  readCondition,
+  readSaying,
+  STEP_KEYS,
+  type Step,
+  StepReader,
+  stepFields,
+} from './readSteps.ts';
+import { readRunPart } from './validateRunFields.ts';
+import { readYaml, type YamlNode } from './yaml.ts';
+
+export interface LessonSource {
+  readonly node: YamlNode;
+  readonly title: BilingualText;
+  /** 0 if not given. */
+  readonly minutes: number;
+  readonly look: BilingualText | undefined;
+  readonly scenes: readonly SceneSource[];
+  readonly challenge: ChallengeSource | undefined;
+}
+
+export interface SceneSource {
+  readonly node: YamlNode;
+  readonly scenario: Scenario;
+  readonly steps: readonly Step[];
+}
+
+/** A prepared cluster with a task for the user: a lesson's challenge, or a scene of the menu. */
+export interface ChallengeSource {
+  readonly text: BilingualText;
+  /** Shown when the goal is reached. */
+  readonly why: BilingualText | undefined;
+  readonly opening: SceneSource;
+  readonly goal: Condition | undefined;
+  /** Steps that must reach the goal. */
+  readonly solution: readonly Step[];
+  /** Plausible steps that must not reach it. */
+  readonly temptation: readonly Step[];
+  /** Feedback for attempts that miss the goal. */
+  readonly missed: readonly { readonly when: Condition; readonly text: BilingualText }[];
+}
+
+const LESSON_KEYS = ['title', 'minutes', 'look', 'scenario', 'steps', 'challenge'] as const;
+const CHALLENGE_KEYS = ['text', 'why', 'scenario', 'steps', 'goal', 'solution', 'temptation', 'missed'] as const;
+const ALL_KEYS = [...LESSON_KEYS, ...CHALLENGE_KEYS, ...STEP_KEYS, 'when', 'isRight', 'en', 'zh'];
+
+/** Without jitter and with an empty initial log, an author can predict times and indexes. */
+const DEFAULT_SCENARIO: JsonObject = { members: 3, jitter: 0, boot: 'lean' };
+
+export function readSource(text: string, file: string): LessonSource {
+  const node = readYaml(text, file, ALL_KEYS);
+  const { title, minutes, look, scenario, steps, challenge } = node.fields(...LESSON_KEYS);
+  const base = mergeScenario(DEFAULT_SCENARIO, scenario);
+  /** The members of any scene. */
+  const members = new Set<number>();
+  const source: LessonSource = {
+    node,
+    title: readTitle(title ?? node.refuse('title is missing')),
+    minutes: minutes === undefined ? 0 : readMinutes(minutes),
+    look: look && readBoth(look),
+    scenes: readScenes(steps ?? node.refuse('steps is missing'), base, members),
+    challenge: challenge && readChallenge(challenge, challenge.fields(...CHALLENGE_KEYS), base, members),
+  };
+  checkScenarioMembers(scenario, members);
+  return source;
+}
+
+export function readMenuScene(text: string, file: string): { readonly title: BilingualText; readonly challenge: ChallengeSource } {
+  const node = readYaml(text, file, ALL_KEYS);
+  const { title, ...fields } = node.fields('title', ...CHALLENGE_KEYS);
+  return {
+    title: readTitle(title ?? node.refuse('title is missing')),
+    challenge: readChallenge(node, fields, DEFAULT_SCENARIO, new Set()),
+  };
+}
+
+/** A run has one title for both languages. */
+export function runTitle({ en, zh }: BilingualText): string {
+  return en === zh ? en : `${en} · ${zh}`;
+}
+
+/** Splits the steps at each `scene:`. @param allMembers receives the members of each scene */
+function readScenes(list: YamlNode, base: JsonObject, allMembers: Set<number>): readonly SceneSource[] {
+  const groups: { readonly overrides?: YamlNode; readonly steps: YamlNode[] }[] = [{ steps: [] }];
+  for (const step of list.items()) {
+    const { scene } = stepFields(step);
+    if (scene === undefined) groups.at(-1)?.steps.push(step);
+    else groups.push({ overrides: scene, steps: [] });
+  }
+  return groups.map(({ overrides, steps }) => {
+    const node = overrides ?? list;
+    const { scenario } = readRunPart(node, { scenario: mergeScenario(base, overrides) }, 1);
+    const reader = new StepReader(scenario.members);
+    const scene = { node, scenario, steps: steps.map((step) => reader.read(step)) };
+    checkScenarioMembers(overrides, reader.members);
+    for (const member of reader.members) allMembers.add(member);
+    return scene;
+  });
+}
+
+/** @param allMembers receives the members of the challenge */
+function readChallenge(
+  node: YamlNode,
+  fields: Readonly<Partial<Record<(typeof CHALLENGE_KEYS)[number], YamlNode>>>,
+  base: JsonObject,
+  allMembers: Set<number>,
+): ChallengeSource {
+  const { text, why, goal, missed } = fields;
+  if (goal === undefined) (why ?? fields.solution ?? fields.temptation ?? missed)?.refuse('has no effect without a goal');
+  const { scenario } = readRunPart(node, { scenario: mergeScenario(base, fields.scenario) }, 1);
+  const openingReader = new StepReader(scenario.members);
+  const members = new Set<number>();
+  const readSteps = (list: YamlNode | undefined, reader: StepReader): readonly Step[] => {
+    const steps = (list?.items() ?? []).map((step) => {
+      const { say, ask, scene } = stepFields(step);
+      (say ?? ask ?? scene)?.refuse('has no effect in a challenge');
+      return reader.read(step);
+    });
+    for (const member of reader.members) members.add(member);
+    return steps;
+  };
+  const steps = readSteps(fields.steps, openingReader);
+  const solution = readSteps(fields.solution, openingReader.fork());
+  const temptation = readSteps(fields.temptation, openingReader.fork());
+  checkScenarioMembers(fields.scenario, members);
+  for (const member of members) allMembers.add(member);
+  // The page evaluates these conditions, and the user's commands have no names there.
+  const scope = { functions: CLUSTER_FUNCTIONS, members: [...members], commands: [] };
+  return {
+    text: readBoth(text ?? node.refuse('text is missing')),
+    why: why && readBoth(why),
+    opening: { node, scenario, steps },
+    goal: goal && readCondition(goal, scope),
+    solution,
+    temptation,
+    missed: (missed?.items() ?? []).map((item) => {
+      const miss = item.fields('when', 'text');
+      return {
+        when: readCondition(miss.when ?? item.refuse('when is missing'), scope),
+        text: readBoth(miss.text ?? item.refuse('text is missing')),
+      };
+    }),
+  };
+}
+
+function mergeScenario(base: JsonObject, overrides: YamlNode | undefined): JsonObject {
+  const json = overrides?.json() ?? null;
+  if (overrides === undefined || json === null) return base;
+  if (!overrides.isMapping()) overrides.refuseSyntax('expected a mapping, such as {members: 5}');
+  const scenario = { ...base, ...(json as JsonObject) }; // a mapping, as checked
+  readRunPart(overrides, { scenario }, 1);
+  return scenario;
+}
+
+/** Rejects per-member and per-link settings for a member that never exists. */
+function checkScenarioMembers(scenario: YamlNode | undefined, members: ReadonlySet<number>): void {
+  for (const setting of ['electionTimeouts', 'logs', 'uneven']) {
+    for (const [key, node] of scenario?.entries().get(setting)?.entries() ?? [])
+      for (const member of key.match(/\d/g) ?? []) checkMember(node, Number(member), members);
+  }
+}
+
+function readTitle(node: YamlNode): BilingualText {
+  const title = readBoth(node);
+  readRunPart(node, { title: runTitle(title) }, 1);
+  return title;
+}
+
+function readMinutes(node: YamlNode): number {
+  const minutes = Number(node.text());
+  return Number.isInteger(minutes) && minutes > 0 ? minutes : node.refuseSyntax('expected a whole number of minutes');
+}
+
+function readBoth(node: YamlNode): BilingualText {
+  const saying = readSaying(node);
+  return typeof saying === 'string' ? { en: saying, zh: saying } : saying;
+}

@@ -1,0 +1,154 @@
+/** Reads and validates the steps of a scene in order, tracking which members and command names exist at each step. */
+import { CLUSTER_FUNCTIONS, compileCondition, describeUnknown, type Expression, type Scope } from '../../lessons/index.ts';
+import type { Json, JsonObject, Mark, MarkText } from '../../runs/index.ts';
+import { MAX_MEMBERS, SECOND, type SimTime } from '../../sim/index.ts';
+import { COMMAND_FUNCTIONS } from './commandRunner.ts';
+import { describeFullWidth } from './fullWidthPunctuation.ts';
+import { type ActionLine, membersIn, readActionLines, readDuration } from './parseDoLines.ts';
+import { readRunPart } from './validateRunFields.ts';
+import type { YamlNode } from './yaml.ts';
+
+export interface Condition {
+  readonly node: YamlNode;
+  readonly text: string;
+  readonly expression: Expression;
+}
+
+export type Step = { readonly node: YamlNode } & (
+  | { readonly type: 'until'; readonly condition: Condition; readonly within: SimTime }
+  | { readonly type: 'do'; readonly lines: readonly ActionLine[] }
+  | { readonly type: 'expect'; readonly conditions: readonly Condition[] }
+  /** The mark's `at` is set when the scene plays. */
+  | { readonly type: 'mark'; readonly mark: Mark }
+);
+
+/** For each kind of step, the other keys that it takes. */
+const STEP_OPTIONS: Readonly<Record<string, readonly string[]>> = {
+  until: ['within'],
+  do: [],
+  expect: [],
+  say: ['of'],
+  ask: ['of', 'answers'],
+  scene: [],
+};
+export const STEP_KEYS = ['until', 'within', 'do', 'expect', 'say', 'ask', 'of', 'answers', 'scene'] as const;
+
+const DEFAULT_WITHIN = 10 * SECOND;
+/** Limit on the sum of a scene's `wait` lines, and on each `within`. Every heartbeat is simulated, here and again on the page. */
+const MAX_WAIT = 3_600 * SECOND;
+
+/** Rejects unknown keys and keys that have no effect on this kind of step. */
+export function stepFields(node: YamlNode): Readonly<Partial<Record<(typeof STEP_KEYS)[number], YamlNode>>> {
+  const fields = node.fields(...STEP_KEYS);
+  const [kind, secondKind] = Object.keys(fields).filter((key) => key in STEP_OPTIONS);
+  if (kind === undefined || secondKind !== undefined)
+    return node.refuse(`a step has exactly one of ${Object.keys(STEP_OPTIONS).join(', ')}, and starts with its own dash`);
+  for (const [key, value] of Object.entries(fields)) {
+    if (key === kind || STEP_OPTIONS[kind]?.includes(key)) continue;
+    const kinds = Object.keys(STEP_OPTIONS).filter((other) => STEP_OPTIONS[other]?.includes(key));
+    value.refuse(`has no effect on ${kind}; it belongs to ${kinds.join(' or ')}`);
+  }
+  return fields;
+}
+
+export class StepReader {
+  /** The founding members and those that commands have added so far. */
+  readonly members: Set<number>;
+  #commands = new Set<string>();
+  #waited: SimTime = 0;
+
+  constructor(memberCount: number) {
+    this.members = new Set(Array.from({ length: memberCount }, (_, i) => i + 1));
+  }
+
+  /** An independent reader for steps that continue from here. */
+  fork(): StepReader {
+    const fork = new StepReader(0);
+    for (const member of this.members) fork.members.add(member);
+    fork.#commands = new Set(this.#commands);
+    fork.#waited = this.#waited;
+    return fork;
+  }
+
+  read(node: YamlNode): Step {
+    const { until, within, expect, say, ask, of, answers, do: actions } = stepFields(node);
+    if (until !== undefined) {
+      const limit = within === undefined ? DEFAULT_WITHIN : readDuration(within);
+      if (limit > MAX_WAIT) within?.refuse(`is too long: at most ${MAX_WAIT / SECOND}s`);
+      return { node, type: 'until', condition: this.#readCondition(until), within: limit };
+    }
+    if (actions !== undefined) return { node, type: 'do', lines: readActionLines(actions).map((line) => this.#check(line)) };
+    if (expect !== undefined)
+      return { node, type: 'expect', conditions: expect.oneOrMore().map((item) => this.#readCondition(item)) };
+    const json: JsonObject = {
+      at: 0,
+      ...(say && { say: readSaying(say) }),
+      ...(ask && { ask: readSaying(ask) }),
+      ...(of && { of: of.text() }),
+      ...(answers && { answers: answers.items().map(readAnswer) }),
+    };
+    const [mark = node.refuse('is not a caption or a question')] = readRunPart(node, { marks: [json] }, 2).marks;
+    if (of !== undefined && /^n\d$/.test(of.text())) checkMember(of, Number(of.text().slice(1)), this.members);
+    return { node, type: 'mark', mark };
+  }
+
+  #readCondition(node: YamlNode): Condition {
+    const functions = { ...CLUSTER_FUNCTIONS, ...COMMAND_FUNCTIONS };
+    return readCondition(node, { functions, members: [...this.members], commands: [...this.#commands] });
+  }
+
+  #check(line: ActionLine): ActionLine {
+    if (line.type === 'wait') {
+      this.#waited += line.duration;
+      if (this.#waited > MAX_WAIT) line.node.refuse(`the scene is too long: its waits may add up to at most ${MAX_WAIT / SECOND}s`);
+      return line;
+    }
+    for (const member of membersIn(line)) checkMember(line.node, member, this.members);
+    if (line.type === 'command') {
+      this.#commands.add(line.name);
+      for (const member of membersAddedBy(line.command)) this.members.add(member);
+    }
+    return line;
+  }
+}
+
+/** The members in the peer URLs of `member add`. If the shell computes the URL, it may be any member. */
+function membersAddedBy(command: string): readonly number[] {
+  if (!/\bmem\w* +a/.test(command)) return [];
+  const named = [...command.matchAll(/\bn(\d):\d/g)].map(([, ordinal]) => Number(ordinal));
+  return named.length > 0 ? named : Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1);
+}
+
+export function checkMember(node: YamlNode, member: number, members: ReadonlySet<number>): void {
+  const names = [...members].map((known) => `n${known}`);
+  if (!members.has(member)) node.refuse(describeUnknown('member', `n${member}`, names));
+}
+
+export function readCondition(node: YamlNode, scope: Scope): Condition {
+  const text = node.text().trim();
+  const compiled = compileCondition(text, scope);
+  if (compiled.ok) return { node, text, expression: compiled.value };
+  const { at, message } = compiled.error;
+  const comment = node.comment();
+  if (comment !== undefined && /['"]/.test(text.charAt(at)) && !text.includes(text.charAt(at), at + 1))
+    return node.refuse(`“${comment}” is a YAML comment, even after a quote: put the whole condition in quotes`);
+  const where = at === text.length ? `the end of “${text.slice(-30)}”` : `“${text.slice(at, at + 30)}”`;
+  return node.refuse(`${describeFullWidth(text.charAt(at)) ?? message}, at ${where.replace(/\s+/g, ' ')}`);
+}
+
+/** One text, or a mapping with `en` and `zh`. If only one language is given, it is shown in both. */
+export function readSaying(node: YamlNode): MarkText {
+  if (!node.isMapping()) return node.prose();
+  const { en, zh } = node.fields('en', 'zh');
+  if (en !== undefined && zh !== undefined) return { en: en.prose(), zh: zh.prose() };
+  return (en ?? zh)?.prose() ?? node.refuse('needs en or zh');
+}
+
+function readAnswer(node: YamlNode): Json {
+  const { text, isRight, why } = node.fields('text', 'isRight', 'why');
+  return {
+    ...(text && { text: readSaying(text) }),
+    ...(isRight && { isRight: isRight.json() }),
+    ...(why && { why: readSaying(why) }),
+  };
+}

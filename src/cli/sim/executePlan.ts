@@ -1,0 +1,28 @@
+/** Executes a planned run under all invariant checkers, then reads back every acknowledged write. */
+import { createInlineRun, type KernelRules, type Pacing, SECOND, type SimTime } from '../../sim/index.ts';
+import { advanceAndCheck, conclude, observe, type Report } from './checkedRun.ts';
+import { ordinalsUpTo, type Plan } from './randomPlan.ts';
+
+export interface ExperimentOptions {
+  readonly rules?: KernelRules;
+  readonly pacing?: Pacing;
+  /** Called once per virtual second. */
+  readonly onProgress?: (now: SimTime) => void;
+}
+
+/** Time after healing: longer than an election, and than any call that is still open. */
+const QUIET = 8 * SECOND;
+
+/** Runs a plan to its end. Deterministic: the same plan gives the same report. */
+export function runExperiment(plan: Plan, options: ExperimentOptions = {}): Report {
+  const { rules, pacing, onProgress } = options;
+  const { scenario, journal, healedAt } = plan;
+  const run = createInlineRun(scenario, {
+    journal,
+    ...(rules === undefined ? {} : { rules }),
+    ...(pacing === undefined ? {} : { pacing }),
+  });
+  const observed = observe(run, onProgress);
+  advanceAndCheck(observed, healedAt + QUIET);
+  return conclude(observed, plan.nextCall, ordinalsUpTo(scenario.members));
+}

@@ -1,0 +1,88 @@
+/** Parses and validates the arguments of `etcdscope sim`. */
+import { SECOND, type SimTime } from '../../sim/index.ts';
+import { integerOption, type KnownOptions, type ParsedArgs, quotaOption, toInteger, UsageError } from '../shared/parseArguments.ts';
+import { FAULT_KINDS, type FaultKind, type PlanOptions } from './randomPlan.ts';
+
+export type SimConfig = {
+  /** Both included. */
+  readonly seeds: { readonly first: number; readonly last: number };
+  readonly isJson: boolean;
+} & (
+  | { readonly type: 'plans'; readonly common: Omit<PlanOptions, 'seed'> }
+  /** `members` undefined: chosen by the seed. */
+  | { readonly type: 'lives'; readonly members: number | undefined; readonly duration: SimTime }
+);
+
+export const SIM_OPTIONS: KnownOptions = {
+  flags: ['json', 'help', 'lives'],
+  values: ['seed', 'seeds', 'members', 'duration', 'faults', 'clients', 'rate', 'storage', 'quota'],
+};
+const MAX_SEED = 2 ** 32 - 1;
+const MAX_DURATION = 3_600 * SECOND;
+
+/** Throws {@link UsageError}. */
+export function readSimConfig(args: ParsedArgs): SimConfig {
+  const [extra] = args.operands;
+  if (extra !== undefined) throw new UsageError(`unexpected word ${extra}`);
+  const shared = { seeds: seedsOf(args), isJson: args.flags.has('json') };
+  if (args.flags.has('lives')) {
+    const drawn = ['faults', 'clients', 'rate', 'storage', 'quota'].find((option) => args.values.has(option));
+    if (drawn !== undefined) throw new UsageError(`--lives cannot be combined with --${drawn}`);
+    const members = args.values.has('members') ? integerOption(args, 'members', 5, 1, 9) : undefined;
+    return { ...shared, type: 'lives', members, duration: durationOf(args.values.get('duration') ?? '30s') };
+  }
+  return {
+    ...shared,
+    type: 'plans',
+    common: {
+      members: integerOption(args, 'members', 5, 1, 9),
+      duration: durationOf(args.values.get('duration') ?? '20s'),
+      storage: storageOf(args.values.get('storage') ?? 'sync'),
+      faults: faultsOf(args.values.get('faults') ?? 'crash,cut,partition'),
+      clients: integerOption(args, 'clients', 4, 1, 50),
+      rate: integerOption(args, 'rate', 10, 0, 1_000),
+      quotaBytes: quotaOption(args),
+    },
+  };
+}
+
+function seedsOf(args: ParsedArgs): { readonly first: number; readonly last: number } {
+  const range = args.values.get('seeds');
+  if (range === undefined) {
+    const seed = integerOption(args, 'seed', 1, 0, MAX_SEED);
+    return { first: seed, last: seed };
+  }
+  if (args.values.has('seed')) throw new UsageError('either --seed or --seeds');
+  const match = /^(\d+)\.\.(\d+)$/.exec(range);
+  if (match === null) throw new UsageError(`--seeds is like 1..200, not "${range}"`);
+  const first = toInteger(match[1] ?? '', '--seeds', 0, MAX_SEED);
+  const last = toInteger(match[2] ?? '', '--seeds', 0, MAX_SEED);
+  if (last < first) throw new UsageError(`--seeds ${range} is empty`);
+  return { first, last };
+}
+
+function durationOf(text: string): SimTime {
+  const match = /^(\d+(?:\.\d+)?)(ms|s|m)$/.exec(text);
+  const unit = { ms: SECOND / 1_000, s: SECOND, m: 60 * SECOND }[match?.[2] ?? ''];
+  const duration = unit === undefined ? Number.NaN : Math.round(Number(match?.[1]) * unit);
+  if (!(duration > 0 && duration <= MAX_DURATION)) {
+    throw new UsageError(`--duration is like 20s, 500ms or 2m, up to an hour, not "${text}"`);
+  }
+  return duration;
+}
+
+function storageOf(text: string): 'sync' | 'async' {
+  if (text !== 'sync' && text !== 'async') throw new UsageError(`--storage is sync or async, not "${text}"`);
+  return text;
+}
+
+function faultsOf(text: string): ReadonlySet<FaultKind> {
+  if (text === 'none') return new Set();
+  return new Set(
+    text.split(',').map((word) => {
+      const kind = FAULT_KINDS.find((known) => known === word);
+      if (kind === undefined) throw new UsageError(`--faults knows ${FAULT_KINDS.join(', ')} and none, not "${word}"`);
+      return kind;
+    }),
+  );
+}

@@ -1,0 +1,61 @@
+/** Detects characters that resemble shell syntax, such as curly quotes and dashes from editors, web pages and input methods. */
+import { maskQuoted } from './detectExpansions.ts';
+
+export interface Lookalike {
+  /** The character as typed, or its code point (`U+00A0`) if it is invisible. */
+  readonly found: string;
+  /** The ASCII equivalent. */
+  readonly meant: string;
+}
+
+const DOUBLE = '“”„‟〝〞＂';
+const SINGLE = '‘’‚‛＇';
+const DASHES = '‐‑‒–—―−－';
+/** A typographic quote at the start or end of a word. One inside a word is an apostrophe. */
+const QUOTE = new RegExp(`(?:^|[\\s=(,])([${DOUBLE}${SINGLE}])|([${DOUBLE}])(?=$|[\\s),])`);
+/** A typographic dash before a flag name. */
+const FLAG = new RegExp(`(?:^|\\s)(-?[${DASHES}][${DASHES}-]*)([A-Za-z][\\w-]*)`);
+/** Unicode spaces, except the zero-width joiners. */
+const SPACE = /[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]/;
+/** Full-width forms of ASCII characters. */
+const FULL_WIDTH = /[\uff01-\uff5e]/;
+const FULL_WIDTH_OFFSET = 0xfee0;
+/** In Chinese, Japanese or Korean words, full-width characters are intentional. */
+const CJK = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}]/u;
+
+/** Returns the first character outside quotes that was probably meant to be its ASCII lookalike. */
+export function lookalikeIn(line: string): Lookalike | undefined {
+  const plain = maskQuoted(line);
+  const quote = QUOTE.exec(plain);
+  const mark = quote?.[1] ?? quote?.[2];
+  if (mark !== undefined) return { found: mark, meant: DOUBLE.includes(mark) ? '"' : "'" };
+  const [, dashes, name = ''] = FLAG.exec(plain) ?? [];
+  if (dashes !== undefined) return { found: `${dashes}${name}`, meant: `${name.length === 1 ? '-' : '--'}${name}` };
+  for (const word of plain.split(/[ \t\r\n]+/)) {
+    if (CJK.test(word)) continue;
+    const [space] = SPACE.exec(word) ?? [];
+    if (space !== undefined) return { found: `U+${space.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`, meant: ' ' };
+    const [full] = FULL_WIDTH.exec(word) ?? [];
+    if (full !== undefined) return { found: full, meant: String.fromCharCode(full.charCodeAt(0) - FULL_WIDTH_OFFSET) };
+  }
+  return undefined;
+}
+
+/** HTML entities, as copied from the source of a web page. */
+const ENTITIES: Readonly<Record<string, string>> = {
+  '&amp;': '&',
+  '&lt;': '<',
+  '&gt;': '>',
+  '&quot;': '"',
+  '&apos;': "'",
+  '&#39;': "'",
+};
+
+/** Returns the first HTML entity outside quotes and before any here-document, with its 1-based line number. */
+export function entityIn(text: string): (Lookalike & { readonly line: number }) | undefined {
+  const plain = maskQuoted(text).replace(/(<<.*\n)[\s\S]*/, '$1');
+  const found = /&(?:amp|lt|gt|quot|apos|#39);/.exec(plain);
+  const meant = ENTITIES[found?.[0] ?? ''];
+  if (found === null || meant === undefined) return undefined;
+  return { found: found[0], meant, line: plain.slice(0, found.index).split('\n').length };
+}

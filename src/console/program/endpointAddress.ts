@@ -1,0 +1,79 @@
+/** Parses endpoint addresses and resolves them to members. Shared by etcdctl, curl and the targets that serve them. */
+
+import type { ConsoleTarget } from './consoleTarget.ts';
+import type { Connection } from './effects.ts';
+import type { Diagnosis } from './timeoutDiagnosis.ts';
+
+/** The client port of every member. */
+const PORT = 2379;
+/** Host names for the local machine, including the empty host of `:2379`. */
+const LOOPBACK_HOST = /^(?:|localhost|127(?:\.\d{1,3}){3}|0\.0\.0\.0|\[::1?\])$/;
+
+/** `[127.0.0.1]:2379` as `127.0.0.1:2379`. Go accepts brackets around any host, except in a URL. IPv6 addresses keep them. */
+export function withoutBrackets(endpoint: string): string {
+  return endpoint.replace(/^\[(?:::ffff:(?=\d+\.))?([^:[\]]+)\]/i, '$1');
+}
+
+/**
+ * Extracts `host:port` from `http://HOST:PORT/…` or `HOST:PORT`; undefined for any other form. Go's client accepts a path only
+ * after a scheme.
+ */
+export function bareEndpoint(endpoint: string): string | undefined {
+  const [, afterScheme] = /^http:\/\/(?:[^/?#@]*@)?([^/?#]*)/i.exec(endpoint) ?? [];
+  const bare = (afterScheme ?? withoutBrackets(endpoint.trim())).trim().toLowerCase();
+  return /^(?:\[[\da-f:]*\]|[^:/\s]*):\d+$/.test(bare) ? bare : undefined;
+}
+
+/**
+ * Returns the 1-based position of the member that listens at an address, or 0 if none does.
+ *
+ * @param names the member names, in order
+ * @param own the address that localhost resolves to, if any
+ */
+export function memberAt(endpoint: string, names: readonly string[], own?: string): number {
+  const bare = bareEndpoint(own === undefined ? endpoint : resolveLoopback(endpoint, own));
+  return 1 + names.findIndex((name) => bare === `${name}:${PORT}`);
+}
+
+/** Returns a diagnosis if none of the endpoints belongs to a member. See {@link memberAt} for `names` and `own`. */
+export function diagnoseUnknownAddress(
+  endpoints: readonly string[],
+  names: readonly string[],
+  own?: string,
+): Diagnosis | undefined {
+  if (endpoints.some((endpoint) => memberAt(endpoint, names, own) > 0)) return undefined;
+  return { is: 'nowhere', address: endpoints.join(','), members: names.map((name) => `${name}:${PORT}`) };
+}
+
+/** Maps a loopback address on the client port to `own`; other addresses are unchanged. */
+function resolveLoopback(endpoint: string, own: string): string {
+  const bare = bareEndpoint(endpoint);
+  return bare?.endsWith(`:${PORT}`) && LOOPBACK_HOST.test(bare.slice(0, -`:${PORT}`.length)) ? own : endpoint;
+}
+
+/** Wraps a target so that localhost resolves to the member at `own`. Failed attempts report the endpoint as it was typed. */
+export function withLocalhostAs(target: ConsoleTarget, own: string | undefined): ConsoleTarget {
+  if (own === undefined) return target;
+  const resolve = <T extends { readonly endpoints: readonly string[] }>(request: T): T => ({
+    ...request,
+    endpoints: request.endpoints.map((endpoint) => resolveLoopback(endpoint, own)),
+  });
+  const typed = (endpoints: readonly string[], peer: string | undefined): string | undefined =>
+    endpoints.find((endpoint) => endpoint === peer || resolveLoopback(endpoint, own) === peer);
+  return {
+    now: () => target.now(),
+    sleep: (duration, onDone) => target.sleep(duration, onDone),
+    request: (call, onReply, onFailed) =>
+      target.request(resolve(call), onReply, (failed) => onFailed?.({ ...failed, peer: typed(call.endpoints, failed.peer) })),
+    openStream: (stream, onEvent, onFailed) =>
+      target.openStream(resolve(stream), onEvent, (failed) =>
+        onFailed?.({ ...failed, peer: typed(stream.endpoints, failed.peer) }),
+      ),
+  };
+}
+
+/** Returns the endpoints to pass to the target. No member listens on `https://`, so those endpoints are unreachable. */
+export function dialEndpoints({ endpoints, tls }: Pick<Connection, 'endpoints' | 'tls'>): readonly string[] {
+  if (tls === 'unchecked') return endpoints.map((endpoint) => endpoint.replace(/^https:/i, 'http:'));
+  return tls === true ? endpoints.map((endpoint) => `https://${endpoint.replace(/^https?:\/\//, '')}`) : endpoints;
+}

@@ -1,0 +1,343 @@
+/** Drives a console session: dispatches actions to the reducer, compiles each entry, and runs it against a target. */
+import { type Bytes, unreachable, utf8Encode } from '../../base/index.ts';
+import { refuseLine } from '../commands/builtInPrograms.ts';
+import type { ConsoleTarget } from '../program/consoleTarget.ts';
+import { type ExitCode, emitHint, type Program, printError } from '../program/effects.ts';
+import { withLocalhostAs } from '../program/endpointAddress.ts';
+import type { Hint } from '../program/hints.ts';
+import { runProgram } from '../program/interpretEffects.ts';
+import type { ProgramIo, RunningProgram } from '../program/programIo.ts';
+import { type CommandOptions, compileLine } from './compileCommandLine.ts';
+import type { PasteChecker, Script, ScriptShell, Scripts } from './scriptRunnerInterface.ts';
+import { createSession, type SessionAction, type SessionCommand, type SessionState, stepSession } from './sessionReducer.ts';
+import {
+  countCommands,
+  createSyntaxChecker,
+  type Entry,
+  nonEtcdctlCommandIn,
+  type RejectedInput,
+  readEntries,
+  type SyntaxChecker,
+} from './splitInput.ts';
+import { withLineHints } from './unsetVariableHints.ts';
+
+/** A console with its session. */
+export interface Shell {
+  state(): SessionState;
+  /** Whether a command is computing or loading, which needs no virtual time. */
+  isBusy(): boolean;
+  /** Whether background jobs are running and may produce more output. */
+  hasJobs(): boolean;
+  /** Whether a text is incomplete, so the prompt should ask for another line. */
+  isIncomplete(text: string): Promise<boolean>;
+  /** User actions, from here on. Each is stamped with the target's current time. */
+  edit(input: string): void;
+  submit(text: string): void;
+  historyUp(): void;
+  historyDown(): void;
+  clear(): void;
+  interrupt(): void;
+  endOfInput(): void;
+  setEndpoints(endpoints: readonly string[]): void;
+  /** Runs the queue of a restored session. */
+  resume(): void;
+  /** Drops the lines after `at` (virtual µs), where a new branch starts. */
+  cut(at: number): void;
+  /** Closes the console: interrupts the running command, and kills scripts and jobs. */
+  end(): void;
+}
+
+export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timestampOf'> {
+  /** Adds the current state of the cluster to a hint. @param own the address that localhost resolves to */
+  readonly enrichHint?: (hint: Hint, own: string | undefined) => Hint;
+  /** The cluster is real rather than simulated, so localhost is not mapped to a member. */
+  readonly isReal?: boolean;
+  /** Delivers a file that a command created to the user. If omitted, files are discarded. */
+  readonly save?: (name: string, data: Bytes) => void;
+  /** This and `offerRestore` are as in {@link ProgramIo}. */
+  readonly readSnapshot?: ProgramIo['readSnapshot'];
+  readonly offerRestore?: ProgramIo['offerRestore'];
+  /** Runs lines that need a shell. If omitted, such lines are rejected. */
+  readonly scripts?: Scripts;
+  /** A saved session to restore. */
+  readonly initialState?: SessionState | undefined;
+  /** Observes the output and events of commands as they occur, with raw bytes. */
+  readonly listen?: (action: SessionAction) => void;
+}
+
+/** @param onChange called after each change of the state, also from inside the target's callbacks */
+export function createShell(
+  target: ConsoleTarget,
+  endpoints: readonly string[],
+  {
+    helpTexts,
+    timestampOf,
+    enrichHint = (hint) => hint,
+    isReal = false,
+    save = () => {},
+    scripts,
+    readSnapshot,
+    offerRestore,
+    initialState,
+    listen = () => {},
+  }: ShellOptions,
+  onChange: (state: SessionState) => void,
+): Shell {
+  let state = initialState ?? createSession(endpoints);
+  let program: RunningProgram | undefined;
+  /** The running program if it is a script. It must be killed, or it would continue after a command that catches the interrupt. */
+  let script: RunningProgram | undefined;
+  /** The previous entry was unread input, so the `unread` hint has already been shown. */
+  let hasUnreadInput = false;
+
+  scripts?.startClock(() => {
+    const now = target.now();
+    const wall = Date.parse(timestampOf?.(now) ?? '');
+    return Number.isNaN(wall) ? now : wall * 1000 + (now % 1000);
+  });
+
+  /** Commands to perform. They are drained in a loop, so a long paste does not grow the stack. */
+  const pending: SessionCommand[] = [];
+  let performing = false;
+
+  const dispatch = (action: SessionAction): void => {
+    const step = stepSession(state, action);
+    pending.push(...step.commands);
+    if (step.state !== state) {
+      state = step.state;
+      onChange(state);
+    }
+    if (performing) return;
+    performing = true;
+    for (let command = pending.shift(); command !== undefined; command = pending.shift()) perform(command);
+    performing = false;
+  };
+
+  const checkPlain = createSyntaxChecker((name) => scripts?.owns(name) === true);
+  const check: SyntaxChecker = (text) => {
+    const verdict = checkPlain(text);
+    return verdict.is === 'whole' && scripts?.takes(text, state.env) === true ? { is: 'shell' } : verdict;
+  };
+  /** Without a shell, a line that needs one counts as complete and reports its own error when it runs. */
+  const checkWithFallback: SyntaxChecker = (text) => {
+    const verdict = check(text);
+    return verdict.is === 'shell' && scripts === undefined ? { is: 'whole' } : verdict;
+  };
+
+  const submit = (text: string): void => {
+    dispatch({ type: 'submit', text, entries: readEntries(text, checkWithFallback), at: target.now() });
+  };
+
+  /** Dispatches the output of background jobs, regardless of the running command. */
+  const dispatchBackground = (action: Extract<SessionAction, { type: 'output' | 'hint' }>): void => {
+    listen(action);
+    dispatch({ ...action, isBeside: true });
+  };
+  const beside: Script['backgroundIo'] = {
+    stdout: (data, revision) => dispatchBackground({ type: 'output', to: 'stdout', data, revision, at: target.now() }),
+    stderr: (data) => dispatchBackground({ type: 'output', to: 'stderr', data, at: target.now() }),
+    hint: (hint) => dispatchBackground({ type: 'hint', hint: enrichHint(hint, state.endpoints[0]), at: target.now() }),
+    started: () => {},
+    waiting: () => {},
+  };
+
+  const start = (command: number, entry: Entry): void => {
+    // Ignore late output from a command that a `cut` removed; another command may be running by now.
+    const isCurrent = () => state.running?.command === command;
+    const report = (action: SessionAction): void => {
+      if (!isCurrent()) return;
+      listen(action);
+      dispatch(action);
+    };
+    const [own] = state.endpoints;
+    const localTarget = withLocalhostAs(target, isReal ? undefined : own);
+    let isLeft = false;
+    const leaveShell = (): void => {
+      isLeft = true;
+      const count = countCommands(state.queue);
+      if (count > 0) report({ type: 'hint', hint: { code: 'leftOut', count }, at: target.now() });
+    };
+    const io = withLineHints(entry.text, state, {
+      stdout: (data, revision) => report({ type: 'output', to: 'stdout', data, revision, at: target.now() }),
+      stderr: (data) => report({ type: 'output', to: 'stderr', data, at: target.now() }),
+      save: (name, data, path) => {
+        scripts?.save(path, data);
+        save(name, data);
+      },
+      ...(timestampOf === undefined ? {} : { timestampOf }),
+      ...(scripts === undefined ? {} : { load: (path) => scripts.read(path), disk: scripts }),
+      ...(readSnapshot === undefined ? {} : { readSnapshot }),
+      ...(offerRestore === undefined ? {} : { offerRestore }),
+      hint: (hint) => report({ type: 'hint', hint: enrichHint(hint, own), at: target.now() }),
+      started: (id) => report({ type: 'started', id }),
+      waiting: (waiting) => report({ type: 'waiting', waiting, at: target.now() }),
+      exited: (exit) => report({ type: 'exited', exit, isLeft, at: target.now() }),
+    });
+    const run = (what: Program) => runProgram(what, localTarget, io);
+    const options = { env: state.env, endpoints: state.endpoints, helpTexts, timestampOf };
+    const setEnv = (env: SessionState['env']): void => {
+      if (env !== state.env && isCurrent()) dispatch({ type: 'setEnv', env });
+    };
+    const unknownName = entry.is === 'input' ? nonEtcdctlCommandIn(entry.text) : undefined;
+    if (unknownName !== undefined) {
+      program = run(reportUnreadInput(unknownName, hasUnreadInput));
+      hasUnreadInput = true;
+      return;
+    }
+    hasUnreadInput = false;
+    if (entry.is === 'refused') {
+      program = run(reportRejected(entry.refusal));
+      return;
+    }
+    const isPlain = entry.is !== 'script' && check(entry.text).is !== 'shell' && scripts?.loaded()?.hasOptionsOrTraps() !== true;
+    if (scripts === undefined || isPlain) {
+      const compiled = compileLine(entry.text, options, statusOf(state));
+      setEnv(compiled.env);
+      program = run(compiled.program);
+      return;
+    }
+    const withShell = (shell: ScriptShell): void => {
+      const entries =
+        entry.is === 'script' ? readEntries(entry.text, combineCheckers(check, shell.createPasteChecker(state.env))) : [entry];
+      const [first] = entries;
+      if (entries.length === 1 && first?.is === 'refused') program = run(reportRejected(first.refusal));
+      else if (entries.length === 1 && first?.text === entry.text)
+        program = script = shell.run(
+          { text: entry.text, options, status: statusOf(state), setEnv, backgroundIo: beside, onShellExit: leaveShell },
+          localTarget,
+          io,
+        );
+      else dispatch({ type: 'unfold', entries, at: target.now() });
+    };
+    const shell = scripts.loaded();
+    if (shell !== undefined) {
+      withShell(shell);
+      return;
+    }
+    program = loadingPlaceholder(scripts.load(), io, (loadedShell) => {
+      if (!isCurrent()) return;
+      if (loadedShell !== undefined) withShell(loadedShell);
+      else program = run(reportShellNotLoaded());
+    });
+  };
+
+  const perform = (command: SessionCommand): void => {
+    switch (command.type) {
+      case 'run':
+        start(command.command, command.entry);
+        return;
+      case 'interrupt':
+        program?.interrupt();
+        return;
+      case 'input':
+        program?.write(command.data);
+        return;
+      case 'closeInput':
+        program?.closeInput();
+        return;
+      default:
+        unreachable(command);
+    }
+  };
+
+  return {
+    state: () => state,
+    isBusy: () => (state.running !== undefined && program?.waiting() === undefined) || scripts?.loaded()?.isBusy() === true,
+    hasJobs: () => scripts?.loaded()?.hasJobs() === true,
+    isIncomplete: async (text) => {
+      let entries = readEntries(text, checkWithFallback);
+      if (entries[0]?.is === 'script' && scripts !== undefined) {
+        const shell = await scripts.load();
+        entries = readEntries(text, combineCheckers(check, shell.createPasteChecker(state.env)));
+      }
+      const [first] = entries;
+      return first?.is === 'refused' && first.refusal.isOpen;
+    },
+    edit: (input) => dispatch({ type: 'edit', input }),
+    submit,
+    historyUp: () => dispatch({ type: 'historyUp' }),
+    historyDown: () => dispatch({ type: 'historyDown' }),
+    clear: () => dispatch({ type: 'clear' }),
+    interrupt: () => dispatch({ type: 'interrupt', at: target.now() }),
+    endOfInput: () => dispatch({ type: 'endOfInput' }),
+    setEndpoints: (next) => dispatch({ type: 'setEndpoints', endpoints: next }),
+    resume: () => dispatch({ type: 'resume', at: target.now() }),
+    cut: (at) => {
+      dispatch({ type: 'cut', at });
+      script?.kill();
+      scripts?.loaded()?.endJobs();
+    },
+    end: () => {
+      dispatch({ type: 'interrupt', at: target.now() });
+      script?.kill();
+      scripts?.loaded()?.endJobs();
+    },
+  };
+}
+
+/**
+ * Combines the plain checker with the shell's. Plain lines also go to the shell's, as they may use definitions from earlier lines.
+ */
+function combineCheckers(check: SyntaxChecker, checkScript: PasteChecker): SyntaxChecker {
+  return (text) => {
+    const verdict = check(text);
+    return verdict.is === 'shell' || verdict.is === 'whole' ? checkScript(text, verdict.is === 'whole') : verdict;
+  };
+}
+
+/** A placeholder program that stands in while the shell is loading. */
+function loadingPlaceholder(
+  loading: Promise<ScriptShell>,
+  io: ProgramIo,
+  then: (shell: ScriptShell | undefined) => void,
+): RunningProgram {
+  let isOver = false;
+  const end = (signal: 'SIGINT' | 'SIGKILL'): void => {
+    if (isOver) return;
+    isOver = true;
+    io.exited({ code: undefined, signal });
+  };
+  const go = (shell: ScriptShell | undefined): void => {
+    if (isOver) return;
+    isOver = true;
+    then(shell);
+  };
+  loading.then(go, () => go(undefined));
+  return {
+    waiting: () => undefined,
+    write: () => {},
+    closeInput: () => {},
+    interrupt: () => end('SIGINT'),
+    kill: () => end('SIGKILL'),
+  };
+}
+
+function* reportRejected({ fault, line, isPart }: RejectedInput): Program {
+  let exit: ExitCode = 2;
+  if (fault.code === 'shell') {
+    yield* printError(utf8Encode(`bash: ${isPart ? `line ${line}: ` : ''}${fault.text}\n`));
+    yield* emitHint(fault.hint);
+  } else exit = yield* refuseLine(fault, 'Error', isPart ? line : undefined);
+  if (isPart) yield* emitHint({ code: 'nothingRan' });
+  return exit;
+}
+
+/** Reports an unread input line as bash would: command not found. */
+function* reportUnreadInput(name: string, isKnown: boolean): Program {
+  yield* printError(utf8Encode(`bash: ${name}: command not found\n`));
+  if (!isKnown) yield* emitHint({ code: 'unread' });
+  return 127;
+}
+
+function* reportShellNotLoaded(): Program {
+  yield* printError('bash: not loaded\n');
+  yield* emitHint({ code: 'notLoaded' });
+  return 126;
+}
+
+/** Returns `$?`: the last command's exit code, or 128 plus the number of the signal that killed it. */
+function statusOf({ finished }: SessionState): ExitCode {
+  const exit = finished.at(-1)?.exit;
+  if (exit === undefined) return 0;
+  return exit.code ?? { SIGINT: 130, SIGKILL: 137 }[exit.signal];
+}

@@ -1,0 +1,385 @@
+/**
+ * The state of a console session (scrollback, history, queue) as a pure reducer that returns commands for its driver to perform.
+ * Lines carry the virtual time at which they appeared, so the page can hide those after the playhead.
+ */
+import { type Bytes, unreachable, utf8Decode, utf8Encode } from '../../base/index.ts';
+import { isCommandLine } from '../parse/classifyLine.ts';
+import type { Hint } from '../program/hints.ts';
+import type { ProgramExit, Waiting } from '../program/programIo.ts';
+import { type Entry, splitLines } from './splitInput.ts';
+
+/** The oldest scrollback lines beyond this limit are dropped. */
+const MAX_LINES = 5000;
+const MAX_HISTORY = 1000;
+
+interface LineBase {
+  /** Increases with every line ever shown, so it can serve as a React key. */
+  readonly number: number;
+  /** Number of the command that it belongs to, counting from 1. */
+  readonly command: number;
+  /** Virtual µs at which the line began. */
+  readonly at: number;
+}
+
+/** One line of the scrollback. */
+export type SessionLine =
+  /** The echo of a typed line. */
+  | (LineBase & { readonly kind: 'echo'; readonly text: string })
+  | (LineBase & {
+      readonly kind: 'stdout' | 'stderr';
+      readonly text: string;
+      readonly data: Bytes;
+      /** The line has no newline yet. */
+      readonly open: boolean;
+      /** The store revision of the change that this line describes, e.g. for a watch event. */
+      readonly revision?: number;
+    })
+  | (LineBase & { readonly kind: 'hint'; readonly hint: Hint })
+  /** A hint restored from a saved session, as the text it had when saved. */
+  | (LineBase & { readonly kind: 'said'; readonly text: string })
+  /** A command's exit status; shown only if it is not a success. */
+  | (LineBase & { readonly kind: 'exit'; readonly exit: ProgramExit });
+
+export interface RunningCommand {
+  readonly command: number;
+  readonly line: string;
+  readonly since: number;
+  readonly waiting: Waiting | undefined;
+  /** The client IDs of its calls and streams so far. */
+  readonly calls: readonly number[];
+}
+
+/** A command that has exited, or was ended by a `cut`. */
+export interface FinishedCommand {
+  readonly command: number;
+  readonly line: string;
+  readonly since: number;
+  readonly until: number;
+  readonly exit: ProgramExit;
+  readonly calls: readonly number[];
+}
+
+export interface SessionState {
+  readonly lines: readonly SessionLine[];
+  readonly nextLine: number;
+  readonly nextCommand: number;
+  /** The text in the prompt's input field. */
+  readonly input: string;
+  /** Lines entered so far, oldest first, without consecutive duplicates. */
+  readonly history: readonly string[];
+  /** The position in `history` while browsing it; undefined otherwise. */
+  readonly historyAt: number | undefined;
+  /** The unsent input, saved while browsing the history. */
+  readonly draft: string;
+  readonly running: RunningCommand | undefined;
+  /** Newest last, bounded like the scrollback. */
+  readonly finished: readonly FinishedCommand[];
+  /** Entries that wait for the running command. */
+  readonly queue: readonly Entry[];
+  /** Variables that lines have set. */
+  readonly env: Readonly<Record<string, string>>;
+  /** The default endpoints, used unless a flag or variable overrides them. */
+  readonly endpoints: readonly string[];
+}
+
+export type SessionAction =
+  /** The prompt's text changed. */
+  | { readonly type: 'edit'; readonly input: string }
+  /** Enter, or a paste. If the running command is reading, it receives `text`; otherwise the entries run in order. */
+  | { readonly type: 'submit'; readonly text: string; readonly entries: readonly Entry[]; readonly at: number }
+  /** From the driver: replaces the running script with these entries, as if each had been entered separately. */
+  | { readonly type: 'unfold'; readonly entries: readonly Entry[]; readonly at: number }
+  | { readonly type: 'historyUp' }
+  | { readonly type: 'historyDown' }
+  /** Ctrl-L. */
+  | { readonly type: 'clear' }
+  /** Ctrl-C: interrupts the running command and clears the queue, or clears the input if nothing is running. */
+  | { readonly type: 'interrupt'; readonly at: number }
+  /** Ctrl-D: closes the running command's standard input. */
+  | { readonly type: 'endOfInput' }
+  | { readonly type: 'setEndpoints'; readonly endpoints: readonly string[] }
+  | { readonly type: 'setEnv'; readonly env: Readonly<Record<string, string>> }
+  /** Runs the queue of a restored session. */
+  | { readonly type: 'resume'; readonly at: number }
+  /** A new branch starts at `at`: drops later lines and interrupts the running command. */
+  | { readonly type: 'cut'; readonly at: number }
+  /** From the driver: output and events of the running command. */
+  | {
+      readonly type: 'output';
+      readonly to: 'stdout' | 'stderr';
+      readonly data: Bytes;
+      readonly revision?: number | undefined;
+      /** The output is from a background job, so it may arrive while no command is running. */
+      readonly isBeside?: boolean;
+      readonly at: number;
+    }
+  | { readonly type: 'hint'; readonly hint: Hint; readonly isBeside?: boolean; readonly at: number }
+  | { readonly type: 'started'; readonly id: number }
+  | { readonly type: 'waiting'; readonly waiting: Waiting | undefined; readonly at: number }
+  /** `isLeft`: the shell itself has exited, so the queue is dropped. */
+  | { readonly type: 'exited'; readonly exit: ProgramExit; readonly isLeft?: boolean; readonly at: number };
+
+/** A side effect for the driver to perform after an action, in order. */
+export type SessionCommand =
+  | { readonly type: 'run'; readonly command: number; readonly entry: Entry }
+  | { readonly type: 'interrupt' }
+  /** Text for the running command's standard input. */
+  | { readonly type: 'input'; readonly data: Bytes }
+  | { readonly type: 'closeInput' };
+
+export interface SessionStep {
+  readonly state: SessionState;
+  readonly commands: readonly SessionCommand[];
+}
+
+/** An empty session. @param endpoints where requests go by default, e.g. `['n1:2379']` */
+export function createSession(endpoints: readonly string[], env: Readonly<Record<string, string>> = {}): SessionState {
+  return {
+    lines: [],
+    nextLine: 1,
+    nextCommand: 1,
+    input: '',
+    history: [],
+    historyAt: undefined,
+    draft: '',
+    running: undefined,
+    finished: [],
+    queue: [],
+    env,
+    endpoints,
+  };
+}
+
+/** Returns the next state and the commands to perform. Never throws; an action that does not apply changes nothing. */
+export function stepSession(state: SessionState, action: SessionAction): SessionStep {
+  switch (action.type) {
+    case 'edit':
+      return withoutCommands({ ...state, input: action.input, historyAt: undefined });
+    case 'submit':
+      return submit(state, action);
+    case 'resume':
+      return state.running === undefined ? runNext(state, action.at) : withoutCommands(state);
+    case 'unfold':
+      return unfold(state, action.entries, action.at);
+    case 'historyUp':
+      return withoutCommands(walkHistory(state, -1));
+    case 'historyDown':
+      return withoutCommands(walkHistory(state, 1));
+    case 'clear':
+      return withoutCommands({ ...state, lines: [] });
+    case 'interrupt':
+      if (state.running === undefined) return withoutCommands({ ...state, input: '', historyAt: undefined, queue: [] });
+      return { state: { ...state, queue: [] }, commands: [{ type: 'interrupt' }] };
+    case 'endOfInput':
+      return { state, commands: state.running === undefined ? [] : [{ type: 'closeInput' }] };
+    case 'setEndpoints':
+      return withoutCommands({ ...state, endpoints: action.endpoints });
+    case 'setEnv':
+      return withoutCommands({ ...state, env: action.env });
+    case 'cut':
+      return cut(state, action.at);
+    case 'output':
+      // Ignore late output from a command that a `cut` removed.
+      if (state.running === undefined && action.isBeside !== true) return withoutCommands(state);
+      return withoutCommands(addOutput(state, action));
+    case 'hint':
+      if ((state.running === undefined && action.isBeside !== true) || isRepeatedHint(state, action.hint))
+        return withoutCommands(state);
+      return withoutCommands(
+        addLine(
+          state,
+          (base) => ({ ...base, command: state.running?.command ?? state.nextCommand - 1, kind: 'hint', hint: action.hint }),
+          action.at,
+        ),
+      );
+    case 'started':
+      if (state.running === undefined) return withoutCommands(state);
+      return withoutCommands({ ...state, running: { ...state.running, calls: [...state.running.calls, action.id] } });
+    case 'waiting':
+      if (state.running === undefined) return withoutCommands(state);
+      return feedQueuedInput({ ...state, running: { ...state.running, waiting: action.waiting } }, action.at);
+    case 'exited':
+      return exited(action.isLeft === true ? { ...state, queue: [] } : state, action.exit, action.at);
+    default:
+      return unreachable(action);
+  }
+}
+
+/** Returns the state before the running command started, with that command first in the queue, so another shell can rerun it. */
+export function requeueRunningCommand(state: SessionState): SessionState {
+  const { running } = state;
+  if (running === undefined) return state;
+  const lines = state.lines.filter((line) => line.command !== running.command);
+  // The rerun produces the same lines, so reuse their numbers.
+  const nextLine = state.lines.find((line) => line.command === running.command)?.number ?? state.nextLine;
+  const queue: readonly Entry[] = [{ is: 'command', text: running.line, isUnread: true }, ...state.queue];
+  return { ...state, running: undefined, nextCommand: running.command, lines, nextLine, queue };
+}
+
+/** Returns the command that was running at `end` (µs). */
+export function commandAt({ running, finished }: SessionState, end: number): RunningCommand | FinishedCommand | undefined {
+  if (running !== undefined && running.since <= end) return running;
+  return finished.find(({ since, until }) => since < end && until >= end);
+}
+
+/** Whether the running command is reading standard input. */
+export function wantsInput(state: SessionState): boolean {
+  const waiting = state.running?.waiting;
+  return waiting !== undefined && (waiting.for === 'input' || (waiting.for === 'stream' && waiting.input));
+}
+
+/** Whether the running command is reading a password, which must not be echoed. */
+export function wantsSecret(state: SessionState): boolean {
+  const waiting = state.running?.waiting;
+  return waiting?.for === 'input' && waiting.secret;
+}
+
+/** Whether this hint is shown only once per session and is already in the scrollback. */
+export function isRepeatedHint({ lines }: SessionState, { code }: Hint): boolean {
+  return code === 'uncheckedTls' && lines.some((line) => line.kind === 'hint' && line.hint.code === code);
+}
+
+function withoutCommands(state: SessionState): SessionStep {
+  return { state, commands: [] };
+}
+
+function submit(state: SessionState, { text, entries, at }: Extract<SessionAction, { type: 'submit' }>): SessionStep {
+  if (wantsInput(state)) return sendInput({ ...state, input: '' }, splitLines(text), at);
+  const history = addToHistory(state.history, entries);
+  const next = { ...state, input: '', history, historyAt: undefined, draft: '', queue: [...state.queue, ...entries] };
+  return next.running === undefined ? runNext(next, at) : withoutCommands(next);
+}
+
+/** Adds entries to the history, except input lines. A script with several commands is stored as those commands. */
+function addToHistory(history: readonly string[], entries: readonly Entry[]): readonly string[] {
+  const updated = [...history];
+  for (const entry of entries)
+    if (entry.is !== 'input' && entry.text.trim() !== '' && updated.at(-1) !== entry.text) updated.push(entry.text);
+  return updated.slice(-MAX_HISTORY);
+}
+
+function unfold(state: SessionState, entries: readonly Entry[], at: number): SessionStep {
+  const { running } = state;
+  if (running === undefined) return withoutCommands(state);
+  const lines = state.lines.filter((line) => line.command !== running.command);
+  const place = state.history.lastIndexOf(running.line);
+  const history = addToHistory(
+    state.history.filter((_, index) => index !== place),
+    entries,
+  );
+  const queue = [...entries, ...state.queue];
+  return runNext({ ...state, running: undefined, nextCommand: running.command, lines, history, queue }, at);
+}
+
+/** Sends lines to the running command's standard input. */
+function sendInput(state: SessionState, lines: readonly string[], at: number): SessionStep {
+  let next = state;
+  // Like a terminal with echo off, show neither the password nor its newline.
+  if (!wantsSecret(state)) for (const line of lines) next = addLine(next, (base) => ({ ...base, kind: 'echo', text: line }), at);
+  return { state: next, commands: [{ type: 'input', data: utf8Encode(lines.map((line) => `${line}\n`).join('')) }] };
+}
+
+/** Feeds the next queued line to a command that is reading, and removes that line from the history. */
+function feedQueuedInput(state: SessionState, at: number): SessionStep {
+  const [entry, ...queue] = state.queue;
+  if (entry === undefined || !wantsInput(state)) return withoutCommands(state);
+  // Never consume a command as a password; prompt the user instead.
+  if (entry.is === 'command' && (entry.isUnread || (wantsSecret(state) && isCommandLine(entry.text))))
+    return withoutCommands(state);
+  const place = entry.is === 'input' ? -1 : state.history.lastIndexOf(entry.text);
+  return sendInput({ ...state, queue, history: state.history.filter((_, index) => index !== place) }, splitLines(entry.text), at);
+}
+
+/** Takes entries from the queue until one starts running. Blank lines only echo a prompt; unread passwords are dropped. */
+function runNext(state: SessionState, at: number): SessionStep {
+  let next = state;
+  for (let [entry, ...queue] = next.queue; entry !== undefined; [entry, ...queue] = next.queue) {
+    if (entry.is === 'input' && entry.isSecret) {
+      next = { ...next, queue };
+      continue;
+    }
+    const line = entry.text;
+    if (line.trim() === 'clear') {
+      next = { ...next, queue, lines: [] };
+      continue;
+    }
+    const command = next.nextCommand;
+    next = addLine({ ...next, queue }, (base) => ({ ...base, command, kind: 'echo', text: line }), at);
+    if (line.trim() === '') continue;
+    const running: RunningCommand = { command, line, since: at, waiting: undefined, calls: [] };
+    return { state: { ...next, nextCommand: command + 1, running }, commands: [{ type: 'run', command, entry }] };
+  }
+  return withoutCommands(next);
+}
+
+function exited(state: SessionState, exit: ProgramExit, at: number): SessionStep {
+  const { running } = state;
+  if (running === undefined) return withoutCommands(state);
+  let next = closeOpenLine(state);
+  if (exit.code !== 0) next = addLine(next, (base) => ({ ...base, kind: 'exit', exit }), at);
+  const { command, line, since, calls } = running;
+  const finished = [...next.finished, { command, line, since, until: at, exit, calls }].slice(-MAX_HISTORY);
+  return runNext({ ...next, running: undefined, finished }, at);
+}
+
+function cut(state: SessionState, at: number): SessionStep {
+  const commands: SessionCommand[] = state.running === undefined ? [] : [{ type: 'interrupt' }];
+  const lines = state.lines.filter((line) => line.at <= at);
+  const finished = state.finished.filter((command) => command.since <= at);
+  return { state: { ...closeOpenLine({ ...state, lines }), running: undefined, finished, queue: [] }, commands };
+}
+
+function walkHistory(state: SessionState, by: 1 | -1): SessionState {
+  // A partly typed password would be saved as the draft.
+  if (wantsSecret(state)) return state;
+  const at = state.historyAt ?? state.history.length;
+  const to = at + by;
+  if (to < 0 || to > state.history.length) return state;
+  const draft = state.historyAt === undefined ? state.input : state.draft;
+  const entry = state.history[to];
+  if (entry === undefined) return { ...state, input: draft, historyAt: undefined, draft };
+  return { ...state, input: entry, historyAt: to, draft };
+}
+
+function addLine(state: SessionState, make: (base: LineBase) => SessionLine, at: number): SessionState {
+  const closed = closeOpenLine(state);
+  const line = make({ number: state.nextLine, command: state.running?.command ?? state.nextCommand, at });
+  return { ...closed, nextLine: state.nextLine + 1, lines: [...closed.lines, line].slice(-MAX_LINES) };
+}
+
+/** Splits output into lines. A last line without a newline stays open for more output on the same channel. */
+function addOutput(state: SessionState, { to, data, revision, at }: Extract<SessionAction, { type: 'output' }>): SessionState {
+  if (data === '') return state;
+  const parts = data.split('\n');
+  const open = parts.pop() ?? ''; // what follows the last newline
+  const last = state.lines.at(-1);
+  const continued = last !== undefined && last.kind === to && last.open ? last : undefined;
+  const before = continued === undefined ? closeOpenLine(state).lines : state.lines.slice(0, -1);
+  const fresh: SessionLine[] = [];
+  let nextLine = state.nextLine;
+  const add = (part: Bytes, isOpen: boolean): void => {
+    if (continued !== undefined && fresh.length === 0) {
+      const whole = continued.data + part;
+      fresh.push({ ...continued, data: whole, text: textOf(whole), open: isOpen });
+    } else {
+      const command = state.running?.command ?? state.nextCommand - 1;
+      const line = { number: nextLine++, command, at, kind: to, data: part, text: textOf(part), open: isOpen };
+      fresh.push(revision === undefined ? line : { ...line, revision });
+    }
+  };
+  for (const part of parts) add(part, false);
+  if (open !== '') add(open, true);
+  return { ...state, nextLine, lines: [...before, ...fresh].slice(-MAX_LINES) };
+}
+
+/** Returns the visible text of a line: as in a terminal, a carriage return restarts it. */
+function textOf(data: Bytes): string {
+  const shown = data.replace(/\r+$/, '');
+  return utf8Decode(shown.slice(shown.lastIndexOf('\r') + 1));
+}
+
+function closeOpenLine(state: SessionState): SessionState {
+  const last = state.lines.at(-1);
+  if (last === undefined || (last.kind !== 'stdout' && last.kind !== 'stderr') || !last.open) return state;
+  return { ...state, lines: [...state.lines.slice(0, -1), { ...last, open: false }] };
+}

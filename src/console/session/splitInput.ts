@@ -1,0 +1,234 @@
+/** Splits typed or pasted text into entries: commands, which may span several lines, and the input lines that they read. */
+
+import { needsShell, needsShellEcho, placeholdersIn } from '../parse/detectExpansions.ts';
+import { bypassesShell } from '../parse/hostPrograms.ts';
+import { entityIn } from '../parse/lookalikeCharacters.ts';
+import { isEtcdctl, stripWrappers } from '../parse/normalizeInvocation.ts';
+import { pastedInputOf } from '../parse/pastedInput.ts';
+import { countOutputLines } from '../parse/pastedOutput.ts';
+import { parsePastedSession, stripContinuationPrompt, withoutFences } from '../parse/pastedSession.ts';
+import { type TokenizeError, tokenize } from '../parse/tokenize.ts';
+import { changeVariables } from '../parse/variables.ts';
+import {
+  ambiguousCmdVariableIn,
+  fromWindows,
+  hasCmdContinuation,
+  hasPowerShellContinuation,
+  isWindowsLine,
+  powerShellIn,
+  withCmdVariables,
+} from '../parse/windowsShells.ts';
+import type { Hint } from '../program/hints.ts';
+
+/** One item in the session's queue. */
+export type Entry =
+  /** `isUnread`: the previous command must not consume this entry as input, even if it is still reading. */
+  | { readonly is: 'command'; readonly text: string; readonly isUnread: boolean }
+  /** A line pasted as input for the command above it. If left unread, it runs only if it calls etcdctl. */
+  | { readonly is: 'input'; readonly text: string; readonly isSecret: boolean }
+  /** A whole paste that needs the shell's parser. */
+  | { readonly is: 'script'; readonly text: string }
+  /** A whole paste that is rejected, so none of it runs. */
+  | { readonly is: 'refused'; readonly text: string; readonly refusal: RejectedInput };
+
+/** The reason a paste is rejected. */
+export interface RejectedInput {
+  readonly fault: InputError;
+  /** The 1-based line number in the paste. */
+  readonly line: number;
+  /** The text is incomplete, and more lines could make it valid. */
+  readonly isOpen: boolean;
+  /** The paste contains more than the invalid command. */
+  readonly isPart: boolean;
+}
+
+export type InputError = TokenizeError | ShellSyntaxError;
+
+/** An error that a shell reports before it runs anything. `text` is the shell's message. */
+export interface ShellSyntaxError {
+  readonly code: 'shell';
+  readonly text: string;
+  readonly hint: Hint | undefined;
+  /** Line inside the command, from 1. */
+  readonly line: number;
+}
+
+/** The result of checking whether a text is a complete command. */
+export type SyntaxVerdict =
+  | { readonly is: 'whole' }
+  /** The command continues on the next line, at least up to a line that contains `until`. */
+  | { readonly is: 'open'; readonly until?: string | undefined; readonly fault: InputError }
+  /** The shell's parser is needed to decide. */
+  | { readonly is: 'shell' }
+  | { readonly is: 'wrong'; readonly fault: InputError };
+
+export type SyntaxChecker = (text: string) => SyntaxVerdict;
+
+/**
+ * Splits a text into entries. If any part needs the shell, the whole text is one script; if any part is invalid, all is rejected.
+ */
+export function readEntries(text: string, check: SyntaxChecker): readonly Entry[] {
+  const lines = withoutFences(splitLines(text));
+  const screen = parsePastedSession(lines);
+  const entries: Entry[] = [];
+  if (screen === undefined) {
+    let isUnread = false;
+    let isWindows = false;
+    for (let at = 0; at < lines.length; ) {
+      isWindows ||= isWindowsLine(lines[at] ?? '');
+      const taken = takeCommand(lines, at, check, { isCopied: false, isWindows });
+      if ('verdict' in taken) return [rejectPaste(text, taken, at + 1, entries.length > 0 || taken.next < lines.length)];
+      const [command, ...read] = taken.entries;
+      if (command !== undefined) entries.push(isUnread && command.is === 'command' ? { ...command, isUnread } : command, ...read);
+      isUnread = taken.isShort;
+      at = taken.next;
+    }
+    return entries;
+  }
+  for (const { text: typed, below, line, isWindowsPrompt: isWindows } of screen) {
+    const taken = takeCommand([typed, ...below], 0, check, { isCopied: true, isWindows: isWindows || isWindowsLine(typed) });
+    if ('verdict' in taken) return [rejectPaste(text, taken, line, screen.length > 1)];
+    entries.push(...taken.entries);
+  }
+  return entries;
+}
+
+interface ParsedCommand {
+  readonly entries: readonly Entry[];
+  /** Index of the first line after the command and its input. */
+  readonly next: number;
+  /** The command expects more input than was pasted, but the next line is a command. */
+  readonly isShort: boolean;
+}
+
+interface ParseFailure {
+  readonly verdict: Exclude<SyntaxVerdict, { is: 'whole' }>;
+  readonly next: number;
+}
+
+/** A double quote that is not escaped. */
+const QUOTE = /(?<!\\)(?:\\\\)*"/;
+
+/** Whether the command was copied from a session with prompts, and whether it was written for a Windows shell. */
+interface Origin {
+  readonly isCopied: boolean;
+  readonly isWindows: boolean;
+}
+
+/** Takes the command that starts at line `at`, with the following lines that it reads as input. */
+function takeCommand(
+  lines: readonly string[],
+  at: number,
+  check: SyntaxChecker,
+  { isCopied, isWindows }: Origin,
+): ParsedCommand | ParseFailure {
+  const first = lines[at] ?? '';
+  let text = isWindows ? fromWindows(first) : withCmdVariables(first);
+  let next = at + 1;
+  const foreign = windowsSyntaxError(first, isWindows, next < lines.length);
+  if (foreign !== undefined) return { verdict: { is: 'wrong', fault: foreign }, next };
+  let verdict = check(text);
+  while (verdict.is === 'open' && next < lines.length) {
+    const { until = '' } = verdict;
+    for (let found = false; !found && next < lines.length; next++) {
+      const line = lines[next] ?? '';
+      text += `\n${isCopied ? stripContinuationPrompt(line) : line}`;
+      found = until === '"' ? QUOTE.test(line) : line.includes(until);
+    }
+    verdict = check(text);
+  }
+  if (verdict.is !== 'whole') return { verdict, next };
+  const { lines: read, count, isSecret, isDistinguishable, isShort = false } = pastedInputOf(text, () => lines.slice(next));
+  const command: Entry = { is: 'command', text, isUnread: isCopied };
+  if (isCopied && !isDistinguishable) return { entries: [command], next, isShort };
+  next += count;
+  return {
+    entries: [command, ...read.map((line): Entry => ({ is: 'input', text: line, isSecret }))],
+    next: next + (isCopied ? 0 : countOutputLines(text, lines.slice(next))),
+    isShort,
+  };
+}
+
+/** Detects unsupported PowerShell or cmd syntax in the first line of a command. */
+function windowsSyntaxError(line: string, isWindows: boolean, hasMore: boolean): ShellSyntaxError | undefined {
+  const fault = (message: string, hint?: Hint): ShellSyntaxError => ({ code: 'shell', text: message, hint, line: 1 });
+  if (hasPowerShellContinuation(line))
+    return fault('syntax error: unexpected end of file', { code: 'powerShell', found: '`', meant: '\\' });
+  if (hasMore && hasCmdContinuation(line))
+    return fault('syntax error: unexpected end of file', { code: 'powerShell', found: '^', meant: '\\' });
+  const unclear = ambiguousCmdVariableIn(line);
+  if (unclear !== undefined) return fault(`set: ${unclear}: only a value without blanks, or one in quotes, is known here`);
+  const found = powerShellIn(line, isWindows);
+  if (found === undefined) return undefined;
+  const message = /^[\w.-]+$/.test(found) ? `${found}: command not found` : `syntax error near unexpected token \`${found}'`;
+  return fault(message, { code: 'powerShell', found });
+}
+
+function rejectPaste(text: string, { verdict }: ParseFailure, line: number, isPart: boolean): Entry {
+  if (verdict.is === 'shell') return { is: 'script', text };
+  const { fault } = verdict;
+  const isOpen = verdict.is === 'open';
+  return { is: 'refused', text, refusal: { fault, isOpen, line: fault.code === 'shell' ? line + fault.line - 1 : line, isPart } };
+}
+
+/** Creates a syntax checker for lines that need no shell. @param isShellCommand whether a first word belongs to the shell */
+export function createSyntaxChecker(isShellCommand: (name: string) => boolean): SyntaxChecker {
+  return (text) => {
+    const variables: string[] = [];
+    const tokens = tokenize(text, (name) => {
+      variables.push(name);
+      return 'x';
+    });
+    if (tokens.ok) {
+      const { words } = stripWrappers(tokens.value);
+      const [name = ''] = words;
+      // `kill` needs the shell's job table, and `unset -f` its functions.
+      const isOfShell = name === 'kill' || (/^(?:export|unset)$/.test(name) && changeVariables(words, {}) === undefined);
+      const isScript = isOfShell || (isShellCommand(name) && !bypassesShell(words));
+      return { is: isScript || needsShellEcho(words) || needsShell(text, variables) ? 'shell' : 'whole' };
+    }
+    const entity = entityIn(text);
+    if (entity !== undefined) return { is: 'wrong', fault: entityError(entity) };
+    const left = placeholdersIn(text);
+    if (left !== undefined) return { is: 'wrong', fault: placeholderError(text, left) };
+    const { error } = tokens;
+    if (error.code === 'unsupportedShell') return { is: 'shell' };
+    return { is: 'open', fault: error, until: error.code === 'unclosedQuote' ? error.quote : undefined };
+  };
+}
+
+/** Reports an HTML entity such as `&amp;`, which bash would parse as a background job followed by another command. */
+function entityError({ found, meant, line }: NonNullable<ReturnType<typeof entityIn>>): ShellSyntaxError {
+  const text = `syntax error near unexpected token \`${found}'`;
+  return { code: 'shell', text, hint: { code: 'lookalike', found, meant }, line };
+}
+
+/** Reports a placeholder such as `<file>` with bash's error: bash parses it as an input and an output redirection. */
+function placeholderError(text: string, { names, at }: NonNullable<ReturnType<typeof placeholdersIn>>): ShellSyntaxError {
+  const [first = ''] = names;
+  const next = /^[ \t]*(\|\||&&|[|;&\n]|$)/.exec(text.slice(at + first.length))?.[1];
+  const message =
+    next === undefined
+      ? `${first.slice(1, -1)}: No such file or directory`
+      : `syntax error near unexpected token \`${next.trim() || 'newline'}'`;
+  return { code: 'shell', text: message, hint: { code: 'placeholder', names }, line: text.slice(0, at).split('\n').length };
+}
+
+/** Returns the first word of an unread input line, to be reported as not found; undefined if the line is empty or calls etcdctl. */
+export function nonEtcdctlCommandIn(line: string): string | undefined {
+  const tokens = tokenize(line, () => 'x');
+  const name = tokens.ok ? stripWrappers(tokens.value).words[0] : /^\s*([^\s()<>|&;]+)/.exec(line)?.[1];
+  return name === undefined || isEtcdctl(name) ? undefined : name;
+}
+
+/** Counts the queued commands, excluding comments and input lines. */
+export function countCommands(entries: readonly Entry[]): number {
+  return entries.filter(({ is, text }) => is !== 'input' && /^\s*[^\s#]/.test(text)).length;
+}
+
+/** Splits at any line ending. A trailing newline does not produce an empty last line. */
+export function splitLines(text: string): string[] {
+  const lines = text.split(/\r\n|\n|\r/);
+  if (lines.length > 1 && lines.at(-1) === '') lines.pop();
+  return lines;
+}

@@ -1,0 +1,108 @@
+/** Tracks peer connections from transport events and probes the peers' health (etcd-io/etcd:server/etcdserver/util.go). */
+import { formatHex, type Id64 } from '../../../base/index.ts';
+import { reportUnreachable } from '../../raft/index.ts';
+import type { MemberInfo } from '../api/index.ts';
+import { addCount, type Labels, observe } from '../localState/labelledMetrics.ts';
+import type { Probe } from '../localState/peerConnections.ts';
+import { logLostWriters, logPeerActive, logPeerInactive, logRejectedPeer, logUnhealthyPeer } from '../logging/peerLog.ts';
+import type { Member } from '../state/memberState.ts';
+
+/** Virtual µs between two probes. etcd: proberInterval. */
+const PROBE_INTERVAL = 4_000_000;
+
+/** Virtual µs between status reports. etcd: statusMonitoringInterval, or statusErrorInterval at first and after a failure. */
+const STATUS_INTERVAL = 30_000_000;
+const STATUS_ERROR_INTERVAL = 5_000_000;
+
+/** Weight of the newest sample in the moving average of round-trip times (xiang90/probing). */
+const NEWEST_WEIGHT = 0.125;
+
+/** Whether a peer has been connected continuously since the given time. @param since virtual µs */
+export function isConnectedSince(member: Member, peer: Id64, since: number): boolean {
+  const connection = member.links.peers.get(peer);
+  return connection !== undefined && connection.since <= since;
+}
+
+/** Counts the listed members that have been connected since the given time, including this member. */
+export function countConnectedSince(member: Member, members: readonly MemberInfo[], since: number): number {
+  return members.filter(({ id }) => id === member.config.id || isConnectedSince(member, id, since)).length;
+}
+
+/** Handles the loss of a peer connection. */
+export function onDisconnected(member: Member, peer: Id64): void {
+  if (!member.links.peers.delete(peer)) return;
+  member.links.lostWriters.add(peer);
+  countInactive(member, peer);
+  logPeerInactive(member, peer);
+}
+
+/** Handles a new peer connection, and rejects it if the peer was removed. @param roundTrip virtual µs */
+export function onConnected(member: Member, peer: Id64, roundTrip: number): void {
+  if (member.membership.removed.includes(peer)) {
+    member.outputs.push({ type: 'sendPeer', to: peer, message: { type: 'removed' } });
+    logRejectedPeer(member, peer);
+  } else if (!member.links.peers.has(peer)) {
+    member.links.peers.set(peer, { since: member.now, roundTrip });
+    member.links.lostWriters.delete(peer);
+    addCount(member.meters, 'etcd_network_active_peers', linkLabels(member, peer), 1);
+    logPeerActive(member, peer);
+  }
+}
+
+/** Called on a send to a peer. The first send after a disconnect is when etcd notices that its stream writers are broken. */
+export function onPeerSend(member: Member, peer: Id64): void {
+  if (member.links.lostWriters.delete(peer)) logLostWriters(member, peer);
+}
+
+/** Updates the metrics for a lost connection. */
+export function countInactive(member: Member, peer: Id64): void {
+  addCount(member.meters, 'etcd_network_active_peers', linkLabels(member, peer), -1);
+  addCount(member.meters, 'etcd_network_disconnected_peers_total', linkLabels(member, peer), 1);
+}
+
+/** Counts a failed send and reports it to Raft. */
+export function onUnreachable(member: Member, peer: Id64): void {
+  addCount(member.meters, 'etcd_network_peer_sent_failures_total', [['To', formatHex(peer)]], 1);
+  reportUnreachable(member.raft, peer);
+}
+
+/** The metric labels of a peer connection. */
+export function linkLabels(member: Member, peer: Id64): Labels {
+  return [
+    ['Local', formatHex(member.config.id)],
+    ['Remote', formatHex(peer)],
+  ];
+}
+
+/** Probes the peers as etcd's prober does: measures round-trip times and logs peers that are down. */
+export function tickPeers(member: Member): void {
+  const { links, membership, config, now } = member;
+  for (const peer of membership.members) {
+    if (peer.id === config.id) continue;
+    const {
+      nextProbe = now + PROBE_INTERVAL,
+      nextLook = now + STATUS_ERROR_INTERVAL,
+      roundTrip = 0,
+    } = links.probes.get(peer.id) ?? {};
+    const connection = member.links.peers.get(peer.id);
+    let probe: Probe = { nextProbe, nextLook, roundTrip };
+    if (now >= nextProbe) {
+      const change = connection === undefined ? 0 : (connection.roundTrip - roundTrip) * NEWEST_WEIGHT;
+      probe = { ...probe, nextProbe: now + PROBE_INTERVAL, roundTrip: roundTrip + change };
+    }
+    if (now >= nextLook) {
+      reportStatus(member, peer, probe.roundTrip);
+      probe = { ...probe, nextLook: now + (connection === undefined ? STATUS_ERROR_INTERVAL : STATUS_INTERVAL) };
+    }
+    links.probes.set(peer.id, probe);
+  }
+}
+
+/** Reports a peer's status for both of etcd's transports: one for snapshots and one for other Raft messages. */
+function reportStatus(member: Member, peer: MemberInfo, roundTrip: number): void {
+  const to: Labels = [['To', formatHex(peer.id)]];
+  for (const roundTripper of ['ROUND_TRIPPER_SNAPSHOT', 'ROUND_TRIPPER_RAFT_MESSAGE'] as const) {
+    if (!member.links.peers.has(peer.id)) logUnhealthyPeer(member, peer, roundTripper, roundTrip);
+    observe(member.meters, 'etcd_network_peer_round_trip_time_seconds', roundTrip / 1e6, to);
+  }
+}

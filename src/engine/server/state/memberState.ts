@@ -1,0 +1,123 @@
+/**
+ * The state of one member, with cloning and digests: its Raft node, its state machine, and plain data grouped by feature
+ * (`../localState/`). Add a new field to its group and to that group's `create…` function. Clones and digests then include it: mutable
+ * state that a clone would share does not compile, and the digest omits only what it names.
+ */
+import { digestOf } from '../../../base/index.ts';
+import { cloneKv } from '../../kv/index.ts';
+import {
+  cloneRaft,
+  confStateOf,
+  type Entry,
+  type LogIndex,
+  progressViews,
+  type Raft,
+  raftEntryAt,
+  raftFirstIndex,
+  raftLastIndex,
+  storageLastIndex,
+  type Term,
+} from '../../raft/index.ts';
+import type { Calls } from '../localState/callState.ts';
+import { copyFlat, copyWith } from '../localState/clone.ts';
+import type { ClusterChanges } from '../localState/clusterChangeState.ts';
+import type { Compaction } from '../localState/compactionState.ts';
+import type { Disk } from '../localState/diskState.ts';
+import { cloneMeters, type Meters } from '../localState/labelledMetrics.ts';
+import type { Lessor } from '../localState/lessorState.ts';
+import type { Logins } from '../localState/loginState.ts';
+import type { Counters } from '../localState/metricCounters.ts';
+import type { Links } from '../localState/peerConnections.ts';
+import type { Reads } from '../localState/readState.ts';
+import type { Clock } from '../localState/tickState.ts';
+import type { Writes } from '../localState/writeState.ts';
+import type { MemberOutput } from '../process/inputsAndOutputs.ts';
+import type { MemberConfig } from '../process/memberConfig.ts';
+import { cloneLeases } from '../stateMachine/leases.ts';
+import { type StateMachine, stateView } from '../stateMachine/stateMachine.ts';
+
+export interface Member extends StateMachine {
+  readonly config: MemberConfig;
+  readonly raft: Raft;
+  /** Virtual µs of the input that is being handled. */
+  now: number;
+  /** Outputs of the input that is being handled. */
+  outputs: MemberOutput[];
+  /** Last index that has been applied to the store. */
+  appliedIndex: LogIndex;
+  /** Term of the last entry that this process applied; 0 = none yet. Snapshots do not update it. etcd: setTerm. */
+  appliedTerm: Term;
+  /** Entries up to this index were committed before this process started, and are replayed without side effects. */
+  readonly replayTo: LogIndex;
+  readonly clock: Clock;
+  readonly links: Links;
+  readonly disk: Disk;
+  readonly calls: Calls;
+  readonly writes: Writes;
+  readonly reads: Reads;
+  readonly logins: Logins;
+  readonly lessor: Lessor;
+  readonly changes: ClusterChanges;
+  readonly compaction: Compaction;
+  counters: Counters;
+  readonly meters: Meters;
+}
+
+/** Returns an independent copy that behaves exactly like the original. Immutable data is shared. */
+export function cloneMember(member: Member): Member {
+  return copyWith(member, {
+    raft: cloneRaft,
+    kv: cloneKv,
+    leases: cloneLeases,
+    clock: copyFlat,
+    links: copyFlat,
+    disk: copyFlat,
+    calls: copyFlat,
+    writes: copyFlat,
+    reads: copyFlat,
+    logins: copyFlat,
+    lessor: copyFlat,
+    changes: copyFlat,
+    compaction: copyFlat,
+    counters: copyFlat,
+    meters: cloneMeters,
+  });
+}
+
+/** The digest of a member's whole state: two members with the same history have the same, on any machine. */
+export function memberDigest(member: Member): string {
+  const { raft, disk } = member;
+  return digestOf({
+    ...member,
+    ...stateView(member),
+    config: undefined, // the config never changes
+    raft: raftView(raft),
+    // The contents of pending writes are already in Raft's entries.
+    disk: { ...disk, writing: disk.writing.map(({ position }) => position) },
+  });
+}
+
+/** The Raft state that determines future behaviour, independent of how the log is chunked in memory. */
+function raftView(raft: Raft) {
+  const entries: (Entry | undefined)[] = [];
+  for (let index = raftFirstIndex(raft); index <= raftLastIndex(raft); index++) entries.push(raftEntryAt(raft, index));
+  return {
+    entries,
+    id: raft.id,
+    term: raft.term,
+    vote: raft.vote,
+    role: raft.role,
+    lead: raft.lead,
+    electionElapsed: raft.electionElapsed,
+    heartbeatElapsed: raft.heartbeatElapsed,
+    randomizedElectionTimeout: raft.randomizedElectionTimeout,
+    committed: raft.log.committed,
+    applying: raft.log.applying,
+    applied: raft.log.applied,
+    stored: storageLastIndex(raft.log.storage),
+    config: confStateOf(raft),
+    leadTransferee: raft.leadTransferee,
+    pendingConfIndex: raft.pendingConfIndex,
+    progress: progressViews(raft),
+  };
+}

@@ -1,0 +1,187 @@
+/** The functions that conditions can call on a cluster. They read only the current frame and the journal, so the page can evaluate them. */
+import { assert } from '../../base/index.ts';
+import type { JournalEntry } from '../../sim/index.ts';
+import {
+  type CallFrame,
+  committedTerm,
+  type Frame,
+  isPresent,
+  logEnd,
+  logTerm,
+  type MemberFrame,
+  topLeader,
+} from '../../view/index.ts';
+import type { Value, Vocabulary } from './evaluate.ts';
+import type { Signature } from './typeCheck.ts';
+
+/** A run at one moment. */
+export interface RunMoment {
+  readonly frame: Frame;
+  /** The actions up to that moment. */
+  readonly journal: readonly JournalEntry[];
+}
+
+/** Members are ordinals (0 = none), and times are in µs. */
+const FUNCTIONS = {
+  /** The leader of the highest term. */
+  leader: ({ frame }: RunMoment) => topLeader(frame)?.ordinal ?? 0,
+  /** Number of running members that consider themselves leader. */
+  leaders: ({ frame }: RunMoment) => running(frame).filter(({ role }) => role === 'leader').length,
+  /** `stopped` for any member that is not running, including a paused one. */
+  role: (seen: RunMoment, n: Value) => (isUp(seen, n) ? (memberOf(seen, n)?.role ?? '') : 'stopped'),
+  term: (seen: RunMoment, n: Value) => memberOf(seen, n)?.term ?? 0,
+  /** The member it voted for in its current term. */
+  vote: (seen: RunMoment, n: Value) => memberOf(seen, n)?.vote ?? 0,
+  commit: (seen: RunMoment, n: Value) => memberOf(seen, n)?.commitIndex ?? 0,
+  applied: (seen: RunMoment, n: Value) => memberOf(seen, n)?.appliedIndex ?? 0,
+  /** Index of its last entry. */
+  last: (seen: RunMoment, n: Value) => lastOf(memberOf(seen, n)),
+  termAt: (seen: RunMoment, n: Value, index: Value) => termAt(memberOf(seen, n), Number(index)),
+  /** The terms of all its entries, concatenated. */
+  terms: (seen: RunMoment, n: Value) => {
+    const member = memberOf(seen, n);
+    return Array.from({ length: lastOf(member) }, (_, i) => termAt(member, i + 1)).join('');
+  },
+  /** The leader's match index for a member. */
+  match: (seen: RunMoment, leader: Value, n: Value) => memberOf(seen, leader)?.progress[Number(n) - 1]?.match ?? 0,
+  /** A key's value in a member's own store; '' if the key is absent. */
+  kv: (seen: RunMoment, n: Value, key: Value) => valueAt(seen, Number(n), String(key)) ?? '',
+  /** Number of keys with this prefix in a member's own store. */
+  keys: (seen: RunMoment, n: Value, prefix: Value) =>
+    [...new Set([...seen.frame.begun.values.keys(), ...seen.frame.changes.keys()])].filter(
+      (key) => key.startsWith(String(prefix)) && valueAt(seen, Number(n), key) !== undefined,
+    ).length,
+  /** Number of actions of this kind so far. */
+  did: ({ journal }: RunMoment, verb: Value) =>
+    journal.filter(({ action }) => action.type === (ACTION_TYPES[String(verb)] ?? verb)).length,
+  /** Number of terms between the entry that last changed a key and the next committed entry: how long the write stayed undecided. */
+  outlived: ({ frame }: RunMoment, key: Value) => {
+    const index = frame.changes.get(String(key))?.at(-1)?.index ?? 0;
+    const next = committedTerm(frame, index + 1);
+    return index === 0 || next === 0 ? 0 : next - committedTerm(frame, index);
+  },
+  /** Time since the last fault or repair. Client requests do not count. */
+  since: ({ frame, journal }: RunMoment) => frame.time - (journal.findLast(({ action }) => isFaultOrRepair(action))?.at ?? 0),
+  /** Time since the current partition began; 0 if there is none. */
+  parted: ({ frame, journal }: RunMoment) => {
+    const last = journal.findLast(({ action }) => action.type === 'cut' || action.type === 'heal');
+    return frame.islands.length > 1 && last !== undefined ? frame.time - last.at : 0;
+  },
+  /**
+   * Latency of the slowest put that has just succeeded; 0 if there is none. Puts that began before the last fault or repair do not
+   * count.
+   */
+  answered: ({ frame, journal }: RunMoment) => {
+    const changedAt = journal.findLast(({ action }) => isFaultOrRepair(action))?.at ?? 0;
+    const puts = frame.calls.filter(({ kind, state, begunAt }) => kind === 'put' && state === 'ok' && begunAt >= changedAt);
+    return Math.max(0, ...puts.map(({ begunAt, endedAt }) => endedAt - begunAt));
+  },
+  /** Number of distinct values that simultaneous serializable reads of one key have just returned. */
+  answers: (seen: RunMoment) =>
+    Math.max(
+      0,
+      ...serializableReads(seen).map((reads) => new Set(reads.map(({ member, key }) => valueAt(seen, member, key))).size),
+    ),
+} as const;
+
+/** Journal action types, for the verbs that have another name there. */
+const ACTION_TYPES: Readonly<Record<string, string>> = { stop: 'crash', start: 'restart', timeout: 'electionTimeout' };
+
+export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signature>> = {
+  leader: { parameters: [], result: 'member', isOptional: true },
+  leaders: { parameters: [], result: 'number', isOptional: true },
+  role: { parameters: ['member'], result: 'role' },
+  term: { parameters: ['member'], result: 'number' },
+  vote: { parameters: ['member'], result: 'member', isOptional: true },
+  commit: { parameters: ['member'], result: 'number' },
+  applied: { parameters: ['member'], result: 'number' },
+  last: { parameters: ['member'], result: 'number' },
+  termAt: { parameters: ['member', 'number'], result: 'number' },
+  terms: { parameters: ['member'], result: 'text' },
+  match: { parameters: ['member', 'member'], result: 'number' },
+  // Frames hold only the start of each value (`src/sim/host/displayNotes.ts`).
+  kv: { parameters: ['member', 'text'], result: 'text', isOptional: true, maxBytes: 128 },
+  keys: { parameters: ['member', 'text'], result: 'number', isOptional: true },
+  did: { parameters: ['action'], result: 'number', isOptional: true },
+  outlived: { parameters: ['text'], result: 'number', isOptional: true },
+  since: { parameters: [], result: 'time' },
+  parted: { parameters: [], result: 'time', isOptional: true },
+  answered: { parameters: [], result: 'time', isOptional: true },
+  answers: { parameters: [], result: 'number', isOptional: true },
+};
+
+/** Binds the cluster functions to one moment of a run. */
+export function factsOf(seen: RunMoment): Vocabulary {
+  const functions: Readonly<Record<string, (seen: RunMoment, ...args: readonly Value[]) => Value>> = FUNCTIONS;
+  return {
+    call(name, args) {
+      const fn = functions[name];
+      assert(fn !== undefined, 'a condition is type-checked before it is evaluated', { name });
+      const reason = whyNoValue(seen, name, args);
+      return reason === undefined ? fn(seen, ...args) : { reason };
+    },
+    running: running(seen.frame).map(({ ordinal }) => ordinal),
+  };
+}
+
+/** The functions that read a member's volatile state. Its term, vote and log are on its disk, and can be read while it is stopped. */
+const VOLATILE: ReadonlySet<string> = new Set(['commit', 'applied', 'match', 'kv', 'keys']);
+
+function whyNoValue(seen: RunMoment, name: string, args: readonly Value[]): string | undefined {
+  const signatures: Readonly<Record<string, Signature>> = CLUSTER_FUNCTIONS;
+  for (const ordinal of args.filter((_, i) => signatures[name]?.parameters[i] === 'member')) {
+    if (ordinal === 0) return `${name} was called with no member (0)`;
+    const member = memberOf(seen, ordinal);
+    if (member === undefined || !(member.hasStarted || isPresent(member))) return `n${ordinal} is not a member`;
+  }
+  const member = VOLATILE.has(name) ? memberOf(seen, args[0] ?? 0) : undefined;
+  if (member === undefined) return undefined;
+  if (member.health !== 'up' && member.health !== 'paused') return `n${member.ordinal} is stopped`;
+  return name === 'match' && member.role !== 'leader' ? `n${member.ordinal} is not a leader` : undefined;
+}
+
+function isFaultOrRepair({ type }: JournalEntry['action']): boolean {
+  return type !== 'call' && type !== 'cancel';
+}
+
+function running({ members }: Frame): readonly MemberFrame[] {
+  return members.filter(({ health }) => health === 'up');
+}
+
+function memberOf({ frame }: RunMoment, ordinal: Value): MemberFrame | undefined {
+  return frame.members[Number(ordinal) - 1];
+}
+
+function isUp(seen: RunMoment, ordinal: Value): boolean {
+  return memberOf(seen, ordinal)?.health === 'up';
+}
+
+function lastOf(member: MemberFrame | undefined): number {
+  return member === undefined ? 0 : logEnd(member.log);
+}
+
+function termAt(member: MemberFrame | undefined, index: number): number {
+  return member === undefined ? 0 : logTerm(member.log, index);
+}
+
+function valueAt(seen: RunMoment, ordinal: number, key: string): string | undefined {
+  const applied = memberOf(seen, ordinal)?.appliedIndex ?? 0;
+  const change = seen.frame.changes.get(key)?.findLast(({ index }) => index <= applied);
+  return change === undefined ? seen.frame.begun.values.get(key) : change.value;
+}
+
+/** Serializable reads that have just been answered, grouped by key and start time. */
+function serializableReads({ frame, journal }: RunMoment): readonly (readonly CallFrame[])[] {
+  const own = new Set(
+    journal.flatMap(({ action }) =>
+      action.type === 'call' && action.request.type === 'range' && action.request.serializable ? [action.call] : [],
+    ),
+  );
+  const groups = new Map<string, CallFrame[]>();
+  for (const call of frame.calls) {
+    if (call.state !== 'ok' || !own.has(call.id)) continue;
+    const group = `${call.begunAt} ${call.key}`;
+    groups.set(group, [...(groups.get(group) ?? []), call]);
+  }
+  return [...groups.values()];
+}

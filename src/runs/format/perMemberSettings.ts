@@ -1,0 +1,65 @@
+/** Shapes of the scenario's per-member and per-link settings. */
+import type { SimTime } from '../../sim/index.ts';
+import { errorAt, inside, isObject, type Json, type JsonObject, type Shape } from '../validation/shape.ts';
+
+/** By ordinal. */
+export function byMember<T>(each: Shape<T>): Shape<Readonly<Record<number, T>>> {
+  const read = (json: Json) => Object.entries(json as JsonObject); // as checked
+  return {
+    check: table(/^[1-9]$/, each),
+    read: (json) => Object.fromEntries(read(json).map(([member, item]) => [member, each.read(item)])),
+    write: (values) => Object.fromEntries(Object.entries(values).map(([member, value]) => [member, each.write(value)])),
+    schema: { type: 'object', patternProperties: { '^[1-9]$': each.schema }, additionalProperties: false },
+  };
+}
+
+/** Keyed by directed link, as in `Scenario.uneven`. A file may also name both directions at once: `1-3`. */
+export function byLink(each: Shape<SimTime>): Shape<Readonly<Record<string, SimTime>>> {
+  const form = /^([1-9])[->](?!\1)[1-9]$/;
+  const check = table(form, each);
+  return {
+    check(json, spot) {
+      const flaw = check(json, spot);
+      if (flaw !== undefined) return flaw;
+      const seen = new Set<string>();
+      for (const name of Object.keys(json as JsonObject)) {
+        const twice = directed(name).find((link) => seen.has(link));
+        if (twice !== undefined) return errorAt(inside(spot, name), { code: 'twice', value: twice });
+        for (const link of directed(name)) seen.add(link);
+      }
+      return undefined;
+    },
+    read(json) {
+      const entries = Object.entries(json as JsonObject); // as checked
+      return Object.fromEntries(entries.flatMap(([name, item]) => directed(name).map((link) => [link, each.read(item)])));
+    },
+    write(values) {
+      const written: Record<string, Json> = {};
+      for (const [link, value] of Object.entries(values)) {
+        const [from = '', to = ''] = link.split('>');
+        const isSymmetric = values[`${to}>${from}`] === value;
+        if (!isSymmetric) written[link] = each.write(value);
+        else if (from < to) written[`${from}-${to}`] = each.write(value);
+      }
+      return written;
+    },
+    schema: { type: 'object', patternProperties: { [form.source]: each.schema }, additionalProperties: false },
+  };
+}
+
+function directed(name: string): readonly string[] {
+  const [from = '', to = ''] = name.split(/[->]/);
+  return name.includes('>') ? [name] : [`${from}>${to}`, `${to}>${from}`];
+}
+
+function table<T>(names: RegExp, each: Shape<T>): Shape<unknown>['check'] {
+  return (json, spot) => {
+    if (!isObject(json)) return errorAt(spot, { code: 'kind', expected: 'object' });
+    for (const [name, item] of Object.entries(json)) {
+      const there = inside(spot, name);
+      const flaw = names.test(name) ? each.check(item, there) : errorAt(there, { code: 'unknown' });
+      if (flaw !== undefined) return flaw;
+    }
+    return undefined;
+  };
+}

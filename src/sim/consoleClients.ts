@@ -1,0 +1,255 @@
+/**
+ * Callback API through which consoles use the simulated cluster, in the page or inline. Requests become journal actions, and client
+ * notifications become callbacks at their exact virtual time. A {@link Caller} structurally matches the console's `ConsoleTarget`.
+ */
+import type { Bytes } from '../base/index.ts';
+import type {
+  ApiError,
+  ApiRequest,
+  CallOutcome,
+  MemberInfo,
+  StreamRequest,
+  StreamResponse,
+  UnaryRequest,
+} from '../engine/server/index.ts';
+import type { FailedAttempt } from './environment/client/state.ts';
+import type { ClientNotification } from './kernel/index.ts';
+import type { Action } from './run/action.ts';
+import { callText } from './run/callText.ts';
+import type { SimTime } from './run/scenario.ts';
+
+/** Endpoints and credentials, as in the `call` action. */
+interface CallOptions {
+  /** Addresses, in the order in which they are tried. */
+  readonly endpoints: readonly string[];
+  readonly token: Bytes | undefined;
+  readonly login?: { readonly name: Bytes; readonly password: Bytes } | undefined;
+  readonly once?: boolean | undefined;
+}
+
+/** An attempt that failed, with the address that the client is, or was, connected to. */
+interface FailedAt {
+  readonly attempt: number;
+  /** undefined if it never connected. */
+  readonly peer: string | undefined;
+  readonly error: ApiError;
+  readonly of: FailedAttempt['of'] | undefined;
+}
+
+/** A client notification other than a failed attempt. */
+type Delivered = Exclude<ClientNotification, { type: 'failed' }>;
+
+type StreamEvent =
+  | { readonly type: 'message'; readonly response: StreamResponse }
+  | { readonly type: 'end'; readonly error: ApiError | undefined };
+
+interface Handle {
+  /** The call's number in the run; undefined if no call was made. */
+  readonly id: number | undefined;
+  /** Stops all further callbacks. */
+  cancel(): void;
+}
+
+/** One client of the cluster. */
+export interface Caller {
+  /** Virtual time, µs. Inside a callback, the time of the notification that triggered it. */
+  now(): SimTime;
+  /** @param call its `timeout` is in µs; undefined = none */
+  request(
+    call: CallOptions & {
+      readonly request: UnaryRequest;
+      readonly timeout: SimTime | undefined;
+      readonly requireLeader?: boolean | undefined;
+    },
+    onReply: (outcome: CallOutcome) => void,
+    onFailed?: (failed: FailedAt) => void,
+  ): Handle;
+  openStream(
+    stream: CallOptions & { readonly request: StreamRequest; readonly requireLeader: boolean },
+    onEvent: (event: StreamEvent) => void,
+    onFailed?: (failed: FailedAt) => void,
+  ): Handle;
+  sleep(duration: SimTime, onDone: () => void): Handle;
+}
+
+/** The run that the callers act on. */
+interface Dependencies {
+  /** The latest simulated virtual time. */
+  live(): SimTime;
+  /** Returns false if the run accepts no actions now. */
+  act(action: Action): boolean;
+  /** The ordinal of the member that listens at an address; 0 = none. */
+  ordinalOf(endpoint: string): number;
+  /** The first unused call number. */
+  readonly firstCall: number;
+  /** Calls whose commands will be resumed; their notifications are buffered until then. */
+  readonly resumed?: readonly number[] | undefined;
+  /** Called when a response names a newly added member. */
+  memberAdded?(member: MemberInfo): void;
+}
+
+export interface Callers {
+  /** The same object for the same client. */
+  of(client: number): Caller;
+  /** Whether any call is open. */
+  isWaiting(): boolean;
+  /** The earliest time later than `after` at which a `sleep` ends; Infinity if there is none. */
+  nextWake(after: SimTime): SimTime;
+  /** Delivers notifications to their calls' callbacks, then ends the sleeps that are due. */
+  dispatch(news: readonly ClientNotification[], now: SimTime): void;
+  /**
+   * Resumes a command that was running when its run was saved. Its first requests are matched, in order, to the calls that it had
+   * already made. These are not sent again; their notifications are replayed, each at its original time.
+   *
+   * @param since when the command started
+   * @param begin restarts the command, which must issue its requests synchronously
+   * @returns whether the command repeated all of the calls; the others are cancelled
+   */
+  resume(client: number, calls: readonly number[], since: SimTime, begin: () => void): boolean;
+}
+
+/** One instance serves all clients of a run. */
+export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], memberAdded }: Dependencies): Callers {
+  const open = new Map<number, (news: ClientNotification) => void>();
+  const sleepers = new Set<{ readonly at: SimTime; readonly wake: () => void }>();
+  const callers = new Map<number, Caller>();
+  let nextCall = firstCall;
+  /** During a callback, the time of its notification. */
+  let instant: SimTime | undefined;
+  const now = () => instant ?? live();
+  /** Calls of commands that have not been resumed yet, and their buffered notifications. */
+  const unclaimed = new Set(resumed);
+  let buffered: ClientNotification[] = [];
+  /** During `resume`, the earlier calls that the command has not repeated yet. */
+  let resuming: { readonly client: number; readonly calls: number[] } | undefined;
+
+  /**
+   * Starts a call. Returns undefined if the run accepts no actions now.
+   *
+   * @param onNotification is not called after the call has ended
+   */
+  function begin(
+    client: number,
+    { endpoints, token, login, once }: CallOptions,
+    spec: { readonly request: ApiRequest; readonly timeout: SimTime | undefined; readonly requireLeader: boolean },
+    onNotification: (news: Delivered) => void,
+    onFailed: ((failed: FailedAt) => void) | undefined,
+  ): Handle | undefined {
+    const known = resuming?.client === client ? resuming.calls.shift() : undefined;
+    const call = known ?? nextCall++;
+    const text = callText(spec.request);
+    const ordinals = endpoints.map(ordinalOf);
+    const isStarted =
+      known !== undefined || act({ type: 'call', client, call, text, endpoints: ordinals, ...spec, token, login, once });
+    if (!isStarted) return undefined;
+    open.set(call, (news) => {
+      if (news.type !== 'failed') return onNotification(news);
+      const { attempt, peer, error, of } = news;
+      onFailed?.({ attempt, peer: peer > 0 ? endpoints[ordinals.indexOf(peer)] : undefined, error, of });
+    });
+    return {
+      id: call,
+      cancel: () => {
+        if (open.delete(call)) act({ type: 'cancel', call });
+      },
+    };
+  }
+
+  function callerOf(client: number): Caller {
+    return {
+      now,
+      request(options, onReply, onFailed) {
+        const { request, timeout, requireLeader = false } = options;
+        const spec = { request, timeout, requireLeader };
+        const onNotification = (news: Delivered) => {
+          if (news.type !== 'end') return;
+          const { outcome } = news;
+          if (outcome.type === 'ok') {
+            if ('member' in outcome.response) memberAdded?.(outcome.response.member);
+            onReply({ ok: true, response: outcome.response });
+          } else if (outcome.type === 'error') onReply({ ok: false, error: outcome.error });
+          else onReply({ ok: false, error: { code: outcome.type === 'timeout' ? 'deadlineExceeded' : 'canceled' } });
+        };
+        const handle = begin(client, options, spec, onNotification, onFailed);
+        if (handle === undefined) onReply({ ok: false, error: { code: 'canceled' } });
+        return handle ?? NULL_HANDLE;
+      },
+      openStream(options, onEvent, onFailed) {
+        const spec = { request: options.request, timeout: undefined, requireLeader: options.requireLeader };
+        const onNotification = (news: Delivered) => {
+          if (news.type === 'message') onEvent({ type: 'message', response: news.response });
+          else onEvent({ type: 'end', error: news.outcome.type === 'error' ? news.outcome.error : undefined });
+        };
+        const handle = begin(client, options, spec, onNotification, onFailed);
+        if (handle === undefined) onEvent({ type: 'end', error: { code: 'canceled' } });
+        return handle ?? NULL_HANDLE;
+      },
+      sleep(duration, onDone) {
+        const sleeper = { at: now() + duration, wake: onDone };
+        sleepers.add(sleeper);
+        return { id: undefined, cancel: () => void sleepers.delete(sleeper) };
+      },
+    };
+  }
+
+  return {
+    of(client) {
+      const caller = callers.get(client) ?? callerOf(client);
+      callers.set(client, caller);
+      return caller;
+    },
+    isWaiting: () => open.size > 0,
+    nextWake(after) {
+      let next = Number.POSITIVE_INFINITY;
+      for (const { at } of sleepers) if (at > after) next = Math.min(next, at);
+      return next;
+    },
+    dispatch(news, until) {
+      for (const item of news) deliver(item);
+      wake(until);
+      instant = undefined;
+    },
+    resume(client, calls, since, begin) {
+      resuming = { client, calls: [...calls] };
+      instant = since;
+      begin();
+      const own = new Set(calls);
+      const replayed = buffered.filter(({ call }) => own.has(call));
+      buffered = buffered.filter(({ call }) => !own.has(call));
+      for (const call of calls) unclaimed.delete(call);
+      for (const item of replayed) {
+        wake(item.time - 1);
+        deliver(item);
+      }
+      wake(live());
+      instant = undefined;
+      const left = resuming.calls;
+      resuming = undefined;
+      const ended = new Set(replayed.filter(({ type }) => type === 'end').map(({ call }) => call));
+      for (const call of left) if (!ended.has(call)) act({ type: 'cancel', call });
+      return left.length === 0;
+    },
+  };
+
+  function deliver(item: ClientNotification): void {
+    if (unclaimed.has(item.call)) {
+      buffered.push(item);
+      return;
+    }
+    instant = item.time;
+    const onNotification = open.get(item.call);
+    if (item.type === 'end') open.delete(item.call);
+    onNotification?.(item);
+  }
+
+  /** Ends the sleeps that are due, earliest first. */
+  function wake(until: SimTime): void {
+    for (const sleeper of [...sleepers].sort((a, b) => a.at - b.at)) {
+      if (sleeper.at > until || !sleepers.delete(sleeper)) continue;
+      instant = sleeper.at;
+      sleeper.wake();
+    }
+  }
+}
+
+const NULL_HANDLE: Handle = { id: undefined, cancel: () => {} };

@@ -1,0 +1,110 @@
+/** Yields work to the driver and commits the results (rows, messages, disk writes, responses) in member order. */
+import { assert, type Id64 } from '../../base/index.ts';
+import { diskSynced, diskWrite } from '../environment/disk.ts';
+import type { ChangeNote, Delivery, HostResult, TimedOutput } from '../host/index.ts';
+import { makeRow, ROW_KIND } from '../run/trace.ts';
+import { notifyClient, ownerOf } from './clients.ts';
+import { settleConnections } from './connections.ts';
+import { updateRoster } from './memberSlots.ts';
+import { sendMessage, sendPeer } from './messageTransport.ts';
+import { killProcess } from './processLifecycle.ts';
+import { addRow } from './releaseRows.ts';
+import { enqueue, type Kernel, type KernelMember, memberOf, type Queued } from './state.ts';
+import type { Work, WorkGenerator } from './workItems.ts';
+
+export function* performWork(kernel: Kernel, work: readonly Work[]): WorkGenerator {
+  const results = yield work;
+  for (const [i, item] of work.entries()) {
+    const result = results[i];
+    if (item.type === 'stop') continue;
+    assert(result !== undefined, 'work that runs a member has a result', { type: item.type });
+    const ordinal = item.type === 'boot' ? item.config.ordinal : item.member;
+    const member = memberOf(kernel, ordinal);
+    commit(kernel, member, result);
+    const endedAt = result.thrown?.time ?? result.exitedAt;
+    if (endedAt !== undefined) {
+      const unhandled = item.type === 'run' ? item.deliveries.slice(result.handled) : [];
+      killProcess(kernel, member, endedAt);
+      settleConnections(kernel, endedAt);
+      const stopped = makeRow(endedAt, ROW_KIND.stop, { a: ordinal, p: result.thrown === undefined ? 2 : 1 });
+      addRow(kernel, ordinal, Number.MAX_SAFE_INTEGER, stopped); // ordered after everything else that it did
+      for (const delivery of unhandled) if (isQueued(delivery)) enqueue(member, delivery);
+      if (result.thrown !== undefined) kernel.released.thrown.push({ member: ordinal, ...result.thrown });
+      yield [{ type: 'stop', member: ordinal }];
+    }
+  }
+}
+
+/** Always true for a round's deliveries, which come from an inbox; narrows the type. */
+function isQueued(delivery: Delivery): delivery is Queued {
+  return 'incarnation' in delivery;
+}
+
+function commit(kernel: Kernel, member: KernelMember, result: HostResult): void {
+  member.nextLocal = result.nextLocal;
+  for (const { sequence, row } of result.rows) addRow(kernel, member.ordinal, sequence, row);
+  for (const timed of result.outputs) commitOutput(kernel, member, timed);
+  for (const note of result.notes) {
+    const { requestId, ...summary } = note;
+    const call = kernel.calls.get(requestId as Id64) ?? 0; // '' is not an id and matches nothing
+    kernel.calls.delete(requestId as Id64);
+    kernel.released.entries.push({ ...summary, call });
+  }
+  releaseChanges(kernel, result.changes);
+  kernel.released.stores.push(...result.stores);
+}
+
+/** Releases each key change once, when the first member applies its entry. */
+function releaseChanges(kernel: Kernel, changes: readonly ChangeNote[]): void {
+  const releasedIndex = kernel.changesTold;
+  for (const change of changes) {
+    if (change.index <= releasedIndex) continue;
+    kernel.released.changes.push(change);
+    kernel.changesTold = change.index;
+  }
+}
+
+function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, output }: TimedOutput): void {
+  switch (output.type) {
+    case 'send':
+      sendMessage(kernel, member, time, sequence, output);
+      return;
+    case 'sendPeer':
+      sendPeer(kernel, member, time, sequence, output);
+      return;
+    case 'members':
+      updateRoster(kernel, output);
+      return;
+    case 'write':
+      assert(
+        diskWrite(member.disk, output.records, output.replaces) === output.position,
+        'the disk is at the write position that the member reports',
+        {
+          ordinal: member.ordinal,
+        },
+      );
+      return;
+    case 'safe':
+      diskSynced(member.disk, output.position);
+      return;
+    case 'proposed':
+      kernel.calls.set(output.requestId, output.call);
+      return;
+    case 'answer':
+    case 'refuse':
+    case 'stream': {
+      const owner = ownerOf(kernel, output.call);
+      if (owner === undefined) return; // its client has ended the call
+      const arrival = time + kernel.scenario.clientLatency;
+      const p = output.type === 'answer' ? 1 : output.type === 'refuse' ? 0 : 2;
+      const fields = { a: owner.client, b: member.ordinal, p, r: arrival - time, ref: output.call };
+      addRow(kernel, member.ordinal, sequence, makeRow(time, ROW_KIND.answer, fields));
+      notifyClient(kernel, owner.client, arrival, member.ordinal, sequence, { ...output, attempt: owner.attempt });
+      return;
+    }
+    case 'applied': // already covered by rows
+    case 'exit':
+    case 'log':
+      return;
+  }
+}

@@ -1,0 +1,171 @@
+/** Transports messages between members. A message is delivered, lost on a cut link, or refused if no process is listening. */
+import type { MemberId } from '../../engine/raft/index.ts';
+import type { MemberOutput } from '../../engine/server/index.ts';
+import { PEER_TIMEOUT } from '../environment/linkTable.ts';
+import { drawArrival, drawSnapshotArrival, isLinkCut, type Link, linkOf } from '../environment/network.ts';
+import type { Delivery } from '../host/index.ts';
+import { messageCode, messageIndex } from '../run/classifyMessage.ts';
+import type { SimTime } from '../run/scenario.ts';
+import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
+import { notifyClient } from './clients.ts';
+import { addRow } from './releaseRows.ts';
+import { ADDRESS_SOURCE, enqueue, type Kernel, type KernelMember, memberOf, notifyMember, type Queued } from './state.ts';
+
+const MESSAGE_IDS_PER_MEMBER = 1_000_000_000;
+/** Matches no process, so that a message for a member that no longer occupies its slot is refused. */
+const NO_INCARNATION = -1;
+
+export function sendMessage(
+  kernel: Kernel,
+  member: KernelMember,
+  time: SimTime,
+  sequence: number,
+  { message, state, size }: Extract<MemberOutput, { type: 'send' }>,
+): void {
+  const target = targetOf(kernel, member, message.to, time);
+  if (target === undefined) return;
+  const { network, scenario } = kernel;
+  const link = linkOf(network, member.ordinal, target.ordinal);
+  const arrival =
+    size === undefined ? drawArrival(network, link, time) : drawSnapshotArrival(network, link, time, size, scenario.bandwidth);
+  const input: Delivery['input'] = state === undefined ? { type: 'message', message } : { type: 'message', message, state };
+  const fields = { term: message.term, index: messageIndex(message), p: messageCode(message), q: message.entries.length };
+  transmit(kernel, member, target, { link, time, sequence, arrival, to: message.to, input }, fields);
+}
+
+/** Sends a non-Raft peer message, over the same link as Raft's. */
+export function sendPeer(
+  kernel: Kernel,
+  member: KernelMember,
+  time: SimTime,
+  sequence: number,
+  { to, message }: Extract<MemberOutput, { type: 'sendPeer' }>,
+): void {
+  const target = targetOf(kernel, member, to, time);
+  if (target === undefined) return;
+  const link = linkOf(kernel.network, member.ordinal, target.ordinal);
+  const arrival = drawArrival(kernel.network, link, time);
+  const input: Delivery['input'] = { type: 'peerMessage', from: member.id, message };
+  transmit(kernel, member, target, { link, time, sequence, arrival, to, input }, {});
+}
+
+interface Transmission {
+  readonly link: Link;
+  readonly time: SimTime;
+  readonly sequence: number;
+  readonly arrival: SimTime;
+  readonly to: MemberId;
+  readonly input: Delivery['input'];
+}
+
+/**
+ * Emits the send row and queues the message, or loses it if the link is cut.
+ *
+ * @param fields the message-specific columns of the row
+ */
+function transmit(
+  kernel: Kernel,
+  member: KernelMember,
+  target: KernelMember,
+  { link, time, sequence, arrival, to, input }: Transmission,
+  fields: Partial<Row>,
+): void {
+  const isCut = isLinkCut(link);
+  const ref = member.ordinal * MESSAGE_IDS_PER_MEMBER + member.sent++;
+  const route = { a: member.ordinal, b: target.ordinal, ref, r: isCut ? time - arrival : arrival - time };
+  addRow(kernel, member.ordinal, sequence, makeRow(time, ROW_KIND.send, { ...fields, ...route }));
+  const queued: Queued = {
+    time: arrival,
+    source: member.ordinal,
+    sequence,
+    input,
+    incarnation: target.id === to ? target.incarnation : NO_INCARNATION,
+    from: member.ordinal,
+    client: 0,
+    attempt: 0,
+    ref,
+  };
+  if (isCut) loseSnapshot(kernel, queued, target, arrival, PEER_TIMEOUT);
+  else enqueue(target, queued);
+}
+
+/** The recipient of a message. If the id has no slot, the sender is notified that the peer is unreachable. */
+function targetOf(kernel: Kernel, member: KernelMember, to: MemberId, time: SimTime): KernelMember | undefined {
+  const slot = kernel.places.get(to) ?? 0;
+  if (slot > 0 && slot !== member.ordinal) return memberOf(kernel, slot);
+  notifyMember(member, {
+    time: time + 2 * kernel.scenario.latency,
+    source: ADDRESS_SOURCE + member.ordinal,
+    sequence: member.addressSequence++,
+    input: { type: 'unreachable', peer: to },
+  });
+  return undefined;
+}
+
+/** Dequeues a member's deliveries before `until`. Those addressed to a process that is no longer running are refused here. */
+export function takeDeliveries(kernel: Kernel, member: KernelMember, until: SimTime): Queued[] {
+  if (member.isPaused) return [];
+  let count = 0;
+  while (count < member.inbox.length && (member.inbox[count] as Queued).time < until) count++; // count < length
+  if (count === 0) return [];
+  const due = member.inbox.slice(0, count);
+  member.inbox = member.inbox.slice(count);
+  return due.filter((delivery) => {
+    const { connection } = delivery;
+    if (connection !== undefined && kernel.connections[connection.index]?.version !== connection.version) return false;
+    if (member.isUp && delivery.incarnation === member.incarnation) return true;
+    refuseDelivery(kernel, member, delivery);
+    return false;
+  });
+}
+
+/** Refuses a delivery because no process is listening. The sender is notified when the refusal has travelled back. */
+function refuseDelivery(kernel: Kernel, member: KernelMember, delivery: Queued): void {
+  const { time, from, ref } = delivery;
+  const source = ADDRESS_SOURCE + member.ordinal;
+  if (from > 0) {
+    addRow(kernel, source, member.addressSequence++, makeRow(time, ROW_KIND.lost, { a: from, b: member.ordinal, ref }));
+    const back = linkOf(kernel.network, member.ordinal, from);
+    if (isLinkCut(back)) return;
+    const sender = memberOf(kernel, from);
+    notifyMember(sender, {
+      time: drawArrival(kernel.network, back, time),
+      source,
+      sequence: member.addressSequence++,
+      input: { type: 'unreachable', peer: addresseeOf(delivery) ?? member.id },
+    });
+    loseSnapshot(kernel, delivery, member, time, back.latency);
+  } else if (delivery.client > 0 && delivery.input.type === 'request') {
+    const { client, attempt } = delivery;
+    addRow(kernel, source, member.addressSequence++, makeRow(time, ROW_KIND.drop, { a: client, b: member.ordinal, ref }));
+    notifyClient(kernel, client, time + kernel.scenario.clientLatency, source, member.addressSequence++, {
+      type: 'unreachable',
+      call: ref,
+      attempt,
+    });
+  }
+}
+
+function addresseeOf({ input }: Queued): MemberId | undefined {
+  return input.type === 'message' ? input.message.to : undefined;
+}
+
+/** If a lost message is a snapshot or its receipt, notifies the snapshot's sender after a timeout, as its transport would. */
+export function loseSnapshot(kernel: Kernel, { input, from }: Queued, target: KernelMember, time: SimTime, after: SimTime): void {
+  let sender: KernelMember;
+  let peer: MemberId;
+  if (input.type === 'peerMessage' && input.message.type === 'snapshotReceived') {
+    sender = target;
+    peer = input.from;
+  } else if (input.type === 'message' && input.state !== undefined) {
+    sender = memberOf(kernel, from);
+    peer = input.message.to;
+  } else return;
+  notifyMember(sender, {
+    // At least a round trip later, because the sender may have run ahead that far.
+    time: time + Math.max(after, 2 * kernel.scenario.latency),
+    source: ADDRESS_SOURCE + sender.ordinal,
+    sequence: sender.addressSequence++,
+    input: { type: 'snapshotLost', peer },
+  });
+}

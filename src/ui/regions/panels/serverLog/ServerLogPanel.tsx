@@ -1,0 +1,179 @@
+/** The server log panel: the lines that one etcd member has logged up to the playhead. Clicking a line seeks to its time. */
+import { Fragment, useDeferredValue, useLayoutEffect, useRef, useState } from 'react';
+import {
+  jsonLine,
+  LINE_LEVELS,
+  type LineLevel,
+  type MemberNames,
+  nameMembers,
+  type PastLine,
+  type PastLines,
+  prettyField,
+} from '../../../../view/index.ts';
+import controls from '../../../components/controls.module.css';
+import { formatClock } from '../../../components/format/formatTime.ts';
+import { formatTimestamp } from '../../../components/format/formatTimestamp.ts';
+import { Icon } from '../../../components/Icon.tsx';
+import { Menu } from '../../../components/Menu.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useFrame, useRun, useRunState } from '../../../core/hooks.ts';
+import shared from '../shared/List.module.css';
+import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
+import { Panel } from '../shared/Panel.tsx';
+import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
+import styles from './ServerLog.module.css';
+
+/** Within this distance of the bottom, the list keeps scrolling to new lines; px. */
+const AT_END = 24;
+
+export function MemberLogPanel() {
+  const messages = useMessages().panels;
+  const member = usePanelMember();
+  const [level, setLevel] = useState<LineLevel>('info');
+  const [text, setText] = useState('');
+  const [isJson, setJson] = useState(false);
+  const deferredText = useDeferredValue(text);
+  const revision = useRunState((state) => state.revision);
+  // For a crashed member, shows what it logged before the crash.
+  const stoppedAt = useFrame((frame) => {
+    const of = frame.members[member - 1];
+    return of === undefined || of.health === 'up' ? undefined : of.since;
+  });
+  const answer = useHistoryQuery(`${member} ${level} ${deferredText} ${stoppedAt ?? revision}`, async (run, time) => ({
+    member,
+    ...(await run.query('logLines', stoppedAt ?? time, member, { level, text: deferredText })),
+  }));
+  return (
+    <Panel
+      panel="memberLog"
+      tools={<MemberSelect member={member} />}
+      note={answer !== undefined && answer.earlier > 0 && messages.memberLog.earlier(answer.earlier)}
+    >
+      <div className={styles.tools}>
+        <Menu
+          name="lineLevel"
+          label={messages.memberLog.level}
+          kind="plain"
+          button={
+            <>
+              {level}
+              <Icon name="down" />
+            </>
+          }
+          choices={LINE_LEVELS.map((each) => ({
+            id: each,
+            text: each,
+            chosen: each === level,
+            choose: () => setLevel(each),
+          }))}
+        />
+        <input
+          className={styles.find}
+          type="search"
+          value={text}
+          placeholder={messages.memberLog.findShort}
+          aria-label={messages.memberLog.find}
+          spellCheck={false}
+          autoComplete="off"
+          onChange={(event) => setText(event.target.value)}
+        />
+        <fieldset className={controls.group} aria-label={messages.memberLog.form}>
+          {[false, true].map((json) => (
+            <button
+              key={String(json)}
+              type="button"
+              className={`${controls.button} ${styles.form}`}
+              aria-pressed={isJson === json}
+              onClick={() => setJson(json)}
+            >
+              {json ? messages.memberLog.json : messages.memberLog.pretty}
+            </button>
+          ))}
+        </fieldset>
+      </div>
+      {answer === undefined ? (
+        <p className={shared.aside}>{messages.asking}</p>
+      ) : (
+        <Lines key={answer.member} answer={answer} isJson={isJson} isFiltered={deferredText !== ''} />
+      )}
+    </Panel>
+  );
+}
+
+interface LinesProps {
+  readonly answer: PastLines;
+  readonly isJson: boolean;
+  readonly isFiltered: boolean;
+}
+
+function Lines({ answer, isJson, isFiltered }: LinesProps) {
+  const messages = useMessages().panels.memberLog;
+  const run = useRun();
+  const { scheduler } = useApp();
+  const list = useRef<HTMLOListElement>(null);
+  const atEnd = useRef(true);
+  const newest = answer.lines.at(-1)?.number;
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the content changes
+  useLayoutEffect(() => {
+    const element = list.current;
+    if (element !== null && atEnd.current) element.scrollTop = element.scrollHeight;
+  }, [newest, isJson]);
+
+  if (answer.lines.length === 0) return <p className={shared.aside}>{isFiltered ? messages.none : messages.empty}</p>;
+  return (
+    <ol
+      ref={list}
+      className={styles.lines}
+      aria-label={messages.lines}
+      data-form={isJson ? 'json' : 'pretty'}
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
+      tabIndex={0}
+      onScroll={(event) => {
+        const { scrollTop, scrollHeight, clientHeight } = event.currentTarget;
+        atEnd.current = scrollHeight - clientHeight - scrollTop < AT_END;
+      }}
+    >
+      {answer.lines.map((line) => (
+        <li key={line.number} className={styles.line} data-level={line.level} data-time={line.time}>
+          <button
+            type="button"
+            className={styles.go}
+            tabIndex={-1}
+            title={messages.go}
+            onClick={() => {
+              run.seek(line.time);
+              scheduler.wake();
+            }}
+          >
+            {isJson ? (
+              jsonLine(line, formatTimestamp(run.scenario.epoch, line.time))
+            ) : (
+              <PrettyLine line={line} names={answer.names} />
+            )}
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** The readable format, with member names. The JSON format has member ids, as etcd writes them. */
+function PrettyLine({ line, names }: { readonly line: PastLine; readonly names: MemberNames }) {
+  return (
+    <>
+      <span className={styles.time}>{formatClock(line.time)}</span>
+      <span className={styles.level}>{line.level}</span>
+      <span className={styles.text}>
+        {line.logger !== '' && <span className={styles.logger}>{line.logger} </span>}
+        {nameMembers(line.message, names)}
+        {line.fields.map((field) => (
+          <Fragment key={field[0]}>
+            {' '}
+            <span className={styles.field}>{nameMembers(prettyField(field), names)}</span>
+          </Fragment>
+        ))}
+      </span>
+    </>
+  );
+}

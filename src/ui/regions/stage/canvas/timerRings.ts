@@ -1,0 +1,77 @@
+/** Paints the rings around members at the playhead: election timers, and a leader's recent contact with each voter. */
+import { recentlyHeard, timerLeft } from '../../../../view/index.ts';
+import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
+import { polar } from '../geometry/primitives.ts';
+import type { Ring } from './canvasState.ts';
+import type { Pen } from './glyphShapes.ts';
+
+/** A leader's arcs, in degrees: the gap between two, the start of the first and the span of all. The crown takes the rest. */
+const GAP = 8;
+const FIRST = 38;
+const SPAN = 284;
+
+interface RingInk {
+  hue(term: number): string;
+  readonly rule: string;
+  readonly rule2: string;
+}
+
+export function paintRings(pen: Pen, rings: readonly Ring[], time: number, layout: StageLayout, ink: RingInk): void {
+  if (layout.small) return;
+  const width = Math.max(2.5, layout.radius * 0.062);
+  for (const ring of rings) {
+    if (!isPlaced(layout, ring.ordinal)) continue;
+    const { x, y } = positionOf(layout, ring.ordinal);
+    pen.save();
+    pen.translate(x, y);
+    if (ring.leads) paintVoterContact(pen, ring, time, layout.outer, width, ink);
+    else paintTimer(pen, ring, time, layout, width, ink);
+    pen.restore();
+  }
+}
+
+/** One arc per other voter: solid if the leader has heard from it within an election timeout, otherwise dashed. */
+function paintVoterContact(pen: Pen, ring: Ring, time: number, outer: number, width: number, ink: RingInk): void {
+  const heard = recentlyHeard(ring, ring.voters, time);
+  const span = (SPAN - GAP * (heard.length - 1)) / Math.max(1, heard.length);
+  heard.forEach((isHeard, i) => {
+    const from = FIRST + i * (span + GAP);
+    pen.strokeStyle = isHeard ? ink.hue(ring.term) : ink.rule2;
+    pen.lineWidth = isHeard ? width : 2;
+    pen.lineCap = isHeard ? 'round' : 'butt';
+    pen.setLineDash(isHeard ? [] : [2, 5]);
+    arc(pen, outer, from, from + span);
+    pen.stroke();
+  });
+  pen.setLineDash([]);
+}
+
+/** The time left on the election timer, as an arc whose end runs back to the top. */
+function paintTimer(pen: Pen, ring: Ring, time: number, { outer, radius }: StageLayout, width: number, ink: RingInk): void {
+  const left = timerLeft(ring, time);
+  if (left === undefined) return;
+  const degrees = Math.max(0.5, 359.9 * left);
+  pen.lineCap = 'butt';
+  pen.strokeStyle = ink.rule;
+  pen.lineWidth = 1;
+  arc(pen, outer, 0, 360);
+  pen.stroke();
+  pen.strokeStyle = pen.fillStyle = ink.hue(ring.term);
+  pen.lineWidth = width;
+  arc(pen, outer, 0, degrees);
+  pen.stroke();
+  const [x, y] = polar(outer, degrees);
+  pen.beginPath();
+  pen.arc(x, y, Math.max(3.4, radius * 0.08), 0, 2 * Math.PI);
+  pen.fill();
+}
+
+/** An arc around the origin, in degrees clockwise from the top. */
+function arc(pen: Pen, radius: number, from: number, to: number): void {
+  pen.beginPath();
+  pen.arc(0, 0, radius, radians(from), radians(to));
+}
+
+function radians(degrees: number): number {
+  return ((degrees - 90) * Math.PI) / 180;
+}

@@ -1,0 +1,226 @@
+/** Computes the `Frame` at any playhead by folding the recording forward from the nearest keyframe. */
+import { assert, cloneChunks } from '../base/index.ts';
+import { cloneFold, createFold, type Fold, type FoldedMember } from './fold/state.ts';
+import { foldRow, settleFold } from './foldTrace.ts';
+import type { ConfigFrame, Frame, Island, MemberFrame } from './frame/frame.ts';
+import { islandsOf } from './frame/islands.ts';
+import { initialConfig, quorumOf } from './frame/quorum.ts';
+import { type Recording, recordedRow, recordedTime } from './traceRecording.ts';
+
+/** Rows between two keyframes. */
+const KEYFRAME_INTERVAL = 2_048;
+/** During a long fold, messages that have arrived are cleared after this many rows. */
+export const SETTLE_INTERVAL = 256;
+
+export interface Projector {
+  readonly recording: Recording;
+  /** Immutable copies of the fold at regular positions, ascending. The first is at the start of the recording. */
+  readonly keyframes: Fold[];
+  fold: Fold;
+  time: number;
+  frame: Frame;
+  /** Versions of the members in `frame`. */
+  versions: number[];
+  topology: number;
+  names: readonly string[];
+}
+
+/**
+ * A projector at time 0.
+ *
+ * @param names the members' names, by ordinal - 1
+ */
+export function createProjector(recording: Recording, names: readonly string[]): Projector {
+  const fold = createFold(recording.members);
+  const projector: Projector = {
+    recording,
+    keyframes: [cloneFold(fold)],
+    fold,
+    time: 0,
+    frame: {
+      time: 0,
+      members: [],
+      cut: fold.cut.slice(),
+      partedAt: fold.partedAt.slice(),
+      rejoinedAt: fold.rejoinedAt.slice(),
+      walls: [],
+      faults: fold.faults,
+      flights: [],
+      calls: [],
+      flag: 0,
+      committed: cloneChunks(fold.committed),
+      lastLeader: 0,
+      lastLedTerm: 0,
+      islands: [],
+      quorum: quorumOf(initialConfig(recording.members)),
+      config: fold.config,
+      texts: recording.texts,
+      revisions: recording.revisions,
+      revisionAt: recording.revisionAt,
+      changes: recording.changes,
+      stores: recording.stores,
+      entryOfCall: recording.entryOfCall,
+      begun: recording.begun,
+    },
+    versions: [],
+    topology: -1,
+    names,
+  };
+  refresh(projector);
+  return projector;
+}
+
+/** Moves to `time` and returns the frame, which includes the rows at that instant. */
+export function project(projector: Projector, time: number): Frame {
+  if (time < projector.time || hasKeyframeBetween(projector, time)) seekToKeyframe(projector, time);
+  const { recording, fold } = projector;
+  while (fold.position < recording.count && recordedTime(recording, fold.position) <= time) {
+    const row = recordedRow(recording, fold.position);
+    // Messages that arrived before this row must be processed before it.
+    if (fold.position % SETTLE_INTERVAL === 0) settleFold(fold, row.time);
+    foldRow(fold, row, recording);
+    addKeyframeIfDue(projector.keyframes, fold);
+  }
+  settleFold(fold, time);
+  projector.time = time;
+  refresh(projector);
+  return projector.frame;
+}
+
+/** Restarts from a checkpoint's fold, which stands for the rows that the recording lacks. */
+export function resetProjector(projector: Projector, fold: Fold): void {
+  projector.keyframes.splice(0, projector.keyframes.length, fold);
+  loadKeyframe(projector, fold);
+}
+
+/** Stores a copy of the fold the first time that it reaches a keyframe position. */
+export function addKeyframeIfDue(keyframes: Fold[], fold: Fold): void {
+  const last = keyframes.at(-1)?.position ?? -1;
+  if (fold.position % KEYFRAME_INTERVAL === 0 && fold.position > last) keyframes.push(cloneFold(fold));
+}
+
+/** Counts discrete changes of the frame. */
+export function projectorRevision(projector: Projector): number {
+  return projector.fold.revision;
+}
+
+/** Whether a keyframe lies between the current position and `time`, so that a forward seek can skip to it. */
+function hasKeyframeBetween({ recording, keyframes, fold }: Projector, time: number): boolean {
+  const last = keyframes.at(-1);
+  if (last === undefined || last.position <= fold.position) return false;
+  const next = keyframes[keyframeBefore(keyframes, ({ position }) => position <= fold.position) + 1];
+  return next !== undefined && recordedTime(recording, next.position - 1) <= time;
+}
+
+/** Loads the last keyframe before `time`. */
+function seekToKeyframe(projector: Projector, time: number): void {
+  const { recording, keyframes } = projector;
+  const keyframe = keyframes[keyframeBefore(keyframes, ({ position }) => recordedTime(recording, position - 1) <= time)];
+  assert(keyframe !== undefined, 'there is a keyframe of the start');
+  loadKeyframe(projector, keyframe);
+}
+
+function loadKeyframe(projector: Projector, keyframe: Fold): void {
+  projector.fold = cloneFold(keyframe);
+  projector.versions = [];
+  projector.topology = -1;
+}
+
+/** Binary search for the last keyframe that satisfies `before`, which the first always does. */
+function keyframeBefore(keyframes: readonly Fold[], before: (keyframe: Fold) => boolean): number {
+  let low = 0;
+  let high = keyframes.length - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if (before(keyframes[middle] as Fold))
+      low = middle; // middle is in range
+    else high = middle - 1;
+  }
+  return low;
+}
+
+/** Rebuilds the frame. Unchanged parts keep their object identity. */
+function refresh(projector: Projector): void {
+  const { fold, frame, names } = projector;
+  const shown = fold.members.slice(0, fold.count);
+  const members =
+    frame.members.length !== fold.count || shown.some((member, i) => projector.versions[i] !== member.version)
+      ? shown.map((member, i) => {
+          const before = frame.members[i];
+          return before !== undefined && projector.versions[i] === member.version
+            ? before
+            : memberFrame(member, i + 1, names[i] ?? '', fold.config);
+        })
+      : frame.members;
+  projector.versions = shown.map((member) => member.version);
+  const isSameTopology = projector.topology === fold.topology;
+  projector.topology = fold.topology;
+  const cut = isSameTopology ? frame.cut : fold.cut.slice();
+  const islands: readonly Island[] =
+    isSameTopology && members === frame.members ? frame.islands : islandsOf(members, cut, fold.config);
+  projector.frame = {
+    time: projector.time,
+    members,
+    cut,
+    partedAt: isSameTopology ? frame.partedAt : fold.partedAt.slice(),
+    rejoinedAt: isSameTopology ? frame.rejoinedAt : fold.rejoinedAt.slice(),
+    walls: fold.walls,
+    faults: fold.faults,
+    flights: listOf(fold.flights, frame.flights),
+    calls: listOf(fold.calls, frame.calls),
+    flag: fold.flag,
+    committed: fold.committed.end === frame.committed.end ? frame.committed : cloneChunks(fold.committed),
+    lastLeader: fold.led.member,
+    lastLedTerm: fold.led.term,
+    islands,
+    quorum: quorumOf(fold.config),
+    config: fold.config,
+    texts: projector.recording.texts,
+    revisions: projector.recording.revisions,
+    revisionAt: projector.recording.revisionAt,
+    changes: projector.recording.changes,
+    stores: projector.recording.stores,
+    entryOfCall: projector.recording.entryOfCall,
+    begun: projector.recording.begun,
+  };
+}
+
+/** The map's values in order; returns `before` itself if it holds the same objects. */
+function listOf<T>(map: ReadonlyMap<number, T>, before: readonly T[]): readonly T[] {
+  if (map.size === before.length) {
+    let at = 0;
+    let isSame = true;
+    for (const item of map.values()) if (item !== before[at++]) isSame = false;
+    if (isSame) return before;
+  }
+  return [...map.values()];
+}
+
+function memberFrame(member: FoldedMember, ordinal: number, name: string, config: ConfigFrame): MemberFrame {
+  return {
+    ordinal,
+    name,
+    health: member.health,
+    role: member.role,
+    term: member.term,
+    vote: member.vote,
+    leader: member.leader,
+    commitIndex: member.commitIndex,
+    appliedIndex: member.appliedIndex,
+    durableIndex: member.durableIndex,
+    firstIndex: member.firstIndex,
+    isVoter: config.voters.includes(ordinal) || config.votersOutgoing.includes(ordinal),
+    isLearner: config.learners.includes(ordinal),
+    hasStarted: member.hasStarted,
+    log: cloneChunks(member.log),
+    timerFrom: member.timerFrom,
+    timerAt: member.timerAt,
+    votes: member.votes.slice(),
+    refusals: member.refusals,
+    progress: member.progress.slice(),
+    heardAt: member.heardAt.slice(),
+    passed: member.passed,
+    changedAt: member.changedAt,
+    since: member.since,
+  };
+}

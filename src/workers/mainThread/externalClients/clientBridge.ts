@@ -1,0 +1,207 @@
+/**
+ * Connects external clients to the run in the page, through ports that the local server opens for the members
+ * (`src/cli/serve/tabClusterPorts.ts`). Each connection becomes a simulated client, like a console: its requests are journaled and drawn.
+ */
+import {
+  type Channel,
+  EXTERNAL_CLIENT,
+  type MemberState,
+  serveTarget,
+  TAB,
+  type TabGreeting,
+  type TabPorts,
+  type TabUpdate,
+} from '../../../channel/index.ts';
+import { isPaused } from '../../../view/index.ts';
+import type { Pace, Run } from '../runInterface.ts';
+import { type ClientProxy, createClientProxy } from './clientProxy.ts';
+import { createRealTimeDriver } from './realTimeDriver.ts';
+import { type BudgetLevel, trackRequestBudget } from './requestBudget.ts';
+
+/** Client numbers below this are left to the consoles, which count from 1. */
+const FIRST_CLIENT = 100;
+
+export interface ClientBridgeState {
+  /** By ordinal - 1, including members that have yet to join. Empty while the ports are being opened. */
+  readonly ports: readonly number[];
+  /** Whether any client is connected. The number of programs is unknown: etcdctl alone opens two connections to each member. */
+  readonly isVisited: boolean;
+  /** The speed that the user chose for external clients (`auto` to watch their requests); undefined = real time. */
+  readonly pace: Pace | undefined;
+  /** Number of requests that are waiting for playback to resume. */
+  readonly waiting: number;
+  /** How much of the run's request budget is left. At `none`, requests wait until the page shows another run. */
+  readonly room: BudgetLevel;
+  /** The connection to the local server was lost unexpectedly. */
+  readonly isLost: boolean;
+}
+
+export interface ClientBridge {
+  /** Switches to another run and disconnects the clients of the previous one. */
+  serve(run: Run): void;
+  /** Call when the result of `isOpen` may have changed. */
+  refresh(): void;
+  /** Turns automatic speed on or off; it slows time enough to watch requests in flight. */
+  watch(isWatched: boolean): void;
+  /** Closes the ports. */
+  close(): void;
+}
+
+export interface ClientBridgeOptions {
+  /** The members' ports before the page was reloaded; empty = any free ports. */
+  readonly ports: readonly number[];
+  /** The `pace` of the state before the page was reloaded. */
+  readonly pace: Pace | undefined;
+  /** Whether the run accepts actions now, which it does not while the playhead is in the past. */
+  readonly isOpen: (run: Run) => boolean;
+  /** Restarts the page's animation loop. */
+  readonly wake: () => void;
+  readonly onChange: (state: ClientBridgeState) => void;
+}
+
+export function openClientBridge(
+  channel: Channel,
+  first: Run,
+  { ports: previousPorts, pace, isOpen, wake, onChange }: ClientBridgeOptions,
+): ClientBridge {
+  const proxies = new Map<number, ClientProxy>();
+  let state: ClientBridgeState = { ports: [], isVisited: false, pace, waiting: 0, room: 'ample', isLost: false };
+  let run = first;
+  let budget = trackRequestBudget(run.journal);
+  let cluster = memberStatesOf(run);
+  let time = createRealTimeDriver(run, wake, pace);
+  /** Open calls whose clients have disconnected; undefined until they have been looked up. */
+  let orphanedCalls: number[] | undefined;
+  let unsubscribe = run.subscribe(refresh);
+  let isClosed = false;
+
+  const line = channel.open(TAB, { ports: previousPorts, cluster } satisfies TabGreeting, {
+    onMessage: (message) => update({ ports: (message as TabPorts).ports }), // the server sends nothing else on this line
+    onEnd: () => {
+      proxies.clear();
+      update({ isLost: true, isVisited: false, waiting: 0 });
+      end();
+    },
+  });
+  const send = (news: TabUpdate) => line.send(news);
+
+  channel.offer(EXTERNAL_CLIENT, (_greeting, connection) => {
+    const servedRun = run;
+    const client = freeClient();
+    const proxy = createClientProxy(
+      servedRun.target(client),
+      servedRun.scenario,
+      state.ports,
+      () => isOpen(servedRun) && budget() !== 'none',
+      changed,
+    );
+    const { onMessage, onEnd } = serveTarget(proxy.target, connection);
+    proxies.set(client, proxy);
+    changed();
+    return {
+      onMessage,
+      onEnd(why) {
+        if (proxies.get(client) === proxy) proxies.delete(client);
+        // A run that is no longer shown is paused. Its open calls are cancelled when it is shown again.
+        if (servedRun === run) onEnd(why);
+        changed();
+      },
+    };
+  });
+
+  /** Client numbers are reused, because every client is drawn on the stage. */
+  function freeClient(): number {
+    let client = FIRST_CLIENT;
+    while (proxies.has(client)) client++;
+    return client;
+  }
+
+  function update(changes: Partial<ClientBridgeState>): void {
+    const next = { ...state, ...changes };
+    if (Object.entries(next).every(([key, value]) => state[key as keyof ClientBridgeState] === value)) return;
+    state = next;
+    onChange(next);
+  }
+
+  function changed(): void {
+    if (isClosed) return;
+    const left = budget();
+    // Pause when the budget runs out, so that nothing changes (no lease expires) until the user decides how to continue.
+    if (left === 'none' && state.room !== 'none') run.pause();
+    const isBlocked = !run.state().playing || !isOpen(run) || left === 'none';
+    const pending = [...proxies.values()].reduce((sum, proxy) => sum + proxy.pendingCount(), 0);
+    time.setActivity(proxies.size > 0, pending > 0);
+    update({ isVisited: proxies.size > 0, pace: time.chosen(), waiting: isBlocked ? pending : 0, room: left });
+  }
+
+  function refresh(): void {
+    if (isClosed || run.state().phase !== 'ready') return;
+    if (run.state().atLive) sendMemberStates();
+    if (isOpen(run)) {
+      cancelOrphanedCalls();
+      for (const proxy of proxies.values()) proxy.flush();
+    }
+    changed();
+  }
+
+  function sendMemberStates(): void {
+    const now = memberStatesOf(run);
+    for (const [i, member] of now.entries()) if (member !== cluster[i]) send({ member: i + 1, state: member });
+    cluster = now;
+  }
+
+  /** Cancels the calls that were open when the user left the page or this run, because their clients are gone. */
+  function cancelOrphanedCalls(): void {
+    orphanedCalls ??= run
+      .frame()
+      .calls.filter(({ client, state }) => client >= FIRST_CLIENT && state === 'open')
+      .map(({ id }) => id);
+    if (!run.state().playing) return;
+    for (const call of orphanedCalls.splice(0)) run.act({ type: 'cancel', call });
+  }
+
+  function detachRun(): void {
+    unsubscribe();
+    time.end();
+  }
+
+  function end(): void {
+    isClosed = true;
+    detachRun();
+  }
+
+  return {
+    serve(next) {
+      const isWatched = time.chosen() === 'auto';
+      detachRun();
+      run = next;
+      orphanedCalls = undefined;
+      proxies.clear();
+      budget = trackRequestBudget(run.journal);
+      cluster = memberStatesOf(run);
+      time = createRealTimeDriver(run, wake, isWatched ? 'auto' : undefined);
+      unsubscribe = run.subscribe(refresh);
+      send({ cluster });
+      refresh();
+    },
+    refresh,
+    watch(isWatched) {
+      time.watch(isWatched);
+      changed();
+    },
+    close() {
+      end();
+      line.end();
+    },
+  };
+}
+
+/** While the run is still opening, members count as up and respond later. */
+function memberStatesOf(run: Run): readonly MemberState[] {
+  const isReady = run.state().phase === 'ready';
+  const frame = run.frame();
+  return frame.members.map(({ health, ordinal }) => {
+    if (isReady && health !== 'up') return 'down';
+    return isPaused(frame, ordinal) ? 'paused' : 'up';
+  });
+}

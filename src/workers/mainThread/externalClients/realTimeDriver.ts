@@ -1,0 +1,70 @@
+/**
+ * Keeps virtual time advancing while an external client is connected, even in a hidden tab, because the client's timeouts run on
+ * the wall clock.
+ */
+
+import type { Pace, Run } from '../runInterface.ts';
+import { createSpeedOverride, type SpeedOverride } from './speedOverride.ts';
+
+/** Real time continues this long after the last disconnect, so that consecutive commands count as one session; ms. */
+const LINGER_MS = 2_000;
+const TICKS_PER_FRAME = 4;
+
+export interface RealTimeDriver extends Pick<SpeedOverride, 'watch' | 'chosen'> {
+  /** Reports whether any client is connected, and whether any awaits a response. */
+  setActivity(hasClients: boolean, isResponseAwaited: boolean): void;
+  /** Stops the ticker and restores the run's own speed. */
+  end(): void;
+}
+
+/**
+ * @param wake restarts the page's animation loop
+ * @param before the speed that the user had chosen for external clients
+ */
+export function createRealTimeDriver(run: Run, wake: () => void, before: Pace | undefined): RealTimeDriver {
+  const pace = createSpeedOverride(run, before);
+  let lingerTimer: ReturnType<typeof setTimeout> | undefined;
+  let ticker: Worker | undefined;
+  let ticks = 0;
+  let isResponseAwaited = false;
+
+  /** Advances time between animation frames while a response is awaited, and replaces the frames in a hidden tab. */
+  function tick(): void {
+    ticks++;
+    if (!isResponseAwaited && ticks % TICKS_PER_FRAME !== 0) return;
+    if (document.hidden) run.animate(performance.now());
+    else if (isResponseAwaited) run.passTime(performance.now());
+  }
+
+  function end(): void {
+    clearTimeout(lingerTimer);
+    lingerTimer = undefined;
+    ticker?.terminate();
+    ticker = undefined;
+    pace.end();
+  }
+
+  return {
+    setActivity(hasClients, hasPending) {
+      isResponseAwaited = hasPending;
+      if (!hasClients) {
+        if (ticker !== undefined) lingerTimer ??= setTimeout(end, LINGER_MS);
+        return;
+      }
+      clearTimeout(lingerTimer);
+      lingerTimer = undefined;
+      if (ticker === undefined) {
+        ticker = new Worker(new URL('../../ticker/ticker.ts', import.meta.url), { type: 'module' });
+        ticker.onmessage = tick;
+        pace.begin();
+      }
+      wake();
+    },
+    end,
+    chosen: pace.chosen,
+    watch(isWatched) {
+      pace.watch(isWatched);
+      wake();
+    },
+  };
+}

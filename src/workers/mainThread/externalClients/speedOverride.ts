@@ -1,0 +1,73 @@
+/**
+ * Switches playback to real time while an external client is connected, because its timeouts run on the wall clock. A speed that
+ * the user chose is kept. So is *Auto* if it was chosen with a client connected, in order to watch the requests.
+ */
+import type { Pace, RunState } from '../runInterface.ts';
+
+export interface SpeedOverride {
+  /** Call when the first client connects. */
+  begin(): void;
+  /** Call when no client is connected any more. */
+  end(): void;
+  /** Turns automatic speed on or off, for watching requests in flight. */
+  watch(isWatched: boolean): void;
+  /** The speed that the user chose for external clients; undefined if none. */
+  chosen(): Pace | undefined;
+}
+
+interface SpeedControl {
+  state(): Pick<RunState, 'pace'>;
+  setPace(pace: Pace): void;
+}
+
+/** @param before the user's choice before the page was reloaded */
+export function createSpeedOverride(run: SpeedControl, before: Pace | undefined): SpeedOverride {
+  let isWatched = before === 'auto';
+  let hasClients = false;
+  /** The current speed of 1 was set here, not by the user. */
+  let isOverridden = false;
+  if (typeof before === 'number') run.setPace(before);
+
+  function applyRealTime(): void {
+    if (!hasClients || isWatched || run.state().pace !== 'auto') return;
+    isOverridden = true;
+    run.setPace(1);
+  }
+
+  /** Detects a speed that the user has chosen since the last call. */
+  function detectUserChoice(): void {
+    const { pace } = run.state();
+    if (isOverridden && pace !== 1) {
+      isOverridden = false;
+      isWatched = pace === 'auto';
+    } else if (pace !== 'auto') isWatched = false;
+  }
+
+  return {
+    begin() {
+      detectUserChoice();
+      hasClients = true;
+      applyRealTime();
+    },
+    end() {
+      detectUserChoice();
+      hasClients = false;
+      const wasOverridden = isOverridden;
+      // Cleared before `setPace` notifies subscribers, because they call back into this object.
+      isOverridden = false;
+      if (wasOverridden) run.setPace('auto');
+    },
+    watch(next) {
+      isOverridden = false;
+      isWatched = next;
+      if (next) run.setPace('auto');
+      else applyRealTime();
+    },
+    chosen() {
+      detectUserChoice();
+      const { pace } = run.state();
+      if (isOverridden) return undefined;
+      return pace !== 'auto' || isWatched ? pace : undefined;
+    },
+  };
+}

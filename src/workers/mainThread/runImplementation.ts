@@ -1,0 +1,320 @@
+/**
+ * Implements `Run` on the main thread. It connects the bus and historian clients, the clock, the trace buffer
+ * (`src/workers/mainThread/traceBuffer.ts`) and the action sender (`src/workers/mainThread/actionSender.ts`).
+ */
+import { memberAt } from '../../console/index.ts';
+import type { Action, InitialStore, JournalEntry } from '../../sim/index.ts';
+import { addressOf, createCallers, MAX_MEMBERS } from '../../sim/index.ts';
+import { stepLimitOf } from '../../view/index.ts';
+import { type Batch, FROM_PREBUILT, type WorkerFailure, type WorkerRole } from '../shared/protocol.ts';
+import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
+import { failureOf } from '../shared/workerFailure.ts';
+import { createActionSender } from './actionSender.ts';
+import { nextAnnotationTime, previousAnnotationTime } from './annotationStops.ts';
+import { type BusClient, type BusListener, createBusClient } from './busClient.ts';
+import { createHistorianClient } from './historianClient.ts';
+import { clampToDeadline, createClock, displayFactor, frameBudget, resetFrameTiming } from './playbackClock.ts';
+import type { ResumedRun } from './resumeFromCheckpoint.ts';
+import type { Run } from './runInterface.ts';
+import { nextStepTime, previousStepTime } from './stepTargets.ts';
+import { createTraceBuffer } from './traceBuffer.ts';
+
+/** Virtual µs per advance while fast-forwarding to `openAt`; progress is updated after each. */
+const OPENING_STRIDE = 5_000_000;
+/** Virtual µs per advance in `advanceTo`; console programs react between advances. */
+const SCRIPT_STRIDE = 20_000;
+/** Maximum virtual µs that one step advances. Members tick every 100 ms. */
+const MAX_STEP = 10_000_000;
+
+/**
+ * Starts the workers of a run.
+ *
+ * @param startWorker starts a worker with the given role
+ * @param connectBus tests pass a bus that runs in their own thread
+ */
+export function openPageRun(
+  setup: RunSetup,
+  startWorker: (role: WorkerRole) => Worker,
+  connectBus = (listener: BusListener): BusClient => createBusClient(startWorker('bus'), setup.exampleCalls, listener),
+): Run {
+  const { scenario } = setup;
+  // Includes members that have yet to join.
+  const addresses = Array.from({ length: MAX_MEMBERS }, (_, i) => addressOf(scenario, i + 1));
+  const names = addresses.map(({ name }) => name);
+  const clock = createClock();
+  const trace = createTraceBuffer(setup, names, clock);
+  const { recording, projector, history, movePlayhead, seekTo, pause, pauseAtMark } = trace;
+  const journal: JournalEntry[] = [];
+  const { state, publish, update } = trace.publisher;
+  let traceHash = '';
+  let isDisposed = false;
+  /** The page shows the prebuilt batch, and the bus has not started yet. */
+  let isAwaitingBus = false;
+  /** A frame found the bus busy. The skipped time passes as soon as the bus responds, not in the next frame. */
+  let hasSkippedFrame = false;
+  /** Resolvers of `whenIdle`, and of promises that wait for a worker that may fail. */
+  const idleWaiters: (() => void)[] = [];
+  const workerWaiters = new Set<() => void>();
+
+  const bus = connectBus({
+    onBatch: handleBatch,
+    onFailure: fail,
+    onResponse() {
+      settleIdle();
+      if (hasSkippedFrame && !bus.isBusy()) passTime(performance.now());
+    },
+  });
+  const callers = createCallers({
+    firstCall: setup.nextCall,
+    resumed: setup.resumed,
+    live: () => recording.live,
+    act: (action) => perform(action),
+    ordinalOf: (endpoint) => memberAt(endpoint, names),
+    memberAdded({ peerUrls }) {
+      // Start the new member immediately if its peer URL belongs to a simulated machine.
+      const place = 1 + addresses.findIndex((address) => address.peerUrls.some((url) => peerUrls.includes(url)));
+      if (place > 0) perform({ type: 'restart', member: place });
+    },
+  });
+  const historian = createHistorianClient(scenario, () => startWorker('historian'), {
+    onCompared: (proof) => update({ proof }),
+    onFailure: fail,
+  });
+  const actions = createActionSender({ clock, bus, publisher: trace.publisher, afterOpening: (act) => void opened.then(act) });
+  const { release } = actions;
+  const perform = (action: Action) => !isDisposed && actions.perform(action);
+  const opened = open().catch((error: unknown) => fail(failureOf(error)));
+
+  async function open(): Promise<void> {
+    if (setup.prebuiltBatch !== undefined) return openPrebuilt(setup.prebuiltBatch);
+    const isResumed = await tryResume().catch(() => false);
+    const started = isResumed ? undefined : bus.start(scenario, setup.journal, setup.pacing).then(setInitialStore);
+    // Request the advance without awaiting `start`: by the time its response is read, the page is busy with its first frame.
+    do await Promise.all([started, bus.advance(Math.min(setup.openAt, recording.live + OPENING_STRIDE))]);
+    while (recording.live < setup.openAt && state().phase === 'starting');
+    if (state().phase !== 'starting') return;
+    // Reset the playhead, which the user may have moved while the run was opening.
+    if (setup.place !== undefined) seekTo(setup.openAt);
+    update({ phase: 'ready' });
+    for (const action of setup.undone ?? []) perform(action);
+    if (setup.place !== undefined && setup.place.at < setup.openAt) seekTo(setup.place.at);
+    pauseAtMark(-1);
+    settleIdle();
+  }
+
+  /** Opens with the prebuilt batch. The bus resumes from its end and queues the requests made in the meantime. */
+  async function openPrebuilt(prebuilt: Batch): Promise<void> {
+    isAwaitingBus = true;
+    handleBatch(prebuilt);
+    update({ phase: 'ready' });
+    setInitialStore(await bus.start(scenario, setup.journal, setup.pacing, FROM_PREBUILT));
+    isAwaitingBus = false;
+  }
+
+  function setInitialStore(store: InitialStore): void {
+    recording.begun = store;
+  }
+
+  /** Resumes from the setup's checkpoint. Returns false if there is none or it does not match; rejects if it is unreadable. */
+  async function tryResume(): Promise<boolean> {
+    if (setup.from === undefined) return false;
+    const { resumeFromCheckpoint } = await import('./resumeFromCheckpoint.ts');
+    const resumed = await resumeFromCheckpoint(setup.from, { setup, bus, historian, projector, history });
+    if (resumed === undefined) return false;
+    for (const entry of resumed.executed) journal.push(entry);
+    traceHash = resumed.from.hash;
+    update({ thrown: resumed.thrown, missing: { until: resumed.from.at, percent: 0 } });
+    callers.dispatch(resumed.news, recording.live);
+    void opened.then(() => backfill(resumed)).catch((error: unknown) => fail(failureOf(error)));
+    return true;
+  }
+
+  /** Backfills the earlier trace, then seeks to the saved position in it unless the user has moved the playhead. */
+  async function backfill({ from, backfill: runBackfill }: ResumedRun): Promise<void> {
+    const isComplete = await runBackfill((percent) => {
+      if (percent !== state().missing?.percent) update({ missing: { until: from.at, percent } });
+      return !isDisposed && state().phase !== 'failed';
+    });
+    if (!isComplete) return;
+    update({ missing: undefined });
+    if (setup.place !== undefined && setup.place.at < trace.playhead() && trace.playhead() === from.at && !state().atLive)
+      seekTo(setup.place.at);
+    publish();
+  }
+
+  /** Reports only the first failure, which causes the later ones, and resolves everything that waits for a worker. */
+  function fail({ failure, isMissing }: WorkerFailure): void {
+    if (state().phase === 'failed' || isDisposed) return;
+    // Discard what was shown before the run had started.
+    if (state().phase === 'starting' || isAwaitingBus) {
+      recording.live = 0;
+      movePlayhead(0);
+    }
+    update({ phase: 'failed', failure, isPartMissing: isMissing, playing: false });
+    bus.abandonAdvances();
+    for (const resolve of workerWaiters) resolve();
+    settleIdle();
+  }
+
+  /** Resolves when `work` settles or the run fails, because a failed worker never responds. */
+  function settled(work: Promise<unknown>): Promise<void> {
+    return new Promise((resolve) => {
+      if (state().phase === 'failed') return resolve();
+      workerWaiters.add(resolve);
+      const end = () => {
+        workerWaiters.delete(resolve);
+        resolve();
+      };
+      work.then(end, end);
+    });
+  }
+
+  function settleIdle(): void {
+    const { phase } = state();
+    if (phase !== 'failed' && (bus.isBusy() || phase === 'starting')) return;
+    for (const resolve of idleWaiters.splice(0)) resolve();
+  }
+
+  function handleBatch(batch: Batch): void {
+    const before = trace.append(batch);
+    journal.push(...batch.actions);
+    traceHash = batch.hash;
+    historian.enqueue(batch);
+    actions.markExecuted(batch.actions);
+    // Calls do not force a publish: they are animated immediately anyway, and programs send hundreds.
+    if (batch.actions.some(({ action }) => action.type !== 'call')) trace.publisher.forceTick();
+    publish({
+      waiting: actions.waiting(),
+      ...(batch.thrown.length > 0 ? { thrown: [...state().thrown, ...batch.thrown] } : {}),
+    });
+    callers.dispatch(batch.news, batch.now);
+    pauseAtMark(before);
+  }
+
+  /** Limits `goal` to the next instant at which a console program's timer fires. */
+  function clampToNextWake(goal: number): number {
+    return Math.min(goal, callers.nextWake(recording.live));
+  }
+
+  /** Advances by this frame's share of virtual time. If the bus is busy, the next call makes up the difference. */
+  function passTime(nowMs: number): void {
+    const { atLive, about, playing, phase } = state();
+    hasSkippedFrame = playing && atLive && bus.isBusy();
+    if (!playing || phase !== 'ready' || hasSkippedFrame) return;
+    const budget = frameBudget(clock, nowMs, projector.frame);
+    update({ factor: displayFactor(clock) });
+    if (budget === 0) return;
+    const before = trace.playhead();
+    const goal = Math.min(
+      nextAnnotationTime(about.marks, before),
+      clampToDeadline(clock, before, before + budget, projector.frame),
+    );
+    if (atLive) void bus.advance(clampToNextWake(goal));
+    else {
+      seekTo(goal);
+      pauseAtMark(before);
+    }
+  }
+
+  return {
+    scenario,
+    exampleCalls: setup.exampleCalls,
+    openAt: setup.openAt,
+    isReopened: setup.place !== undefined,
+    state,
+    subscribe: trace.publisher.subscribe,
+    playhead: trace.playhead,
+    live: () => recording.live,
+    rows: () => recording.count,
+    frame: () => projector.frame,
+    publishedFrame: trace.publisher.publishedFrame,
+    publishTicks: trace.publisher.tickCount,
+    timeline: () => history.timeline,
+    animate(nowMs) {
+      trace.publisher.onAnimationFrame(nowMs);
+      passTime(nowMs);
+      if (state().playing && state().phase === 'ready') historian.syncThrottled(nowMs);
+      return trace.hasMoved();
+    },
+    passTime,
+    play() {
+      resetFrameTiming(clock);
+      release();
+      update({ playing: true });
+    },
+    pause,
+    step(unit) {
+      pause();
+      const { atLive, phase, waiting, about } = state();
+      const mark = nextAnnotationTime(about.marks, trace.playhead());
+      // In the past the next decision is already recorded, and stepping back stops at the same times.
+      if (!atLive) seekTo(Math.min(mark, nextStepTime(history.timeline, recording, trace.playhead(), unit)));
+      else if (phase === 'ready') {
+        // A pending action may lead to a decision immediately.
+        const isQuiet = unit === 'decision' && waiting.length === 0;
+        const { stop, until } = isQuiet ? stepLimitOf(projector.frame) : { stop: unit, until: Number.POSITIVE_INFINITY };
+        release();
+        // An advance excludes its end time, hence `until + 1`.
+        void bus.whenActionsRecorded().then(() => bus.advance(Math.min(mark, until + 1, recording.live + MAX_STEP), stop));
+      }
+    },
+    stepBack() {
+      pause();
+      const { atLive, about } = state();
+      const before = trace.playhead() - (atLive ? 1 : 0);
+      seekTo(Math.max(previousAnnotationTime(about.marks, before), previousStepTime(history.timeline, recording, before)));
+    },
+    seek(time) {
+      pause();
+      seekTo(Math.round(time));
+    },
+    setAnnotations: (about) => update({ about }),
+    backToLive: () => seekTo(recording.live),
+    setPace(pace) {
+      clock.pace = pace;
+      if (pace !== 'auto') clock.factor = pace;
+      update({ pace, factor: displayFactor(clock) });
+    },
+    act: perform,
+    takeBack: actions.takeBack,
+    target: callers.of,
+    resume(client, calls, begin) {
+      const first = journal.find(({ action }) => action.type === 'call' && action.call === calls[0]);
+      return callers.resume(client, calls, first?.at ?? recording.live, begin);
+    },
+    whenIdle() {
+      return new Promise((resolve) => {
+        idleWaiters.push(resolve);
+        settleIdle();
+      });
+    },
+    async advanceTo(time) {
+      pause();
+      await settled(opened);
+      while (recording.live < time && state().phase !== 'failed') {
+        release();
+        await settled(bus.whenActionsRecorded());
+        await bus.advance(clampToNextWake(Math.min(time, recording.live + SCRIPT_STRIDE)));
+      }
+    },
+    digests: bus.digests,
+    query: historian.query,
+    checkpointAt: historian.checkpointAt,
+    journal: () => journal,
+    pendingActions: actions.unexecuted,
+    planned: () => plannedEntries(setup, recording.live, actions.hasActed()),
+    hasActed: actions.hasActed,
+    traceHash: () => traceHash,
+    async prove() {
+      await historian.whenBackfilled();
+      await historian.sync();
+    },
+    recreate: () => openPageRun(setup, startWorker),
+    dispose() {
+      isDisposed = true;
+      update({ playing: false });
+      historian.dispose();
+      bus.dispose();
+    },
+  };
+}

@@ -1,0 +1,18 @@
+/**
+ * `Run`, the UI's handle on a simulated cluster. Each of its four parts is documented in `run/`. Code that needs only one part takes
+ * that part's type.
+ */
+import type { RunActions } from './run/actionsInterface.ts';
+import type { RunCheckpoints } from './run/checkpointsInterface.ts';
+import type { RunHistory } from './run/historyInterface.ts';
+import type { RunPlayback } from './run/playbackInterface.ts';
+
+export type { Pace, RunState } from './run/playbackInterface.ts';
+export type { RunActions, RunCheckpoints, RunHistory, RunPlayback };
+
+export interface Run extends RunPlayback, RunActions, RunHistory, RunCheckpoints {
+  /** Opens a new run from the same setup. */
+  recreate(): Run;
+  /** Terminates all workers. */
+  dispose(): void;
+}

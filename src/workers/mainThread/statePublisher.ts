@@ -1,0 +1,89 @@
+/** Publishes run state to subscribers, throttled to 10 Hz during playback. */
+import type { Frame } from '../../view/index.ts';
+import type { RunState } from './runInterface.ts';
+
+/**
+ * Interval between publish ticks during playback, ms. Animation still runs every frame. A layout costs the same for one changed
+ * word as for twenty, and text cannot be read faster.
+ */
+const MIN_INTERVAL_MS = 100;
+/** The interval is at least this multiple of the last tick's render time, which keeps animation smooth on a slow machine. */
+const RENDER_TIME_MULTIPLE = 4;
+const MAX_INTERVAL_MS = 600;
+
+export interface StatePublisher {
+  /** The same object until something in it changes. */
+  state(): RunState;
+  /** The frame last published to subscribers. */
+  publishedFrame(): Frame;
+  subscribe(listener: () => void): () => void;
+  /** Publishes state changes immediately, without the frame. */
+  update(changes: Partial<RunState>): void;
+  /** Publishes state changes immediately, and the frame at the next tick (immediately while paused). */
+  publish(changes?: Partial<RunState>): void;
+  /** Sets `playing` to false and publishes the current frame. */
+  pause(): void;
+  /** Forces a tick in the next animation frame, because the user is waiting for the result of an action. */
+  forceTick(): void;
+  /** Call at the start of every animation frame. */
+  onAnimationFrame(nowMs: number): void;
+  /** Number of ticks so far. */
+  tickCount(): number;
+}
+
+/** @param current returns the frame at the playhead and its revision */
+export function createStatePublisher(
+  initial: RunState,
+  current: () => { readonly frame: Frame; readonly revision: number },
+): StatePublisher {
+  const listeners = new Set<() => void>();
+  let state = initial;
+  let published = current().frame;
+  /** Browser timestamp of the latest tick, the number of ticks, and the interval until the next one. */
+  let lastTickMs = Number.NEGATIVE_INFINITY;
+  let ticks = 0;
+  let intervalMs = 0;
+  let isFirstFrameAfterTick = false;
+
+  function update(changes: Partial<RunState>): void {
+    const keys = Object.keys(changes) as (keyof RunState)[];
+    if (keys.every((key) => state[key] === changes[key])) return;
+    state = { ...state, ...changes };
+    for (const listener of listeners) listener();
+  }
+
+  function publishNow(changes: Partial<RunState>): void {
+    const { frame, revision } = current();
+    published = frame;
+    update({ ...changes, revision });
+  }
+
+  return {
+    state: () => state,
+    publishedFrame: () => published,
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
+    },
+    update,
+    // While the run is opening, the frame is published without throttling.
+    publish: (changes = {}) => (state.playing && state.phase === 'ready' ? update(changes) : publishNow(changes)),
+    pause: () => publishNow({ playing: false }),
+    forceTick() {
+      lastTickMs = Number.NEGATIVE_INFINITY;
+      isFirstFrameAfterTick = false;
+    },
+    onAnimationFrame(nowMs) {
+      // The first animation frame after a tick starts when the page has finished rendering that tick.
+      if (isFirstFrameAfterTick)
+        intervalMs = Math.max(MIN_INTERVAL_MS, Math.min(MAX_INTERVAL_MS, RENDER_TIME_MULTIPLE * (nowMs - lastTickMs)));
+      isFirstFrameAfterTick = false;
+      if (state.playing && nowMs - lastTickMs < intervalMs) return;
+      lastTickMs = nowMs;
+      ticks++;
+      isFirstFrameAfterTick = true;
+      if (current().revision !== state.revision) publishNow({});
+    },
+    tickCount: () => ticks,
+  };
+}

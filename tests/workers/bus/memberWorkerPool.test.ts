@@ -1,0 +1,110 @@
+/** Members that start inline in the bus and migrate to workers at different times behave exactly as in a single-threaded run. */
+import { expect, it } from 'vitest';
+import {
+  act,
+  advance,
+  advanceInline,
+  createInlineRun,
+  createKernel,
+  digestsInline,
+  freshScenario,
+  type Kernel,
+  SECOND,
+  takeReleased,
+  traceDigest,
+} from '../../../src/sim/index.ts';
+import { createMemberPool, type MemberPool } from '../../../src/workers/bus/memberWorkerPool.ts';
+import { startMember } from '../../../src/workers/member/member.ts';
+import type { MemberRequest } from '../../../src/workers/shared/protocol.ts';
+
+/** Fake workers that queue requests until the test marks them as loaded. `failing` ones fail when they take over a member. */
+function slowWorkers(failing: readonly number[] = []) {
+  const orders: string[] = [];
+  const reading = new Map<number, () => void>();
+  const start = (member: number): Worker => {
+    const early: MemberRequest[] = [];
+    let isReady = false;
+    const tell = startMember((answer) => worker.onmessage?.({ data: structuredClone(answer) } as MessageEvent));
+    const worker = {
+      onmessage: undefined as ((event: MessageEvent) => void) | undefined,
+      postMessage(order: MemberRequest) {
+        orders.push(`${order.type} ${member}`);
+        if (order.type === 'takeOver' && failing.includes(member)) {
+          queueMicrotask(() => worker.onmessage?.({ data: { failure: 'out of memory', isMissing: false } } as MessageEvent));
+          return;
+        }
+        if (isReady) queueMicrotask(() => tell(structuredClone(order)));
+        else early.push(order);
+      },
+      terminate: () => orders.push(`end ${member}`),
+    };
+    reading.set(member, () => {
+      isReady = true;
+      for (const order of early.splice(0)) tell(order);
+    });
+    return worker as unknown as Worker; // the pool uses no other members
+  };
+  return { start, orders, read: (member: number) => reading.get(member)?.() };
+}
+
+async function runTo(kernel: Kernel, fleet: MemberPool, seconds: number): Promise<void> {
+  const steps = advance(kernel, seconds * SECOND, 'horizons');
+  let step = steps.next();
+  while (step.done !== true) step = steps.next(await Promise.all(step.value.map((work) => fleet.execute(work))));
+  takeReleased(kernel);
+}
+
+it('matches the single-threaded run while its members migrate one by one', async () => {
+  const scenario = freshScenario(5, 7);
+  const inline = createInlineRun(scenario);
+  const kernel = createKernel(scenario);
+  const workers = slowWorkers();
+  const fleet = createMemberPool(workers.start);
+  const goTo = async (seconds: number) => {
+    await runTo(kernel, fleet, seconds);
+    advanceInline(inline, seconds * SECOND);
+    expect(traceDigest(kernel.hash)).toBe(traceDigest(inline.kernel.hash));
+  };
+  const both = (action: Parameters<typeof act>[1]) => [kernel, inline.kernel].map((each) => act(each, action));
+  const wentOver = () => workers.orders.filter((order) => order.startsWith('takeOver'));
+
+  await goTo(2);
+  expect(workers.orders).toEqual([]);
+  fleet.startWorkers();
+  await goTo(3);
+  expect(workers.orders).toEqual(['digest 1']);
+  workers.read(1);
+  await goTo(4);
+  expect(workers.orders.filter((order) => !order.startsWith('run'))).toEqual(['digest 1', 'digest 2', 'takeOver 1']);
+  // A member stopped while its worker loads blocks no other; it reboots in its own worker, and the others follow.
+  both({ type: 'crash', member: 2 });
+  await goTo(5);
+  both({ type: 'restart', member: 2 });
+  const booting = goTo(6);
+  setTimeout(() => workers.read(2));
+  await booting;
+  for (const member of [3, 4, 5]) {
+    workers.read(member);
+    await goTo(4 + member);
+  }
+  await goTo(10);
+  expect(wentOver()).toEqual(['takeOver 1', 'takeOver 3', 'takeOver 4', 'takeOver 5']);
+  expect(await Promise.all([1, 2, 3, 4, 5].map((member) => fleet.digest(member)))).toEqual(digestsInline(inline));
+});
+
+it('keeps a member inline if its worker fails during the migration', async () => {
+  const scenario = freshScenario(3, 7);
+  const inline = createInlineRun(scenario);
+  const kernel = createKernel(scenario);
+  const workers = slowWorkers([2]);
+  const fleet = createMemberPool(workers.start);
+  for (const seconds of [1, 2, 3]) {
+    await runTo(kernel, fleet, seconds);
+    fleet.startWorkers();
+    for (const member of [1, 2, 3]) workers.read(member);
+  }
+  advanceInline(inline, 3 * SECOND);
+  expect(workers.orders.filter((order) => order.startsWith('takeOver')).sort()).toEqual(['takeOver 1', 'takeOver 2', 'takeOver 3']);
+  expect(traceDigest(kernel.hash)).toBe(traceDigest(inline.kernel.hash));
+  expect(await Promise.all([1, 2, 3].map((member) => fleet.digest(member)))).toEqual(digestsInline(inline));
+});

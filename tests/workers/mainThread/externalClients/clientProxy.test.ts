@@ -1,0 +1,84 @@
+// An external client's requests are queued while the run is paused or shows the past; none is lost or sent twice.
+import { expect, it } from 'vitest';
+import type { ConsoleTarget, TargetCall } from '../../../../src/console/index.ts';
+import { freshScenario } from '../../../../src/sim/index.ts';
+import { createClientProxy } from '../../../../src/workers/mainThread/externalClients/clientProxy.ts';
+
+const PORTS = [4001, 4002, 4003, 4004];
+const put = (key: string): TargetCall => ({
+  endpoints: ['127.0.0.1:4002'],
+  request: {
+    type: 'put',
+    key,
+    value: '',
+    lease: '0000000000000000',
+    prevKv: false,
+    ignoreValue: false,
+    ignoreLease: false,
+  } as never,
+  timeout: undefined,
+  token: undefined,
+});
+
+function setUp() {
+  const asked: TargetCall[] = [];
+  const answers: ((outcome: { readonly ok: true; readonly response: never }) => void)[] = [];
+  const client: ConsoleTarget = {
+    now: () => 0,
+    request(call, onReply) {
+      asked.push(call);
+      answers.push(onReply);
+      return { id: asked.length, cancel: () => void asked.pop() };
+    },
+    openStream: () => ({ id: undefined, cancel() {} }),
+    sleep: () => ({ id: undefined, cancel() {} }),
+  };
+  let isOpen = false;
+  const visitor = createClientProxy(
+    client,
+    freshScenario(3, 1),
+    PORTS,
+    () => isOpen,
+    () => undefined,
+  );
+  const open = () => {
+    isOpen = true;
+    visitor.flush();
+  };
+  return { asked, answers, visitor, open };
+}
+
+it('sends a queued request once, to the member’s simulated address', () => {
+  const { asked, answers, visitor, open } = setUp();
+  const heard: unknown[] = [];
+  visitor.target.request(put('a'), (outcome) => heard.push(outcome));
+  visitor.target.request(put('b'), (outcome) => heard.push(outcome)).cancel();
+  expect([asked.length, visitor.pendingCount()]).toEqual([0, 1]);
+  open();
+  visitor.flush();
+  expect(asked.map(({ endpoints }) => endpoints)).toEqual([['n2:2379']]);
+  answers[0]?.({ ok: true, response: { type: 'put' } as never });
+  expect([heard.length, visitor.pendingCount()]).toEqual([1, 0]);
+});
+
+it('reports members with their local ports', () => {
+  const { answers, visitor, open } = setUp();
+  open();
+  let heard: unknown;
+  visitor.target.request(put('a'), (outcome) => {
+    heard = outcome;
+  });
+  const member = (clientUrls: readonly string[]) => ({
+    id: '1',
+    name: '',
+    peerUrls: ['http://n4:2380'],
+    clientUrls,
+    isLearner: false,
+  });
+  const response = { type: 'memberAdd', member: member(['http://n4:2379']), members: [member(['http://elsewhere:1'])] };
+  answers[0]?.({ ok: true, response: response as never });
+  expect(heard).toEqual({
+    ok: true,
+    response: { ...response, member: member(['http://127.0.0.1:4004']) },
+  });
+});
