@@ -2,7 +2,7 @@
  * Serializes a run in mid-execution as plain data, from which it continues identically elsewhere. It omits what the receiver
  * already has: the scenario, the journal, and etcd's rules, which are functions.
  */
-import { assert, isSameData } from '../base/index.ts';
+import { assert, deepEqual } from '../base/index.ts';
 import type { DiskRecord } from '../engine/server/index.ts';
 import type { Disk } from './environment/disk.ts';
 import type { Host } from './host/index.ts';
@@ -37,7 +37,7 @@ function sharedSnapshots(): (disk: Disk) => Disk {
   const isSnapshot = (record: DiskRecord | undefined): record is SnapshotRecord => record?.type === 'snapshot';
   const shared = (record: DiskRecord): DiskRecord => {
     if (!isSnapshot(record)) return record;
-    const same = known.find((other) => other.snapshot.index === record.snapshot.index && isSameData(other, record));
+    const same = known.find((other) => other.snapshot.index === record.snapshot.index && deepEqual(other, record));
     if (same === undefined) known.push(record);
     return same ?? record;
   };

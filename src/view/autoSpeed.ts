@@ -8,12 +8,12 @@ import { quorumStatusOf } from './quorumStatus/index.ts';
  * 'decide': slow motion while a decision is in progress; 'calm': all members hear a leader; 'wait': real time, waiting for
  * timeouts.
  */
-export type Gear = 'decide' | 'calm' | 'wait';
+export type SpeedMode = 'decide' | 'calm' | 'wait';
 
 /** Virtual seconds per real second. */
-export const GEAR_FACTOR: Readonly<Record<Gear, number>> = { decide: 1 / 50, calm: 1 / 10, wait: 1 };
+export const SPEED_OF_MODE: Readonly<Record<SpeedMode, number>> = { decide: 1 / 50, calm: 1 / 10, wait: 1 };
 
-export function gearOf(frame: Frame): Gear {
+export function speedModeOf(frame: Frame): SpeedMode {
   if (isDeciding(frame)) return 'decide';
   return frame.members.every((member) => hearsLeader(frame, member)) && hasNoPendingCall(frame) ? 'calm' : 'wait';
 }
@@ -42,7 +42,7 @@ export interface StepLimit {
  * the heartbeats and their arrival.
  */
 export function stepLimitOf(frame: Frame): StepLimit {
-  const isIdle = hasNoPendingCall(frame) && (gearOf(frame) === 'calm' || quorumStatusOf(frame).type === 'calm');
+  const isIdle = hasNoPendingCall(frame) && (speedModeOf(frame) === 'calm' || quorumStatusOf(frame).type === 'calm');
   if (!isIdle) return { stop: 'decision', until: Number.POSITIVE_INFINITY };
   const heartbeats = frame.flights.filter((flight) => flight.kind === 'heartbeat' && flight.lostAt === undefined);
   const heardAt = Math.max(0, ...heartbeats.map((flight) => flight.arrivesAt));

@@ -12,7 +12,7 @@ const KEYFRAME_INTERVAL = 2_048;
 /** During a long fold, messages that have arrived are cleared after this many rows. */
 export const SETTLE_INTERVAL = 256;
 
-export interface Projector {
+export interface FrameBuilder {
   readonly recording: Recording;
   /** Immutable copies of the fold at regular positions, ascending. The first is at the start of the recording. */
   readonly keyframes: Fold[];
@@ -26,13 +26,13 @@ export interface Projector {
 }
 
 /**
- * A projector at time 0.
+ * A frame builder at time 0.
  *
  * @param names the members' names, by ordinal - 1
  */
-export function createProjector(recording: Recording, names: readonly string[]): Projector {
+export function createFrameBuilder(recording: Recording, names: readonly string[]): FrameBuilder {
   const fold = createFold(recording.members);
-  const projector: Projector = {
+  const frameBuilder: FrameBuilder = {
     recording,
     keyframes: [cloneFold(fold)],
     fold,
@@ -66,31 +66,31 @@ export function createProjector(recording: Recording, names: readonly string[]):
     topology: -1,
     names,
   };
-  refresh(projector);
-  return projector;
+  refresh(frameBuilder);
+  return frameBuilder;
 }
 
 /** Moves to `time` and returns the frame, which includes the rows at that instant. */
-export function project(projector: Projector, time: number): Frame {
-  if (time < projector.time || hasKeyframeBetween(projector, time)) seekToKeyframe(projector, time);
-  const { recording, fold } = projector;
+export function project(frameBuilder: FrameBuilder, time: number): Frame {
+  if (time < frameBuilder.time || hasKeyframeBetween(frameBuilder, time)) seekToKeyframe(frameBuilder, time);
+  const { recording, fold } = frameBuilder;
   while (fold.position < recording.count && recordedTime(recording, fold.position) <= time) {
     const row = recordedRow(recording, fold.position);
     // Messages that arrived before this row must be processed before it.
     if (fold.position % SETTLE_INTERVAL === 0) settleFold(fold, row.time);
     foldRow(fold, row, recording);
-    addKeyframeIfDue(projector.keyframes, fold);
+    addKeyframeIfDue(frameBuilder.keyframes, fold);
   }
   settleFold(fold, time);
-  projector.time = time;
-  refresh(projector);
-  return projector.frame;
+  frameBuilder.time = time;
+  refresh(frameBuilder);
+  return frameBuilder.frame;
 }
 
 /** Restarts from a checkpoint's fold, which stands for the rows that the recording lacks. */
-export function resetProjector(projector: Projector, fold: Fold): void {
-  projector.keyframes.splice(0, projector.keyframes.length, fold);
-  loadKeyframe(projector, fold);
+export function resetFrameBuilder(frameBuilder: FrameBuilder, fold: Fold): void {
+  frameBuilder.keyframes.splice(0, frameBuilder.keyframes.length, fold);
+  loadKeyframe(frameBuilder, fold);
 }
 
 /** Stores a copy of the fold the first time that it reaches a keyframe position. */
@@ -100,12 +100,12 @@ export function addKeyframeIfDue(keyframes: Fold[], fold: Fold): void {
 }
 
 /** Counts discrete changes of the frame. */
-export function projectorRevision(projector: Projector): number {
-  return projector.fold.revision;
+export function frameBuilderRevision(frameBuilder: FrameBuilder): number {
+  return frameBuilder.fold.revision;
 }
 
 /** Whether a keyframe lies between the current position and `time`, so that a forward seek can skip to it. */
-function hasKeyframeBetween({ recording, keyframes, fold }: Projector, time: number): boolean {
+function hasKeyframeBetween({ recording, keyframes, fold }: FrameBuilder, time: number): boolean {
   const last = keyframes.at(-1);
   if (last === undefined || last.position <= fold.position) return false;
   const next = keyframes[keyframeBefore(keyframes, ({ position }) => position <= fold.position) + 1];
@@ -113,17 +113,17 @@ function hasKeyframeBetween({ recording, keyframes, fold }: Projector, time: num
 }
 
 /** Loads the last keyframe before `time`. */
-function seekToKeyframe(projector: Projector, time: number): void {
-  const { recording, keyframes } = projector;
+function seekToKeyframe(frameBuilder: FrameBuilder, time: number): void {
+  const { recording, keyframes } = frameBuilder;
   const keyframe = keyframes[keyframeBefore(keyframes, ({ position }) => recordedTime(recording, position - 1) <= time)];
   assert(keyframe !== undefined, 'there is a keyframe of the start');
-  loadKeyframe(projector, keyframe);
+  loadKeyframe(frameBuilder, keyframe);
 }
 
-function loadKeyframe(projector: Projector, keyframe: Fold): void {
-  projector.fold = cloneFold(keyframe);
-  projector.versions = [];
-  projector.topology = -1;
+function loadKeyframe(frameBuilder: FrameBuilder, keyframe: Fold): void {
+  frameBuilder.fold = cloneFold(keyframe);
+  frameBuilder.versions = [];
+  frameBuilder.topology = -1;
 }
 
 /** Binary search for the last keyframe that satisfies `before`, which the first always does. */
@@ -140,26 +140,26 @@ function keyframeBefore(keyframes: readonly Fold[], before: (keyframe: Fold) => 
 }
 
 /** Rebuilds the frame. Unchanged parts keep their object identity. */
-function refresh(projector: Projector): void {
-  const { fold, frame, names } = projector;
+function refresh(frameBuilder: FrameBuilder): void {
+  const { fold, frame, names } = frameBuilder;
   const shown = fold.members.slice(0, fold.count);
   const members =
-    frame.members.length !== fold.count || shown.some((member, i) => projector.versions[i] !== member.version)
+    frame.members.length !== fold.count || shown.some((member, i) => frameBuilder.versions[i] !== member.version)
       ? shown.map((member, i) => {
           const before = frame.members[i];
-          return before !== undefined && projector.versions[i] === member.version
+          return before !== undefined && frameBuilder.versions[i] === member.version
             ? before
             : memberFrame(member, i + 1, names[i] ?? '', fold.config);
         })
       : frame.members;
-  projector.versions = shown.map((member) => member.version);
-  const isSameTopology = projector.topology === fold.topology;
-  projector.topology = fold.topology;
+  frameBuilder.versions = shown.map((member) => member.version);
+  const isSameTopology = frameBuilder.topology === fold.topology;
+  frameBuilder.topology = fold.topology;
   const cut = isSameTopology ? frame.cut : fold.cut.slice();
   const islands: readonly Island[] =
     isSameTopology && members === frame.members ? frame.islands : islandsOf(members, cut, fold.config);
-  projector.frame = {
-    time: projector.time,
+  frameBuilder.frame = {
+    time: frameBuilder.time,
     members,
     cut,
     partedAt: isSameTopology ? frame.partedAt : fold.partedAt.slice(),
@@ -175,13 +175,13 @@ function refresh(projector: Projector): void {
     islands,
     quorum: quorumOf(fold.config),
     config: fold.config,
-    texts: projector.recording.texts,
-    revisions: projector.recording.revisions,
-    revisionAt: projector.recording.revisionAt,
-    changes: projector.recording.changes,
-    stores: projector.recording.stores,
-    entryOfCall: projector.recording.entryOfCall,
-    begun: projector.recording.begun,
+    texts: frameBuilder.recording.texts,
+    revisions: frameBuilder.recording.revisions,
+    revisionAt: frameBuilder.recording.revisionAt,
+    changes: frameBuilder.recording.changes,
+    stores: frameBuilder.recording.stores,
+    entryOfCall: frameBuilder.recording.entryOfCall,
+    begun: frameBuilder.recording.begun,
   };
 }
 

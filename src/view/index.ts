@@ -1,6 +1,6 @@
 /** Public API of `view`. */
 
-export { earliestDeadline, GEAR_FACTOR, type Gear, gearOf, type StepLimit, stepLimitOf } from './autoSpeed.ts';
+export { earliestDeadline, SPEED_OF_MODE, type SpeedMode, type StepLimit, speedModeOf, stepLimitOf } from './autoSpeed.ts';
 export {
   leaderHeardByOthers,
   memberWithNewestLog,
@@ -52,7 +52,7 @@ export {
 export { hasQuorum, initialConfig } from './frame/quorum.ts';
 export { hears, reaches, reachesQuorum, votersReached } from './frame/reachability.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
-export { createProjector, type Projector, project, projectorRevision } from './frameBuilder.ts';
+export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';
 export {
   defaultStoreMember,
   entryOfRevision,

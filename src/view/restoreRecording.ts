@@ -3,7 +3,7 @@ import { assert, chunkAt, chunkSlice } from '../base/index.ts';
 import { type JournalEntry, type RowBatch, rowAt } from '../sim/index.ts';
 import { createFold, type Fold } from './fold/state.ts';
 import { foldRow, settleFold } from './foldTrace.ts';
-import { addKeyframeIfDue, type Projector, resetProjector, SETTLE_INTERVAL } from './frameBuilder.ts';
+import { addKeyframeIfDue, type FrameBuilder, resetFrameBuilder, SETTLE_INTERVAL } from './frameBuilder.ts';
 import { restoreTimeline, type TimelineBuilder } from './timelineBuilder.ts';
 import { record } from './traceRecording.ts';
 import { timelineRows, type ViewCheckpoint } from './viewCheckpoint.ts';
@@ -11,18 +11,18 @@ import { timelineRows, type ViewCheckpoint } from './viewCheckpoint.ts';
 const NO_ROWS = { count: 0 } as RowBatch; // no column is read when `count` is 0
 
 /**
- * Loads a view checkpoint into a new projector, its recording and a new timeline.
+ * Loads a view checkpoint into a new frame builder, its recording and a new timeline.
  *
  * @param past the journal entries before `live`
  */
 export function restoreRecording(
-  projector: Projector,
+  frameBuilder: FrameBuilder,
   timeline: TimelineBuilder,
   checkpoint: ViewCheckpoint,
   past: readonly JournalEntry[],
   live: number,
 ): void {
-  const { recording } = projector;
+  const { recording } = frameBuilder;
   const { fold, entries, changes, stores, revisions } = checkpoint;
   recording.first = recording.count = fold.position;
   record(
@@ -43,7 +43,7 @@ export function restoreRecording(
     recording.revisionAt.set(index, revision);
   }
   restoreTimeline(timeline, timelineRows(checkpoint, past), recording);
-  resetProjector(projector, fold);
+  resetFrameBuilder(frameBuilder, fold);
 }
 
 /** The rows before the checkpoint, collected as they are replayed. */
@@ -58,7 +58,7 @@ export function createBackfill(members: number): Backfill {
 }
 
 /** Appends the next batch of replayed rows. */
-export function appendBackfill({ batches, keyframes, fold }: Backfill, rows: RowBatch, { recording }: Projector): void {
+export function appendBackfill({ batches, keyframes, fold }: Backfill, rows: RowBatch, { recording }: FrameBuilder): void {
   batches.push(rows);
   for (let i = 0; i < rows.count; i++) {
     const row = rowAt(rows, i);
@@ -69,7 +69,7 @@ export function appendBackfill({ batches, keyframes, fold }: Backfill, rows: Row
 }
 
 /** Prepends the completed backfill, after which the recording covers the whole run. */
-export function finishBackfill({ recording, keyframes }: Projector, backfill: Backfill): void {
+export function finishBackfill({ recording, keyframes }: FrameBuilder, backfill: Backfill): void {
   const { fold, batches } = backfill;
   assert(fold.position === recording.first, 'what was missing is there', { count: fold.position, missing: recording.first });
   const starts: number[] = [];

@@ -1,12 +1,12 @@
 /** Tests structural equality: plain data equals its copy and differs from any modified one. */
 import { expect, test } from 'vitest';
-import { isSameData } from '../../src/base/index.ts';
+import { deepEqual } from '../../src/base/index.ts';
 
 const make = (deep: unknown) => ({ a: [1, new Map([['k', { deep }]])], b: new Set([Number.NaN]), c: undefined });
 
 test('a value equals its copy', () => {
-  expect(isSameData(make('x'), make('x'))).toBe(true);
-  expect(isSameData(make(['x']), make(['x']))).toBe(true);
+  expect(deepEqual(make('x'), make('x'))).toBe(true);
+  expect(deepEqual(make(['x']), make(['x']))).toBe(true);
 });
 
 test.each([
@@ -20,6 +20,6 @@ test.each([
   [null, {}],
   [0, '0'],
 ])('a modified value differs: %#', (a, b) => {
-  expect(isSameData(a, b)).toBe(false);
-  expect(isSameData(b, a)).toBe(false);
+  expect(deepEqual(a, b)).toBe(false);
+  expect(deepEqual(b, a)).toBe(false);
 });

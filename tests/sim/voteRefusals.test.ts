@@ -6,14 +6,14 @@ import { expect, test } from 'vitest';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { MESSAGE_CODE, MILLISECOND, packRows, REFUSAL_CODE, ROW_KIND, SECOND } from '../../src/sim/index.ts';
 import {
-  createProjector,
+  createFrameBuilder,
   createRecording,
   explain,
   type Frame,
-  gearOf,
   project,
   record,
   roleLabelOf,
+  speedModeOf,
 } from '../../src/view/index.ts';
 import { act, ask, type Cluster, createLedCluster, followersOf, healAll, isolate, leaderOf, pass, put } from './support.ts';
 
@@ -23,7 +23,7 @@ function frameOf({ run, rows, entries }: Cluster): Frame {
   const recording = createRecording(count);
   record(recording, { rows: packRows(rows), actions: [], entries, changes: [], stores: [] }, run.kernel.now);
   const names = run.kernel.members.map(({ ordinal }) => `n${ordinal}`);
-  return project(createProjector(recording, names), run.kernel.now - 1);
+  return project(createFrameBuilder(recording, names), run.kernel.now - 1);
 }
 
 /** The line below the headline. */
@@ -91,7 +91,7 @@ test('a failed vote request stays visible, even if the leader is heard again imm
   const frame = frameOf(cluster);
   expect(why(cluster)).toMatch(/ignored n/);
   expect(roleLabelOf(frame, frame.members[other - 1] as Frame['members'][number])).toEqual({ type: 'ignored', name: `n${eager}` });
-  expect(gearOf(frame)).toBe('decide');
+  expect(speedModeOf(frame)).toBe('decide');
   pass(cluster, 100 * MILLISECOND);
   expect(why(cluster)).not.toMatch(/ignored n/);
 });

@@ -19,7 +19,7 @@ import {
 import { memberAcceptsReconfigAt } from '../../src/view/frame/chooseEndpoint.ts';
 import {
   betterEndpoint,
-  createProjector,
+  createFrameBuilder,
   createRecording,
   type Frame,
   type MemberFrame,
@@ -74,7 +74,7 @@ it('sends a transfer to the leader only, and an addition to a member that has be
 it('predicts when each member accepts a membership change', { tags: 'long' }, () => {
   const run = createInlineRun(freshScenario(5, 3));
   const recording = createRecording(5);
-  const projector = createProjector(recording, NAMES);
+  const frameBuilder = createFrameBuilder(recording, NAMES);
   const both = (a: number, others: readonly number[]) =>
     others.flatMap((b): [number, number][] => [
       [a, b],
@@ -94,7 +94,7 @@ it('predicts when each member accepts a membership change', { tags: 'long' }, ()
     for (const [when, action] of acts) if (when > at - 1 && when <= at) actInline(run, action);
     const released = advanceInline(run, at * SECOND);
     record(recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);
-    const frame = project(projector, run.kernel.now - 1);
+    const frame = project(frameBuilder, run.kernel.now - 1);
     for (const member of [1, 2, 3]) {
       const asked = frame.members[member - 1];
       if (asked === undefined || asked.health !== 'up') continue;

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { ENGLISH, formatAction } from '../../src/i18n/index.ts';
 import { advanceInline, createInlineRun, type Fault, freshScenario, MILLISECOND, packRows } from '../../src/sim/index.ts';
 import {
-  createProjector,
+  createFrameBuilder,
   createRecording,
   describeFault,
   explain,
@@ -31,8 +31,8 @@ function play(faults: readonly (readonly [number, Fault])[]) {
   const released = advanceInline(run, end);
   const recording = createRecording(3);
   record(recording, { ...released, rows: packRows(released.rows) }, end);
-  const projector = createProjector(recording, NAMES);
-  return { kernel: run.kernel, frameAt: (ms = end / MILLISECOND) => project(projector, ms * MILLISECOND) };
+  const frameBuilder = createFrameBuilder(recording, NAMES);
+  return { kernel: run.kernel, frameAt: (ms = end / MILLISECOND) => project(frameBuilder, ms * MILLISECOND) };
 }
 
 const oneAfterAnother = (...faults: readonly Fault[]) => play(faults.map((fault, i) => [i + 1, fault]));

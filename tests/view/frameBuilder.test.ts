@@ -7,15 +7,15 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { utf8Encode, ZERO_ID } from '../../src/base/index.ts';
 import { type Action, actInline, advanceInline, createInlineRun, freshScenario, packRows, SECOND } from '../../src/sim/index.ts';
 import {
-  createProjector,
+  createFrameBuilder,
   createRecording,
   createTimelineBuilder,
   earliestDeadline,
   type Frame,
-  gearOf,
   project,
   type Recording,
   record,
+  speedModeOf,
   updateTimeline,
 } from '../../src/view/index.ts';
 
@@ -42,7 +42,7 @@ function put(call: number, member: number): Action {
 function makeRecording(): { recording: Recording; leader: number } {
   const run = createInlineRun(freshScenario(MEMBERS, 7));
   const recording = createRecording(MEMBERS);
-  const timeline = createProjector(recording, NAMES);
+  const timeline = createFrameBuilder(recording, NAMES);
   let call = 0;
   let leader = 0;
   const links = (side: readonly number[]) =>
@@ -78,7 +78,7 @@ function plain(frame: Frame): unknown {
 }
 
 function fromScratch(recording: Recording, time: number): Frame {
-  return project(createProjector(recording, NAMES), time);
+  return project(createFrameBuilder(recording, NAMES), time);
 }
 
 describe('the frame at a playhead', () => {
@@ -90,11 +90,11 @@ describe('the frame at a playhead', () => {
 
   it('is the same regardless of the seek path', { tags: 'long' }, () => {
     expect(recording.count).toBeGreaterThan(2_500); // more than one keyframe
-    const projector = createProjector(recording, NAMES);
+    const frameBuilder = createFrameBuilder(recording, NAMES);
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: END }), { minLength: 1, maxLength: 6 }), (times) => {
-        let frame = project(projector, 0);
-        for (const time of times) frame = project(projector, time);
+        let frame = project(frameBuilder, 0);
+        for (const time of times) frame = project(frameBuilder, time);
         expect(plain(frame)).toEqual(plain(fromScratch(recording, times.at(-1) ?? 0)));
       }),
       { numRuns: 60, seed: 4 },
@@ -102,9 +102,9 @@ describe('the frame at a playhead', () => {
   });
 
   it('keeps what did not change', () => {
-    const projector = createProjector(recording, NAMES);
-    const before = project(projector, 2.51 * SECOND);
-    const after = project(projector, 2.511 * SECOND);
+    const frameBuilder = createFrameBuilder(recording, NAMES);
+    const before = project(frameBuilder, 2.51 * SECOND);
+    const after = project(frameBuilder, 2.511 * SECOND);
     const same = after.members.filter((member, i) => member === before.members[i]);
     expect(same.length).toBeGreaterThan(0);
     expect(after.cut).toBe(before.cut);
@@ -128,10 +128,10 @@ describe('the frame at a playhead', () => {
   });
 
   it('never moves the commit flag backwards', () => {
-    const projector = createProjector(recording, NAMES);
+    const frameBuilder = createFrameBuilder(recording, NAMES);
     let flag = 0;
     for (let time = 0; time <= END; time += SECOND / 10) {
-      const frame = project(projector, time);
+      const frame = project(frameBuilder, time);
       expect(frame.flag).toBeGreaterThanOrEqual(flag);
       flag = frame.flag;
       for (const member of frame.members) {
@@ -143,10 +143,10 @@ describe('the frame at a playhead', () => {
   });
 
   it('has every flight between its sending and its end', { tags: 'long' }, () => {
-    const projector = createProjector(recording, NAMES);
+    const frameBuilder = createFrameBuilder(recording, NAMES);
     let seen = 0;
     for (let time = 2 * SECOND; time <= END; time += 3_333) {
-      for (const flight of project(projector, time).flights) {
+      for (const flight of project(frameBuilder, time).flights) {
         seen++;
         expect(flight.sentAt).toBeLessThanOrEqual(time);
         if (flight.lostAt === undefined) expect(flight.arrivesAt).toBeGreaterThan(time);
@@ -160,9 +160,9 @@ describe('the frame at a playhead', () => {
     expect(texts.length).toBeGreaterThan(20);
     expect(texts.every((text) => text.call > 0 && text.value === String(text.call))).toBe(true);
     const linked = new Set<number>();
-    const projector = createProjector(recording, NAMES);
+    const frameBuilder = createFrameBuilder(recording, NAMES);
     for (let time = 2 * SECOND; time <= END; time += SECOND / 100) {
-      for (const call of project(projector, time).calls) {
+      for (const call of project(frameBuilder, time).calls) {
         if (call.index === 0) continue;
         linked.add(call.id);
         expect(recording.texts.get(`${call.term}/${call.index}`)?.call).toBe(call.id);
@@ -172,9 +172,9 @@ describe('the frame at a playhead', () => {
   });
 
   it('selects the gear: slow motion during a decision, real time while waiting', () => {
-    expect(gearOf(fromScratch(recording, 2.5 * SECOND + 5_000))).toBe('decide'); // a put is in flight
+    expect(speedModeOf(fromScratch(recording, 2.5 * SECOND + 5_000))).toBe('decide'); // a put is in flight
     const silent = fromScratch(recording, 3.24 * SECOND); // the leader is dead, and no election timer has expired yet
-    expect(gearOf(silent)).toBe('wait');
+    expect(speedModeOf(silent)).toBe('wait');
     expect(earliestDeadline(silent)).toBeGreaterThan(3.24 * SECOND);
   });
 });

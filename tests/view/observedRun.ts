@@ -12,7 +12,7 @@ import {
   ROW_KIND,
   SECOND,
 } from '../../src/sim/index.ts';
-import { createProjector, createRecording, type Frame, project, record } from '../../src/view/index.ts';
+import { createFrameBuilder, createRecording, type Frame, project, record } from '../../src/view/index.ts';
 import { freshRunSetup } from '../../src/workers/shared/runSetup.ts';
 import { newLife, remember, type Truth, truthOf } from './groundTruth.ts';
 
@@ -28,7 +28,7 @@ export interface Moment {
 /** Returns a function that advances to a virtual time and returns the moment just before it. */
 export function observe(run: InlineRun, members: number): (until: number) => Moment {
   const recording = createRecording(members);
-  const projector = createProjector(
+  const frameBuilder = createFrameBuilder(
     recording,
     Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`),
   );
@@ -36,7 +36,7 @@ export function observe(run: InlineRun, members: number): (until: number) => Mom
   return (until) => {
     const released = advanceInline(run, until);
     record(recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);
-    const frame = project(projector, run.kernel.now - 1);
+    const frame = project(frameBuilder, run.kernel.now - 1);
     for (const { action } of released.actions) {
       if (action.type === 'call')
         life.calls.set(action.call, {

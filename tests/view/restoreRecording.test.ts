@@ -12,7 +12,7 @@ import { advanceInline, createInlineRun, packRows, SECOND } from '../../src/sim/
 import {
   appendBackfill,
   createBackfill,
-  createProjector,
+  createFrameBuilder,
   createRecording,
   createTimelineBuilder,
   createViewCheckpoint,
@@ -33,7 +33,7 @@ const STRIDE = SECOND / 4;
 
 function begin() {
   const recording = createRecording(5);
-  return { recording, projector: createProjector(recording, NAMES), timeline: createTimelineBuilder(5) };
+  return { recording, frameBuilder: createFrameBuilder(recording, NAMES), timeline: createTimelineBuilder(5) };
 }
 
 /** A frame's content without its change counters. */
@@ -56,9 +56,9 @@ test('a view checkpoint replaces all rows before it', () => {
         if (i === stop) {
           const picture = unpack(pack([grown]))(0) as ViewCheckpoint;
           const { now } = run.kernel;
-          restoreRecording(later.projector, later.timeline, picture, plan.journal.slice(0, run.kernel.done), now);
+          restoreRecording(later.frameBuilder, later.timeline, picture, plan.journal.slice(0, run.kernel.done), now);
           expect(updateTimeline(later.timeline, later.recording)).toEqual(updateTimeline(whole.timeline, whole.recording));
-          expect(said(project(later.projector, now))).toEqual(said(project(whole.projector, now)));
+          expect(said(project(later.frameBuilder, now))).toEqual(said(project(whole.frameBuilder, now)));
         }
         const released = advanceInline(run, run.kernel.now + STRIDE);
         updateViewCheckpoint(grown, released, context);
@@ -69,15 +69,15 @@ test('a view checkpoint replaces all rows before it', () => {
       const end = run.kernel.now;
       const moments = [end, end - 2 * SECOND, stop * STRIDE, end - SECOND];
       for (const at of moments.filter((at) => at >= stop * STRIDE)) {
-        expect(said(project(later.projector, at))).toEqual(said(project(whole.projector, at)));
+        expect(said(project(later.frameBuilder, at))).toEqual(said(project(whole.frameBuilder, at)));
       }
       expect(updateTimeline(later.timeline, later.recording)).toEqual(updateTimeline(whole.timeline, whole.recording));
       const missing = createBackfill(5);
-      for (const { rows } of increments.slice(0, stop)) appendBackfill(missing, rows, later.projector);
-      finishBackfill(later.projector, missing);
-      expect(later.projector.keyframes.length).toBeGreaterThan(stop > 0 ? 1 : 0);
+      for (const { rows } of increments.slice(0, stop)) appendBackfill(missing, rows, later.frameBuilder);
+      finishBackfill(later.frameBuilder, missing);
+      expect(later.frameBuilder.keyframes.length).toBeGreaterThan(stop > 0 ? 1 : 0);
       for (const at of [0, end / 2, end / 3, end, stop * STRIDE]) {
-        expect(said(project(later.projector, at))).toEqual(said(project(whole.projector, at)));
+        expect(said(project(later.frameBuilder, at))).toEqual(said(project(whole.frameBuilder, at)));
       }
     }),
     { numRuns: 6, seed: 14 },

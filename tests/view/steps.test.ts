@@ -15,7 +15,7 @@ import {
   packRows,
   SECOND,
 } from '../../src/sim/index.ts';
-import { createProjector, createRecording, type Frame, project, record, stepLimitOf } from '../../src/view/index.ts';
+import { createFrameBuilder, createRecording, type Frame, project, record, stepLimitOf } from '../../src/view/index.ts';
 
 /** The visible differences between frames. Messages count by kind only, because acknowledgements repeat. */
 function look(frame: Frame): string {
@@ -44,14 +44,14 @@ it('of a put at a follower: forwarded, appended, persisted by the leader, then b
   for (const seed of [1, 7, 11]) {
     const run = createInlineRun(freshScenario(5, seed));
     const recording = createRecording(5);
-    const projector = createProjector(
+    const frameBuilder = createFrameBuilder(
       recording,
       Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`),
     );
     const goOn = (until: number, stop?: 'decision' | 'heartbeat') => {
       const released = advanceInline(run, until, stop);
       record(recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);
-      return project(projector, run.kernel.now);
+      return project(frameBuilder, run.kernel.now);
     };
     let frame = goOn(6 * SECOND);
     const leader = leaderInline(run);

@@ -26,7 +26,7 @@ import {
   type SimTime,
   type Violation,
 } from '../../sim/index.ts';
-import { createProjector, createRecording, type Projector, project, record } from '../../view/index.ts';
+import { createFrameBuilder, createRecording, type FrameBuilder, project, record } from '../../view/index.ts';
 import { CommandRunner } from './commandRunner.ts';
 import { type ActionLine, actionsOf, type CommandLine, type LessonFault, membersIn } from './parseDoLines.ts';
 import type { Condition } from './readSteps.ts';
@@ -42,7 +42,7 @@ export class ScenePlayer {
   readonly run: InlineRun;
   readonly commands: CommandRunner;
   readonly #callers: Callers;
-  readonly #projector: Projector;
+  readonly #projector: FrameBuilder;
   readonly #safety: SafetyChecker;
   readonly #exceptions: Violation[] = [];
   #goal: Condition | undefined;
@@ -59,7 +59,7 @@ export class ScenePlayer {
 
   private constructor(scenario: Scenario) {
     this.run = createInlineRun(scenario);
-    this.#projector = createProjector(createRecording(scenario.members), NAMES);
+    this.#projector = createFrameBuilder(createRecording(scenario.members), NAMES);
     this.#safety = createSafetyChecker(scenario.members, scenario.logs);
     this.#callers = createCallers({
       live: () => this.run.kernel.now,

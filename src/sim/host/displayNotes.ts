@@ -1,7 +1,7 @@
 /**
  * Builds notes: display data that travels next to the numeric trace rows. They summarize log entries, key changes and store alarms.
  */
-import { formatHex, isSameData, utf8Decode, ZERO_ID } from '../../base/index.ts';
+import { deepEqual, formatHex, utf8Decode, ZERO_ID } from '../../base/index.ts';
 import type { KeyValue } from '../../engine/kv/index.ts';
 import { decodeConfChange, type Entry, type Raft, raftEntryAt, raftLastIndex } from '../../engine/raft/index.ts';
 import { decodeClusterCommand, decodeCommand, putHeadroom } from '../../engine/server/index.ts';
@@ -34,7 +34,7 @@ export function noteStore({ config, member, told }: Host, time: SimTime, notes: 
   if (alarm === told.store?.alarm && (alarm === undefined || file === told.file)) return;
   const store = { alarm, ...putHeadroom(member) };
   told.file = file;
-  if (isSameData(store, told.store)) return;
+  if (deepEqual(store, told.store)) return;
   told.store = alarm === undefined ? undefined : store;
   notes.push({ time, member: config.ordinal, ...store });
 }

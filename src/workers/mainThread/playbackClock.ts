@@ -1,5 +1,5 @@
 /** The playback clock: decides how far virtual time advances in one animation frame. Playback speed exists only here. */
-import { earliestDeadline, type Frame, GEAR_FACTOR, gearOf } from '../../view/index.ts';
+import { earliestDeadline, type Frame, SPEED_OF_MODE, speedModeOf } from '../../view/index.ts';
 import type { Pace } from './runInterface.ts';
 
 /** Upper limit on a frame's duration, for a tab that was hidden or a slow machine; ms. */
@@ -21,7 +21,7 @@ export interface Clock {
 
 /** A stopped clock that starts at the slowest automatic speed. */
 export function createClock(): Clock {
-  return { pace: 'auto', factor: GEAR_FACTOR.decide, lastFrame: undefined, remainder: 0 };
+  return { pace: 'auto', factor: SPEED_OF_MODE.decide, lastFrame: undefined, remainder: 0 };
 }
 
 /** Virtual µs to advance in this frame. Also adapts the automatic speed to the cluster's activity. */
@@ -46,7 +46,7 @@ export function clampToDeadline(clock: Clock, from: number, to: number, frame: F
 
 /** Drops the automatic speed to its slowest gear immediately, because something worth watching is about to happen. */
 export function brake(clock: Clock): void {
-  if (clock.pace === 'auto') clock.factor = Math.min(clock.factor, GEAR_FACTOR.decide);
+  if (clock.pace === 'auto') clock.factor = Math.min(clock.factor, SPEED_OF_MODE.decide);
 }
 
 /** The speed rounded for display, such as 1/12 or 1.5. It changes in steps even while the clock eases smoothly. */
@@ -65,7 +65,7 @@ function setFactor(clock: Clock, frame: Frame, elapsed: number): void {
     clock.factor = clock.pace;
     return;
   }
-  const target = GEAR_FACTOR[gearOf(frame)];
+  const target = SPEED_OF_MODE[speedModeOf(frame)];
   if (target <= clock.factor) clock.factor = target;
   else {
     const eased = clock.factor * (target / clock.factor) ** Math.min(1, elapsed / EASE_MS);

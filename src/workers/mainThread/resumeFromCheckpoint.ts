@@ -6,8 +6,8 @@ import type { JournalEntry } from '../../sim/index.ts';
 import {
   appendBackfill,
   createBackfill,
+  type FrameBuilder,
   finishBackfill,
-  type Projector,
   restoreRecording,
   type TimelineBuilder,
 } from '../../view/index.ts';
@@ -28,7 +28,7 @@ interface RunParts {
   readonly setup: RunSetup;
   readonly bus: BusClient;
   readonly historian: HistorianClient;
-  readonly projector: Projector;
+  readonly frameBuilder: FrameBuilder;
   readonly history: TimelineBuilder;
 }
 
@@ -63,19 +63,19 @@ export function checkpointMatches(
  */
 export async function resumeFromCheckpoint(
   from: Checkpoint,
-  { setup, bus, historian, projector, history }: RunParts,
+  { setup, bus, historian, frameBuilder, history }: RunParts,
 ): Promise<ResumedRun | undefined> {
   if (!checkpointMatches(from, ENGINE_ID, setup)) return undefined;
   const { scenario, journal, pacing } = setup;
   const executed = journal.slice(0, from.done);
   const read = async () => readCheckpoint(from).page();
   const [initialStore, page] = await Promise.all([bus.start(scenario, journal.slice(from.done), pacing, from), read()]);
-  projector.recording.begun = initialStore;
-  restoreRecording(projector, history, page.picture, executed, from.at);
+  frameBuilder.recording.begun = initialStore;
+  restoreRecording(frameBuilder, history, page.picture, executed, from.at);
   historian.startFrom(from);
 
   async function backfill(onProgress: (percent: number) => boolean): Promise<boolean> {
-    const retraced = createBackfill(projector.recording.members);
+    const retraced = createBackfill(frameBuilder.recording.members);
     let now = 0;
     let replayedCount = 0;
     for (let stride = INITIAL_STRIDE; now < from.at; ) {
@@ -85,7 +85,7 @@ export async function resumeFromCheckpoint(
       while (next < executed.length && (executed[next] as JournalEntry).at < until) next++; // next < length
       const startedAt = performance.now();
       const rows = await historian.backfill(executed.slice(replayedCount, next), until);
-      appendBackfill(retraced, rows, projector);
+      appendBackfill(retraced, rows, frameBuilder);
       replayedCount = next;
       now = until;
       if (rows.count > ROWS_PER_REQUEST) stride = Math.max(INITIAL_STRIDE / 10, stride / 2);
@@ -93,7 +93,7 @@ export async function resumeFromCheckpoint(
       const tookMs = performance.now() - startedAt;
       await new Promise((resolve) => setTimeout(resolve, tookMs));
     }
-    finishBackfill(projector, retraced);
+    finishBackfill(frameBuilder, retraced);
     return true;
   }
 

@@ -43,7 +43,7 @@ export function openPageRun(
   const names = addresses.map(({ name }) => name);
   const clock = createClock();
   const trace = createTraceBuffer(setup, names, clock);
-  const { recording, projector, history, movePlayhead, seekTo, pause, pauseAtMark } = trace;
+  const { recording, frameBuilder, history, movePlayhead, seekTo, pause, pauseAtMark } = trace;
   const journal: JournalEntry[] = [];
   const { state, publish, update } = trace.publisher;
   let traceHash = '';
@@ -119,7 +119,7 @@ export function openPageRun(
   async function tryResume(): Promise<boolean> {
     if (setup.from === undefined) return false;
     const { resumeFromCheckpoint } = await import('./resumeFromCheckpoint.ts');
-    const resumed = await resumeFromCheckpoint(setup.from, { setup, bus, historian, projector, history });
+    const resumed = await resumeFromCheckpoint(setup.from, { setup, bus, historian, frameBuilder, history });
     if (resumed === undefined) return false;
     for (const entry of resumed.executed) journal.push(entry);
     traceHash = resumed.from.hash;
@@ -201,13 +201,13 @@ export function openPageRun(
     const { atLive, about, playing, phase } = state();
     hasSkippedFrame = playing && atLive && bus.isBusy();
     if (!playing || phase !== 'ready' || hasSkippedFrame) return;
-    const budget = frameBudget(clock, nowMs, projector.frame);
+    const budget = frameBudget(clock, nowMs, frameBuilder.frame);
     update({ factor: displayFactor(clock) });
     if (budget === 0) return;
     const before = trace.playhead();
     const goal = Math.min(
       nextAnnotationTime(about.marks, before),
-      clampToDeadline(clock, before, before + budget, projector.frame),
+      clampToDeadline(clock, before, before + budget, frameBuilder.frame),
     );
     if (atLive) void bus.advance(clampToNextWake(goal));
     else {
@@ -226,7 +226,7 @@ export function openPageRun(
     playhead: trace.playhead,
     live: () => recording.live,
     rows: () => recording.count,
-    frame: () => projector.frame,
+    frame: () => frameBuilder.frame,
     publishedFrame: trace.publisher.publishedFrame,
     publishTicks: trace.publisher.tickCount,
     timeline: () => history.timeline,
@@ -252,7 +252,7 @@ export function openPageRun(
       else if (phase === 'ready') {
         // A pending action may lead to a decision immediately.
         const isQuiet = unit === 'decision' && waiting.length === 0;
-        const { stop, until } = isQuiet ? stepLimitOf(projector.frame) : { stop: unit, until: Number.POSITIVE_INFINITY };
+        const { stop, until } = isQuiet ? stepLimitOf(frameBuilder.frame) : { stop: unit, until: Number.POSITIVE_INFINITY };
         release();
         // An advance excludes its end time, hence `until + 1`.
         void bus.whenActionsRecorded().then(() => bus.advance(Math.min(mark, until + 1, recording.live + MAX_STEP), stop));

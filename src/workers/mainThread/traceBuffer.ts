@@ -1,11 +1,11 @@
 /** Buffers the trace received from the bus, and projects it to the frame at the playhead. */
 import {
-  createProjector,
+  createFrameBuilder,
   createRecording,
   createTimelineBuilder,
-  type Projector,
+  type FrameBuilder,
+  frameBuilderRevision,
   project,
-  projectorRevision,
   type Recording,
   record,
   type TimelineBuilder,
@@ -19,7 +19,7 @@ import { createStatePublisher, type StatePublisher } from './statePublisher.ts';
 
 export interface TraceBuffer {
   readonly recording: Recording;
-  readonly projector: Projector;
+  readonly frameBuilder: FrameBuilder;
   readonly history: TimelineBuilder;
   readonly publisher: StatePublisher;
   playhead(): number;
@@ -43,7 +43,7 @@ export interface TraceBuffer {
 export function createTraceBuffer(setup: RunSetup, names: readonly string[], clock: Clock): TraceBuffer {
   const { members } = setup.scenario;
   const recording = createRecording(members);
-  const projector = createProjector(recording, names);
+  const frameBuilder = createFrameBuilder(recording, names);
   const history = createTimelineBuilder(members);
   const publisher = createStatePublisher(
     {
@@ -60,7 +60,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       about: setup.about ?? { title: '', marks: [] },
       revision: 0,
     },
-    () => ({ frame: projector.frame, revision: projectorRevision(projector) }),
+    () => ({ frame: frameBuilder.frame, revision: frameBuilderRevision(frameBuilder) }),
   );
   const { state } = publisher;
   let playhead = 0;
@@ -68,7 +68,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
 
   function movePlayhead(time: number): void {
     playhead = time;
-    project(projector, time);
+    project(frameBuilder, time);
     isStale = true;
   }
 
@@ -79,7 +79,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
 
   return {
     recording,
-    projector,
+    frameBuilder,
     history,
     publisher,
     playhead: () => playhead,

@@ -3,7 +3,7 @@
  * frame.
  */
 import { describe, expect, it } from 'vitest';
-import { createProjector, createRecording, type Frame } from '../../../src/view/index.ts';
+import { createFrameBuilder, createRecording, type Frame } from '../../../src/view/index.ts';
 import {
   brake,
   clampToDeadline,
@@ -13,7 +13,7 @@ import {
   resetFrameTiming,
 } from '../../../src/workers/mainThread/playbackClock.ts';
 
-const base = createProjector(createRecording(3), ['n1', 'n2', 'n3']).frame;
+const base = createFrameBuilder(createRecording(3), ['n1', 'n2', 'n3']).frame;
 const member = { ...base.members[0], health: 'up', role: 'follower', leader: 1, timerAt: 5_000_000 } as Frame['members'][number];
 
 /** All members hear n1: gear 'calm'. */

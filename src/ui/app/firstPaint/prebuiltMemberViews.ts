@@ -1,5 +1,5 @@
 /** The member views for the first paint. The build evaluates this module and inlines the result (`vite.config.ts`). */
-import { createProjector, createRecording, type Frame, project, record } from '../../../view/index.ts';
+import { createFrameBuilder, createRecording, type Frame, project, record } from '../../../view/index.ts';
 import { DEFAULT_RUN, PREBUILT_BATCH } from '../../../workers/index.ts';
 import { type MemberView, memberView } from '../../regions/stage/members/memberView.ts';
 
@@ -13,7 +13,7 @@ function viewsOf(time: number): readonly MemberView[] {
   const recording = createRecording(DEFAULT_RUN.members);
   record(recording, PREBUILT_BATCH, PREBUILT_BATCH.now);
   const names = Array.from({ length: DEFAULT_RUN.members }, (_, i) => `n${i + 1}`);
-  const projector = createProjector(recording, names);
+  const projector = createFrameBuilder(recording, names);
   const frame: Frame = time === 0 ? projector.frame : project(projector, time);
   return frame.members.map((member) => memberView(frame, member, { key: '', window: [], sunk: false, word: () => '' }));
 }

@@ -1,5 +1,5 @@
 /** Plays two recorded runs on one clock, so that seeking either moves both. Only replays: no simulation runs. */
-import { GEAR_FACTOR, gearOf } from '../../../view/index.ts';
+import { SPEED_OF_MODE, speedModeOf } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 
 export interface SyncedPlayback {
@@ -29,7 +29,7 @@ export function createSyncedPlayback(runs: readonly [Run, Run], end: number, at:
   let now = at;
   let frame: number | undefined;
   let lastMs: number | undefined;
-  let factor: number = GEAR_FACTOR.decide;
+  let factor: number = SPEED_OF_MODE.decide;
 
   function setPlayhead(time: number): void {
     now = Math.max(0, Math.min(end, Math.round(time)));
@@ -43,8 +43,8 @@ export function createSyncedPlayback(runs: readonly [Run, Run], end: number, at:
 
   /** The slowest speed while either run is at a decision, otherwise the geometric mean of their automatic speeds. */
   function targetSpeed(): number {
-    const [one = 1, other = 1] = runs.map((run) => GEAR_FACTOR[gearOf(run.frame())]);
-    return Math.min(one, other) === GEAR_FACTOR.decide ? GEAR_FACTOR.decide : Math.sqrt(one * other);
+    const [one = 1, other = 1] = runs.map((run) => SPEED_OF_MODE[speedModeOf(run.frame())]);
+    return Math.min(one, other) === SPEED_OF_MODE.decide ? SPEED_OF_MODE.decide : Math.sqrt(one * other);
   }
 
   function onAnimationFrame(nowMs: number): void {
@@ -82,7 +82,7 @@ export function createSyncedPlayback(runs: readonly [Run, Run], end: number, at:
     // Playing from the end restarts at the beginning.
     if (now >= end) setPlayhead(0);
     lastMs = undefined;
-    factor = GEAR_FACTOR.decide;
+    factor = SPEED_OF_MODE.decide;
     frame = requestAnimationFrame(onAnimationFrame);
     notify();
   }

@@ -1,5 +1,5 @@
 /** Opens a lesson scene at a given time, and recognizes whether a run is still the unmodified scene. Pure. */
-import { isSameData } from '../../../base/index.ts';
+import { deepEqual } from '../../../base/index.ts';
 import type { ExampleCalls, JournalEntry, Mark, Run, SavedRun } from '../../../workers/index.ts';
 
 /** A scene up to some time. Its later journal entries are scheduled, and run when playback reaches them. */
@@ -27,7 +27,7 @@ export type ComparableRun = Pick<Run, 'scenario' | 'journal' | 'planned' | 'pend
 
 /** Whether a run is this scene or a branch of it. */
 export function isOfScene(run: Pick<ComparableRun, 'scenario'>, scene: SavedRun): boolean {
-  return isSameData(run.scenario, scene.scenario);
+  return deepEqual(run.scenario, scene.scenario);
 }
 
 /** Whether a run has exactly the scene's actions. Compares by value, so it holds after a reload or a branch switch. */
@@ -37,7 +37,7 @@ export function isUnmodifiedScene(run: ComparableRun, scene: SavedRun): boolean 
     isOfScene(run, scene) &&
     run.pendingActions().length === 0 &&
     run.state().about.marks.length === scene.marks.length &&
-    isSameData(done.map(withoutOrder), scene.journal.map(withoutOrder))
+    deepEqual(done.map(withoutOrder), scene.journal.map(withoutOrder))
   );
 }
 
@@ -50,5 +50,5 @@ export type Question = Extract<Mark, { readonly type: 'question' }>;
 
 /** Finds the run's own copy of a question, which is a different object after a reload. */
 export function questionIn(run: Pick<Run, 'state'>, question: Question): Question | undefined {
-  return run.state().about.marks.find((mark): mark is Question => mark.type === 'question' && isSameData(mark, question));
+  return run.state().about.marks.find((mark): mark is Question => mark.type === 'question' && deepEqual(mark, question));
 }

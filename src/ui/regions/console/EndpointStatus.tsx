@@ -1,8 +1,9 @@
 /** Shows the session's member and whether it can reach a quorum. Used on a phone, where the open console covers the stage. */
+
+import { deepEqual } from '../../../base/index.ts';
 import { diagnoseMember, votersReached } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
-import { deepEqual } from '../log/deepEqual.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import styles from './ConsolePane.module.css';
 import { type MemberSummary, roleName } from './RoleGlyph.tsx';

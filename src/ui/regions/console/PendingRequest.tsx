@@ -2,11 +2,11 @@
  * The oldest pending request, with its progress towards a quorum and its elapsed virtual time. The clock is updated outside React.
  */
 import { useRef } from 'react';
+import { deepEqual } from '../../../base/index.ts';
 import { countedDisks, type Frame, formatCallFrame, isDoomed, replacedBy } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePainter } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
-import { deepEqual } from '../log/deepEqual.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import styles from './PendingRequest.module.css';
 

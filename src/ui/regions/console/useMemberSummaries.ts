@@ -1,8 +1,9 @@
 /** The roles and addresses of all members, for role icons and Tab completion. */
+
+import { deepEqual } from '../../../base/index.ts';
 import { type CompletionData, EMPTY_COMPLETION_DATA } from '../../../console/index.ts';
 import { crownOf, memberState } from '../../../view/index.ts';
 import { useFrame } from '../../core/hooks.ts';
-import { deepEqual } from '../log/deepEqual.ts';
 import type { MemberSummary } from './RoleGlyph.tsx';
 
 export function useMemberSummaries(): readonly MemberSummary[] {

@@ -1,7 +1,8 @@
 /** Detects that a console session's member has been removed from the cluster, and suggests another. */
+
+import { deepEqual } from '../../../base/index.ts';
 import { diagnoseMember, membershipStatusOf } from '../../../view/index.ts';
 import { useFrame } from '../../core/hooks.ts';
-import { deepEqual } from '../log/deepEqual.ts';
 
 /** `ask` is the ordinal of a member to use instead; 0 = none. */
 export interface RemovedEndpoint {

@@ -1,10 +1,10 @@
 /** One cell of the replicated log: a member's entry at one index, with the texts that describe it. */
 import { memo } from 'react';
+import { deepEqual } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import type { LogCell as Cell } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { termHue } from '../../core/theme/termHue.ts';
-import { deepEqual } from './deepEqual.ts';
 import { EntryKindIcon, SnapshotIcon } from './icons.tsx';
 import styles from './LogCell.module.css';
 import { keyTail } from './layout.ts';

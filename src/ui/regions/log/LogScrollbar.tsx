@@ -1,10 +1,10 @@
 /** The log's scrollbar: the whole log as one bar coloured by term, with the visible range as a thumb for dragging or arrow keys. */
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
+import { deepEqual } from '../../../base/index.ts';
 import { termRuns } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
 import { termHue } from '../../core/theme/termHue.ts';
-import { deepEqual } from './deepEqual.ts';
 import styles from './LogScrollbar.module.css';
 
 interface LogScrollbarProps {

@@ -10,11 +10,11 @@ import {
   useRef,
   useState,
 } from 'react';
+import { deepEqual } from '../../../base/index.ts';
 import { type LogGrid, type LogRow, logGrid, newestIndex } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useSelection } from '../../core/hooks.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
-import { deepEqual } from './deepEqual.ts';
 import { EntryTooltip, type TooltipAnchor, tooltipBoxOf } from './EntryTooltip.tsx';
 import { activeCell, type CellPosition, moveCell } from './gridNavigation.ts';
 import { useHighlight } from './highlight.ts';

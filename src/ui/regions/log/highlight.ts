@@ -2,10 +2,11 @@
  * Linked highlighting. Hovering or selecting a command, its log entry, the revision it created or a watch on its key highlights the
  * related items wherever they are shown.
  */
+
+import { deepEqual } from '../../../base/index.ts';
 import { entryOfRevision, entryText, type Frame, logTerm, revisionOfEntry } from '../../../view/index.ts';
 import { useFrame, useSelection } from '../../core/hooks.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
-import { deepEqual } from './deepEqual.ts';
 
 export interface Highlight {
   /** As `term/index`. */

@@ -31,6 +31,6 @@ export const PANEL_TABLE: Readonly<Record<PanelId, PanelDefinition>> = {
   memberLog: {
     icon: 'M2.5 4.5h4M9 4.5h8.5M2.5 10h4M9 10h6M2.5 15.5h4M9 15.5h7.5',
     phoneTab: 'inspect',
-    load: async () => (await import('./serverLog/ServerLogPanel.tsx')).MemberLogPanel,
+    load: async () => (await import('./serverLog/ServerLogPanel.tsx')).ServerLogPanel,
   },
 };

@@ -1,9 +1,10 @@
 /** The quorum region: picks the card that explains what the next commit, election or read is waiting for, as `view` computes it. */
+
+import { deepEqual } from '../../../base/index.ts';
 import { formatCurrentDiagnosis } from '../../../i18n/index.ts';
 import { type QuorumStatusData, quorumStatusOf, type StuckCall, withTimersDue } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRunState } from '../../core/hooks.ts';
-import { deepEqual } from '../log/deepEqual.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import { CommitCard } from './CommitCard.tsx';
 import { ConflictCard } from './ConflictCard.tsx';

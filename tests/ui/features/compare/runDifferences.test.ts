@@ -18,7 +18,7 @@ import {
 } from '../../../../src/sim/index.ts';
 import { differencesAtPlayhead, firstDifference } from '../../../../src/ui/features/compare/runDifferences.ts';
 import {
-  createProjector,
+  createFrameBuilder,
   createRecording,
   createTimelineBuilder,
   project,
@@ -38,7 +38,7 @@ function play(scenario: Scenario, journal: readonly JournalEntry[]) {
   record(recording, { ...released, rows: packRows(released.rows) }, LENGTH);
   const history = createTimelineBuilder(5);
   updateTimeline(history, recording);
-  const projector = createProjector(recording, NAMES);
+  const projector = createFrameBuilder(recording, NAMES);
   return { timeline: history.timeline, projector, frame: () => projector.frame, journal: () => journal };
 }
 

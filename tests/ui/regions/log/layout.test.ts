@@ -1,6 +1,6 @@
 /** Column counts and key truncation in the log, at the sidebar widths of 384, 440, 480 and 520 px and a phone's 390. */
 import { describe, expect, it } from 'vitest';
-import { deepEqual } from '../../../../src/ui/regions/log/deepEqual.ts';
+import { deepEqual } from '../../../../src/base/index.ts';
 import { keyTail, layoutLog } from '../../../../src/ui/regions/log/layout.ts';
 
 describe('columns', () => {

@@ -23,7 +23,7 @@ const MIN_RING_WIDTH = 72;
 /** Maximum number of characters shown of a key. */
 const KEY_TEXT = 9;
 
-interface RibbonProps {
+interface KeyVersionsRowProps {
   readonly ribbon: KeyRibbon;
   readonly top: number;
   readonly scale: RevisionScale;
@@ -32,7 +32,7 @@ interface RibbonProps {
   readonly isFollowed: boolean;
 }
 
-export function Ribbon({ ribbon, top, scale, origins, leases, isFollowed }: RibbonProps) {
+export function KeyVersionsRow({ ribbon, top, scale, origins, leases, isFollowed }: KeyVersionsRowProps) {
   const messages = useMessages().panels.keys;
   const { pageState } = useApp();
   const highlightOf = useRevisionHighlight();

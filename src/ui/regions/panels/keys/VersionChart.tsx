@@ -4,7 +4,7 @@ import { keyRibbon, type PastLease, type PastStore } from '../../../../view/inde
 import { useMessages } from '../../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../../core/hooks.ts';
 import styles from './Keys.module.css';
-import { moveBarFocus, Ribbon } from './KeyVersionsRow.tsx';
+import { KeyVersionsRow, moveBarFocus } from './KeyVersionsRow.tsx';
 import { RevisionRuler } from './RevisionRuler.tsx';
 import { useRevisionEntries } from './revisionHooks.ts';
 import { KEY_COLUMN, revisionScale, slotAt } from './revisionScale.ts';
@@ -103,7 +103,7 @@ export function VersionChart({ store, leases, oldest, revision, followed, onRevi
           {isCompacted && <i className={styles.hatch} style={{ left: KEY_COLUMN, width: Math.max(0, compactedAt) }} />}
           <ul aria-label={messages.ribbons}>
             {ribbons.map((ribbon, i) => (
-              <Ribbon
+              <KeyVersionsRow
                 key={ribbon.key}
                 ribbon={ribbon}
                 top={(from + i) * row}

@@ -1,9 +1,9 @@
 /** Hooks that relate revisions to the log entries that created them and to the current highlight. */
 
+import { deepEqual } from '../../../../base/index.ts';
 import { entryOfRevision, type RevisionOrigin } from '../../../../view/index.ts';
 import { useFrame, useSelection } from '../../../core/hooks.ts';
 import type { Selectable, Selection } from '../../../core/stores/selection.ts';
-import { deepEqual } from '../../log/deepEqual.ts';
 import { highlightFor } from '../../log/highlight.ts';
 
 /** The log entry that created each revision, where the trace has it. @param revisions in a stable order */

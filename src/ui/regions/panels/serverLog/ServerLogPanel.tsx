@@ -26,7 +26,7 @@ import styles from './ServerLog.module.css';
 /** Within this distance of the bottom, the list keeps scrolling to new lines; px. */
 const AT_END = 24;
 
-export function MemberLogPanel() {
+export function ServerLogPanel() {
   const messages = useMessages().panels;
   const member = usePanelMember();
   const [level, setLevel] = useState<LineLevel>('info');

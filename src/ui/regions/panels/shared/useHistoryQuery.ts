@@ -1,8 +1,8 @@
 /** Queries the historian at the playhead, throttled and with one request in flight at a time. */
 import { useEffect, useRef, useState } from 'react';
+import { deepEqual } from '../../../../base/index.ts';
 import type { RunHistory } from '../../../../workers/index.ts';
 import { useRun, useRunState } from '../../../core/hooks.ts';
-import { deepEqual } from '../../log/deepEqual.ts';
 
 /** Minimum real time between two queries of one panel. */
 const THROTTLE_MS = 200;

@@ -1,10 +1,10 @@
 /** A compact replicated log without text, shown below a panel that has taken the full log's place. */
 import { useLayoutEffect, useRef, useState } from 'react';
+import { deepEqual } from '../../../../base/index.ts';
 import { logGrid, newestIndex } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
-import { deepEqual } from '../../log/deepEqual.ts';
 import { isHighlighted, useHighlight } from '../../log/highlight.ts';
 import { describeCell } from '../../log/LogCell.tsx';
 import styles from './CompactLog.module.css';

@@ -1,5 +1,6 @@
 /** The watches panel: each watch's key range, member and progress, including reconnecting and recently ended watches. */
 
+import { deepEqual } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
 import {
   type DetachedWatch,
@@ -13,7 +14,6 @@ import {
 import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
-import { deepEqual } from '../../log/deepEqual.ts';
 import { useHighlight } from '../../log/highlight.ts';
 import { useRevisionHighlight } from '../keys/revisionHooks.ts';
 import shared from '../shared/List.module.css';
