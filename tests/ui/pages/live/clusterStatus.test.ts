@@ -31,7 +31,7 @@ test('lag is measured from the highest index that any member reports', () => {
     ['m2', 12],
     ['m3', 0],
   ]);
-  expect(members[2]).toMatchObject({ status: undefined, trouble: expect.stringContaining('connection refused') });
+  expect(members[2]).toMatchObject({ status: undefined, errorText: expect.stringContaining('connection refused') });
 });
 
 test('without a member list, the responding endpoints are the members', () => {
