@@ -28,7 +28,7 @@ export const LAYERS: readonly Layer[] = [
   ),
   layer('workers', 8, ['channel', 'console', 'view', 'runs', 'sim', 'engine/server', 'base'], ['comlink']),
   layer('shell', 7, ['console', 'base'], ['just-bash']),
-  layer('i18n', 6, ['console', 'view:explain', 'runs', 'engine/server:api/errors', 'base'], []),
+  layer('i18n', 6, ['console', 'view:explainHeadline', 'runs', 'engine/server:api/errors', 'base'], []),
   layer('channel', 6, ['console', 'base'], []),
   layer('console', 5, [WIRE, 'base'], []),
   layer('lessons', 5, ['view', 'runs', 'sim', 'base'], []),
