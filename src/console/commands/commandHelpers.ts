@@ -387,7 +387,7 @@ function* applyEnvironment(context: CommandContext): Steps<Result<ParsedFlags, E
     const fields = `"msg":"unrecognized environment variable","environment-variable":${variable}`;
     yield* printError(`{"level":"warn","ts":"${yield* timestamp(context)}","caller":"flags/flag.go:94",${fields}}\n`);
   }
-  return ok({ ...context.flags, values, lists, unread: unparsable });
+  return ok({ ...context.flags, values, lists, unparsable });
 }
 
 /** Returns the current time formatted for a log line. */
