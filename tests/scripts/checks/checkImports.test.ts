@@ -39,7 +39,7 @@ describe('layers', () => {
   it.each([
     ['ui', '../workers/index.ts'],
     ['workers', '../engine/server/index.ts'],
-    ['i18n', '../view/explain.ts'],
+    ['i18n', '../view/explainHeadline.ts'],
     ['i18n', '../engine/server/api/errors.ts'],
     ['console', '../engine/server/api/index.ts'],
     ['view', '../engine/raft/index.ts'],
@@ -69,7 +69,7 @@ describe('layers', () => {
       'from engine/server, console may import only api/index, api/errors, codec/descriptor, codec/messages, codec/encode, codec/decode, codec/messageSize',
     ],
     ['i18n', '../engine/server/api/index.ts', 'from engine/server, i18n may import only api/errors'],
-    ['i18n', '../view/inner.ts', 'from view, i18n may import only explain'],
+    ['i18n', '../view/inner.ts', 'from view, i18n may import only explainHeadline'],
     ['sim', './missing.ts', 'imports ./missing.ts, which does not exist (include the file extension)'],
     ['sim', './inner', 'imports ./inner, which does not exist (include the file extension)'],
     ['sim', 'react', 'sim must not import react'],
