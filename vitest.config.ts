@@ -1,5 +1,7 @@
 import { defineConfig } from 'vitest/config';
 
+const COMMON = { environment: 'node', setupFiles: ['tests/setup.ts'] };
+
 export default defineConfig({
   test: {
     maxWorkers: '100%', // by default one core stays idle
@@ -7,20 +9,22 @@ export default defineConfig({
     projects: [
       {
         test: {
+          ...COMMON,
           name: 'unit',
           include: ['tests/**/*.test.{ts,tsx}'],
           exclude: ['tests/sim/**', 'tests/e2e/**'],
-          environment: 'node',
-          setupFiles: ['tests/setup.ts'],
           testTimeout: 120_000,
         },
       },
       {
         test: {
+          ...COMMON,
           name: 'sim',
-          include: ['tests/sim/**/*.test.{ts,tsx}'],
-          environment: 'node',
-          setupFiles: ['tests/setup.ts'],
+          include: ['tests/sim/**/*.test.ts'],
+          // Node imports the modules itself: Vite's module runner turns every use of an import into a property lookup, which slows the
+          // simulation's hot loops.
+          execArgv: ['--import', 'tsx'],
+          experimental: { viteModuleRunner: false, nodeLoader: false },
           // Tests that run many seeds are slow on two shared cores.
           testTimeout: 300_000,
         },
