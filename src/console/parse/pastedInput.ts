@@ -22,7 +22,7 @@ export interface PastedInput {
 
 const NOTHING: PastedInput = { count: 0, lines: [], isSecret: false, isDistinguishable: false };
 
-/** What `txn -i` prints in front of each block. */
+/** The prompt that `txn -i` prints before each block. */
 const HEADING = /^(?:compares|(?:success|failure) requests \([^)]*\)):\s*$/;
 
 /** @param line a complete command @param linesBelow returns the lines pasted after it */

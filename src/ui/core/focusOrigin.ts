@@ -4,7 +4,7 @@
 const NAVIGATION_KEYS = /^(Tab|Arrow.*|Home|End)$/;
 
 let isByKeyboard = true;
-/** What is moving the focus right now. Undefined: a navigation key or a script. */
+/** The input that is moving the focus. Undefined: a navigation key or a script. */
 let cause: 'pointer' | 'key' | undefined;
 
 export function isKeyboardFocus(): boolean {

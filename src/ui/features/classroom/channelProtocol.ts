@@ -13,7 +13,7 @@ export interface ProjectorState {
   readonly here: readonly Mark[];
   /** Playing, towards `next` if there is one. */
   readonly isPlaying: boolean;
-  /** What the forward button does. */
+  /** The action of the forward button. */
   readonly on: 'next' | 'skip' | 'play' | 'pause';
   readonly next: Mark | undefined;
   /** Set when the lesson is over: the title of the next lesson, or 'nothing'. */

@@ -14,7 +14,7 @@ export interface Section {
 export interface Row {
   /** The original tutorial's statement. */
   readonly claim: MarkText;
-  /** What the user should do and observe. */
+  /** The instruction shown to the user: an action and the result to observe. */
   readonly task: MarkText;
   /** One sentence that corrects the claim. Omitted: the claim is right. */
   readonly correction?: MarkText;
