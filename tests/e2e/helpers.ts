@@ -95,10 +95,13 @@ export async function advanceBy(page: Page, duration: number): Promise<void> {
   await inPage(page, (run, by) => run.advanceTo(run.live() + by), duration);
 }
 
+/** `advanceTo` checks its stop condition this often, virtual µs. */
+const ADVANCE_STRIDE = 20_000;
+
 export interface Bound<G> {
   /** Virtual µs after which the wait fails. */
   readonly within?: number;
-  /** Virtual µs between two checks. */
+  /** Virtual µs between two checks, if the default is too coarse. */
   readonly stride?: number;
   readonly given?: G;
 }
@@ -107,14 +110,15 @@ export interface Bound<G> {
 export async function advanceUntil<G = undefined>(
   page: Page,
   condition: (run: Run, given: G) => boolean,
-  { within = 10 * SECOND, stride = 20_000, given }: Bound<G> = {},
+  { within = 10 * SECOND, stride = ADVANCE_STRIDE, given }: Bound<G> = {},
 ): Promise<number> {
   const text = condition.toString();
   const reached = await page.evaluate<number | string>(`(async () => {
     const run = window.etcdscope.run();
     const end = run.live() + ${within};
-    const holds = ${text};
-    while (!holds(run, ${JSON.stringify(given) ?? 'undefined'})) {
+    const holds = () => (${text})(run, ${JSON.stringify(given) ?? 'undefined'});
+    if (${stride} >= ${ADVANCE_STRIDE}) await run.advanceTo(end, holds);
+    while (!holds()) {
       if (run.state().phase === 'failed') return run.state().failure;
       if (run.live() >= end) return 'the condition did not hold';
       await run.advanceTo(Math.min(end, run.live() + ${stride}));

@@ -231,6 +231,7 @@ export function openPageRun(
     publishTicks: trace.publisher.tickCount,
     timeline: () => history.timeline,
     animate(nowMs) {
+      if (trace.publisher.isWithholding()) return false;
       trace.publisher.onAnimationFrame(nowMs);
       passTime(nowMs);
       if (state().playing && state().phase === 'ready') historian.syncThrottled(nowMs);
@@ -288,14 +289,16 @@ export function openPageRun(
         settleIdle();
       });
     },
-    async advanceTo(time) {
+    async advanceTo(time, stopWhen) {
       pause();
       await settled(opened);
-      while (recording.live < time && state().phase !== 'failed') {
-        release();
-        await settled(bus.whenActionsRecorded());
-        await bus.advance(clampToNextWake(Math.min(time, recording.live + SCRIPT_STRIDE)));
-      }
+      await trace.publisher.withhold(async () => {
+        while (recording.live < time && state().phase !== 'failed' && stopWhen?.() !== true) {
+          release();
+          await settled(bus.whenActionsRecorded());
+          await bus.advance(clampToNextWake(Math.min(time, recording.live + SCRIPT_STRIDE)));
+        }
+      });
     },
     digests: bus.digests,
     query: historian.query,

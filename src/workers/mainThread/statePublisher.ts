@@ -21,6 +21,9 @@ export interface StatePublisher {
   update(changes: Partial<RunState>): void;
   /** Publishes state changes immediately, and the frame at the next tick (immediately while paused). */
   publish(changes?: Partial<RunState>): void;
+  /** Withholds the frame until `work` has settled, so that a fast-forward does not render each of its steps. */
+  withhold(work: () => Promise<void>): Promise<void>;
+  isWithholding(): boolean;
   /** Sets `playing` to false and publishes the current frame. */
   pause(): void;
   /** Forces a tick in the next animation frame, because the user is waiting for the result of an action. */
@@ -44,6 +47,7 @@ export function createStatePublisher(
   let ticks = 0;
   let intervalMs = 0;
   let isFirstFrameAfterTick = false;
+  let withholders = 0;
 
   function update(changes: Partial<RunState>): void {
     const keys = Object.keys(changes) as (keyof RunState)[];
@@ -67,7 +71,17 @@ export function createStatePublisher(
     },
     update,
     // While the run is opening, the frame is published without throttling.
-    publish: (changes = {}) => (state.playing && state.phase === 'ready' ? update(changes) : publishNow(changes)),
+    publish: (changes = {}) =>
+      withholders > 0 || (state.playing && state.phase === 'ready') ? update(changes) : publishNow(changes),
+    async withhold(work) {
+      withholders++;
+      try {
+        await work();
+      } finally {
+        if (--withholders === 0) publishNow({});
+      }
+    },
+    isWithholding: () => withholders > 0,
     pause: () => publishNow({ playing: false }),
     forceTick() {
       lastTickMs = Number.NEGATIVE_INFINITY;

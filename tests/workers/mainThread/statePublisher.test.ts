@@ -76,3 +76,13 @@ test('a pause publishes the current frame', () => {
   teller.pause();
   expect([teller.state().playing, teller.publishedFrame()]).toEqual([false, picture.frame]);
 });
+
+test('a fast-forward publishes only its final frame', async () => {
+  const { teller, heard, change } = told(false);
+  await teller.withhold(async () => {
+    for (let step = 0; step < 5; step++) change();
+    expect(heard).toEqual([]);
+  });
+  expect(heard.length).toBe(1);
+  expect(teller.publishedFrame().time).toBe(5);
+});

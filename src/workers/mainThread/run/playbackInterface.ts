@@ -74,6 +74,10 @@ export interface RunPlayback {
 
   /** Resolves when no request to the bus is outstanding; for tests. */
   whenIdle(): Promise<void>;
-  /** Pauses, then advances to `time`; for tests and scripted scenes. */
-  advanceTo(time: number): Promise<void>;
+  /**
+   * Pauses, then advances to `time`; for tests and scripted scenes. Only the final state is rendered.
+   *
+   * @param stopWhen ends the advance early; it is checked at least every 20 virtual ms
+   */
+  advanceTo(time: number, stopWhen?: () => boolean): Promise<void>;
 }
