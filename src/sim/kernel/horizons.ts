@@ -11,20 +11,22 @@ import { CLIENT_SOURCE, type Kernel, type KernelClient, type KernelMember } from
 /** The horizon of each node, by source number. No other node can affect it earlier. */
 export function planHorizons(kernel: Kernel, bound: SimTime): Map<number, SimTime> {
   const { clientLatency } = kernel.scenario;
-  const mayReact = [...kernel.clients.values()].some(({ client }) => isActive(client));
+  let mayReact = false;
+  let clientsNext = Number.POSITIVE_INFINITY;
+  for (const client of kernel.clients.values()) {
+    mayReact ||= isActive(client.client);
+    clientsNext = Math.min(clientsNext, nextOfClient(client));
+  }
   const horizons = new Map<number, SimTime>();
-  const active = kernel.members
-    .map((member) => ({ ordinal: member.ordinal, next: nextOfMember(member) }))
-    .filter(({ next }) => next < Number.POSITIVE_INFINITY);
-  const clientsNext = Math.min(...[...kernel.clients.values()].map(nextOfClient), Number.POSITIVE_INFINITY);
+  let membersNext = Number.POSITIVE_INFINITY;
   for (const member of kernel.members) {
     let horizon = Math.min(bound, clientsNext + clientLatency);
-    for (const { ordinal, next } of active) {
-      horizon = Math.min(horizon, next + lookahead(kernel.network, ordinal, member.ordinal, mayReact));
+    for (const other of kernel.members) {
+      horizon = Math.min(horizon, nextOfMember(other) + lookahead(kernel.network, other.ordinal, member.ordinal, mayReact));
     }
     horizons.set(member.ordinal, horizon);
+    membersNext = Math.min(membersNext, nextOfMember(member));
   }
-  const membersNext = Math.min(...active.map(({ next }) => next));
   // A request to a member that is down is refused after a round trip, without any member event.
   const clientHorizon = Math.min(bound, membersNext + clientLatency, clientsNext + 2 * clientLatency);
   for (const ordinal of kernel.clients.keys()) horizons.set(CLIENT_SOURCE + ordinal, clientHorizon);

@@ -46,8 +46,11 @@ export function sendPeer(
   const link = linkOf(kernel.network, member.ordinal, target.ordinal);
   const arrival = drawArrival(kernel.network, link, time);
   const input: Delivery['input'] = { type: 'peerMessage', from: member.id, message };
-  transmit(kernel, member, target, { link, time, sequence, arrival, to, input }, {});
+  transmit(kernel, member, target, { link, time, sequence, arrival, to, input }, { term: 0, index: 0, p: 0, q: 0 });
 }
+
+/** The columns of a send row that describe the message. */
+type MessageColumns = Pick<Row, 'term' | 'index' | 'p' | 'q'>;
 
 interface Transmission {
   readonly link: Link;
@@ -59,21 +62,31 @@ interface Transmission {
 }
 
 /**
- * Emits the send row and queues the message, or loses it if the link is cut.
- *
- * @param fields the message-specific columns of the row
+ * Emits the send row and queues the message, or loses it if the link is cut. The row is a literal, because this runs for every
+ * message and an object spread is several times slower.
  */
 function transmit(
   kernel: Kernel,
   member: KernelMember,
   target: KernelMember,
   { link, time, sequence, arrival, to, input }: Transmission,
-  fields: Partial<Row>,
+  { term, index, p, q }: MessageColumns,
 ): void {
   const isCut = isLinkCut(link);
   const ref = member.ordinal * MESSAGE_IDS_PER_MEMBER + member.sent++;
-  const route = { a: member.ordinal, b: target.ordinal, ref, r: isCut ? time - arrival : arrival - time };
-  addRow(kernel, member.ordinal, sequence, makeRow(time, ROW_KIND.send, { ...fields, ...route }));
+  const r = isCut ? time - arrival : arrival - time;
+  addRow(kernel, member.ordinal, sequence, {
+    time,
+    kind: ROW_KIND.send,
+    a: member.ordinal,
+    b: target.ordinal,
+    term,
+    index,
+    p,
+    q,
+    r,
+    ref,
+  });
   const queued: Queued = {
     time: arrival,
     source: member.ordinal,
