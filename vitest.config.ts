@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { scaled } from './tests/scale.ts';
 
 const COMMON = { environment: 'node', setupFiles: ['tests/setup.ts'] };
 
@@ -13,7 +14,7 @@ export default defineConfig({
           name: 'unit',
           include: ['tests/**/*.test.{ts,tsx}'],
           exclude: ['tests/sim/**', 'tests/e2e/**'],
-          testTimeout: 120_000,
+          testTimeout: scaled(120_000),
         },
       },
       {
@@ -26,7 +27,7 @@ export default defineConfig({
           execArgv: ['--import', 'tsx'],
           experimental: { viteModuleRunner: false, nodeLoader: false },
           // Tests that run many seeds are slow on two shared cores.
-          testTimeout: 300_000,
+          testTimeout: scaled(300_000),
         },
       },
     ],

@@ -6,7 +6,8 @@
  *     npm run test:quick
  *
  * The quick run does the three static checks and, in parallel, the unit tests and simulations that are not tagged `long`
- * (vitest.config.ts). Its output and exit code have the same form.
+ * (vitest.config.ts). It skips the lint rule noFloatingPromises, which infers types across the project. Its output and exit
+ * code have the same form.
  */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -35,11 +36,14 @@ const VITEST = ['node_modules/vitest/vitest.mjs', 'run'];
  */
 const SHARED_MODULES = ['--no-isolate', '--pool', 'forks', '--experimental.fsModuleCache'];
 
-const CHECKS: readonly Step[] = [
-  { name: 'types', run: () => check([...TSX, 'scripts/checks/typecheck.ts']) },
-  { name: 'lint', run: () => check(['node_modules/@biomejs/biome/bin/biome', 'check', '.']) },
-  { name: 'imports', run: () => check([...TSX, 'scripts/checks/checkImports.ts']) },
-];
+function staticChecks(...lintOptions: readonly string[]): readonly Step[] {
+  return [
+    { name: 'types', run: () => check([...TSX, 'scripts/checks/typecheck.ts']) },
+    { name: 'lint', run: () => check(['node_modules/@biomejs/biome/bin/biome', 'check', ...lintOptions, '.']) },
+    { name: 'imports', run: () => check([...TSX, 'scripts/checks/checkImports.ts']) },
+  ];
+}
+
 const BUILD: Step = {
   name: 'build',
   run: () =>
@@ -55,8 +59,8 @@ const BROWSER: Step = { name: 'browser', run: (done) => browser(done.get('build'
 /** The lists of a stage run in parallel; the steps of a list run in order. */
 type Stage = readonly (readonly Step[])[];
 /** The browser tests run alone, because the page's animations and timeouts depend on the CPU that it gets. */
-const FULL: readonly Stage[] = [[[...CHECKS, BUILD], [UNIT]], [[BROWSER]]];
-const QUICK: readonly Stage[] = [[CHECKS, [{ name: 'unit', run: quickTests }]]];
+const FULL: readonly Stage[] = [[[...staticChecks(), BUILD], [UNIT]], [[BROWSER]]];
+const QUICK: readonly Stage[] = [[staticChecks('--skip=nursery/noFloatingPromises'), [{ name: 'unit', run: quickTests }]]];
 
 /**
  * Tallies a Vitest JSON report. Skipped and todo tests count as failed, and so does a file that failed to load, which only the exit

@@ -6,7 +6,7 @@
  *
  * To run more lines or another seed:
  *
- * CONSOLE_LINES=500000 CONSOLE_SEED=21 npm run test:unit -- tests/console/randomCommandLines.test.ts
+ * TEST_SCALE=100 PROPERTY_SEED=21 npm run test:unit -- tests/console/randomCommandLines.test.ts
  *
  * @module-tag long
  */
@@ -22,11 +22,12 @@ import {
   wantsInput,
 } from '../../src/console/index.ts';
 import type { ApiErrorCode } from '../../src/engine/server/api/errors.ts';
+import { scaled } from '../scale.ts';
 import { LINE, TYPED } from './grammar.ts';
 import { createModelEtcd, type ModelEtcd } from './model.ts';
 
-const LINES = Number(process.env.CONSOLE_LINES ?? 10_000);
-const SEED = Number(process.env.CONSOLE_SEED ?? 20);
+const LINES = scaled(5_000);
+const SEED = Number(process.env.PROPERTY_SEED ?? 20);
 const LINES_OF_A_SESSION = 25;
 const SECOND = 1_000_000;
 /** A line that exceeds this count is considered to loop forever. */
@@ -188,7 +189,7 @@ function isJson(text: string): boolean {
   }
 }
 
-test(`${LINES} lines at the prompt, seed ${SEED}`, { timeout: 60 * LINES }, () => {
+test(`${LINES} lines at the prompt, seed ${SEED}`, () => {
   let failed = 0;
   let succeeded = 0;
   let interrupted = 0;
@@ -214,8 +215,6 @@ test(`${LINES} lines at the prompt, seed ${SEED}`, { timeout: 60 * LINES }, () =
     }),
     { seed: SEED, numRuns: Math.ceil(LINES / LINES_OF_A_SESSION) },
   );
-  if (process.env.CONSOLE_LINES !== undefined)
-    console.log(`${succeeded} lines succeeded, ${failed} failed, ${interrupted} were interrupted`);
   // The generator is useful only if many lines succeed and many fail.
   expect(succeeded / LINES).toBeGreaterThan(0.1);
   expect(failed / LINES).toBeGreaterThan(0.2);

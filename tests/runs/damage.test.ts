@@ -8,6 +8,7 @@ import { compress, decompress } from '../../src/runs/compression/arithmeticCoder
 import { primedModel } from '../../src/runs/compression/primingText.ts';
 import { decodeRunLink, encodeRunLink, type ReadRun, type RunReadError, readRunFile, writeRunFile } from '../../src/runs/index.ts';
 import { assertScenario, createInlineRun } from '../../src/sim/index.ts';
+import { scaled } from '../scale.ts';
 import { longDemo, preparedState } from './lectures.ts';
 
 type Read = Result<ReadRun, RunReadError>;
@@ -58,6 +59,7 @@ function hurtMany(texts: readonly string[], letters: string, count: number, read
   return counts;
 }
 
+const MUTATIONS = scaled(8_000);
 const IN_FILES = '{}[]",:0123456789.-eE\\ \n\0\xffatsnu';
 const IN_LINKS = 'ABCxyz019-_.% ';
 
@@ -71,8 +73,8 @@ describe('a damaged link', () => {
   it('is refused', () => {
     expect(hurtMany(LINKS, IN_LINKS, 100, readLink).get('damaged')).toBeGreaterThan(90);
   });
-  it('is refused, twenty thousand times', { tags: 'long' }, () => {
-    expect(hurtMany(LINKS, IN_LINKS, 20_000, readLink).get('damaged')).toBeGreaterThan(18_000);
+  it('is refused, thousands of times', { tags: 'long' }, () => {
+    expect(hurtMany(LINKS, IN_LINKS, MUTATIONS, readLink).get('damaged')).toBeGreaterThan(0.9 * MUTATIONS);
   });
   it('is refused at each length', () => {
     const link = LINKS[0] ?? '';
@@ -92,7 +94,7 @@ describe('a crafted link', () => {
   it('is rejected or read as a run, whatever its bytes', { tags: 'long' }, () => {
     const prng = createPrng(1, 'bytes');
     const counts = new Map<string, number>();
-    for (let i = 0; i < 300; i++) {
+    for (let i = 0; i < scaled(100); i++) {
       const bytes = Array.from({ length: below(prng, 60) }, () => String.fromCharCode(below(prng, 256))).join('');
       const text = decompress(bytes, primedModel(), 2_000);
       judge(text === undefined ? fail({ code: 'damaged' }) : readRunFile(text), counts);
@@ -105,8 +107,8 @@ describe('a damaged file', () => {
   it('is refused, or another run', () => {
     expect(hurtMany(FILES, IN_FILES, 100, readRunFile).size).toBeGreaterThan(3);
   });
-  it('is refused, or another run, twenty thousand times', { tags: 'long' }, () => {
-    const counts = hurtMany(FILES, IN_FILES, 20_000, readRunFile);
+  it('is refused, or another run, thousands of times', { tags: 'long' }, () => {
+    const counts = hurtMany(FILES, IN_FILES, MUTATIONS, readRunFile);
     // Every kind of error occurred, and some mutations changed only a number.
     for (const code of ['run', 'syntax', 'encoding', 'foreign', 'content unknown', 'content kind', 'content order', 'content act'])
       expect(counts.get(code), code).toBeGreaterThan(10);

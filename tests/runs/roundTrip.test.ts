@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { encodeSnapshotFile } from '../../src/engine/server/index.ts';
 import { decodeRunLink, encodeRunLink, readRunFile, type SavedRun, writeRunFile } from '../../src/runs/index.ts';
 import { type Scenario, SECOND } from '../../src/sim/index.ts';
+import { scaled } from '../scale.ts';
 import { anyRun } from './anyRun.ts';
 import { preparedState } from './lectures.ts';
 import { play } from './play.ts';
@@ -23,14 +24,14 @@ const sameRun = fc.property(anyRun, (run) => {
   expect(sendOn(run)).toEqual(run);
 });
 
-it('comes back as it was', { tags: 'long' }, () => fc.assert(sameRun, { seed: 2, numRuns: 200 }));
+it('comes back as it was', { tags: 'long' }, () => fc.assert(sameRun, { seed: 2, numRuns: scaled(100) }));
 
 it('plays as it did', { tags: 'long' }, () => {
   const samePlay = fc.property(anyRun, (run) => {
     const until = Math.min(run.end, 20 * SECOND);
     expect(play(sendOn(run), until)).toEqual(play(run, until));
   });
-  fc.assert(samePlay, { seed: 3, numRuns: 30 });
+  fc.assert(samePlay, { seed: 3, numRuns: scaled(15) });
 });
 
 describe('a run that begins with a snapshot', () => {

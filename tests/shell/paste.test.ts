@@ -239,14 +239,14 @@ describe('virtual time', () => {
   test.each([
     // Its sleeps do not count: with lines behind it, it might end by itself.
     ['a loop that sleeps', 'while true; do etcdctl put k 1; sleep 5; done', 3600],
-    ['a loop that only computes', 'while :; do i=$((i+1)); done', 2.2],
-    ['a loop that always asks', 'while [ 1 ]; do put k 1 || break; done', 2.2],
-    ['a watch inside', 'put a 1; watch k', 2.2],
-    ['a watch into a file', 'watch k > f', 2.2],
+    ['a loop that only computes', 'while :; do i=$((i+1)); done', 0.3],
+    ['a loop that always asks', 'while [ 1 ]; do put k 1 || break; done', 0.3],
+    ['a watch inside', 'put a 1; watch k', 0.3],
+    ['a watch into a file', 'watch k > f', 0.3],
   ])('Ctrl-C ends %s, and what was behind it does not run', { tags: 'long' }, async (_, text, seconds) => {
     const prompt = openPrompt();
     const began = prompt.terminal.now();
-    const entered = await prompt.paste(`${text}\nput after 1`);
+    const entered = await prompt.paste(`${text}\nput after 1`, 0.2);
     expect(entered.map(({ exit }) => exit)).toEqual([130]);
     expect(entered[0]?.hints).toEqual(['interrupted']);
     expect(prompt.terminal.now() - began).toBeLessThan(seconds * 1_000_000);

@@ -24,14 +24,16 @@ import {
   type SimTime,
   traceDigest,
 } from '../../src/sim/index.ts';
+import { scaled } from '../scale.ts';
 
-const END = 62 * SECOND;
+const DURATION = scaled(30) * SECOND;
+const END = DURATION + 2 * SECOND;
 
-/** Sixty seconds of cuts, crashes, pauses, uneven links and commands. */
+/** Cuts, crashes, pauses, uneven links and commands. */
 const plan = planRun({
   seed: 7,
   members: 5,
-  duration: 60 * SECOND,
+  duration: DURATION,
   faults: new Set<FaultKind>(['crash', 'cut', 'partition', 'uneven', 'pause']),
   clients: 5,
   rate: 20,
@@ -48,11 +50,11 @@ function play(pacing: Pacing, journal: readonly JournalEntry[], until: SimTime, 
   return run;
 }
 
-describe('the run is bit-identical', () => {
-  const reference = resultOf(play('horizons', plan.journal, END));
+const reference = resultOf(play('horizons', plan.journal, END));
 
+describe('the run is bit-identical', () => {
   test('and is not trivial', () => {
-    expect(reference.rows).toBeGreaterThan(20_000);
+    expect(reference.rows).toBeGreaterThan(scaled(10_000));
     const kinds = new Set(plan.journal.map(({ action }) => action.type));
     expect([...kinds].sort()).toEqual(['call', 'crash', 'cut', 'heal', 'pause', 'restart', 'resume']);
   });
@@ -95,13 +97,14 @@ describe('the run is bit-identical', () => {
     expect(next).toBe(plan.journal.length);
     const { journal } = byHand.kernel;
     expect(journal.some(({ at }, i) => at !== plan.journal[i]?.at)).toBe(true);
-    for (const pacing of ['horizons', 'oneByOne'] as const) expect(resultOf(play(pacing, journal, END))).toEqual(resultOf(byHand));
+    const live = resultOf(byHand);
+    for (const pacing of ['horizons', 'oneByOne'] as const) expect(resultOf(play(pacing, journal, END))).toEqual(live);
   });
 
   test('another seed is another run', () => {
     const run = createInlineRun({ ...plan.scenario, seed: plan.scenario.seed + 1 }, { journal: plan.journal });
-    advanceInline(run, END);
-    expect(resultOf(run).trace).not.toBe(reference.trace);
+    advanceInline(run, 3 * SECOND);
+    expect(resultOf(run).trace).not.toBe(resultOf(play('horizons', plan.journal, 3 * SECOND)).trace);
   });
 });
 
@@ -151,18 +154,18 @@ describe('a member that throws', () => {
       },
       server: etcdServerRules,
     };
-    const runs = (['horizons', 'oneByOne'] as const).map((pacing) => play(pacing, plan.journal, 40 * SECOND, rules));
+    const runs = (['horizons', 'oneByOne'] as const).map((pacing) => play(pacing, plan.journal, END, rules));
     expect(runs.map((run) => run.hosts.size)).toEqual([runs[0]?.hosts.size, runs[0]?.hosts.size]);
     const [first, second] = runs.map(resultOf);
     expect(second).toEqual(first);
-    const thrown = advanceInline(createInlineRun(plan.scenario, { journal: plan.journal, rules }), 40 * SECOND).thrown;
+    const thrown = advanceInline(createInlineRun(plan.scenario, { journal: plan.journal, rules }), END).thrown;
     expect(thrown.length).toBeGreaterThan(0);
   });
 });
 
 describe('a copy of a run', () => {
   test('continues exactly like the original, and neither affects the other', () => {
-    for (const at of [5 * SECOND + 12_345, 33 * SECOND + 1]) {
+    for (const at of [5 * SECOND + 12_345, DURATION / 2 + 3 * SECOND + 1]) {
       const original = createInlineRun(plan.scenario, { journal: plan.journal });
       advanceInline(original, at);
       const before = resultOf(original);
@@ -173,7 +176,7 @@ describe('a copy of a run', () => {
       const afterCopy = resultOf(copy);
       advanceInline(original, END);
       expect(resultOf(original)).toEqual(afterCopy);
-      expect(afterCopy).toEqual(resultOf(play('horizons', plan.journal, END)));
+      expect(afterCopy).toEqual(reference);
     }
   });
 

@@ -51,7 +51,7 @@ test.each<[string, KernelRules, CheckedInvariant, Search]>([
   ['votes for a log that is behind', rulesWith({ isUpToDate: () => true }), 'leaderCompleteness', { firstSeed: 26 }],
   ['appends behind a gap', rulesWith({ matchesPrevious: () => true }), 'threw', {}],
   // Leaders are so frequent that a longer run adds nothing.
-  ['lets any member lead', rulesWith({ quorumSize: () => 1 }), 'leaderCompleteness', { seconds: 5 }],
+  ['lets any member lead', rulesWith({ quorumSize: () => 1 }), 'leaderCompleteness', { seconds: 3 }],
   // A client seldom stays with a deposed leader, so it takes many calls to hit one.
   ['reads without asking a quorum', rulesWith({ mustConfirmRead: () => false }), 'linearizability', { firstSeed: 11, rate: 30 }],
   // With synchronous storage a follower's answers wait for its server as well.

@@ -20,9 +20,10 @@ import {
   SECOND,
   traceDigest,
 } from '../../src/sim/index.ts';
+import { scaled } from '../scale.ts';
 import { act, ask, createLedCluster, endOf, followersOf, get, leaderOf, pass, put } from './support.ts';
 
-const SEEDS = 40;
+const SEEDS = scaled(40);
 
 function lifeOf(seed: number) {
   return { seed, members: initialSizeOf(seed), duration: 30 * SECOND };
@@ -54,7 +55,7 @@ describe('clusters that change their members', () => {
       'leaderChanges',
       'readBack',
     ];
-    for (const what of common) expect(total[what], what).toBeGreaterThan(10);
+    for (const what of common) expect(total[what], what).toBeGreaterThan(SEEDS / 4);
   });
 
   it.each([
@@ -87,7 +88,7 @@ describe('clusters that change their members', () => {
   });
 
   it('are the same run by horizons, one by one, and in the historian', () => {
-    for (let seed = 1; seed <= 6; seed++) {
+    for (let seed = 1; seed <= scaled(3); seed++) {
       const life = lifeOf(seed);
       const { run } = runChurn({ ...life, rules: ETCD_RULES }); // as a worker, which cannot be sent rules
       const { scenario, journal, now } = run.kernel;

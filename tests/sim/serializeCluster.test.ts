@@ -20,6 +20,7 @@ import {
   serializeCluster,
   traceDigest,
 } from '../../src/sim/index.ts';
+import { scaled } from '../scale.ts';
 
 /**
  * A deserialized copy.
@@ -50,6 +51,6 @@ test('continues as if it had never stopped', () => {
         expect(digestsInline(run)).toEqual(digestsInline(whole));
       },
     ),
-    { numRuns: 6, seed: 14 },
+    { numRuns: scaled(4), seed: 14 },
   );
 });

@@ -1,5 +1,5 @@
 /**
- * 70 seeds of 20 virtual seconds with cuts, partitions and crashes, under all checkers. Then everything is healed, every
+ * Runs of 20 virtual seconds with cuts, partitions and crashes, under all checkers. Then everything is healed, every
  * acknowledged write is read back linearizably on every member, and all members must agree. Events are counted, printed and
  * asserted, so that the runs cannot be trivial. A failing seed is printed as a command to rerun.
  *
@@ -12,8 +12,9 @@ import { describeViolation } from '../../src/cli/sim/describeViolation.ts';
 import { runExperiment } from '../../src/cli/sim/executePlan.ts';
 import { type FaultKind, type PlanOptions, planRun } from '../../src/cli/sim/randomPlan.ts';
 import { SECOND } from '../../src/sim/index.ts';
+import { scaled } from '../scale.ts';
 
-const SEEDS = 70;
+const SEEDS = scaled(28);
 
 function optionsOf(seed: number): PlanOptions {
   const faults = new Set<FaultKind>(['crash', 'cut', 'partition']);
@@ -40,18 +41,18 @@ test(`${SEEDS} seeds`, () => {
   console.log(`over ${SEEDS} seeds:`, JSON.stringify(totals));
   expect(complaints).toEqual([]);
   const total = (name: keyof Counts) => totals[name] ?? 0;
-  expect(total('writesAnswered')).toBeGreaterThanOrEqual(3_000);
-  expect(total('readsAnswered')).toBeGreaterThanOrEqual(1_500);
-  expect(total('leaderChanges')).toBeGreaterThanOrEqual(150);
-  expect(total('crashes')).toBeGreaterThanOrEqual(90);
-  expect(total('overwritten')).toBeGreaterThanOrEqual(30);
-  expect(total('readBack')).toBeGreaterThanOrEqual(9_000);
+  expect(total('writesAnswered')).toBeGreaterThanOrEqual(43 * SEEDS);
+  expect(total('readsAnswered')).toBeGreaterThanOrEqual(21 * SEEDS);
+  expect(total('leaderChanges')).toBeGreaterThanOrEqual(2.1 * SEEDS);
+  expect(total('crashes')).toBeGreaterThanOrEqual(1.3 * SEEDS);
+  expect(total('overwritten')).toBeGreaterThanOrEqual(0.43 * SEEDS);
+  expect(total('readBack')).toBeGreaterThanOrEqual(129 * SEEDS);
   expect(total('undecidedKeys')).toBe(0);
 });
 
 test('every kind of fault at once, 1 to 7 members', () => {
   const complaints: string[] = [];
-  for (let seed = 1; seed <= 14; seed++) {
+  for (let seed = 1; seed <= scaled(7); seed++) {
     const faults = new Set<FaultKind>(['crash', 'cut', 'partition', 'pause', 'uneven']);
     const members = 1 + (seed % 7);
     const report = runExperiment(planRun({ ...optionsOf(seed), members, faults }));

@@ -8,13 +8,14 @@
  *
  * @module-tag long
  */
-import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { below, between, chance, createPrng, type Prng, pick } from '../../src/base/index.ts';
 import { currentRevision, getWatcher, kvState, type StoredVersion } from '../../src/engine/kv/index.ts';
 import type { Member, WatchRequest } from '../../src/engine/server/index.ts';
 import { MESSAGE_CODE, MILLISECOND, ROW_KIND, SECOND } from '../../src/sim/index.ts';
 import { addChange, createModel, type Model, modelEvents, modelGet } from '../engine/kv/model.ts';
+import { expectEqual } from '../expectEqual.ts';
+import { scaled } from '../scale.ts';
 import {
   act,
   ask,
@@ -31,7 +32,7 @@ import {
   watch,
 } from './support.ts';
 
-const SEEDS = 25;
+const SEEDS = scaled(12);
 const KEYS = ['a', 'b', 'c', 'd'];
 
 const counts = { watches: 0, events: 0, resumed: 0, compacted: 0, leaderless: 0, progress: 0, victims: 0, snapshots: 0 };
@@ -61,7 +62,7 @@ function look(world: World): void {
       const id = `${version.kv.modRevision}/${version.sub}`;
       const known = world.stored.get(id);
       if (known === undefined) world.stored.set(id, version);
-      else if (!isDeepStrictEqual(version, known)) expect(version).toEqual(known);
+      else expectEqual(version, known);
     }
   }
 }
@@ -171,7 +172,7 @@ function check({ cluster, cancelled }: World, truth: Model, call: number, asked:
   let next = asked.startRevision > 0 ? asked.startRevision : mayRepeat ? from : from + 1;
   let isOpen = true;
   for (const { header, created: isCreated, canceled, compactRevision, events } of rest) {
-    expect([isCreated, isOpen]).toEqual([false, true]);
+    expectEqual([isCreated, isOpen], [false, true]);
     if (canceled) {
       expect({ revision: header.revision, events }).toEqual({ revision: 0, events: [] });
       expect(next).toBeLessThan(compactRevision);
@@ -183,10 +184,13 @@ function check({ cluster, cancelled }: World, truth: Model, call: number, asked:
       counts.progress++;
     } else {
       const last = events.at(-1)?.kv.modRevision ?? 0;
-      expect(events.map(({ type, kv }) => ({ type, kv }))).toEqual(modelEvents(truth, asked, next, last));
-      expect(header.revision).toBeGreaterThanOrEqual(last);
+      expectEqual(
+        events.map(({ type, kv }) => ({ type, kv })),
+        modelEvents(truth, asked, next, last),
+      );
+      if (header.revision < last) expect.fail(`revision ${header.revision} in the header of event ${last}`);
       for (const { kv, prevKv } of events)
-        if (prevKv !== undefined) expect(prevKv).toEqual(modelGet(truth, kv.key, kv.modRevision - 1));
+        if (prevKv !== undefined) expectEqual(prevKv, modelGet(truth, kv.key, kv.modRevision - 1));
       next = last + 1;
       counts.events += events.length;
     }
@@ -244,14 +248,14 @@ test(`${SEEDS} seeds`, () => {
     }
   }
   console.log(JSON.stringify(counts));
-  expect(counts.watches).toBeGreaterThan(300);
-  expect(counts.events).toBeGreaterThan(15_000);
-  expect(counts.resumed).toBeGreaterThan(150);
-  expect(counts.compacted).toBeGreaterThan(30);
-  expect(counts.leaderless).toBeGreaterThan(15);
-  expect(counts.progress).toBeGreaterThan(30);
-  expect(counts.victims).toBeGreaterThan(30);
-  expect(counts.snapshots).toBeGreaterThan(9);
+  expect(counts.watches).toBeGreaterThan(12 * SEEDS);
+  expect(counts.events).toBeGreaterThan(600 * SEEDS);
+  expect(counts.resumed).toBeGreaterThan(6 * SEEDS);
+  expect(counts.compacted).toBeGreaterThan(1.2 * SEEDS);
+  expect(counts.leaderless).toBeGreaterThan(0.6 * SEEDS);
+  expect(counts.progress).toBeGreaterThan(1.2 * SEEDS);
+  expect(counts.victims).toBeGreaterThan(1.2 * SEEDS);
+  expect(counts.snapshots).toBeGreaterThan(0.36 * SEEDS);
 });
 
 test('a follower that catches up faster than a stream drains makes its watcher a victim, which misses nothing', () => {

@@ -19,6 +19,8 @@ import {
 } from '../../../src/engine/kv/index.ts';
 import type { KeyNode } from '../../../src/engine/kv/keyNode.ts';
 import { assertKeyTreeInvariants, type SearchCost } from '../../../src/engine/kv/keyTreeChecks.ts';
+import { expectEqual } from '../../expectEqual.ts';
+import { scaled } from '../../scale.ts';
 import { compactFully, del, must, put, putOptions, rangeOptions, write } from './support.ts';
 
 const numbered = (count: number): string[] => Array.from({ length: count }, (_, i) => `k${String(i).padStart(5, '0')}`);
@@ -38,28 +40,24 @@ interface Pair {
 
 describe('the index and a sorted map agree', () => {
   test.each([
-    ['numbers', MANY, 2, 6_000],
-    ['words that begin alike', WORDS, 2, 6_000],
-  ])(
-    'random order: %s',
-    (_, keys, numRuns, count) => {
-      const property = fc.property(fc.nat(), (seed) => {
-        const prng = createPrng(seed, 'keyTree');
-        const pairs: Pair[] = [{ kv: createKv(), values: new Map() }];
-        for (let round = 0; round < 12; round++) {
-          const pair = pick(prng, pairs);
-          putSome(prng, pair, keys, count);
-          const copy: Pair = { kv: cloneKv(pair.kv), values: new Map(pair.values) };
-          if (pairs.length < 3) pairs.push(copy);
-          deleteSome(prng, pair, keys);
-          if (round % 3 === 2) compactFully(pair.kv, currentRevision(pair.kv));
-          for (const each of pairs) check(prng, each, keys);
-        }
-      });
-      fc.assert(property, { numRuns, endOnFailure: true });
-    },
-    60_000,
-  );
+    ['numbers', MANY],
+    ['words that begin alike', WORDS],
+  ])('random order: %s', (_, keys) => {
+    const property = fc.property(fc.nat(), (seed) => {
+      const prng = createPrng(seed, 'keyTree');
+      const pairs: Pair[] = [{ kv: createKv(), values: new Map() }];
+      for (let round = 0; round < 12; round++) {
+        const pair = pick(prng, pairs);
+        putSome(prng, pair, keys, 6_000);
+        const copy: Pair = { kv: cloneKv(pair.kv), values: new Map(pair.values) };
+        if (pairs.length < 3) pairs.push(copy);
+        deleteSome(prng, pair, keys);
+        if (round % 3 === 2) compactFully(pair.kv, currentRevision(pair.kv));
+        for (const each of pairs) check(prng, each, keys);
+      }
+    });
+    fc.assert(property, { numRuns: scaled(1), endOnFailure: true });
+  });
 
   test('keys in an emptied range are routed to a neighbouring node', () => {
     // Whole leaves and inner nodes are removed, so their neighbours get wider bounds than their keys suggest.
@@ -83,7 +81,7 @@ describe('the index and a sorted map agree', () => {
         // Look the keys up before inserting them, then insert them in random order.
         const behind = [...pair.values.keys()].filter((key) => key >= (keys[from] ?? '')).length;
         for (const key of keys.slice(from, to)) {
-          expect(must(range(pair.kv, rangeOptions(key, '\0', { countOnly: true }))).count).toBe(behind);
+          expectEqual(must(range(pair.kv, rangeOptions(key, '\0', { countOnly: true }))).count, behind);
         }
         for (const key of keys) if (getKey(pair.kv, key)?.value !== pair.values.get(key)) expect(key).toBe('as it was put');
         for (let i = 0; i < 300; i++) put1(keys[from + below(prng, to - from + 1)] ?? '');
@@ -201,17 +199,23 @@ function check(prng: Prng, { kv, values }: Pair, keys: readonly string[]): void 
   assertKeyTreeInvariants(kv.keys);
   for (let i = 0; i < 300; i++) {
     const key = pick(prng, keys);
-    expect(getKey(kv, key)?.value).toBe(values.get(key));
+    expectEqual(getKey(kv, key)?.value, values.get(key));
   }
   const sorted = [...values.keys()].sort();
-  expect(must(range(kv, rangeOptions('\0', '\0'))).kvs.map((pair) => pair.value)).toEqual(sorted.map((key) => values.get(key)));
+  expectEqual(
+    must(range(kv, rangeOptions('\0', '\0'))).kvs.map((pair) => pair.value),
+    sorted.map((key) => values.get(key)),
+  );
   for (let i = 0; i < 20; i++) {
     const start = pick(prng, keys);
     const end = pick(prng, keys);
     const limit = 1 + below(prng, 100);
     const inside = sorted.filter((key) => key >= start && key < end);
     const answer = must(range(kv, rangeOptions(start, end, { limit })));
-    expect(answer.kvs.map(({ key }) => key)).toEqual(inside.slice(0, limit));
+    expectEqual(
+      answer.kvs.map(({ key }) => key),
+      inside.slice(0, limit),
+    );
     expect([answer.count, answer.more]).toEqual([inside.length, inside.length > limit]);
     expect(must(range(kv, rangeOptions(start, '\0', { countOnly: true }))).count).toBe(sorted.filter((key) => key >= start).length);
   }

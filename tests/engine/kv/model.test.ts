@@ -4,12 +4,11 @@
  * Every result must match the model, the stored versions are compared periodically, and each watcher must receive every change
  * once, in order and in whole revisions.
  *
- * Runs 100,000 operations times KV_RUNS. A failure names its run and operation. Coverage counters are asserted, so that the test
+ * Runs 100,000 operations times TEST_SCALE. A failure names its run and operation. Coverage counters are asserted, so that the test
  * cannot pass vacuously.
  *
  * @module-tag long
  */
-import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { createPrng, pick, ZERO_ID } from '../../../src/base/index.ts';
 import {
@@ -48,6 +47,8 @@ import {
 } from '../../../src/engine/kv/index.ts';
 import { assertKeyTreeInvariants } from '../../../src/engine/kv/keyTreeChecks.ts';
 import { assertVersionLogInvariants } from '../../../src/engine/kv/versionLog.ts';
+import { expectEqual } from '../../expectEqual.ts';
+import { scaled } from '../../scale.ts';
 import {
   cloneModel,
   createModel,
@@ -63,8 +64,6 @@ import {
 } from './model.ts';
 import { type Change, drawStep, type RunProfile, type Step } from './randomSteps.ts';
 import { getKeyAt } from './support.ts';
-
-const RUNS = Number(process.env.KV_RUNS ?? 1);
 
 /** A store with its model and its watchers. */
 interface Pair {
@@ -94,11 +93,6 @@ const counts = {
   hashes: 0,
 };
 
-/** Calls the slow `expect(…).toEqual` only if a fast comparison finds a difference. */
-function same(actual: unknown, expected: unknown): void {
-  if (!isDeepStrictEqual(actual, expected)) expect(actual).toEqual(expected);
-}
-
 /** Runs random steps on a store and up to two clones of it. */
 function run(seed: number, operations: number, flavour: RunProfile): void {
   const prng = createPrng(seed, 'kv against its model');
@@ -109,7 +103,7 @@ function run(seed: number, operations: number, flavour: RunProfile): void {
     try {
       if (step.type === 'clone') addClone(pairs, pair);
       else apply(pair, step);
-      same(currentRevision(pair.kv), pair.model.revision);
+      expectEqual(currentRevision(pair.kv), pair.model.revision);
     } catch (error) {
       throw new Error(`seed ${seed}, operation ${operation}, ${JSON.stringify(step)}: ${String(error)}`, { cause: error });
     }
@@ -130,7 +124,7 @@ function apply(pair: Pair, step: Exclude<Step, { type: 'clone' }>): void {
   const { kv, model, watchers } = pair;
   switch (step.type) {
     case 'write':
-      same(
+      expectEqual(
         step.conditions.map((condition) => compareHolds(kv, condition)),
         step.conditions.map((condition) => modelCompare(model, condition)),
       );
@@ -139,11 +133,14 @@ function apply(pair: Pair, step: Exclude<Step, { type: 'clone' }>): void {
     case 'range': {
       const answer = range(kv, step.options);
       const expected = modelRange(model, step.options, model.revision);
-      same(answer.ok ? answer.value : answer.error.code, expected);
+      expectEqual(answer.ok ? answer.value : answer.error.code, expected);
       if (!answer.ok) counts.refusedReads++;
       else if (step.options.revision > 0 && step.options.revision < model.revision) {
         counts.pastReads++;
-        same(getKeyAt(kv, step.options.key, step.options.revision), modelGet(model, step.options.key, step.options.revision));
+        expectEqual(
+          getKeyAt(kv, step.options.key, step.options.revision),
+          modelGet(model, step.options.key, step.options.revision),
+        );
       }
       return;
     }
@@ -192,23 +189,23 @@ function applyWrite({ kv, model }: Omit<Pair, 'watchers'>, changes: readonly Cha
   for (const change of changes) applyChange(model, write, main, change);
   const changed = model.changes.at(-1)?.kv.modRevision === main;
   if (changed) model.revision = main;
-  same(endWrite(write), { revision: model.revision, changed });
+  expectEqual(endWrite(write), { revision: model.revision, changed });
 }
 
 function applyChange(model: Model, write: KvWrite, main: number, change: Change): void {
   const made = model.changes.at(-1);
   const sub = made?.kv.modRevision === main ? made.sub + 1 : 0;
   const visible = sub > 0 ? main : model.revision;
-  same(writeRevision(write), visible);
+  expectEqual(writeRevision(write), visible);
   switch (change.type) {
     case 'range': {
       const answer = writeRange(write, change.options);
-      same(answer.ok ? answer.value : answer.error.code, modelRange(model, change.options, visible));
+      expectEqual(answer.ok ? answer.value : answer.error.code, modelRange(model, change.options, visible));
       return;
     }
     case 'delete': {
       const found = modelPairs(model, change.keys, visible);
-      same(writeDelete(write, change.keys), { deleted: found.length, prevKvs: found });
+      expectEqual(writeDelete(write, change.keys), { deleted: found.length, prevKvs: found });
       for (const [i, { key }] of found.entries()) modelDelete(model, main, sub + i, key);
       return;
     }
@@ -217,23 +214,23 @@ function applyChange(model: Model, write: KvWrite, main: number, change: Change)
       const before = modelGet(model, key, visible);
       const answer = writePut(write, change.options);
       if ((ignoreValue || ignoreLease) && before === undefined) {
-        same(answer, { ok: false, error: { code: 'keyNotFound' } });
+        expectEqual(answer, { ok: false, error: { code: 'keyNotFound' } });
         return;
       }
       const kept = { value: ignoreValue ? (before?.value ?? '') : value, lease: ignoreLease ? (before?.lease ?? ZERO_ID) : lease };
       modelPut(model, main, sub, { key, ...kept });
-      same(answer, { ok: true, value: { kv: modelGet(model, key, main), prevKv: before } });
-      same(getKey(write.kv, key), modelGet(model, key, main));
+      expectEqual(answer, { ok: true, value: { kv: modelGet(model, key, main), prevKv: before } });
+      expectEqual(getKey(write.kv, key), modelGet(model, key, main));
     }
   }
 }
 
 function applyCompact({ kv, model }: Omit<Pair, 'watchers'>, revision: number): void {
   const answer = compact(kv, revision);
-  if (revision <= model.compactRevision) same(answer, { ok: false, error: { code: 'compacted' } });
-  else if (revision > model.revision) same(answer, { ok: false, error: { code: 'futureRevision' } });
+  if (revision <= model.compactRevision) expectEqual(answer, { ok: false, error: { code: 'compacted' } });
+  else if (revision > model.revision) expectEqual(answer, { ok: false, error: { code: 'futureRevision' } });
   else {
-    same(answer, { ok: true, value: revision });
+    expectEqual(answer, { ok: true, value: revision });
     model.compactRevision = revision;
     counts.compactions++;
   }
@@ -257,10 +254,10 @@ function applyWatch({ kv, model, watchers }: Pair, id: number, options: WatchOpt
   const answer = createWatcher(kv, id, options);
   const { key, rangeEnd, startRevision } = options;
   if (rangeEnd !== '' && rangeEnd !== '\0' && rangeEnd <= key) {
-    same(answer, { ok: false, error: { code: 'emptyWatcherRange' } });
+    expectEqual(answer, { ok: false, error: { code: 'emptyWatcherRange' } });
     return;
   }
-  same(answer, { ok: true, value: model.revision });
+  expectEqual(answer, { ok: true, value: model.revision });
   const start = startRevision === 0 ? model.revision + 1 : startRevision;
   watchers.set(id, { options, next: start, floor: start });
 }
@@ -271,18 +268,18 @@ function take(pair: Pair): void {
   for (const response of takeWatchResponses(kv)) hear(pair, response);
   for (const [id, watcher] of watchers) {
     if (getWatcher(kv, id)?.state !== 'synced') continue;
-    same(modelEvents(model, watcher.options, watcher.next, model.revision), []);
+    expectEqual(modelEvents(model, watcher.options, watcher.next, model.revision), []);
     watcher.next = Math.max(watcher.next, model.revision + 1);
   }
   const promised = progressRevision(kv, [...watchers.keys()]);
-  if (promised !== undefined) for (const { next } of watchers.values()) same(next, promised + 1);
+  if (promised !== undefined) for (const { next } of watchers.values()) expectEqual(next, promised + 1);
 }
 
 function hear({ model, watchers }: Pair, { watcherId, revision, compactRevision, events }: WatcherResponse): void {
   const watcher = watchers.get(watcherId);
   if (watcher === undefined) throw new Error(`nobody watches under ${watcherId}`);
   if (compactRevision > 0) {
-    same({ revision, events }, { revision: 0, events: [] });
+    expectEqual({ revision, events }, { revision: 0, events: [] });
     expect(compactRevision).toBeLessThanOrEqual(model.compactRevision);
     expect(watcher.floor).toBeLessThan(compactRevision);
     watchers.delete(watcherId);
@@ -292,18 +289,18 @@ function hear({ model, watchers }: Pair, { watcherId, revision, compactRevision,
   const last = events.at(-1)?.kv.modRevision ?? 0;
   // Exactly the expected events: none lost, none duplicated, and no revision split.
   const expected = modelEvents(model, watcher.options, watcher.next, last);
-  same(
+  expectEqual(
     events.map(({ type, kv }) => ({ type, kv })),
     expected,
   );
-  same([events.length > 0, last <= revision, revision <= model.revision], [true, true, true]);
+  expectEqual([events.length > 0, last <= revision, revision <= model.revision], [true, true, true]);
   for (const { kv: pair, prevKv } of events) {
     // A creation has no previous pair, even if the transaction deleted the key first.
     const hasBefore = watcher.options.prevKv && pair.createRevision !== pair.modRevision;
     const before = hasBefore ? modelGet(model, pair.key, pair.modRevision - 1) : undefined;
     // If that revision has been compacted since, the pair may or may not have been available.
     const mayLack = pair.modRevision - 1 < model.compactRevision;
-    if (prevKv !== undefined || !mayLack) same(prevKv, before);
+    if (prevKv !== undefined || !mayLack) expectEqual(prevKv, before);
   }
   watcher.next = last + 1;
   watcher.floor = last + 1;
@@ -335,11 +332,11 @@ function checkHash({ kv, model }: Pair, revision: number): void {
   const fresh = cloneKv(kv);
   fresh.compactionHashes = [];
   const answer = hashKv(fresh, revision);
-  if (revision > model.revision) same(answer, { ok: false, error: { code: 'futureRevision' } });
-  else if (revision > 0 && revision < model.compactRevision) same(answer, { ok: false, error: { code: 'compacted' } });
+  if (revision > model.revision) expectEqual(answer, { ok: false, error: { code: 'futureRevision' } });
+  else if (revision > 0 && revision < model.compactRevision) expectEqual(answer, { ok: false, error: { code: 'compacted' } });
   else {
     counts.hashes++;
-    same(answer, hashKv(rebuilt(model), revision));
+    expectEqual(answer, hashKv(rebuilt(model), revision));
   }
 }
 
@@ -352,8 +349,8 @@ function rebuilt(model: Model): Kv {
 function checkWhole({ kv, model }: Pair): void {
   const copy = cloneKv(kv);
   while (compactStep(copy, 1000).isPending);
-  same(kvState(copy).versions, modelStored(model));
-  same(storedSizes(copy, 0), storedSizes(rebuilt(model), 0));
+  expectEqual(kvState(copy).versions, modelStored(model));
+  expectEqual(storedSizes(copy, 0), storedSizes(rebuilt(model), 0));
   for (const { keys, log } of [kv, copy]) {
     assertKeyTreeInvariants(keys);
     assertVersionLogInvariants(log);
@@ -363,12 +360,12 @@ function checkWhole({ kv, model }: Pair): void {
   const step = Math.max(1, Math.floor((model.revision - readable) / 10));
   for (let revision = readable; revision <= model.revision; revision += step) {
     const pairs = modelPairs(model, everything, revision);
-    same(
+    expectEqual(
       pairs.map(({ key }) => getKeyAt(copy, key, revision)),
       pairs,
     );
   }
-  same(hashKv({ ...copy, compactionHashes: [] }, 0), hashKv(rebuilt(model), 0));
+  expectEqual(hashKv({ ...copy, compactionHashes: [] }, 0), hashKv(rebuilt(model), 0));
 }
 
 /** Keys that collide, extend one another, and include the ends of the order of bytes. */
@@ -380,13 +377,9 @@ test.each<[string, number, number, RunProfile]>([
   ['few keys, streams that overflow', 3, 10_000, { keys: FEW, bulk: 4, depth: 2_000, takeEvery: 1_000 }],
   ['keys of several leaves, long transactions', 1, 15_000, { keys: numbered(300), bulk: 40, depth: 500, takeEvery: 20 }],
   ['keys of several levels', 1, 5_000, { keys: numbered(3_000), bulk: 150, depth: 1_000, takeEvery: 20 }],
-])(
-  '%s',
-  (_, seeds, operations, flavour) => {
-    for (let seed = 1; seed <= seeds * RUNS; seed++) run(seed, operations, flavour);
-  },
-  60_000 * RUNS,
-);
+])('%s', (_, seeds, operations, flavour) => {
+  for (let seed = 1; seed <= scaled(seeds); seed++) run(seed, operations, flavour);
+});
 
 test('the runs covered every kind of event', () => {
   console.log(JSON.stringify(counts));

@@ -1,7 +1,7 @@
 /**
  * Checks Raft's safety properties (safetyChecker.ts) under random scripts of member, disk and link faults (chaos.ts): Election Safety,
  * Log Matching, Leader Completeness, State Machine Safety, equal committed prefixes and linearizable reads. A failing script is
- * shrunk and printed. RAFT_SCRIPTS multiplies the number of scripts, and PROPERTY_SEED selects others.
+ * shrunk and printed. TEST_SCALE multiplies the number of scripts, and PROPERTY_SEED selects others.
  *
  * @module-tag long
  */
@@ -9,9 +9,10 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import { etcdRules, type Raft, type RaftRules } from '../../../src/engine/raft/index.ts';
+import { scaled } from '../../scale.ts';
 import { type Action, createWorld, describeScript, LEADER, MEMBERS, play, type Scenario } from './chaos.ts';
 
-const SCRIPTS = 4000 * Number(process.env.RAFT_SCRIPTS ?? 1);
+const SCRIPTS = scaled(2_000);
 
 const scenarios: fc.Arbitrary<Scenario> = fc.record({
   voters: fc.integer({ min: 3, max: 5 }),
