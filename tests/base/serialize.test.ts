@@ -19,7 +19,7 @@ const plain = fc.letrec((tie) => ({
   ),
 })).value;
 
-test('any plain data round-trips, with roots read in any order', () => {
+test('any plain data round-trips, with roots read in any order', { tags: 'long' }, () => {
   fc.assert(
     fc.property(fc.array(plain), fc.nat(), (roots, first) => {
       const read = unpack(structuredClone(pack([...roots, roots])));

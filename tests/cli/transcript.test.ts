@@ -87,7 +87,7 @@ describe('every form of step', () => {
     ]);
   });
 
-  test('signals reach only etcdctl, which cleans up after catchable ones and waits for its child', () => {
+  test('signals reach only etcdctl, which cleans up after catchable ones and waits for its child', { tags: 'long' }, () => {
     const { records } = play(1, [
       ...['SIGINT', 'SIGTERM', 'SIGKILL', 'SIGHUP'].flatMap((signal) => [
         { args: ['lock', signal], background: true, name: signal },

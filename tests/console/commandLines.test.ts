@@ -1,6 +1,8 @@
 /**
  * Compares command lookup, flag parsing and errors with those of a real etcdctl 3.6.14 on random command lines, recorded with no
  * server and `--command-timeout=1ms`. For help only the topic was recorded; the recorded sessions test its layout.
+ *
+ * @module-tag long
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

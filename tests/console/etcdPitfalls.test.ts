@@ -252,7 +252,9 @@ test('trap, cut off from the leader: a member reads and watches what it has, unt
   expect(type(`${at3} get a`).out).toBe('a\n2\n');
 });
 
-test('trap, who counts at once: a voter that is added; while one is down it is refused; a learner has to catch up', () => {
+test('trap, who counts at once: a voter that is added; while one is down it is refused; a learner has to catch up', {
+  tags: 'long',
+}, () => {
   const alone = openTerminal(1);
   expect(alone.type('member add n4 --peer-urls=http://n4:2380').exit).toBe(0);
   expect(alone.type('put a 1', 10)).toMatchObject({ out: '', exit: 1 });

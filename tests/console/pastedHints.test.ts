@@ -64,7 +64,7 @@ test.each([
   expect((await enter(text)).hints).toContain(hint);
 });
 
-test('the startup options hint appears only for missing etcd configuration files', async () => {
+test('the startup options hint appears only for missing etcd configuration files', { tags: 'long' }, async () => {
   const options = [expect.stringContaining('A member’s start options are in')];
   for (const line of ['cat /etc/etcd/etcd.conf', 'cat etcd.conf.yml', 'stat /etc/kubernetes/manifests/etcd.yaml'])
     expect((await enter(line)).hints, line).toEqual(options);
@@ -72,7 +72,7 @@ test('the startup options hint appears only for missing etcd configuration files
     expect((await enter('echo a > a; echo b > etcd.yaml', line)).hints, line).toEqual([]);
 });
 
-test('functions can be unset, and exported variables are listed', async () => {
+test('functions can be unset, and exported variables are listed', { tags: 'long' }, async () => {
   const define = 'f() { echo called; }\ng() { echo g; }';
   expect(await enter(define, 'unset -f f')).toEqual({ out: '', err: '', hints: [] });
   expect(await enter(define, 'unset -f f', 'f')).toMatchObject({ out: '', err: expect.stringContaining('unknown command "f"') });

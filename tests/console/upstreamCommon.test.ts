@@ -51,7 +51,7 @@ describe('keys', () => {
       expect(keysOf(terminal, line), line).toBe(keys);
   });
 
-  test('TestKVDelete: a key, a range, a prefix, --from-key, and a missing key', () => {
+  test('TestKVDelete: a key, a range, a prefix, --from-key, and a missing key', { tags: 'long' }, () => {
     const terminal = openTerminal(1);
     const deletion = (line: string) => {
       for (const key of ['a', 'b', 'c', 'c/abc', 'd']) ask(terminal, `put ${key} bar`);
@@ -177,7 +177,7 @@ describe('the store', () => {
     expect([ask(terminal, 'get key --rev=3'), ask(terminal, `compact 4${flag}`)]).toEqual([refused, refused]);
   });
 
-  test('TestDefragOnline: all members, while they serve', () => {
+  test('TestDefragOnline: all members, while they serve', { tags: 'long' }, () => {
     const terminal = openTerminal(3);
     for (let i = 0; i < 10; i++) ask(terminal, `put key${i} value`);
     ask(terminal, 'compact 11');
@@ -313,7 +313,7 @@ describe('members', () => {
     expect(lines).toHaveLength(3);
   });
 
-  test('TestWaitLeader, TestWaitLeader_MemberStop: there is a leader, and another one when it stops', () => {
+  test('TestWaitLeader, TestWaitLeader_MemberStop: there is a leader, and another one when it stops', { tags: 'long' }, () => {
     const terminal = openTerminal(3);
     const first = leaderOf(terminal, [1, 2, 3]) ?? 0;
     expect(first).toBeGreaterThan(0);
@@ -358,7 +358,9 @@ describe('members', () => {
     expect(ask(terminal, `member add n5 ${ADDRESS}${flag}`)).toContain(answer);
   });
 
-  test('TestMemberRemove: an unknown member, before and after members are connected long enough, and the serving member', () => {
+  test('TestMemberRemove: an unknown member, before and after members are connected long enough, and the serving member', {
+    tags: 'long',
+  }, () => {
     const terminal = openTerminal(3);
     const idOf = (n: number) => new RegExp(`(\\w+), started, n${n},`).exec(ask(terminal, 'member list'))?.[1] ?? '';
     const leader = leaderOf(terminal, [1, 2, 3]) ?? 0;

@@ -277,7 +277,9 @@ describe('members', () => {
 });
 
 describe('auth', () => {
-  test('TestCtlV3AuthEndpointHealth, TestCtlV3AuthAndWatch, TestCtlV3AuthFromKeyPerm: health, watches and ranges up to the end', () => {
+  test('TestCtlV3AuthEndpointHealth, TestCtlV3AuthAndWatch, TestCtlV3AuthFromKeyPerm: health, watches and ranges up to the end', {
+    tags: 'long',
+  }, () => {
     const terminal = openTerminal(1);
     const setup = 'user add root:r,role add root,user grant-role root root,role add reader,user add u:p,user grant-role u reader';
     for (const line of [

@@ -1,6 +1,8 @@
 /**
  * Ports of etcd's JWT tests (etcd-io/etcd:tests/common/auth_test.go, tests/e2e/ctl_v3_auth_test.go), run at the console, and tests
  * that a client renews tokens of either kind. Recordings from a real etcd are in tests/recorded/etcdctl/sessions/jwt*.json.
+ *
+ * @module-tag long
  */
 import { describe, expect, test } from 'vitest';
 import { utf8Decode } from '../../src/base/index.ts';
@@ -59,7 +61,7 @@ test('TestCtlV3AuthSnapshotJWT: requires root', () => {
 });
 
 describe('a client renews its token', () => {
-  test('after expiry: a mirror continues, and a lock is released', { tags: 'long' }, () => {
+  test('after expiry: a mirror continues, and a lock is released', () => {
     const terminal = guarded(JWT);
     const mirror = terminal.start(`make-mirror n1:2379 --prefix key --dest-prefix copy ${ROOT} --dest-user root:rootPass`);
     const lock = terminal.start(`lock mine ${ROOT}`);

@@ -1,4 +1,8 @@
-/** The result digest is independent of how a run is stepped, and changes with any response or stored value. */
+/**
+ * The result digest is independent of how a run is stepped, and changes with any response or stored value.
+ *
+ * @module-tag long
+ */
 import { expect, it } from 'vitest';
 import { utf8Encode } from '../../src/base/index.ts';
 import type { SavedRun } from '../../src/runs/index.ts';
@@ -15,11 +19,11 @@ function instead(at: number, change: (action: Action) => Action): SavedRun {
   return { ...run, journal: run.journal.map((entry, i) => (i === at ? { ...entry, action: change(entry.action) } : entry)) };
 }
 
-it('is the same in steps of any size', { tags: 'long' }, () => {
+it('is the same in steps of any size', () => {
   expect(meaningOf(run, 170_003)).toBe(meaningOf(run));
 });
 
-it('changes with a stored value, a response or a crash', { tags: 'long' }, () => {
+it('changes with a stored value, a response or a crash', () => {
   const otherValue = instead(4, (action) =>
     action.type === 'call' && action.request.type === 'put'
       ? { ...action, request: { ...action.request, value: utf8Encode('3') } }
@@ -34,7 +38,7 @@ it('changes with a stored value, a response or a crash', { tags: 'long' }, () =>
   expect(meanings[0]).toMatch(/^1:[0-9a-f]{16}$/);
 });
 
-it('does not care how long an answer took', { tags: 'long' }, () => {
+it('does not care how long an answer took', () => {
   const slower = { ...run, scenario: { ...run.scenario, clientLatency: 1_100 } };
   expect(play(slower, UNTIL).trace).not.toBe(play(run, UNTIL).trace);
   expect(meaningOf(slower)).toBe(meaningOf(run));

@@ -44,7 +44,7 @@ describe('a run that begins with a snapshot', () => {
     return { ...run, scenario: { ...run.scenario, ...options } };
   };
 
-  it('comes back with it', () => {
+  it('comes back with it', { tags: 'long' }, () => {
     for (const run of [from({ snapshot }), from({ snapshot, restoreOptions: { bumpRevision: 9, markCompacted: true } })])
       expect(sendOn(run)).toEqual(run);
   });

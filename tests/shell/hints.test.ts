@@ -26,7 +26,7 @@ function openPrompt(members = 1) {
   };
 }
 
-test('common address forms reach a member, in etcdctl and curl', async () => {
+test('common address forms reach a member, in etcdctl and curl', { tags: 'long' }, async () => {
   const enter = openPrompt(3);
   await enter('put k v');
   for (const address of [
@@ -202,7 +202,7 @@ test('etcdutl reads what snapshot save wrote', async () => {
   expect((await enter('echo x > x.db; etcdutl snapshot status x.db')).err).toBe('Error: invalid database\n');
 });
 
-test('a file is saved at its path, or the missing directory is named', async () => {
+test('a file is saved at its path, or the missing directory is named', { tags: 'long' }, async () => {
   const paths = [
     '~/a.db',
     '$PWD/b.db',

@@ -1,6 +1,8 @@
 /**
  * Background jobs, streaming pipelines, and exits in the middle of a paste, at the prompt of a simulated cluster.
  * Each case checks the output or the final contents of the store.
+ *
+ * @module-tag long
  */
 import { describe, expect, test } from 'vitest';
 import { openPrompt } from './support.ts';
@@ -22,7 +24,7 @@ describe('exiting the shell ends a paste', () => {
     ['set -u', 'set -u\necho $NOPE'],
     ['a variable that has to be there', `: \${PREFIX:?}`],
     ['a function', 'die() { exit 1; }\ndie'],
-  ])('%s', { tags: 'long' }, async (_, end) => {
+  ])('%s', async (_, end) => {
     const prompt = openPrompt();
     const entered = await prompt.paste(`put a 1\n${end}\netcdctl del a\nput b 2`);
     expect(entered.at(-1)?.hints).toContain('leftOut');
@@ -86,7 +88,7 @@ describe('jobs', () => {
       { n: '0' },
     ],
     ['into a file', 'watch k > log &\nsleep 0.1\nput k 1\nsleep 0.1\nput n "$(wc -l < log)"', { k: '1', n: '3' }],
-  ])('%s', { tags: 'long' }, async (_, text, store) => {
+  ])('%s', async (_, text, store) => {
     const prompt = openPrompt();
     await prompt.paste(text);
     expect(await prompt.store()).toEqual(store);
@@ -125,7 +127,7 @@ describe('a watch at the start of a pipeline', () => {
     ['the first match', 'watch foo | grep -m1 x && echo over', 'xx\nover\n'],
     ['head behind others', 'watch foo | grep -v PUT | head -n 3; echo over', 'foo\n1\nfoo\nover\n'],
     ['into a file', 'watch foo | tee all | grep x > some', ''],
-  ])('%s', { tags: 'long' }, async (name, line, out) => {
+  ])('%s', async (name, line, out) => {
     const prompt = openPrompt();
     const entered = await prompt.paste(changes + line);
     expect(entered.find((each) => each.line === line)?.out).toBe(out);
@@ -160,7 +162,7 @@ describe('commands of lock and watch that need the shell', () => {
       `put a 1\ntimeout 1 etcdctl watch --rev=1 a -- sh -c 'put "$(echo $ETCD_WATCH_EVENT_TYPE | tr A-Z a-z)" "$ETCD_WATCH_KEY"'`,
       { a: '1', '"put"': '"a"' },
     ],
-  ])('%s', { tags: 'long' }, async (_, text, store) => {
+  ])('%s', async (_, text, store) => {
     const prompt = openPrompt();
     await prompt.paste(text);
     expect(await prompt.store()).toEqual(store);

@@ -1,4 +1,8 @@
-/** Compares the prompt with a real bash. The files in `testdata` have scripts with bash's output and exit status. */
+/**
+ * Compares the prompt with a real bash. The files in `testdata` have scripts with bash's output and exit status.
+ *
+ * @module-tag long
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { openPrompt } from './support.ts';
@@ -9,7 +13,7 @@ const blocks = ['bash', 'exact'].flatMap((name) =>
     .slice(1),
 );
 
-test.each(blocks.map((block) => [block.split('\n')[0], block]))('%s', { tags: 'long' }, async (_, block) => {
+test.each(blocks.map((block) => [block.split('\n')[0], block]))('%s', async (_, block) => {
   const [, script = '', status = '', printed = ''] = /^([\s\S]*?)^---- (\d+)\n([\s\S]*)$/m.exec(block) ?? [];
   const entered = await openPrompt().paste(script);
   const out = entered.map((each) => each.out).join('');

@@ -201,7 +201,7 @@ describe('a shell', () => {
     expect(await printed(text)).toBe(name.startsWith('$?') ? '1\n1\n0\n' : out);
   });
 
-  test('an alias persists between lines until it is removed', async () => {
+  test('an alias persists between lines until it is removed', { tags: 'long' }, async () => {
     const prompt = openPrompt();
     await prompt.paste("alias ctl='etcdctl --endpoints=http://127.0.0.1:2379' nothing");
     expect(await prompt.paste('ctl put a 1')).toMatchObject([{ out: 'OK\n', exit: 0 }]);

@@ -1,4 +1,8 @@
-/** `kill -STOP` and `kill -CONT` on background jobs, watch(1), and addresses in brackets, at the prompt of a simulated cluster. */
+/**
+ * `kill -STOP` and `kill -CONT` on background jobs, watch(1), and addresses in brackets, at the prompt of a simulated cluster.
+ *
+ * @module-tag long
+ */
 import { describe, expect, test } from 'vitest';
 import { openPrompt } from './support.ts';
 
@@ -9,7 +13,7 @@ async function stdoutOf(script: string, seconds = 2): Promise<string> {
 
 const HOLDERS = 'echo holders=$(etcdctl get m/ --prefix --keys-only | grep -c m)';
 
-describe('a stopped job', { tags: 'long' }, () => {
+describe('a stopped job', () => {
   test.each([
     ['lock --ttl 2 m', '-STOP $!'],
     ['lock --ttl 2 m sleep 100', '-s SIGSTOP %1'],
@@ -51,7 +55,7 @@ describe('a stopped job', { tags: 'long' }, () => {
   });
 });
 
-describe('watch(1)', { tags: 'long' }, () => {
+describe('watch(1)', () => {
   test.each([
     ['watch -n 1 etcdctl get k', 'Every 1.0s: etcdctl get k\n\nk\nv\n'.repeat(3)],
     ['watch etcdctl get k', 'Every 2.0s: etcdctl get k\n\nk\nv\n'.repeat(2)],
@@ -73,7 +77,7 @@ test.each([
   ['etcdctl --endpoints=http://[127.0.0.1]:2379 put k v', 1],
   ['curl -s http://[::1]:2379/version', 0],
   ['curl -s http://[127.0.0.1]:2379/version', 3],
-])('an address in brackets: %s', { tags: 'long' }, async (line, status) => {
+])('an address in brackets: %s', async (line, status) => {
   expect((await openPrompt().paste(line)).at(-1)?.exit).toBe(status);
 });
 
@@ -86,7 +90,7 @@ test.each([
   [`timeout 1 bash -c 'while true; do etcdctl watch a; done'`, 124, 0],
   [`timeout 1.5 watch -n1 'etcdctl get a'`, 124, 0],
   ['timeout 0 sleep 1', 0, 0],
-])('%s exits with %i and leaves %i keys', { tags: 'long' }, async (line, status, keys) => {
+])('%s exits with %i and leaves %i keys', async (line, status, keys) => {
   const prompt = openPrompt();
   const [entered] = await prompt.paste(`${line}; echo "status $?"; sleep 0.5`, 4);
   // `lock` reports that its command was signalled.

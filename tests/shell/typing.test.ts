@@ -125,7 +125,7 @@ test('the up arrow recalls whole entries, without the input of commands', async 
   expect(decodeNewlines(kept.at(-1) ?? '')).toBe('for i in 1 2; do\nput k$i $i\ndone');
 });
 
-test('every incomplete construct prompts for another line', async () => {
+test('every incomplete construct prompts for another line', { tags: 'long' }, async () => {
   const { shell } = openTyping();
   const parts = [
     'for i in 1',

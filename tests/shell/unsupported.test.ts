@@ -1,4 +1,8 @@
-/** The prompt fails where it cannot be exact or lacks an option. `testdata/exact.txt` has the cases that it does answer. */
+/**
+ * The prompt fails where it cannot be exact or lacks an option. `testdata/exact.txt` has the cases that it does answer.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { openPrompt } from './support.ts';
 
@@ -51,7 +55,7 @@ test.each([
   `awk 'BEGIN { "echo x" | getline v }'`,
   `echo ${ID} | awk '{ print $1 + 0 }'`,
   `awk 'BEGIN { print 2^53 }'`,
-])('%s', { tags: 'long' }, async (line) => {
+])('%s', async (line) => {
   const [entered] = await openPrompt().paste(line);
   expect(entered).toMatchObject({ out: '', err: expect.stringContaining('in this shell') });
   expect(entered?.exit).not.toBe(0);
@@ -66,14 +70,14 @@ test.each([
   ['(.ids | length) * -2 + 1', '-3'],
   ['.ids | sort', '[7587883619834343436,7587883619834343437]'],
   ['.ids[] | select(. == 7587883619834343436) | "id \\(.)"', '"id 7587883619834343436"'],
-])('jq passes 64-bit ids through: %s', { tags: 'long' }, async (filter, printed) => {
+])('jq passes 64-bit ids through: %s', async (filter, printed) => {
   const [entered] = await openPrompt().paste(
     `echo '{"id":${ID},"ids":[7587883619834343437,7587883619834343436]}' | jq -c '${filter}'`,
   );
   expect(entered?.out).toBe(`${printed}\n`);
 });
 
-test('jq passes through the integers of a stored JSON value', { tags: 'long' }, async () => {
+test('jq passes through the integers of a stored JSON value', async () => {
   const entered = await openPrompt().paste(`put k '{"t":${ID}}'\nget k -w json | jq '.kvs[0].value | @base64d | fromjson | .t'`);
   expect(entered.at(-1)?.out).toBe(`${ID}\n`);
 });
@@ -82,7 +86,7 @@ test.each([
   `printf %x $(get k -w fields | awk '/"Lease"/ { print $3 }')`,
   "printf %016x $(get k -w json | jq '.kvs[0].lease')",
   'echo "obase=16; $((16#$L))" | bc',
-])('a lease is found by its converted id: %s', { tags: 'long' }, async (convert) => {
+])('a lease is found by its converted id: %s', async (convert) => {
   const entered = await openPrompt().paste(
     `L=$(lease grant 90 | cut -d' ' -f2)\nput k v --lease=$L\nlease timetolive $(${convert})`,
   );

@@ -1,4 +1,8 @@
-/** The cluster's behaviour as a client sees it, with and without faults. */
+/**
+ * The cluster's behaviour as a client sees it, with and without faults.
+ *
+ * @module-tag long
+ */
 import { describe, expect, test } from 'vitest';
 import { MESSAGE_CODE, MILLISECOND, ROW_KIND, SECOND } from '../../src/sim/index.ts';
 import {
@@ -26,7 +30,7 @@ function valuesOf(end: ReturnType<typeof endOf>): readonly string[] | undefined 
 }
 
 describe('a write', () => {
-  test('is answered by the leader after one round trip and two syncs', { tags: 'long' }, () => {
+  test('is answered by the leader after one round trip and two syncs', () => {
     const cluster = createLedCluster(3, { scenario: { jitter: 0 } });
     const now = cluster.run.kernel.now;
     const call = ask(cluster, put('k', 'v'), [leaderOf(cluster)]);
@@ -35,7 +39,7 @@ describe('a write', () => {
     expect((endOf(cluster, call)?.time ?? 0) - now).toBe(1_000 + 10_000 + 2_000 + 10_000 + 1_000);
   });
 
-  test('at a follower is forwarded to the leader', { tags: 'long' }, () => {
+  test('at a follower is forwarded to the leader', () => {
     const cluster = createLedCluster(5);
     const [follower = 0] = followersOf(cluster);
     const call = ask(cluster, put('k', 'v'), [follower]);
@@ -61,7 +65,7 @@ describe('a write', () => {
     expect(end?.time).toBeLessThan((elected?.time ?? 0) + 200 * MILLISECOND);
   });
 
-  test('in a minority ends with the deadline of its client, after exactly five virtual seconds', { tags: 'long' }, () => {
+  test('in a minority ends with the deadline of its client, after exactly five virtual seconds', () => {
     const cluster = createLedCluster(5);
     const leader = leaderOf(cluster);
     const [other = 0] = followersOf(cluster);
@@ -118,7 +122,7 @@ describe('a write', () => {
     expect(endOf(cluster, lost)?.outcome).toMatchObject({ type: 'error', error: { code: 'connectionLost' } });
   });
 
-  test('can be cancelled', { tags: 'long' }, () => {
+  test('can be cancelled', () => {
     const cluster = createLedCluster(3);
     isolate(cluster, [leaderOf(cluster)]);
     const call = ask(cluster, put('k', 'v'), [leaderOf(cluster)]);
@@ -133,7 +137,7 @@ describe('a write', () => {
 });
 
 describe('a read', () => {
-  test('is never stale: a leader that was cut off does not answer, its own store does', { tags: 'long' }, () => {
+  test('is never stale: a leader that was cut off does not answer, its own store does', () => {
     const cluster = createLedCluster(3);
     const old = leaderOf(cluster);
     const first = ask(cluster, put('k', 'old'), [old]);

@@ -3,6 +3,8 @@
  * clusters of etcd 3.6.14: the log starts after one entry per member in term 1; keys, revisions, hashes and leases are unchanged;
  * ids are new. With a bumped revision they are the responses, hashes included, after etcdutl 3.6.14 restored the same history. A
  * restored run is as reproducible as any other.
+ *
+ * @module-tag long
  */
 import { describe, expect, test } from 'vitest';
 import { toId64 } from '../../src/base/index.ts';
@@ -150,7 +152,7 @@ test('another snapshot makes another cluster, and so does one that was saved of 
   expect(idOf(snapshot).clusterId).toBe(first.clusterId);
 });
 
-test('a restored run is the same run with every driver, and in the past', { tags: 'long' }, () => {
+test('a restored run is the same run with every driver, and in the past', () => {
   const live = createCluster(5, { seed: 5, scenario: { boot: 'etcd', snapshot } });
   pass(live, 2 * SECOND);
   const leader = leaderOf(live);
@@ -218,7 +220,7 @@ describe('TestRestoreCompactionRevBump', () => {
     return messagesOf(cluster, call);
   }
 
-  test('TestRestoreCompactionRevBump: the revision jumps, and everything before it is compacted', { tags: 'long' }, () => {
+  test('TestRestoreCompactionRevBump: the revision jumps, and everything before it is compacted', () => {
     expect(hashOf(small, 1)).toEqual({ hash: 241_880_600, compactRevision: -1, hashRevision: 6 });
     const cluster = restore(3, file, bump);
     const leader = leaderOf(cluster);
@@ -307,7 +309,7 @@ describe('TestRestoreCompactionRevBump', () => {
     expect(() => restore(1, file, { bumpRevision: 5, markCompacted: false })).toThrow('--mark-compacted required');
   });
 
-  test('such a run is the same run with every driver, and in the past', { tags: 'long' }, () => {
+  test('such a run is the same run with every driver, and in the past', () => {
     const live = restore(3, file, bump);
     answer(live, put('foo', 'new'), leaderOf(live));
     const { scenario, journal, now, hash } = live.run.kernel;

@@ -1,4 +1,8 @@
-/** A member's server log matches etcd's order and wording for a start, a restart, a new member, a removal and a snapshot. */
+/**
+ * A member's server log matches etcd's order and wording for a start, a restart, a new member, a removal and a snapshot.
+ *
+ * @module-tag long
+ */
 import { describe, expect, it } from 'vitest';
 import type { Id64 } from '../../src/base/index.ts';
 import { formatLogLine } from '../../src/engine/raft/index.ts';

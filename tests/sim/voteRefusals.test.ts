@@ -1,6 +1,8 @@
 /**
  * A refused vote is explained with the names and numbers that decided it, from the voter's rule through the trace to the headline.
  * The trace digest is unaffected.
+ *
+ * @module-tag long
  */
 import { expect, test } from 'vitest';
 import { ENGLISH } from '../../src/i18n/index.ts';

@@ -1,4 +1,8 @@
-/** A full store: the page reports it for as long as writes are rejected, and names the next recovery step. */
+/**
+ * A full store: the page reports it for as long as writes are rejected, and names the next recovery step.
+ *
+ * @module-tag long
+ */
 import { expect, it } from 'vitest';
 import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
 import { type Action, actInline, createInlineRun, freshScenario, MILLISECOND, SECOND } from '../../src/sim/index.ts';

@@ -1,6 +1,8 @@
 /**
  * Every step shows something new: stepping through a put at a follower and the idle time after it, no two consecutive frames look
  * alike.
+ *
+ * @module-tag long
  */
 import { expect, it } from 'vitest';
 import { ZERO_ID } from '../../src/base/index.ts';
@@ -38,9 +40,7 @@ const PUT: Request = {
   ignoreLease: false,
 };
 
-it('of a put at a follower: forwarded, appended, persisted by the leader, then by the others, committed, answered', {
-  tags: 'long',
-}, () => {
+it('of a put at a follower: forwarded, appended, persisted by the leader, then by the others, committed, answered', () => {
   for (const seed of [1, 7, 11]) {
     const run = createInlineRun(freshScenario(5, seed));
     const recording = createRecording(5);

@@ -24,7 +24,7 @@ test.each([
   expect(() => autoCompactionOf(mode, retention)).toThrow(/^--auto-compaction-/);
 });
 
-test('members compact automatically', () => {
+test('members compact automatically', { tags: 'long' }, () => {
   const run = createServedRun({
     members: 1,
     seed: 1,

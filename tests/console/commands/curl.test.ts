@@ -1,4 +1,8 @@
-/** Tests the console's curl against a simulated cluster, including curl's error messages. */
+/**
+ * Tests the console's curl against a simulated cluster, including curl's error messages.
+ *
+ * @module-tag long
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { utf8Decode } from '../../../src/base/index.ts';
@@ -169,7 +173,7 @@ describe('failures', () => {
   });
 });
 
-test('every method responds to any body', { tags: 'long' }, () => {
+test('every method responds to any body', () => {
   const { type } = openTerminal(1);
   const paths = [...UNARY_METHODS.keys(), '/watch', '/lease/keepalive', '/lock/lock', '/lock/unlock', '/election/proclaim'];
   const fieldsOf = (type: Message, depth: number): string[] =>

@@ -2,6 +2,8 @@
  * Tests the JSON gateway and status endpoints. Replays HTTP sessions recorded from a real etcd 3.6.14 (testdata/gateway, in the
  * format of tests/recorded/etcdctl) that cover JSON edge cases, streams, status endpoints, auth, locks and elections. Then checks
  * properties of the codec against simple reference implementations.
+ *
+ * @module-tag long
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
@@ -69,7 +71,7 @@ const MESSAGES: [string, Message][] = Object.entries({
 });
 
 describe('protojson', () => {
-  test.each(MESSAGES)('%s: round-trips', { tags: 'long' }, (_, type) => {
+  test.each(MESSAGES)('%s: round-trips', (_, type) => {
     fc.assert(
       fc.property(anyMessage(type, 3), (value) => {
         const text = encodeProtoJson(type, value);
@@ -106,7 +108,7 @@ describe('protojson', () => {
 });
 
 describe('JSON values', () => {
-  test('the scanner accepts the same values as JSON.parse', { tags: 'long' }, () => {
+  test('the scanner accepts the same values as JSON.parse', () => {
     const ugly = fc.string({ unit: fc.constantFrom(...'{}[]",:\\ \n0123456789.eE+-truefalsn/u'), maxLength: 12 });
     fc.assert(
       fc.property(

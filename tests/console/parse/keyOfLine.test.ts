@@ -63,7 +63,7 @@ describe.each(COMMANDS)('$name', ({ name, words, flags }) => {
     for (const { line, flag } of lines) expect([line, keyOfLine(line)]).toEqual([line, MANY.includes(flag) ? undefined : 'color']);
   });
 
-  it('matches the key in the request', () => {
+  it('matches the key in the request', { tags: 'long' }, () => {
     let asked = 0;
     for (const { line } of lines) {
       const request = requestOf(line);

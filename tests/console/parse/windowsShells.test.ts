@@ -105,7 +105,7 @@ test.each([
   expect(await refused(text)).toMatch(`${found} is for PowerShell`);
 });
 
-test('syntax that bash also has is left to the shell', async () => {
+test('syntax that bash also has is left to the shell', { tags: 'long' }, async () => {
   const prompt = openPrompt();
   const entered = await prompt.paste(
     [

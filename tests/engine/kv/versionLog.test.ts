@@ -1,6 +1,8 @@
 /**
  * Tests the skip pointers between a key's versions: their targets, and the number of steps to reach any revision. The model test
  * covers correctness; this covers the O(log n) bound.
+ *
+ * @module-tag long
  */
 import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
@@ -50,7 +52,7 @@ function stepsTo(log: VersionLog, newest: Version, revision: number): number {
   return steps;
 }
 
-test('a jump goes back exactly its span', { tags: 'long' }, () => {
+test('a jump goes back exactly its span', () => {
   const { log } = fill();
   for (const version of listVersions(log)) {
     const target = versionAt(log, version.jump);
@@ -60,7 +62,7 @@ test('a jump goes back exactly its span', { tags: 'long' }, () => {
   assertVersionLogInvariants(log);
 });
 
-test('any of 5000 versions is reached in a few dozen steps, also after the oldest were compacted', { tags: 'long' }, () => {
+test('any of 5000 versions is reached in a few dozen steps, also after the oldest were compacted', () => {
   const { log, owner, newest } = fill();
   const worst = () => {
     let most = 0;

@@ -130,7 +130,7 @@ describe('unsynced watchers', () => {
     ]);
   });
 
-  test('TestWatchBatchUnsynced: a batch carries at most 1000 distinct revisions and never splits one', () => {
+  test('TestWatchBatchUnsynced: a batch carries at most 1000 distinct revisions and never splits one', { tags: 'long' }, () => {
     const kv = createKv();
     for (let i = 0; i < 2500; i++) {
       write(kv, (open) => {
@@ -485,7 +485,7 @@ describe('cancel and progress', () => {
     expect(createWatcher(kv, 1, watchOptions('foo', '')).ok).toBe(true);
   });
 
-  test('TestStressWatchCancelClose: creating and cancelling many watchers between writes leaks none', () => {
+  test('TestStressWatchCancelClose: creating and cancelling many watchers between writes leaks none', { tags: 'long' }, () => {
     const kv = createKv();
     const heard = new Map<number, number>();
     for (let id = 0; id < 1000; id++) watch(kv, id, watchOptions('foo', id % 2 === 0 ? '' : 'fop'));

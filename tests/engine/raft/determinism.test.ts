@@ -1,6 +1,8 @@
 /**
  * Tests determinism on random clusters with loss, reordering, duplicates, compaction and conf changes: the same inputs give the
  * same outputs, and a clone made midway behaves like the original without affecting it.
+ *
+ * @module-tag long
  */
 import { describe, expect, test } from 'vitest';
 import { below, chance, createPrng, digestOf, type Prng, pick } from '../../../src/base/index.ts';
@@ -119,7 +121,7 @@ function compact(raft: Raft): void {
 }
 
 describe('determinism', () => {
-  test('the same seed gives the same trace', { tags: 'long' }, () => {
+  test('the same seed gives the same trace', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const [one, other] = [createWorld(seed), createWorld(seed)];
       play(one, 600);
@@ -129,7 +131,7 @@ describe('determinism', () => {
     }
   });
 
-  test('a clone made midway behaves like the original, and neither affects the other', { tags: 'long' }, () => {
+  test('a clone made midway behaves like the original, and neither affects the other', () => {
     let truncations = 0;
     for (let seed = 1; seed <= 40; seed++) {
       const original = createWorld(seed);

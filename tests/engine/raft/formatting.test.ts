@@ -138,7 +138,7 @@ describe('conf changes as bytes', () => {
     expect(decodeConfChange(makeEntry(1, 1, 'EntryConfChangeV2', padded))).toEqual(general);
   });
 
-  test('a change round-trips with any ids', () => {
+  test('a change round-trips with any ids', { tags: 'long' }, () => {
     const types = ['ConfChangeAddNode', 'ConfChangeRemoveNode', 'ConfChangeUpdateNode', 'ConfChangeAddLearnerNode'] as const;
     const transitions = [
       'ConfChangeTransitionAuto',

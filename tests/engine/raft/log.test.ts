@@ -463,7 +463,9 @@ describe('slices', () => {
     return expected;
   }
 
-  test('TestSlice: returns the longest prefix within the size, and at least one entry, across stable and unstable entries', () => {
+  test('TestSlice: returns the longest prefix within the size, and at least one entry, across stable and unstable entries', {
+    tags: 'long',
+  }, () => {
     fc.assert(
       fc.property(arbitrary, (given) => {
         const { log, lo, hi, max } = cut(given);

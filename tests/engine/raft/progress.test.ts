@@ -244,7 +244,9 @@ describe('the window', () => {
     expect(state(inflights)).toEqual([0, 0]);
   });
 
-  test('TestInflightsAdd, TestInflightFreeTo, TestInflightsFull: it behaves as a plain list does, and so does its copy', () => {
+  test('TestInflightsAdd, TestInflightFreeTo, TestInflightsFull: it behaves as a plain list does, and so does its copy', {
+    tags: 'long',
+  }, () => {
     const script = fc.array(fc.tuple(fc.boolean(), fc.nat(12)), { maxLength: 60 });
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 9 }), fc.nat(60), script, (size, maxBytes, steps) => {

@@ -1,4 +1,8 @@
-/** Property tests of quorums and configuration changes against naive reference implementations. */
+/**
+ * Property tests of quorums and configuration changes against naive reference implementations.
+ *
+ * @module-tag long
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ok } from '../../../src/base/index.ts';
@@ -40,7 +44,7 @@ const ballots = fc
   .map((list) => new Map(list.map(([n, yes]) => [id(n), yes])));
 
 describe('quorum', () => {
-  test('TestQuick: the committed index is the highest that more than half have reached', { tags: 'long' }, () => {
+  test('TestQuick: the committed index is the highest that more than half have reached', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 20 }), { maxLength: 11 }), (acks) => {
         const expected = acks.length === 0 ? Number.POSITIVE_INFINITY : slowCommitted(acks);
@@ -50,7 +54,7 @@ describe('quorum', () => {
     );
   });
 
-  test('TestQuick: the same holds for many voters, where quickselect is used', { tags: 'long' }, () => {
+  test('TestQuick: the same holds for many voters, where quickselect is used', () => {
     const many = fc
       .integer({ min: 1, max: 20_000 })
       .chain((max) => fc.array(fc.integer({ min: 0, max }), { minLength: 20, maxLength: 300 }));
@@ -89,7 +93,7 @@ describe('quorum', () => {
     );
   });
 
-  test('a joint index, of logs or of reads, is the highest that both halves have reached', { tags: 'long' }, () => {
+  test('a joint index, of logs or of reads, is the highest that both halves have reached', () => {
     const reached = fc.array(fc.integer({ min: 0, max: 9 }), { minLength: 12, maxLength: 12 });
     fc.assert(
       fc.property(voterSet, voterSet, reached, (one, other, indexes) => {
@@ -108,7 +112,7 @@ describe('quorum', () => {
     );
   });
 
-  test('a quorum is active if the active voters could win an election in both halves', { tags: 'long' }, () => {
+  test('a quorum is active if the active voters could win an election in both halves', () => {
     const active = fc.array(fc.boolean(), { minLength: 12, maxLength: 12 });
     fc.assert(
       fc.property(voterSet, voterSet, active, fc.nat(12), (one, other, flags, learners) => {
@@ -144,9 +148,7 @@ const operation = fc
 const start = fc.array(operation, { maxLength: 8 }).map((operations) => simply(simply(nothing, [add(1)]), operations));
 
 describe('configuration changes', () => {
-  test('TestConfChangeQuick: changes applied one by one equal a joint change, with or without auto-leave', {
-    tags: 'long',
-  }, () => {
+  test('TestConfChangeQuick: changes applied one by one equal a joint change, with or without auto-leave', () => {
     fc.assert(
       fc.property(start, fc.array(operation, { minLength: 1, maxLength: 8 }), (from, operations) => {
         const oneByOne = shape(simply(from, operations));
@@ -179,7 +181,7 @@ describe('configuration changes', () => {
     expect(JSON.stringify(from)).toBe(before);
   });
 
-  test('TestRestore: ConfState → configuration → ConfState is a round trip', { tags: 'long' }, () => {
+  test('TestRestore: ConfState → configuration → ConfState is a round trip', () => {
     const pool = fc.shuffledSubarray([1, 2, 3, 4, 5, 6, 7, 8, 9]);
     fc.assert(
       fc.property(

@@ -187,7 +187,7 @@ describe('becoming stable', () => {
     expect([unstable.snapshot, unstable.snapshotInProgress]).toEqual([undefined, false]);
   });
 
-  test('stable entries are dropped from a long tail, and the rest keep their indexes', () => {
+  test('stable entries are dropped from a long tail, and the rest keep their indexes', { tags: 'long' }, () => {
     const unstable = unstableWith(Array(1000).fill(1), 1, 1001);
     for (let index = 1; index <= 1000; index++) {
       stableTo(sink(), unstable, 1, index);

@@ -258,7 +258,9 @@ test('a member that receives or reloads a snapshot has the whole replicated stat
   for (const ordinal of [1, 3]) expect(captureState(memberOf(cluster, ordinal))).toEqual(state);
 });
 
-test('in-memory snapshots are more than 100 entries apart, and the log retains entries for lagging followers', () => {
+test('in-memory snapshots are more than 100 entries apart, and the log retains entries for lagging followers', {
+  tags: 'long',
+}, () => {
   const cluster = createClusterWithLeader(1, { catchUpEntries: 5 });
   const { storage } = memberOf(cluster, 1).raft.log;
   const indexes = new Set<number>();

@@ -8,7 +8,7 @@ import { toBytes, toText, unescapeBytes } from '../../../src/shell/system/binary
 const byte = fc.oneof(fc.integer({ min: 0, max: 255 }), fc.constantFrom(0xee, 0xbe, 0xbf, 0x80, 0xff, 0xe4, 0xbd, 0xa0));
 const bytes = fc.array(byte, { maxLength: 40 }).map((codes) => String.fromCharCode(...codes));
 
-test('any bytes round-trip', () => {
+test('any bytes round-trip', { tags: 'long' }, () => {
   fc.assert(
     fc.property(bytes, (data) => {
       const text = toText(data);

@@ -56,7 +56,9 @@ describe('linearizability of one key', () => {
     expect(isLinearizable(operations)).toBe(expected);
   });
 
-  test('a history of atomic register operations is linearizable, and stops being so with one wrong response', () => {
+  test('a history of atomic register operations is linearizable, and stops being so with one wrong response', {
+    tags: 'long',
+  }, () => {
     const operation = fc.record({
       kind: fc.constantFrom('put', 'get', 'delete'),
       at: fc.integer({ min: 0, max: 1_000 }),
@@ -215,7 +217,7 @@ describe('replica consistency', () => {
     expect(check()).toEqual(['agreement']);
   });
 
-  test('members of two different histories differ in log and store', () => {
+  test('members of two different histories differ in log and store', { tags: 'long' }, () => {
     const [one, other] = [told('v'), told('w')];
     const mixed = membersOf(one);
     expect([checkLogs(mixed, 0), checkStores(mixed, 0)]).toEqual([[], []]);

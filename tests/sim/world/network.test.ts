@@ -1,4 +1,8 @@
-/** Links, client connections, disks and processes: what arrives, when, and what is lost. */
+/**
+ * Links, client connections, disks and processes: what arrives, when, and what is lost.
+ *
+ * @module-tag long
+ */
 import { describe, expect, test } from 'vitest';
 import { linkOf } from '../../../src/sim/environment/network.ts';
 import { MESSAGE_CODE, MILLISECOND, ROW_KIND, type Row, SECOND } from '../../../src/sim/index.ts';
@@ -21,7 +25,7 @@ import {
 const sends = (rows: readonly Row[]) => rows.filter((row) => row.kind === ROW_KIND.send);
 
 describe('a link', () => {
-  test('takes its latency, give or take the jitter, and never reorders', { tags: 'long' }, () => {
+  test('takes its latency, give or take the jitter, and never reorders', () => {
     const uneven = { '1>2': 50 * MILLISECOND, '2>3': 50 * MILLISECOND, '3>1': 50 * MILLISECOND };
     const cluster = createCluster(3, { scenario: { uneven, jitter: 9 * MILLISECOND } });
     for (let i = 0; i < 40; i++) {

@@ -65,7 +65,7 @@ function appOf(scene: Scene, playing = true) {
 }
 
 describe('scheduler', () => {
-  it('requests no frame while the run is paused and nothing is dirty', () => {
+  it('requests no frame while the run is paused and nothing is dirty', { tags: 'long' }, () => {
     const frames = manualFrames();
     const scheduler = createScheduler(frames);
     const paint = vi.fn();
@@ -78,7 +78,7 @@ describe('scheduler', () => {
     expect(paint).toHaveBeenCalledTimes(2);
   });
 
-  it('paints each frame while the run plays, and stops with it', () => {
+  it('paints each frame while the run plays, and stops with it', { tags: 'long' }, () => {
     const frames = manualFrames();
     const scheduler = createScheduler(frames);
     const run = createSceneRun('open');
@@ -96,7 +96,9 @@ describe('scheduler', () => {
 });
 
 describe('paint rates', () => {
-  it('let the loop sleep every second frame, unless a painter needs every frame or something was invalidated', () => {
+  it('let the loop sleep every second frame, unless a painter needs every frame or something was invalidated', {
+    tags: 'long',
+  }, () => {
     const frames = manualFrames();
     const scheduler = createScheduler(frames);
     const run = createSceneRun('open');
@@ -118,7 +120,9 @@ describe('paint rates', () => {
     expect(frames.rests() - rested).toBeLessThan(2);
   });
 
-  it('call painters every second frame or a frame after each publish tick, and all of them when invalidated or paused', () => {
+  it('call painters every second frame or a frame after each publish tick, and all of them when invalidated or paused', {
+    tags: 'long',
+  }, () => {
     const frames = manualFrames();
     const scheduler = createScheduler(frames);
     const run = createSceneRun('open');
@@ -178,7 +182,7 @@ describe('settings', () => {
 });
 
 describe('actions', () => {
-  it('offer their inverse as Undo', () => {
+  it('offer their inverse as Undo', { tags: 'long' }, () => {
     const { app, acted } = appOf('open');
     app.actions.stop(1);
     app.toasts.getState().current?.undo?.();
@@ -194,7 +198,7 @@ describe('actions', () => {
     });
   });
 
-  it('pause and resume a member', () => {
+  it('pause and resume a member', { tags: 'long' }, () => {
     const { app, acted } = appOf('open');
     app.actions.pause(3);
     expect(app.toasts.getState().current?.text(ENGLISH)).toBe('n3 paused');
@@ -205,7 +209,7 @@ describe('actions', () => {
     expect(acted.map((action) => action.type)).toEqual(['pause', 'resume', 'resume', 'pause']);
   });
 
-  it('slow a link in both directions, and restore it', () => {
+  it('slow a link in both directions, and restore it', { tags: 'long' }, () => {
     const { app, acted } = appOf('open');
     const links = [
       [2, 3],
@@ -220,7 +224,7 @@ describe('actions', () => {
     ]);
   });
 
-  it('are undone one by one, each once, except requests in the log', () => {
+  it('are undone one by one, each once, except requests in the log', { tags: 'long' }, () => {
     const { app, run, acted } = appOf('open');
     const said = () => app.toasts.getState().current?.text(ENGLISH);
     app.actions.stop(1);
@@ -246,7 +250,7 @@ describe('actions', () => {
     expect(acted.at(-1)).toEqual({ type: 'restart', member: 5 });
   });
 
-  it('cancel a pending change to a link while paused', () => {
+  it('cancel a pending change to a link while paused', { tags: 'long' }, () => {
     const { app, run } = appOf('open', false);
     const waiting = () => run.state().waiting.map((action) => action.type === 'cut' && action.links);
     app.actions.cutLink(2, 3);
@@ -258,7 +262,7 @@ describe('actions', () => {
     expect(app.toasts.getState().current?.text(ENGLISH)).toBe('There is nothing to undo');
   });
 
-  it('heal a wall, and build the same wall again', () => {
+  it('heal a wall, and build the same wall again', { tags: 'long' }, () => {
     const { app, run, acted } = appOf('partition');
     const [wall] = run.frame().walls;
     app.actions.healAll();
@@ -268,7 +272,7 @@ describe('actions', () => {
     expect(run.frame().islands).toHaveLength(2);
   });
 
-  it('announce a pending action as pending until it has run', () => {
+  it('announce a pending action as pending until it has run', { tags: 'long' }, () => {
     const { app, run } = appOf('open', false);
     const said = () => app.toasts.getState().current?.text(ENGLISH);
     app.actions.cutLink(2, 3);
@@ -286,7 +290,7 @@ describe('actions', () => {
     expect(said()).toBeUndefined();
   });
 
-  it('report what a line has cut: only a partition creates a wall', () => {
+  it('report what a line has cut: only a partition creates a wall', { tags: 'long' }, () => {
     const { app, acted } = appOf('open');
     const said = () => app.toasts.getState().current?.text(ENGLISH);
     const line = { x1: 0.3, y1: 0, x2: 0.4, y2: 1 };
@@ -362,7 +366,7 @@ describe('actions', () => {
 });
 
 describe('replacing the cluster', () => {
-  it('keeps the previous run for going back, and disposes of older ones', () => {
+  it('keeps the previous run for going back, and disposes of older ones', { tags: 'long' }, () => {
     const { app, run } = appOf('open');
     const started: { run: Run; members: number; snapshot: string | undefined }[] = [];
     const ended: Run[] = [];
@@ -393,7 +397,7 @@ describe('replacing the cluster', () => {
     expect(app.runs.getState().generation).toBe(1);
   });
 
-  it('offers Undo in a toast, and clears the selection', () => {
+  it('offers Undo in a toast, and clears the selection', { tags: 'long' }, () => {
     const { app, run } = appOf('open');
     app.selection.getState().select({ type: 'member', member: 2 });
     app.stageTool.getState().enter('cut');
@@ -488,14 +492,14 @@ describe('keyboard shortcuts', () => {
 describe('action bar items', () => {
   const typesIn = (scene: Scene) => actionBarItems(createSceneRun(scene).frame()).map((verb) => verb.type);
 
-  it('are in a fixed order, with those that undo a fault first', () => {
+  it('are in a fixed order, with those that undo a fault first', { tags: 'long' }, () => {
     expect(typesIn('open')).toEqual(['stop', 'cut', 'split', 'put']);
     expect(typesIn('partition')).toEqual(['heal', 'stop', 'cut', 'put']);
     expect(typesIn('stopped')).toEqual(['start', 'stop', 'cut', 'split', 'put']);
     expect(typesIn('single')).toEqual(['stop', 'put']);
   });
 
-  it('restart the member that crashed last, and name the leader when there are two', () => {
+  it('restart the member that crashed last, and name the leader when there are two', { tags: 'long' }, () => {
     expect(actionBarItems(createSceneRun('noquorum').frame())[0]).toMatchObject({ type: 'start', name: 'n1' });
     expect(actionBarItems(createSceneRun('partition').frame())[1]).toMatchObject({ type: 'stop', name: 'n4', named: true });
   });

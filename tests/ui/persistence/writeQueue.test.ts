@@ -1,4 +1,8 @@
-/** The write queue retries failed batches until the store matches the latest writes. */
+/**
+ * The write queue retries failed batches until the store matches the latest writes.
+ *
+ * @module-tag long
+ */
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createWriteQueue } from '../../../src/ui/persistence/writeQueue.ts';
@@ -6,7 +10,7 @@ import { createWriteQueue } from '../../../src/ui/persistence/writeQueue.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it('commits the latest value of every key, whichever attempts fail', { tags: 'long' }, async () => {
+it('commits the latest value of every key, whichever attempts fail', async () => {
   const write = fc.record({ key: fc.constantFrom('a', 'b'), value: fc.option(fc.nat(), { nil: undefined }), waitMs: fc.nat(500) });
   const property = fc.asyncProperty(fc.array(write), fc.array(fc.boolean()), async (writes, failures) => {
     const [stored, expected] = [new Map<string, number | undefined>(), new Map<string, number | undefined>()];

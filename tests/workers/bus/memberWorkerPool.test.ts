@@ -54,7 +54,7 @@ async function runTo(kernel: Kernel, fleet: MemberPool, seconds: number): Promis
   takeReleased(kernel);
 }
 
-it('matches the single-threaded run while its members migrate one by one', async () => {
+it('matches the single-threaded run while its members migrate one by one', { tags: 'long' }, async () => {
   const scenario = freshScenario(5, 7);
   const inline = createInlineRun(scenario);
   const kernel = createKernel(scenario);

@@ -1,11 +1,15 @@
-/** The state digest of a replayed run at any moment equals that of a run played up to that moment. */
+/**
+ * The state digest of a replayed run at any moment equals that of a run played up to that moment.
+ *
+ * @module-tag long
+ */
 import { expect, it } from 'vitest';
 import { createHistory, replayHistory, SECOND } from '../../../src/sim/index.ts';
 import { createDigestTracker } from '../../../src/workers/historian/digestTracker.ts';
 import { preparedState } from '../../runs/lectures.ts';
 import { play } from '../../runs/play.ts';
 
-it('is the same regardless of query order', { tags: 'long' }, () => {
+it('is the same regardless of query order', () => {
   const run = preparedState(3);
   const meaning = createDigestTracker();
   const history = createHistory(run.scenario, { onRelease: ({ news }) => meaning.record(news), onCheckpoint: () => undefined });

@@ -1,4 +1,8 @@
-/** A bus that resumes from the prebuilt state behaves exactly like one that simulated the opening sequence. */
+/**
+ * A bus that resumes from the prebuilt state behaves exactly like one that simulated the opening sequence.
+ *
+ * @module-tag long
+ */
 import { wrap } from 'comlink';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { startBus } from '../../../src/workers/bus/bus.ts';

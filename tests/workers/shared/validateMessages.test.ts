@@ -1,6 +1,8 @@
 /**
  * Sends 2,000 malformed messages to members, the bus and the historian. Each is answered or rejected with a reason, nothing hangs
  * or is lost, and a bus continues after a rejection. Node's message ports stand in for workers, so everything is cloned.
+ *
+ * @module-tag long
  */
 import { type Remote, wrap } from 'comlink';
 import fc from 'fast-check';
@@ -42,7 +44,7 @@ const odd = fc.oneof(
 );
 
 describe('a member', () => {
-  it('answers every request once, with its number', { tags: 'long' }, () => {
+  it('answers every request once, with its number', () => {
     const boot = bootOrder();
     const order = fc.oneof(
       anything,
@@ -94,7 +96,7 @@ describe('a member', () => {
 });
 
 describe('a bus', () => {
-  it('answers every advance, and continues after those that it rejects', { tags: 'long' }, async () => {
+  it('answers every advance, and continues after those that it rejects', async () => {
     const bus = await openBus();
     const advance = fc.oneof(
       anything,
@@ -182,7 +184,7 @@ describe('a bus', () => {
 });
 
 describe('a historian', () => {
-  it('answers every query, and continues after those that it rejects', { tags: 'long' }, async () => {
+  it('answers every query, and continues after those that it rejects', async () => {
     const { port1, port2 } = channel();
     startHistorian({ control: port2 });
     const historian: Remote<HistorianControl> = wrap<HistorianControl>(port1);

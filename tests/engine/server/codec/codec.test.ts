@@ -1,4 +1,8 @@
-/** Property tests of the log entry codec: every command round-trips, and its size matches the size that the request limit uses. */
+/**
+ * Property tests of the log entry codec: every command round-trips, and its size matches the size that the request limit uses.
+ *
+ * @module-tag long
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readFields, toId64 } from '../../../../src/base/index.ts';
@@ -103,7 +107,7 @@ const request = fc.oneof(
   auth,
 );
 
-test('a command round-trips through an entry', { tags: 'long' }, () => {
+test('a command round-trips through an entry', () => {
   const types = new Set<string>();
   fc.assert(
     fc.property(request, id, bytes, fc.nat(), (drawn, requestId, user, revision) => {
@@ -119,7 +123,7 @@ test('a command round-trips through an entry', { tags: 'long' }, () => {
 /** Request types whose logged form differs from the client's message. */
 const REWRITTEN = ['authenticate', 'authUserAdd', 'authUserChangePassword', 'leaseCheckpoint', 'downgradeInfo'];
 
-test('an encoded request has the size that was computed on arrival', { tags: 'long' }, () => {
+test('an encoded request has the size that was computed on arrival', () => {
   fc.assert(
     fc.property(request, id, (drawn, requestId) => {
       fc.pre(!REWRITTEN.includes(drawn.type));

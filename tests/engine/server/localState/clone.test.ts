@@ -1,6 +1,8 @@
 /**
  * Tests that a clone of a member shares no mutable state and that the digest covers every field. Fields are enumerated at run time,
  * so new ones are covered automatically.
+ *
+ * @module-tag long
  */
 import { expect, test } from 'vitest';
 import { cloneMember, handleInput, type Member, memberDigest } from '../../../../src/engine/server/index.ts';
@@ -67,7 +69,7 @@ function change(record: Record<string, unknown>, field: string): void {
   else record[field] = 'planted';
 }
 
-test('a change to any field of a clone leaves the original unchanged and alters the digest', { tags: 'long' }, () => {
+test('a change to any field of a clone leaves the original unchanged and alters the digest', () => {
   const member = memberOf(busyCluster(), 1);
   const before = memberDigest(member);
   const records = recordsOf(member);
@@ -83,7 +85,7 @@ test('a change to any field of a clone leaves the original unchanged and alters 
   }
 });
 
-test('no part of a clone changes while the original continues', { tags: 'long' }, () => {
+test('no part of a clone changes while the original continues', () => {
   const cluster = busyCluster();
   const member = memberOf(cluster, 1);
   const copy = cloneMember(member);

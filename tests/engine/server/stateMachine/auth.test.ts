@@ -61,7 +61,9 @@ function guarded(count: number): Cluster {
   return cluster;
 }
 
-test('users and roles: each invalid request has its own error, and each change advances the auth revision', () => {
+test('users and roles: each invalid request has its own error, and each change advances the auth revision', {
+  tags: 'long',
+}, () => {
   const cluster = createClusterWithLeader(1);
   const revision = () => must(call(cluster, 1, { type: 'authStatus' }), 'authStatus').authRevision;
   expect(revision()).toBe(1);
@@ -128,7 +130,9 @@ test('anonymous requests, wrong passwords and users without a password are rejec
   expect(call(cluster, 1, { type: 'authUserGet', name: 'alice' })).toBe('userEmpty');
 });
 
-test('invalid requests are rejected before authentication, and read permissions are checked after ReadIndex', () => {
+test('invalid requests are rejected before authentication, and read permissions are checked after ReadIndex', {
+  tags: 'long',
+}, () => {
   const cluster = guarded(3);
   const root = login(cluster, 1, 'root', 'rootpw');
   const alice = login(cluster, 1, 'alice', 'pw1');
@@ -162,7 +166,7 @@ test('invalid requests are rejected before authentication, and read permissions 
   expect(late).toEqual(['timeout', 'timeout', 'timeout', 'timeout']);
 });
 
-test('a user’s roles are enforced on every member', () => {
+test('a user’s roles are enforced on every member', { tags: 'long' }, () => {
   const cluster = guarded(3);
   const token = login(cluster, 2, 'alice', 'pw1');
   advanceTime(cluster, 200_000);
@@ -198,7 +202,7 @@ test('a user’s roles are enforced on every member', () => {
   }
 });
 
-test('a user cannot attach to or revoke a lease that has keys they may not write', () => {
+test('a user cannot attach to or revoke a lease that has keys they may not write', { tags: 'long' }, () => {
   const cluster = guarded(1);
   const root = login(cluster, 1, 'root', 'rootpw');
   const alice = login(cluster, 1, 'alice', 'pw1');

@@ -1,4 +1,8 @@
-/** The store of console sessions: clients, members, unread output and failures. Requests go to a fake target that holds them. */
+/**
+ * The store of console sessions: clients, members, unread output and failures. Requests go to a fake target that holds them.
+ *
+ * @module-tag long
+ */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ConsoleTarget, TargetCall } from '../../../../src/console/index.ts';
 import { type ConsoleStore, createConsoles, memberAtLine, onceFailed } from '../../../../src/ui/core/stores/consoles.ts';
@@ -76,7 +80,7 @@ const texts = (client: number) =>
       line.kind === 'echo' || line.kind === 'stdout' || line.kind === 'stderr' ? line.text : line.kind,
     );
 
-describe('a restored session', { tags: 'long' }, () => {
+describe('a restored session', () => {
   it.each([
     ['echo hello > notes.txt', 1],
     ['mkdir /tmp/backup', 1],

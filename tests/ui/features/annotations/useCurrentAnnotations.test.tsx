@@ -13,7 +13,7 @@ function Spoken() {
   return useCurrentAnnotations().map(({ text }) => String(text));
 }
 
-it('shows no annotation until the run reaches its opening time, then shows it synchronously', () => {
+it('shows no annotation until the run reaches its opening time, then shows it synchronously', { tags: 'long' }, () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const fake = createSceneRun('partition');
   const listeners = new Set<() => void>();

@@ -22,7 +22,7 @@ const step = fc.record({
   at: fc.integer({ min: 1, max: LENGTH - 1 }),
 });
 
-test('branches diverge where their histories do, even after others were deleted', () => {
+test('branches diverge where their histories do, even after others were deleted', { tags: 'long' }, () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
       let tree = singleBranchTree();

@@ -1,4 +1,8 @@
-/** A lesson's run is recognized by its actions wherever it was opened, and no longer once the user has acted. */
+/**
+ * A lesson's run is recognized by its actions wherever it was opened, and no longer once the user has acted.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
 import type { SavedRun } from '../../../../src/runs/index.ts';

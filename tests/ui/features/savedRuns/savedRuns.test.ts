@@ -1,4 +1,8 @@
-/** Saved runs: names and file names from arbitrary text, validation of stored summaries, and runs that the file format rejects. */
+/**
+ * Saved runs: names and file names from arbitrary text, validation of stored summaries, and runs that the file format rejects.
+ *
+ * @module-tag long
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { utf8Encode } from '../../../../src/base/index.ts';
@@ -13,7 +17,7 @@ import { createSceneRun } from '../../inlineRun.ts';
 const anyText = fc.oneof(fc.string({ unit: 'binary', maxLength: 300 }), fc.string({ unit: 'grapheme', maxLength: 300 }));
 
 describe('a name', () => {
-  it('is normalized to one line that fits a title', { tags: 'long' }, () => {
+  it('is normalized to one line that fits a title', () => {
     fc.assert(
       fc.property(anyText, (typed) => {
         const title = normalizeName(typed);
@@ -32,7 +36,7 @@ describe('a name', () => {
     expect(normalizeName('  Two\tleaders\n at once ')).toBe('Two leaders at once');
   });
 
-  it('gives a file name that is valid on every system', { tags: 'long' }, () => {
+  it('gives a file name that is valid on every system', () => {
     const about = (title: string) => fileNameOf({ title, end: 65_400_000, scenario: { members: 3 } });
     fc.assert(
       fc.property(anyText, (title) => {
@@ -78,7 +82,7 @@ describe('a record', () => {
 });
 
 describe('a saved run', () => {
-  it('includes everything after the playhead, and opens at the playhead', { tags: 'long' }, () => {
+  it('includes everything after the playhead, and opens at the playhead', () => {
     const run = createSceneRun('past');
     const { end, place } = exportWholeRun(run, undefined);
     expect(end).toBe(run.live());
@@ -86,7 +90,7 @@ describe('a saved run', () => {
     expect(place.at).toBeLessThan(end);
   });
 
-  it('is rejected with a cause if its file could not be opened', { tags: 'long' }, () => {
+  it('is rejected with a cause if its file could not be opened', () => {
     const run = preparedState(1);
     expect(toRunFile(run)).toEqual({ ok: true, value: writeRunFile(run) });
     const stop = { at: 1, order: 0, action: { type: 'crash', member: 1 } } as const;

@@ -1,4 +1,8 @@
-/** Console scrollback round-trips through run files and links. */
+/**
+ * Console scrollback round-trips through run files and links.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { utf8Encode } from '../../../../src/base/index.ts';
 import { createSession, type SessionAction, type SessionState, stepSession } from '../../../../src/console/index.ts';

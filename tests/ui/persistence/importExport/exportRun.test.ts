@@ -34,14 +34,14 @@ const SESSION: SessionState = {
 const tab = { client: 2, member: 2, session: SESSION, begun: '', asked: [], seen: 0 };
 const SESSIONS: Sessions = { tabs: [{ ...tab, client: 1 }, tab], active: 2, open: true };
 
-test('at the live edge it includes pending actions', () => {
+test('at the live edge it includes pending actions', { tags: 'long' }, () => {
   const { journal, end, place } = exportToPlayhead(runAt(90, true), undefined);
   expect(journal.map(({ at, order }) => [at, order])).toEqual([10, 20, 50, 60, 90].map((at, order) => [at, order]));
   expect(journal.at(-1)?.action).toEqual(stop(3));
   expect([end, place]).toEqual([90, { at: 90, isPlaying: false }]);
 });
 
-test('in the past it ends at the playhead, with the command that was running', () => {
+test('in the past it ends at the playhead, with the command that was running', { tags: 'long' }, () => {
   const { journal, end, consoles } = exportToPlayhead(runAt(50, false), SESSIONS);
   expect([journal.length, end]).toEqual([3, 51]);
   expect(consoles.front).toBe(1);

@@ -82,7 +82,7 @@ it('runs an entered command, follows its key, and supports Ctrl-C and history', 
   expect(output()).toEqual([]);
 });
 
-it('lists the commands that will run on play while paused', async () => {
+it('lists the commands that will run on play while paused', { tags: 'long' }, async () => {
   await act(async () => input().focus());
   const shown: string[] = [];
   for (const line of ['put color blue', 'etcdctl put size 3', 'get size', 'get color']) {
@@ -98,7 +98,7 @@ it('lists the commands that will run on play while paused', async () => {
   ]);
 });
 
-it('runs a multi-line paste, starting the first line at once', async () => {
+it('runs a multi-line paste, starting the first line at once', { tags: 'long' }, async () => {
   await act(async () => input().focus());
   const paste = new Event('paste', { bubbles: true, cancelable: true });
   Object.assign(paste, { clipboardData: { getData: () => 'version\nversion\n' } });
@@ -118,7 +118,7 @@ it('explains what a command does in the past, and hides later output', { tags: '
   expect(output().length).toBeGreaterThan(1);
 });
 
-it('marks unread output on a background tab, but only at live time', async () => {
+it('marks unread output on a background tab, but only at live time', { tags: 'long' }, async () => {
   const shelf = app.consoles(() => {
     throw new Error('the prompt has made it');
   });
@@ -148,7 +148,7 @@ it('Tab completes a unique match and lists ambiguous ones', { tags: 'long' }, as
   expect(offers()).toEqual([]);
 });
 
-it('Tab completes names from the member, and addresses without a lookup', async () => {
+it('Tab completes names from the member, and addresses without a lookup', { tags: 'long' }, async () => {
   const asked: string[] = [];
   const names = (_name: string, _time: number, member: number, prefix: string) => {
     asked.push(`${member} ${prefix}`);
@@ -170,7 +170,7 @@ it('Tab completes names from the member, and addresses without a lookup', async 
   expect(asked).toHaveLength(3);
 });
 
-it('Tab on an empty line and Shift-Tab move the focus', async () => {
+it('Tab on an empty line and Shift-Tab move the focus', { tags: 'long' }, async () => {
   await act(async () => input().focus());
   const tab = async (more: KeyboardEventInit = {}) => {
     const event = new KeyboardEvent('keydown', { key: 'Tab', bubbles: true, cancelable: true, ...more });
@@ -184,7 +184,7 @@ it('Tab on an empty line and Shift-Tab move the focus', async () => {
   expect(await tab()).toBe(true);
 });
 
-it('does not move the caret during typing, even after a key that changed nothing', async () => {
+it('does not move the caret during typing, even after a key that changed nothing', { tags: 'long' }, async () => {
   await act(async () => input().focus());
   await press('u', { ctrlKey: true });
   await type('e');

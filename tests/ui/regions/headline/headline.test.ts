@@ -17,7 +17,7 @@ describe('explain', () => {
     expect(why).toEqual({ type: 'counting', leader: 'n1', counted: 1, needed: 3, spare: 2 });
   });
 
-  it('follows a put from the prompt to its response', async () => {
+  it('follows a put from the prompt to its response', { tags: 'long' }, async () => {
     const run = createSceneRun('open');
     await run.advanceTo(3_060_000);
     const notes: string[] = [];
@@ -70,7 +70,7 @@ describe('explain', () => {
     expect(why).toMatchObject({ type: 'silent', leader: 'n1', reached: 2, needed: 3 });
   });
 
-  it('reports the entries that are overwritten after a heal', () => {
+  it('reports the entries that are overwritten after a heal', { tags: 'long' }, () => {
     const run = createSceneRun('healed');
     const seen = new Set<string>();
     for (let time = 3_550_000; time < 3_800_000; time += 500) {

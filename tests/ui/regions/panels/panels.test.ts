@@ -74,7 +74,7 @@ describe('query throttle', () => {
 });
 
 describe('panels', () => {
-  it('open by number key and close by Esc, newest first, after any selection is cleared', () => {
+  it('open by number key and close by Esc, newest first, after any selection is cleared', { tags: 'long' }, () => {
     const run = createSceneRun('open');
     const app = createAppServices(document.documentElement, createSettings(undefined), run, () => createSceneRun('open'));
     const press = (key: string) =>
