@@ -5,6 +5,7 @@
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { advanceBy, openPage, prompt, runLine, stageMember } from './helpers.ts';
+import { actionButton, chooseClusterItem, helpButton, memberMenu, openShare, phoneTab } from './navigation.ts';
 
 for (const { theme, hall } of [
   { theme: 'light', hall: false },
@@ -20,12 +21,12 @@ for (const { theme, hall } of [
 
     await prompt(page).focus();
     expect(await runLine(page, 'get color')).toContain('color');
-    const split = page.getByRole('button', { name: 'Split', exact: true });
+    const split = actionButton(page, 'split');
     await split.click();
     await split.click();
     await advanceBy(page, 300_000);
     await stageMember(page, 1).click();
-    await expect(page.getByRole('toolbar', { name: 'What can be done with n1' })).toBeVisible();
+    await expect(memberMenu(page, 1)).toBeVisible();
     await expectAccessible(page, scope);
 
     await page.keyboard.press('Escape');
@@ -33,20 +34,19 @@ for (const { theme, hall } of [
     await expectAccessible(page, scope);
 
     if (theme === 'black') return; // dialogs have the colours of the dark theme
-    await page.getByRole('button', { name: /^Cluster:/ }).click();
     const choosing = page.waitForEvent('filechooser');
-    await page.getByRole('menuitem', { name: 'Restore a snapshot' }).click();
+    await chooseClusterItem(page, 'restore');
     await (await choosing).setFiles({ name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('notes') });
     await expect(page.getByRole('dialog', { name: 'notes.txt cannot be restored' })).toBeVisible();
     await expectAccessible(page, scope);
     await page.keyboard.press('Escape');
 
-    await page.getByRole('button', { name: 'Help' }).click();
+    await helpButton(page).click();
     await expect(page.getByRole('dialog')).toBeVisible();
     await expectAccessible(page, scope);
     await page.keyboard.press('Escape');
 
-    await page.getByRole('button', { name: 'Send this moment' }).click();
+    await openShare(page);
     await expect(page.getByRole('button', { name: 'Copy the link' })).toBeFocused();
     await expectAccessible(page, scope);
     await page.keyboard.press('Escape');
@@ -64,8 +64,8 @@ test.describe('on a phone', () => {
   test('each view', async ({ page }) => {
     await openPage(page);
     for (const name of ['Stage', 'Log', 'Time']) {
-      await page.getByRole('tab', { name, exact: true }).tap();
-      await expect(page.getByRole('tab', { name, exact: true })).toHaveAttribute('aria-selected', 'true');
+      await phoneTab(page, name).tap();
+      await expect(phoneTab(page, name)).toHaveAttribute('aria-selected', 'true');
       await expectAccessible(page);
     }
   });

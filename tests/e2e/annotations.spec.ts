@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, drop, inPage, openUnseeded, ready, SECOND } from './helpers.ts';
+import { linkField, openShare, toastUndoButton } from './navigation.ts';
 
 /** Adds a note at the playhead. */
 async function addNote(page: Page, text: string): Promise<void> {
@@ -28,8 +29,8 @@ test('a question is added by keyboard, shared in a link, and answered in another
   await page.getByRole('checkbox', { name: 'B is right' }).press('Space');
   await page.getByRole('textbox', { name: 'Answer B' }).press('Enter');
   await expect(page.getByRole('heading', { name: 'Who leads next?' })).toBeVisible();
-  await page.getByRole('button', { name: 'Send this moment' }).click();
-  const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
+  await openShare(page);
+  const link = await linkField(page).inputValue();
 
   const context = await browser.newContext();
   const other = await context.newPage();
@@ -39,7 +40,7 @@ test('a question is added by keyboard, shared in a link, and answered in another
   const needed = other.locator('[data-region="needed"] > *').first();
   await expect(needed).toBeHidden();
   // Exporting an image does not reveal it.
-  await other.getByRole('button', { name: 'Send this moment' }).click();
+  await openShare(other);
   await other.getByRole('button', { name: 'Make a picture' }).click();
   await expect(other.getByRole('dialog').getByRole('img')).toBeVisible();
   await other.keyboard.press('Escape');
@@ -98,7 +99,7 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
   await page.keyboard.press('m');
   await page.getByRole('button', { name: 'Delete' }).click();
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeHidden();
-  await page.getByRole('status').getByRole('button', { name: 'Undo' }).click();
+  await toastUndoButton(page).click();
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeVisible();
 });
 

@@ -4,6 +4,17 @@
  */
 import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, blockStoreWrites, inPage, openPage, pause, pauseWhenReady, runLine, SECOND, storedKeys } from './helpers.ts';
+import {
+  actionButton,
+  branchList,
+  chooseClusterItem,
+  leaveLessonButton,
+  openLesson,
+  openMyRuns,
+  recoverButton,
+  savedRunList,
+  toastUndoButton,
+} from './navigation.ts';
 
 const digests = (page: Page) => inPage(page, async (run) => ({ live: run.live(), members: await run.digests() }));
 
@@ -16,7 +27,7 @@ async function waitForBranch(page: Page): Promise<void> {
 /** Starts a branch one second ago, by stopping the leader. */
 async function stopInPast(page: Page): Promise<void> {
   await inPage(page, (run) => run.seek(run.live() - 1_000_000));
-  await page.getByRole('button', { name: 'Stop leader' }).click();
+  await actionButton(page, 'stopLeader').click();
   await waitForBranch(page);
 }
 
@@ -35,7 +46,7 @@ async function openTwoBranches(page: Page, seconds = 2) {
     ['etcdscope.branches', 'trees'],
   ] as const)
     await expect.poll(async () => (await storedKeys(page, database, store)).includes(await tabId(page))).toBe(true);
-  const tree = page.getByRole('list', { name: 'Futures of this run' });
+  const tree = branchList(page);
   return { old, tree };
 }
 
@@ -47,7 +58,7 @@ test('stopping the leader in the past starts a branch, and Undo returns to the o
   const old = await digests(page);
 
   await inPage(page, (run, time) => run.seek(time), at);
-  await page.getByRole('button', { name: 'Stop leader' }).click();
+  await actionButton(page, 'stopLeader').click();
   await waitForBranch(page);
   await advanceBy(page, 3 * SECOND);
   const stopped = await inPage(page, (run) => run.journal().find(({ action }) => action.type === 'crash'));
@@ -55,12 +66,12 @@ test('stopping the leader in the past starts a branch, and Undo returns to the o
   // Earlier writes exist on the new branch.
   expect(await runLine(page, 'get color')).toEqual(['color', 'blue']);
 
-  await page.getByRole('status').getByRole('button', { name: 'Undo' }).click();
+  await toastUndoButton(page).click();
   await expect.poll(() => digests(page)).toEqual(old);
   expect(await inPage(page, (run) => run.playhead())).toBe(at);
 
   // Input typed while the branch is being built is kept.
-  await page.getByRole('button', { name: 'Stop leader' }).click();
+  await actionButton(page, 'stopLeader').click();
   await page.keyboard.press('/');
   await page.keyboard.type('get color', { delay: 30 });
   await waitForBranch(page);
@@ -72,11 +83,11 @@ test('two branches are compared side by side on one clock, and the list switches
   await advanceBy(page, 2 * SECOND);
   const at = await inPage(page, (run) => run.live() - 1_000_000);
   const old = await digests(page);
-  const tree = page.getByRole('list', { name: 'Futures of this run' });
+  const tree = branchList(page);
   await expect(tree).toHaveCount(0);
 
   await inPage(page, (run, time) => run.seek(time), at);
-  await page.getByRole('button', { name: 'Stop leader' }).click();
+  await actionButton(page, 'stopLeader').click();
   await waitForBranch(page);
   await advanceBy(page, SECOND / 2);
   const left = tree.getByRole('listitem').filter({ hasText: 'n4 not stopped' });
@@ -134,8 +145,8 @@ test('closed tabs are recovered with all their branches, the latest first', asyn
   for (const { old, stopped } of [second, first]) {
     const next = await context.newPage();
     await next.goto('./');
-    await next.getByRole('status').getByRole('button', { name: 'Go on with it' }).click();
-    const tree = next.getByRole('list', { name: 'Futures of this run' });
+    await recoverButton(next).click();
+    const tree = branchList(next);
     await expect(tree.getByRole('listitem')).toHaveCount(2);
     await tree.getByRole('button', { name: /^n4 stopped at/ }).click();
     await expect.poll(() => digests(next)).toEqual(stopped);
@@ -148,18 +159,16 @@ test('branches survive a lesson with a reload in it, and are part of a saved run
   const { old, tree } = await openTwoBranches(page);
   const others = tree.getByRole('button', { name: 'n4 not stopped', exact: true });
 
-  await page.getByRole('button', { name: 'Lessons' }).click();
-  await page.getByRole('button', { name: /Why 2N/ }).click();
+  await openLesson(page, /Why 2N/);
   await expect(page.getByRole('region', { name: /^Lesson 2/ })).toBeVisible();
   await expect(tree).toHaveCount(0);
   await page.reload();
-  await page.getByRole('button', { name: 'Leave the lesson' }).click();
+  await leaveLessonButton(page).click();
   await expect(others).toBeVisible();
 
-  await page.getByRole('button', { name: /^Cluster:/ }).click();
-  await page.getByRole('menuitem', { name: 'My runs' }).click();
+  await openMyRuns(page);
   await page.getByRole('button', { name: 'Save', exact: true }).click();
-  const saved = page.getByRole('list', { name: 'Saved runs' }).getByRole('button').first();
+  const saved = savedRunList(page).getByRole('button').first();
   await expect(saved).toBeVisible();
   await page.getByRole('button', { name: /rename, save as a file/ }).click();
   await page.getByRole('menuitem', { name: 'Save as a file' }).click();
@@ -167,11 +176,9 @@ test('branches survive a lesson with a reload in it, and are part of a saved run
     'of its futures, the file has the one that was on the page',
   );
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: /^Cluster:/ }).click();
-  await page.getByRole('menuitem', { name: 'Reset: a fresh cluster' }).click();
+  await chooseClusterItem(page, 'reset');
   await expect(tree).toHaveCount(0);
-  await page.getByRole('button', { name: /^Cluster:/ }).click();
-  await page.getByRole('menuitem', { name: 'My runs' }).click();
+  await openMyRuns(page);
   await saved.click();
   await others.click();
   await expect.poll(() => digests(page)).toEqual(old);

@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
 import { inPage, openUnseeded } from './helpers.ts';
+import { openClassSetup, themeButton } from './navigation.ts';
 
 test('the notes window controls the presentation, which shows no controls', async ({ page }) => {
   const run = readRunFile(readFileSync(new URL('../recorded/runs/marks.etcdscope.json', import.meta.url), 'latin1'));
@@ -15,8 +16,7 @@ test('the notes window controls the presentation, which shows no controls', asyn
   await openUnseeded(page, `./#run=${link.value}`);
   await expect(page.getByRole('heading', { name: 'n3 is stopped. Does a write work?' })).toBeVisible();
   await inPage(page, (run) => run.setPace(10));
-  await page.getByRole('button', { name: 'Theme' }).click();
-  await page.getByRole('menuitem', { name: 'In class' }).click();
+  await openClassSetup(page);
   await page.getByRole('spinbutton', { name: 'Minutes that you have' }).fill('90');
   const opening = page.waitForEvent('popup');
   await page.getByRole('button', { name: 'Open the notes' }).click();
@@ -58,6 +58,6 @@ test('the notes window controls the presentation, which shows no controls', asyn
   await expect(votes.getByRole('listitem')).toHaveText(['AYes515', 'BNo122']);
   await notes.close();
   await page.getByRole('button', { name: 'End the class' }).click();
-  await expect(page.getByRole('button', { name: 'Theme' })).toBeVisible();
+  await expect(themeButton(page)).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('data-mode', 'desk');
 });

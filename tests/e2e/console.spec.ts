@@ -1,6 +1,7 @@
 // The console's input, completion, scrollback and layout. etcdctl's exact output is checked without a browser.
 import { expect, test } from '@playwright/test';
 import { advanceBy, advanceUntilAnswered, consoleLines, inPage, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
+import { actionButton } from './navigation.ts';
 
 // Tests share a context.
 test.afterEach(({ context }) => context.setOffline(false));
@@ -123,7 +124,7 @@ test('the console opens on request, keeps its height, never covers the stage, an
   // The collapsed console shows an error without growing.
   const members = await inPage(page, (run) => run.frame().members.length);
   for (let member = 2; member <= members; member++) await inPage(page, (run, member) => run.act({ type: 'crash', member }), member);
-  await page.getByRole('button', { name: 'Put a key' }).click();
+  await actionButton(page, 'put').click();
   await advanceUntilAnswered(page);
   await expect(prompt(page)).toHaveAttribute('placeholder', 'Error: context deadline exceeded');
   expect(await expectApart()).toBe(collapsed);
@@ -141,7 +142,7 @@ test('the console opens on request, keeps its height, never covers the stage, an
   await typeLine(page, 'version');
   await expect(log.getByText('API version: 3.6')).toBeInViewport();
 
-  await page.getByRole('button', { name: 'Cut a link' }).click();
+  await actionButton(page, 'cutLink').click();
   await expect(region.getByRole('button', { name: 'Open the console' })).toBeVisible();
   expect(await expectApart()).toBe(collapsed);
 });

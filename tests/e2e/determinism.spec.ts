@@ -4,6 +4,7 @@ import { expect, type Page, test } from '@playwright/test';
 import type { Bytes, Id64 } from '../../src/base/index.ts';
 import type { JournalEntry, Pacing, Scenario } from '../../src/sim/index.ts';
 import { advanceBy, advanceUntil, inPage, memberState, memberWorkers, openPage, SECOND } from './helpers.ts';
+import { actionButton } from './navigation.ts';
 import { randomJournal, unevenScenario } from './randomJournal.ts';
 import { type Outcome, replayInNode } from './replayInNode.ts';
 
@@ -29,7 +30,6 @@ async function openPlan(
   page: Page,
   plan: { scenario: Partial<Scenario>; journal: readonly JournalEntry[]; openAt: number; pacing: Pacing },
 ) {
-  await openPage(page);
   await page.evaluate((plan) => window.etcdscope?.open(plan).pause(), plan);
   await page.waitForFunction(() => window.etcdscope?.run().state().phase !== 'starting', undefined, { timeout: 60_000 });
   await inPage(page, (run) => run.whenIdle());
@@ -44,6 +44,7 @@ test('a minute of cuts, crashes, uneven links and requests gives the same result
   expect(kinds.get('crash')).toBeGreaterThan(3);
   expect(kinds.get('cut')).toBeGreaterThan(5);
 
+  await openPage(page);
   const outcomes: Outcome[] = [];
   for (const pacing of ['horizons', 'oneByOne'] as const) {
     await openPlan(page, { scenario, journal, openAt: MINUTE, pacing });
@@ -155,7 +156,7 @@ test('a member that throws stops alone, and the page reports it and continues', 
   expect(await inPage(page, (run) => run.state().phase)).toBe('ready');
 
   // The others keep committing, and the member restarts from its disk.
-  await page.getByRole('button', { name: 'Put a key' }).click();
+  await actionButton(page, 'put').click();
   await advanceUntil(page, (run) => {
     const up = run.frame().members.filter((member) => member.health === 'up');
     return up.length === 4 && run.frame().calls.some((call) => call.state === 'ok' && call.key === 'color' && call.id !== 3);

@@ -6,6 +6,7 @@ import { type Server, serve } from '../../src/cli/page/staticServer.ts';
 import { tabPorts } from '../../src/cli/serve/tabClusterPorts.ts';
 import { dial, type GrpcClient } from '../cli/serve/grpcClient.ts';
 import { inPage, openUnseeded } from './helpers.ts';
+import { connectRealClients, playButton } from './navigation.ts';
 
 const PUT = '/etcdserverpb.KV/Put';
 const RANGE = '/etcdserverpb.KV/Range';
@@ -40,8 +41,7 @@ async function dialMember(page: Page, member: number): Promise<GrpcClient> {
 
 test('an external put is shown on the stage, waits while the run is paused, and times out in a minority', async ({ page }) => {
   await openUnseeded(page, server.url);
-  await page.getByRole('button', { name: /^Cluster:/ }).click();
-  await page.getByRole('menuitemcheckbox', { name: /Let programs in/ }).click();
+  await connectRealClients(page);
   await expect(bar(page)).toContainText('Nobody is connected');
   const first = await dialMember(page, 1);
 
@@ -56,7 +56,7 @@ test('an external put is shown on the stage, waits while the run is paused, and 
   cancelled.stream.close();
   await expect(bar(page)).toContainText('a request waits');
   expect(await inPage(page, (run) => run.state().waiting.length)).toBe(1);
-  await page.getByRole('button', { name: 'Play' }).click();
+  await playButton(page).click();
   await put;
   await expect(bar(page)).toContainText('Connected, in real time');
   expect(await inPage(page, (run) => run.state().pace)).toBe(1);

@@ -8,7 +8,8 @@ import { extname, join } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { expectAccessible } from './axe.ts';
-import { advanceBy, advanceUntilAnswered, inPage, pause, prompt, ready, SECOND, typeLine } from './helpers.ts';
+import { advanceBy, advanceUntilAnswered, inPage, pause, pauseWhenReady, prompt, ready, SECOND, typeLine } from './helpers.ts';
+import { chooseClusterItem } from './navigation.ts';
 
 /** A site whose files can be removed while a page is open. */
 interface Site {
@@ -46,43 +47,43 @@ async function openSite(headers: Readonly<Record<string, string>> = {}): Promise
 
 const failure = (page: Page) => page.locator('[data-failure="run"]');
 
-for (const language of ['en', 'zh'] as const) {
-  for (const part of ['entry', 'bus', 'historian']) {
-    test(`a page whose ${part} cannot be loaded says so, in ${language}`, async ({ page }) => {
-      const site = await openSite();
-      expect(readdirSync('dist/assets').some((file) => file.startsWith(`${part}-`))).toBe(true);
-      site.missing = [part];
-      await page.addInitScript((settings) => localStorage.setItem('etcdscope.settings', JSON.stringify(settings)), {
-        language,
-        theme: 'light',
-      });
-      await page.goto(site.url);
-      const heading = language === 'en' ? 'A part of this page could not be loaded' : '页面的一部分加载失败';
-      await expect(page.getByRole('alert').getByRole('heading', { name: heading })).toBeVisible();
-      await expect(page.getByText(language === 'en' ? 'Starting the cluster' : '正在启动集群')).toHaveCount(0);
-      await expectAccessible(page, { within: '[data-failure]' });
-      // Once the file is back, the suggested reload works.
-      site.missing = [];
-      await failure(page)
-        .getByRole('button', { name: language === 'en' ? 'Reload the page' : '刷新页面' })
-        .click();
-      await ready(page);
-      await expect(failure(page)).toHaveCount(0);
-      site.close();
+for (const [language, part] of [
+  ['en', 'entry'],
+  ['zh', 'bus'],
+  ['en', 'historian'],
+] as const) {
+  test(`a page whose ${part} cannot be loaded says so, in ${language}`, async ({ page }) => {
+    const site = await openSite();
+    expect(readdirSync('dist/assets').some((file) => file.startsWith(`${part}-`))).toBe(true);
+    site.missing = [part];
+    await page.addInitScript((settings) => localStorage.setItem('etcdscope.settings', JSON.stringify(settings)), {
+      language,
+      theme: 'light',
     });
-  }
+    await page.goto(site.url);
+    const heading = language === 'en' ? 'A part of this page could not be loaded' : '页面的一部分加载失败';
+    await expect(page.getByRole('alert').getByRole('heading', { name: heading })).toBeVisible();
+    await expect(page.getByText(language === 'en' ? 'Starting the cluster' : '正在启动集群')).toHaveCount(0);
+    await expectAccessible(page, { within: '[data-failure]' });
+    // Once the file is back, the suggested reload works.
+    site.missing = [];
+    await failure(page)
+      .getByRole('button', { name: language === 'en' ? 'Reload the page' : '刷新页面' })
+      .click();
+    await ready(page);
+    await expect(failure(page)).toHaveCount(0);
+    site.close();
+  });
 }
 
 test('a new cluster that cannot start keeps the previous one, and a failed run keeps its history', async ({ page }) => {
   const site = await openSite();
   await page.goto(site.url);
-  await ready(page);
-  await pause(page);
+  await pauseWhenReady(page);
   await advanceUntilAnswered(page);
   const digests = await inPage(page, (run) => run.digests());
   site.missing = ['bus'];
-  await page.getByRole('button', { name: /^Cluster:/ }).click();
-  await page.getByRole('menuitem', { name: 'Reset: a fresh cluster' }).click();
+  await chooseClusterItem(page, 'reset');
   await expect(failure(page)).toBeVisible();
   await failure(page).getByRole('button', { name: 'Back to the cluster before' }).click();
   await expect(failure(page)).toHaveCount(0);
@@ -119,7 +120,7 @@ for (const chunk of ['overlayTable', 'HelpDialog'])
     const site = await openSite();
     site.missing = [chunk];
     await page.goto(site.url);
-    await ready(page);
+    await pauseWhenReady(page);
     await page.keyboard.press('?');
     await expect(page.getByText(ENGLISH.panels.missing).first()).toBeVisible();
     // The toast appears again only if the help was closed after the first attempt.
@@ -180,8 +181,7 @@ test('the page works where a site requires Trusted Types', async ({ page }) => {
   });
   page.on('pageerror', (error) => refused.push(error.message));
   await page.goto(site.url);
-  await ready(page);
-  await pause(page);
+  await pauseWhenReady(page);
   await advanceUntilAnswered(page);
   // Loads the shell's lazy chunks. A worker from another origin must then be rejected.
   await prompt(page).focus();

@@ -157,14 +157,10 @@ export function sessionTab(page: Page, client: number): Locator {
   return page.locator(`[data-region="prompt"] [role="tab"][data-client="${client}"]`);
 }
 
-/** How many characters at the end of a line are typed as key presses, each of which costs a render. */
-const TYPED_CHARACTERS = 4;
-
-/** Fills in the start of a line, types the rest, and presses Enter. */
+/** Fills in a line and presses Enter. Each key press would cost a render; keyboard.spec.ts types key by key. */
 export async function typeLine(page: Page, line: string): Promise<void> {
-  const rest = line.slice(0, -TYPED_CHARACTERS);
-  if (rest !== '') await prompt(page).fill(rest);
-  await prompt(page).pressSequentially(`${line.slice(-TYPED_CHARACTERS)}\n`);
+  await prompt(page).fill(line);
+  await prompt(page).press('Enter');
 }
 
 /** Enters a command that sends a request, advances time until it is answered, and returns etcdctl's output, without hints. */
@@ -186,12 +182,6 @@ export function consoleLines(page: Page): Promise<{ readonly kind: string; reado
   return page
     .locator('[role="log"] [data-kind]')
     .evaluateAll((lines) => lines.map((line) => ({ kind: line.getAttribute('data-kind') ?? '', text: line.textContent ?? '' })));
-}
-
-/** Points the active session at another member, through its menu. */
-export async function chooseEndpoint(page: Page, name: string): Promise<void> {
-  await page.getByRole('button', { name: /^Asks n\d: choose another member$/ }).click();
-  await page.getByRole('menuitemradio', { name: new RegExp(`^${name}\\b`) }).click();
 }
 
 /** Drags a file over the page and drops it. @param invitation the text that the page shows during the drag */

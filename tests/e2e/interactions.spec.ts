@@ -11,6 +11,7 @@ import {
   SECOND,
   stageMember,
 } from './helpers.ts';
+import { actionButton, endpointButton, helpButton, memberMenu, themeButton, timeline } from './navigation.ts';
 
 /** Opens the page paused, with a leader and no open requests. */
 async function openQuiet(page: Page): Promise<void> {
@@ -28,9 +29,9 @@ test('the space bar toggles playback after any click, and presses a button that 
   const clicked = [
     stageMember(page, 3), // opens its menu
     page.locator('td[data-member="2"]').last(),
-    page.getByRole('button', { name: 'Theme' }), // its menu opens
+    themeButton(page), // its menu opens
     page.getByRole('button', { name: 'Fold the console' }).or(page.getByRole('button', { name: 'Open the console' })),
-    page.getByRole('slider', { name: 'Timeline' }),
+    timeline(page),
     page.locator('[data-region="stage"]'),
   ];
   for (const target of clicked) {
@@ -42,7 +43,7 @@ test('the space bar toggles playback after any click, and presses a button that 
     expect(await isPlaying(page), `again, after ${target}`).toBe(false);
     await page.keyboard.press('Escape');
   }
-  const help = page.getByRole('button', { name: 'Help' });
+  const help = helpButton(page);
   await help.click();
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
@@ -53,7 +54,7 @@ test('the space bar toggles playback after any click, and presses a button that 
   expect(await pendingActions(page)).toEqual([]);
 
   await inPage(page, (run) => run.backToLive());
-  await page.getByRole('button', { name: 'Theme' }).click();
+  await themeButton(page).click();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Tab');
@@ -68,7 +69,7 @@ test('the space bar toggles playback after any click, and presses a button that 
 
 test('the second click of a double click is ignored if the button has changed', async ({ page }) => {
   await openPage(page);
-  const stop = page.getByRole('button', { name: 'Stop leader' });
+  const stop = actionButton(page, 'stopLeader');
   const box = await stop.boundingBox();
   if (box === null) throw new Error('the button has no box');
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
@@ -96,17 +97,12 @@ test('a click outside an open menu only closes it, and Esc closes it wherever th
   await openQuiet(page);
   const menus = page.locator('[role="menu"], [data-region="stage"] [role="toolbar"]');
   const openings: readonly (() => Promise<void>)[] = [
-    () => page.getByRole('button', { name: 'Theme' }).click(),
-    () => page.getByRole('button', { name: /^Asks n\d: choose another member$/ }).click(),
+    () => themeButton(page).click(),
+    () => endpointButton(page).click(),
     () => stageMember(page, 3).click(),
     () => page.locator('[data-link="1-2"]').click({ button: 'right' }),
   ];
-  const outside = [
-    page.getByRole('button', { name: 'Stop leader' }),
-    page.locator('[data-link="2-5"]'),
-    stageMember(page, 1),
-    prompt(page),
-  ];
+  const outside = [actionButton(page, 'stopLeader'), page.locator('[data-link="2-5"]'), stageMember(page, 1), prompt(page)];
   for (const [i, open] of openings.entries()) {
     await open();
     await expect(menus).toHaveCount(1);
@@ -123,7 +119,7 @@ test('a click outside an open menu only closes it, and Esc closes it wherever th
     await expect(prompt(page)).not.toBeFocused();
   }
   // The next click works as usual.
-  await page.getByRole('button', { name: 'Stop leader' }).click();
+  await actionButton(page, 'stopLeader').click();
   expect(await pendingActions(page)).toEqual(['crash']);
 });
 
@@ -239,7 +235,7 @@ test('a link is cut in one direction, then in the other; Undo says that lost mes
 
   // Undoing a pending action leaves nothing in the journal.
   const done = await inPage(page, (run) => run.journal().length);
-  await page.getByRole('button', { name: 'Stop leader' }).click();
+  await actionButton(page, 'stopLeader').click();
   expect(await pendingActions(page)).toEqual(['crash']);
   await page.keyboard.press('Control+z');
   expect(await pendingActions(page)).toEqual([]);
@@ -252,7 +248,7 @@ test('a link is cut in one direction, then in the other; Undo says that lost mes
 test('clicking a timeline marker or its label seeks to just before the event, and Show again replays it', async ({ page }) => {
   await openQuiet(page);
   const put = await inPage(page, (run) => run.timeline().events.findLast(({ kind }) => kind === 'call')?.time ?? 0);
-  const slider = page.getByRole('slider', { name: 'Timeline' });
+  const slider = timeline(page);
   const box = await slider.boundingBox();
   if (box === null) throw new Error('there is no timeline');
   const playhead = () => inPage(page, (run) => run.playhead());
@@ -300,7 +296,7 @@ test.describe('by touch', () => {
 
     await advanceBy(page, 50_000);
     await stageMember(page, 1).getByText('n1', { exact: true }).tap();
-    const menu = page.getByRole('toolbar', { name: 'What can be done with n1' });
+    const menu = memberMenu(page, 1);
     await expect(menu).toBeVisible();
     await tap(page.locator('[data-region="statement"] [data-verb="stop"]'));
     await expect(menu).toHaveCount(0);
@@ -323,7 +319,7 @@ test('Put a key goes to a member that can answer, and the console shows which', 
     return first?.health === 'stopped' && others.some((member) => member.role === 'leader');
   });
   const leader = await inPage(page, (run) => run.frame().members.find((member) => member.role === 'leader')?.name);
-  await page.getByRole('button', { name: 'Put a key' }).click();
+  await actionButton(page, 'put').click();
   await advanceUntilAnswered(page, SECOND);
   await prompt(page).focus();
   const log = page.getByRole('log');

@@ -13,6 +13,7 @@ import {
   prompt,
   SECOND,
 } from './helpers.ts';
+import { actionButton, endpointButton, timeline } from './navigation.ts';
 
 /** Presses Tab until the element has the focus, and checks that it is in the viewport. */
 async function tabTo(page: Page, target: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {
@@ -36,10 +37,9 @@ test('the partition scenario by keyboard only', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
   const { leader, term } = await leaderOf(page);
-  const toolbar = page.getByRole('toolbar', { name: 'What can be done', exact: true });
 
   await test.step('Split, pressed twice, builds the suggested partition', async () => {
-    await tabTo(page, toolbar.getByRole('button', { name: 'Split', exact: true }));
+    await tabTo(page, actionButton(page, 'split'));
     await page.keyboard.press('Enter');
     await page.keyboard.press('Enter');
     await advanceBy(page, 1_000);
@@ -51,7 +51,7 @@ test('the partition scenario by keyboard only', async ({ page }) => {
   await test.step("/ focuses the console, and the tab's menu chooses its member", async () => {
     await page.keyboard.press('/');
     await expect(prompt(page)).toBeFocused();
-    await tabTo(page, page.getByRole('button', { name: /^Asks n\d: choose another member$/ }), 'Shift+Tab');
+    await tabTo(page, endpointButton(page), 'Shift+Tab');
     await page.keyboard.press('Enter');
     await page.keyboard.press('Home');
     for (let down = 1; down < leader; down++) await page.keyboard.press('ArrowDown');
@@ -75,7 +75,7 @@ test('the partition scenario by keyboard only', async ({ page }) => {
 
   await test.step('the partition is healed by its button', async () => {
     await page.keyboard.press('Escape');
-    await tabTo(page, toolbar.getByRole('button', { name: 'Heal the split' }), 'Shift+Tab');
+    await tabTo(page, actionButton(page, 'heal'), 'Shift+Tab');
     await page.keyboard.press('Enter');
     await advanceUntil(page, allAgree);
     await expect(page.locator('li[data-island]')).toHaveCount(0);
@@ -156,7 +156,7 @@ test('the partition scenario by keyboard only', async ({ page }) => {
   });
 
   await test.step("the timeline's keys go back, and return to live", async () => {
-    const slider = page.getByRole('slider', { name: 'Timeline' });
+    const slider = timeline(page);
     await tabTo(page, slider);
     while ((await inPage(page, (run) => run.playhead())) > beforeStop) await page.keyboard.press('PageUp');
     await expect(memberState(page, second.leader)).toHaveAttribute('data-health', 'up');

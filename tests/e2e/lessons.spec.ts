@@ -2,8 +2,18 @@
  * The lesson player by pointer, by keyboard with a reload, on a phone, and through the accessibility tree. The lessons' content is
  * tested without a browser.
  */
-import { expect, type Page, test } from '@playwright/test';
-import { inPage, openUnseeded, ready } from './helpers.ts';
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { advanceBy, inPage, openUnseeded, pauseWhenReady, ready, SECOND } from './helpers.ts';
+import {
+  actionButton,
+  backToLessonButton,
+  leaveLessonButton,
+  lessonsButton,
+  linkField,
+  openLesson,
+  openPanel,
+  openShare,
+} from './navigation.ts';
 
 const next = (page: Page) => page.getByRole('button', { name: /^(Next|Skip)$/ });
 const answers = (page: Page) => page.getByRole('group', { name: 'Answers' });
@@ -16,10 +26,18 @@ async function skip(page: Page): Promise<void> {
   await next(page).click();
 }
 
+/** Advances time until the lesson shows a text, which would take many seconds of playback. */
+async function advanceUntilShown(page: Page, text: string): Promise<void> {
+  const isShown = async () => {
+    await advanceBy(page, SECOND / 2);
+    return page.getByText(text).isVisible();
+  };
+  await expect.poll(isShown, { intervals: [20] }).toBe(true);
+}
+
 test('a lesson by pointer: answer, playback, explanation, a detour on a branch, and the challenge', async ({ page }) => {
   await openUnseeded(page);
-  await page.getByRole('button', { name: 'Lessons' }).click();
-  await page.getByRole('button', { name: /The leader stops/ }).click();
+  await openLesson(page, /The leader stops/);
   await expect(heading(page, /How long will there be no leader/)).toBeVisible();
   // The explanation would give the answer away, and the question cannot be skipped.
   await expect(page.locator('[data-region="needed"] > *').first()).toBeHidden();
@@ -35,8 +53,8 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
   expect(await inPage(page, (run) => run.frame().members.map(({ role }) => role))).toContain('leader');
 
   const at = await inPage(page, (run) => run.live());
-  await page.getByRole('button', { name: 'Put a key' }).click();
-  await page.getByRole('button', { name: 'Back to the lesson' }).click();
+  await actionButton(page, 'put').click();
+  await backToLessonButton(page).click();
   await expect(page.getByRole('listitem').filter({ hasText: 'networks lose packets' })).toBeVisible();
   expect(await inPage(page, (run) => [run.live(), run.journal().length])).toEqual([at, 2]);
 
@@ -57,34 +75,33 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
   await page.getByRole('button', { name: 'Try it' }).click();
   await expect(page.getByRole('region', { name: 'Lesson 3: The leader stops' })).toHaveAttribute('data-where', 'challenge');
   // A failed attempt gets a hint, and can be restarted.
-  await page.getByRole('button', { name: 'Stop leader' }).click();
-  await expect(page.getByText('a leader can hand over by itself')).toBeVisible();
+  await actionButton(page, 'stopLeader').click();
+  await advanceUntilShown(page, 'a leader can hand over by itself');
   await page.getByRole('button', { name: 'Begin again' }).click();
   await expect(page.getByText('a leader can hand over by itself')).toHaveCount(0);
   await page.locator('[data-stage-member="3"]').click();
   await page.getByRole('button', { name: /Make it the leader/ }).click();
-  await expect(page.getByText('You did it.')).toBeVisible();
+  await advanceUntilShown(page, 'You did it.');
   await expect(page.getByRole('button', { name: /^Next: / })).toBeVisible();
 });
 
 test('a lesson by keyboard only, with a reload in the middle', async ({ page }) => {
   await openUnseeded(page);
-  const focus = (name: string | RegExp) => expect(page.getByRole('button', { name }).and(page.locator(':focus'))).toBeVisible();
-  const tabTo = async (name: string | RegExp) => {
-    const target = page.getByRole('button', { name }).and(page.locator(':focus'));
-    for (let i = 0; i < 12 && (await target.count()) === 0; i++) await page.keyboard.press('Tab');
-    await focus(name);
+  const focused = (target: Locator) => target.and(page.locator(':focus'));
+  const tabTo = async (target: Locator) => {
+    for (let i = 0; i < 12 && (await focused(target).count()) === 0; i++) await page.keyboard.press('Tab');
+    await expect(focused(target)).toBeVisible();
   };
-  await tabTo('Lessons');
+  await tabTo(lessonsButton(page));
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: /All power off/ })).toBeVisible();
-  await tabTo(/All power off/);
+  await tabTo(page.getByRole('button', { name: /All power off/ }));
   await page.keyboard.press('Enter');
   const question = page.locator('[data-marked="question"]').getByRole('heading');
   await expect(question).toBeVisible();
   // At a question, the key for the next step focuses the answers.
   await page.keyboard.press('ArrowRight');
-  await focus(/^A /);
+  await expect(focused(page.getByRole('button', { name: /^A / }))).toBeVisible();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect.poll(() => isPlaying(page)).toBe(true);
@@ -106,11 +123,12 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
 
   // A seed or a link in this tab opens that run, with a button that returns to the lesson.
   await page.goto('./?seed=3');
-  const back = page.getByRole('button', { name: 'Back to the lesson' });
+  await pauseWhenReady(page);
+  const back = backToLessonButton(page);
   await expect(back).toBeVisible();
   expect(await inPage(page, (run) => run.scenario.seed)).toBe(3);
-  await page.getByRole('button', { name: 'Send this moment' }).click();
-  const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
+  await openShare(page);
+  const link = await linkField(page).inputValue();
   await page.goto('about:blank');
   await page.goto(link.replace('?seed=3', ''));
   await expect(back).toBeVisible();
@@ -128,8 +146,8 @@ test('a lesson on a phone, in Chinese, fits the screen', async ({ browser }) => 
   });
   const page = await context.newPage();
   await page.goto('./');
-  await ready(page);
-  await page.getByRole('button', { name: '课程' }).tap();
+  await pauseWhenReady(page);
+  await lessonsButton(page, 'zh').tap();
   await page.getByRole('button', { name: /一次写入，两个阶段/ }).tap();
   const nextButton = page.getByRole('button', { name: /^(下一步|跳过)$/ });
   await expect(heading(page, /等写入安全了/)).toBeInViewport({ ratio: 1 });
@@ -153,10 +171,10 @@ test('a lesson on a phone, in Chinese, fits the screen', async ({ browser }) => 
 
 test('a lesson exposes its name, progress and text to screen readers', async ({ page }) => {
   await openUnseeded(page);
-  await page.keyboard.press('1');
+  await openPanel(page, 'keys');
   const keys = page.locator('[data-region="panel"][data-panel="keys"]');
   await expect(keys).toBeVisible();
-  await page.getByRole('button', { name: 'Lessons' }).click();
+  await lessonsButton(page).click();
   await page.getByRole('dialog', { name: 'Lessons' }).getByRole('listitem').first().getByRole('button').click();
   const lesson = page.getByRole('region', { name: 'Lesson 1: One write, two phases' });
   await expect(lesson.getByRole('img', { name: 'Step 1 of 6' })).toBeVisible();
@@ -176,7 +194,7 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   // The line that points at a region is decorative.
   await next(page).click();
   await expect(page.locator('[data-speaks-of="log"]')).toHaveAttribute('aria-hidden', 'true');
-  await lesson.getByRole('button', { name: 'Leave the lesson' }).click();
+  await leaveLessonButton(page).click();
   await expect(lesson).toBeHidden();
   // The previous run and panel are back.
   await expect.poll(() => inPage(page, (run) => run.scenario.members)).toBe(5);

@@ -1,42 +1,45 @@
 // The explanation of a log conflict (two entries at one index) is shown in full, in both languages.
-import { expect, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, advanceUntil, inPage, openPage } from './helpers.ts';
+import { putHereButton, switchLanguage } from './navigation.ts';
 
 for (const { width, height, hall } of [
   { width: 1920, height: 1080, hall: true },
   { width: 1280, height: 720, hall: false },
 ]) {
-  for (const language of ['en', 'zh'] as const) {
-    test(`the explanation of a conflict fits, ${width}×${height}${hall ? ' in presentation mode' : ''}, ${language}`, async ({
-      page,
-    }) => {
-      await page.setViewportSize({ width, height });
-      await openPage(page, { seed: 7, hall, language });
-      await advanceBy(page, 350_000);
-      await inPage(page, (run) => {
-        const links = [2, 3].flatMap((a) => [1, 4, 5].flatMap((b) => [[a, b] as const, [b, a] as const]));
-        run.act({ type: 'cut', cause: 'wall:1', wall: { x1: 0.6, y1: 0, x2: 0.4, y2: 1 }, links });
-      });
-      await page.locator('[data-stage-member="3"]').click();
-      await page.getByRole('button', { name: language === 'en' ? 'Put here' : '在此成员上写入' }).click();
-      await advanceUntil(page, (run) =>
-        run.frame().members.some(({ role, term, commitIndex }) => role === 'leader' && term === 3 && commitIndex > 15),
-      );
-      const needed = page.locator('[data-region="needed"]');
-      await expect(needed).toHaveAttribute('data-needed', 'twice');
-      await expect(needed.locator('li')).toHaveCount(2);
-      expect(await needed.evaluate((region) => region.scrollHeight - region.clientHeight)).toBeLessThanOrEqual(0);
-      // The legend drops whole lines to make space, and keeps the line that explains the fills.
-      const lines = await page.locator('[data-region="legend"]').evaluate((legend) => {
-        const frame = legend.getBoundingClientRect();
-        return [...legend.querySelectorAll('p')].map((line) => {
-          const { left, right, top, bottom } = line.getBoundingClientRect();
-          if (left >= frame.right || bottom === top) return 'away';
-          return right <= frame.right && top >= frame.top && bottom <= frame.bottom ? 'whole' : 'cut';
-        });
-      });
-      expect(lines).not.toContain('cut');
-      expect(lines[1]).toBe('whole');
+  test(`the explanation of a conflict fits, ${width}×${height}${hall ? ' in presentation mode' : ''}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await openPage(page, { seed: 7, hall });
+    await advanceBy(page, 350_000);
+    await inPage(page, (run) => {
+      const links = [2, 3].flatMap((a) => [1, 4, 5].flatMap((b) => [[a, b] as const, [b, a] as const]));
+      run.act({ type: 'cut', cause: 'wall:1', wall: { x1: 0.6, y1: 0, x2: 0.4, y2: 1 }, links });
     });
-  }
+    await page.locator('[data-stage-member="3"]').click();
+    await putHereButton(page).click();
+    await advanceUntil(page, (run) =>
+      run.frame().members.some(({ role, term, commitIndex }) => role === 'leader' && term === 3 && commitIndex > 15),
+    );
+    await expectFit(page);
+    await switchLanguage(page, 'zh');
+    await expectFit(page);
+  });
+}
+
+async function expectFit(page: Page): Promise<void> {
+  const needed = page.locator('[data-region="needed"]');
+  await expect(needed).toHaveAttribute('data-needed', 'twice');
+  await expect(needed.locator('li')).toHaveCount(2);
+  expect(await needed.evaluate((region) => region.scrollHeight - region.clientHeight)).toBeLessThanOrEqual(0);
+  // The legend drops whole lines to make space, and keeps the line that explains the fills.
+  const lines = await page.locator('[data-region="legend"]').evaluate((legend) => {
+    const frame = legend.getBoundingClientRect();
+    return [...legend.querySelectorAll('p')].map((line) => {
+      const { left, right, top, bottom } = line.getBoundingClientRect();
+      if (left >= frame.right || bottom === top) return 'away';
+      return right <= frame.right && top >= frame.top && bottom <= frame.bottom ? 'whole' : 'cut';
+    });
+  });
+  expect(lines).not.toContain('cut');
+  expect(lines[1]).toBe('whole');
 }

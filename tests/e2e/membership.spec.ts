@@ -18,6 +18,7 @@ import {
   stageMember,
   typeLine,
 } from './helpers.ts';
+import { closeConsole, endpointButton, memberMenu, openConsole, putHereButton } from './navigation.ts';
 
 /** etcd adds no member until the existing ones have been connected for five seconds (strict-reconfig-check). */
 const HEALTHY = 5 * SECOND;
@@ -25,19 +26,14 @@ const HEALTHY = 5 * SECOND;
 /** Presses a button in a member's menu. */
 async function pressInMenu(page: Page, member: number, label: string): Promise<void> {
   await stageMember(page, member).click();
-  await page
-    .getByRole('toolbar', { name: new RegExp(`n${member}`) })
-    .getByRole('button', { name: label })
-    .click();
+  await memberMenu(page, member).getByRole('button', { name: label }).click();
 }
 
 /** The last line that etcdctl printed. */
 async function lastPrinted(page: Page): Promise<string | undefined> {
-  await prompt(page).focus(); // expands the console
-  await expect(page.getByRole('log')).toBeVisible();
+  await openConsole(page);
   const text = (await consoleLines(page)).filter(({ kind }) => kind === 'stdout').at(-1)?.text;
-  await prompt(page).press('Escape');
-  await expect(page.getByRole('log')).toBeHidden();
+  await closeConsole(page);
   return text;
 }
 
@@ -63,15 +59,14 @@ test('by menu: a learner joins, catches up and is promoted; leadership is transf
   await expect(add).toHaveText('Add a learner');
   await page.keyboard.press('Escape');
   await prompt(page).focus();
-  await prompt(page).press('Escape');
-  await expect(page.getByRole('log')).toBeHidden();
+  await closeConsole(page);
   await expect.poll(() => memberWorkers(page)).toBe(5);
 
   await pressInMenu(page, leader, 'Add a learner');
   // Until its process starts, the timeline and the console's menu both show it as not started.
   await advanceUntil(page, (run) => run.frame().members[5]?.isLearner === true, { stride: 1_000 });
   await expect(page.locator('[data-twin="lanes"] [data-member="n6"]')).toHaveText('n6: not started, term 0');
-  await page.getByRole('button', { name: /^Asks n\d: choose another member$/ }).click();
+  await endpointButton(page).click();
   await expect(page.getByRole('menuitemradio', { name: /^n6/ })).toHaveText('n6not started');
   await page.keyboard.press('Escape');
   await advanceUntil(page, (run) => run.frame().members[5]?.isLearner === true && run.frame().members[5]?.health === 'up');
@@ -87,7 +82,7 @@ test('by menu: a learner joins, catches up and is promoted; leadership is transf
 
   // The console is connected to the learner, which rejects this request, so the menu sends it to another member.
   await stageMember(page, 6).click();
-  await expect(page.getByRole('toolbar').getByRole('button', { name: 'Put here' })).toContainText('a learner takes no writes');
+  await expect(putHereButton(page)).toContainText('a learner takes no writes');
   await page.keyboard.press('Escape');
   await pressInMenu(page, 6, 'Follow in the prompt');
   await pressInMenu(page, 6, 'Promote to voter');

@@ -3,6 +3,7 @@ import { expect, test } from '@playwright/test';
 import { networkAddresses } from '../../src/cli/page/networkAddresses.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
 import { openUnseeded } from './helpers.ts';
+import { linkField, openShare } from './navigation.ts';
 
 test('a server on all interfaces lists its network URLs, and one on loopback lists none', async ({ request }) => {
   const server = await serve({ root: 'dist', host: '0.0.0.0', base: '/class/' });
@@ -21,8 +22,8 @@ test('the share dialog uses the first network URL, and offers the others', async
     route.fulfill({ body: 'http://192.0.2.5:8080/\nhttp://192.0.2.6:8080/' }),
   );
   await openUnseeded(page);
-  await page.getByRole('button', { name: 'Send this moment' }).click();
-  const link = page.getByRole('textbox', { name: 'Link' });
+  await openShare(page);
+  const link = linkField(page);
   await expect(link).toHaveValue(/^http:\/\/192\.0\.2\.5:8080\/#run=1/);
   await expect(page.getByText('on this machine only')).toHaveCount(0);
   await page.getByRole('combobox', { name: 'Network address' }).selectOption('192.0.2.6');

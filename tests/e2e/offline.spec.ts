@@ -8,7 +8,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { serve } from '../../src/cli/page/staticServer.ts';
-import { ready } from './helpers.ts';
+import { pauseWhenReady } from './helpers.ts';
+import { openShare, switchLanguage } from './navigation.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -17,17 +18,16 @@ test('after one visit it opens without a network, in both languages; a newer ver
   cpSync('dist', root, { recursive: true });
   const server = await serve({ root, base: '/class/etcd/' });
   await page.goto(server.url);
-  await ready(page);
+  await pauseWhenReady(page);
   await page.evaluate(() => navigator.serviceWorker.ready);
   await page.reload();
   await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
 
   await context.setOffline(true);
   await page.goto(`${server.url}?seed=3`);
-  await ready(page);
-  await page.locator('[data-action="language"]').click();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await page.getByRole('button', { name: '分享这一刻' }).click(); // a chunk that the first visit did not load
+  await pauseWhenReady(page);
+  await switchLanguage(page, 'zh');
+  await openShare(page, 'zh'); // a chunk that the first visit did not load
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
   await context.setOffline(false);
@@ -43,11 +43,11 @@ test('after one visit it opens without a network, in both languages; a newer ver
   const offer = page.getByRole('button', { name: '使用' });
   await expect(offer).toBeVisible();
   await page.reload(); // a reload must not install it
-  await ready(page);
+  await pauseWhenReady(page);
   expect(await page.title()).not.toContain('newer');
   await offer.click();
   await expect.poll(() => page.title()).toContain('newer');
-  await ready(page);
+  await pauseWhenReady(page);
   await server.close();
   rmSync(root, { recursive: true });
 });
@@ -74,7 +74,7 @@ test('behind a host that redirects, later visits open from the cache', async ({ 
   await context.setOffline(true);
   for (const address of ['', 'index.html?seed=3']) {
     await page.goto(url + address);
-    await ready(page);
+    await pauseWhenReady(page);
   }
   expect((await page.goto(`${url}run-1.schema.json`))?.status()).toBe(200);
 });

@@ -11,6 +11,7 @@ import {
   SECOND,
   stageMember,
 } from './helpers.ts';
+import { actionButton } from './navigation.ts';
 
 test('a glossary tooltip, the label on example data, and the first step in the help', async ({ page }) => {
   await openPage(page);
@@ -55,7 +56,7 @@ test('hint chips appear with their tool, do not look like faults, and disappear'
   await page.mouse.move(600, 20);
   await expect(chip).toHaveCount(0);
 
-  await page.getByRole('button', { name: 'Split' }).click();
+  await actionButton(page, 'split').click();
   await expect(chip).toHaveText('drag to split');
   const line = page.locator('[data-is="offered"]');
   // A real wall has another colour.

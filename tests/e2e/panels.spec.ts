@@ -3,15 +3,10 @@
 import { expect, type Page, test } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { advanceBy, advanceUntil, advanceUntilAnswered, inPage, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
+import { openPanel, panel, panelButton, phoneTab, pressShortcut } from './navigation.ts';
 
-const panel = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const bar = (page: Page, key: string, revision: number) =>
   page.locator(`[data-key="${key}"] [data-bar][data-revision="${revision}"]`);
-/** Presses a page shortcut, with no field focused. */
-const press = async (page: Page, key: string) => {
-  await page.evaluate(() => document.activeElement instanceof HTMLElement && document.activeElement.blur());
-  await page.keyboard.press(key);
-};
 
 test('keys: every version, the store at earlier revisions, and one revision highlighted everywhere', async ({ page }) => {
   await openPage(page);
@@ -22,8 +17,8 @@ test('keys: every version, the store at earlier revisions, and one revision high
   await runLine(page, 'put fruit pear');
   const versions = await inPage(page, async (run) => (await run.storeAt(1, run.live(), 'fruit')).keys[0]?.versions ?? []);
   const [apple = 0, gone = 0, pear = 0] = versions.map((version) => version.modRevision);
-  await press(page, '1');
-  const keys = panel(page, 'Keys');
+  await openPanel(page, 'keys');
+  const keys = panel(page, 'keys');
   await expect(keys).toBeFocused();
   await expect(keys.locator('[data-key="fruit"] [data-bar]')).toHaveCount(3);
   await expect(bar(page, 'fruit', gone)).toHaveAttribute('data-kind', 'deleted');
@@ -46,8 +41,8 @@ test('keys: every version, the store at earlier revisions, and one revision high
   await page.getByRole('log').getByText('put fruit pear').hover();
   await expect(bar(page, 'fruit', pear)).toHaveAttribute('data-lit', 'lit');
 
-  await press(page, 'Escape'); // the selection
-  await press(page, 'Escape'); // the panel
+  await pressShortcut(page, 'Escape'); // the selection
+  await pressShortcut(page, 'Escape'); // the panel
   await expect(keys).toHaveCount(0);
 });
 
@@ -69,16 +64,16 @@ test('a command, its log entry, its revision and its watch event are highlighted
     ((await run.storeAt(1, run.live(), 'fruit')).keys[0]?.versions ?? []).map((version) => version.modRevision),
   );
   const index = await inPage(page, (run, revision) => run.frame().revisions.get(revision) ?? 0, apple);
-  await press(page, '1');
-  await press(page, '2');
+  await openPanel(page, 'keys');
+  await openPanel(page, 'watches');
 
   const lines = page.getByRole('log').locator('[data-line]');
   const event = lines.and(page.locator(`[data-revision="${apple}"]`)).first();
   const command = lines.filter({ hasText: 'put fruit apple' });
   const cell = page.locator(`td[data-member="1"][data-index="${index}"]`);
   const mini = page.locator(`[data-stage-member="2"] g[data-index="${index}"]`);
-  const watching = panel(page, 'Watches').locator('li[data-call]');
-  const asRow = panel(page, 'Keys').locator(`tr[data-key="fruit"]`);
+  const watching = panel(page, 'watches').locator('li[data-call]');
+  const asRow = panel(page, 'keys').locator(`tr[data-key="fruit"]`);
   const showTab = (client: number) => page.locator(`[role="tab"][data-client="${client}"]`).click();
 
   const expectHighlighted = async (client: 1 | 2) => {
@@ -133,7 +128,7 @@ test('a command, its log entry, its revision and its watch event are highlighted
     await page.keyboard.press('Enter');
     await page.getByRole('log').blur();
     await expectHighlighted(1);
-    await press(page, 'Escape');
+    await pressShortcut(page, 'Escape');
     await expect(page.locator('td[data-lit]')).toHaveCount(0);
     // The watch's position is the store's latest revision.
     const position = watching.getByRole('button', { name: `Select revision ${pear}` });
@@ -154,14 +149,14 @@ test('a stopped member has no store to show, but its earlier state is available'
   await advanceUntil(page, (run, old) => run.frame().members.some(({ role, ordinal }) => role === 'leader' && ordinal !== old), {
     given: leader,
   });
-  await press(page, '1');
-  const keys = panel(page, 'Keys');
+  await openPanel(page, 'keys');
+  const keys = panel(page, 'keys');
   await keys.getByRole('button', { name: 'Whose view' }).click();
   await page.getByRole('menuitemradio', { name: `n${leader}, stopped` }).click();
   await expect(keys.locator('[data-empty]')).toContainText(`n${leader} is stopped`);
-  await press(page, '4');
-  await expect(panel(page, 'Member log').getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();
-  await press(page, '1');
+  await openPanel(page, 'memberLog');
+  await expect(panel(page, 'memberLog').getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();
+  await openPanel(page, 'keys');
   await inPage(page, (run, time) => run.seek(time - 1_000), before);
   await page.evaluate(() => window.etcdscope?.wake());
   await expect(keys.locator('[data-key="color"] [data-bar]').first()).toBeVisible();
@@ -172,8 +167,8 @@ test('debug lines of Raft and the server are shown on request', async ({ page })
   const follower = await inPage(page, (run) => run.frame().members.find((member) => member.role === 'follower')?.ordinal ?? 0);
   await inPage(page, (run, member) => void run.act({ type: 'crash', member }), follower);
   await advanceBy(page, SECOND);
-  await press(page, '4');
-  const log = panel(page, 'Member log');
+  await openPanel(page, 'memberLog');
+  const log = panel(page, 'memberLog');
   await log.getByRole('button', { name: 'Whose view' }).click();
   await page.getByRole('menuitemradio', { name: 'The leader’s' }).click();
   await expect(log.getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();
@@ -191,11 +186,11 @@ test('watches and leases show their state, with and without a leader', async ({ 
   await runLine(page, 'lease grant 60');
   await typeLine(page, 'watch color');
   await advanceBy(page, SECOND);
-  await press(page, '2');
-  const watches = panel(page, 'Watches');
+  await openPanel(page, 'watches');
+  const watches = panel(page, 'watches');
   await expect(watches.locator('li[data-state="synced"]')).toContainText('color');
-  await press(page, '3');
-  const lease = panel(page, 'Leases').locator('li[data-lease]');
+  await openPanel(page, 'leases');
+  const lease = panel(page, 'leases').locator('li[data-lease]');
   await expect(lease).toHaveAttribute('data-clock', 'running');
   await expect(lease).toContainText(/5[89] of 60 s/);
   // Without a leader, leases do not count down.
@@ -204,7 +199,7 @@ test('watches and leases show their state, with and without a leader', async ({ 
   });
   await advanceBy(page, 4 * SECOND);
   await expect(lease).toHaveAttribute('data-clock', 'paused');
-  await press(page, '2');
+  await openPanel(page, 'watches');
   await expect(watches.locator('li[data-state="away"]')).toContainText('Not connected');
   await expect(watches.locator('[data-empty]')).toHaveCount(0);
 });
@@ -220,11 +215,11 @@ for (const [width, theme] of [
     await runLine(page, 'lease grant 60');
     await typeLine(page, 'watch color');
     await advanceBy(page, SECOND);
-    for (const key of ['1', '2', '3', '4']) {
-      await press(page, key);
-      await expect(page.locator('[data-region="panel"]').first()).toBeVisible();
-      // The rest of the page is the same at both widths.
-      await expectAccessible(page, width === 1280 ? {} : { within: '[data-region="panel"]' });
+    for (const id of ['keys', 'watches', 'leases', 'memberLog'] as const) {
+      await openPanel(page, id);
+      await expect(panel(page, id)).toBeVisible();
+      // The rest of the page is the same at both widths and beside each panel.
+      await expectAccessible(page, width === 1280 && id === 'memberLog' ? {} : { within: '[data-region="panel"]' });
     }
   });
 }
@@ -233,13 +228,13 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   test('keys have their own tab, and the other panels share one', async ({ page }) => {
     await openPage(page);
-    await page.getByRole('tab', { name: 'Keys', exact: true }).tap();
-    await expect(panel(page, 'Keys').locator('[data-key="color"] [data-bar]').first()).toBeVisible();
+    await phoneTab(page, 'Keys').tap();
+    await expect(panel(page, 'keys').locator('[data-key="color"] [data-bar]').first()).toBeVisible();
     await expectAccessible(page);
-    await page.getByRole('tab', { name: 'Inspect', exact: true }).tap();
-    for (const name of ['Leases', 'Member log', 'Watches']) {
-      await page.getByRole('button', { name, exact: true }).tap();
-      await expect(panel(page, name)).toBeVisible();
+    await phoneTab(page, 'Inspect').tap();
+    for (const id of ['leases', 'memberLog', 'watches'] as const) {
+      await panelButton(page, id).tap();
+      await expect(panel(page, id)).toBeVisible();
       await expectAccessible(page);
     }
   });

@@ -6,7 +6,6 @@ import {
   advanceUntil,
   advanceUntilAnswered,
   allAgree,
-  chooseEndpoint,
   consoleLines,
   inPage,
   leaderOf,
@@ -20,6 +19,7 @@ import {
   stageMember,
   typeLine,
 } from './helpers.ts';
+import { actionBar, actionButton, backToLiveButton, chooseEndpoint, memberMenu, timeline } from './navigation.ts';
 import { replayInNode } from './replayInNode.ts';
 import { wallBetween } from './wallGeometry.ts';
 
@@ -96,7 +96,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
   });
 
   await test.step("healed, the old leader's entry is overwritten and all members agree", async () => {
-    await page.getByRole('button', { name: 'Heal the split' }).click();
+    await actionButton(page, 'heal').click();
     await advanceUntil(page, allAgree, { within: 5 * SECOND });
     await expect(page.locator('li[data-island]')).toHaveCount(0);
     for (const member of [1, 2, 3, 4, 5]) {
@@ -116,8 +116,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
   const logBefore = Number(await memberState(page, crashed).getAttribute('data-last'));
   await test.step('the leader crashes: its worker ends, and a new leader is elected', async () => {
     await stageMember(page, crashed).click();
-    await page
-      .getByRole('toolbar', { name: `What can be done with n${crashed}` })
+    await memberMenu(page, crashed)
       .getByRole('button', { name: `Stop n${crashed}` })
       .click();
     await advanceUntil(page, (run, member) => run.frame().members[member - 1]?.health === 'stopped', { given: crashed });
@@ -136,8 +135,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
   });
 
   await test.step('restarted, its worker is back; it reads its disk, then catches up', async () => {
-    await page
-      .getByRole('toolbar', { name: 'What can be done', exact: true })
+    await actionBar(page)
       .getByRole('button', { name: `Start n${crashed}` })
       .click();
     await advanceBy(page, 1);
@@ -150,7 +148,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
   });
 
   await test.step('the timeline shows the crashed leader as it was before the crash', async () => {
-    const slider = page.getByRole('slider', { name: 'Timeline' });
+    const slider = timeline(page);
     const box = await slider.boundingBox();
     if (box === null) throw new Error('the timeline has no box');
     await page.mouse.move(box.x + box.width - 2, box.y + box.height / 2);
@@ -166,7 +164,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
     const then = await inPage(page, (run, member) => run.memberAt(member, run.playhead()), crashed);
     expect(then.isUp).toBe(true);
     expect(then.pairs.find((pair) => pair.key === 'color')?.value).toBe('amber');
-    await page.getByRole('button', { name: 'Back to live' }).first().click();
+    await backToLiveButton(page).click();
     await expect(memberState(page, crashed)).toHaveAttribute('data-value', 'violet');
   });
 

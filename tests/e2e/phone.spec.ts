@@ -2,6 +2,7 @@
 import { expect, type Locator, test } from '@playwright/test';
 import { advanceBy, inPage, memberState, openPage, prompt, sessionTab, typeLine } from './helpers.ts';
 import { coveredMenuItems } from './layoutChecks.ts';
+import { actionButton, backToLiveButton, endpointButton, newSessionButton, timeline } from './navigation.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -25,7 +26,7 @@ test('a tap on a link cuts it, and a tap heals it', async ({ page }) => {
 
 test('a tap on the empty stage cancels Split', async ({ page }) => {
   await openPage(page);
-  const split = page.getByRole('button', { name: 'Split', exact: true });
+  const split = actionButton(page, 'split');
   await split.tap();
   await expect(page.getByText('A tap on the stage leaves.')).toBeVisible();
   await page.locator('[data-region="stage"]').tap({ position: { x: 8, y: 8 } });
@@ -49,9 +50,8 @@ test('the console fits above the keyboard, with all session tabs and the member 
   await typeLine(page, 'watch "/cron/jobs/" --prefix');
   await advanceBy(page, 100_000);
   await expect(sessionTab(page, 1)).toContainText('watch "/cron/jobs/" --prefix');
-  for (const other of [sessionTab(page, 2), page.getByRole('button', { name: 'New session' })])
-    await expect(other).toBeInViewport({ ratio: 1 });
-  await page.getByRole('button', { name: /^Asks n1/ }).tap();
+  for (const other of [sessionTab(page, 2), newSessionButton(page)]) await expect(other).toBeInViewport({ ratio: 1 });
+  await endpointButton(page).tap();
   await expect.poll(() => coveredMenuItems(page)).toEqual([]);
 });
 
@@ -99,7 +99,7 @@ test('the first tabs are Stage, Log and Time', async ({ page }) => {
   await expect(page.locator('[data-region="log"]')).toBeVisible();
   await expect(page.locator('[data-region="stage"]')).toHaveCount(0);
   await tabs.nth(2).tap();
-  const slider = page.getByRole('slider', { name: 'Timeline' });
+  const slider = timeline(page);
   await expect(slider).toBeVisible();
   const box = await slider.boundingBox();
   if (box === null) throw new Error('the timeline has no box');
@@ -108,7 +108,7 @@ test('the first tabs are Stage, Log and Time', async ({ page }) => {
   // Tapping an event in the list seeks to just before it.
   await page.getByRole('button', { name: /put name etcd$/ }).tap();
   expect(await inPage(page, (run) => run.playhead())).toBe(2_999_999);
-  await page.getByRole('button', { name: 'Back to live' }).tap();
+  await backToLiveButton(page).tap();
   await tabs.nth(0).tap();
   await expect(memberState(page, 1)).toHaveAttribute('data-health', 'up');
 });

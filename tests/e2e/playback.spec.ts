@@ -1,6 +1,7 @@
 // Playback: pausing, stepping and seeking. In the past, later console lines are hidden.
 import { expect, test } from '@playwright/test';
 import { advanceBy, consoleLines, inPage, openPage, prompt, runLine, SECOND } from './helpers.ts';
+import { backToLiveButton, timeline } from './navigation.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
@@ -57,7 +58,7 @@ test('in the past later lines are hidden, and seeking changes nothing', async ({
   const texts = async () => (await consoleLines(page)).filter(({ kind }) => kind !== 'hint').map(({ text }) => text);
   expect(await texts()).toEqual(['n1 $ put color green', 'OK', 'n1 $ get color', 'color', 'green']);
 
-  const slider = page.getByRole('slider', { name: 'Timeline' });
+  const slider = timeline(page);
   await slider.focus();
   await slider.press('PageUp');
   await expect.poll(() => inPage(page, (run) => run.playhead())).toBeLessThan(between + SECOND);
@@ -71,7 +72,7 @@ test('in the past later lines are hidden, and seeking changes nothing', async ({
   await slider.press('Home');
   await expect(slider).toHaveAttribute('aria-valuenow', '0');
   await expect.poll(texts).toEqual([]);
-  await page.getByRole('button', { name: 'Back to live' }).first().click();
+  await backToLiveButton(page).click();
   await expect.poll(texts).toEqual(['n1 $ put color green', 'OK', 'n1 $ get color', 'color', 'green']);
   await advanceBy(page, SECOND);
   expect(await inPage(page, (run) => run.journal().length)).toBe(journal);

@@ -15,28 +15,37 @@ import {
   inPage,
   openUnseeded,
   pauseWhenReady,
-  prompt,
   ready,
   runLine,
   SECOND,
   storedKeys,
+  typeLine,
 } from './helpers.ts';
+import {
+  actionButton,
+  branchList,
+  chooseClusterItem,
+  chooseClusterSize,
+  nextTutorialRow,
+  openLastScene,
+  openLesson,
+  openMyRuns,
+  openTutorialRow,
+  recentRunList,
+  recoverButton,
+  runNameField,
+  savedRunList,
+} from './navigation.ts';
 
 const SMALL_RUN = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
 
 const backButton = (page: Page) => page.locator('[data-action="backToMyRun"]');
-const recentRuns = (page: Page) => page.getByRole('list', { name: 'Recent runs' });
 
 function smallLink(): string {
   const read = readRunFile(SMALL_RUN);
   const address = read.ok ? encodeRunLink(read.value.run) : read;
   if (!address.ok) throw new Error(JSON.stringify(address.error));
   return `#run=${address.value}`;
-}
-
-async function choose(page: Page, choice: string): Promise<void> {
-  await page.getByRole('button', { name: /^Cluster:/ }).click();
-  await page.locator(`[data-choice="${choice}"]`).click();
 }
 
 /** Performs an action that replaces the run, and waits until the new run is ready. */
@@ -47,15 +56,9 @@ async function replacing(page: Page, action: () => Promise<unknown>): Promise<vo
   await pauseWhenReady(page);
 }
 
-async function openRow(page: Page, row: number): Promise<void> {
-  await choose(page, 'tutorial');
-  await page.locator(`[data-row="${row}"]`).click();
-}
-
 /** Enters a command. It waits for play, which is enough to make the run the user's work. */
 async function work(page: Page, name: string): Promise<void> {
-  await prompt(page).fill(`put mine ${name}`);
-  await prompt(page).press('Enter');
+  await typeLine(page, `put mine ${name}`);
   await expect.poll(() => workOf(page)).toContain(name);
 }
 
@@ -77,19 +80,13 @@ test('in a random sequence of replacements, undo and reload, every run that was 
   const seed = Number(process.env.SEED ?? 1);
   const prng = createPrng(seed, 'recent');
   const replacements: Readonly<Record<string, () => Promise<unknown>>> = {
-    reset: () => choose(page, 'reset'),
-    size: () => choose(page, '3'),
+    reset: () => chooseClusterItem(page, 'reset'),
+    size: () => chooseClusterSize(page, 3),
     link: () => page.evaluate((hash) => window.location.assign(hash), smallLink()),
     file: () => drop(page, 'small.json', Buffer.from(SMALL_RUN)),
-    row: () => openRow(page, 10),
-    async scene() {
-      await page.getByRole('button', { name: /^Cluster:/ }).click();
-      await page.getByRole('menuitem').last().click();
-    },
-    async lesson() {
-      await page.getByRole('button', { name: 'Lessons' }).click();
-      await page.getByRole('button', { name: /Why 2N/ }).click();
-    },
+    row: () => openTutorialRow(page, 10),
+    scene: () => openLastScene(page),
+    lesson: () => openLesson(page, /Why 2N/),
   };
   const steps = [...Object.keys(replacements), 'undo', 'undo', 'reload', 'reload', 'back', 'work', 'work']
     .map((step) => ({ step, order: below(prng, 1_000) }))
@@ -117,7 +114,7 @@ test('in a random sequence of replacements, undo and reload, every run that was 
       await replacing(page, () => backButton(page).click());
       expect(await workOf(page), trail).toEqual([previous]);
     } else if (step === 'work') {
-      await replacing(page, () => choose(page, '1'));
+      await replacing(page, () => chooseClusterSize(page, 1));
       await work(page, `run${model.length}`);
     }
     const [now] = await workOf(page);
@@ -125,36 +122,36 @@ test('in a random sequence of replacements, undo and reload, every run that was 
     await expect(backButton(page), trail).toHaveCount(model.some((name) => name !== now) ? 1 : 0);
   }
 
-  await replacing(page, () => choose(page, '1'));
+  await replacing(page, () => chooseClusterSize(page, 1));
   for (const name of model) {
-    await choose(page, 'library');
-    await replacing(page, () => recentRuns(page).getByText(`put mine ${name}`).click());
+    await openMyRuns(page);
+    await replacing(page, () => recentRunList(page).getByText(`put mine ${name}`).click());
     expect(await workOf(page), trail).toEqual([name]);
     expect((await consoleLines(page)).map(({ text }) => text).join(), trail).toContain(`put mine ${name}`);
   }
-  await choose(page, 'library');
-  await expect(recentRuns(page).getByRole('listitem'), trail).toHaveCount(model.length - 1);
+  await openMyRuns(page);
+  await expect(recentRunList(page).getByRole('listitem'), trail).toHaveCount(model.length - 1);
 });
 
 test('Undo in the tutorial returns to the run from before the tutorial, and the exercise is kept too', async ({ page }) => {
   await openUnseeded(page);
   await work(page, 'own');
-  await replacing(page, () => openRow(page, 10));
+  await replacing(page, () => openTutorialRow(page, 10));
   await work(page, 'exercise');
-  for (let i = 0; i < 3; i++) await replacing(page, () => page.getByRole('button', { name: 'The next line' }).click());
+  for (let i = 0; i < 3; i++) await replacing(page, () => nextTutorialRow(page));
   await replacing(page, () => page.keyboard.press('Escape').then(() => page.locator('[data-action="undo"]').click()));
   expect(await workOf(page)).toEqual(['own']);
   await expect(page.locator('[data-region="tutorial"]')).toHaveCount(0);
-  await choose(page, 'library');
-  await expect(recentRuns(page).getByRole('listitem')).toHaveText([/put mine exercise/]);
+  await openMyRuns(page);
+  await expect(recentRunList(page).getByRole('listitem')).toHaveText([/put mine exercise/]);
 });
 
 test('a link in the address of a reload keeps the run of the tab with its branches', async ({ page }) => {
   await openUnseeded(page);
   await runLine(page, 'put mine first');
   await inPage(page, (run) => run.seek(run.live() - 1));
-  await replacing(page, () => page.getByRole('button', { name: 'Stop leader' }).click());
-  const branches = page.getByRole('list', { name: 'Futures of this run' }).getByRole('listitem');
+  await replacing(page, () => actionButton(page, 'stopLeader').click());
+  const branches = branchList(page).getByRole('listitem');
   await expect(branches).toHaveCount(2);
   await page.goto('about:blank');
   await page.goto(`./${smallLink()}`);
@@ -230,7 +227,7 @@ test('failed writes are retried, and the messages about them are true', async ({
   await page.close();
   const next = await context.newPage();
   await openUnseeded(next);
-  await replacing(next, () => next.getByRole('button', { name: 'Go on with it' }).click());
+  await replacing(next, () => recoverButton(next).click());
   expect(await workOf(next)).toEqual(faults);
 });
 
@@ -246,9 +243,9 @@ test('a seeded page starts fresh at every load, with the edited run one click aw
   await replacing(page, () => backButton(page).click());
   expect(await workOf(page)).toEqual(['seeded']);
   // The run came from the records of a closed tab.
-  await replacing(page, () => choose(page, '1'));
-  await choose(page, 'library');
-  await expect(recentRuns(page).getByRole('listitem')).toHaveText([/put mine seeded/]);
+  await replacing(page, () => chooseClusterSize(page, 1));
+  await openMyRuns(page);
+  await expect(recentRunList(page).getByRole('listitem')).toHaveText([/put mine seeded/]);
 });
 
 test('work survives a simulator failure, and a database that opens only later', async ({ page }) => {
@@ -283,14 +280,14 @@ test('a run saved after a deletion gets a new id, and the list warns of eviction
   await page.addInitScript(removeSecureApis);
   await openUnseeded(page);
   await work(page, 'replaced');
-  await replacing(page, () => choose(page, '1'));
+  await replacing(page, () => chooseClusterSize(page, 1));
   await work(page, 'current');
   await closeToast(page);
-  await choose(page, 'library');
-  const saved = page.getByRole('list', { name: 'Saved runs' }).locator('[data-saved]');
+  await openMyRuns(page);
+  const saved = savedRunList(page).locator('[data-saved]');
   const names = ['first', 'second', 'third'];
   for (const name of names) {
-    await page.getByRole('textbox', { name: 'Save the run on the page' }).fill(name);
+    await runNameField(page).fill(name);
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: `${name}: rename` }).click();
     await page.getByRole('menuitem', { name: 'Delete' }).click();

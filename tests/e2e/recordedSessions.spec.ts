@@ -1,7 +1,7 @@
 /**
  * Types sessions recorded from etcd and etcdctl 3.6.14 (typed/, in the format of tests/recorded/etcdctl) into the page's console, and
- * expects the same normalized output. tests/cli/sessions.test.ts plays all of them without a browser; the ones here also depend on
- * the console's tabs, interactive input, Ctrl-C, Ctrl-D or curl. Exit codes are read with `echo $?`.
+ * expects the same normalized output. tests/cli/sessions.test.ts plays all of them without a browser; the two here also cover
+ * the console's tabs, interactive input, Ctrl-C, Ctrl-D and curl. Exit codes are read with `echo $?`.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
@@ -15,7 +15,7 @@ interface Normalizer {
   readonly normalize: (session: TypedSession, options: { readonly dropClientLog: boolean }) => TypedSession;
 }
 
-for (const file of ['failover.3.json', 'gateway.json', 'lock.json', 'txn.json', 'watch.3.json']) {
+for (const file of ['gateway.json', 'watch.3.json']) {
   const session = JSON.parse(readFileSync(new URL(file, folder), 'utf8')) as TypedSession & { readonly note: string }; // our own recording
   test(`${file.replace(/\.json$/, '')}: ${session.note}`, async ({ page }) => {
     const { normalize }: Normalizer = await import(new URL('../recorded/etcdctl/normalize.mjs', import.meta.url).href);

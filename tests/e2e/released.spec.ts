@@ -1,13 +1,14 @@
 // Scripts, files, links and browser storage of earlier releases keep working on the page (tests/released/README.md).
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { advanceBy, consoleLines, drop, inPage, openPage, pause, ready, SECOND } from './helpers.ts';
+import { leaveLessonButton, openMyRuns } from './navigation.ts';
 
 const fileOf = (path: string) => readFileSync(new URL(`../released/recorded/${path}`, import.meta.url));
 const jsonOf = (path: string) => JSON.parse(fileOf(path).toString());
@@ -81,8 +82,7 @@ test.describe('7237d82', () => {
 
   test('a saved run opens with its branches', async ({ browser, baseURL }) => {
     const page = await openWithStorage(browser, baseURL, 'storage.json', false);
-    await page.getByRole('button', { name: /^Cluster:/ }).click();
-    await page.getByRole('menuitem', { name: 'My runs' }).click();
+    await openMyRuns(page);
     await page.getByRole('button', { name: /^Saved 了 \d/ }).click();
     await expectBothBranches(page);
     await page.close();
@@ -91,7 +91,7 @@ test.describe('7237d82', () => {
   test('a tab that was in a lesson continues it, and returns to the run before it', async ({ browser, baseURL }) => {
     const page = await openWithStorage(browser, baseURL, 'storage-in-lesson.json', true);
     await expect(page.getByRole('region', { name: /^Lesson 2/ })).toBeVisible();
-    await page.getByRole('button', { name: 'Leave the lesson' }).click();
+    await leaveLessonButton(page).click();
     await expectBothBranches(page);
     await page.close();
   });
@@ -120,6 +120,8 @@ test('stored settings still apply, and a dropped snapshot becomes a cluster with
   expect(store).toMatchObject({ revision: 8, compactRevision: 3, keyCount: 5 });
 });
 
+const PAGE_TITLE = '<title>built by npm start</title>';
+
 test('npm start -- --port builds the page and serves it there', async ({ request }) => {
   const port = await freePort();
   const cwd = copyOfCheckout();
@@ -131,7 +133,7 @@ test('npm start -- --port builds the page and serves it there', async ({ request
   try {
     const url = `http://127.0.0.1:${port}/`;
     for await (const line of createInterface({ input: child.stdout })) if (line === url) break;
-    expect(await (await request.get(url)).text()).toContain('<title>');
+    expect(await (await request.get(url)).text()).toContain(PAGE_TITLE);
   } finally {
     if (child.pid !== undefined) process.kill(-child.pid); // npm, its shell, and the server
     await once(child, 'close');
@@ -139,12 +141,17 @@ test('npm start -- --port builds the page and serves it there', async ({ request
   }
 });
 
-/** Copies the sources to a temporary folder, so that a build does not rewrite the dist/ that other tests are using. */
+/**
+ * Copies the sources to a temporary folder, so that a build does not rewrite the dist/ that other tests are using. The page there is
+ * only a title, because the global set-up and package.spec.ts already build the real one.
+ */
 function copyOfCheckout(): string {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-start-'));
   for (const name of readdirSync('.'))
     if (!/^(\..*|bin|dist|node_modules|test-results|tests)$/.test(name)) cpSync(name, join(folder, name), { recursive: true });
   symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
+  writeFileSync(join(folder, 'vite.config.ts'), 'export default {};');
+  writeFileSync(join(folder, 'index.html'), PAGE_TITLE);
   return folder;
 }
 

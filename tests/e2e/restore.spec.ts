@@ -17,11 +17,11 @@ import {
   SECOND,
   typeLine,
 } from './helpers.ts';
+import { backToLiveButton, chooseClusterItem, clusterButton, clusterItem, openConsole } from './navigation.ts';
 
 /** Runs a command that may send several requests, and returns etcdctl's output. */
 async function runCommand(page: Page, line: string): Promise<readonly string[]> {
-  await prompt(page).focus(); // expands the console
-  await expect(page.getByRole('log')).toBeVisible();
+  await openConsole(page);
   const before = (await consoleLines(page)).length;
   await typeLine(page, line);
   for (let tenths = 0; tenths < 100; tenths++) {
@@ -59,10 +59,10 @@ async function idOfCluster(page: Page): Promise<string> {
 
 /** Chooses a file through the cluster menu, by keyboard only. */
 async function chooseSnapshot(page: Page, name: string, buffer: Buffer): Promise<void> {
-  await page.getByRole('button', { name: /^Cluster:/ }).focus();
+  await clusterButton(page).focus();
   await page.keyboard.press('Enter');
   const choosing = page.waitForEvent('filechooser');
-  const item = page.getByRole('menuitem', { name: 'Restore a snapshot' });
+  const item = clusterItem(page, 'restore');
   for (let presses = 0; presses < 20 && !(await item.evaluate((element) => element === document.activeElement)); presses++)
     await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
@@ -114,12 +114,11 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
     await prompt(page).press('Escape');
     await inPage(page, (run) => run.seek(1));
     await expect(page.locator('li[data-key][data-value="ring"]')).toHaveCount(3);
-    await page.getByRole('button', { name: 'Back to live' }).first().click();
+    await backToLiveButton(page).click();
   });
 
   await test.step('the previous cluster comes back unchanged', async () => {
-    await page.getByRole('button', { name: /^Cluster:/ }).click();
-    await page.getByRole('menuitem', { name: 'Back to the cluster before' }).click();
+    await chooseClusterItem(page, 'previous');
     await pauseWhenReady(page);
     expect(await inPage(page, (run) => run.scenario.snapshot === undefined && run.scenario.members === 5)).toBe(true);
     await prompt(page).focus();

@@ -5,11 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, advanceUntil, consoleLines, inPage, openPage, ready, runLine, SECOND } from './helpers.ts';
-
-async function openSavedRuns(page: Page): Promise<void> {
-  await page.getByRole('button', { name: /^Cluster: / }).click();
-  await page.getByRole('menuitem', { name: 'My runs' }).click();
-}
+import { openMyRuns, openShare, runNameField, savedRunList } from './navigation.ts';
 
 function stateOf(page: Page): Promise<unknown> {
   return inPage(page, async (run) => ({ live: run.live(), hash: run.traceHash(), digests: await run.digests() }));
@@ -23,15 +19,15 @@ test('a run is saved under a name, deleted, undeleted and opened after a reload'
   const saved = await stateOf(page);
   const lines = await consoleLines(page);
   expect(lines.map(({ kind }) => kind)).toEqual(['echo', 'hint']);
-  await openSavedRuns(page);
-  await page.getByRole('textbox', { name: 'Save the run on the page' }).fill('n2 is <b>down</b> 了');
+  await openMyRuns(page);
+  await runNameField(page).fill('n2 is <b>down</b> 了');
   await page.keyboard.press('Enter');
-  const mine = page.getByRole('list', { name: 'Saved runs' }).getByRole('button', { name: /^n2 is <b>down<\/b> 了 \d/ });
+  const mine = savedRunList(page).getByRole('button', { name: /^n2 is <b>down<\/b> 了 \d/ });
   await expect(mine).toBeVisible();
 
   await openPage(page, { seed: 3 });
   expect(await stateOf(page)).not.toEqual(saved);
-  await openSavedRuns(page);
+  await openMyRuns(page);
   await page.getByRole('button', { name: /: rename, save as a file, delete$/ }).click();
   await page.getByRole('menuitem', { name: 'Delete' }).click();
   await expect(mine).toBeHidden();
@@ -57,9 +53,9 @@ test('without IndexedDB, a run is saved as a file and opened from it', async ({ 
   await inPage(page, (run) => run.act({ type: 'crash', member: 2 }));
   await advanceBy(page, SECOND);
   const saved = await stateOf(page);
-  await openSavedRuns(page);
+  await openMyRuns(page);
   await expect(page.getByText('This browser keeps nothing for this page. Save the run as a file')).toBeVisible();
-  await page.getByRole('textbox', { name: 'Save the run on the page' }).fill('Two/three: 了');
+  await runNameField(page).fill('Two/three: 了');
   const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
   expect(download.suggestedFilename()).toBe('Two three 了.etcdscope.json');
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByRole('button', { name: 'Add a file' }).click()]);
@@ -77,7 +73,7 @@ test('an exported image has names, fonts and messages in flight, and makes no re
   await page.getByRole('textbox', { name: '想说什么？' }).fill('Here it stood still');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Here it stood still' })).toBeVisible();
-  await page.getByRole('button', { name: '分享这一刻' }).click();
+  await openShare(page, 'zh');
   await page.getByRole('button', { name: '生成图片' }).click();
   await page.getByRole('radio', { name: '浅色' }).check();
   await page.getByRole('radio', { name: '集群图' }).check();

@@ -21,6 +21,7 @@ import {
   SECOND,
   typeLine,
 } from './helpers.ts';
+import { linkField, openShare, shareLink, toastUndoButton } from './navigation.ts';
 
 /** A link to three members at six seconds, one of them stopped. */
 function preparedLink(): string {
@@ -71,18 +72,11 @@ async function reload(page: Page): Promise<void> {
   await inPage(page, (run) => run.whenIdle());
 }
 
-async function linkOf(page: Page): Promise<string> {
-  await page.getByRole('button', { name: 'Send this moment' }).click();
-  const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
-  await page.keyboard.press('Escape');
-  return link;
-}
-
 test('a link opens the same state in another browser, with command history and watch', async ({ page, browser }) => {
   await openUnseeded(page);
   await buildScene(page);
   const sent = await summaryOf(page);
-  const link = await linkOf(page);
+  const link = await shareLink(page);
 
   const context = await browser.newContext();
   const other = await context.newPage();
@@ -111,8 +105,8 @@ test('a link can open at the start of its run', async ({ page, browser }) => {
   await openUnseeded(page);
   await advanceBy(page, SECOND);
   const sent = await summaryOf(page);
-  await page.getByRole('button', { name: 'Send this moment' }).click();
-  const field = page.getByRole('textbox', { name: 'Link' });
+  await openShare(page);
+  const field = linkField(page);
   const link = await field.inputValue();
   await page.getByRole('checkbox', { name: 'Begin at the start' }).check();
   await expect(field).not.toHaveValue(link);
@@ -292,7 +286,8 @@ test('after a reload, an unanswered write keeps waiting and a script is interrup
 
 test('a playing run keeps playing after a reload', async ({ page }) => {
   await openUnseeded(page);
-  await inPage(page, (run) => {
+  await inPage(page, async (run) => {
+    await run.advanceTo(5_800_000);
     run.setPace(1);
     run.play();
   });
@@ -325,7 +320,7 @@ for (const [language, labels] of [
 test('opening a link in the address bar of an open page can be undone', async ({ page }) => {
   await openUnseeded(page);
   await advanceBy(page, 2 * SECOND);
-  const link = await linkOf(page);
+  const link = await shareLink(page);
   await advanceBy(page, SECOND);
   const later = await summaryOf(page);
   await page.evaluate((hash) => {
@@ -334,7 +329,7 @@ test('opening a link in the address bar of an open page can be undone', async ({
   await expect(page.getByRole('status')).toContainText('Opened a run');
   await ready(page);
   expect((await summaryOf(page)).live).toBe(later.live - SECOND);
-  await page.getByRole('status').getByRole('button', { name: 'Undo' }).click();
+  await toastUndoButton(page).click();
   expect(await summaryOf(page)).toEqual(later);
 });
 
@@ -347,7 +342,7 @@ test('a link opened in a tab that had a run keeps that run for Undo', async ({ p
   await expect(page.getByRole('status')).toContainText('Opened a run');
   await ready(page);
   expect(await inPage(page, (run) => [run.live(), run.scenario.members])).toEqual([6_000_000, 3]);
-  await page.getByRole('status').getByRole('button', { name: 'Undo' }).click();
+  await toastUndoButton(page).click();
   await ready(page);
   expect(await summaryOf(page)).toEqual(own);
 });
@@ -357,7 +352,7 @@ test('a file saved in the past opens with the later history, and a damaged one i
   await buildScene(page);
   await inPage(page, (run) => run.seek(run.live() - 1_000_000));
   const sent = await summaryOf(page);
-  await page.getByRole('button', { name: 'Send this moment' }).click();
+  await openShare(page);
   const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as a file' }).click()]);
   expect(saved.suggestedFilename()).toMatch(/^5-members-\d\dm\d\ds\.etcdscope\.json$/);
   const file = readFileSync(await saved.path());
@@ -386,7 +381,7 @@ test('opening a long run shows progress, and can be cancelled', async ({ page })
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(progress).toBeHidden();
   expect(await summaryOf(page)).toEqual(before);
-  await page.getByRole('status').getByRole('button', { name: 'Undo' }).click();
+  await toastUndoButton(page).click();
   await expect(progress).toBeVisible();
 });
 

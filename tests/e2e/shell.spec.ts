@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, advanceUntilAnswered, consoleLines, openPage, prompt, SECOND, typeLine } from './helpers.ts';
+import { playButton } from './navigation.ts';
 
 /** Pastes into the line, as Ctrl-V does. */
 async function paste(page: Page, text: string): Promise<void> {
@@ -19,7 +20,7 @@ async function waitForLine(page: Page, line: string): Promise<void> {
     await advanceBy(page, SECOND / 2);
     return (await consoleLines(page)).map(({ text }) => text);
   };
-  await expect.poll(printed).toContain(line);
+  await expect.poll(printed, { intervals: [20] }).toContain(line);
 }
 
 const LOOP = `i=0
@@ -105,7 +106,7 @@ test('during a slow script, the page points to the speed menu', async ({ page })
   await paste(page, 'for i in 1 2 3 4 5 6 7 8 9; do put k $i; done\nput k end\n');
   const notice = page.getByRole('status').filter({ hasText: 'The menu “Pace” beside the clock (“Auto”) makes it faster.' });
   await expect(notice).toHaveCount(0);
-  await page.getByRole('button', { name: 'Play' }).click();
+  await playButton(page).click();
   await expect(notice).toBeVisible();
   await prompt(page).press('Control+c');
   await expect(notice).toHaveCount(0);

@@ -1,6 +1,7 @@
 // Autosave when the tab's process crashes, and when the storage quota is exhausted.
 import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, advanceUntilAnswered, inPage, pauseWhenReady, ready, runLine, SECOND } from './helpers.ts';
+import { recoverButton } from './navigation.ts';
 
 async function open(page: Page): Promise<void> {
   await page.goto('./');
@@ -24,7 +25,7 @@ test('the run of a crashed tab continues in a new one', async ({ page, context }
 
   const next = await context.newPage();
   await open(next);
-  await next.getByRole('status').getByRole('button', { name: 'Go on with it' }).click();
+  await recoverButton(next).click();
   await ready(next);
   await expect.poll(() => inPage(next, (run) => run.live())).toBe(before.live);
   expect(await summaryOf(next)).toEqual(before);

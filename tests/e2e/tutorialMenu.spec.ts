@@ -4,11 +4,11 @@
  */
 import { expect, test } from '@playwright/test';
 import { advanceBy, advanceUntilAnswered, inPage, openPage, ready, SECOND } from './helpers.ts';
+import { nextTutorialRow, openTutorial } from './navigation.ts';
 
 test('the tutorial menu lists all rows, and opens a command, a lesson and Go code', async ({ page }) => {
   await openPage(page);
-  await page.getByRole('button', { name: 'Cluster: Five members' }).click();
-  await page.getByRole('menuitem', { name: 'Follow the tutorial' }).click();
+  await openTutorial(page);
   const search = page.getByRole('searchbox', { name: 'Search' });
   await search.focus();
   const lines: string[] = [];
@@ -37,10 +37,10 @@ test('the tutorial menu lists all rows, and opens a command, a lesson and Go cod
   await expect(page.getByRole('log')).toContainText('{111}');
 
   // The next row opens a lesson at a given step.
-  await guide.getByRole('button', { name: 'The next line' }).click();
+  await nextTutorialRow(page);
   await expect(page.getByRole('heading', { name: 'The watch is connected to n2.' })).toBeVisible();
   // The row after it leaves the lesson.
-  await guide.getByRole('button', { name: 'The next line' }).click();
+  await nextTutorialRow(page);
   await expect(page.getByRole('textbox', { name: 'Go program' })).toHaveValue(/clientv3/);
   await expect(page.getByRole('heading', { name: 'The watch is connected to n2.' })).toHaveCount(0);
   await page.keyboard.press('Escape');

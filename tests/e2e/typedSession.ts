@@ -1,11 +1,12 @@
 /**
  * Types the steps of a recorded session (tests/recorded/etcdctl/README.md) into the page's console. Background commands get their own
- * tabs, and faults are applied through the scripting API.
+ * tabs. Steps that sleep, await a command or inject a fault are not supported.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { quoteWord } from '../../src/console/index.ts';
 import { advanceInline, clusterOf, createInlineRun, freshScenario, leaderInline, type Scenario } from '../../src/sim/index.ts';
-import { advanceBy, advanceUntil, chooseEndpoint, inPage, prompt, ready, SECOND, typeLine } from './helpers.ts';
+import { advanceBy, advanceUntil, inPage, prompt, ready, SECOND, typeLine } from './helpers.ts';
+import { chooseEndpoint, newSessionButton } from './navigation.ts';
 
 const MS = 1_000;
 
@@ -22,10 +23,6 @@ export interface TypedStep {
   readonly write?: string;
   readonly stop?: string;
   readonly closeStdin?: boolean;
-  readonly await?: string;
-  readonly sleepMs?: number;
-  readonly member?: number | readonly number[] | 'leader';
-  readonly do?: 'pause' | 'resume' | 'kill' | 'start';
   readonly http?: {
     readonly method?: string;
     readonly path: string;
@@ -106,12 +103,9 @@ class Typist {
 
   /** @param failing its exit code is read with `echo $?` */
   async play(step: TypedStep, failing: boolean, at: number): Promise<void> {
-    if (step.sleepMs !== undefined) await advanceBy(this.#page, step.sleepMs * MS);
-    else if (step.member !== undefined) await this.#fault(step);
-    else if (step.http !== undefined) await this.#curl(step.http);
+    if (step.http !== undefined) await this.#curl(step.http);
     else if (step.write !== undefined) await this.#write(step.write, step.stdin ?? '');
     else if (step.stop !== undefined) await this.#stop(step.stop, step, failing);
-    else if (step.await !== undefined) await this.#stop(step.await, step, failing);
     else if (step.args === undefined) throw new Error(`step ${at} has no command`);
     else if (step.background === true) await this.#startInBackground(step);
     else await this.#run(step, failing);
@@ -129,7 +123,7 @@ class Typist {
   }
 
   async #startInBackground(step: TypedStep): Promise<void> {
-    await this.#page.getByRole('button', { name: 'New session' }).click();
+    await newSessionButton(this.#page).click();
     const tab = this.#page.getByRole('tab', { selected: true }).and(this.#page.locator('[data-client]'));
     const client = await tab.getAttribute('data-client');
     await this.#choose(step);
@@ -148,13 +142,12 @@ class Typist {
     await this.#toFirst();
   }
 
-  async #stop(name: string, { closeStdin, waitMs = 300, await: awaited }: TypedStep, failing: boolean): Promise<void> {
+  async #stop(name: string, { closeStdin, waitMs = 300 }: TypedStep, failing: boolean): Promise<void> {
     const { tab, step, shownBefore } = this.#runningAs(name);
     this.#background.delete(name);
-    if (awaited === undefined) await advanceBy(this.#page, waitMs * MS);
+    await advanceBy(this.#page, waitMs * MS);
     await this.#activate(tab);
-    if (closeStdin === true) await prompt(this.#page).press('Control+d');
-    else if (awaited === undefined) await prompt(this.#page).press('Control+c');
+    await prompt(this.#page).press(closeStdin === true ? 'Control+d' : 'Control+c');
     await this.#advanceUntilDone();
     await this.#record(step, shownBefore, failing);
     await this.#page.getByRole('button', { name: /^Close / }).click();
@@ -175,14 +168,6 @@ class Typist {
     await this.#advanceUntilDone();
     const printed = await this.#printed(shownBefore);
     this.records.push({ http: { ...http, body }, response: printed.stdout });
-  }
-
-  async #fault({ member, do: verb }: TypedStep): Promise<void> {
-    const types = { pause: 'pause', resume: 'resume', kill: 'crash', start: 'restart' } as const;
-    const type = types[verb ?? 'pause'];
-    const leader = () => inPage(this.#page, (run) => run.frame().members.findIndex(({ role }) => role === 'leader'));
-    const indexes = member === 'leader' ? [await leader()] : [member ?? []].flat();
-    for (const index of indexes) await inPage(this.#page, (run, action) => run.act(action), { type, member: index + 1 });
   }
 
   #fill(text: string): string {
@@ -237,13 +222,12 @@ class Typist {
   }
 
   #lines(): Locator {
-    return this.#page.getByRole('log').locator('[data-kind]');
+    return this.#page.locator('[role="log"] [data-kind]');
   }
 
   /** The number of the newest line; old lines may have left the scrollback. */
-  async #lastLineNumber(): Promise<number> {
-    const last = this.#lines().last();
-    return (await this.#lines().count()) === 0 ? 0 : Number(await last.getAttribute('data-line'));
+  #lastLineNumber(): Promise<number> {
+    return this.#lines().evaluateAll((all) => Number(all.at(-1)?.getAttribute('data-line') ?? 0));
   }
 
   async #printed(shownBefore: number): Promise<{ readonly stdout: string; readonly stderr: string; readonly isCut: boolean }> {

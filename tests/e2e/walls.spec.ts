@@ -1,6 +1,7 @@
 // Moving a partition's wall by its label: it then separates other members, Undo moves it back, and dragging it away removes it.
 import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openPage } from './helpers.ts';
+import { actionButton, putHereButton } from './navigation.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
@@ -22,7 +23,7 @@ async function dragLabel(page: Page, by: { readonly x: number; readonly y: numbe
 
 /** The first press suggests a wall, and the second builds it. */
 async function splitOnce(page: Page): Promise<void> {
-  const split = page.getByRole('button', { name: 'Split', exact: true });
+  const split = actionButton(page, 'split');
   await split.click();
   await split.click();
   await advanceBy(page, 1_000);
@@ -109,7 +110,7 @@ test('a wall does not cross the label of a pending request', async ({ page }) =>
   const note = page.locator('[data-region="stage"] p[data-state="open"]');
   for (const member of [1, 2, 3, 4, 5]) {
     await page.locator(`[data-stage-member="${member}"]`).click();
-    await page.getByRole('button', { name: 'Put here' }).click();
+    await putHereButton(page).click();
     await advanceBy(page, 3_000);
     const crossed = await page.evaluate(() => {
       const words = document.querySelector('[data-region="stage"] p[data-state="open"]')?.getBoundingClientRect();

@@ -1,0 +1,159 @@
+/**
+ * The menus, buttons and regions that many specs use, each with its label in one place. Nouns return locators, so that a spec can
+ * click, tap or focus them; verbs act by pointer.
+ */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { prompt } from './helpers.ts';
+
+type Language = 'en' | 'zh';
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+
+// The top bar
+
+export const themeButton = (page: Page) => button(page, 'Theme');
+export const helpButton = (page: Page) => button(page, 'Help');
+
+/** Switches between English and Chinese. */
+export async function switchLanguage(page: Page, to: Language): Promise<void> {
+  await page.locator('[data-action="language"]').click();
+  await expect(page.locator('html')).toHaveAttribute('lang', to === 'en' ? 'en' : 'zh-CN');
+}
+
+export async function openClassSetup(page: Page): Promise<void> {
+  await themeButton(page).click();
+  await page.getByRole('menuitem', { name: 'In class' }).click();
+}
+
+// The Cluster menu
+
+const CLUSTER_ITEMS = {
+  myRuns: 'My runs',
+  previous: 'Back to the cluster before',
+  reset: 'Reset: a fresh cluster',
+  restore: 'Restore a snapshot',
+  tutorial: 'Follow the tutorial',
+} as const;
+type ClusterItem = keyof typeof CLUSTER_ITEMS;
+
+export const clusterButton = (page: Page) => button(page, /^Cluster:/);
+export const clusterItem = (page: Page, item: ClusterItem) => page.getByRole('menuitem', { name: CLUSTER_ITEMS[item] });
+
+async function chooseFromClusterMenu(page: Page, item: Locator): Promise<void> {
+  await clusterButton(page).click();
+  await item.click();
+}
+
+export const chooseClusterItem = (page: Page, item: ClusterItem) => chooseFromClusterMenu(page, clusterItem(page, item));
+export const chooseClusterSize = (page: Page, members: number) =>
+  chooseFromClusterMenu(page, page.locator(`[data-choice="${members}"]`));
+export const openLastScene = (page: Page) => chooseFromClusterMenu(page, page.getByRole('menuitem').last());
+export const connectRealClients = (page: Page) =>
+  chooseFromClusterMenu(page, page.getByRole('menuitemcheckbox', { name: 'Let programs in' }));
+
+// My runs and branches
+
+export const openMyRuns = (page: Page) => chooseClusterItem(page, 'myRuns');
+export const savedRunList = (page: Page) => page.getByRole('list', { name: 'Saved runs' });
+export const recentRunList = (page: Page) => page.getByRole('list', { name: 'Recent runs' });
+export const runNameField = (page: Page) => page.getByRole('textbox', { name: 'Save the run on the page' });
+/** In the toast that offers the run of a closed tab. */
+export const recoverButton = (page: Page) => page.getByRole('status').getByRole('button', { name: 'Go on with it' });
+export const toastUndoButton = (page: Page) => page.getByRole('status').getByRole('button', { name: 'Undo' });
+export const branchList = (page: Page) => page.getByRole('list', { name: 'Futures of this run' });
+
+// Share
+
+export const openShare = (page: Page, language: Language = 'en') =>
+  button(page, { en: 'Send this moment', zh: '分享这一刻' }[language]).click();
+export const linkField = (page: Page) => page.getByRole('textbox', { name: 'Link' });
+
+/** Reads the link from the share dialog, and closes the dialog. */
+export async function shareLink(page: Page): Promise<string> {
+  await openShare(page);
+  const link = await linkField(page).inputValue();
+  await page.keyboard.press('Escape');
+  return link;
+}
+
+// Lessons and the tutorial
+
+export const lessonsButton = (page: Page, language: Language = 'en') => button(page, { en: 'Lessons', zh: '课程' }[language]);
+export const leaveLessonButton = (page: Page) => button(page, 'Leave the lesson');
+export const backToLessonButton = (page: Page) => button(page, 'Back to the lesson');
+
+export async function openLesson(page: Page, title: RegExp): Promise<void> {
+  await lessonsButton(page).click();
+  await button(page, title).click();
+}
+
+export const openTutorial = (page: Page) => chooseClusterItem(page, 'tutorial');
+export const nextTutorialRow = (page: Page) => button(page, 'The next line').click();
+
+export async function openTutorialRow(page: Page, row: number): Promise<void> {
+  await openTutorial(page);
+  await page.locator(`[data-row="${row}"]`).click();
+}
+
+// The action bar and the member menu
+
+const ACTIONS = {
+  cutLink: 'Cut a link',
+  heal: 'Heal the split',
+  put: 'Put a key',
+  split: /^Split$/,
+  stopLeader: 'Stop leader',
+} as const;
+
+export const actionBar = (page: Page) => page.getByRole('toolbar', { name: 'What can be done', exact: true });
+export const actionButton = (page: Page, action: keyof typeof ACTIONS) => button(page, ACTIONS[action]);
+export const memberMenu = (page: Page, member: number) => page.getByRole('toolbar', { name: `What can be done with n${member}` });
+export const putHereButton = (page: Page) => button(page, 'Put here');
+
+// Playback
+
+export const timeline = (page: Page) => page.getByRole('slider', { name: 'Timeline' });
+export const playButton = (page: Page) => button(page, 'Play');
+export const backToLiveButton = (page: Page) => button(page, 'Back to live').first();
+
+// Panels
+
+const PANELS = {
+  keys: { name: 'Keys', shortcut: '1' },
+  watches: { name: 'Watches', shortcut: '2' },
+  leases: { name: 'Leases', shortcut: '3' },
+  memberLog: { name: 'Member log', shortcut: '4' },
+} as const;
+type PanelId = keyof typeof PANELS;
+
+export const panel = (page: Page, id: PanelId) => page.getByRole('region', { name: PANELS[id].name, exact: true });
+export const panelButton = (page: Page, id: PanelId) => page.getByRole('button', { name: PANELS[id].name, exact: true });
+export const openPanel = (page: Page, id: PanelId) => pressShortcut(page, PANELS[id].shortcut);
+export const phoneTab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
+
+/** Presses a page shortcut, with no field focused. */
+export async function pressShortcut(page: Page, key: string): Promise<void> {
+  await page.evaluate(() => document.activeElement instanceof HTMLElement && document.activeElement.blur());
+  await page.keyboard.press(key);
+}
+
+// The console
+
+export const endpointButton = (page: Page) => button(page, /^Asks n\d: choose another member$/);
+export const newSessionButton = (page: Page) => button(page, 'New session');
+
+export async function openConsole(page: Page): Promise<void> {
+  await prompt(page).focus();
+  await expect(page.getByRole('log')).toBeVisible();
+}
+
+export async function closeConsole(page: Page): Promise<void> {
+  await prompt(page).press('Escape');
+  await expect(page.getByRole('log')).toBeHidden();
+}
+
+/** Points the active session at another member, through its menu. */
+export async function chooseEndpoint(page: Page, name: string): Promise<void> {
+  await endpointButton(page).click();
+  await page.getByRole('menuitemradio', { name: new RegExp(`^${name}\\b`) }).click();
+}
