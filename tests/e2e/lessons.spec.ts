@@ -38,6 +38,7 @@ async function advanceUntilShown(page: Page, text: string): Promise<void> {
 test('a lesson by pointer: answer, playback, explanation, a detour on a branch, and the challenge', async ({ page }) => {
   await openUnseeded(page);
   await openLesson(page, /The leader stops/);
+  await skip(page);
   await expect(heading(page, /How long will there be no leader/)).toBeVisible();
   // The explanation would give the answer away, and the question cannot be skipped.
   await expect(page.locator('[data-region="needed"] > *').first()).toBeHidden();
@@ -68,6 +69,7 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
   expect(await inPage(page, (run) => run.playhead())).toBe(at);
   expect(at).toBeGreaterThan(before);
   await next(page).click();
+  await skip(page);
   await expect(heading(page, /n1 does not take over again/)).toBeVisible();
   await next(page).click();
 
@@ -92,20 +94,24 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
     for (let i = 0; i < 12 && (await focused(target).count()) === 0; i++) await page.keyboard.press('Tab');
     await expect(focused(target)).toBeVisible();
   };
+  const skipByKey = async () => {
+    await expect.poll(() => isPlaying(page)).toBe(true);
+    await page.keyboard.press('ArrowRight');
+  };
   await tabTo(lessonsButton(page));
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: /All power off/ })).toBeVisible();
   await tabTo(page.getByRole('button', { name: /All power off/ }));
   await page.keyboard.press('Enter');
   const question = page.locator('[data-marked="question"]').getByRole('heading');
+  await skipByKey();
   await expect(question).toBeVisible();
   // At a question, the key for the next step focuses the answers.
   await page.keyboard.press('ArrowRight');
   await expect(focused(page.getByRole('button', { name: /^A / }))).toBeVisible();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await expect.poll(() => isPlaying(page)).toBe(true);
-  await page.keyboard.press('ArrowRight');
+  await skipByKey();
   await expect(page.locator('li[data-verdict="right"]')).toBeVisible();
   await page.keyboard.press('ArrowRight');
   const caption = await page.locator('[data-marked="caption"]').getByRole('heading').innerText();
@@ -134,6 +140,7 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
   await expect(back).toBeVisible();
   expect(await inPage(page, (run) => run.scenario.seed)).toBe(3);
   await back.click();
+  await skipByKey();
   await expect(question).toBeVisible();
 });
 
