@@ -17,6 +17,10 @@ export interface MenuItem {
   readonly note?: string | undefined;
   /** Begins a group under this heading. */
   readonly heading?: string;
+  /** Makes the item open these items in a submenu. Its `choose` is then not called. */
+  readonly submenu?: readonly MenuItem[];
+  /** A keyboard shortcut, shown after the label. */
+  readonly keys?: string;
 }
 
 export interface MenuProps {
