@@ -17,6 +17,7 @@ import { createSelection, type SelectionStore } from './stores/selection.ts';
 import type { SettingsStore } from './stores/settings.ts';
 import { createStageToolStore, type StageToolStore } from './stores/stageTool.ts';
 import { createToasts, type ToastStore } from './stores/toasts.ts';
+import { createWorkbench, type WorkbenchStore } from './stores/workbench.ts';
 import { createTokens, type Tokens } from './theme/cssTokens.ts';
 
 export interface AppServices {
@@ -43,6 +44,8 @@ export interface AppServices {
   readonly overlay: OverlayStore;
   /** Which panels are open, and which member they show. */
   readonly panels: PanelStore;
+  /** What the dock shows, and which region is maximized. */
+  readonly workbench: WorkbenchStore;
   /** `matchMedia` of the window that contains the page. */
   readonly media: (query: string) => MediaQueryList;
 }
@@ -103,6 +106,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     recent,
     overlay: createOverlayStore(),
     panels,
+    workbench: createWorkbench(settings),
     media: (query) => (root.ownerDocument.defaultView ?? window).matchMedia(query),
   };
 }

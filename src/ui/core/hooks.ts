@@ -15,6 +15,7 @@ import type { Selection } from './stores/selection.ts';
 import type { Settings } from './stores/settings.ts';
 import type { StageToolState } from './stores/stageTool.ts';
 import type { Toasts } from './stores/toasts.ts';
+import type { Workbench } from './stores/workbench.ts';
 
 export { PHONE } from './theme/mediaQueries.ts';
 
@@ -100,6 +101,10 @@ export function useBranches<T>(select: (branches: Branches) => T, equal?: Equal<
 
 export function usePanels<T>(select: (panels: Panels) => T, equal?: Equal<T>): T {
   return useStore(useApp().panels, select, equal);
+}
+
+export function useWorkbench<T>(select: (workbench: Workbench) => T, equal?: Equal<T>): T {
+  return useStore(useApp().workbench, select, equal);
 }
 
 /**

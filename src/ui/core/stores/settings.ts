@@ -7,7 +7,11 @@ export type ThemeChoice = 'light' | 'dark' | 'black' | 'system';
 /** The hints shown on first use. 'type' is no longer shown, but stored settings may contain it. */
 export type FirstRunHintId = 'cut' | 'split' | 'type';
 
-/** The log column, the panels and the open console. */
+/** The dock's tabs other than the console. Each needs a row in `regions/dock/dockTable.ts` and a label in the translations. */
+export const DOCK_VIEWS = ['timeline'] as const;
+export type DockView = (typeof DOCK_VIEWS)[number];
+
+/** The right column, the column of an open panel, and the open dock (stored as `console`). */
 export const RESIZABLE_REGIONS = ['column', 'panels', 'console'] as const;
 export type ResizableRegion = (typeof RESIZABLE_REGIONS)[number];
 /** px, for the regions that the user has resized. */
@@ -23,6 +27,8 @@ export interface Settings {
   /** The hints whose action the user has performed. */
   readonly chipsDone: readonly FirstRunHintId[];
   readonly sizes: RegionSizes;
+  /** The view that the user left open in the dock. Whether the console is open is stored with the run. */
+  readonly dockView: DockView | undefined;
   setTheme(theme: ThemeChoice): void;
   setPresentationMode(hall: boolean): void;
   setLanguage(language: Language): void;
@@ -30,6 +36,7 @@ export interface Settings {
   completeHint(hint: FirstRunHintId): void;
   /** @param size px; undefined restores the default */
   resize(region: ResizableRegion, size: number | undefined): void;
+  setDockView(view: DockView | undefined): void;
 }
 
 export type SettingsStore = StoreApi<Settings>;
@@ -47,6 +54,7 @@ interface StoredSettings {
   readonly visits: number;
   readonly chipsDone: readonly FirstRunHintId[];
   readonly sizes: RegionSizes;
+  readonly dockView?: DockView;
 }
 
 /**
@@ -67,6 +75,8 @@ export function createSettings(
     visits: (stored.visits ?? 0) + 1,
     chipsDone: stored.chipsDone ?? [],
     sizes: stored.sizes ?? {},
+    dockView: stored.dockView,
+    setDockView: (dockView) => set({ dockView }),
     setTheme: (theme) => set({ theme }),
     setPresentationMode: (hall) => set({ hall }),
     setLanguage: (language) => set({ language }),
@@ -78,8 +88,8 @@ export function createSettings(
       set({ sizes: size === undefined ? others : { ...others, [region]: size } });
     },
   }));
-  const save = ({ theme, hall, language, visits, chipsDone, sizes }: Settings) =>
-    storage?.write({ theme, hall, language, visits, chipsDone, sizes });
+  const save = ({ theme, hall, language, visits, chipsDone, sizes, dockView }: Settings) =>
+    storage?.write({ theme, hall, language, visits, chipsDone, sizes, ...(dockView && { dockView }) });
   save(store.getState());
   store.subscribe(save);
   return store;
@@ -88,7 +98,7 @@ export function createSettings(
 /** The stored settings, without invalid fields. */
 export function parseSettings(value: unknown): Partial<StoredSettings> {
   if (typeof value !== 'object' || value === null) return {};
-  const { theme, hall, language, visits, chipsDone, sizes } = value as Record<string, unknown>; // checked above to be an object
+  const { theme, hall, language, visits, chipsDone, sizes, dockView } = value as Record<string, unknown>; // checked above to be an object
   return {
     ...(theme === 'light' || theme === 'dark' || theme === 'black' || theme === 'system' ? { theme } : {}),
     ...(typeof hall === 'boolean' ? { hall } : {}),
@@ -96,6 +106,7 @@ export function parseSettings(value: unknown): Partial<StoredSettings> {
     ...(typeof visits === 'number' && Number.isSafeInteger(visits) && visits >= 0 ? { visits } : {}),
     ...(Array.isArray(chipsDone) ? { chipsDone: chipsDone.filter(isHintId) } : {}),
     ...(typeof sizes === 'object' && sizes !== null ? { sizes: readSizes(sizes) } : {}),
+    ...(isDockView(dockView) ? { dockView } : {}),
   };
 }
 
@@ -103,6 +114,10 @@ function readSizes(stored: object): RegionSizes {
   const isSize = ([region, size]: readonly [string, unknown]) =>
     RESIZABLE_REGIONS.some((known) => known === region) && Number.isSafeInteger(size) && (size as number) > 0;
   return Object.fromEntries(Object.entries(stored).filter(isSize));
+}
+
+function isDockView(value: unknown): value is DockView {
+  return DOCK_VIEWS.some((view) => view === value);
 }
 
 function isHintId(value: unknown): value is FirstRunHintId {
