@@ -147,9 +147,12 @@ export function allAgree(run: Run): boolean {
   );
 }
 
-/** The console's input line. The console's locators use CSS, which is much cheaper to resolve than roles. */
+/** The console's only pane or, while it is split, the one that takes input. */
+export const ACTIVE_PANE = '[data-region="prompt"] [data-pane][data-active]';
+
+/** The input line of the active pane. The console's locators use CSS, which is much cheaper to resolve than roles. */
 export function prompt(page: Page): Locator {
-  return page.locator('[data-region="prompt"] input');
+  return page.locator(`${ACTIVE_PANE} input`);
 }
 
 /** A session's tab; sessions are numbered in the order in which they were opened. */
@@ -180,7 +183,7 @@ export async function runLine(page: Page, line: string): Promise<readonly string
 /** The scrollback of the active session. Lines of kind `hint` are the page's own; the others are etcdctl's. */
 export function consoleLines(page: Page): Promise<{ readonly kind: string; readonly text: string }[]> {
   return page
-    .locator('[role="log"] [data-kind]')
+    .locator(`${ACTIVE_PANE} [role="log"] [data-kind]`)
     .evaluateAll((lines) => lines.map((line) => ({ kind: line.getAttribute('data-kind') ?? '', text: line.textContent ?? '' })));
 }
 

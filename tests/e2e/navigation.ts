@@ -3,7 +3,7 @@
  * click, tap or focus them; verbs act by pointer.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { prompt } from './helpers.ts';
+import { ACTIVE_PANE, prompt } from './helpers.ts';
 
 type Language = 'en' | 'zh';
 
@@ -139,12 +139,12 @@ export async function pressShortcut(page: Page, key: string): Promise<void> {
 
 // The console
 
-export const endpointButton = (page: Page) => button(page, /^Asks n\d: choose another member$/);
-export const newSessionButton = (page: Page) => button(page, 'New session');
+export const endpointButton = (page: Page) => page.locator(`${ACTIVE_PANE} [aria-haspopup="menu"]`);
+export const newSessionButton = (page: Page) => page.locator(ACTIVE_PANE).getByRole('button', { name: 'New session' });
 
 export async function openConsole(page: Page): Promise<void> {
   await prompt(page).focus();
-  await expect(page.getByRole('log')).toBeVisible();
+  await expect(page.locator(ACTIVE_PANE).getByRole('log')).toBeVisible();
 }
 
 export async function closeConsole(page: Page): Promise<void> {

@@ -33,8 +33,8 @@ test('the tutorial menu lists all rows, and opens a command, a lesson and Go cod
   await page.keyboard.press('Enter');
   await advanceUntilAnswered(page);
   await advanceBy(page, SECOND / 5);
-  await page.getByRole('tab', { name: 'watch /cron/jobs/ --prefix' }).click();
-  await expect(page.getByRole('log')).toContainText('{111}');
+  // The row opens split, with the watch beside its writer.
+  await expect(page.getByRole('log', { name: 'Console output n2' })).toContainText('{111}');
 
   // The next row opens a lesson at a given step.
   await nextTutorialRow(page);

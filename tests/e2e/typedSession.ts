@@ -5,7 +5,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { quoteWord } from '../../src/console/index.ts';
 import { advanceInline, clusterOf, createInlineRun, freshScenario, leaderInline, type Scenario } from '../../src/sim/index.ts';
-import { advanceBy, advanceUntil, inPage, prompt, ready, SECOND, typeLine } from './helpers.ts';
+import { ACTIVE_PANE, advanceBy, advanceUntil, inPage, prompt, ready, SECOND, typeLine } from './helpers.ts';
 import { chooseEndpoint, newSessionButton } from './navigation.ts';
 
 const MS = 1_000;
@@ -222,7 +222,7 @@ class Typist {
   }
 
   #lines(): Locator {
-    return this.#page.locator('[role="log"] [data-kind]');
+    return this.#page.locator(`${ACTIVE_PANE} [role="log"] [data-kind]`);
   }
 
   /** The number of the newest line; old lines may have left the scrollback. */

@@ -8,6 +8,11 @@ export const console = {
   example: (key: string) => `etcdctl put ${key} blue`,
   empty: 'Type an etcdctl command. The word etcdctl itself may be left out.',
   shellReset: 'The shell was restarted: the files and functions created above are gone.',
+  split: 'Split console',
+  splitTitle: 'Two consoles side by side. Ctrl+\\ switches between them.',
+  /** Offered while a command such as `watch` blocks the session. */
+  second: 'Open a second console',
+  panes: { left: 'Left console', right: 'Right console' },
   add: 'New session',
   news: 'new lines',
   close: (name: string) => `Close ${name}`,

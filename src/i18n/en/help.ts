@@ -29,6 +29,7 @@ export const help = {
     annotate: 'say something at this moment',
     moveWall: 'at a split’s label: move it, Enter puts it there',
     focusConsole: 'type a command',
+    otherConsole: 'in the console: open a second console, or switch between the two',
     togglePanel: 'open and close the panels at the right',
     backToLive: 'back to live',
     undo: 'undo what was done last',

@@ -28,6 +28,7 @@ export const help: typeof english = {
     annotate: '在这一刻说点什么',
     moveWall: '焦点在分区标签上时：移动分区，Enter 放下',
     focusConsole: '输入命令',
+    otherConsole: '在控制台中：打开第二个控制台，或在两个控制台之间切换',
     togglePanel: '打开、关闭右侧的面板',
     backToLive: '回到实时',
     undo: '撤销上一个操作',

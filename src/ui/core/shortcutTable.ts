@@ -42,6 +42,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: /^m$/i, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },
   { help: ['← ↑ ↓ →', 'moveWall'] },
   { key: /^\/$/, when: (press) => !isTyping(press), help: ['/', 'focusConsole'], run: focusConsole },
+  { help: ['Ctrl \\', 'otherConsole'] },
   { key: /^\d$/, help: [`1 – ${PANELS.length}`, 'togglePanel'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
   { key: /^l$/i, help: ['L', 'backToLive'], run: (app) => app.runs.getState().run.backToLive() },
   { key: /^z$/i, ctrl: true, when: isUndoFree, help: ['Ctrl Z', 'undo'], run: (app) => app.actions.undo() },

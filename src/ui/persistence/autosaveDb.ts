@@ -156,7 +156,12 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
       about: run.state().about,
       history,
       meant: sampled?.run === run ? sampled.meant : undefined,
-      sessions: sessions && { clients: tabs.map(({ client }) => client), active: sessions.active, open: sessions.open },
+      sessions: sessions && {
+        clients: tabs.map(({ client }) => client),
+        active: sessions.active,
+        open: sessions.open,
+        panes: sessions.panes,
+      },
     };
     return {
       place,

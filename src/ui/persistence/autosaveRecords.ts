@@ -1,6 +1,6 @@
 /** The records that autosave writes for a tab's run. */
 import type { Action, Checkpoint, ExampleCalls, JournalEntry, RunAnnotations, Scenario } from '../../workers/index.ts';
-import type { ConsoleTab } from '../core/stores/consoles.ts';
+import type { ConsoleTab, Sessions } from '../core/stores/consoles.ts';
 import type { RunInfo } from '../core/stores/recentRuns.ts';
 import type { StoredDigests } from './digestSampler.ts';
 
@@ -31,7 +31,7 @@ export interface TabRecord {
   /** Missing until the first digests have been computed. */
   readonly meant?: StoredDigests | undefined;
   /** Client numbers of the console sessions, in order. Undefined: the console had not loaded yet. */
-  readonly sessions: { readonly clients: readonly number[]; readonly active: number; readonly open: boolean } | undefined;
+  readonly sessions: (Omit<Sessions, 'tabs'> & { readonly clients: readonly number[] }) | undefined;
 }
 
 /** The changes to a tab's run since the last write. */

@@ -16,6 +16,8 @@ export interface ConsoleRegistry {
 export interface ConsoleRegistryOptions {
   readonly followKey: (key: string) => void;
   readonly wake: () => void;
+  /** Whether the screen is wide enough for two panes. */
+  readonly canSplit: () => boolean;
   /** Whether commands in a run start a branch even at the live edge. */
   readonly isReadOnly: (run: Run) => boolean;
   /** Starts a branch at the playhead and calls `act` with its run. */

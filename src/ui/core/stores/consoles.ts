@@ -16,8 +16,21 @@ import {
   withMultilineInput,
 } from '../../../console/index.ts';
 import { createScripts } from '../../../shell/index.ts';
+import { diagnoseMember } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { formatTimestamp } from '../../components/format/formatTimestamp.ts';
+import {
+  initialPanes,
+  isBlocked,
+  isUsed,
+  type Pane,
+  revealed,
+  singlePane,
+  withoutSession,
+  withSecondPane,
+  withSession,
+  withShown,
+} from './consolePanes.ts';
 import { diagnoseHint } from './diagnoseHint.ts';
 import { followedKeyOf } from './followedKey.ts';
 
@@ -40,26 +53,40 @@ export interface ConsoleTab {
 
 export interface Consoles {
   readonly tabs: readonly ConsoleTab[];
-  /** Client number of the active tab. */
+  /** Client number of the session that takes input. Its pane always shows it. */
   readonly active: number;
+  /** One pane, or two from left to right. */
+  readonly panes: readonly Pane[];
   /** Whether the console is expanded. */
   readonly open: boolean;
   shell(client: number): MultilineShell | undefined;
-  /** Adds and activates a session with the same endpoint as the active one. */
+  /** Adds and activates a session with the same endpoint and in the same pane as the active one. */
   add(): void;
   /** Closes a session and ends its command. The last session cannot be closed. */
   close(client: number): void;
   activate(client: number): void;
   setMember(client: number, member: number): void;
-  /** Activates an idle session, preferably the active one, or adds one. With `member`, connects it to that member. */
-  activateIdle(member?: number): void;
+  /**
+   * Activates an idle session, preferably a visible one, or adds one. It stays in the background if both panes show blocked sessions.
+   * With `member`, it is connected to that member and always shown.
+   *
+   * @returns its client number
+   */
+  activateIdle(member?: number): number;
+  /** Expands the console and activates the other pane, which is opened first if there is only one. */
+  activateOtherPane(): void;
+  /** Closes the right pane. Its sessions keep running, as tabs of the left one. */
+  unsplit(): void;
   setOpen(open: boolean): void;
   /** Runs lines as if typed, one after the other. */
   submit(client: number, text: string): void;
 }
 
 /** The serializable part of the console state. */
-export type Sessions = Pick<Consoles, 'tabs' | 'active' | 'open'>;
+export interface Sessions extends Pick<Consoles, 'tabs' | 'active' | 'open'> {
+  /** Missing in files, links, and records of release 7237d82 and earlier. */
+  readonly panes?: readonly Pane[] | undefined;
+}
 
 export type ConsoleStore = StoreApi<Consoles>;
 
@@ -79,6 +106,8 @@ export interface ConsoleOptions {
   readonly offerRestore?: NonNullable<ShellOptions['offerRestore']>;
   /** Whether commands start a branch even at the live edge. Default: false. */
   readonly isReadOnly?: (run: Run) => boolean;
+  /** Whether the screen is wide enough for two panes. If not, only the active session is visible. */
+  readonly canSplit: () => boolean;
   /** Starts a branch at the playhead and calls `act` with that branch's consoles. */
   readonly runInNewBranch: (act: (consoles: Consoles) => void) => void;
   /** The first client number for sessions; lower ones belong to the initial journal. */
@@ -100,9 +129,41 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
     const change = (client: number, part: Partial<ConsoleTab>) =>
       set({ tabs: get().tabs.map((tab) => (tab.client === client ? { ...tab, ...part } : tab)) });
 
+    const tabOf = (client: number) => get().tabs.find((tab) => tab.client === client);
+
+    const visibleClients = () => (get().open && options.canSplit() ? get().panes.map(({ shown }) => shown) : [get().active]);
+
     const markSeen = (client: number) => {
-      const tab = get().tabs.find((each) => each.client === client);
+      const tab = tabOf(client);
       if (tab !== undefined && tab.seen !== tab.session.nextLine) change(client, { seen: tab.session.nextLine });
+    };
+
+    /** Activates a session unless that would hide a blocked one. A phone has one pane, and switches tabs. */
+    const reveal = (client: number) => {
+      const panes = options.canSplit() ? revealed(get().panes, get().tabs, client) : withShown(get().panes, client);
+      if (panes !== undefined) set({ panes, active: client });
+    };
+
+    /** Adds a session to the active pane, in the background. */
+    const append = (member: number): ConsoleTab => {
+      const tab = begin(member);
+      const { tabs, panes, active } = get();
+      set({ tabs: [...tabs, tab], panes: withSession(panes, tab.client, active) });
+      return tab;
+    };
+
+    /** Chooses the session for a new pane: a running watch to go beside an idle session, otherwise one on another member. */
+    const secondSession = (first: ConsoleTab): ConsoleTab => {
+      const others = get().tabs.filter((tab) => tab !== first);
+      const blocked = isBlocked(first) ? undefined : others.find(isBlocked);
+      const idle = others.filter(isIdle);
+      const chosen = blocked ?? idle.find((tab) => isCustomized(tab) && tab.member !== first.member);
+      if (chosen !== undefined) return chosen;
+      const spare = idle.find((tab) => !isCustomized(tab));
+      const member = otherMember(run, first.member, spare?.member);
+      if (spare === undefined) return append(member);
+      get().setMember(spare.client, member);
+      return spare;
     };
 
     /** Creates a session without adding its tab. */
@@ -124,10 +185,10 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
         },
         (session) => {
           change(client, { session, hasShellData: scripts.hasUserData() });
-          const tab = get().tabs.find((each) => each.client === client);
+          const tab = tabOf(client);
           // An error does not expand a collapsed console: its tab becomes active and keeps its unread marker.
-          if (!get().open && tab !== undefined && unreadError(tab) !== undefined) set({ active: client });
-          else if (get().active === client) markSeen(client);
+          if (!get().open && tab !== undefined && unreadError(tab) !== undefined) reveal(client);
+          else if (visibleClients().includes(client)) markSeen(client);
         },
       );
       const typed = withMultilineInput(alone, {
@@ -153,49 +214,68 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
       first === undefined
         ? [begin(1), begin(run.scenario.members > 1 ? 2 : 1)]
         : [first, ...others].map((tab) => begin(tab.member, tab));
+    const active = kept?.active ?? options.firstClient;
     return {
       tabs,
-      active: kept?.active ?? options.firstClient,
+      active,
+      // The stored sessions are inspected, because the new ones have not resumed their commands yet.
+      panes: kept === undefined || first === undefined ? singlePane(tabs, active) : initialPanes(kept.tabs, active, kept.panes),
       open: kept?.open ?? false,
       shell: (client) => shells.get(client),
-      add: () => {
-        const { tabs, active } = get();
-        const tab = begin(tabs.find((each) => each.client === active)?.member ?? 1);
-        set({ tabs: [...tabs, tab], active: tab.client });
-      },
+      add: () => get().activate(append(tabOf(get().active)?.member ?? 1).client),
       close: (client) => {
         const { tabs, active } = get();
-        const at = tabs.findIndex((tab) => tab.client === client);
-        if (at < 0 || tabs.length === 1) return;
+        if (tabOf(client) === undefined || tabs.length === 1) return;
         shells.get(client)?.end();
         shells.delete(client);
-        const left = tabs.filter((tab) => tab.client !== client);
-        const neighbour = left[Math.min(at, left.length - 1)]?.client ?? active;
-        set({ tabs: left });
-        get().activate(active === client ? neighbour : active);
+        const side = get().panes.findIndex(({ shown }) => shown === client);
+        const panes = withoutSession(get().panes, client);
+        const next = active === client ? ((panes[side] ?? panes[0])?.shown ?? active) : active;
+        set({ tabs: get().tabs.filter((tab) => tab.client !== client), panes, active: next });
+        visibleClients().forEach(markSeen);
         options.wake();
       },
-      activate: (active) => {
-        set({ active });
-        markSeen(active);
+      activate: (client) => {
+        set({ active: client, panes: withShown(get().panes, client) });
+        markSeen(client);
       },
       setMember: (client, member) => {
-        const tab = get().tabs.find((each) => each.client === client);
+        const tab = tabOf(client);
         if (tab === undefined || tab.member === member) return;
         change(client, { member, asked: [...tab.asked, { fromLine: tab.session.nextLine, member }] });
         shells.get(client)?.setEndpoints(endpointsOf(run, member));
       },
       activateIdle: (member) => {
-        const { tabs, active } = get();
-        const free = tabs.filter((tab) => tab.session.running === undefined);
-        const best = free.find((tab) => tab.client === active) ?? free.find((tab) => tab.member === member) ?? free[0];
-        if (best === undefined) get().add();
-        else get().activate(best.client);
-        if (member !== undefined) get().setMember(get().active, member);
+        const { tabs, active, panes } = get();
+        const idle = tabs.filter(isIdle);
+        const { client } =
+          idle.find((tab) => tab.client === active) ??
+          idle.find((tab) => panes.some(({ shown }) => shown === tab.client)) ??
+          idle.find((tab) => tab.member === member) ??
+          idle[0] ??
+          append(tabOf(active)?.member ?? 1);
+        reveal(client);
+        if (get().active === client || member !== undefined) get().activate(client);
+        if (member !== undefined) get().setMember(client, member);
+        return client;
+      },
+      activateOtherPane: () => {
+        const current = tabOf(get().active);
+        if (current === undefined) return;
+        const other = get().panes.find(({ shown }) => shown !== current.client);
+        if (other === undefined) {
+          const second = secondSession(current);
+          set({ panes: withSecondPane(get().panes, second.client), active: second.client });
+        } else set({ active: other.shown });
+        get().setOpen(true);
+      },
+      unsplit: () => {
+        const active = get().panes[0]?.shown ?? get().active;
+        set({ panes: singlePane(get().tabs, active), active });
       },
       setOpen: (open) => {
         set({ open });
-        if (open) markSeen(get().active);
+        if (open) visibleClients().forEach(markSeen);
       },
       submit: (client, text) => {
         const key = followedKeyOf(text);
@@ -251,6 +331,25 @@ export function onceFailed(store: ConsoleStore, client: number, command: number,
     );
     if (error?.kind === 'stderr') onError(error.text);
   });
+}
+
+function isIdle({ session }: ConsoleTab): boolean {
+  return session.running === undefined;
+}
+
+/** Whether the session has been used or connected to another member, so that its member must not be changed automatically. */
+function isCustomized(tab: ConsoleTab): boolean {
+  return isUsed(tab) || tab.asked.length > 1;
+}
+
+/** A member other than `taken`: one that can commit if there is one, otherwise one that is running. `preferred` wins a tie. */
+function otherMember(run: Run, taken: number, preferred: number | undefined): number {
+  const frame = run.frame();
+  const others = frame.members
+    .filter(({ ordinal, health }) => ordinal !== taken && health === 'up')
+    .map(({ ordinal }) => ordinal)
+    .sort((a, b) => Number(b === preferred) - Number(a === preferred));
+  return others.find((member) => diagnoseMember(frame, member)?.is === 'over') ?? others[0] ?? taken;
 }
 
 /** A session has exactly one endpoint. */

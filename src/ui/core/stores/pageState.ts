@@ -13,9 +13,9 @@ export type PhoneTab = 'stage' | 'log' | 'time' | 'keys' | 'inspect';
 export interface PromptHandle {
   /** Focuses the prompt, opening the console if needed. */
   focus(): void;
-  /** Activates an idle session. @returns the ordinal of the member that it connects to */
+  /** Activates an idle session without hiding a running watch. @returns the ordinal of the member that it connects to */
   activateIdle(): number;
-  /** Runs a line in the active session as if typed. @param onFailed gets the last line on stderr if it fails */
+  /** Runs a line in that idle session as if typed. @param onFailed gets the last line on stderr if it fails */
   submit(line: string, onFailed?: (said: string) => void): void;
   /** Connects the active session to this member and opens the console. Undefined if the console cannot. */
   readonly follow?: (member: number) => void;

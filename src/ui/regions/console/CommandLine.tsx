@@ -1,4 +1,4 @@
-/** The console's bottom row: the prompt sign, the input and the buttons beside it. */
+/** A pane's bottom row: the prompt sign, the input and the buttons beside it. */
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useMedia, usePageState, useRun, useRunState } from '../../core/hooks.ts';
 import { type ConsoleStore, type ConsoleTab, unreadError } from '../../core/stores/consoles.ts';
@@ -21,10 +21,12 @@ interface CommandLineProps {
   readonly name: string;
   /** DOM id of the lines entered so far of a multi-line command. */
   readonly begunId: string;
+  /** Opens or focuses the other pane. Undefined: it is not offered. */
+  readonly onSecondPane: (() => void) | undefined;
   readonly onOffer: (offer: CompletionList | undefined) => void;
 }
 
-export function CommandLine({ inputRef, store, tab, open, standings, name, begunId, onOffer }: CommandLineProps) {
+export function CommandLine({ inputRef, store, tab, open, standings, name, begunId, onSecondPane, onOffer }: CommandLineProps) {
   const messages = useMessages();
   const run = useRun();
   const phone = useMedia(PHONE);
@@ -42,7 +44,7 @@ export function CommandLine({ inputRef, store, tab, open, standings, name, begun
   };
 
   return (
-    <div className={styles.line}>
+    <div className={styles.line} data-busy={busy || undefined}>
       <span className={styles.sign} aria-hidden="true">
         {tab.begun !== '' ? '>' : busy ? '·' : `${name} $`}
       </span>
@@ -59,6 +61,18 @@ export function CommandLine({ inputRef, store, tab, open, standings, name, begun
         known={addressesOf(standings)}
         namesOf={(prefix) => run.query('names', run.playhead() + 1, tab.member, prefix)}
       />
+      {onSecondPane !== undefined && (
+        <button
+          type="button"
+          className={styles.second}
+          data-action="second-console"
+          aria-keyshortcuts="Control+\"
+          onClick={onSecondPane}
+        >
+          {messages.console.second}
+          <kbd>Ctrl+\</kbd>
+        </button>
+      )}
       <LineButtons
         tab={tab}
         store={store}

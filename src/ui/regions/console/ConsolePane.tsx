@@ -1,44 +1,34 @@
-/** The etcdctl console below the stage: session tabs, the input line and a collapsible scrollback. */
-import { type KeyboardEvent, useCallback, useEffect, useId, useRef, useState } from 'react';
+/** The etcdctl console: one pane of sessions, or two side by side. Collapsed or on a phone, it shows only the active pane. */
+import { type KeyboardEvent, useCallback, useEffect, useRef } from 'react';
+import { flushSync } from 'react-dom';
 import { ResizeHandle } from '../../components/ResizeHandle.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { PHONE, useFrame, useMedia, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
-import { AccessoryKeys } from './AccessoryKeys.tsx';
-import { CommandLine } from './CommandLine.tsx';
-import { applyCompletion, type CompletionList, Completions } from './Completions.tsx';
+import { PHONE, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
+import { isBlocked, singlePane } from '../../core/stores/consolePanes.ts';
 import styles from './ConsolePane.module.css';
 import { ConsoleToolbar } from './ConsoleToolbar.tsx';
-import { EndpointStatus } from './EndpointStatus.tsx';
-import { isInterrupt } from './InputLine.tsx';
-import { Scrollback } from './Scrollback.tsx';
-import { SlowPlaybackNotice } from './SlowPlaybackNotice.tsx';
+import { SessionPane } from './SessionPane.tsx';
 import { useConsoles } from './useConsoles.ts';
-import { useMemberSummaries } from './useMemberSummaries.ts';
 import { usePromptHandle } from './usePromptHandle.ts';
 import { useSheetHeight } from './useSheetHeight.ts';
 
 export function ConsolePane() {
   const messages = useMessages().console;
-  const run = useRun();
   const { store, consoles } = useConsoles();
   const { tabs, active, open } = consoles;
-  const tab = tabs.find((each) => each.client === active) ?? tabs[0];
   const phone = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);
-  const until = useFrame((frame) => (run.state().atLive ? Number.POSITIVE_INFINITY : frame.time));
-  const standings = useMemberSummaries();
-  const input = useRef<HTMLInputElement>(null);
   const root = useRef<HTMLElement>(null);
-  const [offer, setOffer] = useState<CompletionList | undefined>(undefined);
-  const id = useId();
 
-  usePromptHandle(store, input);
+  const activeInput = useCallback(() => root.current?.querySelector<HTMLInputElement>('[data-pane][data-active] input'), []);
+  const focusInput = useCallback(() => activeInput()?.focus(), [activeInput]);
+  usePromptHandle(store, focusInput);
   useSheetHeight(root, phone && open);
 
   const collapse = useCallback(() => {
     store.getState().setOpen(false);
-    input.current?.blur();
-  }, [store]);
+    activeInput()?.blur();
+  }, [store, activeInput]);
 
   // The Cut and Split tools need the whole stage, so they collapse the console.
   const mode = useStageTool((verbs) => verbs.mode);
@@ -46,37 +36,28 @@ export function ConsolePane() {
     if (mode !== 'none') collapse();
   }, [mode, collapse]);
 
-  if (tab === undefined) return undefined;
-  const shell = store.getState().shell(tab.client);
-  const standing = standings[tab.member - 1];
-  const name = standing?.name ?? `n${tab.member}`;
-  const begunId = `${id}-begun`;
-  // Completions expire when the input changes.
-  const currentOffer = offer?.client === tab.client && offer.text === tab.session.input ? offer : undefined;
-
-  const pick = ({ text, completion }: CompletionList, candidate: string): void => {
-    const line = applyCompletion({ text, from: completion.to, to: completion.to }, { ...completion, candidates: [candidate] });
-    shell?.edit(line.text);
-    input.current?.focus();
+  /** Renders the change at once, so that the next key press already goes to the new active pane. */
+  const changePanes = (change: () => void): void => {
+    flushSync(change);
+    focusInput();
   };
+  const switchPane = () => changePanes(consoles.activateOtherPane);
 
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === 'Escape' && currentOffer !== undefined) {
-      event.stopPropagation();
-      setOffer(undefined);
-    } else if (event.key === 'Escape' && open) {
+    if (event.key === 'Escape' && open) {
       event.stopPropagation();
       collapse();
-    } else if (isInterrupt(event) && !event.defaultPrevented) {
-      // Ctrl-C also works with the focus on a tab or the scrollback, as in a terminal.
+    } else if (!phone && isPaneShortcut(event)) {
       event.preventDefault();
-      shell?.interrupt();
-    } else if (isTypedIntoLog(event)) {
-      // Typing in the scrollback goes to the input instead of triggering page shortcuts.
-      event.stopPropagation();
-      input.current?.focus();
+      switchPane();
     }
   };
+
+  const panes = phone ? singlePane(tabs, active) : consoles.panes;
+  const isSplit = open && panes.length > 1;
+  const shown = panes.map((pane) => tabs.find(({ client }) => client === pane.shown));
+  const current = tabs.find(({ client }) => client === active);
+  const offersSecond = !phone && atLive && !isSplit && current !== undefined && isBlocked(current);
 
   return (
     <section
@@ -85,59 +66,45 @@ export function ConsolePane() {
       aria-label={messages.sessions}
       data-region="prompt"
       data-open={open || undefined}
-      data-busy={(atLive && tab.session.running !== undefined) || undefined}
+      data-split={isSplit || undefined}
+      data-busy={(atLive && current?.session.running !== undefined) || undefined}
       data-past={!atLive || undefined}
       onKeyDown={onKeyDown}
     >
       {open && !phone && <ResizeHandle region="console" side="top" />}
-      <ConsoleToolbar
-        store={store}
-        tabs={tabs}
-        active={tab.client}
-        open={open}
-        standings={standings}
-        panel={id}
-        onPick={() => requestAnimationFrame(() => input.current?.focus())}
-        onCollapse={collapse}
-      />
-      <div className={styles.panel} role="tabpanel" id={id} aria-labelledby={`${id}-${tab.client}`}>
-        {phone && open && <EndpointStatus standing={standing} member={tab.member} />}
-        {open && (
-          <Scrollback
-            key={tab.client}
+      {panes.map(({ clients }, at) => {
+        const tab = shown[at];
+        if (tab === undefined || (!isSplit && tab !== current)) return undefined;
+        const side = at === 0 ? 'left' : 'right';
+        return (
+          <SessionPane
+            key={side}
+            store={store}
+            tabs={clients.flatMap((client) => tabs.find((each) => each.client === client) ?? [])}
             tab={tab}
-            names={standings.map((each) => each.name)}
-            until={until}
-            begunId={begunId}
-            label={messages.output(name)}
+            open={open}
+            isActive={tab === current}
+            side={isSplit ? side : undefined}
+            toolbar={
+              (!isSplit || side === 'right') && (
+                <ConsoleToolbar
+                  open={open}
+                  isSplit={isSplit}
+                  onToggleSplit={isSplit ? () => changePanes(consoles.unsplit) : switchPane}
+                  onToggleOpen={open ? collapse : () => consoles.setOpen(true)}
+                />
+              )
+            }
+            onPick={() => requestAnimationFrame(focusInput)}
+            onSecondPane={offersSecond ? switchPane : undefined}
           />
-        )}
-        {open && <SlowPlaybackNotice session={tab.session} />}
-        {currentOffer !== undefined && (
-          <Completions
-            completion={currentOffer.completion}
-            max={phone ? 10 : 24}
-            onPick={(candidate) => pick(currentOffer, candidate)}
-          />
-        )}
-        <CommandLine
-          inputRef={input}
-          store={store}
-          tab={tab}
-          open={open}
-          standings={standings}
-          name={name}
-          begunId={begunId}
-          onOffer={setOffer}
-        />
-        {phone && open && <AccessoryKeys inputRef={input} shell={shell} />}
-      </div>
+        );
+      })}
     </section>
   );
 }
 
-/** Whether a letter, with which every command begins, was typed in the scrollback. */
-function isTypedIntoLog({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
-  const isLetter = /^[A-Za-z]$/.test(key) && !ctrlKey && !metaKey && !altKey;
-  return isLetter && target instanceof Element && target.getAttribute('role') === 'log';
+/** Ctrl+\, or Ctrl with the key in that position on layouts that need AltGr for a backslash. */
+function isPaneShortcut({ key, code, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+  return (ctrlKey || metaKey) && !altKey && (key === '\\' || code === 'Backslash');
 }

@@ -1,37 +1,31 @@
-/** The console's toolbar: session tabs, the pending request, the Go code button and the collapse button. */
+/** The buttons that act on the whole console: Go code, split and collapse. */
 
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../core/hooks.ts';
-import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
 import styles from './ConsolePane.module.css';
-import { PendingRequest } from './PendingRequest.tsx';
-import type { MemberSummary } from './RoleGlyph.tsx';
-import { SessionTabs } from './SessionTabs.tsx';
 
 interface ConsoleToolbarProps {
-  readonly store: ConsoleStore;
-  readonly tabs: readonly ConsoleTab[];
-  /** Client id of the active session. */
-  readonly active: number;
   readonly open: boolean;
-  readonly standings: readonly MemberSummary[];
-  /** DOM id of the tab panel. */
-  readonly panel: string;
-  readonly onPick: () => void;
-  readonly onCollapse: () => void;
+  readonly isSplit: boolean;
+  readonly onToggleSplit: () => void;
+  readonly onToggleOpen: () => void;
 }
 
-export function ConsoleToolbar({ store, tabs, active, open, standings, panel, onPick, onCollapse }: ConsoleToolbarProps) {
+export function ConsoleToolbar({ open, isSplit, onToggleSplit, onToggleOpen }: ConsoleToolbarProps) {
   const messages = useMessages().console;
   const { overlay } = useApp();
   const phone = useMedia(PHONE);
+  if (phone && open)
+    return (
+      <button type="button" className={styles.done} onClick={onToggleOpen}>
+        {messages.done}
+      </button>
+    );
   return (
-    <div className={styles.bar}>
-      <SessionTabs store={store} tabs={tabs} active={active} standings={standings} panel={panel} onPick={onPick} />
-      <div className={styles.right}>
-        <PendingRequest client={active} />
-        {open && !phone && (
+    <>
+      {open && (
+        <>
           <button
             type="button"
             className={styles.go}
@@ -42,24 +36,32 @@ export function ConsoleToolbar({ store, tabs, active, open, standings, panel, on
           >
             {messages.go}
           </button>
-        )}
-        {phone && open ? (
-          <button type="button" className={styles.done} onClick={onCollapse}>
-            {messages.done}
-          </button>
-        ) : (
           <button
             type="button"
-            className={styles.icon}
-            data-turn={!open || undefined}
-            aria-label={open ? messages.fold : messages.open}
-            aria-expanded={open}
-            onClick={() => (open ? onCollapse() : store.getState().setOpen(true))}
+            className={styles.split}
+            data-action="split-console"
+            title={messages.splitTitle}
+            aria-pressed={isSplit}
+            onClick={onToggleSplit}
           >
-            <Icon name="down" />
+            <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
+              <path d="M1.75 3h12.5v10H1.75zM8 3v10" fill="none" stroke="currentColor" strokeWidth="1.5" strokeLinejoin="round" />
+              {isSplit && <path d="M8 3h6v10H8z" fill="currentColor" />}
+            </svg>
+            {messages.split}
           </button>
-        )}
-      </div>
-    </div>
+        </>
+      )}
+      <button
+        type="button"
+        className={styles.icon}
+        data-turn={!open || undefined}
+        aria-label={open ? messages.fold : messages.open}
+        aria-expanded={open}
+        onClick={onToggleOpen}
+      >
+        <Icon name="down" />
+      </button>
+    </>
   );
 }

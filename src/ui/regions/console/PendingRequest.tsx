@@ -27,11 +27,17 @@ interface Wait {
   readonly deadline: number;
 }
 
-/** @param client this client's requests are shown in preference to others */
-export function PendingRequest({ client }: { readonly client: number }) {
+interface PendingRequestProps {
+  /** This client's requests are shown in preference to others. */
+  readonly client: number;
+  /** Never shows another client's request. */
+  readonly ownOnly: boolean;
+}
+
+export function PendingRequest({ client, ownOnly }: PendingRequestProps) {
   const messages = useMessages().console;
   const { selection } = useApp();
-  const wait = useFrame((frame) => oldestWait(frame, client), deepEqual);
+  const wait = useFrame((frame) => oldestWait(frame, client, ownOnly), deepEqual);
   const clock = useRef<HTMLSpanElement>(null);
   usePainter((run) => {
     if (wait !== undefined) writeText(clock.current, formatWait(messages, run.playhead(), wait));
@@ -71,9 +77,9 @@ export function formatWait(
     : messages.of(seconds, String(Math.round((wait.deadline - wait.begunAt) / 100_000) / 10));
 }
 
-function oldestWait(frame: Frame, client: number): Wait | undefined {
+function oldestWait(frame: Frame, client: number, ownOnly: boolean): Wait | undefined {
   const open = frame.calls.filter((call) => call.state === 'open' && call.kind !== 'watch' && call.answer === undefined);
-  const call = open.find((each) => each.client === client) ?? open[0];
+  const call = open.find((each) => each.client === client) ?? (ownOnly ? undefined : open[0]);
   if (call === undefined) return undefined;
   const isLost = replacedBy(frame, call) !== 0;
   const isGone = isDoomed(frame, call);

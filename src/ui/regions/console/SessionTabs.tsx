@@ -1,16 +1,18 @@
-/** The console's session tabs, each with its member or watch command and an indicator of unread output. */
+/** The session tabs of one pane, each with its member or watch command and an indicator of unread output. */
 import type { KeyboardEvent } from 'react';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { useRunState } from '../../core/hooks.ts';
+import { PHONE, useMedia, useRunState } from '../../core/hooks.ts';
+import { isBlocked } from '../../core/stores/consolePanes.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
 import styles from './ConsolePane.module.css';
 import { EndpointMenu } from './EndpointMenu.tsx';
 import { type MemberSummary, RoleGlyph } from './RoleGlyph.tsx';
 
-export function SessionTabs({ store, tabs, active, standings, panel, onPick }: SessionTabsProps) {
+export function SessionTabs({ store, tabs, active, standings, panel, canClose, onFocus, onPick }: SessionTabsProps) {
   const messages = useMessages().console;
   const atLive = useRunState((state) => state.atLive);
+  const phone = useMedia(PHONE);
   const onKeyDown = (event: KeyboardEvent) => {
     const at = tabs.findIndex((tab) => tab.client === active);
     const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: tabs.length - 1 }[event.key];
@@ -21,13 +23,14 @@ export function SessionTabs({ store, tabs, active, standings, panel, onPick }: S
     document.getElementById(`${panel}-${next.client}`)?.focus();
   };
   return (
-    <div className={styles.tabs}>
+    // biome-ignore lint/a11y/noStaticElementInteractions: it only observes the focus of the buttons in it
+    <div className={styles.tabs} onFocus={onFocus}>
       {/* A tablist may contain only tabs, so it owns them by id and the menu and close buttons stay outside it. */}
       <div role="tablist" aria-label={messages.sessions} aria-owns={tabs.map((tab) => `${panel}-${tab.client}`).join(' ')} />
       {tabs.map((tab) => {
         const standing = standings[tab.member - 1];
         const isActive = tab.client === active;
-        const name = tabName(tab, standing);
+        const name = tabName(tab, standing, phone);
         return (
           <div key={tab.client} className={styles.tab} data-active={isActive || undefined}>
             <button
@@ -61,12 +64,15 @@ export function SessionTabs({ store, tabs, active, standings, panel, onPick }: S
                 onChoose={(member) => store.getState().setMember(tab.client, member)}
               />
             )}
-            {isActive && tabs.length > 1 && (
+            {isActive && canClose && (
               <button
                 type="button"
                 className={styles.close}
                 aria-label={messages.close(name)}
-                onClick={() => store.getState().close(tab.client)}
+                onClick={() => {
+                  store.getState().close(tab.client);
+                  if (!phone) onPick();
+                }}
               >
                 <Icon name="close" />
               </button>
@@ -80,6 +86,8 @@ export function SessionTabs({ store, tabs, active, standings, panel, onPick }: S
         aria-label={messages.add}
         title={messages.add}
         onClick={() => {
+          // Safari does not focus a clicked button, so this pane may not be the active one yet.
+          store.getState().activate(active);
           store.getState().add();
           onPick();
         }}
@@ -98,14 +106,18 @@ interface SessionTabsProps {
   readonly active: number;
   readonly standings: readonly MemberSummary[];
   readonly panel: string;
+  /** False if the console has only one session. */
+  readonly canClose: boolean;
+  readonly onFocus: () => void;
   readonly onPick: () => void;
 }
 
-/** A session that streams, such as a watch, is named after its command; any other after its member. */
-function tabName(tab: ConsoleTab, standing: MemberSummary | undefined): string {
+/** A session is named after its member and its blocking command, such as a watch. A phone has room for only one of them. */
+function tabName(tab: ConsoleTab, standing: MemberSummary | undefined, phone: boolean): string {
   const { running } = tab.session;
-  if (running?.waiting?.for === 'stream') return plainLine(running.line);
-  return standing?.name ?? '';
+  const member = standing?.name ?? '';
+  if (running === undefined || !isBlocked(tab)) return member;
+  return phone ? plainLine(running.line) : `${member}: ${plainLine(running.line)}`;
 }
 
 /** A command without the optional `etcdctl` prefix, cut to its first line. */

@@ -3,20 +3,21 @@
  */
 import { useEffect, useSyncExternalStore } from 'react';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useRun } from '../../core/hooks.ts';
+import { PHONE, useRun } from '../../core/hooks.ts';
 import { createConsoleRegistry } from '../../core/stores/consoleRegistry.ts';
 import type { ConsoleStore, Consoles } from '../../core/stores/consoles.ts';
 import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
 
 export function useConsoles(): { readonly store: ConsoleStore; readonly consoles: Consoles } {
   const messages = useMessages();
-  const { branches, consoles: getRegistry, overlay, pageState, runs, scheduler, sessions } = useApp();
+  const { branches, consoles: getRegistry, media, overlay, pageState, runs, scheduler, sessions } = useApp();
   const run = useRun();
   const registry = getRegistry(() =>
     createConsoleRegistry(
       {
         followKey: (key) => pageState.getState().followKey(key),
         wake: () => scheduler.wake(),
+        canSplit: () => !media(PHONE).matches,
         isReadOnly: (target) => pageState.getState().guide?.isReadOnly(target) === true,
         runInNewBranch: (act) =>
           void branches

@@ -3,31 +3,30 @@ import { useLayoutEffect } from 'react';
 import { useApp } from '../../core/appContext.tsx';
 import { type ConsoleStore, onceFailed } from '../../core/stores/consoles.ts';
 
-export function usePromptHandle(store: ConsoleStore, input: React.RefObject<HTMLInputElement | null>): void {
+/** @param focusInput focuses the input of the active pane */
+export function usePromptHandle(store: ConsoleStore, focusInput: () => void): void {
   const { pageState } = useApp();
   // A layout effect, so that the `/` shortcut works from the first paint.
   useLayoutEffect(() => {
     let focusRequest = 0;
     const handle = {
-      focus: () => input.current?.focus(),
+      focus: focusInput,
       activateIdle: () => {
-        store.getState().activateIdle();
-        const { tabs, active: client } = store.getState();
-        return tabs.find((each) => each.client === client)?.member ?? 1;
+        const client = store.getState().activateIdle();
+        return store.getState().tabs.find((each) => each.client === client)?.member ?? 1;
       },
       submit: (line: string, onFailed?: (message: string) => void) => {
         // The console stays collapsed, so that the user can watch a button's command on the stage.
         cancelAnimationFrame(focusRequest);
         // Switches to an idle session, since a busy one would only queue the command.
-        store.getState().activateIdle();
-        const { tabs, active: client } = store.getState();
-        const command = tabs.find((each) => each.client === client)?.session.nextCommand;
+        const client = store.getState().activateIdle();
+        const command = store.getState().tabs.find((each) => each.client === client)?.session.nextCommand;
         if (onFailed !== undefined && command !== undefined) onceFailed(store, client, command, onFailed);
         store.getState().submit(client, line);
       },
       follow: (member: number) => {
         store.getState().activateIdle(member);
-        focusRequest = requestAnimationFrame(() => input.current?.focus());
+        focusRequest = requestAnimationFrame(focusInput);
       },
     };
     pageState.getState().setPrompt(handle);
@@ -35,5 +34,5 @@ export function usePromptHandle(store: ConsoleStore, input: React.RefObject<HTML
       cancelAnimationFrame(focusRequest);
       if (pageState.getState().prompt === handle) pageState.getState().setPrompt(undefined);
     };
-  }, [pageState, store, input]);
+  }, [pageState, store, focusInput]);
 }

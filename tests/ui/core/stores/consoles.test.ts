@@ -5,7 +5,13 @@
  */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ConsoleTarget, TargetCall } from '../../../../src/console/index.ts';
-import { type ConsoleStore, createConsoles, memberAtLine, onceFailed } from '../../../../src/ui/core/stores/consoles.ts';
+import {
+  type ConsoleStore,
+  createConsoles,
+  memberAtLine,
+  onceFailed,
+  type Sessions,
+} from '../../../../src/ui/core/stores/consoles.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
 interface Held {
@@ -17,13 +23,15 @@ interface Held {
 
 let held: Held[];
 let followed: string[];
+let canSplit: boolean;
 let store: ConsoleStore;
 /** Continues the sessions in a new store, as a reload does. */
-let restore: () => void;
+let restore: (part?: Partial<Sessions>) => void;
 
 beforeEach(() => {
   held = [];
   followed = [];
+  canSplit = true;
   const target = (client: number): ConsoleTarget => ({
     now: () => 0,
     request(call, onReply) {
@@ -60,6 +68,7 @@ beforeEach(() => {
   const options = {
     followKey: (key: string) => followed.push(key),
     wake: () => {},
+    canSplit: () => canSplit,
     runInNewBranch: () => {},
     save: () => {},
     helpText: () => '',
@@ -67,8 +76,8 @@ beforeEach(() => {
     firstClient: 1,
   };
   store = createConsoles(run, options);
-  restore = () => {
-    store = createConsoles(run, options, store.getState());
+  restore = (part) => {
+    store = createConsoles(run, options, { ...store.getState(), ...part });
   };
 });
 
@@ -187,6 +196,127 @@ describe('sessions', () => {
     expect([store.getState().open, store.getState().active, isNews()]).toEqual([false, 2, [false, true]]);
     store.getState().setOpen(true);
     expect(isNews()).toEqual([false, false]);
+  });
+});
+
+describe('panes', () => {
+  /** Such as `1 3 | [2]`: each pane's selected tab first, and the active session in brackets. */
+  const layout = () => {
+    const { panes, active } = store.getState();
+    return panes
+      .map(({ clients, shown }) => [shown, ...clients.filter((client) => client !== shown)].join(' '))
+      .join(' | ')
+      .replace(String(active), `[${active}]`);
+  };
+  const members = () => store.getState().tabs.map(({ member }) => member);
+
+  it.each([
+    ['watch a', true],
+    ['etcdctl lock a', true],
+    ['elect a me', true],
+    ['lease keep-alive 694d77aa9e38260f', true],
+    ['lease keep-alive --once 694d77aa9e38260f', false],
+    ['put a 1', false],
+  ])('keep `%s` in view when an idle session is needed: %s', (line, isKept) => {
+    store.getState().submit(1, line);
+    expect(store.getState().activateIdle()).toBe(2);
+    expect(layout()).toBe(isKept ? '1 | [2]' : '[2] 1');
+  });
+
+  it('open on another member, take turns, and merge without ending a command', () => {
+    store.getState().setMember(1, 2);
+    store.getState().submit(1, 'watch a');
+    store.getState().activateOtherPane();
+    expect([layout(), members(), store.getState().open]).toEqual(['1 | [2]', [2, 1], true]);
+    store.getState().activateOtherPane();
+    expect(layout()).toBe('[1] | 2');
+    store.getState().activateOtherPane();
+    store.getState().unsplit();
+    expect(layout()).toBe('[1] 2');
+    expect(store.getState().tabs[0]?.session.running?.line).toBe('watch a');
+  });
+
+  it('add a session for the second pane instead of reconnecting one that the user has set up', () => {
+    store.getState().setMember(2, 1);
+    store.getState().activateOtherPane();
+    expect([layout(), members()]).toEqual(['1 2 | [3]', [1, 1, 2]]);
+  });
+
+  it('bring a background watch beside an idle session', () => {
+    store.getState().add();
+    store.getState().submit(3, 'watch a');
+    store.getState().activate(1);
+    store.getState().activateOtherPane();
+    expect(layout()).toBe('1 2 | [3]');
+  });
+
+  it('run other commands in the background while both show a watch', () => {
+    store.getState().submit(1, 'watch a');
+    store.getState().activateOtherPane();
+    store.getState().submit(2, 'watch b');
+    expect([store.getState().activateIdle(), store.getState().activateIdle()]).toEqual([3, 3]);
+    expect(layout()).toBe('1 | [2] 3');
+    store.getState().activateIdle(4);
+    expect([layout(), members()]).toEqual(['1 | [3] 2', [1, 2, 4]]);
+  });
+
+  it('have their own tabs, and close with the last of them', () => {
+    store.getState().activateOtherPane();
+    store.getState().add();
+    expect(layout()).toBe('1 | [3] 2');
+    store.getState().close(3);
+    expect(layout()).toBe('1 | [2]');
+    store.getState().activate(1);
+    store.getState().close(1);
+    expect(layout()).toBe('[2]');
+  });
+
+  it('count output in the inactive pane as seen, unless the console is collapsed', () => {
+    const isUnread = () => store.getState().tabs.map((tab) => tab.session.nextLine > tab.seen)[0];
+    store.getState().activateOtherPane();
+    store.getState().submit(1, 'put a 1');
+    expect(isUnread()).toBe(false);
+    store.getState().setOpen(false);
+    held[0]?.answer(true);
+    expect(isUnread()).toBe(true);
+    store.getState().setOpen(true);
+    expect(isUnread()).toBe(false);
+  });
+
+  it('are not split automatically on a phone', () => {
+    canSplit = false;
+    store.getState().submit(1, 'watch a');
+    store.getState().activateIdle();
+    expect(layout()).toBe('[2] 1');
+  });
+
+  it('are restored as they were, split or not', () => {
+    store.getState().activateOtherPane();
+    restore();
+    expect(layout()).toBe('1 | [2]');
+    store.getState().submit(2, 'put a 1');
+    store.getState().submit(1, 'watch a');
+    store.getState().unsplit();
+    restore();
+    expect(layout()).toBe('[1] 2');
+  });
+
+  it.each([
+    [['watch a', 'put a 1'], 1, '[1] | 2'],
+    [['watch a', 'put a 1'], 2, '1 | [2]'],
+    [['put a 1', 'watch a'], 1, '[1] | 2'],
+    [['watch a'], 1, '[1] 2'],
+    [['put a 1', 'put a 2'], 2, '[2] 1'],
+  ])('are derived for a link or an older record that ran %j, with session %i active', (lines, active, expected) => {
+    for (const [at, line] of lines.entries()) store.getState().submit(at + 1, line);
+    restore({ active, panes: undefined });
+    expect(layout()).toBe(expected);
+  });
+
+  it('are derived again if a stored session is missing', () => {
+    store.getState().activateOtherPane();
+    restore({ tabs: store.getState().tabs.slice(1) });
+    expect(layout()).toBe('[2]');
   });
 });
 

@@ -1,0 +1,152 @@
+/** One pane of the console: a header with its session tabs, then the scrollback, completions and input of the selected session. */
+import { type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
+import { useMessages } from '../../core/appContext.tsx';
+import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
+import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
+import { AccessoryKeys } from './AccessoryKeys.tsx';
+import { CommandLine } from './CommandLine.tsx';
+import { applyCompletion, type CompletionList, Completions } from './Completions.tsx';
+import styles from './ConsolePane.module.css';
+import { EndpointStatus } from './EndpointStatus.tsx';
+import { isInterrupt } from './InputLine.tsx';
+import { PendingRequest } from './PendingRequest.tsx';
+import { Scrollback } from './Scrollback.tsx';
+import { SessionTabs } from './SessionTabs.tsx';
+import { SlowPlaybackNotice } from './SlowPlaybackNotice.tsx';
+import { useMemberSummaries } from './useMemberSummaries.ts';
+
+interface SessionPaneProps {
+  readonly store: ConsoleStore;
+  readonly tabs: readonly ConsoleTab[];
+  /** The selected one of `tabs`. */
+  readonly tab: ConsoleTab;
+  readonly open: boolean;
+  readonly isActive: boolean;
+  /** Undefined: it is the only visible pane. */
+  readonly side: 'left' | 'right' | undefined;
+  /** The buttons that act on the whole console, if this pane's header holds them. */
+  readonly toolbar: ReactNode;
+  /** Focuses the input of the active pane after the next render. */
+  readonly onPick: () => void;
+  /** Opens or focuses the other pane. Undefined: it is not offered. */
+  readonly onSecondPane: (() => void) | undefined;
+}
+
+export function SessionPane({ store, tabs, tab, open, isActive, side, toolbar, onPick, onSecondPane }: SessionPaneProps) {
+  const messages = useMessages().console;
+  const run = useRun();
+  const phone = useMedia(PHONE);
+  const until = useFrame((frame) => (run.state().atLive ? Number.POSITIVE_INFINITY : frame.time));
+  const standings = useMemberSummaries();
+  const input = useRef<HTMLInputElement>(null);
+  const [offer, setOffer] = useState<CompletionList | undefined>(undefined);
+  const id = useId();
+
+  const shell = store.getState().shell(tab.client);
+  const standing = standings[tab.member - 1];
+  const name = standing?.name ?? `n${tab.member}`;
+  const begunId = `${id}-begun`;
+  // Completions expire when the input changes.
+  const currentOffer = offer?.client === tab.client && offer.text === tab.session.input ? offer : undefined;
+
+  const pick = ({ text, completion }: CompletionList, candidate: string): void => {
+    const line = applyCompletion({ text, from: completion.to, to: completion.to }, { ...completion, candidates: [candidate] });
+    shell?.edit(line.text);
+    input.current?.focus();
+  };
+
+  const activate = (): void => {
+    const { active } = store.getState();
+    if (!tabs.some(({ client }) => client === active)) store.getState().activate(tab.client);
+  };
+
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === 'Escape' && currentOffer !== undefined) {
+      event.stopPropagation();
+      setOffer(undefined);
+    } else if (isInterrupt(event) && !event.defaultPrevented) {
+      // Ctrl-C also works with the focus on a tab or the scrollback, as in a terminal.
+      event.preventDefault();
+      shell?.interrupt();
+    } else if (isTypedIntoLog(event)) {
+      // Typing in the scrollback goes to the input instead of triggering page shortcuts.
+      event.stopPropagation();
+      input.current?.focus();
+    }
+  };
+
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for form controls, and this groups tabs, a log and an input
+    <div
+      className={styles.pane}
+      role="group"
+      aria-label={side === undefined ? undefined : messages.panes[side]}
+      data-pane={side ?? 'only'}
+      data-active={isActive || undefined}
+      onKeyDown={onKeyDown}
+    >
+      <div className={styles.bar}>
+        <SessionTabs
+          store={store}
+          tabs={tabs}
+          active={tab.client}
+          standings={standings}
+          panel={id}
+          canClose={store.getState().tabs.length > 1}
+          onFocus={activate}
+          onPick={onPick}
+        />
+        <div className={styles.right}>
+          <PendingRequest client={tab.client} ownOnly={side !== undefined} />
+          {toolbar}
+        </div>
+      </div>
+      <div
+        className={styles.panel}
+        role="tabpanel"
+        id={id}
+        aria-labelledby={`${id}-${tab.client}`}
+        onFocus={activate}
+        onKeyDownCapture={activate}
+      >
+        {phone && open && <EndpointStatus standing={standing} member={tab.member} />}
+        {open && (
+          <Scrollback
+            key={tab.client}
+            tab={tab}
+            names={standings.map((each) => each.name)}
+            until={until}
+            begunId={begunId}
+            label={messages.output(name)}
+          />
+        )}
+        {open && <SlowPlaybackNotice session={tab.session} />}
+        {currentOffer !== undefined && (
+          <Completions
+            completion={currentOffer.completion}
+            max={phone ? 10 : 24}
+            onPick={(candidate) => pick(currentOffer, candidate)}
+          />
+        )}
+        <CommandLine
+          inputRef={input}
+          store={store}
+          tab={tab}
+          open={open}
+          standings={standings}
+          name={name}
+          begunId={begunId}
+          onSecondPane={onSecondPane}
+          onOffer={setOffer}
+        />
+        {phone && open && <AccessoryKeys inputRef={input} shell={shell} />}
+      </div>
+    </div>
+  );
+}
+
+/** Whether a letter, with which every command begins, was typed in the scrollback. */
+function isTypedIntoLog({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+  const isLetter = /^[A-Za-z]$/.test(key) && !ctrlKey && !metaKey && !altKey;
+  return isLetter && target instanceof Element && target.getAttribute('role') === 'log';
+}

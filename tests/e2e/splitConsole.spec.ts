@@ -1,0 +1,49 @@
+// Two consoles side by side: a watch beside its writer during a partition, on a laptop.
+import { expect, test } from '@playwright/test';
+import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openUnseeded, ready, runLine, SECOND, typeLine } from './helpers.ts';
+import { actionButton, chooseEndpoint } from './navigation.ts';
+
+test.use({ viewport: { width: 1366, height: 657 } });
+
+test('a watch on an isolated member stays beside its writer, catches up after healing, and survives a reload', async ({ page }) => {
+  await openUnseeded(page);
+  await advanceUntilAnswered(page);
+  const { leader } = await leaderOf(page);
+  const isolated = leader === 1 ? 3 : 1;
+  const left = page.locator('[data-pane="left"]');
+  const right = page.locator('[data-pane="right"]');
+
+  await chooseEndpoint(page, `n${isolated}`);
+  await typeLine(page, 'watch color');
+  await advanceBy(page, SECOND / 5);
+  await inPage(
+    page,
+    (run, member) => {
+      const links = [1, 2, 3, 4, 5].filter((other) => other !== member).map((other): [number, number] => [member, other]);
+      run.act({ type: 'cut', cause: 'wall:1', links, wall: { x1: 0.3, y1: 0, x2: 0.4, y2: 1 } });
+    },
+    isolated,
+  );
+  await advanceBy(page, SECOND / 5);
+
+  await page.getByRole('button', { name: 'Open a second console' }).click();
+  await expect(right.getByRole('textbox', { name: 'etcdctl, n2' })).toBeFocused();
+  expect(await runLine(page, 'put color gold')).toEqual(['OK']);
+  await expect(right.getByText('OK', { exact: true })).toBeInViewport({ ratio: 1 });
+  await expect(left.getByRole('log')).not.toContainText('gold');
+
+  await actionButton(page, 'heal').click();
+  await advanceBy(page, SECOND);
+  await expect(left.getByText('gold', { exact: true })).toBeInViewport({ ratio: 1 });
+
+  await right.getByRole('textbox').press('Control+\\');
+  await expect(left.getByRole('textbox')).toBeFocused();
+
+  await page.reload();
+  await ready(page);
+  await expect(left).toHaveAttribute('data-active');
+  await expect(left.getByRole('log')).toContainText('gold');
+  await page.getByRole('button', { name: 'Split console', pressed: true }).click();
+  await expect(page.getByRole('log')).toHaveCount(1);
+  await expect(page.getByRole('log')).toContainText('watch color');
+});
