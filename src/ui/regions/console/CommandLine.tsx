@@ -24,9 +24,22 @@ interface CommandLineProps {
   /** Opens or focuses the other pane. Undefined: it is not offered. */
   readonly onSecondPane: (() => void) | undefined;
   readonly onOffer: (offer: CompletionList | undefined) => void;
+  /** Shown after the input. */
+  readonly children?: React.ReactNode;
 }
 
-export function CommandLine({ inputRef, store, tab, open, standings, name, begunId, onSecondPane, onOffer }: CommandLineProps) {
+export function CommandLine({
+  inputRef,
+  store,
+  tab,
+  open,
+  standings,
+  name,
+  begunId,
+  onSecondPane,
+  onOffer,
+  children,
+}: CommandLineProps) {
   const messages = useMessages();
   const run = useRun();
   const phone = useMedia(PHONE);
@@ -61,6 +74,7 @@ export function CommandLine({ inputRef, store, tab, open, standings, name, begun
         known={addressesOf(standings)}
         namesOf={(prefix) => run.query('names', run.playhead() + 1, tab.member, prefix)}
       />
+      {children}
       {onSecondPane !== undefined && (
         <button
           type="button"

@@ -30,11 +30,11 @@ export function ConsolePane() {
     activeInput()?.blur();
   }, [store, activeInput]);
 
-  // The Cut and Split tools need the whole stage, so they collapse the console.
+  // On a phone the open console covers the stage, which the Cut a link and Partition tools need.
   const mode = useStageTool((verbs) => verbs.mode);
   useEffect(() => {
-    if (mode !== 'none') collapse();
-  }, [mode, collapse]);
+    if (phone && mode !== 'none') collapse();
+  }, [phone, mode, collapse]);
 
   /** Renders the change at once, so that the next key press already goes to the new active pane. */
   const changePanes = (change: () => void): void => {

@@ -30,11 +30,11 @@ interface Wait {
 interface PendingRequestProps {
   /** This client's requests are shown in preference to others. */
   readonly client: number;
-  /** Never shows another client's request. */
-  readonly ownOnly: boolean;
+  /** Shows only this client's requests, and omits the command, which the input beside it names. */
+  readonly ownOnly?: boolean;
 }
 
-export function PendingRequest({ client, ownOnly }: PendingRequestProps) {
+export function PendingRequest({ client, ownOnly = false }: PendingRequestProps) {
   const messages = useMessages().console;
   const { selection } = useApp();
   const wait = useFrame((frame) => oldestWait(frame, client, ownOnly), deepEqual);
@@ -53,7 +53,7 @@ export function PendingRequest({ client, ownOnly }: PendingRequestProps) {
       onPointerEnter={() => selection.getState().hover({ type: 'call', call: wait.call })}
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
-      <span className={styles.command}>{wait.text}</span>
+      {!ownOnly && <span className={styles.command}>{wait.text}</span>}
       <span>{wait.isLost ? messages.overwritten : wait.isDoomed ? messages.doomed : messages.waiting}</span>
       {wait.needed > 0 && (
         <QuorumDots small have={wait.have} needed={wait.needed} term={wait.term} label={messages.dots(wait.have, wait.needed)} />

@@ -97,7 +97,7 @@ export function SessionPane({ store, tabs, tab, open, isActive, side, toolbar, o
           onPick={onPick}
         />
         <div className={styles.right}>
-          <PendingRequest client={tab.client} ownOnly={side !== undefined} />
+          {side === undefined && <PendingRequest client={tab.client} />}
           {toolbar}
         </div>
       </div>
@@ -138,7 +138,10 @@ export function SessionPane({ store, tabs, tab, open, isActive, side, toolbar, o
           begunId={begunId}
           onSecondPane={onSecondPane}
           onOffer={setOffer}
-        />
+        >
+          {/* The header of half a console has no room for it. */}
+          {side !== undefined && <PendingRequest client={tab.client} ownOnly />}
+        </CommandLine>
         {phone && open && <AccessoryKeys inputRef={input} shell={shell} />}
       </div>
     </div>
