@@ -23,7 +23,7 @@ export { type ActionDescription, type ActiveFaults, NO_FAULTS } from './frame/fa
 export type * from './frame/frame.ts';
 export { type IslandPower, islandOf, islandPower } from './frame/islands.ts';
 export { type CutState, cutPairs, cutState, isCut, isLinked, isWalled } from './frame/links.ts';
-export type { Crown, LogCell, LogGrid, LogGroup, LogRow, LogWindow, StripCell, TermRun } from './frame/logGrid.ts';
+export type { Crown, LogCell, LogGrid, LogGroup, LogRow, LogWindow, TermRun } from './frame/logGrid.ts';
 export {
   crownOf,
   fillAt,
@@ -33,7 +33,7 @@ export {
   newestIndex,
   termRuns,
 } from './frame/logGrid.ts';
-export { logEnd, logTerm, topLeader } from './frame/lookup.ts';
+export { highestTerm, logEnd, logTerm, topLeader } from './frame/lookup.ts';
 export {
   canDecide,
   catchUp,
@@ -70,6 +70,7 @@ export {
   versionAt,
 } from './keysPanelData.ts';
 export { type LeaseClock, leaseClock, type PastLease, type PastLeases } from './leasesPanelData.ts';
+export { followedRange, type IndexRange, relevantRange } from './logFocus.ts';
 export * from './quorumStatus/index.ts';
 export { appendBackfill, type Backfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
 export {

@@ -45,26 +45,25 @@ describe('columns', () => {
       memberOf(2, '1 1 1 1 1 1 1', 7),
       memberOf(3, '1 1 1 1 1 1 1', 7),
     ]);
-    expect(logWindow(frame, { columns: 4, older: 0, last: undefined })).toEqual({ first: 5, last: 8 });
+    expect(logWindow(frame, { columns: 4, last: undefined })).toEqual({ first: 5, last: 8 });
   });
 
   it('never lose the commit line to a long uncommitted tail, and count what is beyond', () => {
     const frame = frameOf([memberOf(1, '1 '.repeat(40), 10, leader), memberOf(2, '1 1', 2), memberOf(3, '1 1', 2)]);
-    const grid = logGrid(frame, { columns: 4, older: 5, last: undefined });
+    const grid = logGrid(frame, { columns: 4, last: undefined });
     expect([grid.first, grid.last, grid.flag, grid.beyond]).toEqual([9, 12, 10, 28]);
-    expect(grid.groups[0]?.rows[0]?.older.map((cell) => cell.index)).toEqual([4, 5, 6, 7, 8]);
   });
 
   it('scroll back as far as the first entry and no further', () => {
     const frame = frameOf([memberOf(1, '1 1 1 1 1 1 1', 7, leader), memberOf(2, '', 0), memberOf(3, '', 0)]);
-    expect(logWindow(frame, { columns: 3, older: 0, last: -20 })).toEqual({ first: 1, last: 3 });
-    expect(logWindow(frame, { columns: 3, older: 0, last: 500 })).toEqual({ first: 6, last: 8 });
+    expect(logWindow(frame, { columns: 3, last: -20 })).toEqual({ first: 1, last: 3 });
+    expect(logWindow(frame, { columns: 3, last: 500 })).toEqual({ first: 6, last: 8 });
   });
 });
 
 describe('islands', () => {
   it('group the rows, crown the stale leader hollow, and mark what will be replaced', () => {
-    const grid = logGrid(partition(), { columns: 3, older: 0, last: undefined });
+    const grid = logGrid(partition(), { columns: 3, last: undefined });
     expect(grid.groups.map((group) => [group.label, group.hasQuorum, group.rows.map((row) => row.name)])).toEqual([
       ['A', false, ['n1', 'n2']],
       ['B', true, ['n3', 'n4', 'n5']],
@@ -80,7 +79,7 @@ describe('islands', () => {
     const base = partition();
     const members = base.members.map((member) => (member.ordinal === 2 ? { ...member, health: 'stopped' as const } : member));
     const islands = [islandOf('A', [1], 5, 1), islandOf('B', [3, 4, 5], 5, 4)];
-    const grid = logGrid({ ...base, members, islands }, { columns: 2, older: 0, last: undefined });
+    const grid = logGrid({ ...base, members, islands }, { columns: 2, last: undefined });
     expect(grid.groups.map((group) => group.rows.map((row) => row.name))).toEqual([
       ['n1', 'n2'],
       ['n3', 'n4', 'n5'],
@@ -93,7 +92,7 @@ it('names an entry by its term and index, never by its index alone', () => {
     { term: 3, index: 8, kind: 'put', key: 'color', value: 'red', call: 4 },
     { term: 4, index: 8, kind: 'noop', key: '', value: '', call: 0 },
   );
-  const grid = logGrid({ ...partition(), texts }, { columns: 2, older: 0, last: undefined });
+  const grid = logGrid({ ...partition(), texts }, { columns: 2, last: undefined });
   const at8 = grid.groups.flatMap((group) => group.rows).map((row) => row.cells[0]);
   expect(at8.map((cell) => `${cell?.kind} ${cell?.value}`)).toEqual(['put red', 'put red', 'noop ', 'noop ', 'noop ']);
 });

@@ -80,7 +80,7 @@ it('marks compacted entries, with the snapshot at their end, and does not treat 
   const leader = memberOf(1, '', 6, { log, firstIndex: 5, term: 2, role: 'leader', durableIndex: 6 });
   const late = memberOf(2, '1 1', 2);
   const frame = frameOf([leader, late, memberOf(3, '1 1 1 1 2 2', 6)]);
-  const [row] = logGrid(frame, { columns: 6, older: 0, last: 6 }).groups[0]?.rows ?? [];
+  const [row] = logGrid(frame, { columns: 6, last: 6 }).groups[0]?.rows ?? [];
   expect(row?.cells.map((cell) => cell.compacted)).toEqual(['yes', 'yes', 'yes', 'last', 'no', 'no']);
   expect(row?.cells.map((cell) => cell.fill)).toEqual([undefined, undefined, undefined, undefined, 'applied', 'applied']);
   expect(catchUp(frame, late)).toBe('snapshot');

@@ -51,7 +51,7 @@ const PLACES = {
       refusalsOf(frame, candidate).map((refusal) => ENGLISH.headline.refused(toVoteRejection(frame, candidate, refusal))),
     ),
   log: (frame: Frame) =>
-    logGrid(frame, { columns: 2, older: 0, last: undefined }).groups.flatMap(({ rows }) =>
+    logGrid(frame, { columns: 2, last: undefined }).groups.flatMap(({ rows }) =>
       rows.flatMap(({ name, cells }) => cells.map((cell) => describeCell(ENGLISH, name, cell))),
     ),
   hint: (frame: Frame) => [

@@ -15,10 +15,12 @@ const verb = (names: readonly string[], one: string, many: string) => (names.len
 
 export const log = {
   title: 'Replicated log',
-  perMember: 'one row per member',
+  indexLabel: 'Index',
+  termLabel: 'term',
+  cellNumber: 'cell number = term',
+  zoomIn: 'Zoom in: show keys and values',
+  zoomOut: 'Zoom out: show more entries',
   member: 'Member',
-  older: (from: number, to: number) => (from === to ? String(from) : `${from} … ${to}`),
-  olderLabel: (name: string, from: number, to: number) => `${name}: entries ${range(from, to)}, older`,
   beyond: (more: number) => `+${more} more`,
   committedTo: (index: number) => `committed to ${index}`,
   nothingCommitted: 'nothing committed',

@@ -7,10 +7,12 @@ const range = (from: number, to: number) => (from === to ? String(from) : `${fro
 
 export const log: typeof english = {
   title: '复制日志',
-  perMember: '每行一个成员',
+  indexLabel: '索引',
+  termLabel: '任期',
+  cellNumber: '格内数字为任期',
+  zoomIn: '放大：显示 key 和 value',
+  zoomOut: '缩小：显示更多条目',
   member: '成员',
-  older: (from, to) => (from === to ? String(from) : `${from} … ${to}`),
-  olderLabel: (name, from, to) => `${name}：更早的条目 ${range(from, to)}`,
   beyond: (more) => `还有 ${more} 个`,
   committedTo: (index) => `已提交到 ${index}`,
   nothingCommitted: '尚无提交',

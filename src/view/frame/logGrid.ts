@@ -37,14 +37,6 @@ export interface LogCell {
   readonly snapshot: number;
 }
 
-/** One cell of the strip of older entries. */
-export interface StripCell {
-  readonly index: number;
-  readonly term: number;
-  readonly fill: Fill | undefined;
-  readonly compacted: boolean;
-}
-
 export interface LogRow {
   /** Ordinal. */
   readonly member: number;
@@ -57,8 +49,6 @@ export interface LogRow {
   readonly catchingUp: 'snapshot' | 'log' | undefined;
   /** One per column, ascending. */
   readonly cells: readonly LogCell[];
-  /** The entries just before the first column, ascending; shorter near the log's beginning. */
-  readonly older: readonly StripCell[];
 }
 
 /** The rows of one island. */
@@ -92,10 +82,8 @@ export interface LogGrid {
 }
 
 export interface LogWindow {
-  /** Full-size columns, at least 1. */
+  /** At least 1. */
   readonly columns: number;
-  /** Cells in the strip of older entries. */
-  readonly older: number;
   /** The last column if the user has scrolled; undefined = follow the commit index. */
   readonly last: number | undefined;
 }
@@ -155,7 +143,6 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
     standing: membershipStatusOf(member),
     catchingUp: catchUp(frame, member),
     cells: committed.map((termIfCommitted, at) => cellAt(frame, member, first + at, termIfCommitted)),
-    older: olderCells(member, first, window.older),
   });
 
   return {
@@ -216,20 +203,6 @@ function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitte
 /** Whether a snapshot has replaced this entry in the member's log. */
 export function isCompacted(member: MemberFrame, index: number): boolean {
   return index >= 1 && index < member.firstIndex;
-}
-
-function olderCells(member: MemberFrame, first: number, count: number): readonly StripCell[] {
-  const cells: StripCell[] = [];
-  for (let index = Math.max(1, first - count); index < first; index++) {
-    const fill = fillAt(member, index);
-    cells.push({
-      index,
-      term: fill === undefined ? 0 : logTerm(member.log, index),
-      fill,
-      compacted: isCompacted(member, index),
-    });
-  }
-  return cells;
 }
 
 interface MemberGroup {

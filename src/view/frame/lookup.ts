@@ -29,3 +29,8 @@ export function topLeader(frame: Pick<Frame, 'members'>): MemberFrame | undefine
   }
   return top;
 }
+
+/** The highest term of any member. */
+export function highestTerm(frame: Pick<Frame, 'members'>): number {
+  return Math.max(0, ...frame.members.map((member) => member.term));
+}

@@ -7,9 +7,18 @@ import { useMessages } from '../../core/appContext.tsx';
 import { termHue } from '../../core/theme/termHue.ts';
 import { EntryKindIcon, SnapshotIcon } from './icons.tsx';
 import styles from './LogCell.module.css';
-import { keyTail } from './layout.ts';
+import { BADGE_CHARS, type CellDetail, keyAndValue, keyTail, showsKeys } from './layout.ts';
 
-export interface LogCellProps {
+/** The fields that decide how a cell looks. */
+export type CellLook = Pick<Cell, 'term' | 'fill' | 'kind' | 'key' | 'value' | 'replacedBy' | 'compacted'>;
+
+interface CellSize {
+  readonly detail: CellDetail;
+  /** Characters in the line of text. */
+  readonly chars: number;
+}
+
+export interface LogCellProps extends CellSize {
   readonly cell: Cell;
   readonly member: number;
   readonly name: string;
@@ -18,45 +27,39 @@ export interface LogCellProps {
   readonly selected: boolean;
   /** This cell is the grid's tab stop. */
   readonly tabbable: boolean;
-  readonly column: number;
 }
 
 /** Has no event handlers: the grid handles events by delegation. */
-export const LogCell = memo(function LogCell({ cell, member, name, lit, selected, tabbable, column }: LogCellProps) {
+export const LogCell = memo(function LogCell({ cell, member, name, lit, selected, tabbable, detail, chars }: LogCellProps) {
   const messages = useMessages();
   return (
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: a cell of a grid is a gridcell, which can be selected
     <td
       className={styles.cell}
       tabIndex={tabbable ? 0 : -1}
-      aria-colindex={column}
+      aria-colindex={cell.index}
       aria-selected={selected}
       aria-label={describeCell(messages, name, cell)}
       data-member={member}
       data-index={cell.index}
-      data-term={cell.term === 0 ? undefined : cell.term}
-      data-fill={cell.compacted === 'no' ? (cell.fill ?? 'none') : 'compacted'}
-      data-kind={cell.term === 0 ? undefined : cell.kind}
-      data-hue={cell.term === 0 ? undefined : termHue(cell.term)}
-      data-compacted={cell.compacted === 'no' ? undefined : cell.compacted}
-      data-replaced={cell.replacedBy === 0 ? undefined : cell.replacedBy}
       data-lit={lit || undefined}
+      {...lookAttributes(cell, detail)}
     >
-      {cell.term !== 0 && (
-        <CellContent
-          term={cell.term}
-          kind={cell.kind}
-          text={cellText(messages, cell)}
-          applied={cell.fill === 'applied'}
-          replacedBy={cell.replacedBy}
-        />
-      )}
-      {cell.compacted === 'last' && <SnapshotIcon />}
+      <CellContent cell={cell} detail={detail} chars={chars} />
     </td>
   );
 }, deepEqual);
 
-/** An entry drawn like a cell, for use outside the grid. */
+/** A cell outside the grid. */
+export function CellSample({ cell, detail = 'key' }: { readonly cell: CellLook; readonly detail?: CellDetail }) {
+  return (
+    <span className={styles.cell} aria-hidden="true" {...lookAttributes(cell, detail)}>
+      <CellContent cell={cell} detail={detail} chars={BADGE_CHARS} />
+    </span>
+  );
+}
+
+/** An entry drawn like a cell. */
 export function EntryBadge({
   term,
   kind,
@@ -68,53 +71,47 @@ export function EntryBadge({
   readonly entryKey: string;
   readonly fill: NonNullable<Cell['fill']>;
 }) {
-  const messages = useMessages();
-  return (
-    <span className={styles.cell} data-fill={fill} data-hue={termHue(term)} data-term={term} aria-hidden="true">
-      <CellContent
-        term={term}
-        kind={kind}
-        text={cellText(messages, { kind, key: entryKey })}
-        applied={fill === 'applied'}
-        replacedBy={0}
-      />
-    </span>
-  );
+  return <CellSample cell={{ term, kind, key: entryKey, value: '', fill, replacedBy: 0, compacted: 'no' }} />;
 }
 
-function CellContent({
-  term,
-  kind,
-  text,
-  applied,
-  replacedBy,
-}: {
-  readonly term: number;
-  readonly kind: Cell['kind'];
-  readonly text: string;
-  readonly applied: boolean;
-  readonly replacedBy: number;
-}) {
+function lookAttributes({ term, fill, kind, compacted, replacedBy }: CellLook, detail: CellDetail) {
+  return {
+    'data-detail': detail,
+    'data-term': term === 0 ? undefined : term,
+    'data-fill': compacted === 'no' ? (fill ?? 'none') : 'compacted',
+    'data-kind': term === 0 ? undefined : kind,
+    'data-hue': term === 0 ? undefined : termHue(term),
+    'data-compacted': compacted === 'no' ? undefined : compacted,
+    'data-replaced': replacedBy === 0 ? undefined : replacedBy,
+  };
+}
+
+function CellContent({ cell, ...size }: CellSize & { readonly cell: CellLook }) {
+  const messages = useMessages();
+  const { term, kind, replacedBy } = cell;
+  if (term === 0) return cell.compacted === 'last' && <SnapshotIcon />;
   return (
     <>
       <span className={styles.head}>
+        {size.detail === 'value' && <span className={styles.word}>{messages.log.termLabel}</span>}
         <span className={styles.term}>{term}</span>
-        {replacedBy === 0 && <EntryKindIcon kind={kind} />}
-        {applied && replacedBy === 0 && <i className={styles.dot} />}
+        {size.detail !== 'term' && replacedBy === 0 && <EntryKindIcon kind={kind} />}
       </span>
-      <span className={styles.text}>{text}</span>
+      {showsKeys(size) && <span className={styles.text}>{cellText(messages, cell, size)}</span>}
+      {cell.fill === 'applied' && replacedBy === 0 && <i className={styles.dot} />}
       {replacedBy !== 0 && (
         <span className={styles.flag} data-hue={termHue(replacedBy)}>
-          {replacedBy}
+          {showsKeys(size) && <span>{replacedBy}</span>}
         </span>
       )}
     </>
   );
 }
 
-function cellText(messages: Messages, { kind, key }: Pick<Cell, 'kind' | 'key'>): string {
+function cellText(messages: Messages, { kind, key, value }: CellLook, { detail, chars }: CellSize): string {
   if (kind === 'other') return isInternal(key) ? messages.log.own[key] : messages.log.short.other;
-  return kind === 'put' || kind === 'delete' ? keyTail(key) : messages.log.short[kind];
+  if (kind === 'put' && detail === 'value') return keyAndValue(key, value, chars);
+  return kind === 'put' || kind === 'delete' ? keyTail(key, chars) : messages.log.short[kind];
 }
 
 /** Whether `key` names one of etcd's internal entries, which no client requested. */

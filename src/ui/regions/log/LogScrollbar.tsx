@@ -13,13 +13,13 @@ interface LogScrollbarProps {
   /** Last index that can be shown. */
   readonly end: number;
   readonly flag: number;
-  /** The user has scrolled away from the commit line. */
-  readonly away: boolean;
+  /** Follows the log again; undefined while the user has not scrolled. */
+  readonly onFollow: (() => void) | undefined;
   /** Scrolls so that `last` is the index of the last column. */
   readonly onScroll: (last: number) => void;
 }
 
-export function LogScrollbar({ first, last, end, flag, away, onScroll }: LogScrollbarProps) {
+export function LogScrollbar({ first, last, end, flag, onFollow, onScroll }: LogScrollbarProps) {
   const messages = useMessages();
   const runs = useFrame((frame) => termRuns(frame, 60), deepEqual);
   const track = useRef<HTMLDivElement>(null);
@@ -88,8 +88,8 @@ export function LogScrollbar({ first, last, end, flag, away, onScroll }: LogScro
         <i className={styles.flag} style={{ left: share(flag) }} />
         <i className={styles.window} style={{ left: share(first - 1), width: share(columns) }} />
       </div>
-      {away && (
-        <button type="button" className={styles.latest} onClick={() => onScroll(end)}>
+      {onFollow !== undefined && (
+        <button type="button" className={styles.latest} onClick={onFollow}>
           {messages.log.latest}
         </button>
       )}

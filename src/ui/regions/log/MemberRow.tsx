@@ -1,4 +1,4 @@
-/** One member's row of the replicated log: its name and role, a compact strip of older entries, and its cells. */
+/** One member's row of the replicated log: its name, its role and its cells. */
 import type { LogRow } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { Selectable } from '../../core/stores/selection.ts';
@@ -8,14 +8,11 @@ import { CrownIcon, LearnerIcon } from './icons.tsx';
 import { LogCell } from './LogCell.tsx';
 import { type LogLayout, slotOf } from './layout.ts';
 import styles from './MemberRow.module.css';
-import { OlderEntriesStrip } from './OlderEntriesStrip.tsx';
 
-export function MemberRow({ row, layout, label, phone, tabbable, lit, selected }: MemberRowProps) {
+export function MemberRow({ row, layout, walled, phone, tabbable, lit, selected }: MemberRowProps) {
   const messages = useMessages();
   const { selection } = useApp();
   const isMemberLit = lit.member === row.member;
-  const oldest = row.older[0];
-  const newest = row.older.at(-1);
   return (
     <tr
       className={styles.row}
@@ -24,9 +21,10 @@ export function MemberRow({ row, layout, label, phone, tabbable, lit, selected }
       data-role={row.role}
       data-standing={row.standing}
       data-catching={row.catchingUp}
+      data-walled={walled || undefined}
       data-lit={isMemberLit || undefined}
     >
-      <th scope="row" className={styles.label} style={{ width: label }}>
+      <th scope="row" className={styles.label} style={{ width: layout.cellsAt }}>
         <button
           type="button"
           className={styles.name}
@@ -48,24 +46,14 @@ export function MemberRow({ row, layout, label, phone, tabbable, lit, selected }
           {phone && <small className={styles.role}>{roleOf(row, messages.log)}</small>}
         </button>
       </th>
-      {layout.older > 0 && (
-        <td className={styles.older} style={{ width: layout.cellsAt - label }}>
-          {oldest !== undefined && newest !== undefined && (
-            <OlderEntriesStrip
-              cells={row.older}
-              slots={layout.older}
-              label={messages.log.olderLabel(row.name, oldest.index, newest.index)}
-            />
-          )}
-        </td>
-      )}
       {row.cells.map((cell) => (
         <LogCell
           key={slotOf(cell.index, layout)}
           cell={cell}
           member={row.member}
           name={row.name}
-          column={cell.index}
+          detail={layout.detail}
+          chars={layout.chars}
           tabbable={tabbable?.member === row.member && tabbable.index === cell.index}
           lit={isHighlighted(lit, cell)}
           selected={isSelected(selected, cell)}
@@ -78,7 +66,8 @@ export function MemberRow({ row, layout, label, phone, tabbable, lit, selected }
 interface MemberRowProps {
   readonly row: LogRow;
   readonly layout: LogLayout;
-  readonly label: number;
+  /** A partition separates it from the row above. */
+  readonly walled: boolean;
   readonly phone: boolean;
   readonly tabbable: CellPosition | undefined;
   readonly lit: Highlight;

@@ -1,49 +1,49 @@
-/** The replicated log as a grid of members by indexes. It follows the commit line and can be scrolled back to the first entry. */
+/** The replicated log as a grid of members by indexes. Cells fit the box and the relevant range; the rest is scrolled to. */
 import {
+  type CSSProperties,
   type FocusEvent,
   type KeyboardEvent,
   type PointerEvent,
   useCallback,
   useEffect,
   useId,
-  useLayoutEffect,
   useRef,
   useState,
 } from 'react';
 import { deepEqual } from '../../../base/index.ts';
-import { type LogGrid, type LogRow, logGrid, newestIndex } from '../../../view/index.ts';
+import { followedRange, type IndexRange, type LogGrid, type LogRow, logGrid } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { PHONE, useFrame, useMedia, useSelection } from '../../core/hooks.ts';
+import { PHONE, useFrame, useMedia, useRun, useSelection } from '../../core/hooks.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
+import { CommitLine } from './CommitLine.tsx';
 import { EntryTooltip, type TooltipAnchor, tooltipBoxOf } from './EntryTooltip.tsx';
 import { activeCell, type CellPosition, moveCell } from './gridNavigation.ts';
 import { useHighlight } from './highlight.ts';
+import { ZoomIcon } from './icons.tsx';
 import { LogScrollbar } from './LogScrollbar.tsx';
-import { CELL_GAP, type LogLayout, layoutLog, slotOf } from './layout.ts';
+import { boundaryAfter, type LogLayout, labelStep, showsKeys, slotOf } from './layout.ts';
 import { MemberRow } from './MemberRow.tsx';
 import styles from './ReplicatedLog.module.css';
+import { useLogLayout } from './useLogLayout.ts';
 
-/** Width of a row's header in px: name and crown, or with the role below where there is no strip of older entries. */
-const LABEL = 40;
-const LABEL_WITH_ROLE = 72;
-/** Cells wider than this occur in presentation mode, px. */
-const LARGE_CELL = 100;
-/** Above each of these numbers of rows, the rows get denser. */
-const DENSE_ROWS = 5;
-const DENSEST_ROWS = 7;
+/** Space that the commit line's label and the count of later entries take, em. */
+const COMMIT_LABEL = 11;
+const BEYOND_LABEL = 6;
 
-export function ReplicatedLog() {
+/** @param range shows exactly these indexes, without controls, as in an exported image */
+export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   const messages = useMessages();
   const { selection } = useApp();
+  const run = useRun();
   const phone = useMedia(PHONE);
   const body = useRef<HTMLDivElement>(null);
-  const { width, cell } = useSize(body);
   const [last, setLast] = useState<number | undefined>(undefined); // undefined: follows the commit line
-  const label = phone || cell > LARGE_CELL ? LABEL_WITH_ROLE : LABEL;
-  const end = useFrame((frame) => Math.max(newestIndex(frame), frame.flag + 1));
-  const layout = layoutLog(width, label, cell, end, !phone);
-  const { columns, older } = layout;
-  const grid = useFrame((frame) => logGrid(frame, { columns, older, last }), deepEqual);
+  const { layout, end, toggleZoom } = useLogLayout(body, phone, range);
+  const { columns } = layout;
+  const grid = useFrame(
+    (frame) => logGrid(frame, { columns, last: range?.last ?? last ?? followedRange(frame, columns).last }),
+    deepEqual,
+  );
   const lit = useHighlight();
   const selected = useSelection((state) => state.selected);
   const [active, setActive] = useState<CellPosition | undefined>(undefined);
@@ -51,7 +51,12 @@ export function ReplicatedLog() {
   const titleId = useId();
 
   const rows = grid.groups.flatMap((group) => group.rows);
-  const scrollable = end > columns;
+  const scrollable = range === undefined && end > columns;
+  const isCompact = !showsKeys(layout);
+  const zoomLabel = isCompact ? messages.log.zoomIn : messages.log.zoomOut;
+  const commitColumns = Math.max(0, Math.min(columns, grid.flag - grid.first + 1));
+  const commitX = boundaryAfter(commitColumns, layout);
+  const hasRoomForBeyond = (columns - commitColumns) * layout.pitch > BEYOND_LABEL * layout.font;
   const tabbable = activeCell(active, rows, grid);
   const wantsFocus = useRef(false);
   /** The pointer position and last visible index at the start of a touch pan. */
@@ -60,9 +65,11 @@ export function ReplicatedLog() {
   const scrollTo = useCallback(
     (to: number) => {
       setTip(undefined);
-      setLast(to >= end ? undefined : Math.max(columns, to));
+      // Scrolling to the end follows the log again, unless that would show earlier indexes.
+      const follows = to >= end && followedRange(run.publishedFrame(), columns).last >= end;
+      setLast(follows ? undefined : Math.max(columns, Math.min(end, to)));
     },
-    [columns, end],
+    [columns, end, run],
   );
 
   useEffect(() => {
@@ -140,34 +147,39 @@ export function ReplicatedLog() {
       data-last={grid.last}
       data-flag={grid.flag}
       data-phone={phone || undefined}
-      data-dense={rows.length > DENSEST_ROWS ? 'most' : rows.length > DENSE_ROWS || undefined}
+      data-compact={isCompact || undefined}
     >
       <header className={styles.header}>
         <h2 id={titleId} className={styles.title}>
           {messages.log.title}
         </h2>
-        {scrollable ? (
+        <small className={styles.note}>{messages.log.cellNumber}</small>
+        {scrollable && (
           <LogScrollbar
             first={grid.first}
             last={grid.last}
             end={end}
             flag={grid.flag}
             onScroll={scrollTo}
-            away={last !== undefined}
+            onFollow={last === undefined ? undefined : () => setLast(undefined)}
           />
-        ) : (
-          <small className={styles.note}>{messages.log.perMember}</small>
+        )}
+        {range === undefined && (scrollable || isCompact) && (
+          <button type="button" className={styles.zoom} aria-label={zoomLabel} title={zoomLabel} onClick={toggleZoom}>
+            <ZoomIcon direction={isCompact ? 'in' : 'out'} />
+          </button>
         )}
       </header>
       <div
         ref={body}
         className={styles.body}
+        style={sizeProperties(layout)}
         onPointerLeave={leave}
         onPointerDown={(event) => {
           pan.current = event.pointerType === 'touch' ? { x: event.clientX, last: grid.last } : undefined;
         }}
         onPointerMove={(event) => {
-          const by = pan.current === undefined ? 0 : Math.round((pan.current.x - event.clientX) / (cell + CELL_GAP));
+          const by = pan.current === undefined ? 0 : Math.round((pan.current.x - event.clientX) / layout.pitch);
           if (pan.current !== undefined && pan.current.last + by !== grid.last && by !== 0) scrollTo(pan.current.last + by);
         }}
         onPointerUp={() => {
@@ -196,19 +208,13 @@ export function ReplicatedLog() {
         >
           <Axis grid={grid} layout={layout} end={end} />
           {grid.groups.map((group, at) => (
-            <tbody
-              key={group.label}
-              className={styles.group}
-              data-island={group.label === '' ? undefined : group.label}
-              data-quorum={group.hasQuorum}
-              data-walled={at > 0 || undefined}
-            >
-              {group.rows.map((row) => (
+            <tbody key={group.label} data-island={group.label === '' ? undefined : group.label} data-quorum={group.hasQuorum}>
+              {group.rows.map((row, position) => (
                 <MemberRow
                   key={row.member}
                   row={row}
                   layout={layout}
-                  label={label}
+                  walled={at > 0 && position === 0}
                   phone={phone}
                   tabbable={tabbable}
                   lit={lit}
@@ -218,8 +224,13 @@ export function ReplicatedLog() {
             </tbody>
           ))}
         </table>
-        <CommitLine grid={grid} layout={layout} cell={cell} />
-        {grid.beyond > 0 && grid.flag <= grid.last && <span className={styles.beyond}>{messages.log.beyond(grid.beyond)}</span>}
+        <CommitLine
+          index={grid.flag}
+          x={commitX}
+          side={grid.flag > grid.last ? 'after' : grid.flag < grid.first - 1 ? 'before' : 'at'}
+          isLabelRight={commitX < COMMIT_LABEL * layout.font}
+        />
+        {grid.beyond > 0 && hasRoomForBeyond && <span className={styles.beyond}>{messages.log.beyond(grid.beyond)}</span>}
       </div>
       {tip !== undefined && <CellTooltip tip={tip} rows={rows} />}
     </section>
@@ -229,17 +240,13 @@ export function ReplicatedLog() {
 /** The header row of indexes. */
 function Axis({ grid, layout, end }: { readonly grid: LogGrid; readonly layout: LogLayout; readonly end: number }) {
   const messages = useMessages();
-  const strip = layout.older > 0 && grid.first > 1;
+  const step = labelStep(grid.last, layout);
   return (
     <thead>
       <tr className={styles.axis}>
         <th scope="col" className={styles.corner} style={{ width: layout.cellsAt }}>
           <span className="visually-hidden">{messages.log.member}</span>
-          {strip && (
-            <span className={styles.olderIndexes} aria-hidden="true">
-              {messages.log.older(Math.max(1, grid.first - layout.older), grid.first - 1)}
-            </span>
-          )}
+          <span aria-hidden="true">{messages.log.indexLabel}</span>
         </th>
         {Array.from({ length: grid.last - grid.first + 1 }, (_, at) => grid.first + at).map((index) => (
           <th
@@ -250,26 +257,11 @@ function Axis({ grid, layout, end }: { readonly grid: LogGrid; readonly layout: 
             className={styles.index}
             data-next={(index === grid.flag + 1 && index < end) || undefined}
           >
-            {index}
+            {index % step === 0 && index}
           </th>
         ))}
       </tr>
     </thead>
-  );
-}
-
-/** The commit line across all rows, after the highest commit index that any member has ever known. */
-function CommitLine({ grid, layout, cell }: { readonly grid: LogGrid; readonly layout: LogLayout; readonly cell: number }) {
-  const messages = useMessages();
-  const pitch = cell + CELL_GAP;
-  const at = Math.max(grid.first - 1, Math.min(grid.last, grid.flag));
-  const side = grid.flag > grid.last ? 'after' : grid.flag < grid.first - 1 ? 'before' : 'at';
-  return (
-    <div className={styles.flag} data-side={side} style={{ left: layout.cellsAt + (at - grid.first + 1) * pitch - CELL_GAP / 2 }}>
-      <span className={styles.flagText}>
-        {grid.flag === 0 ? messages.log.nothingCommitted : messages.log.committedTo(grid.flag)}
-      </span>
-    </div>
   );
 }
 
@@ -279,24 +271,7 @@ function CellTooltip({ tip, rows }: { readonly tip: TooltipAnchor; readonly rows
   return row === undefined || cell === undefined ? undefined : <EntryTooltip name={row.name} cell={cell} box={tip.box} />;
 }
 
-/** Measures the width of a row, and reads that of a cell from the `--cell-w` token; px. */
-function useSize(ref: { readonly current: HTMLElement | null }): { readonly width: number; readonly cell: number } {
-  const [size, setSize] = useState({ width: 352, cell: 60 });
-  useLayoutEffect(() => {
-    const element = ref.current;
-    if (element === null) return;
-    const measure = () => {
-      const style = getComputedStyle(element);
-      const padding = (Number.parseFloat(style.paddingLeft) || 0) + (Number.parseFloat(style.paddingRight) || 0);
-      const width = element.clientWidth - padding;
-      if (width <= 0) return; // not laid out (yet)
-      const cell = Number.parseFloat(style.getPropertyValue('--cell-w')) || 60;
-      setSize((now) => (now.width === width && now.cell === cell ? now : { width, cell }));
-    };
-    const observer = new ResizeObserver(measure);
-    observer.observe(element);
-    measure();
-    return () => observer.disconnect();
-  }, [ref]);
-  return size;
+/** The layout as the custom properties that size rows and cells. */
+function sizeProperties({ pitch, gap, font, scale }: LogLayout): CSSProperties & Record<`--${string}`, string | number> {
+  return { '--cell-w': `${pitch - gap}px`, '--cell-gap': `${gap}px`, '--fs-0': `${font}px`, '--scale': scale };
 }

@@ -1,4 +1,4 @@
-/** Small icons of the log: entry kinds, crown, snapshot, learner and the dots that count towards a quorum. */
+/** Small icons of the log: entry kinds, crown, snapshot, learner, zoom and the dots that count towards a quorum. */
 
 import type { Crown, EntryKind } from '../../../view/index.ts';
 import { termHue } from '../../core/theme/termHue.ts';
@@ -48,6 +48,16 @@ export function LearnerIcon() {
   return (
     <svg className={styles.learner} viewBox="-6 -6 12 12" aria-hidden="true">
       <circle r={4.4} pathLength={10} />
+    </svg>
+  );
+}
+
+/** A magnifying glass with a plus or a minus. */
+export function ZoomIcon({ direction }: { readonly direction: 'in' | 'out' }) {
+  return (
+    <svg className={styles.kind} viewBox="0 0 16 16" aria-hidden="true">
+      <circle cx={7} cy={7} r={5.5} />
+      <path d={`M11 11l4 4M4.6 7h4.8${direction === 'in' ? 'M7 4.6v4.8' : ''}`} />
     </svg>
   );
 }

@@ -1,39 +1,103 @@
-/** Computes how many columns of the log fit a width, and truncates keys to fit a cell. */
+/** Sizes the log's columns for a width and a range of indexes, and truncates keys and values to fit a cell. */
 import { replaceControlChars } from '../../../base/index.ts';
 
-/** px between cells, and between rows. */
-export const CELL_GAP = 4;
-/** One strip cell with its gap, px. */
-export const STRIP_PITCH = 7;
-/** px between the strip and the first column. */
-const STRIP_SPACE = 10;
-const MIN_STRIP_CELLS = 4;
-const MAX_STRIP_CELLS = 12;
-/** Characters in a cell's second line. */
-const CELL_TEXT = 6;
+/** Width of a monospaced character, em. */
+const CHAR = 0.6;
+/** The widths of a column with its gap that the log steps through as it grows, em. Few steps keep the grid still. */
+const PITCHES = [7.3, 4.25, 2.7] as const;
+/** The last step, em. It is narrower if that is needed to show `COMPACT_COLUMNS`. */
+const COMPACT_PITCH = 1.85;
+const COMPACT_COLUMNS = 16;
+const MIN_COLUMNS = 4;
+/** px between cells. */
+const GAP = 3;
+const COMPACT_GAP = 2;
+/** A cell's borders, and its borders with padding, px. */
+const BORDERS = 2;
+const INSET = 8;
+/** Characters that a cell must hold to show a key, and to show a key with its value. */
+const KEY_CHARS = 5;
+const VALUE_CHARS = 9;
+/** Characters in a cell outside the grid. */
+export const BADGE_CHARS = 6;
+/** Text grows in a box wider than this many em, as in a maximized log, up to `MAX_SCALE`. */
+const SCALE_FROM = 60;
+const MAX_SCALE = 1.4;
+
+/** What a cell shows: its term; also its kind; also its key; or also its value and the word "term". */
+export type CellDetail = 'term' | 'kind' | 'key' | 'value';
+
+export interface LogBox {
+  /** Width of a row, px. */
+  readonly width: number;
+  /** The smallest text size, px. */
+  readonly font: number;
+  /** Width of a row's header, em. */
+  readonly label: number;
+  /** The highest term, which the narrowest cell must hold. */
+  readonly term: number;
+}
 
 export interface LogLayout {
   readonly columns: number;
-  /** Cells in the strip of older entries; 0 = no strip. */
-  readonly older: number;
+  /** Factor on the text size and the row height. */
+  readonly scale: number;
+  /** Text size, px. */
+  readonly font: number;
   /** Left edge of the first column, px from the row's own left edge. */
   readonly cellsAt: number;
+  /** Width of a cell with its gap, px. */
+  readonly pitch: number;
+  readonly gap: number;
+  readonly detail: CellDetail;
+  /** Characters in a cell's line of text. */
+  readonly chars: number;
 }
 
-/**
- * Divides a row between full-size columns and the strip of older entries.
- * @param width of a row, px
- * @param label width of a member's name, px
- * @param end the last index to show; while all indexes fit, there is no strip
- */
-export function layoutLog(width: number, label: number, cell: number, end: number, withStrip: boolean): LogLayout {
-  const pitch = cell + CELL_GAP;
-  const whole = Math.max(1, Math.floor((width - label + CELL_GAP) / pitch));
-  if (!withStrip || end <= whole) return { columns: whole, older: 0, cellsAt: label };
-  const columns = Math.max(1, Math.floor((width - label - STRIP_SPACE - MIN_STRIP_CELLS * STRIP_PITCH + CELL_GAP) / pitch));
-  const left = width - label - STRIP_SPACE - (columns * pitch - CELL_GAP);
-  const older = Math.max(0, Math.min(MAX_STRIP_CELLS, Math.floor(left / STRIP_PITCH)));
-  return { columns, older, cellsAt: label + older * STRIP_PITCH + STRIP_SPACE };
+/** The layout with the widest cells that shows `wanted` indexes, or else the most compact one. */
+export function layoutLog(box: LogBox, wanted: number): LogLayout {
+  const scale = Math.max(1, Math.min(MAX_SCALE, box.width / (SCALE_FROM * box.font)));
+  const font = box.font * scale;
+  const fitting = (pitch: number) => Math.max(1, Math.floor((box.width - box.label * font) / pitch));
+  const most = Math.min(fitting(minPitch(font, box.term)), Math.max(COMPACT_COLUMNS, fitting(COMPACT_PITCH * font)));
+  const steps = PITCHES.map((pitch) => Math.max(MIN_COLUMNS, fitting(pitch * font)));
+  return layoutColumns(box, Math.min(most, steps.find((columns) => columns >= wanted) ?? most), scale);
+}
+
+/** The layout that divides a row among exactly `columns` indexes. */
+export function layoutColumns(box: LogBox, columns: number, scale = 1): LogLayout {
+  const font = box.font * scale;
+  const cellsAt = box.label * font;
+  const pitch = (box.width - cellsAt) / columns;
+  const chars = Math.floor((pitch - GAP - INSET) / (CHAR * font));
+  const detail = detailOf(chars, String(box.term).length);
+  return { columns, scale, font, cellsAt, pitch, gap: detail === 'term' ? COMPACT_GAP : GAP, detail, chars };
+}
+
+function detailOf(chars: number, termDigits: number): CellDetail {
+  if (chars >= VALUE_CHARS + termDigits - 1) return 'value';
+  if (chars >= Math.max(KEY_CHARS, termDigits + 3)) return 'key';
+  return chars >= termDigits + 2 ? 'kind' : 'term';
+}
+
+export function showsKeys({ detail }: Pick<LogLayout, 'detail'>): boolean {
+  return detail === 'key' || detail === 'value';
+}
+
+/** The width of the narrowest column that holds `term`, px. Room for two digits is always kept. */
+export function minPitch(font: number, term: number): number {
+  return Math.max(2, String(term).length) * CHAR * font + BORDERS + COMPACT_GAP;
+}
+
+/** The x of the boundary after `count` columns, px from the row's left edge. Markers between two indexes are placed by it. */
+export function boundaryAfter(count: number, { cellsAt, pitch, gap }: LogLayout): number {
+  return cellsAt + count * pitch - gap / 2;
+}
+
+/** Every how many indexes the axis has a label, so that labels up to `last` do not touch. */
+export function labelStep(last: number, { font, pitch }: LogLayout): number {
+  const width = String(last).length * CHAR * font + 4;
+  return [1, 2, 5].find((step) => step * pitch >= width) ?? 10;
 }
 
 /**
@@ -45,7 +109,7 @@ export function slotOf(index: number, { columns }: LogLayout): number {
 }
 
 /** Truncates a key to its last characters, with a leading ellipsis. A wide character counts as two. */
-export function keyTail(key: string, maxWidth = CELL_TEXT): string {
+export function keyTail(key: string, maxWidth = BADGE_CHARS): string {
   const characters = [...replaceControlChars(key)];
   if (textWidth(characters) <= maxWidth) return characters.join('');
   let width = 1; // the ellipsis
@@ -57,6 +121,16 @@ export function keyTail(key: string, maxWidth = CELL_TEXT): string {
     from--;
   }
   return `…${characters.slice(from).join('')}`;
+}
+
+/** `key=value` in `maxWidth` characters. The key keeps its end and the value its start; the value gets at least a third. */
+export function keyAndValue(key: string, value: string, maxWidth: number): string {
+  const characters = [...replaceControlChars(value.slice(0, 2 * maxWidth))];
+  const shownKey = keyTail(key, maxWidth - 1 - Math.min(textWidth(characters), Math.floor(maxWidth / 3)));
+  const room = maxWidth - 1 - textWidth([...shownKey]);
+  if (textWidth(characters) <= room) return `${shownKey}=${characters.join('')}`;
+  while (characters.length > 0 && textWidth(characters) >= room) characters.pop();
+  return `${shownKey}=${characters.join('')}…`;
 }
 
 function textWidth(characters: readonly string[]): number {

@@ -10,7 +10,7 @@ test('an applied entry names the revision it created, or says that no key change
   const members = [memberOf(1, '1 1 1 1', 4, { role: 'leader' }), memberOf(2, '1 1 1 1', 4, { appliedIndex: 1 })];
   const texts = textsOf(text(1, 'noop', ''), text(2, 'put', 'a'), text(3, 'put', 'b'), text(4, 'txn', ''));
   const frame = frameOf(members, { texts, revisionAt: new Map([[2, 5]]) });
-  const { groups } = logGrid(frame, { columns: 5, older: 0, last: undefined });
+  const { groups } = logGrid(frame, { columns: 5, last: undefined });
   const said = groups[0]?.rows.flatMap(({ name, cells }) => cells.slice(0, 4).map((cell) => describeCell(ENGLISH, name, cell)));
   expect(said?.map((line) => line.split(' · ').slice(3).join(' · '))).toEqual([
     'n1 has applied it',

@@ -29,7 +29,7 @@ export function CompactLog() {
   }, []);
   const columns = Math.max(1, Math.floor((width - LABEL) / PITCH));
   const end = useFrame((frame) => Math.max(newestIndex(frame), frame.flag + 1));
-  const grid = useFrame((frame) => logGrid(frame, { columns: Math.min(columns, end), older: 0, last: undefined }), deepEqual);
+  const grid = useFrame((frame) => logGrid(frame, { columns: Math.min(columns, end), last: undefined }), deepEqual);
   const lit = useHighlight();
   const commitLineX = LABEL + (Math.max(grid.first - 1, Math.min(grid.last, grid.flag)) - grid.first + 1) * PITCH - 1.5;
 
