@@ -1,5 +1,6 @@
 /** Lays out the page's regions for an exported image, without their interactive controls. */
 import { useMemo } from 'react';
+import type { Frame, IndexRange } from '../../../view/index.ts';
 import { useRun } from '../../core/hooks.ts';
 import { Headline } from '../../regions/headline/Headline.tsx';
 import { Legend } from '../../regions/log/Legend.tsx';
@@ -10,23 +11,36 @@ import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
 import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
 import { AnnotationLabel } from './AnnotationLabel.tsx';
 import styles from './ExportLayout.module.css';
+import { LOG_WIDTHS, logWidth } from './logRange.ts';
 import { timelineExcerpt } from './timelineExcerpt.ts';
 
 export const IMAGE_LAYOUTS = ['whole', 'stage', 'log', 'timeline'] as const;
 export type ImageLayout = (typeof IMAGE_LAYOUTS)[number];
 
+interface ViewportSize {
+  readonly width: number;
+  readonly height: number;
+}
+
 /**
  * The viewport for each layout, in px: a slide's size, or the most legible width for regions without a fixed height. A smaller
  * viewport gives larger text on the slide, but below 720×560 the phone layout applies. A long annotation makes the image taller.
  */
-export const VIEWPORT_SIZES: Readonly<Record<ImageLayout, { readonly width: number; readonly height: number }>> = {
+const VIEWPORT_SIZES: Readonly<Record<ImageLayout, ViewportSize>> = {
   whole: { width: 1152, height: 648 },
   stage: { width: 1024, height: 576 },
   log: { width: 720, height: 640 },
   timeline: { width: 1024, height: 640 },
 };
 
-export function ExportLayout({ part }: { readonly part: ImageLayout }) {
+/** The viewport of a layout, widened if the log's range needs it. */
+export function viewportSize(frame: Frame, part: ImageLayout, range: IndexRange): ViewportSize {
+  const { width, height } = VIEWPORT_SIZES[part];
+  const extra = part === 'whole' || part === 'log' ? logWidth(frame, part, range) - LOG_WIDTHS[part].min : 0;
+  return { width: width + extra, height };
+}
+
+export function ExportLayout({ part, range }: { readonly part: ImageLayout; readonly range: IndexRange }) {
   const run = useRun();
   const lead = useMemo(() => timelineExcerpt(run.timeline()), [run]);
   const hasAnnotation = useCurrentAnnotations().length > 0;
@@ -40,8 +54,8 @@ export function ExportLayout({ part }: { readonly part: ImageLayout }) {
               <Stage />
             </div>
           </div>
-          <div className={styles.column}>
-            <ReplicatedLog />
+          <div className={styles.column} style={{ width: logWidth(run.frame(), part, range) }}>
+            <ReplicatedLog range={range} />
             <QuorumStatus />
             <Legend />
           </div>
@@ -55,7 +69,7 @@ export function ExportLayout({ part }: { readonly part: ImageLayout }) {
           </div>
         </div>
       )}
-      {part === 'log' && <ReplicatedLog />}
+      {part === 'log' && <ReplicatedLog range={range} />}
       {(part === 'whole' || part === 'timeline') && (
         <div className={styles.time}>
           <AnnotationLabel brief={part === 'whole'} />

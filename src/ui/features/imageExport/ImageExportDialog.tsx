@@ -13,8 +13,10 @@ import { IMAGE_LAYOUTS, type ImageLayout } from './ExportLayout.tsx';
 import { fetchFonts } from './fetchFonts.ts';
 import { freezeRun } from './freezeRun.ts';
 import styles from './ImageExportDialog.module.css';
+import { defaultRange, lastExportable, MAX_INDEXES, parseRange } from './logRange.ts';
 import { type ImageTheme, OffscreenFrame } from './OffscreenFrame.tsx';
 import { rasterize, toPng } from './png.ts';
+import { RangeFields, type RangeText } from './RangeFields.tsx';
 import { toSvg } from './svg.ts';
 
 const THEMES: readonly ImageTheme[] = ['light', 'dark', 'black'];
@@ -34,20 +36,34 @@ export function ImageExportDialog() {
   const [theme, setTheme] = useState<ImageTheme>(() => themeOf(document.documentElement));
   const [outputWidth, setOutputWidth] = useState<number>(WIDTHS[0]);
   const [picture, setPicture] = useState<DisplayList>();
+  const [typedRange, setTypedRange] = useState<RangeText>();
+  const hasLog = part === 'whole' || part === 'log';
+  const newest = lastExportable(frozenRun.frame());
+  const usual = defaultRange(frozenRun.frame(), part === 'log' ? 'log' : 'whole');
+  const range = hasLog && typedRange !== undefined ? parseRange(typedRange.from, typedRange.to, newest) : usual;
+  const rangeErrors = {
+    outside: messages.range.outside(newest),
+    reversed: messages.range.reversed,
+    tooMany: messages.range.tooMany(MAX_INDEXES),
+  };
+  const isValid = typeof range !== 'string';
   const close = () => overlay.getState().close('imageExport');
   const heightAt = (width: number) => Math.round(picture === undefined ? 0 : (picture.height / picture.width) * width);
   return (
     <Dialog labelledBy="picture-title" size="page" onClose={close}>
       <DialogHeader id="picture-title" title={title} close={messages.close} onClose={close} />
       <Preview picture={picture} />
-      <OffscreenFrame
-        key={`${part} ${theme} ${language}`}
-        run={frozenRun}
-        part={part}
-        theme={theme}
-        language={language}
-        onTaken={setPicture}
-      />
+      {isValid && (
+        <OffscreenFrame
+          key={`${part} ${range.first} ${range.last} ${theme} ${language}`}
+          run={frozenRun}
+          part={part}
+          range={range}
+          theme={theme}
+          language={language}
+          onTaken={setPicture}
+        />
+      )}
       <div className={styles.choices}>
         <RadioGroup
           legend={messages.part}
@@ -70,8 +86,16 @@ export function ImageExportDialog() {
           labelOf={(each) => (picture === undefined ? String(each) : messages.pixels(each, heightAt(each)))}
           onChoose={setOutputWidth}
         />
+        {hasLog && (
+          <RangeFields
+            text={typedRange ?? { from: String(usual.first), to: String(usual.last) }}
+            newest={newest}
+            error={isValid ? undefined : rangeErrors[range]}
+            onChange={setTypedRange}
+          />
+        )}
       </div>
-      {picture !== undefined && (
+      {picture !== undefined && isValid && (
         <ExportButtons picture={picture} outputWidth={outputWidth} name={`${part}-${timeForFileName(frozenRun.playhead())}`} />
       )}
     </Dialog>

@@ -5,6 +5,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Language } from '../../../i18n/index.ts';
+import type { IndexRange } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { AppProvider, type AppServices, createAppServices } from '../../core/appContext.tsx';
 import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
@@ -14,7 +15,7 @@ import { type CanvasRecorder, createCanvasRecorder } from './canvasRecorder.ts';
 import { type CaptureContext, captureDom } from './captureDom.ts';
 import { type DisplayList, parseColour } from './displayList.ts';
 import styles from './ExportLayout.module.css';
-import { ExportLayout, type ImageLayout, VIEWPORT_SIZES } from './ExportLayout.tsx';
+import { ExportLayout, type ImageLayout, viewportSize } from './ExportLayout.tsx';
 
 export type ImageTheme = 'light' | 'dark' | 'black';
 
@@ -22,6 +23,8 @@ interface OffscreenFrameProps {
   /** A frozen run (see `freezeRun`). */
   readonly run: Run;
   readonly part: ImageLayout;
+  /** The log's indexes, in the layouts that have a log. */
+  readonly range: IndexRange;
   readonly theme: ImageTheme;
   readonly language: Language;
   readonly onTaken: (picture: DisplayList) => void;
@@ -36,7 +39,7 @@ interface PreparedFrame extends CaptureContext {
 const SETTLE_FRAMES = 4;
 
 /** Captures one image per mount. Change its React `key` to capture another. */
-export function OffscreenFrame({ run, part, theme, language, onTaken }: OffscreenFrameProps) {
+export function OffscreenFrame({ run, part, range, theme, language, onTaken }: OffscreenFrameProps) {
   const frame = useRef<HTMLIFrameElement>(null);
   const [prepared, setPrepared] = useState<PreparedFrame>();
   const onCapture = useRef(onTaken);
@@ -70,7 +73,7 @@ export function OffscreenFrame({ run, part, theme, language, onTaken }: Offscree
       <iframe
         ref={frame}
         className={styles.room}
-        {...VIEWPORT_SIZES[part]}
+        {...viewportSize(run.frame(), part, range)}
         srcDoc="<!doctype html><html><body></body></html>"
         title="picture"
         tabIndex={-1}
@@ -80,7 +83,7 @@ export function OffscreenFrame({ run, part, theme, language, onTaken }: Offscree
       {prepared !== undefined &&
         createPortal(
           <AppProvider app={prepared.app}>
-            <ExportLayout part={part} />
+            <ExportLayout part={part} range={range} />
           </AppProvider>,
           prepared.body,
         )}

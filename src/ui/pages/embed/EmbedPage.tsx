@@ -22,7 +22,7 @@ import { useEmbedBehaviour } from './useEmbedBehaviour.ts';
 const PARTS: Readonly<Record<EmbedPart, () => ReactNode>> = {
   statement: Headline,
   stage: Stage,
-  log: ReplicatedLog,
+  log: () => <ReplicatedLog />,
   needed: QuorumStatus,
   timeline: () => <TimelineBar />,
   console: ConsolePane,

@@ -1,31 +1,60 @@
-/** Column counts and key truncation in the log, at the sidebar widths of 384, 440, 480 and 520 px and a phone's 390. */
+/** The log's columns at a given width, and the truncation of keys and values. */
 import { describe, expect, it } from 'vitest';
 import { deepEqual } from '../../../../src/base/index.ts';
-import { keyTail, layoutLog } from '../../../../src/ui/regions/log/layout.ts';
+import { keyAndValue, keyTail, labelStep, layoutLog, minPitch } from '../../../../src/ui/regions/log/layout.ts';
 
 describe('columns', () => {
-  const inner = (column: number) => column - 32;
+  const box = (column: number, more = {}) => ({ width: column - 32, font: 12, label: 3.5, term: 8, ...more });
 
-  it('are four at 384, five at 440 and 480, six at 520, beside a strip of at least four', () => {
-    const layouts = [384, 440, 480, 520].map((width) => layoutLog(inner(width), 40, 60, 1000, true));
-    expect(layouts.map((layout) => layout.columns)).toEqual([4, 5, 5, 6]);
-    for (const layout of layouts) expect(layout.older).toBeGreaterThanOrEqual(4);
+  it('step from key and value to the term alone as the range grows, and keep their size in between', () => {
+    const layouts = Array.from({ length: 100 }, (_, at) => layoutLog(box(440), at + 1));
+    expect([...new Set(layouts.map(({ columns, detail }) => `${columns} ${detail}`))]).toEqual([
+      '4 value',
+      '7 key',
+      '11 kind',
+      '16 term',
+    ]);
+    for (const [at, { columns }] of layouts.entries()) expect(columns).toBeGreaterThanOrEqual(Math.min(16, at + 1));
   });
 
-  it('never overflow their row', () => {
-    for (let width = 80; width < 1000; width += 7) {
-      for (const end of [3, 9, 500]) {
-        const { columns, older, cellsAt } = layoutLog(width, 40, 60, end, true);
-        if (columns > 1) expect(cellsAt + columns * 64 - 4).toBeLessThanOrEqual(width);
-        if (older > 0) expect(cellsAt).toBe(40 + older * 7 + 10);
+  it('are 16 in a column of 384 px, and enough for Figure 7 on a phone and in presentation mode', () => {
+    expect(layoutLog(box(384), 16).columns).toBe(16);
+    expect(layoutLog(box(360, { label: 6 }), 13).columns).toBeGreaterThanOrEqual(13);
+    expect(layoutLog(box(435, { font: 16 }), 13).columns).toBeGreaterThanOrEqual(13);
+  });
+
+  it('fill their row, and always hold the highest term at the full text size', () => {
+    for (let column = 200; column < 2000; column += 37) {
+      for (const term of [2, 45, 1234]) {
+        const { columns, pitch, cellsAt, font } = layoutLog(box(column, { term }), 500);
+        expect(cellsAt + columns * pitch).toBeCloseTo(column - 32);
+        expect(font).toBeGreaterThanOrEqual(12);
+        expect(pitch).toBeGreaterThanOrEqual(minPitch(font, term));
       }
     }
   });
 
-  it('need no strip while the whole log fits, nor on a phone', () => {
-    expect(layoutLog(352, 40, 60, 4, true)).toEqual({ columns: 4, older: 0, cellsAt: 40 });
-    expect(layoutLog(358, 72, 60, 900, false)).toEqual({ columns: 4, older: 0, cellsAt: 72 });
+  it('have fewer index labels when the indexes are wider than the cells', () => {
+    const compact = layoutLog(box(440), 16);
+    expect([99, 100, 1_000_000].map((last) => labelStep(last, compact))).toEqual([1, 2, 5]);
   });
+});
+
+it('a key with its value keeps the end of the key and the start of the value', () => {
+  const pairs = [
+    ['color', 'green'],
+    ['color', 'turquoise'],
+    ['/cron/jobs/job1', 'hourly'],
+    ['k', '任期任期任期'],
+    ['k', ''],
+  ] as const;
+  expect(pairs.map(([key, value]) => keyAndValue(key, value, 11))).toEqual([
+    'color=green',
+    'color=turq…',
+    '…s/job1=ho…',
+    'k=任期任期…',
+    'k=',
+  ]);
 });
 
 it('key truncation keeps the end, counts wide characters twice and never breaks a line', () => {

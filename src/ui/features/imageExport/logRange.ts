@@ -1,0 +1,48 @@
+/** The range of log indexes in an exported image: its default, its validation, and the width that it needs. */
+import { type Frame, followedRange, highestTerm, type IndexRange, newestIndex } from '../../../view/index.ts';
+import { minPitch } from '../../regions/log/layout.ts';
+import { ROW_LABEL } from '../../regions/log/useLogLayout.ts';
+
+/** The image layouts that contain the log. */
+export type LayoutWithLog = 'whole' | 'log';
+
+/** The most indexes in one image. At the largest image size their terms can still be read. */
+export const MAX_INDEXES = 120;
+/** The most indexes by default, which are legible on a slide. */
+const DEFAULT_INDEXES: Readonly<Record<LayoutWithLog, number>> = { whole: 24, log: 48 };
+/** The log's least width, and the width up to which it grows to show keys, px. */
+export const LOG_WIDTHS: Readonly<Record<LayoutWithLog, { readonly min: number; readonly withKeys: number }>> = {
+  whole: { min: 440, withKeys: 440 },
+  log: { min: 720, withKeys: 1200 },
+};
+/** Text size, the log's padding on both sides together, and the width of a column that shows a key, px. */
+const FONT = 12;
+const PADDING = 32;
+const KEY_PITCH = 58;
+
+/** The last index that can be exported. */
+export function lastExportable(frame: Frame): number {
+  return Math.max(1, newestIndex(frame));
+}
+
+/** The whole log if it is legible; otherwise as many indexes as are, around those that the page shows. */
+export function defaultRange(frame: Frame, part: LayoutWithLog): IndexRange {
+  const last = Math.min(lastExportable(frame), followedRange(frame, DEFAULT_INDEXES[part]).last);
+  return { first: Math.max(1, last - DEFAULT_INDEXES[part] + 1), last };
+}
+
+/** Parses the two fields. Full-width digits count as digits. */
+export function parseRange(from: string, to: string, newest: number): IndexRange | 'outside' | 'reversed' | 'tooMany' {
+  const [first, last] = [Number(from.normalize('NFKC')), Number(to.normalize('NFKC'))];
+  if (![first, last].every((index) => Number.isInteger(index) && index >= 1 && index <= newest)) return 'outside';
+  if (first > last) return 'reversed';
+  return last - first + 1 > MAX_INDEXES ? 'tooMany' : { first, last };
+}
+
+/** The width of a log that shows all of `range`, px. */
+export function logWidth(frame: Frame, part: LayoutWithLog, { first, last }: IndexRange): number {
+  const widthAt = (pitch: number) => Math.ceil(PADDING + ROW_LABEL * FONT + (last - first + 1) * pitch);
+  const { min, withKeys } = LOG_WIDTHS[part];
+  const wanted = widthAt(KEY_PITCH) <= withKeys ? widthAt(KEY_PITCH) : widthAt(minPitch(FONT, highestTerm(frame)) + 2);
+  return Math.max(min, wanted);
+}
