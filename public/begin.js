@@ -64,12 +64,12 @@
       setTimeout(function () {
         if (isScript)
           showError(
-            'A part of this page could not be loaded. Reload it; where that does not help, the site is being renewed, or the browser keeps an old copy: empty its cache.',
-            '页面的一部分加载失败。请刷新；如果没有用，可能是网站正在更新，或者浏览器留着旧的副本：请清空缓存。',
+            'Part of this page failed to load. Reload it. If that does not help, the site may be updating, or you may need to clear the browser cache.',
+            '部分页面加载失败，请刷新。如果仍然失败，可能是网站正在更新，或需要清除浏览器缓存。',
             event.target.src
           );
         else if (event.message)
-          showError('This page has failed. Reload it to begin anew.', '页面出错了。请刷新，重新开始。', event.message);
+          showError('This page hit an error. Reload it to try again.', '页面出错了，请刷新重试。', event.message);
       }, 0);
     },
     true // capture phase, because a script's load error does not bubble

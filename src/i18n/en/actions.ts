@@ -24,9 +24,9 @@ export interface ActionTexts {
 
 export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
   stop: {
-    label: ({ who }) => [`stop ${who}`, who],
-    done: ({ who }) => `${who} stopped`,
-    leftOut: ({ who }) => `${who} not stopped`,
+    label: ({ who }) => [`crash ${who}`, who],
+    done: ({ who }) => `${who} crashed`,
+    leftOut: ({ who }) => `${who} not crashed`,
   },
   start: {
     label: ({ who }) => [`start ${who}`, who],
@@ -45,8 +45,8 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
   },
   timeout: {
     label: ({ names, who }) => (names.length === 1 ? [`${who} timed out`, who] : ['timeouts']),
-    pending: ({ names }) => `${names.length === 1 ? 'timer' : 'timers'} of ${names.join(', ')}`,
-    done: ({ names, who }) => (names.length === 1 ? `${who} timed out` : `${names.length} timers ran out together`),
+    pending: ({ names }) => `election timeout on ${names.join(', ')}`,
+    done: ({ names, who }) => (names.length === 1 ? `${who} timed out` : `${names.length} members timed out together`),
     branch: ({ names }) => `${names.join(', ')} timed out`,
     leftOut: ({ names }) => `${names.join(', ')} not timed out`,
   },
@@ -57,20 +57,20 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     leftOut: ({ link }) => `${link || 'links'} not cut`,
   },
   isolate: {
-    label: () => ['cut'],
-    pending: ({ who }) => `cut off ${who}`,
-    done: ({ who }) => `${who} cut off`,
-    leftOut: ({ who }) => `${who} not cut off`,
+    label: ({ who }) => [`isolate ${who}`, 'isolate', who],
+    pending: ({ who }) => `isolate ${who}`,
+    done: ({ who }) => `${who} isolated`,
+    leftOut: ({ who }) => `${who} not isolated`,
   },
   split: {
-    label: () => ['split'],
-    done: () => 'Split in two',
-    branch: () => 'split in two',
-    leftOut: () => 'not split',
+    label: () => ['partition'],
+    done: () => 'Network partitioned',
+    branch: () => 'partitioned',
+    leftOut: () => 'not partitioned',
   },
   heal: {
-    label: ({ variant }) => (variant === 'split' ? ['heal split', 'heal'] : ['heal']),
-    done: ({ names, variant }) => (variant === 'split' ? 'Split healed' : `Healed ${names.join(' – ') || 'links'}`),
+    label: ({ variant }) => (variant === 'split' ? ['heal partition', 'heal'] : ['heal']),
+    done: ({ names, variant }) => (variant === 'split' ? 'Partition healed' : `Healed ${names.join(' – ') || 'links'}`),
     branch: ({ link }) => `${link} healed`.trim(),
     leftOut: ({ link }) => `${link} not healed`.trim(),
   },
@@ -78,7 +78,7 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     label: () => ['new latency'],
     done({ names, variant }) {
       const link = names.join(' – ');
-      return variant === 'reset' ? `${link || 'Links'} as fast as before` : `Slowed ${link || 'links'}`;
+      return variant === 'reset' ? `Latency reset on ${link || 'links'}` : `Latency changed on ${link || 'links'}`;
     },
     branch: ({ link }) => `new latency ${link}`.trim(),
     leftOut: ({ link }) => `old latency ${link}`.trim(),

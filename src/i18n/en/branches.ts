@@ -2,12 +2,12 @@
 import { lazyGroup } from './lazyGroup.ts';
 
 export const branches = {
-  tree: 'Futures of this run',
+  tree: 'Branches of this run',
   at: (done: string, seconds: string) => `${done} at ${seconds} s`,
   /** The branches have the same actions so far. */
-  same: (seconds: string) => `from ${seconds} s on`,
-  shown: (name: string) => `${name}, on the page`,
-  more: (name: string) => `More for “${name}”`,
+  same: (seconds: string) => `from ${seconds} s`,
+  shown: (name: string) => `${name}, current branch`,
+  more: (name: string) => `Actions for “${name}”`,
   compare: 'Compare side by side',
   rename: 'Rename',
   name: 'Name',

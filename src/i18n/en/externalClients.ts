@@ -2,9 +2,9 @@
 import { lazyGroup } from './lazyGroup.ts';
 
 export const externalClients = {
-  open: 'Let programs in',
-  openNote: 'etcdctl, or a program of yours, asks this cluster.',
-  noServer: 'The local server does not answer: start etcdscope again',
+  open: 'Connect real clients',
+  openNote: 'Use this cluster from a real etcdctl or your own program.',
+  noServer: 'The local server is not responding: restart etcdscope',
 };
 
 export const externalClientsMessages = lazyGroup('externalClients', externalClients);

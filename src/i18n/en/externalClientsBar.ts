@@ -2,33 +2,33 @@
 import { lazyGroup } from './lazyGroup.ts';
 
 export const externalClientsBar = {
-  title: 'Programs outside',
+  title: 'Real clients',
   opening: 'Opening the members’ ports …',
-  line: 'For the shell from which they start',
+  line: 'Run this in the client’s shell',
   copy: 'Copy',
   copied: 'Copied',
-  nobody: 'Nobody is connected.',
+  nobody: 'No clients connected.',
   connected: 'Connected, in real time.',
   watched: 'Connected, in slow motion.',
   /** Shown when the user has chosen a fixed speed. */
   fixed: 'Connected.',
-  watch: 'Watch requests travel',
-  watchNote: 'In slow motion a request takes seconds. etcdctl gives up after 5, unless you add --command-timeout=60s.',
+  watch: 'Show requests in slow motion',
+  watchNote: 'In slow motion a request takes seconds. etcdctl times out after 5 s unless you add --command-timeout=60s.',
   keepUp: 'Back to real time',
   /** Shown while playback is paused. */
-  waits: (count: number) => `Time stands: ${count === 1 ? 'a request waits' : `${count} requests wait`} for it.`,
+  waits: (count: number) => `Paused: ${count === 1 ? '1 request is' : `${count} requests are`} waiting.`,
   /** Shown while the playhead is in the past or a lesson is running. */
-  waitsForLive: (count: number) => `${count === 1 ? 'A request waits' : `${count} requests wait`} until you are back at live.`,
+  waitsForLive: (count: number) => `${count === 1 ? '1 request is' : `${count} requests are`} waiting until you go back to live.`,
   /** Every request is recorded so that the user can seek back to it, which limits how many a tab can take. */
-  nearlyFull: 'This tab keeps every request, and is nearly full.',
-  full: 'This tab is full: requests wait, and nothing is lost.',
-  goOn: 'Go on in a fresh cluster',
-  goOnNote: 'With the same keys, leases and users, at the same ports. You can go back to this one.',
-  wentOn: 'A fresh cluster with the same keys',
-  noLeader: 'Nobody leads this cluster: start members or heal links first',
+  nearlyFull: 'This tab records every request and is near its limit.',
+  full: 'This tab has reached its limit: requests are on hold, and no data is lost.',
+  goOn: 'Continue in a new cluster',
+  goOnNote: 'Keeps the keys, leases, users and ports. You can return to this cluster.',
+  wentOn: 'New cluster with the same keys',
+  noLeader: 'This cluster has no leader: start members or heal links first',
   close: 'Close the ports',
   /** @param start the command that restarts the server at this page's address */
-  lost: (start: string) => `The local server has stopped, and the ports are closed. Type ${start}, and load this page anew.`,
+  lost: (start: string) => `The local server has stopped, and the ports are closed. Run ${start}, then reload this page.`,
 };
 
 export const externalClientsBarMessages = lazyGroup('externalClientsBar', externalClientsBar);

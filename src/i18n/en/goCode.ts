@@ -2,14 +2,14 @@
 import { lazyGroup } from './lazyGroup.ts';
 
 export const goCode = {
-  title: 'The same in Go',
-  lead: (line: string) => `${line}, as a program asks it by etcd’s own client library.`,
-  start: 'Once, in the folder of your program:',
+  title: 'Go code',
+  lead: (line: string) => `${line}, written with etcd’s Go client (clientv3).`,
+  start: 'Run once in your project directory:',
   code: 'Go program',
-  copy: 'Copy the program',
+  copy: 'Copy code',
   copied: 'Copied',
-  nothing: 'Type a command first: what was asked last stands here as a Go program.',
-  noProgram: (line: string) => `${line} has no short program: it is for the command line.`,
+  nothing: 'Run a command first. The last request is shown here as a Go program.',
+  noProgram: (line: string) => `${line} has no short Go equivalent.`,
   close: 'Close',
 };
 

@@ -2,8 +2,8 @@
 import { lazyGroup } from './lazyGroup.ts';
 
 export const imageExport = {
-  part: 'What',
-  parts: { whole: 'Whole view', stage: 'Stage', log: 'Log', timeline: 'Timeline' },
+  part: 'Content',
+  parts: { whole: 'Whole view', stage: 'Cluster', log: 'Raft log', timeline: 'Timeline' },
   theme: 'Theme',
   size: 'Size',
   range: {
@@ -19,8 +19,8 @@ export const imageExport = {
   copied: 'Copied',
   png: 'Save as PNG',
   svg: 'Save as SVG',
-  svgNote: 'SVG is sharp at any size, and its shapes and texts can be changed in a drawing program.',
-  failed: 'This browser has no room for a picture of that size.',
+  svgNote: 'SVG stays sharp at any size, and you can edit its shapes and text in a vector editor.',
+  failed: 'This browser cannot create an image of that size.',
   close: 'Close',
 };
 

@@ -2,37 +2,36 @@
 import { lazyGroup } from './lazyGroup.ts';
 
 export const share = {
-  opening: 'Playing the run up to its moment',
+  opening: 'Replaying the run to its saved position',
   openingAt: (at: string, goal: string) => `${at} of ${goal}`,
   giveUp: 'Cancel',
   sendLead: (clock: string) =>
-    `Whoever opens the link has this cluster as it is at ${clock}, in a tab of their own. All of it is in the link: it is sent to no server.`,
+    `The link opens a copy of this cluster at ${clock}. The whole run is encoded in the link; nothing is uploaded.`,
   sendWhole: (clock: string) =>
-    `Whoever opens the link sees this cluster from its start up to ${clock}, in a tab of their own. All of it is in the link: it is sent to no server.`,
-  whole: 'Begin at the start, and show all that happened',
-  oneFuture: 'Of this run’s futures, the one on the page goes along.',
-  code: 'The link as a QR code',
-  dense: 'The link is long, and the code fine: scan it from near by.',
+    `The link plays this run from the start to ${clock}. The whole run is encoded in the link; nothing is uploaded.`,
+  whole: 'Play from the start',
+  oneFuture: 'Only the current branch is shared.',
+  code: 'QR code of the link',
+  dense: 'The link is long, so the QR code is dense: scan it from close up.',
   uncoded: 'The link is too long for a QR code.',
   link: 'Link',
-  copy: 'Copy the link',
+  copy: 'Copy link',
   copied: 'Copied',
   save: 'Save as a file',
-  unsaved: 'No page could open this file, so it was not saved.',
-  picture: 'Make a picture',
-  tooLong: 'So much has happened that no link can hold it. Send the file: whoever drops it on this page has this moment.',
-  local:
-    'This page is only on this machine, and so the link works on this machine only. Others can open the file, in a page of their own.',
+  unsaved: 'The file was not saved, because etcdscope could not open it again.',
+  picture: 'Export image',
+  tooLong: 'This run is too long for a link. Send it as a file, which opens when dropped on this page.',
+  local: 'This page is served from localhost, so the link works only on this machine. To share with others, send the file.',
   network: (host: string) => `The link opens on any device in your network that can reach ${host}, while etcdscope runs here.`,
   networkAddress: 'Network address',
-  published: (host: string) => `This page is only on this machine. The link leads to the published one at ${host}.`,
+  published: (host: string) => `This page is served from localhost, so the link points to the public site at ${host}.`,
   /** @param clock the time up to which the replay is known to match, or '' if none */
   departs: (clock: string) =>
-    `${clock === '' ? 'This run goes' : `After ${clock} this run goes`} differently than when it was saved: etcdscope has changed since.`,
+    `${clock === '' ? 'This run differs' : `After ${clock} this run differs`} from the saved one, because etcdscope has changed since.`,
   close: 'Close',
   refusedLink: 'This link cannot be opened',
   refused: (file: string) => `${file} cannot be opened`,
-  unchanged: 'The page goes on as it would without it.',
+  unchanged: 'Your current run is not affected.',
 };
 
 export const shareMessages = lazyGroup('share', share);

@@ -2,25 +2,25 @@
 import { lazyGroup } from './lazyGroup.ts';
 
 export const tutorial = {
-  title: 'Follow the tutorial',
-  lead: 'The beginner’s page “Etcd入门使用”, line by line: a click opens the place where it can be seen and done.',
+  title: 'Tutorial',
+  lead: 'Follows the beginner’s article “Etcd入门使用” point by point. Click a topic to try it.',
   search: 'Search',
   searchHint: 'lease, watch, 任期 …',
   visited: (visited: number, all: number) => `${visited} of ${all} visited`,
   isVisited: 'visited',
-  goOn: (row: number) => `Go on at ${row}`,
-  nothing: 'No line has these words.',
+  goOn: (row: number) => `Continue at topic ${row}`,
+  nothing: 'No matching topics.',
   close: 'Close',
   /** Names the target that a row opens. */
   lesson: (title: string) => `Lesson: ${title}`,
   scene: (title: string) => `Scene: ${title}`,
-  page: 'On the page',
+  page: 'Hands-on',
   scenes: 'Scenes',
-  run: (row: number) => `Tutorial, ${row}`,
+  run: (row: number) => `Tutorial, topic ${row}`,
   at: (row: number, all: number) => `Tutorial ${row}/${all}`,
-  list: 'All lines of the tutorial',
-  before: 'The line before',
-  next: 'The next line',
+  list: 'All topics',
+  before: 'Previous topic',
+  next: 'Next topic',
   leave: 'Leave the tutorial',
 };
 

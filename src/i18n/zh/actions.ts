@@ -3,10 +3,10 @@ import type { actions as english } from '../en/actions.ts';
 
 export const actions: typeof english = {
   stop: {
-    label: ({ who }) => [`停止 ${who}`, who],
-    done: ({ who }) => `${who} 已停止`,
-    branch: ({ who }) => `${who} 停止`,
-    leftOut: ({ who }) => `${who} 未停止`,
+    label: ({ who }) => [`${who} 宕机`, who],
+    done: ({ who }) => `${who} 已宕机`,
+    branch: ({ who }) => `${who} 宕机`,
+    leftOut: ({ who }) => `${who} 未宕机`,
   },
   start: {
     label: ({ who }) => [`启动 ${who}`, who],
@@ -22,15 +22,15 @@ export const actions: typeof english = {
   },
   resume: {
     label: ({ who }) => [`恢复 ${who}`, who],
-    pending: ({ who }) => `继续运行 ${who}`,
-    done: ({ who }) => `${who} 已继续运行`,
-    branch: ({ who }) => `${who} 继续运行`,
-    leftOut: ({ who }) => `${who} 未继续运行`,
+    pending: ({ who }) => `恢复运行 ${who}`,
+    done: ({ who }) => `${who} 已恢复运行`,
+    branch: ({ who }) => `${who} 恢复运行`,
+    leftOut: ({ who }) => `${who} 未恢复运行`,
   },
   timeout: {
     label: ({ names, who }) => (names.length === 1 ? [`${who} 超时`, who] : ['超时']),
-    pending: ({ names }) => `${names.join('、')} 的选举超时`,
-    done: ({ names, who }) => (names.length === 1 ? `${who} 选举超时` : `${names.length} 个成员同时选举超时`),
+    pending: ({ names }) => `触发 ${names.join('、')} 选举超时`,
+    done: ({ names, who }) => (names.length === 1 ? `${who} 选举超时` : `${names.length} 个节点同时选举超时`),
     branch: ({ names }) => `${names.join(', ')} 超时`,
     leftOut: ({ names }) => `${names.join(', ')} 未超时`,
   },
@@ -38,21 +38,21 @@ export const actions: typeof english = {
     label: ({ link }) => (link === '' ? ['切断'] : [`切断 ${link}`, '切断']),
     pending: () => '切断链路',
     done: ({ names, link, variant }) => (link === '' ? '已切断链路' : `已切断 ${names.join(variant === 'oneWay' ? ' → ' : ' – ')}`),
-    branch: ({ link }) => (link === '' ? '断开链路' : `断开 ${link}`),
-    leftOut: ({ link }) => (link === '' ? '未断开链路' : `未断开 ${link}`),
+    branch: ({ link }) => (link === '' ? '切断链路' : `切断 ${link}`),
+    leftOut: ({ link }) => (link === '' ? '未切断链路' : `未切断 ${link}`),
   },
   isolate: {
-    label: () => ['切断'],
+    label: ({ who }) => [`隔离 ${who}`, '隔离', who],
     pending: ({ who }) => `隔离 ${who}`,
-    done: ({ who }) => `${who} 已被隔离`,
+    done: ({ who }) => `已隔离 ${who}`,
     branch: ({ who }) => `隔离 ${who}`,
     leftOut: ({ who }) => `未隔离 ${who}`,
   },
   split: {
     label: () => ['分区'],
     done: () => '网络已分区',
-    branch: () => '一分为二',
-    leftOut: () => '未分开',
+    branch: () => '网络分区',
+    leftOut: () => '未分区',
   },
   heal: {
     label: ({ variant }) => (variant === 'split' ? ['修复分区', '修复'] : ['修复']),
@@ -60,14 +60,14 @@ export const actions: typeof english = {
       if (variant === 'split') return '分区已修复';
       return link === '' ? '已修复链路' : `已修复 ${names.join(' – ')}`;
     },
-    branch: ({ link }) => (link === '' ? '恢复链路' : `恢复 ${link}`),
-    leftOut: ({ link }) => (link === '' ? '未恢复链路' : `未恢复 ${link}`),
+    branch: ({ link }) => (link === '' ? '修复链路' : `修复 ${link}`),
+    leftOut: ({ link }) => (link === '' ? '未修复链路' : `未修复 ${link}`),
   },
   slow: {
     label: () => ['更改延迟'],
     done({ names, link, variant }) {
-      if (link === '') return variant === 'reset' ? '链路恢复原速' : '已减慢链路';
-      return variant === 'reset' ? `${names.join(' – ')} 恢复原速` : `已减慢 ${names.join(' – ')}`;
+      if (link === '') return variant === 'reset' ? '已重置链路延迟' : '已更改链路延迟';
+      return variant === 'reset' ? `已重置 ${names.join(' – ')} 的延迟` : `已更改 ${names.join(' – ')} 的延迟`;
     },
     branch: ({ link }) => (link === '' ? '更改延迟' : `更改 ${link} 的延迟`),
     leftOut: ({ link }) => (link === '' ? '未更改延迟' : `未更改 ${link} 的延迟`),
@@ -75,6 +75,6 @@ export const actions: typeof english = {
   call: {
     label: ({ text }) => [text],
     done: ({ text }) => text,
-    leftOut: ({ text }) => `没有 ${text}`,
+    leftOut: ({ text }) => `未执行 ${text}`,
   },
 };

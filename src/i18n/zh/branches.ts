@@ -2,12 +2,12 @@
 import type { branches as english } from '../en/branches.ts';
 
 export const branches: typeof english = {
-  tree: '这次运行的各个未来',
+  tree: '本次运行的分支',
   at: (done, seconds) => `${done}（${seconds} 秒）`,
   same: (seconds) => `从 ${seconds} 秒开始`,
-  shown: (name) => `${name}，正在显示`,
+  shown: (name) => `${name}，当前分支`,
   more: (name) => `“${name}”的更多操作`,
-  compare: '并排比较',
+  compare: '并排对比',
   rename: '重命名',
   name: '名称',
   delete: '删除',

@@ -2,13 +2,13 @@
 import type { goCode as english } from '../en/goCode.ts';
 
 export const goCode: typeof english = {
-  title: '用 Go 做同样的事',
-  lead: (line) => `${line}，用 etcd 官方客户端库写成程序。`,
-  start: '先在程序目录里执行一次：',
+  title: 'Go 代码',
+  lead: (line) => `用 etcd 官方 Go 客户端（clientv3）实现 ${line}。`,
+  start: '先在项目目录中执行一次：',
   code: 'Go 程序',
-  copy: '复制程序',
+  copy: '复制代码',
   copied: '已复制',
-  nothing: '请先输入一条命令：最近一次请求会在这里变成 Go 程序。',
-  noProgram: (line) => `${line} 没有简短的程序写法：它是给命令行用的。`,
+  nothing: '请先执行一条命令，这里会显示最近一次请求对应的 Go 代码。',
+  noProgram: (line) => `${line} 没有简短的 Go 等价写法。`,
   close: '关闭',
 };

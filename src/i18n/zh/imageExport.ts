@@ -3,7 +3,7 @@ import type { imageExport as english } from '../en/imageExport.ts';
 
 export const imageExport: typeof english = {
   part: '内容',
-  parts: { whole: '整个视图', stage: '集群图', log: '日志', timeline: '时间线' },
+  parts: { whole: '整个视图', stage: '集群图', log: 'Raft 日志', timeline: '时间线' },
   theme: '主题',
   size: '尺寸',
   range: {
@@ -19,7 +19,7 @@ export const imageExport: typeof english = {
   copied: '已复制',
   png: '存为 PNG',
   svg: '存为 SVG',
-  svgNote: 'SVG 在任何尺寸下都清晰，其中的图形和文字可以在绘图软件里修改。',
-  failed: '浏览器里放不下这个尺寸的图片。',
+  svgNote: 'SVG 可任意缩放，图形和文字都能在矢量绘图软件中编辑。',
+  failed: '图片尺寸过大，浏览器无法生成。',
   close: '关闭',
 };

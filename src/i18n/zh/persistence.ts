@@ -2,31 +2,31 @@
 import type { persistence as english } from '../en/persistence.ts';
 
 export const persistence: typeof english = {
-  choose: '打开保存的运行',
-  picture: '图片',
-  library: '我的运行记录',
+  choose: '打开运行记录',
+  picture: '导出图片',
+  library: '已保存的记录',
   lessons: '课程',
-  tutorial: '跟着教程走',
+  tutorial: '入门教程',
   opened: (title, ignored) => {
-    const said = title === '' ? '已打开保存的运行' : `已打开：${title}`;
-    return ignored.length === 0 ? said : `${said}。这里不认识、已略过：${ignored.join('、')}`;
+    const said = title === '' ? '已打开运行记录' : `已打开：${title}`;
+    return ignored.length === 0 ? said : `${said}。已忽略未知字段：${ignored.join('、')}`;
   },
-  gaveUp: '没有打开保存的运行',
-  unkept: '浏览器不为本页保存任何内容：刷新后改动会丢失。',
+  gaveUp: '已取消打开运行记录',
+  unkept: '浏览器存储不可用，刷新后改动会丢失。',
   backToMyRun: { long: '回到我的记录', short: '我的记录' },
   toPreviousRun: { long: '我的上一条记录', short: '上一条' },
   returned: '已恢复你的运行记录',
-  left: '上次的运行记录还在',
+  left: '上次的运行记录仍可恢复',
   takeLeft: '继续',
   whole: '在 etcdscope 中打开',
-  newVersion: '本页有新版本，您的运行会在其中继续。',
-  takeVersion: '使用',
-  send: '分享这一刻',
-  past: (percent) => `正在恢复过去：${percent}%`,
-  comparePreVote: '有无预投票（PreVote）对比',
-  goOn: '从这里继续',
-  goOnTitle: '从这一刻开始另一个未来，原来的未来保留在旁边。',
-  branched: (done) => (done === '' ? '另一个未来开始了，原来的未来已保留' : `${done}，原来的未来已保留`),
-  backInFuture: '回到了原来的未来',
-  mark: '在这一刻说点什么',
+  newVersion: '有新版本可用，更新后会保留当前运行。',
+  takeVersion: '更新',
+  send: '分享',
+  past: (percent) => `正在恢复历史：${percent}%`,
+  comparePreVote: '对比开启和关闭 PreVote',
+  goOn: '从此处新建分支',
+  goOnTitle: '从当前时刻新建分支，原分支会保留。',
+  branched: (done) => (done === '' ? '已从此处新建分支' : `${done}，已从此处新建分支`),
+  backInFuture: '已回到原分支',
+  mark: '添加备注或提问',
 };
