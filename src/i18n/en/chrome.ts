@@ -132,7 +132,7 @@ export const chrome = {
   },
   tabs: { stage: 'Cluster', log: 'Log', time: 'Timeline' },
   events: 'Events',
-  edge: { column: 'Width of the log', panels: 'Width of the panels', console: 'Height of the console' },
+  edge: { column: 'Width of the log', panels: 'Width of the panels', console: 'Height of the dock' },
   edgeTitle: 'Drag or use the arrow keys to resize. Double-click to reset.',
   tabsLabel: 'Views',
 };

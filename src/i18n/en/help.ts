@@ -31,6 +31,8 @@ export const help = {
     focusConsole: 'focus the console',
     otherConsole: 'in the console: open a second console, or switch between the two',
     togglePanel: 'open or close a side panel',
+    toggleTimeline: 'show or hide the timeline’s lanes',
+    maximize: 'maximize the region with the focus or the pointer; Esc restores the layout',
     backToLive: 'back to live',
     undo: 'undo the last action',
     leave: 'cancel the current action, or go back to live',

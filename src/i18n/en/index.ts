@@ -10,5 +10,6 @@ import { panels } from './panels.ts';
 import { persistence } from './persistence.ts';
 import { snapshotRestore } from './snapshotRestore.ts';
 import { stage } from './stage.ts';
+import { workbench } from './workbench.ts';
 
-export const en = { actions, stage, chrome, log, console, headline, diagnoses, panels, snapshotRestore, persistence };
+export const en = { actions, stage, chrome, log, console, headline, diagnoses, panels, snapshotRestore, persistence, workbench };

@@ -20,7 +20,6 @@ export const panels = {
   joining: (name: string) => `${name} has not started yet`,
   joiningWhy: 'It has no data yet. When it starts, it catches up from the leader.',
   showOther: (name: string) => `Show ${name} instead`,
-  foldedLog: (first: number, last: number) => `${first} to ${last}, collapsed`,
   keys: {
     at: (revision: number) => `revision ${revision}`,
     hue: 'colour: term of the write',

@@ -124,7 +124,7 @@ export const chrome: typeof english = {
   },
   tabs: { stage: '集群图', log: '日志', time: '时间线' },
   events: '事件',
-  edge: { column: '日志的宽度', panels: '面板的宽度', console: '控制台的高度' },
+  edge: { column: '日志的宽度', panels: '面板的宽度', console: '底部面板高度' },
   edgeTitle: '拖动或用方向键调整大小，双击恢复默认。',
   tabsLabel: '视图',
 };

@@ -30,6 +30,8 @@ export const help: typeof english = {
     focusConsole: '聚焦控制台',
     otherConsole: '在控制台中：打开第二个控制台，或在两个控制台之间切换',
     togglePanel: '打开、关闭侧边面板',
+    toggleTimeline: '显示或隐藏时间线',
+    maximize: '最大化焦点或鼠标所在的区域，按 Esc 还原',
     backToLive: '回到最新',
     undo: '撤销上一个操作',
     leave: '取消当前操作，或回到最新',

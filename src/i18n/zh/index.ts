@@ -27,6 +27,7 @@ import { share } from './share.ts';
 import { snapshotRestore } from './snapshotRestore.ts';
 import { stage } from './stage.ts';
 import { tutorial } from './tutorial.ts';
+import { workbench } from './workbench.ts';
 
 export const zh: Messages = {
   actions,
@@ -46,6 +47,7 @@ export const zh: Messages = {
   panels,
   snapshotRestore,
   persistence,
+  workbench,
   lessons,
   savedRuns,
   externalClients,

@@ -19,7 +19,6 @@ export const panels: typeof english = {
   joining: (name) => `${name} 尚未启动`,
   joiningWhy: '该节点还没有数据，启动后会从 Leader 同步。',
   showOther: (name) => `查看 ${name}`,
-  foldedLog: (first, last) => `${first} 到 ${last}，已折叠`,
   keys: {
     at: (revision) => `revision ${revision}`,
     hue: '颜色：写入时的任期',

@@ -3,27 +3,41 @@
 import { LazyMotion, MotionConfig } from 'framer-motion';
 import { useEffect, useState } from 'react';
 import type { Messages } from '../../i18n/index.ts';
+import { ChunkError } from '../components/ChunkError.tsx';
+import { MaximizeButton } from '../components/MaximizeButton.tsx';
 import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
-import { AppProvider, type AppServices, MessagesProvider, useApp, useMessages } from '../core/appContext.tsx';
-import { hasVisibleFrame, PHONE, useGeneration, useMedia, usePageState, useRun, useRunState, useSettings } from '../core/hooks.ts';
+import { AppProvider, type AppServices, MessagesProvider, useApp } from '../core/appContext.tsx';
+import {
+  hasVisibleFrame,
+  PHONE,
+  useGeneration,
+  useMedia,
+  usePageState,
+  useRun,
+  useRunState,
+  useSettings,
+  useWorkbench,
+} from '../core/hooks.ts';
 import { useKeyboardShortcuts } from '../core/keyboardShortcuts.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
 import { useLoadedMessages } from '../core/lazy/useLoadedMessages.ts';
+import { visibleDockView } from '../core/stores/workbench.ts';
 import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK } from '../core/theme/mediaQueries.ts';
 import { useDoubleClickGuard } from '../core/useDoubleClickGuard.ts';
 import { FileDropTarget } from '../features/openRun/FileDropTarget.tsx';
+import { Dock } from '../regions/dock/Dock.tsx';
 import { Headline } from '../regions/headline/Headline.tsx';
 import { Legend } from '../regions/log/Legend.tsx';
 import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';
 import { InspectTab, KeysTab } from '../regions/panels/PhoneTabs.tsx';
 import { PanelRail } from '../regions/panels/sidebar/PanelRail.tsx';
 import { Sidebar } from '../regions/panels/sidebar/Sidebar.tsx';
-import { useShownPanels, useSidebarLayout } from '../regions/panels/sidebar/useShownPanels.ts';
 import { PhoneTabBar, PhoneTransport } from '../regions/phone/PhoneBars.tsx';
 import { QuorumStatus } from '../regions/quorum/QuorumStatus.tsx';
 import { Stage } from '../regions/stage/Stage.tsx';
 import { TimelineBar } from '../regions/timeline/TimelineBar.tsx';
+import { SharedTimelineScale } from '../regions/timeline/timelineScale.tsx';
 import { TopBar } from '../regions/topbar/TopBar.tsx';
 import styles from './App.module.css';
 import { Overlays } from './Overlays.tsx';
@@ -83,20 +97,29 @@ function Layout({ first }: { readonly first: Messages }) {
 
 function Desktop() {
   const starting = useStarting();
-  const layout = useSidebarLayout();
-  const shown = useShownPanels();
-  const panels = shown.length === 0 ? 'none' : layout;
+  const maximized = useWorkbench((state) => state.maximized);
   return (
-    <div className={styles.desk} data-starting={starting}>
-      <TopBar />
-      <main className={styles.main} data-panels={panels}>
-        <StageArea />
-        <Sidebar />
-        <PanelRail />
-      </main>
-      <TimelineBar />
-    </div>
+    <SharedTimelineScale>
+      <div className={styles.desk} data-starting={starting} data-maximized={maximized}>
+        <TopBar />
+        <main className={styles.main}>
+          <div className={styles.area} data-maximizable="stage">
+            <StageArea />
+          </div>
+          <Sidebar />
+          <PanelRail />
+        </main>
+        <Dock />
+        <Scrubber />
+      </div>
+    </SharedTimelineScale>
   );
+}
+
+/** The annotations move from the scrubber to the lanes while those are visible. */
+function Scrubber() {
+  const hasLanes = useWorkbench((state) => visibleDockView(state) === 'timeline' && (state.maximized ?? 'dock') === 'dock');
+  return <TimelineBar form="scrubber" hidesAnnotations={hasLanes} />;
 }
 
 function Phone() {
@@ -107,7 +130,7 @@ function Phone() {
       <TopBar />
       <main className={styles.holder}>
         <div className={styles.tab} data-tab={tab} role="tabpanel" id="tab-panel" aria-labelledby={`tab-${tab}`}>
-          {tab === 'stage' && <StageArea />}
+          {tab === 'stage' && <StageArea phone />}
           {tab === 'log' && (
             <section className={styles.column}>
               <ReplicatedLog />
@@ -115,7 +138,7 @@ function Phone() {
               <Legend />
             </section>
           )}
-          {tab === 'time' && <TimelineBar tall />}
+          {tab === 'time' && <TimelineBar form="tall" />}
           {tab === 'keys' && <KeysTab />}
           {tab === 'inspect' && <InspectTab />}
         </div>
@@ -126,23 +149,23 @@ function Phone() {
   );
 }
 
-function StageArea() {
+/** On a phone the console is below the stage; on a desktop it is in the dock. */
+function StageArea({ phone = false }: { readonly phone?: boolean }) {
   const starting = useStarting();
   return (
     <section className={styles.stage}>
       <Headline />
       <div className={styles.cluster} inert={starting}>
         <Stage />
+        {!phone && <MaximizeButton region="stage" />}
       </div>
-      <div className={styles.prompt}>
-        <ConsolePane />
-      </div>
+      {phone && (
+        <div className={styles.prompt}>
+          <ConsolePane />
+        </div>
+      )}
     </section>
   );
-}
-
-function ChunkError() {
-  return <p role="alert">{useMessages().panels.missing}</p>;
 }
 
 /**

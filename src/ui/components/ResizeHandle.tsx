@@ -13,7 +13,7 @@ import styles from './ResizeHandle.module.css';
 const STEP = 16;
 const LARGE_STEP = 64;
 /** Minimum sizes, px. */
-const MIN_SIZE: Readonly<Record<ResizableRegion, number>> = { column: 320, panels: 360, console: 120 };
+const MIN_SIZE: Readonly<Record<ResizableRegion, number>> = { column: 320, panels: 360, console: 150 };
 
 interface EdgeProps {
   /** The region to resize, which must be the handle's parent. */
@@ -69,7 +69,7 @@ export function ResizeHandle({ region, side }: EdgeProps) {
       aria-label={messages.edge[region]}
       aria-valuenow={size}
       aria-valuemin={MIN_SIZE[region]}
-      aria-valuemax={Math.max(size, Math.round(side === 'left' ? window.innerWidth / 2 : window.innerHeight * 0.72))}
+      aria-valuemax={Math.max(size, Math.round(side === 'left' ? window.innerWidth / 2 : window.innerHeight - 300))}
       title={messages.edgeTitle}
       onPointerDown={(event) => {
         if (event.button !== 0) return;

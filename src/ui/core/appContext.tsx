@@ -72,6 +72,16 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     const toast = toasts.getState().current;
     if (toast?.undo !== undefined && toast.button === undefined) toasts.getState().dismiss(toast.id);
   });
+  const workbench = createWorkbench(settings);
+  // A maximized region must not hide a panel, editor or lesson that has just opened, nor outlast its own content.
+  panels.subscribe(({ open }, before) => {
+    const hasOpened = open.some((panel) => !before.open.includes(panel));
+    if (workbench.getState().maximized === 'panel' ? open.length === 0 : hasOpened) workbench.getState().restore();
+  });
+  pageState.subscribe(({ editedAnnotation, guide }, before) => {
+    const hasOpened = (editedAnnotation && !before.editedAnnotation) || (guide && !before.guide);
+    if (hasOpened && workbench.getState().maximized !== 'stage') workbench.getState().restore();
+  });
   const branches = createBranches();
   const runInNewBranch = (act: () => void) =>
     void branches
@@ -106,7 +116,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     recent,
     overlay: createOverlayStore(),
     panels,
-    workbench: createWorkbench(settings),
+    workbench,
     media: (query) => (root.ownerDocument.defaultView ?? window).matchMedia(query),
   };
 }

@@ -3,6 +3,7 @@ import type { Messages } from '../../i18n/index.ts';
 import type { AppServices } from './appContext.tsx';
 import { goToAnnotation } from './run/annotationNavigation.ts';
 import { PANELS } from './stores/panels.ts';
+import { MAXIMIZABLE_REGIONS } from './stores/workbench.ts';
 
 export interface KeyPress {
   readonly key: string;
@@ -47,6 +48,8 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: /^l$/i, help: ['L', 'backToLive'], run: (app) => app.runs.getState().run.backToLive() },
   { key: /^z$/i, ctrl: true, when: isUndoFree, help: ['Ctrl Z', 'undo'], run: (app) => app.actions.undo() },
   { key: /^[a-z]$/i, when: (press) => !isTyping(press), run: 'chooseAnswer' },
+  { key: /^t$/i, help: ['T', 'toggleTimeline'], run: (app) => app.workbench.getState().toggleDockTab('timeline') },
+  { key: /^f$/i, help: ['F', 'maximize'], run: toggleMaximized },
 
   // Esc leaves one thing at a time. An open dialog closes by itself, after its tooltips and menus.
   { key: ESCAPE, when: () => true, capture: () => true, run: 'closeTooltip' },
@@ -55,6 +58,8 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: ESCAPE, run: ({ overlay }) => 'help' in overlay.getState().opened && overlay.getState().close('help') },
   { key: ESCAPE, run: ({ stageTool }) => stageTool.getState().mode !== 'none' && stageTool.getState().leave() },
   { key: ESCAPE, run: ({ selection }) => selection.getState().selected !== undefined && selection.getState().select(undefined) },
+  // Before the console and a panel, which would close on Esc.
+  { key: ESCAPE, when: isEscapeFree, capture: isInDockOrPanel, run: (app) => app.workbench.getState().restore() },
   { key: ESCAPE, help: ['Esc', 'leave'], run: leavePast },
   { key: ESCAPE, run: (app) => app.panels.getState().closeNewest() },
 
@@ -98,6 +103,23 @@ function areArrowsFree(press: KeyPress): boolean {
 function isUndoFree(press: KeyPress): boolean {
   const { target, shiftKey } = press;
   return !shiftKey && (target instanceof HTMLInputElement ? target.value === '' : !isIn(press, 'textarea, dialog'));
+}
+
+/** Popups, dialogs and input methods have their own use for Esc. */
+function isEscapeFree(press: KeyPress): boolean {
+  return !press.isComposing && !isIn(press, 'dialog, [role="dialog"], [role="menu"], [data-branch] input');
+}
+
+function isInDockOrPanel(press: KeyPress): boolean {
+  return isIn(press, '[data-maximizable="dock"], [data-maximizable="panel"]');
+}
+
+/** Restores the layout, or maximizes the region with the keyboard focus, else the one under the pointer, else the stage. */
+function toggleMaximized({ workbench }: AppServices, { target, isKeyboardFocus }: KeyPress): void {
+  if (workbench.getState().restore()) return;
+  const focused = isKeyboardFocus ? target?.closest('[data-maximizable]') : undefined;
+  const name = (focused ?? document.querySelector('[data-maximizable]:hover'))?.getAttribute('data-maximizable');
+  workbench.getState().toggleMaximized(MAXIMIZABLE_REGIONS.find((region) => region === name) ?? 'stage');
 }
 
 function togglePlayback({ runs, pageState }: AppServices): void {

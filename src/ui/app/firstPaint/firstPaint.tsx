@@ -4,12 +4,13 @@
  */
 
 import { prestartBus } from '../../../workers/index.ts';
-import { parseSettings } from '../../core/stores/settings.ts';
+import { type DockView, parseSettings } from '../../core/stores/settings.ts';
 import { applyRegionSizes, applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
+import dock from '../../regions/dock/Dock.module.css';
 import headline from '../../regions/headline/Headline.module.css';
 import rail from '../../regions/panels/sidebar/PanelRail.module.css';
 import side from '../../regions/panels/sidebar/Sidebar.module.css';
@@ -61,7 +62,7 @@ function predictCluster(): InitialCluster {
 }
 
 function draw(root: HTMLElement, { members, isDefaultRun }: InitialCluster): void {
-  const { theme = 'system', hall = false, sizes = {} } = parseSettings(WEB_STORAGE.settings.read());
+  const { theme = 'system', hall = false, sizes = {}, dockView } = parseSettings(WEB_STORAGE.settings.read());
   const tokens = createTokens(root);
   applyTheme(root, { theme, hall }, tokens);
   applyRegionSizes(root, sizes);
@@ -69,22 +70,17 @@ function draw(root: HTMLElement, { members, isDefaultRun }: InitialCluster): voi
   const placeholder = document.createElement('div');
   placeholder.id = 'opening';
   placeholder.ariaHidden = 'true';
+  const isPhone = matchMedia(PHONE).matches;
   const container = element(<div className={app.cluster} />);
   const area = (
     <section className={app.stage}>
       <HeadlinePlaceholder hasText={isDefaultRun} />
       {container}
-      <div className={app.prompt} />
+      {isPhone && <div className={app.prompt} />}
     </section>
   );
   placeholder.append(
-    element(
-      matchMedia(PHONE).matches ? (
-        <PhoneSkeleton>{area}</PhoneSkeleton>
-      ) : (
-        <DesktopSkeleton lanes={members.length}>{area}</DesktopSkeleton>
-      ),
-    ),
+    element(isPhone ? <PhoneSkeleton>{area}</PhoneSkeleton> : <DesktopSkeleton view={dockView}>{area}</DesktopSkeleton>),
   );
   document.body.append(placeholder);
   const box = { width: Math.floor(container.clientWidth), height: Math.floor(container.clientHeight) };
@@ -102,18 +98,17 @@ interface SkeletonProps {
 }
 
 /** The desktop regions of `src/ui/app/App.tsx`, empty. */
-function DesktopSkeleton({ lanes, children }: SkeletonProps & { readonly lanes: number }) {
-  const slider = element(<div className={timeline.slider} />);
-  slider.style.setProperty('--lanes', String(lanes));
+function DesktopSkeleton({ view, children }: SkeletonProps & { readonly view: DockView | undefined }) {
   return (
     <div className={app.desk}>
-      <div className={topbar.bar} />
-      <div className={app.main} data-panels="none">
-        {children}
+      <header className={topbar.bar} />
+      <div className={app.main}>
+        <div className={app.area}>{children}</div>
         <div className={side.column} />
         <div className={rail.rail} />
       </div>
-      <div className={timeline.bar}>{slider}</div>
+      <div className={dock.dock} data-view={view} />
+      <footer className={timeline.bar} data-form="scrubber" />
     </div>
   );
 }

@@ -37,6 +37,11 @@ export interface Panels {
 
 export type PanelStore = StoreApi<Panels>;
 
+/** The open panels that fit, the most recently opened last. */
+export function shownPanels({ open, maxShown }: Panels): readonly PanelId[] {
+  return open.slice(-maxShown);
+}
+
 export function createPanels(): PanelStore {
   return createStore<Panels>()((set, get) => ({
     open: [],

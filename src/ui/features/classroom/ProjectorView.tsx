@@ -107,7 +107,9 @@ function RegionOverlay({ region, children }: { readonly region: 'needed' | 'prom
       window.removeEventListener('resize', measure);
     };
   }, [region]);
-  const style = rect && { left: rect.left, top: rect.top, width: rect.width, right: 'auto', bottom: 'auto' };
+  // The prompt is at the bottom of the window, so its overlay grows upward.
+  const edge = rect && (region === 'prompt' ? { bottom: window.innerHeight - rect.bottom } : { top: rect.top, bottom: 'auto' });
+  const style = rect && { ...edge, left: rect.left, width: rect.width, right: 'auto' };
   return (
     <section className={styles.over} style={style} data-over={region}>
       {children}

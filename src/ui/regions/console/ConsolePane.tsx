@@ -1,7 +1,6 @@
 /** The etcdctl console: one pane of sessions, or two side by side. Collapsed or on a phone, it shows only the active pane. */
 import { type KeyboardEvent, useCallback, useEffect, useRef } from 'react';
 import { flushSync } from 'react-dom';
-import { ResizeHandle } from '../../components/ResizeHandle.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
 import { isBlocked, singlePane } from '../../core/stores/consolePanes.ts';
@@ -71,7 +70,6 @@ export function ConsolePane() {
       data-past={!atLive || undefined}
       onKeyDown={onKeyDown}
     >
-      {open && !phone && <ResizeHandle region="console" side="top" />}
       {panes.map(({ clients }, at) => {
         const tab = shown[at];
         if (tab === undefined || (!isSplit && tab !== current)) return undefined;

@@ -3,6 +3,7 @@ import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
 import { annotationMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
+import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun, useRunState } from '../../core/hooks.ts';
 import { seekOrPlayTo } from '../../core/run/annotationNavigation.ts';
@@ -10,18 +11,19 @@ import { localize, withAnnotation } from '../../features/annotations/annotationH
 import { useCurrentAnnotations } from '../../features/annotations/useCurrentAnnotations.ts';
 import { useLanguage } from '../../features/annotations/useLanguage.ts';
 import styles from './AnnotationRow.module.css';
-import { type Plot, timeOf, xOf } from './geometry.ts';
+import { PIN_WIDTH, type Plot, timeOf, xOf } from './geometry.ts';
 
 interface AnnotationRowProps {
   /** Receives the callback that the timeline calls whenever its plot changes. */
   readonly onPlot: RefObject<((plot: Plot) => void) | undefined>;
+  /** Draws each annotation as an icon on top of the scrubber, in place of a row with their texts. */
+  readonly asPins: boolean;
 }
 
 /** A pointer that moves no more than this is a click, px. */
 const CLICK_TOLERANCE = 4;
-/** The gap between two annotations, and their minimum width, px. */
+/** The gap between two annotations, px. */
 const GAP = 4;
-const MIN_WIDTH = 24;
 /** Longer texts are truncated, since they never fit. */
 const MAX_TEXT_LENGTH = 200;
 
@@ -31,7 +33,7 @@ interface Drag {
   to: number | undefined;
 }
 
-export function AnnotationRow({ onPlot }: AnnotationRowProps) {
+export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
   const labels = annotationMessages(useMessages());
   const language = useLanguage();
   const { actions, pageState, scheduler } = useApp();
@@ -80,7 +82,7 @@ export function AnnotationRow({ onPlot }: AnnotationRowProps) {
   };
 
   return (
-    <nav ref={row} className={styles.row} aria-label={labels.row}>
+    <nav ref={row} className={styles.row} aria-label={labels.row} data-pins={asPins || undefined}>
       {marks.map((mark, i) => {
         const text = localize(language, mark.text).slice(0, MAX_TEXT_LENGTH);
         return (
@@ -93,7 +95,7 @@ export function AnnotationRow({ onPlot }: AnnotationRowProps) {
             data-time={mark.at}
             aria-current={here.includes(mark) ? 'step' : undefined}
             aria-label={labels.goTo(formatClock(mark.at), text)}
-            title={labels.goTitle}
+            title={asPins ? `${text}\n${labels.goTitle}` : labels.goTitle}
             onPointerDown={(event) => {
               if (event.button !== 0) return;
               event.currentTarget.setPointerCapture(event.pointerId);
@@ -107,7 +109,7 @@ export function AnnotationRow({ onPlot }: AnnotationRowProps) {
             }}
           >
             {mark.type === 'question' && <b>?</b>}
-            <span className={styles.text}>{text}</span>
+            {asPins ? mark.type !== 'question' && <Icon name="mark" /> : <span className={styles.text}>{text}</span>}
           </button>
         );
       })}
@@ -127,6 +129,6 @@ function place(row: HTMLElement, plot: Plot, marks: readonly Mark[]): void {
     if (!isVisible) return;
     const next = Math.min(plot.right, places[i + 1] ?? plot.right);
     element.style.translate = `${x.toFixed(1)}px`;
-    element.style.maxWidth = `${Math.max(MIN_WIDTH, next - x - GAP).toFixed(0)}px`;
+    element.style.maxWidth = `${Math.max(PIN_WIDTH, next - x - GAP).toFixed(0)}px`;
   });
 }

@@ -1,8 +1,6 @@
 /** The timeline of the run: a canvas that acts as a slider for seeking and zooming, with a text version for screen readers. */
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { formatAction, type Messages } from '../../../i18n/index.ts';
-import { memberState, type TimelineEvent } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
 import { formatClock } from '../../components/format/formatTime.ts';
@@ -23,8 +21,11 @@ import {
   xOf,
 } from './geometry.ts';
 import { LABELS_HEIGHT, paintTimeline } from './paint.ts';
+import { TimelineA11y } from './TimelineA11y.tsx';
 import styles from './TimelineBar.module.css';
-import type { TimelineLabels } from './timelineView.ts';
+import { timelineLabels } from './timelineLabels.ts';
+import { useTimelineScale } from './timelineScale.tsx';
+import type { TimelineForm } from './timelineView.ts';
 
 /** Lazy-loaded with the first annotation. */
 const LazyAnnotationRow = lazyComponent(
@@ -47,33 +48,35 @@ const MOUSE_RADIUS = 4;
 const TOUCH_RADIUS = 12;
 
 interface TimelineBarProps {
-  readonly tall?: boolean;
+  readonly form?: TimelineForm;
+  readonly hidesAnnotations?: boolean;
   /** Shows only this excerpt of the run. */
   readonly lead?: TimelineExcerpt;
 }
 
-export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
+export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: TimelineBarProps) {
+  const tall = form === 'tall';
   const messages = useMessages();
   const run = useRun();
   const { actions, scheduler, tokens } = useApp();
   // A lesson presents its annotations step by step, so the timeline must not reveal them.
   const isInLesson = usePageState((desk) => desk.guide !== undefined);
-  const hasAnnotations = useRunState((state) => state.about.marks.length > 0) && !isInLesson;
+  const marks = useRunState((state) => state.about.marks);
+  const hasAnnotations = marks.length > 0 && !isInLesson && !hidesAnnotations;
   const placeAnnotations = useRef<(plot: Plot) => void>(undefined);
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const missing = useRunState((state) => state.missing);
   const slider = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const size = useRef({ width: 0, height: 0 });
-  const span = useRef<Span | undefined>(undefined);
-  const zoom = useRef<number | undefined>(undefined);
+  const { span, zoom } = useTimelineScale();
   const plot = useRef<Plot>({ from: 0, to: 1, left: 0, right: 1 });
   const widths = useRef(new Map<string, number>());
   const last = useRef<PaintState | undefined>(undefined);
   const targets = useRef<readonly MarkerTarget[]>([]);
   /** The x of a press on a marker, while the gesture is still a click. */
   const pressedAt = useRef<number | undefined>(undefined);
-  const hasBranches = useBranches((branches) => branches.tree !== undefined);
+  const hasBranches = useBranches((branches) => branches.tree !== undefined) && form !== 'scrubber';
   const onScale = useRef<OnScale>(undefined);
   const labels = useMemo(() => timelineLabels(messages, names), [messages, names]);
 
@@ -114,6 +117,8 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
     targets.current = paintTimeline(
       ctx,
       {
+        form,
+        pins: form === 'scrubber' && hasAnnotations ? marks.map(({ at }) => at) : [],
         timeline,
         names,
         playhead,
@@ -129,7 +134,7 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
     );
     placeAnnotations.current?.(plot.current);
     if (minMovement === 0) onScale.current?.({ ...plot.current, xOf: (time) => xOf(plot.current, time) }, timeline.live);
-    updateAriaValues(slider.current, playhead, timeline.live);
+    if (form !== 'lanes') updateAriaValues(slider.current, playhead, timeline.live);
   }
 
   function seek(time: number): void {
@@ -160,7 +165,7 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
   function targetUnder(event: PointerEvent<HTMLDivElement>): MarkerTarget | undefined {
     const { x, y } = pointerPosition(event);
     const reach = event.pointerType === 'touch' ? TOUCH_RADIUS : MOUSE_RADIUS;
-    return targetAt(targets.current, x, y < LABELS_HEIGHT, reach);
+    return targetAt(targets.current, x, form !== 'lanes' && y < LABELS_HEIGHT, reach);
   }
 
   function onKeyDown(event: KeyboardEvent): void {
@@ -189,13 +194,31 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
     };
     element.addEventListener('wheel', onWheel, { passive: false });
     return () => element.removeEventListener('wheel', onWheel);
-  }, [run, scheduler]);
+  }, [run, scheduler, zoom]);
 
   const rows = { '--lanes': names.length } as React.CSSProperties; // the type omits custom properties
+  // The lanes stand above the scrubber, which is their slider for keyboards and screen readers.
+  const isLanes = form === 'lanes';
+  const Root = isLanes ? 'div' : 'footer';
+  const sliderProps = {
+    role: 'slider',
+    tabIndex: 0,
+    'aria-label': messages.chrome.timeline,
+    'aria-orientation': 'horizontal',
+    'aria-valuemin': 0,
+    'aria-valuenow': 0,
+    onKeyDown,
+  } as const;
   return (
-    <footer className={styles.bar} data-region="timeline" data-tall={tall} data-many={names.length > 5 || undefined} style={rows}>
+    <Root
+      className={styles.bar}
+      data-region={isLanes ? 'lanes' : 'timeline'}
+      data-form={form}
+      data-many={names.length > 5 || undefined}
+      style={rows}
+    >
       {hasBranches && <Tracks onScale={onScale} tall={tall} />}
-      {!tall && (
+      {!tall && !isLanes && (
         <button
           type="button"
           className={`${controls.button} ${styles.annotate}`}
@@ -212,17 +235,12 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
           <Icon name="mark" />
         </button>
       )}
-      {hasAnnotations && <LazyAnnotationRow onPlot={placeAnnotations} />}
+      {hasAnnotations && <LazyAnnotationRow onPlot={placeAnnotations} asPins={form === 'scrubber'} />}
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: it is a slider, or repeats the one below it */}
       <div
         ref={slider}
         className={styles.slider}
-        role="slider"
-        tabIndex={0}
-        aria-label={messages.chrome.timeline}
-        aria-orientation="horizontal"
-        aria-valuemin={0}
-        aria-valuenow={0}
-        onKeyDown={onKeyDown}
+        {...(isLanes ? {} : sliderProps)}
         onDoubleClick={() => {
           zoom.current = undefined;
           scheduler.invalidate();
@@ -248,8 +266,8 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
       >
         <canvas ref={canvas} className={styles.canvas} />
       </div>
-      <TimelineA11y seek={tall ? seekBefore : undefined} />
-    </footer>
+      {!isLanes && <TimelineA11y seek={tall ? seekBefore : undefined} />}
+    </Root>
   );
 
   /** Writes the slider's ARIA values directly to the DOM, and only when they may have changed. */
@@ -266,88 +284,6 @@ export function TimelineBar({ tall = false, lead }: TimelineBarProps) {
     element.setAttribute('aria-valuenow', String(Math.round(playhead / 1000)));
     element.setAttribute('aria-valuetext', messages.chrome.timelineValue(formatClock(playhead), text));
   }
-}
-
-/**
- * The text version of the canvas: member roles at the playhead and recent events. With `seek`, the events are a visible list of
- * buttons.
- */
-function TimelineA11y({ seek }: { readonly seek: ((time: number) => void) | undefined }) {
-  const messages = useMessages();
-  const run = useRun();
-  const lanes = useFrame((frame) => frame.members.map((member) => `${member.name} ${memberState(member)} ${member.term}`), shallow);
-  const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
-  const count = useRunState(() => run.timeline().events.length);
-  const events = run.timeline().events.slice(Math.max(0, count - MAX_LISTED_EVENTS), count);
-  const labels = timelineLabels(messages, names);
-  const hiddenText = (
-    <div className="visually-hidden">
-      <ul data-twin="lanes" aria-label={messages.chrome.timeline}>
-        {lanes.map((lane) => {
-          const [name = '', role = '', term = '0'] = lane.split(' ');
-          const text = messages.chrome.roles[role as keyof typeof messages.chrome.roles]; // `lanes` was built from memberState above
-          return (
-            <li key={name} data-member={name} data-role={role} data-term={term}>
-              {messages.chrome.lane(name, text, Number(term))}
-            </li>
-          );
-        })}
-      </ul>
-      {seek === undefined && (
-        <ol data-twin="events" aria-label={messages.chrome.events}>
-          {events.map((event) => (
-            <li key={keyOf(event)} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
-              {`${formatClock(event.time)} ${labels.event(event)[0] ?? ''}`}
-            </li>
-          ))}
-        </ol>
-      )}
-    </div>
-  );
-  if (seek === undefined) return hiddenText;
-  return (
-    <>
-      {hiddenText}
-      <h2 className={styles.heading}>{messages.chrome.events}</h2>
-      <ol className={styles.events} data-twin="events">
-        {[...events].reverse().map((event) => (
-          <li key={keyOf(event)} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
-            <button type="button" className={styles.event} onClick={() => seek(event.time)}>
-              <span className={styles.at}>{formatClock(event.time)}</span>
-              {labels.event(event)[0]}
-            </button>
-          </li>
-        ))}
-      </ol>
-    </>
-  );
-}
-
-const MAX_LISTED_EVENTS = 40;
-
-function keyOf(event: TimelineEvent): string {
-  return `${event.time} ${event.kind} ${event.members.join()} ${event.text}`;
-}
-
-function timelineLabels(messages: Messages, names: readonly string[]): TimelineLabels {
-  const { chrome, persistence } = messages;
-  const name = (ordinal: number) => names[ordinal - 1] ?? '';
-  return {
-    missing: persistence.past,
-    band: (term, leader) => [chrome.band(term, name(leader)), chrome.bandShort(term), String(term)],
-    event({ kind, action, text, members: [member = 0] }) {
-      if (kind === 'call') return shortened(text);
-      return action === undefined ? [chrome.eventThrew(name(member)), name(member)] : formatAction(messages, action, name).label;
-    },
-  };
-}
-
-/** Labels for a command, from longest to shortest: the whole line, its first two words, its first word. */
-function shortened(text: string): readonly string[] {
-  const words = text.split(' ');
-  const whole = text.length > 28 ? `${text.slice(0, 27)}…` : text;
-  const two = words.slice(0, 2).join(' ');
-  return [whole, two.length > 16 ? `${two.slice(0, 15)}…` : two, words[0] ?? ''];
 }
 
 /** The playhead and visible span of a paint. */

@@ -22,6 +22,9 @@ export interface TimelineExcerpt {
   readonly request: TimelineEvent | undefined;
 }
 
+/** The width of an annotation without its text, px. Must match the stylesheet. */
+export const PIN_WIDTH = 24;
+
 /** The shortest span that can be zoomed to. */
 export const MIN_SPAN = 50_000;
 /** The shortest span without zooming. */

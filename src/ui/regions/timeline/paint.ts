@@ -12,16 +12,14 @@ import type { Context2D, Lanes, TimelineView } from './timelineView.ts';
 export const LABELS_HEIGHT = 30;
 /** Height of the axis below the lanes, px. */
 const AXIS_HEIGHT = 20;
+/** Height of the scrubber's strip of term bands, px. */
+const STRIP_HEIGHT = 5;
 
 /** @returns the markers, for hit testing */
 export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView, tokens: Tokens): readonly MarkerTarget[] {
   const { plot, height, timeline } = view;
   ctx.clearRect(0, 0, view.width, height);
-  const lanes = {
-    top: LABELS_HEIGHT,
-    bottom: height - AXIS_HEIGHT,
-    pitch: (height - AXIS_HEIGHT - LABELS_HEIGHT) / view.names.length,
-  };
+  const lanes = lanesOf(view, tokens);
   ctx.textBaseline = 'alphabetic';
   const now = xOf(plot, timeline.live);
   const head = xOf(plot, view.playhead);
@@ -34,12 +32,20 @@ export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView,
     drawClipped(ctx, view, head, now, 0.35, () => drawRun(ctx, view, lanes, tokens));
   }
   drawUnsimulated(ctx, view, lanes, Math.max(now, head), tokens);
-  drawNames(ctx, view, lanes, tokens);
-  drawMissing(ctx, view, lanes, known, tokens);
-  drawAxis(ctx, view, tokens);
+  if (view.form !== 'scrubber') {
+    drawNames(ctx, view, lanes, tokens);
+    drawAxis(ctx, view, view.form === 'lanes' ? lanes.top - 5 : height - 5, tokens);
+  }
   const { timeX, targets } = drawMarkers(ctx, view, lanes, tokens);
+  drawMissing(ctx, view, lanes, known, tokens);
   drawPlayhead(ctx, view, lanes, head, tokens, timeX);
   return targets;
+}
+
+function lanesOf({ form, height, names }: TimelineView, tokens: Tokens): Lanes {
+  if (form === 'scrubber') return { top: height - STRIP_HEIGHT, bottom: height, pitch: STRIP_HEIGHT };
+  const [top, bottom] = form === 'lanes' ? [tokens.px('--fs-0') + 6, height] : [LABELS_HEIGHT, height - AXIS_HEIGHT];
+  return { top, bottom, pitch: (bottom - top) / names.length };
 }
 
 function drawClipped(ctx: Context2D, view: TimelineView, from: number, to: number, alpha: number, draw: () => void): void {
@@ -60,9 +66,14 @@ function drawRun(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: Token
   for (const band of timeline.bands) {
     if (band.to < plot.from || band.from > plot.to) continue;
     const x = Math.max(plot.left, xOf(plot, band.from));
-    ctx.fillStyle = tokens.mix(tokens.termColour(band.term), panel, share);
-    ctx.fillRect(x, lanes.top, Math.max(1, Math.min(plot.right, xOf(plot, band.to)) - x), lanes.bottom - lanes.top);
+    // In the scrubber a band is solid, and thin for a term without a leader.
+    const isStrip = view.form === 'scrubber';
+    const inset = isStrip && band.leader === 0 ? 2 : 0;
+    ctx.fillStyle = isStrip ? tokens.termColour(band.term) : tokens.mix(tokens.termColour(band.term), panel, share);
+    const width = Math.max(1, Math.min(plot.right, xOf(plot, band.to)) - x);
+    ctx.fillRect(x, lanes.top + inset, width, lanes.bottom - lanes.top - 2 * inset);
   }
+  if (view.form === 'scrubber') return;
   for (const segment of timeline.segments) {
     if (segment.to >= plot.from && segment.from <= plot.to) drawSegment(ctx, view, lanes, segment, tokens);
   }
@@ -129,11 +140,10 @@ function drawUnsimulated(ctx: Context2D, view: TimelineView, lanes: Lanes, from:
   ctx.lineCap = 'round';
   ctx.setLineDash([0.1, 6]);
   ctx.beginPath();
-  view.names.forEach((_, i) => {
-    const y = Math.round(lanes.top + (i + 0.5) * lanes.pitch);
-    ctx.moveTo(Math.max(view.plot.left, from + 8), y);
-    ctx.lineTo(view.plot.right, y);
-  });
+  for (let y = lanes.top + lanes.pitch / 2; y < lanes.bottom; y += lanes.pitch) {
+    ctx.moveTo(Math.max(view.plot.left, from + 8), Math.round(y));
+    ctx.lineTo(view.plot.right, Math.round(y));
+  }
   ctx.stroke();
   ctx.setLineDash([]);
   ctx.lineCap = 'butt';
@@ -151,20 +161,27 @@ function drawNames(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: Tok
 }
 
 /** Explains why part of the past cannot be reached yet, if the text fits. */
-function drawMissing(ctx: Context2D, { plot, messages, missing }: TimelineView, lanes: Lanes, known: number, tokens: Tokens): void {
+function drawMissing(
+  ctx: Context2D,
+  { form, plot, messages, missing }: TimelineView,
+  lanes: Lanes,
+  known: number,
+  tokens: Tokens,
+): void {
   if (missing === undefined || messages.missing === undefined) return;
   const text = messages.missing(missing.percent);
+  ctx.font = monoFont(tokens);
   const { width } = ctx.measureText(text);
   const available = Math.min(plot.right, known) - plot.left;
   if (available < width + 16) return;
-  const middle = (lanes.top + lanes.bottom) / 2;
+  const middle = ((form === 'scrubber' ? 0 : lanes.top) + lanes.bottom) / 2;
   ctx.fillStyle = tokens.text('--panel');
   ctx.fillRect(plot.left + (available - width) / 2 - 8, middle - 10, width + 16, 20);
   ctx.fillStyle = tokens.text('--ink-2');
   ctx.fillText(text, plot.left + (available - width) / 2, middle + 4);
 }
 
-function drawAxis(ctx: Context2D, view: TimelineView, tokens: Tokens): void {
+function drawAxis(ctx: Context2D, view: TimelineView, baseline: number, tokens: Tokens): void {
   const { times, step } = ticksOf(view.plot, 84);
   ctx.fillStyle = tokens.text('--ink-3');
   ctx.font = monoFont(tokens);
@@ -172,7 +189,7 @@ function drawAxis(ctx: Context2D, view: TimelineView, tokens: Tokens): void {
   for (const time of times) {
     const x = xOf(view.plot, time);
     if (x < view.plot.left - 4 || x > view.plot.right - 14) continue;
-    ctx.fillText(tickText(time, step), x, view.height - 5);
+    ctx.fillText(tickText(time, step), x, baseline);
   }
   ctx.textAlign = 'left';
 }

@@ -1,6 +1,6 @@
 /** Paints the timeline's label row: the markers of terms and user actions, and the playhead with its time. */
 import type { Tokens } from '../../core/theme/cssTokens.ts';
-import { type LabelRequest, type MarkerTarget, type PlacedLabel, placeLabels, xOf } from './geometry.ts';
+import { type LabelRequest, type MarkerTarget, PIN_WIDTH, type PlacedLabel, placeLabels, xOf } from './geometry.ts';
 import type { Context2D, Lanes, TimelineView } from './timelineView.ts';
 
 interface Marker {
@@ -82,24 +82,28 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
   const fontOf = (bold: boolean) => `${bold ? 600 : 400} ${tokens.text('--fs-0')} ${tokens.text('--font-ui')}`;
   const head = xOf(plot, view.playhead);
   const timeWidth = widthOf(ctx, timeFont(tokens), playheadText(view).replace(/\d/g, '0'), view.widths); // digits are tabular
+  const pins = view.pins.map((time) => [xOf(plot, time), xOf(plot, time) + PIN_WIDTH] as const);
+  const hasLabels = view.form !== 'lanes';
   // The time goes right of the playhead, unless a marker is there and the left is free.
   const crowded = (from: number, to: number) =>
-    to > view.width || markers.some(({ label }) => label.x > from - 5 && label.x < to + 5);
+    to > view.width ||
+    pins.some(([left, right]) => left < to && right > from) ||
+    markers.some(({ label }) => label.x > from - 5 && label.x < to + 5);
   const onLeft =
     crowded(head + 10, head + 12 + timeWidth) && !crowded(head - 12 - timeWidth, head - 10) && head - 12 - timeWidth > 0;
   const timeX = onLeft || head + 12 + timeWidth > view.width ? head - 12 - timeWidth : head + 12;
   const placed = placeLabels(
-    markers.map((marker) => marker.label),
+    hasLabels ? markers.map((marker) => marker.label) : [],
     (text, index) => {
       const font = fontOf(markers[index]?.bold ?? false);
       return widthOf(ctx, font, text, view.widths);
     },
     plot.left,
     view.width,
-    [[Math.min(head - 8, timeX), Math.max(head + 8, timeX + timeWidth - 4)]],
+    [[Math.min(head - 8, timeX), Math.max(head + 8, timeX + timeWidth - 4)], ...pins],
   );
   const labels = new Map<number, PlacedLabel>(placed.map((one) => [one.index, one]));
-  const covered = new Set(placed.flatMap((one) => one.covers));
+  const covered = new Set(hasLabels ? placed.flatMap((one) => one.covers) : markers.keys());
   const requestIndex = markers.findIndex(({ time, label }) => time === view.request?.time && label.rank === 1);
   const requestX = markers[requestIndex]?.label.x ?? Number.NaN;
   // Hides the request's dot if it would overlap another marker.
@@ -149,9 +153,10 @@ export function drawPlayhead(ctx: Context2D, view: TimelineView, lanes: Lanes, x
   ctx.strokeStyle = ctx.fillStyle = ink;
   ctx.lineWidth = 2;
   ctx.beginPath();
-  ctx.moveTo(x, 8);
+  ctx.moveTo(x, view.form === 'lanes' ? lanes.top : 8);
   ctx.lineTo(x, lanes.bottom + 4);
   ctx.stroke();
+  if (view.form === 'lanes') return;
   ctx.beginPath();
   ctx.moveTo(x - 7, 5);
   ctx.lineTo(x + 7, 5);

@@ -11,7 +11,16 @@ export interface TimelineLabels {
   readonly missing?: (percent: number) => string;
 }
 
+/**
+ * `full`: labels, lanes and axis. `tall`: the same with a list of events, for a phone. `scrubber`: the labels over a strip of term
+ * bands. `lanes`: the axis and the lanes, to stand above a scrubber.
+ */
+export type TimelineForm = 'full' | 'tall' | 'scrubber' | 'lanes';
+
 export interface TimelineView {
+  readonly form: TimelineForm;
+  /** The times of annotation pins, which cover part of the label row. */
+  readonly pins: readonly number[];
   readonly timeline: Timeline;
   readonly names: readonly string[];
   readonly playhead: number;

@@ -2,6 +2,7 @@
 import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
 import controls from '../../../components/controls.module.css';
 import { Icon } from '../../../components/Icon.tsx';
+import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../../core/hooks.ts';
 import type { PanelId } from '../../../core/stores/panels.ts';
@@ -57,6 +58,7 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
         </h2>
         {tools}
         <span className={styles.note}>{note}</span>
+        {!phone && <MaximizeButton region="panel" className={styles.maximize} />}
         {!phone && (
           <button
             type="button"

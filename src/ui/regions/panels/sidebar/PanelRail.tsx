@@ -1,15 +1,17 @@
 /** The rail at the right edge: a toggle button for each panel, with its name and keyboard shortcut. */
+
+import { shallow } from 'zustand/vanilla/shallow';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { PANELS } from '../../../core/stores/panels.ts';
+import { usePanels } from '../../../core/hooks.ts';
+import { PANELS, shownPanels } from '../../../core/stores/panels.ts';
 import { PANEL_TABLE } from '../panelTable.ts';
 import { OutlineIcon } from '../shared/OutlineIcon.tsx';
 import styles from './PanelRail.module.css';
-import { useShownPanels } from './useShownPanels.ts';
 
 export function PanelRail() {
   const messages = useMessages().panels;
   const { panels } = useApp();
-  const shown = useShownPanels();
+  const shown = usePanels(shownPanels, shallow);
 
   return (
     <nav className={styles.rail} aria-label={messages.rail} data-region="rail">

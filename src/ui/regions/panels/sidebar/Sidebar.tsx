@@ -1,69 +1,65 @@
-/** The sidebar right of the stage: the log, the quorum region and the open panels, arranged according to the window's width. */
-import { useLayoutEffect } from 'react';
+/** The right column: the log above, and the quorum card or the open panel below. In a wide window, panels get their own column. */
+import { type CSSProperties, useLayoutEffect } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
+import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
 import { useApp } from '../../../core/appContext.tsx';
+import { useFrame, useMedia, usePanels, useSettings } from '../../../core/hooks.ts';
 import { useAfterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
-import type { PanelId } from '../../../core/stores/panels.ts';
+import { shownPanels } from '../../../core/stores/panels.ts';
 import { Legend } from '../../log/Legend.tsx';
 import { ReplicatedLog } from '../../log/ReplicatedLog.tsx';
 import { QuorumStatus } from '../../quorum/QuorumStatus.tsx';
 import { LazyPanel } from '../LazyPanel.tsx';
-import { CompactLog } from './CompactLog.tsx';
 import styles from './Sidebar.module.css';
-import { type SidebarLayout, useShownPanels, useSidebarLayout } from './useShownPanels.ts';
 
 export function Sidebar() {
-  const layout = useSidebarLayout();
-  const shown = useShownPanels();
-  const isAfterFirstPaint = useAfterFirstPaint();
   const { panels: store } = useApp();
-  useLayoutEffect(() => store.getState().setWide(layout === 'beside'), [store, layout]);
-  const panels = shown.length > 0 && <PanelStack panels={shown} />;
+  // Presentation mode enlarges everything, so its breakpoint is larger too.
+  const isWide = useMedia(useSettings((settings) => settings.hall) ? '(min-width: 2400px)' : '(min-width: 1600px)');
+  useLayoutEffect(() => store.getState().setWide(isWide), [store, isWide]);
+  const shown = usePanels(shownPanels, shallow);
+  const rows = useFrame((frame) => frame.members.length);
+  const isAfterFirstPaint = useAfterFirstPaint();
+  const place = shown.length === 0 ? undefined : isWide ? 'beside' : 'below';
+  const panels = (
+    <div className={styles.panels} data-maximizable="panel">
+      {shown.map((panel) => (
+        <LazyPanel key={panel} panel={panel} />
+      ))}
+    </div>
+  );
+  const style = { '--rows': rows } as CSSProperties; // the type omits custom properties
   return (
     <>
-      <aside className={styles.column}>
-        <ResizeHandle region={layout === 'instead' && panels !== false ? 'panels' : 'column'} side="left" />
-        {isAfterFirstPaint && <Column layout={layout} panels={panels} />}
+      <aside className={styles.column} data-panels={place} style={style}>
+        <ResizeHandle region={place === 'below' ? 'panels' : 'column'} side="left" />
+        {isAfterFirstPaint && (
+          <>
+            <div className={styles.log} data-maximizable="log">
+              <ReplicatedLog />
+              <MaximizeButton region="log" />
+            </div>
+            {place === 'below' ? (
+              panels
+            ) : (
+              <div className={styles.quorum} data-maximizable="quorum">
+                <QuorumStatus />
+                <div className={styles.legend}>
+                  <Legend />
+                </div>
+                <MaximizeButton region="quorum" />
+              </div>
+            )}
+          </>
+        )}
       </aside>
-      {layout === 'beside' && panels !== false && (
-        <div className={styles.column}>
+      {place === 'beside' && (
+        <div className={`${styles.column} ${styles.second}`}>
           <ResizeHandle region="panels" side="left" />
           {panels}
         </div>
       )}
     </>
-  );
-}
-
-function Column({ layout, panels }: { readonly layout: SidebarLayout; readonly panels: React.ReactNode }) {
-  if (layout === 'beside' || panels === false) {
-    return (
-      <>
-        <ReplicatedLog />
-        <QuorumStatus />
-        <Legend />
-      </>
-    );
-  }
-  return layout === 'under' ? (
-    <>
-      <ReplicatedLog />
-      <div className={styles.under}>{panels}</div>
-    </>
-  ) : (
-    <>
-      {panels}
-      <CompactLog />
-    </>
-  );
-}
-
-function PanelStack({ panels }: { readonly panels: readonly PanelId[] }) {
-  return (
-    <div className={styles.stack}>
-      {panels.map((panel) => (
-        <LazyPanel key={panel} panel={panel} />
-      ))}
-    </div>
   );
 }

@@ -1,0 +1,14 @@
+/** The desktop layout: the dock's tabs, and maximizing regions. */
+export const workbench = {
+  dock: 'Dock',
+  tabs: { console: 'Console', timeline: 'Timeline' },
+  branches: (count: number) => `${count} branches`,
+  maximize: {
+    stage: 'Maximize the cluster diagram',
+    log: 'Maximize the Raft log',
+    quorum: 'Maximize the quorum card',
+    panel: 'Maximize the panel',
+    dock: 'Maximize the dock',
+  },
+  restore: 'Restore the layout',
+};

@@ -1,0 +1,16 @@
+/** The desktop layout: the dock's tabs, and maximizing regions. */
+import type { workbench as english } from '../en/workbench.ts';
+
+export const workbench: typeof english = {
+  dock: '底部面板',
+  tabs: { console: '控制台', timeline: '时间线' },
+  branches: (count) => `${count} 个分支`,
+  maximize: {
+    stage: '最大化集群图',
+    log: '最大化 Raft 日志',
+    quorum: '最大化多数派卡片',
+    panel: '最大化面板',
+    dock: '最大化底部面板',
+  },
+  restore: '还原布局',
+};

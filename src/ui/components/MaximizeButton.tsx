@@ -1,0 +1,32 @@
+/** Maximizes a region of the desktop layout, or restores the layout. The region's element has `data-maximizable`. */
+import { useApp, useMessages } from '../core/appContext.tsx';
+import { useWorkbench } from '../core/hooks.ts';
+import type { MaximizableRegion } from '../core/stores/workbench.ts';
+import { Icon } from './Icon.tsx';
+import styles from './MaximizeButton.module.css';
+
+interface MaximizeButtonProps {
+  readonly region: MaximizableRegion;
+  /** Positions the button. Default: the region's top right corner. */
+  readonly className?: string | undefined;
+}
+
+export function MaximizeButton({ region, className = styles.corner }: MaximizeButtonProps) {
+  const messages = useMessages().workbench;
+  const { workbench } = useApp();
+  const isMaximized = useWorkbench((state) => state.maximized === region);
+  const label = isMaximized ? messages.restore : messages.maximize[region];
+  return (
+    <button
+      type="button"
+      className={`${styles.button} ${className}`}
+      data-action="maximize"
+      data-active={isMaximized || undefined}
+      aria-label={label}
+      title={`${label} (${isMaximized ? 'Esc' : 'F'})`}
+      onClick={() => workbench.getState().toggleMaximized(region)}
+    >
+      <Icon name={isMaximized ? 'restore' : 'maximize'} />
+    </button>
+  );
+}

@@ -1,0 +1,94 @@
+/** The bottom dock: a tab for the console and for each view. While the console is closed, its prompt stands beside the tabs. */
+import { type ComponentType, createElement, useEffect, useLayoutEffect } from 'react';
+import { ChunkError } from '../../components/ChunkError.tsx';
+import { MaximizeButton } from '../../components/MaximizeButton.tsx';
+import { ResizeHandle } from '../../components/ResizeHandle.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useBranches, useMedia, useWorkbench } from '../../core/hooks.ts';
+import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import type { DockView } from '../../core/stores/settings.ts';
+import { DOCK_TABS, type DockTab, isDockTabVisible, visibleDockView } from '../../core/stores/workbench.ts';
+import styles from './Dock.module.css';
+import { DOCK_TABLE } from './dockTable.ts';
+
+/** The window has room for the console above a view. */
+const TALL = '(min-height: 850px)';
+
+/** Lazy-loaded: the shell and etcdctl are large, and are not needed until the cluster is on screen. */
+const DockConsole = lazyComponent(() => import('./DockConsole.tsx').then((module) => module.DockConsole), ChunkError);
+
+/** Cached, because React remounts a component whose identity changes. */
+const views: Partial<Record<DockView, ComponentType>> = {};
+
+export function Dock() {
+  const messages = useMessages().workbench;
+  const { branches, workbench } = useApp();
+  const isConsoleOpen = useWorkbench((state) => state.isConsoleOpen);
+  const view = useWorkbench(visibleDockView);
+  const isTall = useMedia(TALL);
+  useLayoutEffect(() => workbench.getState().setCanStack(isTall), [workbench, isTall]);
+  // Shows the branch tracks when a branch starts. A reopened run brings its branches without a replay in the background.
+  useEffect(
+    () =>
+      branches.subscribe(({ pending }, before) => {
+        if (pending === undefined && before.pending?.run.state().phase === 'ready') workbench.getState().revealDockView('timeline');
+      }),
+    [branches, workbench],
+  );
+  const isOpen = isConsoleOpen || view !== undefined;
+  return (
+    <section
+      className={styles.dock}
+      aria-label={messages.dock}
+      data-maximizable="dock"
+      data-console={isConsoleOpen || undefined}
+      data-view={view}
+      // A maximized region hides the dock, but the prompt can still be given the focus.
+      onFocus={() => workbench.getState().maximized !== 'dock' && workbench.getState().restore()}
+    >
+      {isOpen && <ResizeHandle region="console" side="top" />}
+      <div className={styles.tabs} data-dock-tabs>
+        {DOCK_TABS.map((tab) => (
+          <Tab key={tab} tab={tab} />
+        ))}
+      </div>
+      <div className={styles.console}>
+        <DockConsole />
+      </div>
+      {isOpen && <MaximizeButton region="dock" className={styles.maximize} />}
+      {view !== undefined && (
+        <div className={styles.view}>
+          <LazyView view={view} />
+        </div>
+      )}
+    </section>
+  );
+}
+
+/** A toggle button rather than an ARIA tab, because none or two of the tabs may be open. */
+function Tab({ tab }: { readonly tab: DockTab }) {
+  const messages = useMessages().workbench;
+  const { pageState, workbench } = useApp();
+  const isVisible = useWorkbench((state) => isDockTabVisible(state, tab));
+  const branchCount = useBranches(({ tree }) => (tab === 'timeline' ? tree?.branches.length : undefined));
+  return (
+    <button
+      type="button"
+      className={styles.tab}
+      data-dock-tab={tab}
+      aria-expanded={isVisible}
+      onClick={() => {
+        workbench.getState().toggleDockTab(tab);
+        if (tab === 'console' && !isVisible) pageState.getState().prompt?.focus();
+      }}
+    >
+      {messages.tabs[tab]}
+      {branchCount !== undefined && <span className={styles.badge}>{messages.branches(branchCount)}</span>}
+    </button>
+  );
+}
+
+function LazyView({ view }: { readonly view: DockView }) {
+  views[view] ??= lazyComponent(DOCK_TABLE[view], ChunkError);
+  return createElement(views[view]);
+}

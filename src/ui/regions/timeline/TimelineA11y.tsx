@@ -1,0 +1,69 @@
+/** The timeline as text, for screen readers and the phone's list of events. */
+import { shallow } from 'zustand/vanilla/shallow';
+import { memberState, type TimelineEvent } from '../../../view/index.ts';
+import { formatClock } from '../../components/format/formatTime.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
+import styles from './TimelineBar.module.css';
+import { timelineLabels } from './timelineLabels.ts';
+
+/**
+ * The text version of the canvas: member roles at the playhead and recent events. With `seek`, the events are a visible list of
+ * buttons.
+ */
+export function TimelineA11y({ seek }: { readonly seek: ((time: number) => void) | undefined }) {
+  const messages = useMessages();
+  const run = useRun();
+  const lanes = useFrame((frame) => frame.members.map((member) => `${member.name} ${memberState(member)} ${member.term}`), shallow);
+  const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
+  const count = useRunState(() => run.timeline().events.length);
+  const events = run.timeline().events.slice(Math.max(0, count - MAX_LISTED_EVENTS), count);
+  const labels = timelineLabels(messages, names);
+  const hiddenText = (
+    <div className="visually-hidden">
+      <ul data-twin="lanes" aria-label={messages.chrome.timeline}>
+        {lanes.map((lane) => {
+          const [name = '', role = '', term = '0'] = lane.split(' ');
+          const text = messages.chrome.roles[role as keyof typeof messages.chrome.roles]; // `lanes` was built from memberState above
+          return (
+            <li key={name} data-member={name} data-role={role} data-term={term}>
+              {messages.chrome.lane(name, text, Number(term))}
+            </li>
+          );
+        })}
+      </ul>
+      {seek === undefined && (
+        <ol data-twin="events" aria-label={messages.chrome.events}>
+          {events.map((event) => (
+            <li key={keyOf(event)} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
+              {`${formatClock(event.time)} ${labels.event(event)[0] ?? ''}`}
+            </li>
+          ))}
+        </ol>
+      )}
+    </div>
+  );
+  if (seek === undefined) return hiddenText;
+  return (
+    <>
+      {hiddenText}
+      <h2 className={styles.heading}>{messages.chrome.events}</h2>
+      <ol className={styles.events} data-twin="events">
+        {[...events].reverse().map((event) => (
+          <li key={keyOf(event)} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
+            <button type="button" className={styles.event} onClick={() => seek(event.time)}>
+              <span className={styles.at}>{formatClock(event.time)}</span>
+              {labels.event(event)[0]}
+            </button>
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}
+
+const MAX_LISTED_EVENTS = 40;
+
+function keyOf(event: TimelineEvent): string {
+  return `${event.time} ${event.kind} ${event.members.join()} ${event.text}`;
+}

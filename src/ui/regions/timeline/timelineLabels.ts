@@ -1,0 +1,24 @@
+/** The translated labels of the timeline's bands and events. */
+import { formatAction, type Messages } from '../../../i18n/index.ts';
+import type { TimelineLabels } from './timelineView.ts';
+
+export function timelineLabels(messages: Messages, names: readonly string[]): TimelineLabels {
+  const { chrome, persistence } = messages;
+  const name = (ordinal: number) => names[ordinal - 1] ?? '';
+  return {
+    missing: persistence.past,
+    band: (term, leader) => [chrome.band(term, name(leader)), chrome.bandShort(term), String(term)],
+    event({ kind, action, text, members: [member = 0] }) {
+      if (kind === 'call') return shortened(text);
+      return action === undefined ? [chrome.eventThrew(name(member)), name(member)] : formatAction(messages, action, name).label;
+    },
+  };
+}
+
+/** Labels for a command, from longest to shortest: the whole line, its first two words, its first word. */
+function shortened(text: string): readonly string[] {
+  const words = text.split(' ');
+  const whole = text.length > 28 ? `${text.slice(0, 27)}…` : text;
+  const two = words.slice(0, 2).join(' ');
+  return [whole, two.length > 16 ? `${two.slice(0, 15)}…` : two, words[0] ?? ''];
+}
