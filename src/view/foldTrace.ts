@@ -33,7 +33,9 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       updateCall(fold, row.ref, { member: row.b, sentAt: row.time, arrivesAt: row.time + row.r, answer: undefined });
       break;
     case ROW_KIND.answer:
-      updateCall(fold, row.ref, { answer: { sentAt: row.time, arrivesAt: row.time + row.r, ok: row.p !== 0 } });
+      updateCall(fold, row.ref, {
+        answer: { sentAt: row.time, arrivesAt: row.time + row.r, ok: row.p !== 0, isCompareFailed: row.q === 1 },
+      });
       break;
     case ROW_KIND.end:
       updateCall(fold, row.ref, { state: callState(row.p), endedAt: row.time });

@@ -19,6 +19,7 @@ export function formatCallFrame(call: CallFrame, maxLength = 18): string {
       return `watch ${truncate(call.key)}`;
     case 'memberList':
       return 'member list';
+    case 'txn':
     case 'other':
       return truncate(call.key);
   }

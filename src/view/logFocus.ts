@@ -4,7 +4,7 @@ import { committedTerm } from './frame/entryFate.ts';
 import { entryText } from './frame/entryTexts.ts';
 import type { EntryKind, Frame } from './frame/frame.ts';
 import { logWindow, newestIndex } from './frame/logGrid.ts';
-import { commonPrefixEnd, logEnd } from './frame/lookup.ts';
+import { logEnd, matchingIndex } from './frame/lookup.ts';
 import { isPresent } from './frame/membership.ts';
 
 /** Log indexes, both inclusive. */
@@ -45,12 +45,13 @@ export function followedRange(frame: Frame, columns: number): IndexRange {
 /** The last index up to which all members hold the same entries. */
 function agreedUpTo(frame: Frame): number {
   const [one, ...others] = frame.members.filter(isPresent);
-  return one === undefined ? 0 : Math.min(logEnd(one.log), ...others.map((other) => commonPrefixEnd(one.log, other.log)));
+  return one === undefined ? 0 : Math.min(logEnd(one.log), ...others.map((other) => matchingIndex(frame, one, other)));
 }
 
 function headlineIndex(frame: Frame): number | undefined {
-  const { note, why } = explain(frame);
-  if (note !== undefined && 'index' in note) return note.index;
+  const { why } = explain(frame);
+  if (why.type === 'overwrites') return why.conflicts[0]?.index;
+  if (why.type === 'snapshot') return why.index ?? why.compacted;
   if (why.type === 'lags') return why.has + 1;
   if (why.type === 'refused') return why.refused.type === 'newerLog' ? why.refused.candidateIndex : undefined;
   return 'index' in why ? why.index : undefined;

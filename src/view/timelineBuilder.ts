@@ -9,6 +9,8 @@ export interface TimelineBuilder {
   readonly segments: LaneSegment[];
   /** Index in `segments` of each member's current segment, by ordinal - 1; -1 = none yet. */
   readonly current: number[];
+  /** The members that were crashed and not started since. */
+  readonly crashed: Set<number>;
   readonly bands: TermBand[];
   readonly events: TimelineEvent[];
   timeline: Timeline;
@@ -19,6 +21,7 @@ export function createTimelineBuilder(members: number): TimelineBuilder {
     position: 0,
     segments: [],
     current: new Array<number>(members).fill(-1),
+    crashed: new Set(),
     bands: [],
     events: [],
     timeline: { live: 0, segments: [], bands: [], events: [] },
@@ -57,10 +60,13 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
       const action = recording.actions.get(row.ref);
       const event = action === undefined ? undefined : eventOf(action, row.time);
       if (event !== undefined) state.events.push(event);
+      if (action?.type === 'crash') state.crashed.add(action.member);
+      else if (action?.type === 'restart') state.crashed.delete(action.member);
       return;
     }
     case ROW_KIND.boot:
-      beginSegment(state, row.a, row.time, 0, 'follower');
+      // A crash in the instant of a start has its stop row before the rows of the boot.
+      if (!state.crashed.has(row.a)) beginSegment(state, row.a, row.time, 0, 'follower');
       return;
     case ROW_KIND.stop:
       if (row.p === 1) state.events.push({ time: row.time, kind: 'threw', fault: true, members: [row.a], text: '' });
@@ -69,7 +75,8 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
     case ROW_KIND.role: {
       const role = ROLES[row.p] ?? 'follower';
       const current = state.segments[state.current[row.a - 1] ?? -1];
-      if (current?.role !== role || current.term !== row.term) beginSegment(state, row.a, row.time, row.term, role);
+      const isChanged = current?.role !== role || current.term !== row.term;
+      if (isChanged && !state.crashed.has(row.a)) beginSegment(state, row.a, row.time, row.term, role);
       updateTermBands(state, row);
       return;
     }

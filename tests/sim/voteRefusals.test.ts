@@ -39,7 +39,7 @@ test('a member that cannot hear its leader campaigns forever, and those that can
   const [deaf = 0, other = 0] = followersOf(cluster);
   act(cluster, { type: 'cut', cause: 'hand', links: [[leader, deaf]] });
   pass(cluster, 5 * SECOND);
-  expect(why(cluster)).toBe(`n${other} ignored n${deaf}: it had heard n${leader} within the last 0.1 s.`);
+  expect(why(cluster)).toBe(`n${other} ignored n${deaf}: it had heard from leader n${leader} within the last 0.1 s.`);
   const asked = cluster.rows.filter((row) => row.kind === ROW_KIND.refusal && row.b === deaf);
   expect(new Set(asked.map((row) => row.a))).toEqual(new Set([leader, other]));
   for (const { a, q, r, ref } of asked) expect([q, ref, a === leader || r <= 110 * MILLISECOND]).toEqual([leader, 0, true]);
@@ -58,11 +58,11 @@ test('a log that is behind is refused by its last entry', () => {
   pass(cluster, 50 * MILLISECOND);
   act(cluster, { type: 'electionTimeout', members: [behind] });
   // Until the other member also times out on its leader, and is free to respond.
-  for (let step = 0; step < 400 && !/refused/.test(why(cluster)); step++) {
+  for (let step = 0; step < 400 && !/rejected/.test(why(cluster)); step++) {
     pass(cluster, 10 * MILLISECOND);
     if (step % 20 === 19) act(cluster, { type: 'electionTimeout', members: [behind] });
   }
-  expect(why(cluster)).toBe(`n${other} refused n${behind}: its log goes to ${last}, n${behind}’s only to ${last - 1}.`);
+  expect(why(cluster)).toBe(`n${other} rejected n${behind}: its last log index is ${last}, n${behind}’s only ${last - 1}.`);
 });
 
 test('one vote per term: a rival candidate has voted for itself', () => {
@@ -72,7 +72,7 @@ test('one vote per term: a rival candidate has voted for itself', () => {
   pass(cluster, 20 * MILLISECOND);
   act(cluster, { type: 'electionTimeout', members: rivals });
   pass(cluster, 100 * MILLISECOND);
-  expect(why(cluster)).toMatch(/^n\d and n\d each voted for itself, but two votes elect\./);
+  expect(why(cluster)).toMatch(/^n\d and n\d voted for themselves, but a leader needs 2\./);
   const refusals = cluster.rows.filter((row) => row.kind === ROW_KIND.refusal && row.p === REFUSAL_CODE.voted);
   expect(refusals.map(({ a, b, q, ref }) => [a, b, q, ref]).sort()).toEqual(
     [rivals, [...rivals].reverse()].map(([a, b]) => [a, b, a, 1]),

@@ -40,7 +40,7 @@ const oneAfterAnother = (...faults: readonly Fault[]) => play(faults.map((fault,
 test('the headline reports a paused member, whether it is the leader or not', () => {
   const headline = (member: number) =>
     ENGLISH.headline.statement(explain(quietFrame(3, 1, { time: 1_000_000, faults: { ...NO_FAULTS, paused: [member] } })));
-  expect(headline(1)).toContain('n1, the leader, is paused.');
+  expect(headline(1)).toContain('Leader n1 is paused.');
   expect(headline(2)).toBe('n1 leads term 1. n2 is paused.');
 });
 

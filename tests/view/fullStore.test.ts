@@ -12,7 +12,7 @@ import { askAt, observe, putAt } from './observedRun.ts';
 import { isSo } from './oracle.ts';
 import { pageSentences } from './pageSentences.tsx';
 
-const FULL = 'The store is full: every put is refused.';
+const FULL = 'NOSPACE alarm: puts are rejected.';
 const BIG = 'x'.repeat(4_096);
 
 /** Three members with a small quota. */
@@ -49,7 +49,7 @@ const hintIn = (frame: Frame) => formatHint(ENGLISH, diagnoseHint(frame, { code:
 it('the headline reports rejected puts until the alarm clears, and the hint names the next step', () => {
   const { run, pass, ask, put } = openRun();
   let frame = pass(3 * SECOND);
-  expect(statementOf(frame)).not.toContain('full');
+  expect(statementOf(frame)).not.toContain('NOSPACE');
   for (let i = 0; i < 8; i++) frame = put();
   expect(frame.calls.at(-1)?.state).toBe('error');
   expect(statementOf(frame)).toContain(FULL);

@@ -14,10 +14,10 @@ function troubleAt(frame: Frame, member: number): string {
 
 it('distinguishes lost responses from messages that do not arrive', () => {
   const deaf = quietFrame(3, 3, { cut: cutLinks([1, 3], [2, 3]) });
-  expect(whyOf(deaf)).toMatch(/^A majority hears n3, but answers are lost: it can count on one of the two it needs/);
-  expect(troubleAt(deaf, 3)).toMatch(/^n3 is heard, but has answers from 1 of 3 voters/);
+  expect(whyOf(deaf)).toMatch(/^A majority hears n3, but responses are lost: it has 1 of the 2 voters it needs/);
+  expect(troubleAt(deaf, 3)).toMatch(/^n3 can send, but gets responses from 1 of 3 voters/);
 
   const alone = quietFrame(3, 3, { cut: cutBetween([1, 2], [3]) });
-  expect(whyOf(alone)).toMatch(/^n3 reaches one of the two it needs/);
+  expect(whyOf(alone)).toMatch(/^n3 reaches 1 of the 2 voters it needs/);
   expect(troubleAt(alone, 3)).toMatch(/^n3 reaches 1 of 3 voters/);
 });

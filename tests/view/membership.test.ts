@@ -85,7 +85,10 @@ it('marks compacted entries, with the snapshot at their end, and does not treat 
   expect(row?.cells.map((cell) => cell.fill)).toEqual([undefined, undefined, undefined, undefined, 'applied', 'applied']);
   expect(catchUp(frame, late)).toBe('snapshot');
   expect(quorumStatusOf(frame).type).not.toBe('twice');
-  expect(explain(frame)).toMatchObject({ note: { type: 'catchesUp', member: 'n2' }, why: { type: 'snapshot', index: 4 } });
+  expect(explain(frame)).toMatchObject({
+    note: { type: 'catchesUp', member: 'n2' },
+    why: { type: 'snapshot', compacted: 4, index: undefined },
+  });
 });
 
 it('hides a removed member once it has exited, and gives the next one the lowest free slot', () => {

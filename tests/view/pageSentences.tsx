@@ -73,7 +73,7 @@ const NEEDED = new Map<string, readonly string[]>();
 function Needed({ fact }: { readonly fact: ReturnType<typeof quorumStatusOf> }) {
   return (
     <AppProvider app={app}>
-      <FactCard fact={fact} messages={ENGLISH.log.needed} />
+      <FactCard fact={fact} messages={ENGLISH.quorum} />
     </AppProvider>
   );
 }

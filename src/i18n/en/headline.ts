@@ -1,19 +1,13 @@
-/** Messages of the headline, which describes the cluster's state and explains it. */
+/** Messages of the headline: a short statement in the terms of Raft and etcd, and a second line that explains it. */
 import { unreachable } from '../../base/index.ts';
-import type {
-  ClientOperation,
-  ClusterActivity,
-  Explanation,
-  LeaderStatus,
-  Rationale,
-  VoteRejection,
-} from '../../view/explainHeadline.ts';
+import type { ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from '../../view/explainHeadline.ts';
+import { list, listWithVerb } from './lists.ts';
 
-const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
 export const headline = {
   statement: ({ said: status, note }: Explanation) =>
-    note === undefined ? describeLeader(status) : `${describeLeader(status)} ${describeActivity(note, status)}`,
+    note === undefined ? describeLeader(status) : `${describeLeader(status)} ${describeActivity(note)}`,
   /** The first half of the headline only: the leader status. */
   said: describeLeader,
   why,
@@ -27,74 +21,77 @@ function describeLeader(status: LeaderStatus): string {
   switch (status.type) {
     case 'leads':
       return `${status.leader} leads term ${status.term}.`;
-    case 'twoLeaders':
-      return `${capitalize(number(status.leaders))} members think they lead. ${status.able ? `Only ${status.current}` : status.leaders === 2 ? 'Neither' : 'None'} can commit.`;
+    case 'twoLeaders': {
+      const [many, none] = status.leaders === 2 ? ['Two', 'neither'] : ['Several', 'none'];
+      return `${many} leaders, but ${status.able ? `only ${status.current}` : none} can commit.`;
+    }
     case 'cutOffLeader':
       return `${status.leader} still leads term ${status.term}, but cannot commit.`;
     case 'nobodyYet':
       return 'No leader yet.';
     case 'nobody':
-      return status.stopped === undefined
-        ? 'No leader.'
-        : `${status.stopped}, the leader, is ${status.isPaused ? 'paused' : 'stopped'}.`;
+      return status.stopped === undefined ? 'No leader.' : `Leader ${status.stopped} is ${status.isPaused ? 'paused' : 'down'}.`;
     case 'noQuorum':
-      return 'Nobody can lead: too few members reach each other.';
+      return 'No quorum, so no leader.';
     default:
       return unreachable(status);
   }
 }
 
-function describeActivity(note: ClusterActivity, status: LeaderStatus): string {
+function describeActivity(note: ClusterActivity): string {
   switch (note.type) {
     case 'rehearses':
-      return `${list(note.candidates)} ${note.candidates.length === 1 ? 'asks' : 'ask'} who would vote in term ${note.term}.`;
+      return `${listWithVerb(note.candidates, 'is', 'are')} in PreVote for term ${note.term}.`;
     case 'campaigns':
-      return `${note.candidate} asks for votes in term ${note.term}.`;
+      return `${note.candidate} is a candidate in term ${note.term}.`;
     case 'rivals':
-      return `${list(note.candidates)} ${note.candidates.length === 2 ? 'both' : 'all'} want term ${note.term}.`;
+      return `${list(note.candidates)} are candidates in term ${note.term}.`;
     case 'nobodyWon':
-      return `Nobody won term ${note.term}.`;
+      return `Split vote in term ${note.term}.`;
     case 'notElected':
-      return `${note.candidate} asked for votes in vain.`;
+      return `${note.candidate} was not elected.`;
     case 'timersRun':
-      return status.type === 'nobodyYet' ? 'Every member waits for its timer.' : 'The others wait for their timers.';
+      return 'Election timers are running.';
     case 'firstEntry':
-      return 'Its first entry is being copied.';
+      return 'Its no-op entry is being replicated.';
     case 'asked':
-      return `${capitalize(a(note.work))} is on its way.`;
+      return `A ${note.work} is in flight.`;
     case 'copied':
-      return `${capitalize(a(note.work))} is being copied.`;
+      return `A ${note.work} is being replicated.`;
     case 'checked':
-      return 'A read is being checked.';
+      return 'A read waits for ReadIndex.';
     case 'committed':
-      return `${capitalize(a(note.work))} is committed.`;
+      return `A ${note.work} is committed.`;
     case 'answered':
-      return `${capitalize(a(note.work))} is answered.`;
+      if (note.result === 'compareFailed') return 'A txn’s compare failed.';
+      return `A ${note.work} ${note.result === 'ok' ? 'succeeded' : 'returned an error'}.`;
     case 'waits':
-      return `${capitalize(a(note.work))} waits.`;
+      return `A ${note.work} is waiting.`;
     case 'replaces':
-      return `It replaces entry ${note.index} on ${list(note.members)}.`;
+      return `Log conflict on ${list(note.members)}.`;
     case 'catchesUp':
-      return note.isLearner ? `${note.member}, a learner, is catching up.` : `${note.member} is catching up.`;
+      return `${note.isLearner ? 'Learner ' : ''}${note.member} is catching up.`;
     case 'handsOver':
-      return `It hands over to ${note.to}.`;
+      return `It transfers leadership to ${note.to}.`;
     case 'alarm':
-      return note.alarm === 'nospace' ? 'The store is full: every put is refused.' : 'Stores differ: every write is refused.';
+      return note.alarm === 'nospace' ? 'NOSPACE alarm: puts are rejected.' : 'CORRUPT alarm: writes are rejected.';
     case 'joint':
-      return 'Two configurations stand.';
+      return 'Joint consensus.';
     case 'stopped':
-      return `${list(note.members)} ${note.members.length === 1 ? 'is' : 'are'} stopped.`;
+      return `${listWithVerb(note.members, 'is', 'are')} down.`;
     case 'paused':
-      return `${list(note.members)} ${note.members.length === 1 ? 'is' : 'are'} paused.`;
+      return `${listWithVerb(note.members, 'is', 'are')} paused.`;
     case 'joining':
-      return `${list(note.members)} ${note.members.length === 1 ? 'has' : 'have'} not started yet.`;
+      return `${listWithVerb(note.members, 'has', 'have')} not started yet.`;
     case 'threw':
-      return `${list(note.members)} failed.`;
-    case 'cutOff':
-      if (note.mute.length === 0) return `${list(note.deaf)} cannot hear it.`;
-      return `${note.deaf.length === 0 ? 'It' : `${list(note.deaf)} cannot hear it, and it`} cannot hear ${list(note.mute)}.`;
+      return `${list(note.members)} threw an error.`;
+    case 'cutOff': {
+      const outgoing = note.deaf.length === 0 ? [] : [`It cannot reach ${list(note.deaf)}`];
+      const incoming = note.mute.length === 0 ? [] : [`${list(note.mute)} cannot reach it`];
+      return `${[...outgoing, ...incoming].join(', and ')}.`;
+    }
     case 'linksCut':
-      return note.count === 1 ? 'One link is cut.' : `${capitalize(number(note.count))} links are cut.`;
+      return note.count === 1 ? '1 link is cut.' : `${note.count} links are cut.`;
     default:
       return unreachable(note);
   }
@@ -103,17 +100,17 @@ function describeActivity(note: ClusterActivity, status: LeaderStatus): string {
 function why(reason: Rationale): string {
   switch (reason.type) {
     case 'calm':
-      return `Everybody hears it ten times a second. Any ${number(reason.spare)} of ${voters(reason)} may fail.`;
+      return `It sends a heartbeat every 100\u00a0ms. Any ${reason.spare} of ${voters(reason)} may fail.`;
     case 'alone':
-      return 'A quorum of one: what is on its own disk is committed.';
+      return 'With a single voter, an entry is committed once it is on that voter’s disk.';
     case 'spare':
       return spare(reason);
     case 'tooFew':
-      return `${capitalize(number(reason.needed))} of ${number(reason.members)} must agree, but ${together(reason.reached)}. Only what is committed is safe.`;
+      return `A quorum is ${reason.needed} of ${reason.members}, but ${connected(reason.reached)}. Nothing new can be committed.`;
     case 'firstTimer':
-      return `Whoever waits in vain for a leader asks for votes. ${reason.member}’s timer is the next to run out.`;
+      return `A follower that gets no heartbeat starts an election. ${reason.member} times out first.`;
     case 'rehearsal':
-      return `A rehearsal first: ${reason.candidate} raises its term only if ${number(reason.needed)} would vote for it. So far: ${number(reason.granted)}.`;
+      return `${reason.candidate} raises its term only if ${reason.needed} would vote for it. Pre-votes so far: ${reason.granted}.`;
     case 'votes':
       return votes(reason);
     case 'refused':
@@ -121,69 +118,79 @@ function why(reason: Rationale): string {
     case 'splitVotes':
       return splitVotes(reason);
     case 'firstEntry':
-      return `A new leader’s first entry is empty and commits all before it. ${counted(reason)}`;
+      return `Committing this empty entry commits all earlier ones. ${acks(reason)}`;
     case 'sent':
-      return `The request travels from the prompt to ${reason.member}.`;
+      return `The client has sent the request to ${reason.member}.`;
     case 'passedOn':
-      return `${reason.member} follows, so it passes the request on to ${reason.leader}.`;
+      return `${reason.member} is not the leader, so it forwards the request to ${reason.leader}.`;
     case 'cannotPass':
-      return `${reason.member} cannot pass the request on: its link to ${reason.leader} is cut.`;
+      return `${reason.member} cannot complete the request: its link to ${reason.leader} is cut.`;
     case 'lostOnWay':
-      return `${reason.member} passed the request on, and it was lost. Nobody sends it again, so its client waits in vain.`;
+      return `${reason.member} forwarded the request, but it was lost. It is not sent again.`;
     case 'notRunning':
-      return `${reason.member} does not run, so nobody answers there.`;
+      return `${reason.member} is not running, so it cannot respond.`;
     case 'knowsNoLeader':
       return `${reason.member} knows no leader, so the request waits there.`;
     case 'counting':
-      return counting(reason);
+      return `It commits once a majority has it on disk. ${acks(reason)}`;
     case 'readChecks':
-      return `${reason.leader} asks a majority whether it still leads, so that the answer is not old.`;
+      return `${reason.leader} confirms with a majority that it is still the leader, so the read cannot be stale.`;
     case 'onMajority':
       return onMajority(reason);
+    case 'compareFailed':
+      return `Entry ${reason.index} is committed, but its compare was false, so the failure branch ran.`;
     case 'resigns': {
       if (reason.silence === 0) return `${reason.old} does not know that a majority elected ${reason.current}.`;
       const silent = `${reason.old} has not heard from a majority for ${seconds(reason.silence)}`;
-      return `${silent}${reason.soon ? ' and is about to resign' : ''}. A majority elected ${reason.current}.`;
+      return `${silent}${reason.soon ? ' and is about to step down' : ''}. A majority elected ${reason.current}.`;
     }
     case 'learns':
-      return `The next message from ${reason.from} tells ${reason.old} of term ${reason.term}, and it gives up the lead.`;
+      return `${reason.old} steps down when the next message from ${reason.from} brings term ${reason.term}.`;
     case 'silent': {
-      const of = `${number(reason.reached)} of the ${number(reason.needed)} it needs`;
+      const of = `${reason.reached} of the ${reason.needed} voters it needs`;
       const reach = reason.isHeard
-        ? `A majority hears ${reason.leader}, but answers are lost: it can count on ${of}`
+        ? `A majority hears ${reason.leader}, but responses are lost: it has ${of}`
         : `${reason.leader} reaches ${of}`;
       return reason.silence === 0 ? `${reach}.` : `${reach} and has not heard from a majority for ${seconds(reason.silence)}.`;
     }
+    case 'overwrites': {
+      const ranges = reason.conflicts.map(({ members, index }, i) => `${list(members)} from ${i === 0 ? 'index ' : ''}${index}`);
+      return `${reason.leader} overwrites uncommitted entries: on ${ranges.join(', on ')}.`;
+    }
     case 'neverCommitted':
-      return `Entry ${reason.index} of term ${reason.term} was never committed, so the log of ${reason.leader} wins.`;
+      return `The request’s entry ${reason.index} of term ${reason.term} is not committed, and ${reason.leader} does not have it.`;
     case 'lags':
-      return `${reason.member} has ${reason.has} of ${reason.last} entries. ${reason.leader} sends it the rest.`;
-    case 'snapshot':
-      return `What ${reason.member} lacks is compacted: ${reason.leader} sends it the whole state at ${reason.index} instead.`;
+      return `${reason.member}’s log matches up to index ${reason.has} of ${reason.last}. ${reason.leader} sends it the rest.`;
+    case 'snapshot': {
+      const compacted = `${reason.leader} has compacted its log up to index ${reason.compacted}`;
+      return reason.index === undefined
+        ? `${compacted}, so ${reason.member} needs a snapshot.`
+        : `${compacted}, so it sends ${reason.member} a snapshot at index ${reason.index}.`;
+    }
     case 'handsOver':
-      return `${reason.to} has the whole log, so it may campaign at once, without waiting for its timer: the next term is ${reason.term + 1}.`;
+      return `${reason.to} has the whole log, so it starts the election for term ${reason.term + 1} without waiting for its timer.`;
     case 'joint':
-      return `Until the change is done, ${number(reason.old)} of the old voters and ${number(reason.new)} of the new ones must agree.`;
+      return `Until the change completes, every decision needs ${reason.old} of the old voters and ${reason.new} of the new.`;
     case 'alarm':
       return reason.alarm === 'nospace'
-        ? 'Reads and deletions go on. Compaction and defrag make room, then alarm disarm lets puts in.'
-        : 'Reads go on. Nothing is written until alarm disarm.';
+        ? 'The store is over its quota; reads and deletes still work. Run compaction and defrag, then alarm disarm.'
+        : 'The members’ stores differ; reads still work. Writes resume after alarm disarm.';
     case 'goesOn':
-      return 'The rest of the cluster goes on without it.';
+      return 'The other members keep running.';
     default:
       return unreachable(reason);
   }
 }
 
-function together(reached: number): string {
-  if (reached === 0) return 'none of them runs';
-  return reached === 1 ? 'none reaches another' : `at most ${number(reached)} can work together`;
+function connected(reached: number): string {
+  if (reached === 0) return 'no voter is running';
+  return reached === 1 ? 'no voter reaches another' : `at most ${reached} are connected`;
 }
 
-function onMajority({ index, needed, asked, follows, isDeaf, spreads }: Extract<Rationale, { type: 'onMajority' }>): string {
-  const mayAnswer = `, so ${asked} may answer${follows ? ' once it has applied it' : ''}`;
-  const then = asked === undefined ? '' : isDeaf ? `, but ${asked} is cut off and cannot know it yet` : mayAnswer;
-  return `Entry ${index} is on ${number(needed)} disks or more${then}.${spreads ? ' The others hear of it next.' : ''}`;
+function onMajority({ index, asked, follows, isDeaf, spreads }: Reason<'onMajority'>): string {
+  const mayRespond = `, so ${asked} can respond${follows ? ' once it has applied it' : ''}`;
+  const then = asked === undefined ? '' : isDeaf ? `, but ${asked} is cut off and does not know it yet` : mayRespond;
+  return `A majority has persisted entry ${index}${then}.${spreads ? ' The commit index reaches the followers next.' : ''}`;
 }
 
 function refused(reason: VoteRejection): string {
@@ -191,98 +198,65 @@ function refused(reason: VoteRejection): string {
     case 'newerLog': {
       const { voter, term, index, candidate, candidateTerm, candidateIndex } = reason;
       return term === candidateTerm
-        ? `${voter} refused ${candidate}: its log goes to ${index}, ${candidate}’s only to ${candidateIndex}.`
-        : `${voter} refused ${candidate}: its last entry is of term ${term}, ${candidate}’s of term ${candidateTerm}.`;
+        ? `${voter} rejected ${candidate}: its last log index is ${index}, ${candidate}’s only ${candidateIndex}.`
+        : `${voter} rejected ${candidate}: its last log term is ${term}, ${candidate}’s only ${candidateTerm}.`;
     }
     case 'voted':
-      return `${reason.voter} refused ${reason.candidate}: in term ${reason.term} it has already voted for ${reason.vote === reason.voter ? 'itself' : reason.vote}.`;
+      return `${reason.voter} rejected ${reason.candidate}: it already voted for ${reason.vote === reason.voter ? 'itself' : reason.vote} in term ${reason.term}.`;
     case 'laterTerm':
-      return `${reason.voter} refused ${reason.candidate}: it is in term ${reason.term}, and ${reason.candidate} asks for term ${reason.asked}.`;
+      return `${reason.voter} rejected ${reason.candidate}: it is in term ${reason.term}, and the request was for term ${reason.asked}.`;
     case 'leads':
-      return `${reason.voter} ignored ${reason.candidate}: it leads itself.`;
+      return `${reason.voter} ignored ${reason.candidate}: it was the leader itself.`;
     case 'hearsLeader': {
       const { voters, leader, candidate, ago, isAnswered } = reason;
-      const who = `${list(voters)} ${isAnswered ? 'refused' : 'ignored'} ${candidate}: ${voters.length === 1 ? 'it' : 'they'}`;
-      return `${who} had heard ${leader} within the last ${seconds(Math.ceil(ago / 100_000) * 100_000)}.`;
+      const who = `${list(voters)} ${isAnswered ? 'rejected' : 'ignored'} ${candidate}: ${voters.length === 1 ? 'it' : 'they'}`;
+      return `${who} had heard from leader ${leader} within the last ${seconds(Math.ceil(ago / 100_000) * 100_000)}.`;
     }
     default:
       return unreachable(reason);
   }
 }
 
-/** "five", or "the five voters" if the cluster also has learners. */
+/** "5 members", or "5 voters" if the cluster also has learners. */
 function voters({ members, learners }: { readonly members: number; readonly learners: number }): string {
-  return learners === 0 ? number(members) : `the ${number(members)} voters`;
+  return `${members} ${learners === 0 ? 'members' : 'voters'}`;
 }
 
-function spare(reason: Extract<Rationale, { type: 'spare' }>): string {
+function spare(reason: Reason<'spare'>): string {
   const { running, needed } = reason;
+  const quorum = `A quorum is ${needed} of ${voters(reason)}`;
   if (reason.spare > 0) {
     return running === reason.members
-      ? `${capitalize(number(needed))} of ${voters(reason)} must agree: any ${number(reason.spare)} may still fail.`
-      : `${capitalize(number(running))} of ${voters(reason)} are left, ${number(needed)} are needed: any ${number(reason.spare)} more may fail.`;
+      ? `${quorum}: any ${reason.spare} may fail.`
+      : `${quorum}, and ${running} are running: any ${reason.spare} more may fail.`;
   }
   return running === needed
-    ? `${capitalize(number(running))} of ${voters(reason)} are left and all of them are needed. One more fault and nothing commits.`
-    : `${capitalize(number(needed))} of ${voters(reason)} must agree: without ${either(reason.vital)} nobody reaches so many.`;
+    ? `${quorum}, and ${running} are running: one more failure stops all commits.`
+    : `${quorum}: it is lost if ${list(reason.vital, 'or')} fails.`;
 }
 
-function votes(reason: Extract<Rationale, { type: 'votes' }>): string {
-  const has = ['its own is being written', 'it has its own'][reason.granted] ?? `it has ${number(reason.granted)}`;
-  const coming =
-    reason.coming.length === 0
-      ? ''
-      : `, ${list(reason.coming.map((name) => `${name}’s`))} ${reason.coming.length === 1 ? 'is' : 'are'} on the way`;
-  const unaware =
-    reason.unaware.length === 0
-      ? ''
-      : ` ${list(reason.unaware)} ${reason.unaware.length === 1 ? 'has' : 'have'} not heard of the term yet.`;
-  return `${reason.candidate} needs ${number(reason.needed)} votes: ${has}${coming}.${unaware}`;
+function votes({ candidate, needed, granted, coming, unaware }: Reason<'votes'>): string {
+  const has = ['is persisting its own', 'has its own'][granted] ?? `has ${granted}`;
+  const senders = coming.map((name) => `${name}’s`);
+  const inFlight = coming.length === 0 ? '' : `; ${listWithVerb(senders, 'is', 'are')} in flight`;
+  const behind = unaware.length === 0 ? '' : ` ${listWithVerb(unaware, 'has', 'have')} not seen this term yet.`;
+  return `${candidate} needs ${needed} ${needed === 1 ? 'vote' : 'votes'} and ${has}${inFlight}.${behind}`;
 }
 
-function splitVotes({ candidates, needed, isOver, next }: Extract<Rationale, { type: 'splitVotes' }>): string {
+function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>): string {
   const given = candidates.every(({ votes }) => votes === 1)
-    ? `${list(candidates.map(({ name }) => name))} each voted for itself`
-    : `${list(candidates.map(({ name, votes }) => `${name} has ${number(votes)}`))} of the votes`;
-  if (!isOver) return `${given}, and ${number(needed)} votes elect. If it stays so, nobody wins the term.`;
-  const then = next === undefined ? '' : ` Next, ${next}’s timer runs out, and it asks the others.`;
-  return `${given}, but ${number(needed)} votes elect.${then}`;
-}
-
-function counting(reason: Extract<Rationale, { type: 'counting' }>): string {
-  if (reason.spare === 0 || reason.needed === 1) return counted(reason);
-  const last = ORDINALS[reason.needed] ?? 'last';
-  return `${counted(reason)} With the ${last}, losing any ${reason.spare === 1 ? 'one' : number(reason.spare)} cannot undo it.`;
+    ? `${list(candidates.map(({ name }) => name))} voted for themselves`
+    : `Votes: ${list(candidates.map(({ name, votes }) => `${name} has ${votes}`))}`;
+  const then = isOver && next !== undefined ? ` ${next} times out first.` : '';
+  return `${given}, but a leader needs ${needed}.${then}`;
 }
 
 /** Counts the acknowledgements that the leader has received. More members may already have the entry on disk. */
-function counted(reason: Extract<Rationale, { type: 'counting' | 'firstEntry' }>): string {
-  if (reason.needed === 1) return 'It is committed as soon as it is on this one disk.';
-  return `${reason.leader} has counted ${number(reason.counted)} of the ${number(reason.needed)} disks it needs.`;
-}
-
-const ORDINALS = ['', 'first', 'second', 'third', 'fourth', 'fifth'];
-
-function a(work: ClientOperation): string {
-  return `a ${work}`;
-}
-
-function number(count: number): string {
-  return NUMBERS[count] ?? String(count);
+function acks({ leader, counted, needed }: Reason<'counting' | 'firstEntry'>): string {
+  const total = `${needed} ${needed === 1 ? 'ack' : 'acks'}`;
+  return `${leader} needs ${total} and has ${counted}.`;
 }
 
 function seconds(time: number): string {
   return `${(time / 1_000_000).toFixed(1)} s`;
-}
-
-function list(names: readonly string[]): string {
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
-}
-
-function either(names: readonly string[]): string {
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} or ${names.at(-1)}`;
-}
-
-function capitalize(text: string): string {
-  return text.slice(0, 1).toUpperCase() + text.slice(1);
 }

@@ -8,8 +8,22 @@ import { headline } from './headline.ts';
 import { log } from './log.ts';
 import { panels } from './panels.ts';
 import { persistence } from './persistence.ts';
+import { quorum } from './quorum.ts';
 import { snapshotRestore } from './snapshotRestore.ts';
 import { stage } from './stage.ts';
 import { workbench } from './workbench.ts';
 
-export const en = { actions, stage, chrome, log, console, headline, diagnoses, panels, snapshotRestore, persistence, workbench };
+export const en = {
+  actions,
+  stage,
+  chrome,
+  log,
+  console,
+  headline,
+  quorum,
+  diagnoses,
+  panels,
+  snapshotRestore,
+  persistence,
+  workbench,
+};

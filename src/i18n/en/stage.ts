@@ -117,6 +117,8 @@ export const stage = {
   waitsAt: (name: string) => `waiting at ${name}`,
   /** `isUp`: the member is still running. */
   answeredBy: (name: string, isUp: boolean) => `${name} ${isUp ? 'returns' : 'returned'} OK`,
+  /** For a txn whose compare failed; etcdctl prints the same word. */
+  compareFailedAt: (name: string, isUp: boolean) => `${name} ${isUp ? 'returns' : 'returned'} FAILURE`,
   refusedBy: (name: string, isUp: boolean) => `${name} ${isUp ? 'returns' : 'returned'} an error`,
 
   chipCut: 'click to cut',

@@ -1,4 +1,4 @@
-/** Chinese messages of the headline, which describes the cluster's state and explains it. */
+/** Chinese messages of the headline: a short statement in the terms of Raft and etcd, and a second line that explains it. */
 import { unreachable } from '../../base/index.ts';
 import type {
   ClientOperation,
@@ -10,12 +10,13 @@ import type {
 } from '../../view/explainHeadline.ts';
 import type { headline as english } from '../en/headline.ts';
 
-const NUMBERS = ['零', '一', '两', '三', '四', '五', '六', '七', '八', '九'];
-const WORK: Readonly<Record<ClientOperation, string>> = { put: '写入', delete: '删除', read: '读取' };
+type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
+
+const OPERATIONS: Readonly<Record<ClientOperation, string>> = { put: '写入', delete: '删除', read: '读取', txn: '事务' };
 
 export const headline: typeof english = {
   statement: ({ said: status, note }: Explanation) =>
-    note === undefined ? describeLeader(status) : `${describeLeader(status)}${describeActivity(note, status)}`,
+    note === undefined ? describeLeader(status) : `${describeLeader(status)}，${describeActivity(note)}`,
   said: describeLeader,
   why,
   refused,
@@ -25,73 +26,76 @@ export const headline: typeof english = {
 function describeLeader(status: LeaderStatus): string {
   switch (status.type) {
     case 'leads':
-      return `${status.leader} 是任期 ${status.term} 的 Leader。`;
+      return `当前 Leader：${status.leader}（任期 ${status.term}）`;
     case 'twoLeaders':
-      return `${number(status.leaders)}个成员都认为自己是 Leader，${status.able ? `只有 ${status.current} 能提交` : '但都无法提交'}。`;
+      return `同时有 ${status.leaders} 个 Leader，${status.able ? `只有 ${status.current} 能提交` : '都无法提交'}`;
     case 'cutOffLeader':
-      return `${status.leader} 仍是任期 ${status.term} 的 Leader，但无法提交。`;
+      return `Leader ${status.leader}（任期 ${status.term}）无法提交`;
     case 'nobodyYet':
-      return '还没有 Leader。';
+      return '尚未选出 Leader';
     case 'nobody':
-      return status.stopped === undefined ? '没有 Leader。' : `Leader ${status.stopped} 已${status.isPaused ? '暂停' : '停止'}。`;
+      return status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} 已${status.isPaused ? '暂停' : '宕机'}`;
     case 'noQuorum':
-      return '选不出 Leader：能互相通信的成员不足多数派。';
+      return '凑不齐多数派，选不出 Leader';
     default:
       return unreachable(status);
   }
 }
 
-function describeActivity(note: ClusterActivity, status: LeaderStatus): string {
+function describeActivity(note: ClusterActivity): string {
   switch (note.type) {
     case 'rehearses':
-      return `${list(note.candidates)} 正在为任期 ${note.term} 发起预投票。`;
+      return `${list(note.candidates)} 发起 PreVote（任期 ${note.term}）`;
     case 'campaigns':
-      return `${note.candidate} 在任期 ${note.term} 请求投票。`;
+      return `${note.candidate} 发起选举（任期 ${note.term}）`;
     case 'rivals':
-      return `${list(note.candidates)} 都在竞选任期 ${note.term} 的 Leader。`;
+      return `${list(note.candidates)} 同时竞选（任期 ${note.term}）`;
     case 'nobodyWon':
-      return `任期 ${note.term} 无人当选。`;
+      return `任期 ${note.term} 选票被瓜分`;
     case 'notElected':
-      return `${note.candidate} 请求投票未果。`;
+      return `${note.candidate} 竞选失败`;
     case 'timersRun':
-      return status.type === 'nobodyYet' ? '所有成员都在等待选举超时。' : '其余成员在等待选举超时。';
+      return '等待选举超时';
     case 'firstEntry':
-      return '它的第一个条目正在复制。';
+      return '正在复制 no-op 日志';
     case 'asked':
-      return `一个${WORK[note.work]}请求已发出。`;
+      return `${OPERATIONS[note.work]}请求发送中`;
     case 'copied':
-      return `一次${WORK[note.work]}正在复制。`;
+      return `正在复制一条${OPERATIONS[note.work]}`;
     case 'checked':
-      return '一个读取请求正在等待确认。';
+      return '读请求在等 ReadIndex';
     case 'committed':
-      return `一次${WORK[note.work]}已提交。`;
+      return `${OPERATIONS[note.work]}已提交`;
     case 'answered':
-      return `一个${WORK[note.work]}请求已应答。`;
+      if (note.result === 'compareFailed') return '事务的比较条件不成立';
+      return `${OPERATIONS[note.work]}${note.result === 'ok' ? '成功' : '返回错误'}`;
     case 'waits':
-      return `一个${WORK[note.work]}请求在等待。`;
+      return `${OPERATIONS[note.work]}请求等待中`;
     case 'replaces':
-      return `它正在覆盖 ${list(note.members)} 上的条目 ${note.index}。`;
+      return `${list(note.members)} 有日志冲突`;
     case 'catchesUp':
-      return `${note.member}${note.isLearner ? '（learner）' : ' '}正在追赶日志。`;
+      return `${note.isLearner ? 'Learner ' : ''}${note.member} 正在追日志`;
     case 'handsOver':
-      return `它正把领导权移交给 ${note.to}。`;
+      return `正在把 Leader 转移给 ${note.to}`;
     case 'alarm':
-      return note.alarm === 'nospace' ? '存储已满，所有 put 都被拒绝。' : '成员的存储不一致，所有写入都被拒绝。';
+      return note.alarm === 'nospace' ? 'NOSPACE 告警，拒绝 put' : 'CORRUPT 告警，拒绝写入';
     case 'joint':
-      return '新旧两套成员配置并存。';
+      return '处于联合共识阶段';
     case 'stopped':
-      return `${list(note.members)} 已停止。`;
+      return `${list(note.members)} 已宕机`;
     case 'paused':
-      return `${list(note.members)} 已暂停。`;
+      return `${list(note.members)} 已暂停`;
     case 'joining':
-      return `${list(note.members)} 尚未启动。`;
+      return `${list(note.members)} 尚未启动`;
     case 'threw':
-      return `${list(note.members)} 出错了。`;
-    case 'cutOff':
-      if (note.mute.length === 0) return `${list(note.deaf)} 收不到它的消息。`;
-      return `${note.deaf.length === 0 ? '' : `${list(note.deaf)} 收不到它的消息，`}它收不到 ${list(note.mute)} 的消息。`;
+      return `${list(note.members)} 异常退出`;
+    case 'cutOff': {
+      const outgoing = note.deaf.length === 0 ? [] : [`消息发不到 ${list(note.deaf)}`];
+      const incoming = note.mute.length === 0 ? [] : [`收不到 ${list(note.mute)} 的消息`];
+      return [...outgoing, ...incoming].join('，');
+    }
     case 'linksCut':
-      return `有${number(note.count)}条链路已切断。`;
+      return `${note.count} 条链路已断开`;
     default:
       return unreachable(note);
   }
@@ -100,17 +104,17 @@ function describeActivity(note: ClusterActivity, status: LeaderStatus): string {
 function why(reason: Rationale): string {
   switch (reason.type) {
     case 'calm':
-      return `它每秒向其他成员发送十次心跳。${voters(reason)}中任意${number(reason.spare)}个故障，集群仍可用。`;
+      return `Leader 每 100\u00a0ms 发一次心跳。${voters(reason)}可容忍任意 ${reason.spare} 个故障。`;
     case 'alone':
-      return '只有一个投票成员：写入它自己的磁盘就算提交。';
+      return '只有一个投票节点，日志在本机落盘即提交。';
     case 'spare':
       return spare(reason);
     case 'tooFew':
-      return `${number(reason.members)}个成员中需要${number(reason.needed)}个同意，但${together(reason.reached)}。无法提交新的写入，已提交的不会丢失。`;
+      return `${reason.members} 个节点的多数派是 ${reason.needed} 个，但${connected(reason.reached)}，新的写入无法提交。`;
     case 'firstTimer':
-      return `收不到 Leader 心跳的成员，选举超时后会请求投票。${reason.member} 将最先超时。`;
+      return `Follower 收不到心跳，超时后就会发起选举。${reason.member} 将最先超时。`;
     case 'rehearsal':
-      return `先预投票（PreVote）：有${number(reason.needed)}个成员愿意投票，${reason.candidate} 才会增加任期、正式竞选。${reason.granted === 0 ? '目前还没有' : `目前：${number(reason.granted)}个`}。`;
+      return `${reason.candidate} 拿到 ${reason.needed} 张预投票才会增加任期、正式竞选，目前 ${reason.granted} 张。`;
     case 'votes':
       return votes(reason);
     case 'refused':
@@ -118,68 +122,79 @@ function why(reason: Rationale): string {
     case 'splitVotes':
       return splitVotes(reason);
     case 'firstEntry':
-      return `新 Leader 先写一个空条目（no-op），之前的条目随它一起提交。${counted(reason)}`;
+      return `这条空日志提交时，之前的日志会一并提交。${acks(reason)}`;
     case 'sent':
-      return `请求正从控制台发往 ${reason.member}。`;
+      return `客户端已把请求发往 ${reason.member}。`;
     case 'passedOn':
-      return `${reason.member} 是 Follower，把请求转发给 ${reason.leader}。`;
+      return `${reason.member} 不是 Leader，把请求转发给 ${reason.leader}。`;
     case 'cannotPass':
-      return `${reason.member} 无法转发请求：它到 ${reason.leader} 的链路已切断。`;
+      return `${reason.member} 与 ${reason.leader} 之间的链路已断开，请求无法完成。`;
     case 'lostOnWay':
-      return `${reason.member} 转发了这个请求，但它在途中丢失了。不会有人重发，客户端只能等到超时。`;
+      return `${reason.member} 转发的请求在途中丢失，不会重发。`;
     case 'notRunning':
-      return `${reason.member} 没有运行，无法应答。`;
+      return `${reason.member} 没在运行，无法响应。`;
     case 'knowsNoLeader':
-      return `${reason.member} 不知道谁是 Leader，请求只能在那里等待。`;
+      return `${reason.member} 不知道谁是 Leader，请求只能先等着。`;
     case 'counting':
-      return counting(reason);
+      return `多数派落盘后才能提交。${acks(reason)}`;
     case 'readChecks':
-      return `${reason.leader} 先向多数派确认自己仍是 Leader，这样读到的就不会是旧值。`;
+      return `${reason.leader} 先向多数派确认自己仍是 Leader，避免读到旧数据。`;
     case 'onMajority':
       return onMajority(reason);
+    case 'compareFailed':
+      return `日志 ${reason.index} 照常提交，但 compare 为假，执行的是 failure 分支。`;
     case 'resigns': {
       if (reason.silence === 0) return `${reason.old} 还不知道多数派已选出 ${reason.current}。`;
-      const silent = `${reason.old} 已有 ${seconds(reason.silence)}没有收到多数派的回应`;
-      return `${silent}${reason.soon ? '，即将退位' : ''}。多数派已选出 ${reason.current}。`;
+      const silent = `${reason.old} 已有 ${seconds(reason.silence)}没收到多数派的响应`;
+      return `${silent}${reason.soon ? '，即将退为 Follower' : ''}。多数派已选出 ${reason.current}。`;
     }
     case 'learns':
-      return `${reason.from} 的下一条消息会让 ${reason.old} 得知任期 ${reason.term}，它随即退位。`;
+      return `${reason.old} 一收到 ${reason.from} 的消息就会发现任期 ${reason.term}，随即退为 Follower。`;
     case 'silent': {
+      const count = `只有 ${reason.reached} 个（含自己），多数派需要 ${reason.needed} 个`;
       const reach = reason.isHeard
-        ? `多数派能收到 ${reason.leader} 的消息，但应答丢失：它需要${number(reason.needed)}个投票成员的应答，只有${number(reason.reached)}个（含自己）`
-        : `${reason.leader} 需要${number(reason.needed)}个投票成员，只能联系到${number(reason.reached)}个（含自己）`;
-      return reason.silence === 0 ? `${reach}。` : `${reach}，已有 ${seconds(reason.silence)}没有收到多数派的回应。`;
+        ? `${reason.leader} 的消息发得出去，响应却回不来：双向连通的节点${count}`
+        : `${reason.leader} 能连通的节点${count}`;
+      return reason.silence === 0 ? `${reach}。` : `${reach}；已有 ${seconds(reason.silence)}没收到多数派的响应。`;
+    }
+    case 'overwrites': {
+      const ranges = reason.conflicts.map(({ members, index }) => `${list(members)} 从索引 ${index} 起`);
+      return `${reason.leader} 会覆盖这些未提交的日志：${ranges.join('，')}。`;
     }
     case 'neverCommitted':
-      return `任期 ${reason.term} 的条目 ${reason.index} 从未提交，因此以 ${reason.leader} 的日志为准。`;
+      return `请求对应的日志 ${reason.index}（任期 ${reason.term}）没有提交，${reason.leader} 上也没有这一条。`;
     case 'lags':
-      return `${reason.member} 有 ${reason.last} 个条目中的 ${reason.has} 个，${reason.leader} 正在补发其余的。`;
-    case 'snapshot':
-      return `${reason.member} 缺少的条目已被压缩，${reason.leader} 改为发送索引 ${reason.index} 处的快照。`;
+      return `${reason.member} 的日志同步到索引 ${reason.has}，${reason.leader} 已到 ${reason.last}，正在补发。`;
+    case 'snapshot': {
+      const compacted = `${reason.leader} 的日志已压缩到索引 ${reason.compacted}`;
+      return reason.index === undefined
+        ? `${compacted}，${reason.member} 只能靠快照追上。`
+        : `${compacted}，因此改向 ${reason.member} 发送快照（索引 ${reason.index}）。`;
+    }
     case 'handsOver':
-      return `${reason.to} 的日志已经完整，不必等待选举超时，可以立即竞选：下一个任期是 ${reason.term + 1}。`;
+      return `${reason.to} 的日志已追平，不等选举超时，直接发起任期 ${reason.term + 1} 的选举。`;
     case 'joint':
-      return `变更完成之前，旧配置中的${number(reason.old)}个成员和新配置中的${number(reason.new)}个成员都必须同意。`;
+      return `成员变更完成前，选举和提交都需要旧配置的 ${reason.old} 个节点和新配置的 ${reason.new} 个节点同意。`;
     case 'alarm':
       return reason.alarm === 'nospace'
-        ? '读取和删除照常。先用 compaction 和 defrag 腾出空间，再执行 alarm disarm，才能继续 put。'
-        : '读取照常。执行 alarm disarm 之前不再写入。';
+        ? '存储超出配额，仍可读取和删除。先用 compaction 和 defrag 释放空间，再执行 alarm disarm。'
+        : '节点间数据不一致，仍可读取。执行 alarm disarm 后才能恢复写入。';
     case 'goesOn':
-      return '集群的其余成员照常运行。';
+      return '其余节点继续运行。';
     default:
       return unreachable(reason);
   }
 }
 
-function together(reached: number): string {
-  if (reached === 0) return '它们都没有运行';
-  return reached === 1 ? '没有一个能联系到其他成员' : `最多只有${number(reached)}个能互相通信`;
+function connected(reached: number): string {
+  if (reached === 0) return '没有一个在运行';
+  return reached === 1 ? '节点之间互不连通' : `最多只有 ${reached} 个连通`;
 }
 
-function onMajority({ index, needed, asked, follows, isDeaf, spreads }: Extract<Rationale, { type: 'onMajority' }>): string {
-  const mayAnswer = follows ? `，${asked} 应用它之后就可以应答` : `，${asked} 可以应答了`;
-  const then = asked === undefined ? '' : isDeaf ? `，但 ${asked} 收不到 Leader 的消息，还无从得知` : mayAnswer;
-  return `条目 ${index} 已写入至少${number(needed)}块磁盘${then}。${spreads ? '其余成员随后得知。' : ''}`;
+function onMajority({ index, asked, follows, isDeaf, spreads }: Reason<'onMajority'>): string {
+  const mayRespond = `，${asked} ${follows ? '应用后即可' : '可以'}响应客户端`;
+  const then = asked === undefined ? '' : isDeaf ? `，但 ${asked} 收不到 Leader 的消息，还不知道` : mayRespond;
+  return `日志 ${index} 已在多数派落盘${then}。${spreads ? 'commit index 随后同步给 Follower。' : ''}`;
 }
 
 function refused(reason: VoteRejection): string {
@@ -187,19 +202,19 @@ function refused(reason: VoteRejection): string {
     case 'newerLog': {
       const { voter, term, index, candidate, candidateTerm, candidateIndex } = reason;
       return term === candidateTerm
-        ? `${voter} 拒绝投给 ${candidate}：它的日志到索引 ${index}，${candidate} 的只到 ${candidateIndex}。`
-        : `${voter} 拒绝投给 ${candidate}：它的最后一个条目属于任期 ${term}，${candidate} 的属于任期 ${candidateTerm}。`;
+        ? `${voter} 拒绝投给 ${candidate}：自己的日志已到索引 ${index}，${candidate} 只到 ${candidateIndex}。`
+        : `${voter} 拒绝投给 ${candidate}：自己最后一条日志的任期是 ${term}，${candidate} 的只有 ${candidateTerm}。`;
     }
     case 'voted':
-      return `${reason.voter} 拒绝投给 ${reason.candidate}：它在任期 ${reason.term} 已投给${reason.vote === reason.voter ? '自己' : ` ${reason.vote}`}。`;
+      return `${reason.voter} 拒绝投给 ${reason.candidate}：任期 ${reason.term} 的票已投给${reason.vote === reason.voter ? '自己' : ` ${reason.vote}`}。`;
     case 'laterTerm':
-      return `${reason.voter} 拒绝投给 ${reason.candidate}：它已在任期 ${reason.term}，而 ${reason.candidate} 竞选的是任期 ${reason.asked}。`;
+      return `${reason.voter} 拒绝投给 ${reason.candidate}：自己已在任期 ${reason.term}，而请求的任期是 ${reason.asked}。`;
     case 'leads':
-      return `${reason.voter} 忽略了 ${reason.candidate} 的请求：它自己就是 Leader。`;
+      return `${reason.voter} 忽略了 ${reason.candidate} 的投票请求：当时它自己就是 Leader。`;
     case 'hearsLeader': {
       const { voters, leader, candidate, ago, isAnswered } = reason;
       const heard = seconds(Math.ceil(ago / 100_000) * 100_000);
-      return `${list(voters)} ${isAnswered ? `拒绝投给 ${candidate}` : `忽略了 ${candidate} 的请求`}：${heard}内刚收到过 Leader ${leader} 的消息。`;
+      return `${list(voters)} ${isAnswered ? '拒绝' : '忽略'}了 ${candidate} 的投票请求：${heard}内刚收到过 Leader ${leader} 的消息。`;
     }
     default:
       return unreachable(reason);
@@ -207,49 +222,39 @@ function refused(reason: VoteRejection): string {
 }
 
 function voters({ members, learners }: { readonly members: number; readonly learners: number }): string {
-  return `${number(members)}个${learners === 0 ? '成员' : '投票成员'}`;
+  return `${members} 个${learners === 0 ? '节点' : '投票节点'}`;
 }
 
-function spare(reason: Extract<Rationale, { type: 'spare' }>): string {
+function spare(reason: Reason<'spare'>): string {
   const { running, needed } = reason;
+  const quorum = `${voters(reason)}的多数派是 ${needed} 个`;
   if (reason.spare > 0) {
     return running === reason.members
-      ? `${voters(reason)}中需要${number(needed)}个同意：任意${number(reason.spare)}个故障，集群仍可用。`
-      : `${voters(reason)}中还有${number(running)}个在运行，需要${number(needed)}个：再有任意${number(reason.spare)}个故障，集群仍可用。`;
+      ? `${quorum}，可容忍任意 ${reason.spare} 个故障。`
+      : `${quorum}，目前 ${running} 个在运行，还能容忍 ${reason.spare} 个故障。`;
   }
   return running === needed
-    ? `${voters(reason)}中还有${number(running)}个在运行，一个都不能少：再有一个故障就无法提交。`
-    : `${voters(reason)}中需要${number(needed)}个同意：${reason.vital.join(' 或 ')} 一旦故障，就凑不齐多数派。`;
+    ? `${quorum}，目前正好 ${running} 个在运行，再故障一个就无法提交。`
+    : `${quorum}，${reason.vital.join(' 或 ')} 一旦故障就凑不齐。`;
 }
 
-function votes(reason: Extract<Rationale, { type: 'votes' }>): string {
-  const has = ['自己的一票正在写入磁盘', '已有自己的一票'][reason.granted] ?? `已有${number(reason.granted)}票`;
-  const coming = reason.coming.length === 0 ? '' : `，${list(reason.coming)} 的票在途中`;
-  const unaware = reason.unaware.length === 0 ? '' : `${list(reason.unaware)} 还不知道这个任期。`;
-  return `${reason.candidate} 需要${number(reason.needed)}票：${has}${coming}。${unaware}`;
+function votes({ candidate, needed, granted, coming, unaware }: Reason<'votes'>): string {
+  const has = ['自己的一票正在落盘', '目前只有自己的一票'][granted] ?? `目前 ${granted} 票`;
+  const inFlight = coming.length === 0 ? '' : `，${list(coming)} 的票还在路上`;
+  const behind = unaware.length === 0 ? '' : `${list(unaware)} 还不知道新任期。`;
+  return `${candidate} 需要 ${needed} 票，${has}${inFlight}。${behind}`;
 }
 
-function splitVotes({ candidates, needed, isOver, next }: Extract<Rationale, { type: 'splitVotes' }>): string {
+function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>): string {
   const given = candidates.every(({ votes }) => votes === 1)
     ? `${list(candidates.map(({ name }) => name))} 都投给了自己`
-    : candidates.map(({ name, votes }) => `${name} 得${number(votes)}票`).join('，');
-  if (!isOver) return `${given}，而当选需要${number(needed)}票。若没有变化，这个任期就无人当选。`;
-  return `${given}，而当选需要${number(needed)}票。${next === undefined ? '' : `接下来 ${next} 将最先超时，再次请求投票。`}`;
+    : candidates.map(({ name, votes }) => `${name} 得 ${votes} 票`).join('，');
+  return `${given}，而当选需要 ${needed} 票。${isOver && next !== undefined ? `${next} 将最先超时。` : ''}`;
 }
 
-function counting(reason: Extract<Rationale, { type: 'counting' }>): string {
-  if (reason.spare === 0 || reason.needed === 1) return counted(reason);
-  return `${counted(reason)}凑齐之后，失去任意${number(reason.spare)}块磁盘也不会丢失它。`;
-}
-
-/** 按 Leader 已知的计数：实际写入的磁盘可能更多。 */
-function counted(reason: Extract<Rationale, { type: 'counting' | 'firstEntry' }>): string {
-  if (reason.needed === 1) return '写入这一块磁盘就算提交。';
-  return `${reason.leader} 需要${number(reason.needed)}块磁盘的确认，${reason.counted === 0 ? '还没有收到' : `已有${number(reason.counted)}块`}。`;
-}
-
-function number(count: number): string {
-  return NUMBERS[count] ?? String(count);
+/** Counts the acknowledgements that the leader has received. More members may already have the entry on disk. */
+function acks({ leader, counted, needed }: Reason<'counting' | 'firstEntry'>): string {
+  return `${leader} 需要 ${needed} 个节点落盘确认，目前 ${counted} 个。`;
 }
 
 function seconds(time: number): string {
@@ -257,5 +262,5 @@ function seconds(time: number): string {
 }
 
 function list(names: readonly string[]): string {
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join('、')} 和 ${names.at(-1)}`;
+  return names.join('、');
 }

@@ -21,6 +21,7 @@ import { live } from './live.ts';
 import { log } from './log.ts';
 import { panels } from './panels.ts';
 import { persistence } from './persistence.ts';
+import { quorum } from './quorum.ts';
 import { runReadErrors } from './runReadErrors.ts';
 import { savedRuns } from './savedRuns.ts';
 import { share } from './share.ts';
@@ -41,6 +42,7 @@ export const zh: Messages = {
   console,
   etcdctlHelp,
   headline,
+  quorum,
   goCode,
   diagnoses,
   help,

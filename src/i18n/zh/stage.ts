@@ -98,6 +98,7 @@ export const stage: typeof english = {
   sentTo: (name) => `发往 ${name}`,
   waitsAt: (name) => `在 ${name} 等待`,
   answeredBy: (name, isUp) => `${name} ${isUp ? '返回' : '已返回'} OK`,
+  compareFailedAt: (name) => `${name} 返回 FAILURE`,
   refusedBy: (name, isUp) => `${name} ${isUp ? '返回' : '已返回'}错误`,
 
   chipCut: '点击切断',

@@ -97,7 +97,8 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
       if (owner === undefined) return; // its client has ended the call
       const arrival = time + kernel.scenario.clientLatency;
       const p = output.type === 'answer' ? 1 : output.type === 'refuse' ? 0 : 2;
-      const fields = { a: owner.client, b: member.ordinal, p, r: arrival - time, ref: output.call };
+      const q = output.type === 'answer' && output.response.type === 'txn' && !output.response.succeeded ? 1 : 0;
+      const fields = { a: owner.client, b: member.ordinal, p, q, r: arrival - time, ref: output.call };
       addRow(kernel, member.ordinal, sequence, makeRow(time, ROW_KIND.answer, fields));
       notifyClient(kernel, owner.client, arrival, member.ordinal, sequence, { ...output, attempt: owner.attempt });
       return;

@@ -26,7 +26,7 @@ import type { SimTime } from './scenario.ts';
  * | send | from | to | term | see {@link MESSAGE_CODE} | message code | entries | µs in flight; negative: the link was cut already | message id |
  * | lost | from | to | | | | | | message id |
  * | call | client | member | | | | | µs in flight | call |
- * | answer | client | member | | | 1 ok, 0 error, 2 stream message | | µs in flight | call |
+ * | answer | client | member | | | 1 ok, 0 error, 2 stream message | 1 = a txn's compare failed (not hashed) | µs in flight | call |
  * | drop | client | member | | | 1 = the answer was lost, 0 = the request was | | | call |
  * | end | client | | | | outcome code | | | call |
  * | receive | client | | | | | | | call: a message of its stream |
@@ -236,7 +236,7 @@ export function hashRow(trace: TraceHash, row: Row): void {
   hashNumber(hash, row.term);
   hashNumber(hash, row.index);
   hashNumber(hash, row.p);
-  hashNumber(hash, row.q);
+  hashNumber(hash, row.kind === ROW_KIND.answer ? 0 : row.q); // an answer's `q` only repeats what the hashed response says
   hashNumber(hash, row.r);
   hashNumber(hash, row.ref);
   trace.rows++;

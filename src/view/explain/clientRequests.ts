@@ -2,7 +2,7 @@
 import { chunkAt } from '../../base/index.ts';
 import { fateOf, forwardingStateOf } from '../frame/entryFate.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
-import { votersOf } from '../frame/membership.ts';
+import { quorumHalves } from '../frame/membership.ts';
 import { hears, reaches } from '../frame/reachability.ts';
 import type { ClientOperation, ClusterActivity, Finding, Rationale } from './explanation.ts';
 import { explainTolerance } from './faultTolerance.ts';
@@ -11,22 +11,26 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
   const call = frame.calls.findLast((candidate) => operationOf(candidate) !== undefined && isInProgress(candidate, frame.time));
   const work = call === undefined ? undefined : operationOf(call);
   if (call === undefined || work === undefined) return undefined;
-  const needed = frame.quorum;
   const asked = frame.members[call.member - 1];
   const name = asked?.name ?? '';
   if (call.state === 'ok' || call.answer !== undefined) {
     const isCommitted = call.index > 0 && fateOf(frame, call.term, call.index) === 'committed';
-    const why: Rationale = isCommitted ? onMajority(frame, leader, call) : explainTolerance(frame, leader);
-    return { note: { type: 'answered', work }, why };
+    const result = call.answer?.ok === false ? 'error' : call.answer?.isCompareFailed === true ? 'compareFailed' : 'ok';
+    const note: ClusterActivity = { type: 'answered', work, result };
+    if (!isCommitted) return { note, why: explainTolerance(frame, leader) };
+    return {
+      note,
+      why: result === 'compareFailed' ? { type: 'compareFailed', index: call.index } : onMajority(frame, leader, call),
+    };
   }
   if (frame.time < call.arrivesAt) return { note: { type: 'asked', work }, why: { type: 'sent', member: name } };
   if (call.index > 0 && call.index <= leader.commitIndex && fateOf(frame, call.term, call.index) === 'committed') {
     return { note: { type: 'committed', work }, why: onMajority(frame, leader, call) };
   }
   if (call.index > 0 && chunkAt(leader.log, call.index) === call.term) {
-    const counted = countedAt(frame, leader, call.index);
-    const why: Rationale = { type: 'counting', leader: leader.name, counted, needed, spare: votersOf(frame).length - needed };
-    return { note: { type: 'copied', work }, why };
+    // An entry of an earlier term commits with the leader's no-op, not by counting its own replicas. Raft §5.4.2.
+    if (call.term < leader.term) return explainFirstEntry(frame, leader);
+    return { note: { type: 'copied', work }, why: { type: 'counting', ...acksOf(frame, leader, call.index) } };
   }
   if (asked === undefined || asked.health !== 'up')
     return { note: { type: 'waits', work }, why: { type: 'notRunning', member: name } };
@@ -54,15 +58,16 @@ function onMajority(frame: Frame, leader: MemberFrame, { index, member: ordinal 
   const spreads = frame.members.some((member) => member.commitIndex < index && reaches(frame, leader, member));
   const name = asked?.health === 'up' ? asked.name : undefined;
   const isDeaf = asked !== undefined && asked.commitIndex < index && !hears(frame, asked, leader);
-  return { type: 'onMajority', asked: name, follows: asked !== leader, isDeaf, index, needed: frame.quorum, spreads };
+  return { type: 'onMajority', asked: name, follows: asked !== leader, isDeaf, index, spreads };
 }
 
 /** A leader commits no entry of an older term until one of its own term is committed. Raft §5.4.2. */
 export function explainFirstEntry(frame: Frame, leader: MemberFrame): Finding | undefined {
   const last = leader.log.end - 1;
   if (last < 1 || leader.commitIndex >= last || chunkAt(leader.log, leader.commitIndex) === leader.term) return undefined;
-  const counted = countedAt(frame, leader, last);
-  return { note: { type: 'firstEntry' }, why: { type: 'firstEntry', leader: leader.name, counted, needed: frame.quorum } };
+  let noOp = last;
+  while (chunkAt(leader.log, noOp - 1) === leader.term) noOp--;
+  return { note: { type: 'firstEntry' }, why: { type: 'firstEntry', ...acksOf(frame, leader, noOp) } };
 }
 
 /** Describes the latest open call, for when no leader can serve it. */
@@ -76,6 +81,7 @@ function operationOf(call: CallFrame): ClientOperation | undefined {
   switch (call.kind) {
     case 'put':
     case 'delete':
+    case 'txn':
       return call.kind;
     case 'get':
       return 'read';
@@ -89,9 +95,14 @@ function isInProgress(call: CallFrame, time: number): boolean {
   return call.state === 'open' || (call.answer !== undefined && time <= call.answer.arrivesAt);
 }
 
-/** Voters that the leader counts for `index`: itself once synced, and those whose acknowledgement has arrived. Raft §5.3. */
-function countedAt(frame: Frame, leader: MemberFrame, index: number): number {
-  return votersOf(frame).filter((voter) =>
-    voter.ordinal === leader.ordinal ? leader.durableIndex >= index : (leader.progress[voter.ordinal - 1]?.match ?? 0) >= index,
-  ).length;
+/**
+ * The voters that the leader counts for `index`: itself once synced, and those whose acknowledgement has arrived. During joint
+ * consensus, in the half that is further from its majority. Raft §5.3, §6.
+ */
+function acksOf(frame: Frame, leader: MemberFrame, index: number): { leader: string; counted: number; needed: number } {
+  const isCounted = (voter: number) =>
+    (voter === leader.ordinal ? leader.durableIndex : (leader.progress[voter - 1]?.match ?? 0)) >= index;
+  return quorumHalves(frame)
+    .map(({ voters, needed }) => ({ leader: leader.name, counted: voters.filter(isCounted).length, needed }))
+    .reduce((limiting, half) => (half.needed - half.counted >= limiting.needed - limiting.counted ? half : limiting));
 }

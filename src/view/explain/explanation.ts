@@ -5,7 +5,7 @@
 
 import type { Alarm } from '../frame/alarms.ts';
 
-export type ClientOperation = 'put' | 'delete' | 'read';
+export type ClientOperation = 'put' | 'delete' | 'read' | 'txn';
 
 /** Why a voter did not vote for a candidate. `ago`: virtual µs before the request arrived. */
 export type VoteRejection =
@@ -73,9 +73,9 @@ export type ClusterActivity =
   | { readonly type: 'copied'; readonly work: ClientOperation }
   | { readonly type: 'checked' }
   | { readonly type: 'committed'; readonly work: ClientOperation }
-  | { readonly type: 'answered'; readonly work: ClientOperation }
+  | { readonly type: 'answered'; readonly work: ClientOperation; readonly result: 'ok' | 'error' | 'compareFailed' }
   | { readonly type: 'waits'; readonly work: ClientOperation }
-  | { readonly type: 'replaces'; readonly members: readonly string[]; readonly index: number }
+  | { readonly type: 'replaces'; readonly members: readonly string[] }
   /** A lagging member or a new learner is catching up. */
   | { readonly type: 'catchesUp'; readonly member: string; readonly isLearner: boolean }
   /** Leadership transfer. Thesis §3.10. */
@@ -140,14 +140,7 @@ export type Rationale =
   | { readonly type: 'notRunning'; readonly member: string }
   /** The member that was contacted knows no leader. */
   | { readonly type: 'knowsNoLeader'; readonly member: string }
-  /** `spare`: the number of voters beyond the quorum. */
-  | {
-      readonly type: 'counting';
-      readonly leader: string;
-      readonly counted: number;
-      readonly needed: number;
-      readonly spare: number;
-    }
+  | { readonly type: 'counting'; readonly leader: string; readonly counted: number; readonly needed: number }
   | { readonly type: 'readChecks'; readonly leader: string }
   /**
    * The entry is committed. `spreads`: some reachable member does not know yet. `asked`: the member that will respond; undefined if
@@ -160,7 +153,6 @@ export type Rationale =
       readonly follows: boolean;
       readonly isDeaf: boolean;
       readonly index: number;
-      readonly needed: number;
       readonly spreads: boolean;
     }
   | {
@@ -181,10 +173,25 @@ export type Rationale =
       readonly needed: number;
       readonly silence: number;
     }
+  /** A txn was committed and applied, but took its failure branch. */
+  | { readonly type: 'compareFailed'; readonly index: number }
+  /** The members with conflicting entries, grouped by the first index that the leader overwrites, ascending. */
+  | {
+      readonly type: 'overwrites';
+      readonly leader: string;
+      readonly conflicts: readonly { readonly index: number; readonly members: readonly string[] }[];
+    }
+  /** A request's entry was appended by an earlier leader, and is missing from the current leader's log. */
   | { readonly type: 'neverCommitted'; readonly leader: string; readonly index: number; readonly term: number }
   | { readonly type: 'lags'; readonly leader: string; readonly member: string; readonly has: number; readonly last: number }
-  /** The entries that the member lacks are compacted, so the leader sends a snapshot at `index`. Raft §7. */
-  | { readonly type: 'snapshot'; readonly leader: string; readonly member: string; readonly index: number }
+  /** The leader's log is compacted up to `compacted`. `index`: that of the snapshot, once it is in flight. Raft §7. */
+  | {
+      readonly type: 'snapshot';
+      readonly leader: string;
+      readonly member: string;
+      readonly compacted: number;
+      readonly index: number | undefined;
+    }
   | { readonly type: 'handsOver'; readonly leader: string; readonly to: string; readonly term: number }
   /** Majorities of both the old and the new voters are needed. */
   | { readonly type: 'joint'; readonly old: number; readonly new: number }

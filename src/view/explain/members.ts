@@ -2,25 +2,38 @@
  * Explains the state of the other members under a leader that can commit: log conflicts, transfers, joint consensus, faults and
  * lag.
  */
-import { chunkAt } from '../../base/index.ts';
+import { fateOf } from '../frame/entryFate.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { cutPairs } from '../frame/links.ts';
-import { commonPrefixEnd } from '../frame/lookup.ts';
-import { catchUp, idleState, isPresent, membershipStatusOf, quorumHalves, snapshotIndex, transferOf } from '../frame/membership.ts';
+import { logEnd, logTerm, matchingIndex } from '../frame/lookup.ts';
+import {
+  catchUp,
+  idleState,
+  isPresent,
+  membershipStatusOf,
+  quorumHalves,
+  snapshotInFlight,
+  transferOf,
+} from '../frame/membership.ts';
 import { hears, reaches } from '../frame/reachability.ts';
 import type { Finding, Rationale } from './explanation.ts';
 import { explainTolerance } from './faultTolerance.ts';
 
-/** A reachable member has an entry that conflicts with the leader's. Raft §5.3. */
+/** Reachable members have entries that conflict with the leader's, each from its own index on. Raft §5.3. */
 export function explainLogConflict(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const conflicting = frame.members.filter((member) => reaches(frame, leader, member) && conflictAt(member, leader) !== undefined);
-  const [first] = conflicting;
-  const index = first === undefined ? undefined : conflictAt(first, leader);
-  if (first === undefined || index === undefined) return undefined;
-  const term = chunkAt(first.log, index) ?? 0;
+  const found = frame.members.flatMap((member) => {
+    const index = conflictAt(frame, member, leader);
+    return index === undefined ? [] : { name: member.name, index };
+  });
+  if (found.length === 0) return undefined;
+  const indexes = [...new Set(found.map(({ index }) => index))].sort((a, b) => a - b);
+  const conflicts = indexes.map((index) => ({
+    index,
+    members: found.filter((one) => one.index === index).map(({ name }) => name),
+  }));
   return {
-    note: { type: 'replaces', members: conflicting.map((member) => member.name), index },
-    why: { type: 'neverCommitted', leader: leader.name, index, term },
+    note: { type: 'replaces', members: found.map(({ name }) => name) },
+    why: { type: 'overwrites', leader: leader.name, conflicts },
   };
 }
 
@@ -57,39 +70,27 @@ export function explainFaults(frame: Frame, leader: MemberFrame): Finding | unde
   return count === 0 ? undefined : { note: { type: 'linksCut', count }, why };
 }
 
+/** Of the reachable members that lack committed entries, describes the one that is furthest behind. */
 export function explainLag(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const last = leader.log.end - 1;
-  const lagging = frame.members
-    .filter(
-      (member) =>
-        member !== leader && reaches(frame, leader, member) && (catchUp(frame, member) !== undefined || lags(member, leader)),
-    )
-    .sort((a, b) => a.log.end - b.log.end)[0];
+  const has = (member: MemberFrame) => matchingIndex(frame, member, leader);
+  const [lagging] = frame.members
+    .filter((member) => (member.isVoter || member.isLearner) && reaches(frame, leader, member) && has(member) < leader.commitIndex)
+    .sort((a, b) => has(a) - has(b));
   if (lagging === undefined) return undefined;
+  const names = { leader: leader.name, member: lagging.name };
   const why: Rationale =
     catchUp(frame, lagging) === 'snapshot'
-      ? {
-          type: 'snapshot',
-          leader: leader.name,
-          member: lagging.name,
-          index: snapshotIndex(leader, lagging) || leader.firstIndex - 1,
-        }
-      : { type: 'lags', leader: leader.name, member: lagging.name, has: commonPrefixEnd(lagging.log, leader.log), last };
+      ? { type: 'snapshot', ...names, compacted: leader.firstIndex - 1, index: snapshotInFlight(frame, leader, lagging) }
+      : { type: 'lags', ...names, has: has(lagging), last: logEnd(leader.log) };
   return { note: { type: 'catchesUp', member: lagging.name, isLearner: lagging.isLearner }, why };
 }
 
-function lags(member: MemberFrame, leader: MemberFrame): boolean {
-  return (member.isVoter || member.isLearner) && member.log.end - 1 < leader.commitIndex;
-}
-
-/** The first index at which two logs have different terms; undefined if one is a prefix of the other. */
-function conflictAt(member: MemberFrame, leader: MemberFrame): number | undefined {
-  const last = Math.min(member.log.end, leader.log.end) - 1;
-  let found: number | undefined;
-  // Search backwards: logs that agree at an index agree at all earlier ones (Log Matching, Raft §5.3).
-  for (let index = last; index > 0 && chunkAt(member.log, index) !== chunkAt(leader.log, index); index--) {
-    if (chunkAt(member.log, index) === undefined || chunkAt(leader.log, index) === undefined) break; // compacted
-    found = index;
-  }
-  return found;
+/** The first index that the leader's AppendEntries will overwrite on a member; undefined if there is none. */
+function conflictAt(frame: Frame, member: MemberFrame, leader: MemberFrame): number | undefined {
+  // The leader sends nothing to a removed member, and a member of a later term rejects what it sends.
+  if (!(member.isVoter || member.isLearner) || member.term > leader.term || !reaches(frame, leader, member)) return undefined;
+  const index = matchingIndex(frame, member, leader) + 1;
+  // Below the leader's first index, a snapshot replaces the whole log instead.
+  if (index < leader.firstIndex || index > Math.min(logEnd(member.log), logEnd(leader.log))) return undefined;
+  return fateOf(frame, logTerm(member.log, index), index) === 'committed' ? undefined : index;
 }

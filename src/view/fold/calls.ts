@@ -19,7 +19,7 @@ export function beginCall(
     client,
     member: 0,
     kind,
-    key: kind === 'other' ? text : 'key' in request ? readableKey(request.key) : '',
+    key: kind === 'other' || kind === 'txn' ? text : 'key' in request ? readableKey(request.key) : '',
     value,
     begunAt: time,
     sentAt: time,
@@ -69,6 +69,8 @@ function kindAndValueOf(request: Extract<Action, { type: 'call' }>['request']): 
       return ['get', ''];
     case 'deleteRange':
       return ['delete', ''];
+    case 'txn':
+      return [[...request.success, ...request.failure].every(({ type }) => type === 'range') ? 'other' : 'txn', ''];
     case 'watch':
       return ['watch', ''];
     case 'memberList':

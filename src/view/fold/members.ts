@@ -26,21 +26,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       fold.topology++;
       break;
     case ROW_KIND.stop:
-      member.health = row.p === 1 ? 'threw' : 'stopped';
-      member.role = 'follower';
-      member.leader = 0;
-      member.commitIndex = 0;
-      member.appliedIndex = 0;
-      chunkTruncate(member.log, Math.max(member.log.start, member.durableIndex + 1));
-      member.timerFrom = 0;
-      member.timerAt = 0;
-      member.votes = [];
-      member.refusals = [];
-      member.progress = [];
-      member.heardAt = [];
-      member.since = row.time;
-      member.changedAt = row.time;
-      fold.topology++;
+      stopMember(fold, member, row.time, row.p === 1 ? 'threw' : 'stopped');
       break;
     case ROW_KIND.role:
       foldRole(fold, member, row);
@@ -89,6 +75,33 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       member.votes[row.b - 1] = row.p === 1 ? 'granted' : 'refused';
       break;
   }
+  // A crash in the instant of a start has its stop row before the rows of the boot, so it is applied again after each of them.
+  if (member.startedAt === undefined && member.health !== 'threw' && !isReadBack(row))
+    stopMember(fold, member, row.time, 'stopped');
+}
+
+/** Whether the row restores the log from disk at boot. A `durable` row follows these. */
+function isReadBack({ kind, p, q }: Row): boolean {
+  return (kind === ROW_KIND.append && q === 1) || (kind === ROW_KIND.snapshot && p === 0);
+}
+
+/** Drops everything that a process holds only in memory. */
+function stopMember(fold: Fold, member: FoldedMember, time: number, health: 'stopped' | 'threw'): void {
+  member.health = health;
+  member.role = 'follower';
+  member.leader = 0;
+  member.commitIndex = 0;
+  member.appliedIndex = 0;
+  chunkTruncate(member.log, Math.max(member.log.start, member.durableIndex + 1));
+  member.timerFrom = 0;
+  member.timerAt = 0;
+  member.votes = [];
+  member.refusals = [];
+  member.progress = [];
+  member.heardAt = [];
+  member.since = time;
+  member.changedAt = time;
+  fold.topology++;
 }
 
 function foldRole(fold: Fold, member: FoldedMember, row: Row): void {

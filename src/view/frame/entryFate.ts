@@ -33,9 +33,23 @@ export function fateOf(frame: Frame, term: number, index: number): EntryFate {
   const committed = committedTerm(frame, index);
   if (committed !== 0) return committed === term ? 'committed' : 'replaced';
   const leader = leaderWithQuorum(frame);
-  if (leader !== undefined) return logTerm(leader.log, index) === term ? 'leads' : 'yields';
+  // A leader that a later one has deposed decides nothing, even if it has not heard of that yet.
+  if (leader !== undefined && leader.term >= frame.lastLedTerm) return logTerm(leader.log, index) === term ? 'leads' : 'yields';
   const isHeld = frame.members.some((member) => logTerm(member.log, index) === term && canStillWin(frame, member));
   return isHeld || frame.flights.some((flight) => mayCarry(flight, term, index)) ? 'open' : 'lost';
+}
+
+/**
+ * Whether only members that hold the entry can lead from now on, judging by the logs. A holder counts as lacking it until it is
+ * on its disk, because a crash would lose it. Raft §5.4.1.
+ */
+export function isOnEveryElectable(frame: Frame, term: number, index: number): boolean {
+  return frame.members.every((member) => {
+    const isHeld = index < member.firstIndex || logTerm(member.log, index) === term;
+    if (isHeld) return member.durableIndex >= index || !canStillWin(frame, member, member.durableIndex);
+    const isLaterLeader = member.role === 'leader' && member.term > term;
+    return !isLaterLeader && !canStillWin(frame, member) && !canStillWin(frame, member, member.durableIndex);
+  });
 }
 
 /** Whether an append in flight may carry the entry. Its sender may have stopped, but its recipient could still be elected. */
@@ -74,10 +88,14 @@ export function forwardingStateOf(
   return isLost ? 'lost' : 'flies';
 }
 
-/** Whether a quorum would vote for it, judging by the logs. Unsynced entries are ignored, because a crash can lose them. */
-function canStillWin(frame: Frame, member: MemberFrame): boolean {
+/**
+ * Whether a quorum would vote for it, judging by the logs. The voters' unsynced entries are ignored, because a crash can lose them.
+ *
+ * @param end last index of the member's log
+ */
+function canStillWin(frame: Frame, member: MemberFrame, end = logEnd(member.log)): boolean {
   if (!member.isVoter) return false;
-  const voters = votersOf(frame).filter((voter) => voter === member || !hasNewerLog(voter, member, voter.durableIndex));
+  const voters = votersOf(frame).filter((voter) => voter === member || !hasNewerLog(voter, member, voter.durableIndex, end));
   return hasQuorum(
     frame.config,
     voters.map((voter) => voter.ordinal),

@@ -116,7 +116,7 @@ export interface Flight {
   readonly from: number;
   readonly to: number;
   readonly term: number;
-  /** Appends: index of the last entry carried, or of the preceding one; acks: the index accepted; else 0. */
+  /** Appends: index of the last entry carried, or of the preceding one; acks: the index accepted; snapshots: their index; else 0. */
   readonly index: number;
   /** Entries carried. */
   readonly count: number;
@@ -137,8 +137,9 @@ export interface CallFrame {
   readonly client: number;
   /** Ordinal of the member that it was sent to. */
   readonly member: number;
-  readonly kind: 'put' | 'get' | 'delete' | 'watch' | 'memberList' | 'other';
-  /** For kind 'other': the command's text. */
+  /** 'txn' is a transaction that goes through the log; a read-only one is 'other'. */
+  readonly kind: 'put' | 'get' | 'delete' | 'txn' | 'watch' | 'memberList' | 'other';
+  /** For kinds 'txn' and 'other': the command's text. */
   readonly key: string;
   readonly value: string;
   /** When the client started the call; `sentAt` is that of the latest attempt. */
@@ -146,8 +147,10 @@ export interface CallFrame {
   readonly sentAt: number;
   /** When the request reaches the member. */
   readonly arrivesAt: number;
-  /** The response, once it has been sent. For a watch, the latest event. */
-  readonly answer: { readonly sentAt: number; readonly arrivesAt: number; readonly ok: boolean } | undefined;
+  /** The response, once it has been sent. For a watch, the latest event. A txn whose compare failed is still `ok`. */
+  readonly answer:
+    | { readonly sentAt: number; readonly arrivesAt: number; readonly ok: boolean; readonly isCompareFailed?: boolean }
+    | undefined;
   /** Index and term of its log entry; 0 if it has none (yet). */
   readonly index: number;
   readonly term: number;

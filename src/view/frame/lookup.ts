@@ -1,4 +1,4 @@
-/** Basic lookups in a frame: a log's terms and last index, the common prefix of two logs, and the current leader. */
+/** Basic lookups in a frame: a log's terms and last index, how far two logs match, and the current leader. */
 import { type Chunks, chunkAt } from '../../base/index.ts';
 import type { Frame, MemberFrame } from './frame.ts';
 
@@ -12,11 +12,14 @@ export function logEnd(log: Chunks<number>): number {
   return Math.max(0, log.end - 1);
 }
 
-/** The last index up to which two logs agree. Compacted entries count as equal. Raft §5.3. */
-export function commonPrefixEnd(one: Chunks<number>, other: Chunks<number>): number {
-  let index = Math.min(logEnd(one), logEnd(other));
-  const differs = (term: number, otherTerm: number) => term !== 0 && otherTerm !== 0 && term !== otherTerm;
-  while (differs(logTerm(one, index), logTerm(other, index))) index--;
+/** The last index up to which a member's log matches the leader's. Compacted entries were committed. Raft §5.3, §7. */
+export function matchingIndex({ committed }: Pick<Frame, 'committed'>, member: MemberFrame, leader: MemberFrame): number {
+  const differs = (index: number) => {
+    const expected = logTerm(leader.log, index) || logTerm(committed, index);
+    return expected !== 0 && expected !== logTerm(member.log, index);
+  };
+  let index = Math.min(logEnd(member.log), logEnd(leader.log));
+  while (index >= member.firstIndex && differs(index)) index--;
   return index;
 }
 

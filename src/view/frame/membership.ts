@@ -1,7 +1,7 @@
 /** Selectors for membership under the latest configuration: voters, learners, quorum halves, catch-up, transfers and free slots. */
 
 import type { Frame, MemberFrame } from './frame.ts';
-import { logEnd, topLeader } from './lookup.ts';
+import { matchingIndex, topLeader } from './lookup.ts';
 import { hasQuorum } from './quorum.ts';
 import { hears, reaches } from './reachability.ts';
 
@@ -84,24 +84,26 @@ export function canDecide(frame: Frame, members: readonly number[]): boolean {
 const CATCH_UP_LAG = 4;
 
 /**
- * How a lagging member catches up: 'snapshot' if the leader has compacted the missing entries or is already sending a snapshot,
+ * How a lagging member catches up: 'snapshot' if the leader has compacted the missing entries or a snapshot is in flight,
  * otherwise 'log'. Undefined if it is up to date or no leader reaches it.
  */
 export function catchUp(frame: Frame, member: MemberFrame): 'snapshot' | 'log' | undefined {
   const leader = topLeader(frame);
   if (leader === undefined || leader === member || !reaches(frame, leader, member)) return undefined;
   if (membershipStatusOf(member) === 'removed') return undefined;
-  const end = logEnd(member.log);
-  const progress = leader.progress[member.ordinal - 1];
-  // Compacted entries cannot be sent. etcd: StateSnapshot.
-  if (progress?.state === 'snapshot' || (end + 1 < leader.firstIndex && end < leader.commitIndex)) return 'snapshot';
-  return leader.commitIndex - end >= CATCH_UP_LAG ? 'log' : undefined;
+  const matched = matchingIndex(frame, member, leader);
+  if (matched + 1 < leader.firstIndex || snapshotInFlight(frame, leader, member) !== undefined) return 'snapshot';
+  return leader.commitIndex - matched >= CATCH_UP_LAG ? 'log' : undefined;
 }
 
-/** Index of the snapshot that a leader is sending to a member; 0 = none. etcd: in StateSnapshot, Next is PendingSnapshot + 1. */
-export function snapshotIndex(leader: MemberFrame, member: MemberFrame): number {
-  const progress = leader.progress[member.ordinal - 1];
-  return progress?.state === 'snapshot' ? progress.next - 1 : 0;
+/**
+ * Index of the snapshot in flight from a leader to a member. It is the leader's applied index at the time of sending, and so is
+ * unknown before then; the leader's PendingSnapshot may be lower.
+ */
+export function snapshotInFlight({ flights }: Frame, leader: MemberFrame, member: MemberFrame): number | undefined {
+  return flights.find(
+    ({ kind, from, to, lostAt }) => kind === 'snapshot' && from === leader.ordinal && to === member.ordinal && lostAt === undefined,
+  )?.index;
 }
 
 /** A leadership transfer whose MsgTimeoutNow is in flight. Thesis §3.10. */

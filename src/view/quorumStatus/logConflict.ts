@@ -1,10 +1,10 @@
 /** Quorum status of a log conflict: members hold entries of different terms at the same index. */
-import { fateOf } from '../frame/entryFate.ts';
+import { fateOf, isOnEveryElectable } from '../frame/entryFate.ts';
 import type { Fill, Frame, MemberFrame } from '../frame/frame.ts';
 import { islandOf } from '../frame/islands.ts';
 import { fillAt } from '../frame/logGrid.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
-import { canDecide, isPresent } from '../frame/membership.ts';
+import { isPresent } from '../frame/membership.ts';
 import { leaderWithQuorum, reaches } from '../frame/reachability.ts';
 import type { ConflictingEntry, QuorumStatusData } from './types.ts';
 import { nameEntry } from './voterLists.ts';
@@ -30,12 +30,7 @@ export function logConflictStatus(frame: Frame, running: boolean): QuorumStatusD
       holders: holders.map((member) => member.name),
       onDisk: holders.filter((member) => member.isVoter && member.durableIndex >= index).length,
       fate: fateOf(frame, term, index),
-      isSafe:
-        term === leader?.term &&
-        canDecide(
-          frame,
-          holders.filter((member) => member.durableIndex >= index).map((member) => member.ordinal),
-        ),
+      isSafe: isOnEveryElectable(frame, term, index),
       asleep: holders.every((member) => member.health !== 'up'),
       apart: leader === undefined || !holders.some((member) => reaches(frame, leader, member)),
       island: minorityIsland(frame, holders),

@@ -1,14 +1,14 @@
 /** Quorum status during catch-up, leadership transfer and joint consensus. */
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { commonPrefixEnd } from '../frame/lookup.ts';
-import { idleState, snapshotIndex, transferOf } from '../frame/membership.ts';
+import { matchingIndex } from '../frame/lookup.ts';
+import { catchUp, idleState, snapshotInFlight, transferOf } from '../frame/membership.ts';
 import { reaches } from '../frame/reachability.ts';
 import type { QuorumStatusData, ReachState } from './types.ts';
 import { halvesOf } from './voterLists.ts';
 
 /** Of the reachable members that lack committed entries, describes the one that is furthest behind. */
 export function catchUpStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
-  const has = (member: MemberFrame) => commonPrefixEnd(member.log, leader.log);
+  const has = (member: MemberFrame) => matchingIndex(frame, member, leader);
   const lagging = frame.members
     .filter((member) => member !== leader && (member.isVoter || member.isLearner) && reaches(frame, leader, member))
     .filter((member) => has(member) < leader.commitIndex)
@@ -22,11 +22,11 @@ export function catchUpStatus(frame: Frame, leader: MemberFrame): QuorumStatusDa
     member: slowest.name,
     has: has(slowest),
     target: leader.commitIndex,
-    state: progress.state,
+    state: catchUp(frame, slowest) === 'snapshot' ? 'snapshot' : progress.state === 'probe' ? 'probe' : 'replicate',
     others: lagging.length - 1,
     isLearner: slowest.isLearner,
-    snapshot: snapshotIndex(leader, slowest),
-    begins: leader.firstIndex,
+    snapshot: snapshotInFlight(frame, leader, slowest),
+    compacted: leader.firstIndex - 1,
   };
 }
 

@@ -68,10 +68,7 @@ export interface ConflictingEntry {
   /** Number of voters that have it on disk. */
   readonly onDisk: number;
   readonly fate: EntryFate;
-  /**
-   * A majority has it on disk, in the term of the leader that appended it, so it will commit even if no member knows yet. Raft
-   * §5.4.2.
-   */
+  /** No member without it can be elected, so every possible leader keeps it. Raft §5.4.1. */
   readonly isSafe: boolean;
   /** All of its holders are stopped. */
   readonly asleep: boolean;
@@ -194,10 +191,10 @@ export type QuorumStatusData =
       readonly state: 'probe' | 'replicate' | 'snapshot';
       readonly others: number;
       readonly isLearner: boolean;
-      /** Index of the snapshot that is sent; 0 = none. */
-      readonly snapshot: number;
-      /** First index that the leader still holds. */
-      readonly begins: number;
+      /** Index of the snapshot in flight, if there is one. */
+      readonly snapshot: number | undefined;
+      /** The last index that the leader has compacted. */
+      readonly compacted: number;
     }
   /** A leadership transfer whose MsgTimeoutNow is in flight. Thesis §3.10. */
   | { readonly type: 'transfer'; readonly leader: string; readonly to: string; readonly term: number }

@@ -11,11 +11,14 @@ export function CommitCard({ fact, messages }: FactProps<'commit'>) {
   const { bold, why } = describeCommit(fact, messages);
   return (
     <QuorumCard
-      title={messages.commit(index)}
+      title={
+        fact.joint.length > 0
+          ? messages.commitJoint(index)
+          : messages.commit(index, fact.needed, fact.voters.length, fact.learners.length > 0)
+      }
       dots={
         <QuorumDots have={fact.have} needed={fact.needed} term={fact.entry.term} label={messages.dots(fact.have, fact.needed)} />
       }
-      note={messages.disks(fact.needed)}
     >
       {fact.joint.length > 0 ? (
         <JointBars halves={fact.joint} term={fact.entry.term} messages={messages} appearanceOf={diskAppearance} />
@@ -32,10 +35,7 @@ export function CommitCard({ fact, messages }: FactProps<'commit'>) {
           }))}
         />
       )}
-      <CardText bold={bold}>
-        {why}
-        {fact.joint.length > 0 && ` ${messages.jointBold}`}
-      </CardText>
+      <CardText bold={bold}>{why}</CardText>
     </QuorumCard>
   );
 }
@@ -51,15 +51,17 @@ export function describeCommit(fact: Fact<'commit'>, messages: QuorumMessages): 
   if (!fact.possible) return { bold: messages.tooFew, why: messages.tooFewWhy(leader, needed) + carried };
   const [landing] = withState('landsNext');
   const onDisk = withState('ownDisk', 'counted', 'landsNext', 'ackSent', 'onDisk', 'ackLost').length;
-  if (missing === 1 && landing !== undefined) {
-    const only = onDisk > have + 1 ? `${messages.onlyLanded(leader, onDisk, voters.length, index)} ` : '';
+  // During joint consensus the next ack may complete only one of the two majorities.
+  const isLastMissing = missing === 1 && fact.joint.filter((half) => half.have < half.needed).length < 2;
+  if (isLastMissing && landing !== undefined) {
+    const only = onDisk > have + 1 ? `${messages.onlyLanded(leader, onDisk, index)} ` : '';
     return { bold: messages.nextAck, why: only + messages.nextAckWhy(leader, landing, index, fact.asked) + carried };
   }
   const leaderWrites = voters.some((voter) => voter.name === leader && voter.state === 'inMemory');
   if (missing === 1 && leaderWrites)
     return {
       bold: messages.ownDisk(leader),
-      why: (voters.length === 1 ? messages.ownDiskAlone : messages.ownDiskWhy(leader)) + carried,
+      why: (voters.length === 1 ? messages.ownDiskAlone : messages.ownDiskWhy) + carried,
     };
   // Persisted and acknowledged are counted separately: a copy counts only once the leader has received the acknowledgement.
   const bold = messages.moreDisks(needed - onDisk, onDisk);
@@ -67,7 +69,7 @@ export function describeCommit(fact: Fact<'commit'>, messages: QuorumMessages): 
   const flying = withState('landsNext', 'ackSent');
   const sent = withState('appendSent');
   if (onDisk >= needed) {
-    return { bold: messages.moreAcks(missing), why: messages.onlyLanded(leader, onDisk, voters.length, index) + carried };
+    return { bold: messages.moreAcks(missing), why: messages.onlyLanded(leader, onDisk, index) + carried };
   }
   if (flying.length > 0) return { bold, why: messages.flyingWhy(flying) + carried };
   if (writing.length > 0) return { bold, why: messages.writingWhy(writing) + carried };

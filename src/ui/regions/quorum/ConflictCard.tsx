@@ -10,7 +10,7 @@ import { CardText, QuorumCard } from './QuorumCard.tsx';
 export function ConflictCard({ fact, messages }: FactProps<'twice'>) {
   const losers = fact.claims.filter((claim) => claim.fate === 'replaced');
   return (
-    <QuorumCard title={messages.twice(fact.index)} note={messages.twiceNote}>
+    <QuorumCard title={messages.conflict(fact.index)}>
       <ul className={styles.claims}>
         {fact.claims.map((claim) => (
           <ConflictRow
@@ -44,7 +44,7 @@ function ConflictRow({ claim, losers, needed, leader, messages }: ConflictRowPro
         have={fate === 'committed' ? needed : onDisk}
         needed={needed}
         term={entry.term}
-        label={messages.dots(Math.min(onDisk, needed), needed)}
+        label={messages.dots(onDisk, needed)}
       />
       <CardText
         bold={`${messages.claim(entryName, entry.term)} ${fate === 'committed' ? messages.claimCommitted : messages.claimDisks(onDisk)}`}
@@ -71,7 +71,7 @@ function describeFate(
 ): string {
   switch (claim.fate) {
     case 'open':
-      return messages.fateOpen;
+      return claim.isSafe ? messages.fateSafe : messages.fateOpen;
     case 'lost':
       return messages.fateLost;
     case 'leads':
@@ -91,8 +91,8 @@ function describeFate(
 }
 
 function useEntryName(entry: EntryName): string {
-  const { log } = useMessages();
-  if (entry.kind === 'put') return log.needed.put(entry.key, entry.value);
+  const { log, quorum } = useMessages();
+  if (entry.kind === 'put') return quorum.put(entry.key, entry.value);
   if (entry.kind === 'delete') return log.entry.delete(entry.key);
   return log.short[entry.kind] === '' ? log.entry.other : log.short[entry.kind];
 }

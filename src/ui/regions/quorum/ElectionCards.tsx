@@ -8,14 +8,17 @@ import { VotersBar } from './VotersBar.tsx';
 
 export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
   const { candidate, term, rehearsal, needed, have, possible, rivals } = fact;
+  const single = fact.joint.length > 0 ? undefined : needed;
   const more = needed - have;
   const bold = !possible
     ? rehearsal
-      ? messages.tooFewYeses(candidate)
+      ? messages.tooFewPreVotes(candidate)
       : messages.cannotWin(candidate, term)
-    : rehearsal
-      ? messages.moreYes(more, candidate)
-      : messages.moreVotes(more, candidate);
+    : single === undefined
+      ? messages.jointBold
+      : rehearsal
+        ? messages.morePreVotes(more, candidate)
+        : messages.moreVotes(more, candidate);
   const { headline: all, diagnoses } = useMessages();
   const { gap } = diagnoses;
   const why =
@@ -26,13 +29,12 @@ export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
           ? messages.asksAgain
           : messages.cannotWinWhy
         : rehearsal
-          ? messages.yesWhy(term)
+          ? messages.preVoteWhy(term)
           : messages.votesWhy;
   return (
     <QuorumCard
-      title={rehearsal ? messages.rehearsal(candidate) : messages.term(term, candidate)}
+      title={rehearsal ? messages.preVote(candidate, single) : messages.election(candidate, single, term)}
       dots={<QuorumDots have={have} needed={needed} term={term} label={messages.dots(have, needed)} />}
-      note={messages.votes(needed)}
     >
       {fact.joint.length > 0 ? (
         <JointBars halves={fact.joint} term={term} messages={messages} hollow={rehearsal} appearanceOf={ballotAppearance} />
@@ -58,9 +60,8 @@ export function SplitVoteCard({ fact, messages }: FactProps<'tie'>) {
   const { term, isOver, needed, best, next } = fact;
   return (
     <QuorumCard
-      title={messages.tie(term)}
+      title={messages.tie(term, isOver)}
       dots={<QuorumDots have={best} needed={needed} term={term} label={messages.dots(best, needed)} />}
-      note={messages.votes(needed)}
     >
       <VotersBar
         term={term}
@@ -72,7 +73,7 @@ export function SplitVoteCard({ fact, messages }: FactProps<'tie'>) {
       />
       <CardText bold={isOver ? messages.tieOver(term) : messages.tieBold}>
         {messages.tieWhy(needed, best)}
-        {isOver && next !== '' && ` ${messages.tieNext(next)}`}
+        {isOver && next !== '' && ` ${messages.timesOutFirst(next)}`}
       </CardText>
     </QuorumCard>
   );

@@ -18,7 +18,7 @@ import { VotersBar } from './VotersBar.tsx';
 export function QuorumStatus() {
   const waiting = useRunState((state) => state.waiting);
   const fact = useFrame((frame) => quorumStatusOf(withTimersDue(frame, waiting)), deepEqual);
-  const messages = useMessages().log.needed;
+  const messages = useMessages().quorum;
   return (
     <section className={styles.needed} aria-label={messages.region} data-region="needed" data-needed={fact.type}>
       <FactCard fact={fact} messages={messages} />
@@ -42,11 +42,8 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
       return <CatchUpCard fact={fact} messages={messages} />;
     case 'silence':
       return (
-        <QuorumCard
-          title={fact.stale === '' ? messages.silence : messages.silenceStale(fact.stale)}
-          note={messages.votes(fact.needed)}
-        >
-          <CardText bold={messages.silenceBold(fact.first)}>{messages.silenceWhy}</CardText>
+        <QuorumCard title={fact.stale === '' ? messages.silence : messages.silenceStale(fact.stale)}>
+          <CardText bold={messages.timesOutFirst(fact.first)}>{messages.silenceWhy}</CardText>
         </QuorumCard>
       );
     case 'deaf':
@@ -63,13 +60,13 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
       return <ReadIndexCard fact={fact} messages={messages} />;
     case 'overwritten':
       return (
-        <QuorumCard title={messages.stuck(describeCall(fact.call, messages))}>
+        <QuorumCard title={messages.overwritten(describeCall(fact.call, messages))}>
           <CardText bold={messages.overwrittenBold(fact.index)}>{messages.overwrittenWhy(fact.term, fact.by)}</CardText>
         </QuorumCard>
       );
     case 'transfer':
       return (
-        <QuorumCard title={messages.transfer(fact.to)} note={messages.transferNote(fact.term + 1)}>
+        <QuorumCard title={messages.transfer(fact.to)}>
           <CardText bold={messages.transferBold(fact.leader, fact.to)}>{messages.transferWhy}</CardText>
         </QuorumCard>
       );
@@ -117,7 +114,6 @@ function CommitPropagationCard({ fact, messages }: FactProps<'spread'>) {
           label={messages.dots(fact.needed, fact.needed)}
         />
       }
-      note={messages.spreadNote}
     >
       <VotersBar
         term={fact.entry.term}
@@ -129,17 +125,14 @@ function CommitPropagationCard({ fact, messages }: FactProps<'spread'>) {
 }
 
 function CatchUpCard({ fact, messages }: FactProps<'catching'>) {
-  const { leader, has, target, snapshot, begins } = fact;
+  const { leader, member, has, target, snapshot, compacted } = fact;
   const [bold, why] = {
     probe: [messages.probingBold(leader), messages.probingWhy],
-    replicate: [messages.catchingBold(leader, Math.min(target, has + 1), target), messages.catchingWhy],
-    snapshot: [messages.snapshotBold, messages.snapshotWhy(leader, begins, snapshot)],
+    replicate: [messages.catchingBold(member, has + 1, target), messages.catchingWhy],
+    snapshot: [messages.snapshotBold(leader, member, snapshot), messages.snapshotWhy(leader, compacted)],
   }[fact.state];
   return (
-    <QuorumCard
-      title={messages.catching(fact.member)}
-      note={fact.state === 'snapshot' ? messages.snapshotNote(snapshot) : messages.catchingNote(has, target)}
-    >
+    <QuorumCard title={messages.catching(fact.member)} note={messages.catchingNote(has, target)}>
       {fact.state !== 'snapshot' && (
         <progress className={styles.progress} value={has} max={target} aria-label={messages.catching(fact.member)} />
       )}
@@ -161,7 +154,7 @@ function ReadIndexCard({ fact, messages }: FactProps<'read'>) {
   } as const;
   const [bold, why] = texts[phase];
   return (
-    <QuorumCard title={messages.stuck(describeCall(fact.call, messages))} note={messages.readNote}>
+    <QuorumCard title={messages.read(describeCall(fact.call, messages))}>
       <CardText bold={bold}>{why}</CardText>
     </QuorumCard>
   );
@@ -169,12 +162,7 @@ function ReadIndexCard({ fact, messages }: FactProps<'read'>) {
 
 function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
   const { needed, have, stopped, split, call, asked } = fact;
-  const missing = needed - have;
-  const why = split
-    ? messages.splitWhy(needed, have)
-    : missing === 1
-      ? messages.stoppedWhy(needed, have, stopped)
-      : messages.stoppedMoreWhy(needed, have, missing);
+  const why = split ? messages.splitWhy(needed, have) : messages.stoppedWhy(needed, have, stopped);
   return (
     <QuorumCard
       title={messages.noQuorum}
@@ -190,12 +178,14 @@ function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
 
 function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
   const all = useMessages();
-  const reads = fact.call.kind !== 'put' && fact.call.kind !== 'delete';
+  const { kind } = fact.call;
+  const writes = kind === 'put' || kind === 'delete' || kind === 'txn';
   const { trouble, committed } = fact;
   const { diagnoses } = all;
-  const open = [reads ? diagnoses.afterRead : fact.isDoomed ? messages.doomed : diagnoses.now.afterWrite];
+  const outlook = fact.isDoomed ? messages.doomed : diagnoses.now.afterWrite;
+  const open = writes ? [outlook] : kind === 'get' ? [diagnoses.afterRead] : [];
   const after = trouble.is === 'stopped' || committed > 0 ? [] : open;
-  const bold = reads ? messages.stuckRead(trouble.name) : messages.stuckBold(trouble.name);
+  const bold = writes ? messages.stuckBold(trouble.name) : messages.stuckRead(trouble.name);
   return (
     <QuorumCard
       title={messages.stuck(describeCall(fact.call, messages))}
@@ -219,11 +209,11 @@ function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
 
 function IdleCard({ fact, messages }: FactProps<'calm'>) {
   const { leader, index, agree, members, learners, spare, vital } = fact;
-  const title = index === 0 ? messages.calmEmpty : agree === members ? messages.calm(index) : messages.calmSome(agree, members);
+  const title = index === 0 ? messages.calmEmpty : messages.calm(index, agree, members, learners > 0);
   return (
-    <QuorumCard title={title} note={messages.calmNote}>
+    <QuorumCard title={title}>
       <CardText bold={messages.calmSpare(spare, learners > 0)}>
-        {spare === 0 && members > 1 ? messages.calmNoneWhy(leader, vital) : messages.calmWhy(leader, members)}
+        {spare === 0 && members > 1 ? messages.calmNoneWhy(vital) : messages.calmWhy(leader, members)}
       </CardText>
     </QuorumCard>
   );
@@ -237,6 +227,8 @@ function describeCall(call: StuckCall, messages: QuorumMessages): string {
       return messages.call.get(call.key);
     case 'delete':
       return messages.call.delete(call.key);
+    case 'txn':
+      return messages.call.txn;
     default:
       return messages.call.other;
   }

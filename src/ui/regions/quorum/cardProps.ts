@@ -3,7 +3,7 @@ import type { Messages } from '../../../i18n/index.ts';
 import type { QuorumStatusData } from '../../../view/index.ts';
 
 export type Fact<T extends QuorumStatusData['type']> = Extract<QuorumStatusData, { readonly type: T }>;
-export type QuorumMessages = Messages['log']['needed'];
+export type QuorumMessages = Messages['quorum'];
 
 export interface FactProps<T extends QuorumStatusData['type']> {
   readonly fact: Fact<T>;

@@ -14,7 +14,7 @@ describe('explain', () => {
     const { said, note, why } = explain(createSceneRun('open').frame());
     expect(said).toEqual({ type: 'leads', leader: 'n1', term: 2 });
     expect(note).toEqual({ type: 'copied', work: 'put' });
-    expect(why).toEqual({ type: 'counting', leader: 'n1', counted: 1, needed: 3, spare: 2 });
+    expect(why).toEqual({ type: 'counting', leader: 'n1', counted: 1, needed: 3 });
   });
 
   it('follows a put from the prompt to its response', { tags: 'long' }, async () => {
@@ -75,10 +75,10 @@ describe('explain', () => {
     const seen = new Set<string>();
     for (let time = 3_550_000; time < 3_800_000; time += 500) {
       run.seek(time);
-      const { note } = explain(run.frame());
-      if (note?.type === 'replaces') seen.add(`${note.index} on ${note.members.join()}`);
+      const { why } = explain(run.frame());
+      if (why.type === 'overwrites') seen.add(ENGLISH.headline.why(why));
     }
-    expect([...seen]).toContain('14 on n1,n2');
+    expect([...seen]).toContain('n4 overwrites uncommitted entries: on n1 and n2 from index 14.');
   });
 
   it('says that no quorum is left', () => {
@@ -111,8 +111,8 @@ describe('explain', () => {
 describe('headline texts', () => {
   it('count no members when none is running', async () => {
     const why = { type: 'tooFew', reached: 0, members: 3, needed: 2 } as const;
-    expect(ENGLISH.headline.why(why)).toContain('Two of three must agree, but none of them runs.');
-    expect((await loadMessages('zh')).headline.why(why)).toContain('三个成员中需要两个同意，但它们都没有运行。');
+    expect(ENGLISH.headline.why(why)).toContain('A quorum is 2 of 3, but no voter is running.');
+    expect((await loadMessages('zh')).headline.why(why)).toContain('3 个节点的多数派是 2 个，但没有一个在运行');
   });
 
   it('are complete in both languages at every moment of every scene', { tags: 'long' }, async () => {

@@ -21,31 +21,31 @@ function say(have: number, states: readonly DiskState[], more: Partial<Extract<Q
     possible: true,
     ...more,
   };
-  const { bold, why } = describeCommit(fact, ENGLISH.log.needed);
+  const { bold, why } = describeCommit(fact, ENGLISH.quorum);
   return `${bold} ${why}`;
 }
 
 it('names the deciding step, and never counts a copy whose acknowledgement has not arrived', () => {
   expect(say(2, ['ownDisk', 'counted', 'landsNext', 'ackSent', 'ackSent'])).toBe(
-    'The next ack decides. All five have 11 on disk, but n1 counts only acks that have landed. With n3’s, 11 is committed; n1 applies it and answers.',
+    'The next ack commits it. Entry 11 is on 5 disks, but n1 counts only the acks it has received. With n3’s ack, n1 commits and applies entry 11 and responds.',
   );
   expect(say(2, ['ownDisk', 'counted', 'landsNext', 'inMemory', 'inMemory'], { asked: 'n5' })).toContain(
-    'n1 applies it, and n5 answers once it has applied it, too.',
+    'applies entry 11, and n5 responds once it has applied it too.',
   );
   expect(say(1, ['ownDisk', 'landsNext', 'ackSent', 'inMemory', 'stopped'])).toBe(
-    'Two more acks decide. Three have 11 on disk, but n1 counts only acks that have landed.',
+    'It needs 2 more acks. Entry 11 is on 3 disks, but n1 counts only the acks it has received.',
   );
-  expect(say(2, ['inMemory', 'counted', 'counted', 'stopped', 'stopped'])).toMatch(/^n1’s own disk decides\./);
+  expect(say(2, ['inMemory', 'counted', 'counted', 'stopped', 'stopped'])).toMatch(/^n1 has yet to persist it\./);
   expect(say(1, ['ownDisk', 'inMemory', 'inMemory', 'appendSent', 'waiting'])).toBe(
-    'Two more disks must have it. n2 and n3 write it first: a yes must be true after a crash, too.',
+    '2 more members must persist it. n2 and n3 are writing it to disk: an acked entry must survive a crash.',
   );
   expect(say(1, ['ownDisk', 'waiting', 'unreachable', 'unreachable', 'stopped'], { possible: false })).toMatch(
-    /^Too few members can be reached\./,
+    /^Too few members are reachable\./,
   );
 });
 
 it('says that older entries commit together with an entry of the current term', () => {
   expect(say(1, ['ownDisk', 'appendSent', 'appendSent', 'stopped', 'stopped'], { carries: 2 })).toContain(
-    'Entries 9 to 10 of earlier terms cannot commit by counting; with term 2’s own entry they do.',
+    'Entry 11 also commits entries 9 to 10: only entries of the current term, 2, commit by counting replicas.',
   );
 });

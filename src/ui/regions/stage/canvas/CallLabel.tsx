@@ -1,12 +1,13 @@
 /** Labels the newest client call with its command and status, beside the call's dotted path. */
 import { useMemo } from 'react';
-import { cutState, type Frame, formatCallFrame, labelledCall, linkDelayOf } from '../../../../view/index.ts';
+import { type CallFrame, cutState, type Frame, formatCallFrame, labelledCall, linkDelayOf } from '../../../../view/index.ts';
 import { estimateTextWidth } from '../../../components/format/estimateTextWidth.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useRun } from '../../../core/hooks.ts';
 import { latencyLabelRect } from '../geometry/latencyLabel.ts';
 import { isPlaced, linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
 import type { Point, Rect, Segment } from '../geometry/primitives.ts';
+import type { StageMessages } from '../members/menuItems.ts';
 import styles from './CallLabel.module.css';
 import { callLabelPosition } from './callLabelPosition.ts';
 
@@ -28,22 +29,8 @@ export function CallLabel({ frame, layout, captions, walls }: CallLabelProps) {
     .map(([a, b]) => `${a} ${b} ${cutState(frame, a, b)}`);
   const places = useLabelPositions(layout, captions, walls, slow.join());
   if (call === undefined || !isPlaced(layout, call.member)) return undefined;
-  const member = frame.members[call.member - 1];
-  const name = member?.name ?? '';
-  const isUp = member?.health === 'up';
   const text = formatCallFrame(call);
-  const state =
-    call.answer !== undefined
-      ? call.answer.ok
-        ? messages.answeredBy(name, isUp)
-        : messages.refusedBy(name, isUp)
-      : call.state !== 'open'
-        ? messages.callState[call.state]
-        : call.id <= exampleCalls
-          ? messages.example // the diagram already shows where it is
-          : frame.time < call.arrivesAt
-            ? messages.sentTo(name)
-            : messages.waitsAt(name);
+  const state = describeCallState(frame, call, messages, call.id <= exampleCalls);
   const width = (Math.max(estimateTextWidth(text), estimateTextWidth(state)) * 7.3 * layout.charWidth + 8) * layout.scale;
   const others = [...new Set(frame.calls.map((other) => other.member))];
   const at = places(call.member, width, others.filter((other) => other !== call.member && isPlaced(layout, other)).toSorted());
@@ -54,6 +41,18 @@ export function CallLabel({ frame, layout, captions, walls }: CallLabelProps) {
       <span>{state}</span>
     </p>
   );
+}
+
+/** The label's second line. Exported for tests. */
+export function describeCallState(frame: Frame, call: CallFrame, messages: StageMessages, isExample: boolean): string {
+  const member = frame.members[call.member - 1];
+  const name = member?.name ?? '';
+  const isUp = member?.health === 'up';
+  if (call.answer?.isCompareFailed === true) return messages.compareFailedAt(name, isUp);
+  if (call.answer !== undefined) return call.answer.ok ? messages.answeredBy(name, isUp) : messages.refusedBy(name, isUp);
+  if (call.state !== 'open') return messages.callState[call.state];
+  if (isExample) return messages.example; // the diagram already shows where it is
+  return frame.time < call.arrivesAt ? messages.sentTo(name) : messages.waitsAt(name);
 }
 
 /** Memoizes label positions: under load, dozens of requests go to the same few members. */

@@ -1,0 +1,200 @@
+/** Messages of the quorum card. A card's title is complete by itself, because the card folds to that line where height is short. */
+import { list, listWithVerb } from './lists.ts';
+
+const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+const entries = (from: number, to: number) => (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
+const OFFLINE = { unreachable: 'cut off', stopped: 'crashed', joining: 'not started' };
+
+export const quorum = {
+  region: 'Quorum',
+  /** Label of the quorum dots. `have` may exceed `needed`. */
+  dots: (have: number, needed: number) => `${have} so far, ${needed} needed`,
+  mark: (needed: number) => `quorum: ${needed}`,
+  disk: {
+    ownDisk: 'on disk',
+    counted: 'acked',
+    landsNext: 'next ack',
+    ackSent: 'ack sent',
+    onDisk: 'on disk',
+    ackLost: 'ack lost',
+    inMemory: 'writing',
+    appendSent: 'in flight',
+    waiting: 'waiting',
+    ...OFFLINE,
+  },
+  ballot: {
+    itself: 'own vote',
+    granted: 'granted',
+    grantSent: 'granting',
+    refusalSent: 'rejecting',
+    asked: 'requested',
+    writing: 'writing',
+    unasked: 'not asked',
+    waiting: 'no reply',
+    refused: 'rejected',
+    ignored: 'ignored',
+    ...OFFLINE,
+  },
+  knows: { applied: 'applied', committed: 'committed', behind: 'not yet', ...OFFLINE },
+
+  /** `hasLearners`: some members do not vote. */
+  commit: (index: number, needed: number, voters: number, hasLearners: boolean) =>
+    `Entry ${index} needs ${needed} of ${counted(voters, hasLearners ? 'voter' : 'member')}`,
+  commitJoint: (index: number) => `Entry ${index} needs both majorities`,
+  nextAck: 'The next ack commits it.',
+  /** `asked` is the member that responds to the client, or '' if there is none. */
+  nextAckWhy: (leader: string, from: string, index: number, asked: string) => {
+    const then = asked === '' ? '' : asked === leader ? ' and responds' : `, and ${asked} responds once it has applied it too`;
+    return `With ${from}’s ack, ${leader} commits and applies entry ${index}${then}.`;
+  },
+  onlyLanded: (leader: string, onDisk: number, index: number) =>
+    `Entry ${index} is on ${counted(onDisk, 'disk')}, but ${leader} counts only the acks it has received.`,
+  ownDisk: (leader: string) => `${leader} has yet to persist it.`,
+  ownDiskWhy: 'A leader may send an entry while it writes it, but counts itself only once the entry is on disk.',
+  ownDiskAlone: 'An entry that is only in memory is lost in a crash.',
+  /** `onDisk` is the number of members that have persisted the entry. */
+  moreDisks: (more: number, onDisk: number) => `${counted(more, onDisk === 0 ? 'member' : 'more member')} must persist it.`,
+  moreAcks: (more: number) => `It needs ${counted(more, 'more ack')}.`,
+  sentWhy: (leader: string, names: readonly string[]) =>
+    `${leader} has sent AppendEntries to ${list(names)}. A follower persists an entry before it acks.`,
+  writingWhy: (names: readonly string[]) =>
+    `${listWithVerb(names, 'is', 'are')} writing it to disk: an acked entry must survive a crash.`,
+  flyingWhy: (names: readonly string[]) =>
+    `${list(names)} persisted it, and the ${names.length === 1 ? 'ack is' : 'acks are'} in flight.`,
+  waitingWhy: (leader: string) => `${leader} retries until the followers ack.`,
+  tooFew: 'Too few members are reachable.',
+  tooFewWhy: (leader: string, needed: number) => `${leader} needs ${counted(needed, 'ack')}, its own included.`,
+  carries: (from: number, to: number, term: number) =>
+    `Entry ${to + 1} also commits ${entries(from, to)}: only entries of the current term, ${term}, commit by counting replicas.`,
+
+  /** `needed` is undefined during joint consensus. */
+  election: (name: string, needed: number | undefined, term: number) =>
+    `${name} needs ${needed === undefined ? 'both majorities' : counted(needed, 'vote')} in term ${term}`,
+  preVote: (name: string, needed: number | undefined) =>
+    `PreVote: ${name} needs ${needed === undefined ? 'both majorities' : counted(needed, 'pre-vote')}`,
+  moreVotes: (more: number, name: string) =>
+    more <= 0 ? `${name} has a majority.` : `With ${counted(more, 'more vote')}, ${name} becomes leader.`,
+  votesWhy: 'A member votes once per term, and only for a candidate whose log is at least as up to date as its own.',
+  morePreVotes: (more: number, name: string) =>
+    more <= 0 ? `${name} has a majority.` : `With ${counted(more, 'more pre-vote')}, ${name} becomes a candidate.`,
+  preVoteWhy: (term: number) => `It asks who would vote for it in term ${term}, without raising its term.`,
+  cannotWin: (name: string, term: number) => `${name} cannot win term ${term}.`,
+  tooFewPreVotes: (name: string) => `${name} cannot get enough pre-votes.`,
+  asksAgain: 'It tries again after its next election timeout.',
+  cannotWinWhy: 'The missing votes are cast or unreachable. The next election timeout starts another election.',
+  rivals: (names: readonly string[]) => `${listWithVerb(names, 'is also a candidate', 'are also candidates')}.`,
+  alsoAsk: (names: readonly string[]) => `${listWithVerb(names, 'is', 'are')} also in PreVote.`,
+
+  /** `isOver`: no candidate can win any more. */
+  tie: (term: number, isOver: boolean) => `${isOver ? 'Split vote' : 'Candidates tied'} in term ${term}`,
+  tieBold: 'No candidate is ahead.',
+  tieOver: (term: number) => `No candidate can win term ${term}.`,
+  tieWhy: (needed: number, best: number) =>
+    `A leader needs ${needed} votes, and no candidate has more than ${best}. A member votes once per term.`,
+  votedFor: { itself: 'own vote', other: (name: string) => `for ${name}`, none: 'no vote', ...OFFLINE },
+
+  silence: 'No leader',
+  /** A leader still exists but has no quorum. */
+  silenceStale: (leader: string) => `Leader ${leader} has no quorum`,
+  timesOutFirst: (name: string) => `${name} times out first.`,
+  silenceWhy: 'Election timeouts are randomized, so that one member usually starts its election before the others.',
+
+  deafBold: 'Too few responses reach it.',
+  deafWhy:
+    'Its followers still get heartbeats, so they start no election. It steps down after an election timeout without a quorum (CheckQuorum).',
+
+  noQuorum: 'No quorum',
+  nothingCommits: 'Nothing new can be committed.',
+  stoppedWhy: (needed: number, have: number, stopped: readonly string[]) =>
+    `A quorum is ${needed}, with ${have} running. Start ${needed - have === 1 ? list(stopped, 'or') : `${needed - have} more`}.`,
+  splitWhy: (needed: number, have: number) => `A quorum is ${needed}, with at most ${have} connected. Heal the cut links.`,
+  callWaits: (call: string, asked: string, ends: boolean) =>
+    `${call} waits until ${asked} is part of a quorum${ends ? ' or the client times out' : ''}.`,
+
+  conflict: (index: number) => `Log conflict at index ${index}`,
+  claim: (what: string, term: number) => `${what}, term ${term}:`,
+  claimCommitted: 'committed.',
+  claimDisks: (disks: number) => `on ${counted(disks, 'disk')}.`,
+  fateIsland: (island: string) => `Group ${island} has no quorum; the committed entry will overwrite it.`,
+  fateNext: 'The committed entry will overwrite it.',
+  fateOpen: 'The next leader may keep it or overwrite it.',
+  fateLost: 'No member that has it can be elected: too many logs are more up to date.',
+  fateLeads: (leader: string) => `Leader ${leader} has it and will commit it, unless it loses leadership first.`,
+  fateSafe: 'Every member that can be elected has it.',
+  fateYields: (leader: string) => `Leader ${leader}’s entry will overwrite it.`,
+  fateSleeping: (names: readonly string[]) => `It will be overwritten when ${listWithVerb(names, 'restarts', 'restart')}.`,
+  winsSplit: (names: readonly string[]) => `It will overwrite the entry on ${list(names)} once a leader gets through.`,
+  winsNext: (names: readonly string[]) => `It will overwrite the entry on ${list(names)}.`,
+  winsSleeping: (names: readonly string[]) => `It will overwrite the entry on ${list(names)} after a restart.`,
+
+  stuck: (call: string) => `${call} is waiting`,
+  stuckBold: (name: string) => `${name} cannot commit it.`,
+  doomed: 'Its entry can no longer be committed.',
+  stuckUnaware: (index: number, name: string) => `Entry ${index} is committed, but ${name} does not know it yet.`,
+  stuckRead: (name: string) => `${name} cannot respond.`,
+
+  overwritten: (call: string) => `${call} is lost`,
+  overwrittenBold: (index: number) => `Its entry ${index} was overwritten.`,
+  overwrittenWhy: (term: number, by: number) =>
+    `A committed entry of term ${by} replaced this one of term ${term}. The client only sees a timeout.`,
+
+  read: (call: string) => `${call} waits for ReadIndex`,
+  readAsks: (member: string, leader: string) => `${member} asks ${leader} for the commit index.`,
+  readAsksWhy: 'A follower may be behind; only the leader knows the latest commit index.',
+  readConfirms: (leader: string) => `${leader} confirms that it is still the leader.`,
+  readConfirmsWhy: (others: number) => `It needs ${counted(others, 'heartbeat response')} for a quorum; no entry is written.`,
+  readAnswers: (member: string, leader: string) => `${member} reads once it has applied the index from ${leader}.`,
+  readAnswersWhy: 'The read is linearizable: it sees every write that completed before it began.',
+
+  catching: (name: string) => `${name} is catching up`,
+  catchingNote: (has: number, target: number) => `index ${has} of ${target}`,
+  catchingBold: (name: string, from: number, to: number) => `${name} lacks committed ${entries(from, to)}.`,
+  catchingWhy: 'AppendEntries names the preceding entry, and a follower accepts it only if that entry matches.',
+  snapshotBold: (leader: string, name: string, index: number | undefined) =>
+    index === undefined ? `${name} needs a snapshot.` : `${leader} sends ${name} a snapshot at index ${index}.`,
+  snapshotWhy: (leader: string, compacted: number) =>
+    `${leader} has compacted its log up to index ${compacted}. A snapshot carries the whole store instead of entries.`,
+  learnerWhy: 'A learner receives the log, but does not count towards the quorum.',
+  probingBold: (leader: string) => `${leader} probes for the last matching entry.`,
+  probingWhy: 'A follower rejects AppendEntries if it lacks the preceding entry, and hints where to try next.',
+  alsoLate: (others: number) => `${counted(others, 'more member')} ${others === 1 ? 'is' : 'are'} behind.`,
+
+  transfer: (name: string) => `Leadership transfer to ${name}`,
+  transferBold: (leader: string, to: string) => `${leader} tells ${to} to start an election now (MsgTimeoutNow).`,
+  transferWhy: 'A leader sends this once the target has its whole log, and accepts no proposals meanwhile.',
+
+  joint: 'Joint consensus',
+  jointBold: 'Both majorities must agree.',
+  jointWhy: 'Neither the old nor the new configuration can decide alone.',
+  side: { old: 'old', new: 'new' },
+  learner: 'learner',
+
+  spread: (index: number) => `Entry ${index} is committed`,
+  spreadBold: 'Each member applies it once it knows.',
+  spreadWhy: (leader: string) => `${leader} sends the commit index with its next message.`,
+
+  calm: (index: number, applied: number, voters: number, hasLearners: boolean) =>
+    `Entry ${index} applied on ${applied} of ${counted(voters, hasLearners ? 'voter' : 'member')}`,
+  calmEmpty: 'Nothing is committed yet',
+  calmSpare: (spare: number, hasLearners: boolean) =>
+    spare === 0 ? 'No fault tolerance.' : `Any ${counted(spare, hasLearners ? 'voter' : 'member')} may fail.`,
+  calmWhy: (leader: string, members: number) =>
+    members === 1 ? `${leader} is a quorum by itself.` : 'The rest would still form a quorum.',
+  /** `vital` lists the members without which there is no quorum. */
+  calmNoneWhy: (vital: readonly string[]) => `The quorum is lost if ${list(vital, 'or')} fails.`,
+
+  starting: 'The cluster is starting',
+  startingBold: 'The members are booting.',
+  startingWhy: 'Each reads its log from disk and starts as a follower.',
+
+  /** A client request, as it would be typed. */
+  call: {
+    put: (key: string, value: string) => `put ${key} ${value}`,
+    get: (key: string) => `get ${key}`,
+    delete: (key: string) => `del ${key}`,
+    txn: 'txn',
+    other: 'A request',
+  },
+  /** Describes an entry inside a sentence. */
+  put: (key: string, value: string) => `${key}=${value}`,
+};

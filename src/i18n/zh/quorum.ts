@@ -1,0 +1,174 @@
+/** Chinese messages of the quorum card. */
+import type { quorum as english } from '../en/quorum.ts';
+
+const list = (names: readonly string[]) => names.join('、');
+const range = (from: number, to: number) => (from === to ? String(from) : `${from}–${to}`);
+const nodes = (hasLearners: boolean) => (hasLearners ? '投票节点' : '节点');
+const OFFLINE = { unreachable: '不可达', stopped: '已宕机', joining: '未启动' };
+
+export const quorum: typeof english = {
+  region: '多数派',
+  dots: (have, needed) => `需要 ${needed} 个，目前 ${have} 个`,
+  mark: (needed) => `多数派：${needed} 个`,
+  disk: {
+    ownDisk: '已落盘',
+    counted: '已确认',
+    landsNext: '即将确认',
+    ackSent: '确认返回中',
+    onDisk: '已落盘',
+    ackLost: '确认丢失',
+    inMemory: '落盘中',
+    appendSent: '日志发送中',
+    waiting: '等待',
+    ...OFFLINE,
+  },
+  ballot: {
+    itself: '投自己',
+    granted: '已同意',
+    grantSent: '同意返回中',
+    refusalSent: '拒绝返回中',
+    asked: '请求发送中',
+    writing: '落盘中',
+    unasked: '未请求',
+    waiting: '无响应',
+    refused: '已拒绝',
+    ignored: '已忽略',
+    ...OFFLINE,
+  },
+  knows: { applied: '已应用', committed: '已提交', behind: '待同步', ...OFFLINE },
+
+  commit: (index, needed, voters, hasLearners) => `日志 ${index} 需要 ${needed}/${voters} 个${nodes(hasLearners)}确认`,
+  commitJoint: (index) => `日志 ${index} 需要新旧两个多数派`,
+  nextAck: '再收到一个确认即可提交。',
+  nextAckWhy: (leader, from, index, asked) => {
+    const then = asked === '' ? '' : asked === leader ? '，然后响应客户端' : `；${asked} 也应用后再响应客户端`;
+    return `${from} 的确认一到，${leader} 就提交并应用日志 ${index}${then}。`;
+  },
+  onlyLanded: (leader, onDisk, index) => `日志 ${index} 已在 ${onDisk} 个节点落盘，但 ${leader} 只统计已收到的确认。`,
+  ownDisk: (leader) => `${leader} 自己还没落盘。`,
+  ownDiskWhy: 'Leader 可以边写盘边发送，但落盘之后才能把自己算进多数派。',
+  ownDiskAlone: '只在内存里的日志，宕机就会丢失。',
+  moreDisks: (more, onDisk) => `${onDisk === 0 ? '需要' : '还差'} ${more} 个节点落盘。`,
+  moreAcks: (more) => `还差 ${more} 个确认。`,
+  sentWhy: (leader, names) => `${leader} 已向 ${list(names)} 发出 AppendEntries。Follower 先落盘，再确认。`,
+  writingWhy: (names) => `${list(names)} 正在落盘：确认过的日志，宕机后也不能丢。`,
+  flyingWhy: (names) => `${list(names)} 已落盘，确认正在返回。`,
+  waitingWhy: (leader) => `${leader} 会不断重试，直到 Follower 确认。`,
+  tooFew: '可达的节点不够。',
+  tooFewWhy: (leader, needed) => `${leader} 需要 ${needed} 个节点确认（含自己）。`,
+  carries: (from, to, term) =>
+    `日志 ${range(from, to)} 会随日志 ${to + 1} 一起提交：只有当前任期（${term}）的日志才能按副本数提交。`,
+
+  election: (name, needed, term) => `${name} 竞选任期 ${term}，需要${needed === undefined ? '两个多数派' : ` ${needed} 票`}`,
+  preVote: (name, needed) => `PreVote：${name} 需要${needed === undefined ? '两个多数派' : ` ${needed} 张预投票`}`,
+  moreVotes: (more, name) => (more <= 0 ? `${name} 已获得多数票。` : `${name} 再得 ${more} 票即可当选。`),
+  votesWhy: '每个节点每个任期只投一票，而且只投给日志不比自己旧的 Candidate。',
+  morePreVotes: (more, name) => (more <= 0 ? `${name} 已获得多数票。` : `${name} 再得 ${more} 张预投票就正式竞选。`),
+  preVoteWhy: (term) => `它先试探各节点是否愿意在任期 ${term} 投票给它，自己的任期暂不增加。`,
+  cannotWin: (name, term) => `${name} 在任期 ${term} 已无法当选。`,
+  tooFewPreVotes: (name) => `${name} 凑不够预投票。`,
+  asksAgain: '下次选举超时后它会重试。',
+  cannotWinWhy: '其余节点要么已经投票，要么不可达。下次选举超时后会重新选举。',
+  rivals: (names) => `${list(names)} 也在竞选。`,
+  alsoAsk: (names) => `${list(names)} 也发起了 PreVote。`,
+
+  tie: (term, isOver) => `任期 ${term}：${isOver ? '选票被瓜分' : '暂时平票'}`,
+  tieBold: '没有 Candidate 领先。',
+  tieOver: (term) => `任期 ${term} 选不出 Leader。`,
+  tieWhy: (needed, best) => `当选需要 ${needed} 票，目前最多的只有 ${best} 票。每个节点每个任期只投一票。`,
+  votedFor: { itself: '投自己', other: (name) => `投 ${name}`, none: '未投票', ...OFFLINE },
+
+  silence: '当前没有 Leader',
+  silenceStale: (leader) => `Leader ${leader} 已失去多数派`,
+  timesOutFirst: (name) => `${name} 将最先超时。`,
+  silenceWhy: '选举超时是随机的，所以通常只有一个节点先发起选举。',
+
+  deafBold: '它收到的响应不够。',
+  deafWhy: 'Follower 还能收到心跳，不会发起选举。一个选举超时内得不到多数派响应，Leader 就会主动退位（CheckQuorum）。',
+
+  noQuorum: '凑不齐多数派',
+  nothingCommits: '新的写入无法提交。',
+  stoppedWhy: (needed, have, stopped) =>
+    `多数派需要 ${needed} 个节点，目前 ${have} 个在运行。请${needed - have === 1 ? `启动 ${stopped.join(' 或 ')}` : `再启动 ${needed - have} 个`}。`,
+  splitWhy: (needed, have) => `多数派需要 ${needed} 个节点，目前最多 ${have} 个连通。请恢复断开的链路。`,
+  callWaits: (call, asked, ends) => `${call} 要等 ${asked} 连上多数派${ends ? '，否则会超时' : ''}。`,
+
+  conflict: (index) => `索引 ${index} 处日志冲突`,
+  claim: (what, term) => `${what}（任期 ${term}）：`,
+  claimCommitted: '已提交。',
+  claimDisks: (disks) => `${disks} 个节点已落盘。`,
+  fateIsland: (island) => `分区 ${island} 不是多数派，这一条会被已提交的日志覆盖。`,
+  fateNext: '它会被已提交的日志覆盖。',
+  fateOpen: '保留还是被覆盖，取决于下一任 Leader 是谁。',
+  fateLost: '有这一条的节点都无法当选：比它们日志新的节点太多。',
+  fateLeads: (leader) => `Leader ${leader} 有这一条，只要不换 Leader 就会提交。`,
+  fateSafe: '可能当选的节点都有这一条。',
+  fateYields: (leader) => `它会被 Leader ${leader} 的日志覆盖。`,
+  fateSleeping: (names) => `${list(names)} 重启后，它就会被覆盖。`,
+  winsSplit: (names) => `${list(names)} 连上 Leader 后，冲突的日志会被它覆盖。`,
+  winsNext: (names) => `它会覆盖 ${list(names)} 上冲突的日志。`,
+  winsSleeping: (names) => `${list(names)} 重启后，冲突的日志会被它覆盖。`,
+
+  stuck: (call) => `${call} 等待中`,
+  stuckBold: (name) => `${name} 无法提交这次写入。`,
+  doomed: '对应的日志已不可能提交。',
+  stuckUnaware: (index, name) => `日志 ${index} 已提交，但 ${name} 还不知道。`,
+  stuckRead: (name) => `${name} 无法响应。`,
+
+  overwritten: (call) => `${call} 已丢失`,
+  overwrittenBold: (index) => `对应的日志 ${index} 已被覆盖。`,
+  overwrittenWhy: (term, by) => `它写于任期 ${term}，被任期 ${by} 已提交的日志取代。客户端只会看到超时。`,
+
+  read: (call) => `${call} 在等 ReadIndex`,
+  readAsks: (member, leader) => `${member} 向 ${leader} 查询 commit index。`,
+  readAsksWhy: 'Follower 可能落后，只有 Leader 知道最新的 commit index。',
+  readConfirms: (leader) => `${leader} 先确认自己仍是 Leader。`,
+  readConfirmsWhy: (others) => `收到 ${others} 个心跳响应就够多数派，不需要写日志。`,
+  readAnswers: (member, leader) => `${member} 应用到 ${leader} 返回的索引后再读。`,
+  readAnswersWhy: '这就是线性一致读：读开始前已完成的写入，一定读得到。',
+
+  catching: (name) => `${name} 正在追日志`,
+  catchingNote: (has, target) => `索引 ${has} / ${target}`,
+  catchingBold: (name, from, to) => `${name} 还缺已提交的日志 ${range(from, to)}。`,
+  catchingWhy: 'AppendEntries 带有前一条日志的索引和任期，对得上 Follower 才接受。',
+  snapshotBold: (leader, name, index) =>
+    index === undefined ? `${name} 需要快照。` : `${leader} 正在向 ${name} 发送快照（索引 ${index}）。`,
+  snapshotWhy: (leader, compacted) => `${leader} 的日志已压缩到索引 ${compacted}。快照直接传输完整的数据，不再逐条补日志。`,
+  learnerWhy: 'Learner 只同步日志，不计入多数派。',
+  probingBold: (leader) => `${leader} 正在探测双方日志最后一致的位置。`,
+  probingWhy: '前一条日志对不上，Follower 就拒绝 AppendEntries，并提示下次从哪里试。',
+  alsoLate: (others) => `另有 ${others} 个节点落后。`,
+
+  transfer: (name) => `Leader 正在转移给 ${name}`,
+  transferBold: (leader, to) => `${leader} 通知 ${to} 立即发起选举（MsgTimeoutNow）。`,
+  transferWhy: '目标节点追平日志后 Leader 才发这条消息，转移期间不接受新的提案。',
+
+  joint: '联合共识（Joint Consensus）',
+  jointBold: '新旧两个多数派都要同意。',
+  jointWhy: '任何一方都不能单独选出 Leader 或提交日志。',
+  side: { old: '旧', new: '新' },
+  learner: 'Learner',
+
+  spread: (index) => `日志 ${index} 已提交`,
+  spreadBold: '各节点得知后就会应用。',
+  spreadWhy: (leader) => `commit index 随 ${leader} 的后续消息同步给 Follower。`,
+
+  calm: (index, applied, voters, hasLearners) => `${applied}/${voters} 个${nodes(hasLearners)}已应用到索引 ${index}`,
+  calmEmpty: '还没有已提交的日志',
+  calmSpare: (spare, hasLearners) => (spare === 0 ? '没有容错余量。' : `可容忍任意 ${spare} 个${nodes(hasLearners)}故障。`),
+  calmWhy: (leader, members) => (members === 1 ? `${leader} 自己就是多数派。` : '剩下的节点仍能构成多数派。'),
+  calmNoneWhy: (vital) => `${vital.join(' 或 ')} 一旦故障，就凑不齐多数派。`,
+
+  starting: '集群启动中',
+  startingBold: '各节点正在启动。',
+  startingWhy: '它们从磁盘加载日志，以 Follower 身份开始运行。',
+
+  call: {
+    put: (key, value) => `put ${key} ${value}`,
+    get: (key) => `get ${key}`,
+    delete: (key) => `del ${key}`,
+    txn: 'txn',
+    other: '请求',
+  },
+  put: (key, value) => `${key}=${value}`,
+};
