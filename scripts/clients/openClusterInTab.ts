@@ -30,7 +30,7 @@ export async function startTab(plan?: object): Promise<Pick<Server, 'endpoints' 
   await page.goto(site.url);
   if (plan !== undefined) await page.evaluate(openRun(plan));
   await page.getByRole('button', { name: /^Cluster:/ }).click();
-  await page.getByRole('menuitemcheckbox', { name: /Let programs in/ }).click();
+  await page.locator('[data-choice="outside"]').click();
   const line = await page.getByRole('region', { name: 'Programs outside' }).getByRole('textbox').inputValue();
 
   async function execute(line: string): Promise<ControlResponse> {

@@ -5,7 +5,7 @@
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { advanceBy, openPage, prompt, runLine, stageMember } from './helpers.ts';
-import { actionButton, chooseClusterItem, helpButton, memberMenu, openShare, phoneTab } from './navigation.ts';
+import { actionButton, chooseMenuItem, helpButton, memberMenu, openShare, phoneTab } from './navigation.ts';
 
 for (const { theme, hall } of [
   { theme: 'light', hall: false },
@@ -35,7 +35,7 @@ for (const { theme, hall } of [
 
     if (theme === 'black') return; // dialogs have the colours of the dark theme
     const choosing = page.waitForEvent('filechooser');
-    await chooseClusterItem(page, 'restore');
+    await chooseMenuItem(page, 'cluster', 'restore');
     await (await choosing).setFiles({ name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('notes') });
     await expect(page.getByRole('dialog', { name: 'notes.txt cannot be restored' })).toBeVisible();
     await expectAccessible(page, scope);

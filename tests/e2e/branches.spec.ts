@@ -7,7 +7,7 @@ import { advanceBy, blockStoreWrites, inPage, openPage, pause, pauseWhenReady, r
 import {
   actionButton,
   branchList,
-  chooseClusterItem,
+  chooseMenuItem,
   leaveLessonButton,
   openLesson,
   openMyRuns,
@@ -176,7 +176,7 @@ test('branches survive a lesson with a reload in it, and are part of a saved run
     'of its futures, the file has the one that was on the page',
   );
   await page.keyboard.press('Escape');
-  await chooseClusterItem(page, 'reset');
+  await chooseMenuItem(page, 'cluster', 'reset');
   await expect(tree).toHaveCount(0);
   await openMyRuns(page);
   await saved.click();

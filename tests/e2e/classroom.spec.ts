@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
 import { inPage, openUnseeded } from './helpers.ts';
-import { openClassSetup, themeButton } from './navigation.ts';
+import { menuButton, openClassSetup } from './navigation.ts';
 
 test('the notes window controls the presentation, which shows no controls', async ({ page }) => {
   const run = readRunFile(readFileSync(new URL('../recorded/runs/marks.etcdscope.json', import.meta.url), 'latin1'));
@@ -58,6 +58,6 @@ test('the notes window controls the presentation, which shows no controls', asyn
   await expect(votes.getByRole('listitem')).toHaveText(['AYes515', 'BNo122']);
   await notes.close();
   await page.getByRole('button', { name: 'End the class' }).click();
-  await expect(themeButton(page)).toBeVisible();
+  await expect(menuButton(page, 'view')).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('data-mode', 'desk');
 });

@@ -9,7 +9,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { expectAccessible } from './axe.ts';
 import { advanceBy, advanceUntilAnswered, inPage, pause, pauseWhenReady, prompt, ready, SECOND, typeLine } from './helpers.ts';
-import { chooseClusterItem } from './navigation.ts';
+import { chooseMenuItem } from './navigation.ts';
 
 /** A site whose files can be removed while a page is open. */
 interface Site {
@@ -83,7 +83,7 @@ test('a new cluster that cannot start keeps the previous one, and a failed run k
   await advanceUntilAnswered(page);
   const digests = await inPage(page, (run) => run.digests());
   site.missing = ['bus'];
-  await chooseClusterItem(page, 'reset');
+  await chooseMenuItem(page, 'cluster', 'reset');
   await expect(failure(page)).toBeVisible();
   await failure(page).getByRole('button', { name: 'Back to the cluster before' }).click();
   await expect(failure(page)).toHaveCount(0);

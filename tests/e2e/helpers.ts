@@ -12,7 +12,7 @@ export interface PageOptions {
   readonly seed?: number;
   readonly theme?: 'light' | 'dark' | 'black';
   readonly language?: 'en' | 'zh';
-  /** Shows the hint chips of a first visit. */
+  /** Shows the hint chips, as on a second visit, which has no welcome banner. */
   readonly chips?: boolean;
   /** Presentation mode. */
   readonly hall?: boolean;
@@ -21,7 +21,7 @@ export interface PageOptions {
 /** Opens the page with a seed, so that every load starts a new run. The run is paused at exactly its opening time. */
 export async function openPage(page: Page, options: PageOptions = {}): Promise<void> {
   const { seed = 1, theme = 'light', language = 'en', chips = false, hall = false } = options;
-  await setInitialSettings(page, { theme, language, visits: chips ? 0 : 9, chipsDone: [], hall });
+  await setInitialSettings(page, { theme, language, visits: chips ? 1 : 9, chipsDone: [], hall });
   const pausing = await page.addInitScript(pauseFirstRun);
   await page.goto(`./?seed=${seed}`);
   await pausing.dispose();

@@ -11,7 +11,7 @@ import {
   SECOND,
   stageMember,
 } from './helpers.ts';
-import { actionButton, endpointButton, helpButton, memberMenu, themeButton, timeline } from './navigation.ts';
+import { actionButton, endpointButton, helpButton, memberMenu, menuButton, timeline } from './navigation.ts';
 
 /** Opens the page paused, with a leader and no open requests. */
 async function openQuiet(page: Page): Promise<void> {
@@ -29,7 +29,7 @@ test('the space bar toggles playback after any click, and presses a button that 
   const clicked = [
     stageMember(page, 3), // opens its menu
     page.locator('td[data-member="2"]').last(),
-    themeButton(page), // its menu opens
+    menuButton(page, 'view'), // its menu opens
     page.getByRole('button', { name: 'Fold the console' }).or(page.getByRole('button', { name: 'Open the console' })),
     timeline(page),
     page.locator('[data-region="stage"]'),
@@ -54,7 +54,7 @@ test('the space bar toggles playback after any click, and presses a button that 
   expect(await pendingActions(page)).toEqual([]);
 
   await inPage(page, (run) => run.backToLive());
-  await themeButton(page).click();
+  await menuButton(page, 'view').click();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Tab');
@@ -97,7 +97,7 @@ test('a click outside an open menu only closes it, and Esc closes it wherever th
   await openQuiet(page);
   const menus = page.locator('[role="menu"], [data-region="stage"] [role="toolbar"]');
   const openings: readonly (() => Promise<void>)[] = [
-    () => themeButton(page).click(),
+    () => menuButton(page, 'view').click(),
     () => endpointButton(page).click(),
     () => stageMember(page, 3).click(),
     () => page.locator('[data-link="1-2"]').click({ button: 'right' }),

@@ -132,9 +132,9 @@ const WINDOWS = [
 
 test('nothing covers a member, a link or the input line, in any scene and window', async ({ page }) => {
   await openPage(page);
-  const hall = page.getByRole('menuitemcheckbox');
+  const hall = page.getByRole('menuitemcheckbox', { name: 'Presentation mode' });
   const togglePresentation = async () => {
-    await page.locator('[data-menu="theme"] > button').click();
+    await page.locator('[data-menu="view"] > button').click();
     await hall.click();
   };
   const checkWindows = async (scene: string) => {

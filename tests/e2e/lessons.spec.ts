@@ -8,9 +8,11 @@ import {
   actionButton,
   backToLessonButton,
   leaveLessonButton,
-  lessonsButton,
   linkField,
+  menuButton,
+  menuItem,
   openLesson,
+  openLessonList,
   openPanel,
   openShare,
 } from './navigation.ts';
@@ -98,7 +100,9 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
     await expect.poll(() => isPlaying(page)).toBe(true);
     await page.keyboard.press('ArrowRight');
   };
-  await tabTo(lessonsButton(page));
+  await tabTo(menuButton(page, 'learn'));
+  await page.keyboard.press('Enter');
+  await expect(menuItem(page, 'lessons')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: /All power off/ })).toBeVisible();
   await tabTo(page.getByRole('button', { name: /All power off/ }));
@@ -154,7 +158,8 @@ test('a lesson on a phone, in Chinese, fits the screen', async ({ browser }) => 
   const page = await context.newPage();
   await page.goto('./');
   await pauseWhenReady(page);
-  await lessonsButton(page, 'zh').tap();
+  await menuButton(page, 'learn').tap();
+  await menuItem(page, 'lessons').tap();
   await page.getByRole('button', { name: /一次写入，两个阶段/ }).tap();
   const nextButton = page.getByRole('button', { name: /^(下一步|跳过)$/ });
   await expect(heading(page, /等写入安全了/)).toBeInViewport({ ratio: 1 });
@@ -181,8 +186,8 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   await openPanel(page, 'keys');
   const keys = page.locator('[data-region="panel"][data-panel="keys"]');
   await expect(keys).toBeVisible();
-  await lessonsButton(page).click();
-  await page.getByRole('dialog', { name: 'Lessons' }).getByRole('listitem').first().getByRole('button').click();
+  await openLessonList(page);
+  await page.getByRole('dialog', { name: 'Lessons' }).locator('[data-lesson]').first().click();
   const lesson = page.getByRole('region', { name: 'Lesson 1: One write, two phases' });
   await expect(lesson.getByRole('img', { name: 'Step 1 of 6' })).toBeVisible();
   await expect(keys).toHaveCount(0);

@@ -2,7 +2,7 @@
  * The menus, buttons and regions that many specs use, each with its label in one place. Nouns return locators, so that a spec can
  * click, tap or focus them; verbs act by pointer.
  */
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { ACTIVE_PANE, prompt } from './helpers.ts';
 
 type Language = 'en' | 'zh';
@@ -11,7 +11,6 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 
 // The top bar
 
-export const themeButton = (page: Page) => button(page, 'Theme');
 export const helpButton = (page: Page) => button(page, 'Help');
 
 /** Switches between English and Chinese. */
@@ -20,40 +19,27 @@ export async function switchLanguage(page: Page, to: Language): Promise<void> {
   await expect(page.locator('html')).toHaveAttribute('lang', to === 'en' ? 'en' : 'zh-CN');
 }
 
-export async function openClassSetup(page: Page): Promise<void> {
-  await themeButton(page).click();
-  await page.getByRole('menuitem', { name: 'In class' }).click();
+// The top bar's menus
+
+type MenuName = 'cluster' | 'learn' | 'runs' | 'view' | 'more';
+
+export const menuButton = (page: Page, menu: MenuName) => page.locator(`[data-menu="${menu}"] > button`);
+/** @param id of a row in src/ui/features/commands/commandTable.ts */
+export const menuItem = (page: Page, id: string) => page.locator(`[data-choice="${id}"]`);
+
+export async function chooseMenuItem(page: Page, menu: MenuName, id: string): Promise<void> {
+  await menuButton(page, menu).click();
+  await menuItem(page, id).click();
 }
 
-// The Cluster menu
-
-const CLUSTER_ITEMS = {
-  myRuns: 'My runs',
-  previous: 'Back to the cluster before',
-  reset: 'Reset: a fresh cluster',
-  restore: 'Restore a snapshot',
-  tutorial: 'Follow the tutorial',
-} as const;
-type ClusterItem = keyof typeof CLUSTER_ITEMS;
-
-export const clusterButton = (page: Page) => button(page, /^Cluster:/);
-export const clusterItem = (page: Page, item: ClusterItem) => page.getByRole('menuitem', { name: CLUSTER_ITEMS[item] });
-
-async function chooseFromClusterMenu(page: Page, item: Locator): Promise<void> {
-  await clusterButton(page).click();
-  await item.click();
-}
-
-export const chooseClusterItem = (page: Page, item: ClusterItem) => chooseFromClusterMenu(page, clusterItem(page, item));
-export const chooseClusterSize = (page: Page, members: number) =>
-  chooseFromClusterMenu(page, page.locator(`[data-choice="${members}"]`));
-export const openLastScene = (page: Page) => chooseFromClusterMenu(page, page.getByRole('menuitem').last());
-export const connectRealClients = (page: Page) =>
-  chooseFromClusterMenu(page, page.getByRole('menuitemcheckbox', { name: 'Let programs in' }));
+export const openClassSetup = (page: Page) => chooseMenuItem(page, 'learn', 'class');
+export const chooseClusterSize = (page: Page, members: number) => chooseMenuItem(page, 'cluster', String(members));
+export const openLastScene = (page: Page) => chooseMenuItem(page, 'learn', 'fullStore');
+export const connectRealClients = (page: Page) => chooseMenuItem(page, 'cluster', 'outside');
 
 // My runs and branches
 
-export const openMyRuns = (page: Page) => chooseClusterItem(page, 'myRuns');
+export const openMyRuns = (page: Page) => chooseMenuItem(page, 'runs', 'library');
 export const savedRunList = (page: Page) => page.getByRole('list', { name: 'Saved runs' });
 export const recentRunList = (page: Page) => page.getByRole('list', { name: 'Recent runs' });
 export const runNameField = (page: Page) => page.getByRole('textbox', { name: 'Save the run on the page' });
@@ -64,8 +50,7 @@ export const branchList = (page: Page) => page.getByRole('list', { name: 'Future
 
 // Share
 
-export const openShare = (page: Page, language: Language = 'en') =>
-  button(page, { en: 'Send this moment', zh: '分享这一刻' }[language]).click();
+export const openShare = (page: Page) => page.locator('[data-action="send"]').click();
 export const linkField = (page: Page) => page.getByRole('textbox', { name: 'Link' });
 
 /** Reads the link from the share dialog, and closes the dialog. */
@@ -78,16 +63,16 @@ export async function shareLink(page: Page): Promise<string> {
 
 // Lessons and the tutorial
 
-export const lessonsButton = (page: Page, language: Language = 'en') => button(page, { en: 'Lessons', zh: '课程' }[language]);
+export const openLessonList = (page: Page) => chooseMenuItem(page, 'learn', 'lessons');
 export const leaveLessonButton = (page: Page) => button(page, 'Leave the lesson');
 export const backToLessonButton = (page: Page) => button(page, 'Back to the lesson');
 
 export async function openLesson(page: Page, title: RegExp): Promise<void> {
-  await lessonsButton(page).click();
+  await openLessonList(page);
   await button(page, title).click();
 }
 
-export const openTutorial = (page: Page) => chooseClusterItem(page, 'tutorial');
+export const openTutorial = (page: Page) => chooseMenuItem(page, 'learn', 'tutorial');
 export const nextTutorialRow = (page: Page) => button(page, 'The next line').click();
 
 export async function openTutorialRow(page: Page, row: number): Promise<void> {

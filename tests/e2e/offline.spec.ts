@@ -27,7 +27,7 @@ test('after one visit it opens without a network, in both languages; a newer ver
   await page.goto(`${server.url}?seed=3`);
   await pauseWhenReady(page);
   await switchLanguage(page, 'zh');
-  await openShare(page, 'zh'); // a chunk that the first visit did not load
+  await openShare(page); // a chunk that the first visit did not load
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
   await context.setOffline(false);

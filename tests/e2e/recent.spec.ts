@@ -24,8 +24,8 @@ import {
 import {
   actionButton,
   branchList,
-  chooseClusterItem,
   chooseClusterSize,
+  chooseMenuItem,
   nextTutorialRow,
   openLastScene,
   openLesson,
@@ -80,7 +80,7 @@ test('in a random sequence of replacements, undo and reload, every run that was 
   const seed = Number(process.env.SEED ?? 1);
   const prng = createPrng(seed, 'recent');
   const replacements: Readonly<Record<string, () => Promise<unknown>>> = {
-    reset: () => chooseClusterItem(page, 'reset'),
+    reset: () => chooseMenuItem(page, 'cluster', 'reset'),
     size: () => chooseClusterSize(page, 3),
     link: () => page.evaluate((hash) => window.location.assign(hash), smallLink()),
     file: () => drop(page, 'small.json', Buffer.from(SMALL_RUN)),

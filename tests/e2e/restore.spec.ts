@@ -17,7 +17,7 @@ import {
   SECOND,
   typeLine,
 } from './helpers.ts';
-import { backToLiveButton, chooseClusterItem, clusterButton, clusterItem, openConsole } from './navigation.ts';
+import { backToLiveButton, chooseMenuItem, menuButton, menuItem, openConsole } from './navigation.ts';
 
 /** Runs a command that may send several requests, and returns etcdctl's output. */
 async function runCommand(page: Page, line: string): Promise<readonly string[]> {
@@ -59,10 +59,10 @@ async function idOfCluster(page: Page): Promise<string> {
 
 /** Chooses a file through the cluster menu, by keyboard only. */
 async function chooseSnapshot(page: Page, name: string, buffer: Buffer): Promise<void> {
-  await clusterButton(page).focus();
+  await menuButton(page, 'cluster').focus();
   await page.keyboard.press('Enter');
   const choosing = page.waitForEvent('filechooser');
-  const item = clusterItem(page, 'restore');
+  const item = menuItem(page, 'restore');
   for (let presses = 0; presses < 20 && !(await item.evaluate((element) => element === document.activeElement)); presses++)
     await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
@@ -118,7 +118,7 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
   });
 
   await test.step('the previous cluster comes back unchanged', async () => {
-    await chooseClusterItem(page, 'previous');
+    await chooseMenuItem(page, 'runs', 'goBack');
     await pauseWhenReady(page);
     expect(await inPage(page, (run) => run.scenario.snapshot === undefined && run.scenario.members === 5)).toBe(true);
     await prompt(page).focus();

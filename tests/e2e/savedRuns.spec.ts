@@ -73,7 +73,7 @@ test('an exported image has names, fonts and messages in flight, and makes no re
   await page.getByRole('textbox', { name: '想说什么？' }).fill('Here it stood still');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Here it stood still' })).toBeVisible();
-  await openShare(page, 'zh');
+  await openShare(page);
   await page.getByRole('button', { name: '生成图片' }).click();
   await page.getByRole('radio', { name: '浅色' }).check();
   await page.getByRole('radio', { name: '集群图' }).check();

@@ -40,7 +40,6 @@ export const chrome = {
   refusedUntil: (reason: string, clock: string) => `Rejected: ${reason}. Retry at ${clock}, 5 s after the members connected`,
   movedLeader: (name: string) => `Transferring leadership to ${name}`,
   noAnswer: 'No member responds',
-  thisCluster: 'This cluster',
   reset: 'Reset cluster',
   sceneMenu: (scene: string) => `Cluster: ${scene}`,
   language: 'Language',

@@ -22,6 +22,7 @@ export const help = {
   keys: 'Keyboard shortcuts',
   /** Descriptions of the rows of src/ui/core/shortcutTable.ts. */
   shortcuts: {
+    search: 'search actions, lessons and terms (⌘ K on a Mac)',
     play: 'play or pause',
     step: 'previous or next step',
     stepEvent: 'next event',

@@ -11,6 +11,7 @@ import { persistence } from './persistence.ts';
 import { quorum } from './quorum.ts';
 import { snapshotRestore } from './snapshotRestore.ts';
 import { stage } from './stage.ts';
+import { topbar } from './topbar.ts';
 import { workbench } from './workbench.ts';
 
 export const en = {
@@ -25,5 +26,6 @@ export const en = {
   panels,
   snapshotRestore,
   persistence,
+  topbar,
   workbench,
 };

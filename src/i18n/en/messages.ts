@@ -3,8 +3,10 @@
 import type { annotations } from './annotations.ts';
 import type { branches } from './branches.ts';
 import type { classroom } from './classroom.ts';
+import type { commands } from './commands.ts';
 import type { compare } from './compare.ts';
 import type { consoleHints } from './consoleHints.ts';
+import type { contentLinks } from './contentLinks.ts';
 import type { etcdctlHelp } from './etcdctlHelp.ts';
 import type { externalClients } from './externalClients.ts';
 import type { externalClientsBar } from './externalClientsBar.ts';
@@ -22,6 +24,8 @@ import type { tutorial } from './tutorial.ts';
 /** Messages of lazy-loaded features. The English ones are absent from `en`: each is bundled with its feature, not with the page. */
 export interface LazyMessages {
   readonly consoleHints: typeof consoleHints;
+  readonly commands: typeof commands;
+  readonly contentLinks: typeof contentLinks;
   readonly compare: typeof compare;
   readonly branches: typeof branches;
   readonly classroom: typeof classroom;

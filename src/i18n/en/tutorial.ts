@@ -15,7 +15,6 @@ export const tutorial = {
   lesson: (title: string) => `Lesson: ${title}`,
   scene: (title: string) => `Scene: ${title}`,
   page: 'Hands-on',
-  scenes: 'Scenes',
   run: (row: number) => `Tutorial, topic ${row}`,
   at: (row: number, all: number) => `Tutorial ${row}/${all}`,
   list: 'All topics',

@@ -36,7 +36,6 @@ export const chrome: typeof english = {
   refusedUntil: (reason, clock) => `被拒绝：${reason}。请在节点连接满 5 秒后（${clock}）重试`,
   movedLeader: (name) => `正在把 Leader 转移给 ${name}`,
   noAnswer: '所有节点均无响应',
-  thisCluster: '当前集群',
   reset: '重置集群',
   sceneMenu: (scene) => `集群：${scene}`,
   language: '语言',

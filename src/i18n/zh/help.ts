@@ -21,6 +21,7 @@ export const help: typeof english = {
   time: '拖动时间线可回看任意时刻，包括宕机之前。',
   keys: '快捷键',
   shortcuts: {
+    search: '搜索操作、课程和术语（Mac 上是 ⌘ K）',
     play: '播放、暂停',
     step: '上一步、下一步',
     stepEvent: '下一个事件',

@@ -5,9 +5,11 @@ import { annotations } from './annotations.ts';
 import { branches } from './branches.ts';
 import { chrome } from './chrome.ts';
 import { classroom } from './classroom.ts';
+import { commands } from './commands.ts';
 import { compare } from './compare.ts';
 import { console } from './console.ts';
 import { consoleHints } from './consoleHints.ts';
+import { contentLinks } from './contentLinks.ts';
 import { diagnoses } from './diagnoses.ts';
 import { etcdctlHelp } from './etcdctlHelp.ts';
 import { externalClients } from './externalClients.ts';
@@ -27,6 +29,7 @@ import { savedRuns } from './savedRuns.ts';
 import { share } from './share.ts';
 import { snapshotRestore } from './snapshotRestore.ts';
 import { stage } from './stage.ts';
+import { topbar } from './topbar.ts';
 import { tutorial } from './tutorial.ts';
 import { workbench } from './workbench.ts';
 
@@ -36,6 +39,9 @@ export const zh: Messages = {
   compare,
   branches,
   classroom,
+  commands,
+  contentLinks,
+  topbar,
   stage,
   chrome,
   log,

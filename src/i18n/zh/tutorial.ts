@@ -14,7 +14,6 @@ export const tutorial: typeof english = {
   lesson: (title) => `课程：${title}`,
   scene: (title) => `场景：${title}`,
   page: '动手操作',
-  scenes: '场景',
   run: (row) => `教程第 ${row} 条`,
   at: (row, all) => `教程 ${row}/${all}`,
   list: '教程目录',

@@ -6,6 +6,7 @@ import type { Messages } from '../../i18n/index.ts';
 import { ChunkError } from '../components/ChunkError.tsx';
 import { MaximizeButton } from '../components/MaximizeButton.tsx';
 import { useApplyRegionSizes } from '../components/ResizeHandle.tsx';
+import { Toasts } from '../components/Toasts.tsx';
 import { AppProvider, type AppServices, MessagesProvider, useApp } from '../core/appContext.tsx';
 import {
   hasVisibleFrame,
@@ -26,6 +27,7 @@ import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK } from '../core/theme/mediaQueries.ts';
 import { useDoubleClickGuard } from '../core/useDoubleClickGuard.ts';
 import { FileDropTarget } from '../features/openRun/FileDropTarget.tsx';
+import { WelcomeBar } from '../features/welcome/WelcomeBar.tsx';
 import { Dock } from '../regions/dock/Dock.tsx';
 import { Headline } from '../regions/headline/Headline.tsx';
 import { Legend } from '../regions/log/Legend.tsx';
@@ -80,6 +82,7 @@ function Layout({ first }: { readonly first: Messages }) {
     <MessagesProvider messages={messages}>
       <LazyMotion features={loadMotion} strict>
         <MotionConfig reducedMotion="user">
+          <WelcomeBar />
           {embed !== undefined ? (
             <EmbedPage key={generation} embed={embed} />
           ) : phone ? (
@@ -109,6 +112,7 @@ function Desktop() {
           <Sidebar />
           <PanelRail />
         </main>
+        <Toasts />
         <Dock />
         <Scrubber />
       </div>

@@ -1,6 +1,6 @@
 /**
  * The page's entry point. Opens the run in the URL, or the tab's autosaved run, or a fresh five-member cluster with the seed and
- * quota of the URL. `?notes=` and `?live` mount other pages instead.
+ * quota of the URL. `?lesson=` and `?scene=` then replace it. `?notes=` and `?live` mount other pages instead.
  */
 import '../core/fonts/preloadFonts.ts';
 import { createRoot } from 'react-dom/client';
@@ -14,19 +14,22 @@ import { loadClass } from '../features/classroom/storedClass.ts';
 import { recordReplacedRuns } from '../features/recentRuns/loadManager.ts';
 import { runParamOf } from '../persistence/importExport/runLink.ts';
 import { selectSeededKeys, WEB_STORAGE } from '../persistence/storage.ts';
+import { showsWelcome } from './firstVisit.ts';
 import { browserSettings, mount } from './mount.tsx';
 import { createScriptingApi } from './scriptingApi.ts';
-import { enableAutosave, loadInitialRun, openLinksOnHashChange } from './startup.ts';
+import { enableAutosave, loadInitialRun, openLinkedContent, openLinksOnHashChange } from './startup.ts';
 import { readUrlParams } from './urlParams.ts';
 
 /** The service worker is registered this long after startup, when the first view has loaded, ms. */
 const SERVICE_WORKER_DELAY_MS = 4_000;
 
-const { seed: givenSeed, quotaBytes, embed, notes, isLive } = readUrlParams(window.location.search);
+const { seed: givenSeed, quotaBytes, embed, notes, isLive, contentLink } = readUrlParams(window.location.search);
 /** Pages with `?seed=` or `?embed=` must start the same way each time, so they never continue the tab's stored run. */
 const resumes = givenSeed === undefined && embed === undefined;
 if (givenSeed !== undefined) selectSeededKeys();
-const hasLink = runParamOf(window.location.hash) !== undefined;
+/** Copied, because a link is removed from the URL when it is opened. */
+const { search, hash } = window.location;
+const hasLink = runParamOf(hash) !== undefined || contentLink !== undefined;
 const seed = givenSeed ?? DEFAULT_RUN.seed;
 const element = document.getElementById('root');
 // If `public/begin.js` has written a message there, the browser cannot run the app.
@@ -49,7 +52,9 @@ else if (canStart) {
     const { app, drawn } = mount(element, first, start, browserSettings(embed), installFonts(PRELOADED_FONTS, whenStarted(first)));
     window.etcdscope = createScriptingApi(app, drawn);
     if (embed === undefined) recordReplacedRuns(app);
+    app.pageState.setState({ isWelcomeOpen: showsWelcome({ search, hash }, app.settings.getState().visits - 1) });
     openLinksOnHashChange(app);
+    if (embed === undefined && contentLink !== undefined) openLinkedContent(app, contentLink).catch(app.actions.reportChunkError);
     if (loadClass() !== undefined) app.overlay.getState().open('projector');
     if (embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined)
       import('../features/lessons/openLesson.ts').then(

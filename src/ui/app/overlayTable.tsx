@@ -17,10 +17,13 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
   tutorial: () => import('../features/tutorial/TutorialDialog.tsx').then((m) => m.TutorialDialog),
   unsavedWork: () => import('../features/savedRuns/UnsavedWorkBanner.tsx').then((m) => m.UnsavedWorkBanner),
   tutorialBar: () => import('../features/tutorial/TutorialBar.tsx').then((m) => m.TutorialBar),
+  sceneTask: () => import('../features/scenes/SceneTaskBar.tsx').then((m) => m.SceneTaskBar),
   externalClientsBar: () => import('../features/externalClients/ExternalClientsBar.tsx').then((m) => m.ExternalClientsBar),
   projector: () => import('../features/classroom/ProjectorView.tsx').then((m) => m.ProjectorView),
   compare: () => import('../features/compare/CompareDialog.tsx').then((m) => m.CompareDialog),
   openError: () => import('../features/openRun/OpenErrorDialog.tsx').then((m) => m.OpenErrorDialog),
+  unknownLink: () => import('../features/scenes/UnknownLinkDialog.tsx').then((m) => m.UnknownLinkDialog),
+  palette: () => import('../features/commands/CommandPalette.tsx').then((m) => m.CommandPalette),
   help: () => import('../features/help/HelpDialog.tsx').then((m) => m.HelpDialog),
   restore: () => import('../features/snapshotRestore/RestoreDialog.tsx').then((m) => m.RestoreDialog),
 };

@@ -1,8 +1,11 @@
 /** Chooses the first run of the page: a link, the run that the tab had before a reload, or a fresh cluster, which needs no lazy chunk. */
 import type { Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
+import type { ContentLink } from '../core/stores/overlay.ts';
+import { whenStarted } from '../core/stores/runs.ts';
 import { runParamOf } from '../persistence/importExport/runLink.ts';
 import { initialRunSource } from './initialRunSource.ts';
+import { CONTENT_PARAMS } from './urlParams.ts';
 
 /**
  * Mounts the page with its first run. @param begin mounts the page around a run @param start starts the fallback, a fresh cluster
@@ -59,6 +62,18 @@ export function openLinksOnHashChange(app: AppServices): void {
       .then(({ importRunLink }) => importRunLink(app, link))
       .catch(app.actions.reportChunkError);
   });
+}
+
+/** Replaces the first run with a URL's lesson or scene, and removes the parameter, so that a reload continues instead of starting over. */
+export async function openLinkedContent(app: AppServices, link: ContentLink): Promise<void> {
+  const [{ openContentLink }] = await Promise.all([
+    import('../features/scenes/openContentLink.ts'),
+    whenStarted(app.runs.getState().run),
+  ]);
+  const url = new URL(window.location.href);
+  for (const name of CONTENT_PARAMS) url.searchParams.delete(name);
+  window.history.replaceState(window.history.state, '', url);
+  await openContentLink(app, link);
 }
 
 /** Removes the link from the URL, so that a reload continues the run instead of reopening the link. */

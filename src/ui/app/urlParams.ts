@@ -1,4 +1,5 @@
 /** Parses the page's URL parameters. */
+import type { ContentLink } from '../core/stores/overlay.ts';
 import { type EmbedOptions, parseEmbedParams } from '../pages/embed/embedParams.ts';
 
 export interface UrlParams {
@@ -12,7 +13,11 @@ export interface UrlParams {
   readonly notes: string | undefined;
   /** `?live` opens the page for a real etcd cluster. */
   readonly isLive: boolean;
+  /** `?lesson=ID` or `?scene=ID` opens that lesson or scene. */
+  readonly contentLink: ContentLink | undefined;
 }
+
+export const CONTENT_PARAMS = ['lesson', 'scene'] as const;
 
 /** Numeric parameters with any other value are ignored. @param search `location.search` */
 export function readUrlParams(search: string): UrlParams {
@@ -23,6 +28,7 @@ export function readUrlParams(search: string): UrlParams {
     embed: parseEmbedParams(given),
     notes: given.get('notes') ?? undefined,
     isLive: given.has('live'),
+    contentLink: CONTENT_PARAMS.map((kind) => ({ kind, id: given.get(kind) ?? '' })).find(({ id }) => id !== ''),
   };
 }
 

@@ -1,7 +1,8 @@
 /** Inline SVG icons in the current text colour: 16 px for controls, 18 px for the action bar. */
 
 const LINES = {
-  theme: 'M8 2a6 6 0 1 0 0 12z M8 2a6 6 0 0 1 0 12',
+  search: 'M11.5 7a4.5 4.5 0 1 1-9 0a4.5 4.5 0 0 1 9 0M10.3 10.3L14 14',
+  link: 'M6 10l4-4M7 4.2l1-1a3.2 3.2 0 0 1 4.8 4.8l-1 1M9 11.8l-1 1A3.2 3.2 0 0 1 3.2 8l1-1',
   help: 'M6 6a2 2 0 1 1 2.6 2c-.5.2-.6.6-.6 1.3M8 12v.1',
   down: 'M4 6l4 4 4-4',
   close: 'M4 4l8 8M12 4l-8 8',

@@ -1,6 +1,6 @@
-/** Shows the current toast with its Undo button, in the top bar where it covers nothing. */
+/** Shows the current toast with its Undo button: above the right end of the dock, or in a phone's top bar. */
 import { m } from 'framer-motion';
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { useToasts } from '../core/hooks.ts';
 import { Icon } from './Icon.tsx';
@@ -14,17 +14,7 @@ export function Toasts() {
   const { toasts } = useApp();
   const toast = useToasts((state) => state.current);
   const [held, setHeld] = useState(false);
-  const text = useRef<HTMLSpanElement>(null);
   const message = toast?.text(messages);
-
-  // Text that overflows two lines gets a smaller font and three lines.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: measure again when the text changes
-  useLayoutEffect(() => {
-    const { current } = text;
-    if (current === null) return;
-    delete current.dataset.long;
-    if (current.scrollHeight > current.clientHeight + 1) current.dataset.long = 'true';
-  }, [message]);
 
   useEffect(() => {
     if (toast === undefined || held) return;
@@ -52,9 +42,7 @@ export function Toasts() {
           onFocus={() => setHeld(true)}
           onBlur={() => setHeld(false)}
         >
-          <span ref={text} className={styles.text}>
-            {message}
-          </span>
+          <span className={styles.text}>{message}</span>
           {toast.undo !== undefined && (
             <button
               type="button"

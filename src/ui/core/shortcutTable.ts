@@ -36,6 +36,15 @@ const ESCAPE = /^Escape$/;
 
 /** By priority: a key goes to the first row that matches and does not return false. */
 export const SHORTCUTS: readonly Shortcut[] = [
+  {
+    key: /^k$/i,
+    ctrl: true,
+    when: ({ shiftKey }) => !shiftKey,
+    capture: (press) => !hasTextAfterCaret(press),
+    help: ['Ctrl K', 'search'],
+    run: openPalette,
+  },
+  { key: /^(.|Enter|Escape)$/, when: (press) => !isIn(press, 'dialog'), capture: () => true, run: typeIntoLoadingPalette },
   { key: /^ $/, when: isSpaceFree, capture: isClicked, help: ['Space', 'play'], run: togglePlayback },
   { key: /^ArrowLeft$/, when: areArrowsFree, capture: isClicked, help: ['← →', 'step'], run: stepBack },
   { key: /^ArrowRight$/, when: areArrowsFree, capture: isClicked, help: ['Shift →', 'stepEvent'], run: stepForward },
@@ -122,17 +131,35 @@ function toggleMaximized({ workbench }: AppServices, { target, isKeyboardFocus }
   workbench.getState().toggleMaximized(MAXIMIZABLE_REGIONS.find((region) => region === name) ?? 'stage');
 }
 
-function togglePlayback({ runs, pageState }: AppServices): void {
+/** In the console, Ctrl-K deletes such text as in a shell. */
+function hasTextAfterCaret({ target }: KeyPress): boolean {
+  return target instanceof HTMLInputElement && (target.selectionStart ?? target.value.length) < target.value.length;
+}
+
+function openPalette({ overlay }: AppServices): void {
+  overlay.getState().open('palette', overlay.getState().opened.palette ?? { query: '' });
+}
+
+/** Keeps the keys that are typed while the palette's chunk loads from reaching the console or other shortcuts. */
+function typeIntoLoadingPalette({ overlay }: AppServices, { key }: KeyPress): boolean {
+  const { opened, open, close } = overlay.getState();
+  if (opened.palette === undefined) return false;
+  if (key === 'Escape') close('palette');
+  else if (key !== 'Enter') open('palette', { query: opened.palette.query + key });
+  return true;
+}
+
+export function togglePlayback({ runs, pageState }: AppServices): void {
   const { run } = runs.getState();
   if (run.state().playing) run.pause();
   else if (!pageState.getState().guide?.navigate('play')) run.play();
 }
 
-function stepBack({ runs, pageState }: AppServices): void {
+export function stepBack({ runs, pageState }: AppServices): void {
   if (!pageState.getState().guide?.navigate('back')) runs.getState().run.stepBack();
 }
 
-function stepForward({ runs, pageState }: AppServices, { shiftKey }: KeyPress): void {
+export function stepForward({ runs, pageState }: AppServices, { shiftKey }: Pick<KeyPress, 'shiftKey'>): void {
   if (shiftKey || !pageState.getState().guide?.navigate('on')) runs.getState().run.step(shiftKey ? 'row' : 'decision');
 }
 

@@ -5,11 +5,6 @@ import { CHANNEL_PATH, type Channel, createChannel } from '../../channel/index.t
 let socketUrl: Promise<string | undefined> | undefined;
 let connection: Promise<Channel | undefined> | undefined;
 
-/** Whether a local server offers this page a channel. It offers none to a browser on another machine. */
-export async function hasLocalServer(): Promise<boolean> {
-  return (await findSocketUrl()) !== undefined;
-}
-
 /** The page's single channel, opened on first use and reopened after it is lost. Undefined if the connection fails. */
 export function connectLocalServer(): Promise<Channel | undefined> {
   connection ??= findSocketUrl().then(async (address) => {

@@ -9,6 +9,7 @@ import { applyRegionSizes, applyTheme } from '../../core/theme/applyTheme.ts';
 import { createTokens } from '../../core/theme/cssTokens.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { termHue } from '../../core/theme/termHue.ts';
+import welcome from '../../features/welcome/WelcomeBar.module.css';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import dock from '../../regions/dock/Dock.module.css';
 import headline from '../../regions/headline/Headline.module.css';
@@ -26,6 +27,7 @@ import stage from '../../regions/stage/Stage.module.css';
 import timeline from '../../regions/timeline/TimelineBar.module.css';
 import topbar from '../../regions/topbar/TopBar.module.css';
 import app from '../App.module.css';
+import { showsWelcome } from '../firstVisit.ts';
 import { initialRunSource } from '../initialRunSource.ts';
 import { readUrlParams } from '../urlParams.ts';
 import { BLANK_RUN_VIEW, DEFAULT_RUN_VIEW } from './prebuiltMemberViews.ts';
@@ -62,7 +64,7 @@ function predictCluster(): InitialCluster {
 }
 
 function draw(root: HTMLElement, { members, isDefaultRun }: InitialCluster): void {
-  const { theme = 'system', hall = false, sizes = {}, dockView } = parseSettings(WEB_STORAGE.settings.read());
+  const { theme = 'system', hall = false, sizes = {}, dockView, visits = 0 } = parseSettings(WEB_STORAGE.settings.read());
   const tokens = createTokens(root);
   applyTheme(root, { theme, hall }, tokens);
   applyRegionSizes(root, sizes);
@@ -70,6 +72,7 @@ function draw(root: HTMLElement, { members, isDefaultRun }: InitialCluster): voi
   const placeholder = document.createElement('div');
   placeholder.id = 'opening';
   placeholder.ariaHidden = 'true';
+  if (showsWelcome(window.location, visits)) placeholder.append(element(<div className={welcome.bar} />));
   const isPhone = matchMedia(PHONE).matches;
   const container = element(<div className={app.cluster} />);
   const area = (

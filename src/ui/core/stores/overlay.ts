@@ -5,10 +5,20 @@ import type { RunReadError, SnapshotReadError, SnapshotSummary } from '../../../
 import type { ComparedRun } from './branches.ts';
 
 /** The dialogs that a button or menu opens. Opening one closes the others; all other overlays stay open. */
-const EXCLUSIVE_DIALOGS = ['share', 'savedRuns', 'lessons', 'imageExport', 'goCode', 'startClass', 'tutorial', 'help'] as const;
+const EXCLUSIVE_DIALOGS = [
+  'share',
+  'savedRuns',
+  'lessons',
+  'imageExport',
+  'goCode',
+  'startClass',
+  'tutorial',
+  'help',
+  'palette',
+] as const;
 
 type OverlayWithoutProps =
-  | (typeof EXCLUSIVE_DIALOGS)[number]
+  | Exclude<(typeof EXCLUSIVE_DIALOGS)[number], 'palette'>
   | 'projector'
   | 'externalClientsBar'
   | 'unsavedWork'
@@ -18,6 +28,11 @@ type OverlayWithoutProps =
 export interface OverlayProps extends Readonly<Record<OverlayWithoutProps, object>> {
   /** `number` is the tutorial's current row, counted from 1. */
   readonly tutorialBar: { readonly number: number };
+  /** `query` is the text of its search field. */
+  readonly palette: { readonly query: string };
+  /** `id` names the scene. */
+  readonly sceneTask: { readonly id: string };
+  readonly unknownLink: ContentLink;
   readonly compare: { readonly pair: readonly [ComparedRun, ComparedRun] };
   /** A run link or file could not be opened. `name` is the file's name; '' for a link. */
   readonly openError: { readonly name: string; readonly error: RunReadError | UnreadableFile };
@@ -25,6 +40,12 @@ export interface OverlayProps extends Readonly<Record<OverlayWithoutProps, objec
 }
 
 export type OverlayId = keyof OverlayProps;
+
+/** The lesson or scene that a URL names, with its id as given. */
+export interface ContentLink {
+  readonly kind: 'lesson' | 'scene';
+  readonly id: string;
+}
 
 /** The browser could not read a file. */
 interface UnreadableFile {

@@ -19,6 +19,8 @@ export interface PromptHandle {
   submit(line: string, onFailed?: (said: string) => void): void;
   /** Connects the active session to this member and opens the console. Undefined if the console cannot. */
   readonly follow?: (member: number) => void;
+  /** Shows two consoles side by side, or one again. */
+  readonly split?: { isOn(): boolean; toggle(): void };
 }
 
 /** How an open lesson takes over the headline and the playback controls. */
@@ -57,6 +59,8 @@ export interface PageState {
   readonly guide: LessonControls | undefined;
   /** Undefined: the ports are closed. */
   readonly portBridge: PortBridge | undefined;
+  /** The first visit's banner is shown. */
+  readonly isWelcomeOpen: boolean;
   setTab(tab: PhoneTab): void;
   setPrompt(prompt: PromptHandle | undefined): void;
   followKey(key: string): void;
@@ -75,6 +79,7 @@ export function createPageState(): PageStateStore {
     answered: new Map(),
     guide: undefined,
     portBridge: undefined,
+    isWelcomeOpen: false,
     setTab: (tab) => set({ tab }),
     setPrompt: (prompt) => set({ prompt }),
     followKey: (followedKey) => set({ followedKey }),

@@ -14,6 +14,8 @@ export interface RunInfo {
   readonly isScene: boolean;
   /** The user has acted, typed a command, changed a note or started a branch. */
   readonly isEdited: boolean;
+  /** The id of the scene whose task is shown with the run. Undefined: there is none, or the user has hidden it. */
+  readonly sceneTask?: string | undefined;
 }
 
 /**
@@ -37,6 +39,8 @@ export interface RecentRun {
   /** The last command typed in the active console, or ''. */
   readonly lastCommand: string;
   readonly sketch: ThumbnailData | undefined;
+  /** Its {@link RunInfo.sceneTask}. */
+  readonly sceneTask?: string | undefined;
 }
 
 export interface RecentActions {

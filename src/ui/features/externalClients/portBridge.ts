@@ -4,12 +4,6 @@ import { loadExternalClients, loadLocalServer } from '../../../workers/index.ts'
 import type { AppServices } from '../../core/appContext.tsx';
 import { loadPortSpeed, loadPorts, persistPorts } from './persistedPorts.ts';
 
-/** Whether the page was served by the local server on this machine, which is needed to open ports. */
-export async function canOpenPorts(): Promise<boolean> {
-  const { hasLocalServer } = await loadLocalServer();
-  return hasLocalServer();
-}
-
 /** Rejects if a lazy-loaded chunk fails to load. */
 export async function openPortBridge({ runs, overlay, pageState, scheduler, toasts }: AppServices): Promise<void> {
   if (pageState.getState().portBridge?.isLost === false) return;

@@ -9,9 +9,9 @@ import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
-import { endTutorial } from '../recentRuns/endTutorial.ts';
+import { CopyLinkButton, usePageUrl } from './CopyLinkButton.tsx';
 import styles from './LessonListDialog.module.css';
-import { openLesson } from './openLesson.ts';
+import { startLesson } from './openLesson.ts';
 import { readProgress } from './storedProgress.ts';
 
 export function LessonListDialog() {
@@ -20,15 +20,15 @@ export function LessonListDialog() {
   const language = useLanguage();
   const app = useApp();
   const [progress] = useState(readProgress);
+  const pageUrl = usePageUrl();
   const close = () => app.overlay.getState().close('lessons');
   const open = (id: string, step: number) => {
     close();
-    endTutorial(app, 'scene');
-    void openLesson(app, id, step);
+    void startLesson(app, id, step);
   };
   const next = LESSONS.find(({ id }) => progress[id]?.isDone !== true);
   return (
-    <Dialog labelledBy="lessons-title" size="text" onClose={close}>
+    <Dialog labelledBy="lessons-title" size="page" onClose={close}>
       <DialogHeader id="lessons-title" title={messages.list} close={messages.close} onClose={close} />
       {next === LESSONS[0] && (
         <p className={styles.lead}>
@@ -59,6 +59,9 @@ export function LessonListDialog() {
                 <span className={styles.title}>{localize(language, title)}</span>
                 <span className={styles.about}>{notes.filter(Boolean).join(' · ')}</span>
               </button>
+              <span className={styles.link}>
+                <CopyLinkButton link={`${pageUrl}?lesson=${id}`} />
+              </span>
               {isBegun && (
                 <button type="button" className={styles.again} data-again={id} onClick={() => open(id, 0)}>
                   {messages.again}

@@ -1,7 +1,9 @@
 /** The entry points for opening and resuming lessons. They lazy-load the lesson player. */
 
+import { LESSONS } from '../../../lessons/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { lazyService } from '../../core/lazy/lazyService.ts';
+import { endTutorial } from '../recentRuns/endTutorial.ts';
 import { loadLessonPosition } from './storedPosition.ts';
 
 export const loadLessonPlayer = lazyService(async (app) => (await import('./bindLessonPlayer.tsx')).bindLessonPlayer(app));
@@ -9,6 +11,17 @@ export const loadLessonPlayer = lazyService(async (app) => (await import('./bind
 /** Resolves when the lesson is on screen. @param id e.g. L05 @param step counted from 0 */
 export async function openLesson(app: AppServices, id: string, step = 0): Promise<void> {
   await (await loadLessonPlayer(app))?.open(id, step);
+}
+
+/** Opens a lesson that the user has chosen, which ends the tutorial. */
+export function startLesson(app: AppServices, id: string, step = 0): Promise<void> {
+  endTutorial(app, 'scene');
+  return openLesson(app, id, step);
+}
+
+export async function startFirstLesson(app: AppServices): Promise<void> {
+  const [first] = LESSONS;
+  if (first !== undefined) await startLesson(app, first.id);
 }
 
 /**

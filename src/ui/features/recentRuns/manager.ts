@@ -72,7 +72,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
       const key = recentKey(tab, info.id);
       newestAt = Math.max(newestAt + 1, Date.now());
       const sketch = hasReplayed(replaced) ? thumbnailDataOf(replaced.frame()) : undefined;
-      writeRecent({ key, id: info.id, kind, leftAt: newestAt, sketch }, serialized);
+      writeRecent({ key, id: info.id, kind, leftAt: newestAt, sketch, sceneTask: info.sceneTask }, serialized);
       recent.setState(({ keys }) => ({ keys: [...keys.filter((other) => other !== key), key] }));
     }
     scheduleRefresh();
@@ -86,7 +86,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     if (kind === undefined) return;
     const key = recentKey(closed, id);
     const all = new Map(left).set(tree.present, { ...run, checkpoint: undefined });
-    writeRecent({ key, id, kind, leftAt: savedAt, sketch: undefined }, { tree, left: all });
+    writeRecent({ key, id, kind, leftAt: savedAt, sketch: undefined, sceneTask: info.sceneTask }, { tree, left: all });
   }
 
   /** @returns whether the run is now on the page */
@@ -98,10 +98,10 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     const isOwn = summary?.key === recentKey(tab, summary?.id ?? '');
     const openTabs = summary === undefined || isOwn ? [] : [...(await tabsInUse())];
     if (request !== requestCount || summary === undefined || serialized === undefined || shelved === undefined) return false;
-    const { id, key, kind } = summary;
+    const { id, key, kind, sceneTask } = summary;
     pageState.getState().guide?.close();
     app.overlay.getState().close('tutorialBar');
-    const info = { id: isOwn ? id : randomId(), isScene: kind === 'scene', isEdited: kind !== 'untouched' };
+    const info = { id: isOwn ? id : randomId(), isScene: kind === 'scene', isEdited: kind !== 'untouched', sceneTask };
     if (!isOwn) {
       recent.setState(({ keys }) => ({ keys: keys.filter((other) => other !== key) }));
       // The record of a closed tab moves to this one. An open tab keeps its record, and the run continues here as a copy.

@@ -38,7 +38,7 @@ function migratedId(tab: string): string {
 }
 
 export function writeRecent(
-  head: Pick<RecentRun, 'key' | 'id' | 'kind' | 'leftAt' | 'sketch'>,
+  head: Pick<RecentRun, 'key' | 'id' | 'kind' | 'leftAt' | 'sketch' | 'sceneTask'>,
   serialized: SerializedTree,
 ): RecentRun | undefined {
   const run = serialized.left.get(serialized.tree.present);

@@ -5,8 +5,8 @@ import type { Sessions } from '../../core/stores/consoles.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
-import { openScene } from '../../regions/topbar/sceneMenuItems.ts';
 import { openLesson } from '../lessons/openLesson.ts';
+import { openScene } from '../scenes/openScene.ts';
 import { preparedRun } from './preparedRun.ts';
 import type { PageTarget } from './rowTarget.ts';
 import { saveVisit } from './storedProgress.ts';
@@ -29,7 +29,7 @@ export async function openRow(app: AppServices, number: number, title: string): 
       return;
     }
     pageState.getState().guide?.close();
-    if (opens.type === 'scene') await openScene(app, opens.id, title, true);
+    if (opens.type === 'scene') await openScene(app, opens.id, title, { isGuided: true });
     else await openPage(app, opens, title);
   } catch {
     actions.reportChunkError();

@@ -2,10 +2,15 @@
 
 type PageLocation = Pick<Location, 'origin' | 'pathname' | 'hostname'>;
 
-/** @param address from `encodeRunLink` @param published the page's public URL, used instead of a localhost URL */
-export function runLinkUrl({ origin, pathname, hostname }: PageLocation, address: string, published: string | undefined): string {
+/** The page's URL without parameters. @param published its public URL, used instead of a localhost URL */
+export function pageUrl({ origin, pathname, hostname }: PageLocation, published: string | undefined): string {
   const here = `${origin === 'null' ? 'file://' : origin}${pathname}`;
-  return `${isLocalHost(hostname) ? (published ?? here) : here}#run=${address}`;
+  return isLocalHost(hostname) ? (published ?? here) : here;
+}
+
+/** @param address from `encodeRunLink` */
+export function runLinkUrl(location: PageLocation, address: string, published: string | undefined): string {
+  return `${pageUrl(location, published)}#run=${address}`;
 }
 
 /** The page's public URL, which `vite.config.ts` writes into the document. Undefined: the build has none. */

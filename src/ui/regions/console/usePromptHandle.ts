@@ -9,6 +9,7 @@ export function usePromptHandle(store: ConsoleStore, focusInput: () => void): vo
   // A layout effect, so that the `/` shortcut works from the first paint.
   useLayoutEffect(() => {
     let focusRequest = 0;
+    const isSplit = () => store.getState().open && store.getState().panes.length > 1;
     const handle = {
       focus: focusInput,
       activateIdle: () => {
@@ -27,6 +28,14 @@ export function usePromptHandle(store: ConsoleStore, focusInput: () => void): vo
       follow: (member: number) => {
         store.getState().activateIdle(member);
         focusRequest = requestAnimationFrame(focusInput);
+      },
+      split: {
+        isOn: isSplit,
+        toggle: () => {
+          if (isSplit()) store.getState().unsplit();
+          else store.getState().activateOtherPane();
+          focusRequest = requestAnimationFrame(focusInput);
+        },
       },
     };
     pageState.getState().setPrompt(handle);

@@ -91,7 +91,7 @@ function PendingActions() {
   );
 }
 
-function press(verb: ActionBarItem, actions: AppActions, modes: StageToolState): void {
+export function press(verb: ActionBarItem, actions: AppActions, modes: StageToolState): void {
   switch (verb.type) {
     case 'heal':
       modes.leave();
@@ -126,7 +126,7 @@ function press(verb: ActionBarItem, actions: AppActions, modes: StageToolState):
   }
 }
 
-function labelOf({ chrome }: Messages, verb: ActionBarItem): string {
+export function labelOf({ chrome }: Messages, verb: ActionBarItem): string {
   switch (verb.type) {
     case 'heal':
       return chrome.heal[verb.what];

@@ -27,7 +27,7 @@ export function PhoneTransport() {
       <PlaybackButtons />
       <SpeedMenu withClock />
       <span className={styles.space} />
-      <LiveIndicator brief />
+      <LiveIndicator />
     </section>
   );
 }

@@ -1,16 +1,13 @@
 /** The playback controls: step, play, clock, speed and live. Clock and speed change every frame and are written outside React. */
 import { type MouseEvent, useRef } from 'react';
-import type { Pace as PaceChoice } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
 import { formatClock, formatSpeed } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { Menu } from '../../components/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
+import { CommandMenu } from './CommandMenu.tsx';
 import styles from './TopBar.module.css';
-
-const SPEEDS: readonly PaceChoice[] = ['auto', 1 / 1000, 1 / 200, 1 / 50, 1 / 10, 1, 10];
 
 export function PlaybackButtons() {
   const messages = useMessages();
@@ -83,21 +80,12 @@ export function Clock() {
 export function SpeedMenu({ withClock = false }: { readonly withClock?: boolean }) {
   const messages = useMessages();
   const run = useRun();
-  const { scheduler } = useApp();
   const pace = useRunState((state) => state.pace);
   const factor = useRef<HTMLSpanElement>(null);
   usePainter((shown) => writeText(factor.current, formatSpeed(shown.state().factor)));
-  const choices = SPEEDS.map((choice) => ({
-    id: choice === 'auto' ? 'auto' : formatSpeed(choice),
-    text: choice === 'auto' ? messages.chrome.autoLong : messages.chrome.speed(formatSpeed(choice)),
-    chosen: choice === pace,
-    choose: () => {
-      run.setPace(choice);
-      scheduler.wake();
-    },
-  }));
   return (
-    <Menu
+    <CommandMenu
+      menu="speed"
       name="pace"
       label={messages.chrome.pace}
       kind={withClock ? 'quiet' : 'plain'}
@@ -113,12 +101,11 @@ export function SpeedMenu({ withClock = false }: { readonly withClock?: boolean 
           </span>
         </span>
       }
-      choices={choices}
     />
   );
 }
 
-export function LiveIndicator({ brief = false }: { readonly brief?: boolean }) {
+export function LiveIndicator() {
   const messages = useMessages();
   const run = useRun();
   const { scheduler } = useApp();
@@ -144,7 +131,7 @@ export function LiveIndicator({ brief = false }: { readonly brief?: boolean }) {
           }}
         >
           <Icon name="live" />
-          {brief ? messages.chrome.live : messages.chrome.backToLive}
+          {messages.chrome.live}
         </button>
       )}
     </div>

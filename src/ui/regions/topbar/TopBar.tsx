@@ -1,42 +1,28 @@
-/** The top bar: cluster menu, playback controls, toasts, and the share, language, theme and help buttons. */
-import { useState } from 'react';
+/** The top bar: the Cluster, Learn and Runs menus, playback controls, search, Share, the View menu, language and help. */
 import { LANGUAGES } from '../../../i18n/index.ts';
 import { reconfigAllowedAt } from '../../../view/index.ts';
-import { chooseFile } from '../../components/chooseFile.ts';
 import controls from '../../components/controls.module.css';
-import { CLUSTER_SIZES } from '../../components/format/clusterSizes.ts';
-import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { Menu, type MenuItem } from '../../components/Menu.tsx';
 import { Toasts } from '../../components/Toasts.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import {
-  PHONE,
-  useFrame,
-  useFrameValue,
-  useMedia,
-  useRecent,
-  useRun,
-  useRunState,
-  useRuns,
-  useSettings,
-} from '../../core/hooks.ts';
+import { PHONE, useFrame, useFrameValue, useMedia, useRecent, useRun, useRunState, useSettings } from '../../core/hooks.ts';
 import { isOwnWork } from '../../core/stores/recentRuns.ts';
-import type { ThemeChoice } from '../../core/stores/settings.ts';
-import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
+import { CommandMenu } from './CommandMenu.tsx';
 import { Clock, LiveIndicator, PlaybackButtons, SpeedMenu } from './PlaybackControls.tsx';
 import styles from './TopBar.module.css';
 
-const THEMES: readonly ThemeChoice[] = ['light', 'dark', 'black', 'system'];
+const SEARCH_KEYS = /Mac|iPhone|iPad/.test(navigator.userAgent) ? '⌘ K' : 'Ctrl K';
 
 export function TopBar() {
+  const { chrome, topbar } = useMessages();
   const phone = useMedia(PHONE);
   return (
     <header className={styles.bar} data-region="topbar">
       <div className={styles.left}>
         <h1 className={styles.brand}>etcdscope</h1>
         <ClusterMenu />
-        <LessonsButton />
+        <CommandMenu menu="learn" name="learn" label={topbar.learn} button={<MenuLabel text={topbar.learn} />} />
+        <CommandMenu menu="runs" name="runs" label={topbar.runs} button={<MenuLabel text={topbar.runs} />} />
       </div>
       {!phone && (
         <div className={styles.middle}>
@@ -47,104 +33,41 @@ export function TopBar() {
         </div>
       )}
       <div className={styles.right}>
-        <Toasts />
+        {phone && <LanguageButton />}
+        {phone && <Toasts />}
         <BackToMyRun />
-        {phone ? <MoreMenu /> : <ToolButtons />}
+        {phone ? (
+          <CommandMenu menu="more" name="more" label={chrome.more} button={<Icon name="more" />} iconOnly align="end" />
+        ) : (
+          <ToolButtons />
+        )}
       </div>
     </header>
   );
 }
 
-function ClusterMenu() {
-  const messages = useMessages();
-  const app = useApp();
-  const { actions } = app;
-  const [scenes, setScenes] = useState<readonly MenuItem[]>([]);
-  const [externalItems, setExternalItems] = useState<readonly MenuItem[]>([]);
-  const canGoBack = useRuns((runs) => runs.before !== undefined);
-  const { members } = useRun().scenario;
-  const scene = messages.chrome.scene(useFrame(({ config }) => config.voters.length + config.learners.length));
-  const until = useFrameValue((frame) => reconfigAllowedAt(frame, { type: 'add' }));
-  const note = until === undefined ? undefined : messages.stage.notBefore(formatClock(until));
-  const sizes = CLUSTER_SIZES.map(
-    (size): MenuItem => ({
-      id: String(size),
-      text: messages.chrome.scene(size),
-      chosen: size === members,
-      choose: () => actions.restart(size),
-    }),
-  );
-  const additions = [true, false].map(
-    (learner): MenuItem => ({
-      id: learner ? 'addLearner' : 'addMember',
-      text: learner ? messages.stage.addLearner : messages.stage.addMember,
-      chosen: undefined,
-      choose: () => actions.addMember(learner),
-      note,
-      ...(learner ? { heading: messages.chrome.thisCluster } : {}),
-    }),
-  );
-  const reset: MenuItem = { id: 'reset', text: messages.chrome.reset, chosen: undefined, choose: () => actions.restart(members) };
-  const restore: MenuItem = {
-    id: 'restore',
-    text: messages.snapshotRestore.choose,
-    chosen: undefined,
-    choose: () => chooseFile((file) => void openUserFile(app, file)),
-  };
-  const open: MenuItem = { ...restore, id: 'open', text: messages.persistence.choose };
-  const library: MenuItem = {
-    id: 'library',
-    text: messages.persistence.library,
-    chosen: undefined,
-    choose: () => app.overlay.getState().open('savedRuns'),
-  };
-  const tutorial: MenuItem = {
-    id: 'tutorial',
-    text: messages.persistence.tutorial,
-    chosen: undefined,
-    choose: () => app.overlay.getState().open('tutorial'),
-  };
-  const comparePreVote: MenuItem = {
-    id: 'comparePreVote',
-    text: messages.persistence.comparePreVote,
-    chosen: undefined,
-    choose: () =>
-      void app.branches
-        .getState()
-        .loadManager()
-        .then((futures) => futures?.comparePreVote()),
-  };
-  const goBack: MenuItem = { id: 'goBack', text: messages.chrome.wentBack, chosen: undefined, choose: actions.goBack };
+function MenuLabel({ text }: { readonly text: string }) {
   return (
-    <Menu
-      name="scene"
-      label={messages.chrome.sceneMenu(scene)}
-      button={
-        <>
-          {scene}
-          <Icon name="down" />
-        </>
-      }
-      choices={[
-        ...sizes,
-        reset,
-        library,
-        open,
-        restore,
-        ...(canGoBack ? [goBack] : []),
-        ...additions,
-        comparePreVote,
-        ...externalItems,
-      ]}
-      secondColumn={[tutorial, ...scenes]}
-      onOpen={() =>
-        void import('./sceneMenuItems.ts')
-          .then((module) => {
-            setScenes(module.sceneMenuItems(app, messages));
-            return module.externalClientMenuItems(app, messages).then(setExternalItems);
-          })
-          .catch(actions.reportChunkError)
-      }
+    <>
+      {text}
+      <span className={styles.ornament}>
+        <Icon name="down" />
+      </span>
+    </>
+  );
+}
+
+function ClusterMenu() {
+  const { chrome, topbar } = useMessages();
+  const size = useFrame(({ config }) => config.voters.length + config.learners.length);
+  // Time alone can make etcd accept a new member, which changes the items' notes.
+  useFrameValue((frame) => reconfigAllowedAt(frame, { type: 'add' }));
+  return (
+    <CommandMenu
+      menu="cluster"
+      name="cluster"
+      label={chrome.sceneMenu(chrome.scene(size))}
+      button={<MenuLabel text={topbar.cluster} />}
     />
   );
 }
@@ -175,73 +98,38 @@ function BackToMyRun() {
   );
 }
 
-function LessonsButton() {
-  const messages = useMessages().persistence;
-  const { overlay } = useApp();
-  return (
-    <button
-      type="button"
-      className={controls.button}
-      data-kind="quiet"
-      data-action="lessons"
-      onClick={() => overlay.getState().open('lessons')}
-    >
-      {messages.lessons}
-    </button>
-  );
-}
-
-/** The share, language, theme and help buttons. */
 function ToolButtons() {
-  const messages = useMessages();
-  const { overlay } = useApp();
-  const language = useSettings((settings) => settings.language);
-  const setLanguage = useSettings((settings) => settings.setLanguage);
-  const other = LANGUAGES.find((candidate) => candidate.language !== language);
+  const { chrome, persistence, topbar } = useMessages();
+  const { open } = useApp().overlay.getState();
+  const button = { type: 'button', className: controls.button, 'data-kind': 'quiet' } as const;
   return (
     <>
       <button
-        type="button"
-        className={controls.button}
-        data-kind="quiet"
-        data-icon="only"
-        data-action="send"
-        aria-label={messages.persistence.send}
-        title={messages.persistence.send}
-        onClick={() => overlay.getState().open('share')}
+        {...button}
+        data-action="search"
+        aria-label={topbar.search}
+        aria-keyshortcuts="Control+K Meta+K"
+        title={`${topbar.search} (${SEARCH_KEYS})`}
+        onClick={() => open('palette', { query: '' })}
       >
-        <Icon name="send" />
+        <Icon name="search" />
+        <kbd className={styles.keys}>{SEARCH_KEYS}</kbd>
       </button>
-      {other !== undefined && (
-        <button
-          type="button"
-          className={controls.button}
-          data-kind="quiet"
-          data-action="language"
-          lang={other.language}
-          title={messages.chrome.language}
-          onClick={() => setLanguage(other.language)}
-        >
-          {other.name}
-        </button>
-      )}
-      <Menu
-        name="theme"
-        label={messages.chrome.theme}
-        button={<Icon name="theme" />}
-        iconOnly
-        align="end"
-        choices={useThemeChoices()}
-      />
+      <button {...button} data-action="send" onClick={() => open('share')}>
+        <span className={styles.ornament}>
+          <Icon name="send" />
+        </span>
+        {persistence.send}
+      </button>
+      <CommandMenu menu="view" name="view" label={topbar.view} button={<MenuLabel text={topbar.view} />} align="end" />
+      <LanguageButton />
       <button
-        type="button"
-        className={controls.button}
-        data-kind="quiet"
+        {...button}
         data-icon="only"
         data-action="help"
-        aria-label={messages.chrome.help}
-        title={`${messages.chrome.help} (?)`}
-        onClick={() => overlay.getState().open('help')}
+        aria-label={chrome.help}
+        title={`${chrome.help} (?)`}
+        onClick={() => open('help')}
       >
         <Icon name="help" />
       </button>
@@ -249,69 +137,24 @@ function ToolButtons() {
   );
 }
 
-/** The same items in one menu, for phones. */
-function MoreMenu() {
+/** Names the other language in that language, for a user who cannot read the menus. */
+function LanguageButton() {
   const messages = useMessages();
   const language = useSettings((settings) => settings.language);
   const setLanguage = useSettings((settings) => settings.setLanguage);
-  const { actions, overlay } = useApp();
-  const languages = LANGUAGES.map(
-    (candidate, i): MenuItem => ({
-      id: candidate.language,
-      text: candidate.name,
-      chosen: candidate.language === language,
-      choose: () => setLanguage(candidate.language),
-      ...(i === 0 ? { heading: messages.chrome.language } : {}),
-    }),
-  );
-  const themes = useThemeChoices().map((choice, i) => (i === 0 ? { ...choice, heading: messages.chrome.theme } : choice));
-  const help: MenuItem = {
-    id: 'help',
-    text: messages.chrome.help,
-    chosen: undefined,
-    choose: () => overlay.getState().open('help'),
-  };
-  const send: MenuItem = {
-    id: 'send',
-    text: messages.persistence.send,
-    chosen: undefined,
-    choose: () => overlay.getState().open('share'),
-  };
-  const mark: MenuItem = { id: 'mark', text: messages.persistence.mark, chosen: undefined, choose: actions.editAnnotation };
+  const other = LANGUAGES.find((candidate) => candidate.language !== language);
+  if (other === undefined) return undefined;
   return (
-    <Menu
-      name="more"
-      label={messages.chrome.more}
-      button={<Icon name="more" />}
-      iconOnly
-      align="end"
-      choices={[send, mark, help, ...languages, ...themes]}
-    />
+    <button
+      type="button"
+      className={controls.button}
+      data-kind="quiet"
+      data-action="language"
+      lang={other.language}
+      title={messages.chrome.language}
+      onClick={() => setLanguage(other.language)}
+    >
+      {other.name}
+    </button>
   );
-}
-
-function useThemeChoices(): readonly MenuItem[] {
-  const messages = useMessages();
-  const { overlay } = useApp();
-  const theme = useSettings((settings) => settings.theme);
-  const setTheme = useSettings((settings) => settings.setTheme);
-  const hall = useSettings((settings) => settings.hall);
-  const setHall = useSettings((settings) => settings.setPresentationMode);
-  const phone = useMedia(PHONE);
-  const themes = THEMES.map(
-    (choice): MenuItem => ({
-      id: choice,
-      text: messages.chrome.themes[choice],
-      chosen: choice === theme,
-      choose: () => setTheme(choice),
-    }),
-  );
-  const large: MenuItem = { id: 'hall', text: messages.chrome.hall, chosen: hall, isToggle: true, choose: () => setHall(!hall) };
-  const inClass: MenuItem = {
-    id: 'class',
-    text: messages.chrome.inClass,
-    chosen: undefined,
-    choose: () => overlay.getState().open('startClass'),
-  };
-  return phone ? themes : [...themes, large, inClass];
 }

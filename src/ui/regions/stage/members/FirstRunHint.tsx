@@ -1,7 +1,7 @@
 /** First-run hints for cutting a link and drawing a wall. Each is retired once the user has done it, or after the third visit. */
 import { AnimatePresence, m } from 'framer-motion';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useMedia, useSettings } from '../../../core/hooks.ts';
+import { useMedia, usePageState, useSettings } from '../../../core/hooks.ts';
 import type { FirstRunHintId } from '../../../core/stores/settings.ts';
 import type { Point } from '../geometry/primitives.ts';
 import styles from './FirstRunHint.module.css';
@@ -10,11 +10,12 @@ const MAX_VISITS = 3;
 
 type StageHint = Exclude<FirstRunHintId, 'type'>;
 
-/** The hint to show for the hovered element or the active tool. Undefined once it is retired, and on touch screens. */
+/** The hint to show for the hovered element or the active tool. Undefined once it is retired, below the welcome banner, and on touch screens. */
 export function useFirstRunHint(at: StageHint | undefined): StageHint | undefined {
   const isPointer = useMedia('(hover: hover)');
   const isNew = useSettings(({ visits, chipsDone }) => visits <= MAX_VISITS && at !== undefined && !chipsDone.includes(at));
-  return isPointer && isNew ? at : undefined;
+  const isWelcomeOpen = usePageState((page) => page.isWelcomeOpen);
+  return isPointer && isNew && !isWelcomeOpen ? at : undefined;
 }
 
 /** @param at the point that the hint's arrow touches */

@@ -1,0 +1,14 @@
+/** Messages of a scene's task, and of links that name a lesson or scene. */
+import { lazyGroup } from './lazyGroup.ts';
+
+export const contentLinks = {
+  task: 'Scene task',
+  hideTask: 'Hide the task',
+  copy: 'Copy link',
+  copied: 'Copied',
+  unknown: { lesson: (id: string) => `There is no lesson “${id}”`, scene: (id: string) => `There is no scene “${id}”` },
+  choose: 'The link may be mistyped or out of date. Choose from this list, or later from the Learn menu.',
+  close: 'Close',
+};
+
+export const contentLinkMessages = lazyGroup('contentLinks', contentLinks);

@@ -1,0 +1,15 @@
+/** Messages of the top bar's buttons and of the first visit's banner. */
+export const topbar = {
+  cluster: 'Cluster',
+  learn: 'Learn',
+  runs: 'Runs',
+  view: 'View',
+  search: 'Search',
+  welcome: {
+    label: 'Welcome',
+    text: 'A simulated etcd cluster: crash members, cut links, and watch Raft respond.',
+    lesson: 'First lesson',
+    tutorial: 'Tutorial',
+    explore: 'Explore',
+  },
+};

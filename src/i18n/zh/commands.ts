@@ -1,0 +1,41 @@
+/** Chinese messages of the menus and the command palette. */
+import type { commands as english } from '../en/commands.ts';
+
+export const commands: typeof english = {
+  groups: {
+    page: '页面',
+    playback: '播放控制',
+    quickActions: '快捷操作',
+    panels: '面板',
+    members: '节点',
+    links: '链路',
+    lessons: '课程',
+    tutorial: '教程',
+    glossary: '术语',
+  },
+  newCluster: '新建集群',
+  membership: '成员变更',
+  memberChanges: { promote: '提升 Learner', replace: '替换节点', remove: '移除节点' },
+  clients: '客户端',
+  needsLocalServer: '需要在本机启动 etcdscope 才能使用',
+  scenes: '场景',
+  save: '保存当前记录',
+  compare: '并排对比',
+  compareSaved: '与已保存的记录对比',
+  compareSavedNote: '在列表中点它的 ⋯ 菜单',
+  compareBranch: (name) => `与分支“${name}”对比`,
+  goBack: '返回',
+  previousCluster: '回到之前的集群',
+  layout: '布局',
+  maximize: '最大化',
+  resetLayout: '恢复默认布局',
+  stepEvent: '下一个事件',
+  of: (subject, action) => `${subject}：${action}`,
+  palette: {
+    title: '搜索操作、课程和术语',
+    placeholder: '宕机 n2、图 8、任期、quorum…',
+    nothing: '没有结果。试试减少关键词，中英文都可以。',
+    gone: (command) => `集群状态已变化，无法执行：${command}`,
+    close: '关闭',
+  },
+};

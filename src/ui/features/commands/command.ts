@@ -1,0 +1,43 @@
+/** The types of the command table. */
+import type { Language, Messages } from '../../../i18n/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+
+/** A row of the table: one menu item and one result of the palette. */
+export interface Command {
+  /** Unique in its group, and the same in every language. A menu item has it as `data-choice`. */
+  readonly id: string;
+  readonly text: string;
+  /** A description under the label. */
+  readonly note?: string | undefined;
+  /** Consecutive rows with the same section share a heading in a menu. The palette searches it too. */
+  readonly section?: string;
+  /** Its keyboard shortcut, as a hint. The keys are bound in src/ui/core/shortcutTable.ts. */
+  readonly keys?: string | undefined;
+  /** The state of a radio item or, with `isToggle`, of a checkbox item. */
+  readonly chosen?: boolean;
+  readonly isToggle?: boolean;
+  /** Opens in a menu. The palette lists these rows in place of their parent. */
+  readonly submenu?: readonly Command[];
+  /** Omitted for a submenu's parent, and for a glossary term, whose note is its definition. */
+  readonly run?: () => unknown;
+}
+
+export interface CommandContext {
+  readonly app: AppServices;
+  /** The language of the rows, which need not be the page's. */
+  readonly language: Language;
+  readonly messages: Messages;
+}
+
+/** Returns a group's rows for the app's current state. `false` stands for a row that does not apply now. */
+export type CommandGroup = (context: CommandContext) => readonly (Command | false)[];
+
+export function commandsOf(group: CommandGroup, context: CommandContext): readonly Command[] {
+  return group(context).filter((row) => row !== false);
+}
+
+/** Also reports a command's lazy chunk that fails to load, and redraws a paused page. */
+export function runCommand({ actions, scheduler }: AppServices, { run }: Command): void {
+  Promise.resolve(run?.()).catch(actions.reportChunkError);
+  scheduler.wake();
+}

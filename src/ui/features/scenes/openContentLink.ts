@@ -1,0 +1,17 @@
+/** Opens the lesson or scene that `?lesson=` or `?scene=` names. */
+import { LESSONS, SCENES } from '../../../lessons/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import type { ContentLink } from '../../core/stores/overlay.ts';
+import { startLesson } from '../lessons/openLesson.ts';
+import { startScene } from './openScene.ts';
+
+/** The id is matched without regard to case and character width. An unknown one opens a dialog with the list. */
+export async function openContentLink(app: AppServices, link: ContentLink): Promise<void> {
+  const wanted = link.id.normalize('NFKC').trim().toLowerCase();
+  const isWanted = ({ id }: { readonly id: string }) => id.toLowerCase() === wanted;
+  const lesson = link.kind === 'lesson' ? LESSONS.find(isWanted) : undefined;
+  const scene = link.kind === 'scene' ? SCENES.find(isWanted) : undefined;
+  if (lesson !== undefined) await startLesson(app, lesson.id);
+  else if (scene !== undefined) await startScene(app, scene);
+  else app.overlay.getState().open('unknownLink', link);
+}

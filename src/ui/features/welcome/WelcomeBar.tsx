@@ -1,0 +1,44 @@
+/** The first visit's banner: what the page is, and three ways to start. The first paint reserves its height. */
+import { useEffect } from 'react';
+import controls from '../../components/controls.module.css';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useGeneration, usePageState } from '../../core/hooks.ts';
+import styles from './WelcomeBar.module.css';
+
+export function WelcomeBar() {
+  const messages = useMessages().topbar.welcome;
+  const app = useApp();
+  const isOpen = usePageState((page) => page.isWelcomeOpen);
+  // A user who has opened another run has found a start.
+  const isFirstRun = useGeneration() === 1;
+  useEffect(() => {
+    if (!isFirstRun) app.pageState.setState({ isWelcomeOpen: false });
+  }, [app, isFirstRun]);
+  if (!isOpen || !isFirstRun) return undefined;
+
+  const starts = {
+    lesson: () =>
+      import('../lessons/openLesson.ts').then(({ startFirstLesson }) => startFirstLesson(app), app.actions.reportChunkError),
+    tutorial: () => app.overlay.getState().open('tutorial'),
+    explore: () => undefined,
+  };
+  return (
+    <section className={styles.bar} aria-label={messages.label} data-region="welcome">
+      <p className={styles.text}>{messages.text}</p>
+      {(['lesson', 'tutorial', 'explore'] as const).map((start) => (
+        <button
+          key={start}
+          type="button"
+          className={controls.button}
+          data-start={start}
+          onClick={() => {
+            app.pageState.setState({ isWelcomeOpen: false });
+            void starts[start]();
+          }}
+        >
+          {messages[start]}
+        </button>
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,41 @@
+// The first visit's banner, and links that name a lesson or scene.
+import { expect, test } from '@playwright/test';
+import { inPage, pauseWhenReady } from './helpers.ts';
+
+test('a first visit offers a start, and links open a scene or lesson that a reload continues', async ({ page }) => {
+  const welcome = page.getByRole('region', { name: 'Welcome' });
+  const task = page.getByRole('region', { name: 'Scene task' });
+  const isCrashed = () => inPage(page, (run) => run.journal().some(({ action }) => action.type === 'crash' && action.member === 4));
+  await page.goto('./');
+  await welcome.getByRole('button', { name: 'Explore' }).click();
+  await expect(welcome).toBeHidden();
+
+  await page.goto('./?scene=TWOleaders');
+  await expect(task).toContainText('two leaders');
+  await expect(welcome).toBeHidden();
+  await pauseWhenReady(page);
+  await inPage(page, async (run) => {
+    run.act({ type: 'crash', member: 4 });
+    await run.advanceTo(run.live() + 1_000);
+  });
+  await page.reload();
+  await pauseWhenReady(page);
+  await expect(task).toBeVisible();
+  expect(await isCrashed()).toBe(true);
+
+  await page.goto('./?lesson=L99');
+  const unknown = page.getByRole('dialog', { name: 'There is no lesson “L99”' });
+  await unknown.getByRole('button', { name: 'L05' }).click();
+  await expect(
+    page
+      .getByRole('region', { name: /^Lesson 3/ })
+      .or(page.locator('[data-lesson="L05"]'))
+      .first(),
+  ).toBeVisible();
+  await expect(task).toBeHidden();
+  expect(new URL(page.url()).search).toBe('');
+  await page.locator('[data-action="backToMyRun"]').click();
+  await expect(task).toBeVisible();
+  await task.getByRole('button', { name: 'Hide the task' }).click();
+  await expect(task).toBeHidden();
+});
