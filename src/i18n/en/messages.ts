@@ -14,6 +14,7 @@ import type { goCode } from './goCode.ts';
 import type { help } from './help.ts';
 import type { imageExport } from './imageExport.ts';
 import type { en } from './index.ts';
+import type { legend } from './legend.ts';
 import type { lessons } from './lessons.ts';
 import type { live } from './live.ts';
 import type { runReadErrors } from './runReadErrors.ts';
@@ -32,6 +33,7 @@ export interface LazyMessages {
   readonly etcdctlHelp: typeof etcdctlHelp;
   readonly goCode: typeof goCode;
   readonly help: typeof help;
+  readonly legend: typeof legend;
   readonly lessons: typeof lessons;
   readonly savedRuns: typeof savedRuns;
   readonly externalClients: typeof externalClients;

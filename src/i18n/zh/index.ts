@@ -18,6 +18,7 @@ import { goCode } from './goCode.ts';
 import { headline } from './headline.ts';
 import { help } from './help.ts';
 import { imageExport } from './imageExport.ts';
+import { legend } from './legend.ts';
 import { lessons } from './lessons.ts';
 import { live } from './live.ts';
 import { log } from './log.ts';
@@ -52,6 +53,7 @@ export const zh: Messages = {
   goCode,
   diagnoses,
   help,
+  legend,
   panels,
   snapshotRestore,
   persistence,

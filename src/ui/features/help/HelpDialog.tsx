@@ -1,7 +1,7 @@
-/** The help dialog: introduction, first steps, a legend of the stage, available actions, keyboard shortcuts and the glossary. */
+/** The help dialog: introduction, first steps, the legend, available actions, keyboard shortcuts and the glossary. */
 
 import type { ReactNode } from 'react';
-import { helpMessages } from '../../../i18n/index.ts';
+import { helpMessages, legendMessages } from '../../../i18n/index.ts';
 import { topLeader } from '../../../view/index.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -12,11 +12,14 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import { SHORTCUTS } from '../../core/shortcutTable.ts';
 import styles from './HelpDialog.module.css';
+import { LegendSections } from './LegendSections.tsx';
 
 const LISTED_SHORTCUTS = SHORTCUTS.flatMap(({ help }) => (help === undefined ? [] : [help]));
 
 export function HelpDialog() {
-  const help = helpMessages(useMessages());
+  const messages = useMessages();
+  const help = helpMessages(messages);
+  const { guide, guideUrl } = legendMessages(messages);
   const { overlay } = useApp();
   const close = () => overlay.getState().close('help');
   return (
@@ -37,7 +40,10 @@ export function HelpDialog() {
         </button>
       </header>
       <p className={styles.lead}>
-        <GlossaryText>{help.etcd}</GlossaryText>
+        <GlossaryText>{help.etcd}</GlossaryText>{' '}
+        <a className={styles.guide} href={guideUrl} target="_blank" rel="noreferrer">
+          {guide}
+        </a>
       </p>
       <ul className={`${styles.list} ${styles.begin}`}>
         <FirstStep />
@@ -45,28 +51,20 @@ export function HelpDialog() {
         <HelpItem mark={<ClockIcon />}>{help.slow}</HelpItem>
         <HelpItem mark={<HelpIcon name="put" tone="ink" />}>{help.example}</HelpItem>
       </ul>
-      <div className={styles.columns}>
-        <section>
-          <h3 className={styles.heading}>{help.see}</h3>
-          <ul className={styles.list}>
-            <HelpItem mark={<TermColoursIcon />}>{help.colour}</HelpItem>
-            <HelpItem mark={<RoleShapesIcon />}>{help.shape}</HelpItem>
-            <HelpItem mark={<EntryFillsIcon />}>{help.fill}</HelpItem>
-            <HelpItem mark={<CutLinkIcon />}>{help.red}</HelpItem>
-            <HelpItem mark={<ElectionTimerIcon />}>{help.timer}</HelpItem>
-          </ul>
-        </section>
-        <section>
-          <h3 className={styles.heading}>{help.act}</h3>
-          <ul className={styles.list}>
-            <HelpItem mark={<HelpIcon name="cut" />}>{help.link}</HelpItem>
-            <HelpItem mark={<HelpIcon name="split" />}>{help.wall}</HelpItem>
-            <HelpItem mark={<HelpIcon name="stop" />}>{help.member}</HelpItem>
-            <HelpItem mark={<HelpIcon name="put" tone="ink" />}>{help.type}</HelpItem>
-            <HelpItem mark={<PlayheadIcon />}>{help.time}</HelpItem>
-          </ul>
-        </section>
-      </div>
+      <h3 className={styles.heading}>{help.see}</h3>
+      <ul className={styles.columns}>
+        <HelpItem mark={<TermColoursIcon />}>{help.colour}</HelpItem>
+        <HelpItem mark={<HelpIcon name="cut" />}>{help.red}</HelpItem>
+      </ul>
+      <LegendSections />
+      <h3 className={styles.heading}>{help.act}</h3>
+      <ul className={styles.columns}>
+        <HelpItem mark={<HelpIcon name="cut" />}>{help.link}</HelpItem>
+        <HelpItem mark={<HelpIcon name="split" />}>{help.wall}</HelpItem>
+        <HelpItem mark={<HelpIcon name="stop" />}>{help.member}</HelpItem>
+        <HelpItem mark={<HelpIcon name="put" tone="ink" />}>{help.type}</HelpItem>
+        <HelpItem mark={<PlayheadIcon />}>{help.time}</HelpItem>
+      </ul>
       <h3 className={styles.heading}>{help.keys}</h3>
       <dl className={styles.keys}>
         {LISTED_SHORTCUTS.map(([keys, text]) => (
@@ -156,61 +154,11 @@ function TermColoursIcon() {
   );
 }
 
-function RoleShapesIcon() {
-  return (
-    <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24" data-hue="1">
-      <path d="M2.5 8L1.4 2.5L5.2 5L9 0.8L12.8 5L16.6 2.5L15.5 8Z" fill="var(--c)" />
-      <circle cx={9} cy={15.5} r={8} fill="var(--c)" />
-      <circle cx={27.5} cy={15.5} r={6.7} fill="var(--panel)" stroke="var(--c)" strokeWidth={2.4} />
-    </svg>
-  );
-}
-
-function EntryFillsIcon() {
-  return (
-    <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24" data-hue="1">
-      <rect x={1} y={2} width={15} height={9} rx={2} fill="none" stroke="var(--c)" strokeWidth={1.5} strokeDasharray="3 2" />
-      <rect
-        x={20}
-        y={2}
-        width={15}
-        height={9}
-        rx={2}
-        fill="color-mix(in srgb, var(--c) 22%, var(--panel))"
-        stroke="var(--c)"
-        strokeWidth={1.5}
-      />
-      <rect x={0.25} y={13.25} width={16.5} height={10.5} rx={2.5} fill="var(--f)" />
-      <rect x={19.25} y={13.25} width={16.5} height={10.5} rx={2.5} fill="var(--f)" />
-      <circle cx={27.5} cy={18.5} r={2} fill="var(--onf)" />
-    </svg>
-  );
-}
-
-function CutLinkIcon() {
-  return (
-    <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24">
-      <path d="M0 12H13M23 12H36" stroke="var(--link)" strokeWidth={1.5} strokeDasharray="2 4" />
-      <path d="M14 5V19M22 5V19" stroke="var(--fault)" strokeWidth={2.4} strokeLinecap="round" />
-    </svg>
-  );
-}
-
 function ClockIcon() {
   return (
     <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24">
       <circle cx={18} cy={12} r={9.5} fill="none" stroke="var(--ink)" strokeWidth={1.7} />
       <path d="M18 6.5V12L21.5 14" fill="none" stroke="var(--ink)" strokeWidth={1.7} strokeLinecap="round" strokeLinejoin="round" />
-    </svg>
-  );
-}
-
-function ElectionTimerIcon() {
-  return (
-    <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24" data-hue="1">
-      <circle cx={18} cy={12} r={10} fill="none" stroke="var(--rule-2)" strokeWidth={1} />
-      <path d="M18 2A10 10 0 1 1 8 12" fill="none" stroke="var(--c)" strokeWidth={3} />
-      <circle cx={8} cy={12} r={2.6} fill="var(--c)" />
     </svg>
   );
 }

@@ -63,6 +63,17 @@ export function box(pen: Pen, halfWidth: number, halfHeight: number): void {
   pen.closePath();
 }
 
+export function capsule(pen: Pen, width: number, height: number): void {
+  const r = height / 2;
+  const x = width / 2 - r;
+  pen.moveTo(-x, -r);
+  pen.lineTo(x, -r);
+  pen.arc(x, 0, r, -Math.PI / 2, Math.PI / 2);
+  pen.lineTo(-x, r);
+  pen.arc(-x, 0, r, Math.PI / 2, (Math.PI * 3) / 2);
+  pen.closePath();
+}
+
 export function triangle(pen: Pen, half: number, height: number): void {
   shape(pen, [
     [0, -height],

@@ -1,6 +1,20 @@
 /** Draws the glyph of each message kind. Glyphs are designed in a 24 × 24 box centred on the origin, and scaled to any size. */
 import type { Flight, FlightKind } from '../../../../view/index.ts';
-import { arrow, box, bubble, circle, cross, crown, diamond, hexagon, line, type Pen, tick, triangle } from './glyphShapes.ts';
+import {
+  arrow,
+  box,
+  bubble,
+  capsule,
+  circle,
+  cross,
+  crown,
+  diamond,
+  hexagon,
+  line,
+  type Pen,
+  tick,
+  triangle,
+} from './glyphShapes.ts';
 
 export type GlyphKind = FlightKind | 'readHeartbeat' | 'request' | 'answer' | 'error' | 'watch';
 
@@ -189,6 +203,29 @@ export function drawSlash(pen: Pen, kind: GlyphKind, size: number, fault: string
   pen.strokeStyle = fault;
   pen.lineWidth = 2.6 * k;
   line(pen, [-12.5 * k, 11 * k], [12.5 * k, -11 * k]);
+}
+
+/** Draws a pill with a glyph and the number of such messages on a link. */
+export function drawCountPill(pen: Pen, kind: GlyphKind, count: number, scale: number, ink: GlyphStyle): void {
+  const text = `×${count}`;
+  const size = 20 * scale;
+  const width = size + text.length * 7.4 * scale + 14;
+  pen.save();
+  pen.beginPath();
+  capsule(pen, width, size + 6);
+  pen.fillStyle = ink.ground;
+  pen.fill();
+  pen.strokeStyle = ink.colour;
+  pen.lineWidth = 1.5;
+  pen.stroke();
+  pen.fillStyle = ink.text;
+  pen.font = `600 ${12 * scale}px ${ink.mono}`;
+  pen.textAlign = 'left';
+  pen.textBaseline = 'alphabetic';
+  pen.fillText(text, -width / 2 + size + 8, 4.3 * scale);
+  pen.translate(-width / 2 + size / 2 + 4, 0);
+  drawGlyph(pen, kind, size, 1, ink);
+  pen.restore();
 }
 
 function label(pen: Pen, text: string, colour: string, mono: string): void {

@@ -8,7 +8,16 @@ import { along, type Curve, curveUpTo, onCurve, type Point } from '../geometry/p
 import type { CanvasCall, CanvasState } from './canvasState.ts';
 import { drawGlyphWithBackdrop, type GlyphCache, glyphSide } from './glyphCache.ts';
 import type { Pen } from './glyphShapes.ts';
-import { drawGlyph, drawHalo, drawSlash, type GlyphKind, type GlyphStyle, glyphExtent, glyphKind } from './messageGlyphs.ts';
+import {
+  drawCountPill,
+  drawGlyph,
+  drawHalo,
+  drawSlash,
+  type GlyphKind,
+  type GlyphStyle,
+  glyphExtent,
+  glyphKind,
+} from './messageGlyphs.ts';
 import { paintRings } from './timerRings.ts';
 
 /** The 2D context of the stage's canvas. `drawImage` is optional because a context that records vector shapes has none. */
@@ -191,41 +200,10 @@ function paintDot(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPo
 function paintPill(pen: StagePen, scene: StageScene, { flight, count }: Pill, fraction: number): void {
   const { from, to } = flight;
   const at = along(linkSegment(scene.layout, Math.min(from, to), Math.max(from, to)), fraction);
-  const colour = scene.ink.hue(flight.term);
-  const ink = inkAt(scene, colour, at);
-  const text = `×${count}`;
-  const size = 20 * scene.layout.scale;
-  const textWidth = text.length * 7.4 * scene.layout.scale;
-  const width = size + textWidth + 14;
-  const height = size + 6;
   pen.save();
   pen.translate(at.x, at.y);
-  pen.beginPath();
-  capsule(pen, width, height);
-  pen.fillStyle = ink.ground;
-  pen.fill();
-  pen.strokeStyle = colour;
-  pen.lineWidth = 1.5;
-  pen.stroke();
-  pen.fillStyle = scene.ink.ink;
-  pen.font = `600 ${12 * scene.layout.scale}px ${scene.ink.mono}`;
-  pen.textAlign = 'left';
-  pen.textBaseline = 'alphabetic';
-  pen.fillText(text, -width / 2 + size + 8, 4.3 * scene.layout.scale);
-  pen.translate(-width / 2 + size / 2 + 4, 0);
-  paintGlyph(pen, scene, glyphKind(flight), size, 1, ink);
+  drawCountPill(pen, glyphKind(flight), count, scene.layout.scale, inkAt(scene, scene.ink.hue(flight.term), at));
   pen.restore();
-}
-
-function capsule(pen: Pen, width: number, height: number): void {
-  const r = height / 2;
-  const x = width / 2 - r;
-  pen.moveTo(-x, -r);
-  pen.lineTo(x, -r);
-  pen.arc(x, 0, r, -Math.PI / 2, Math.PI / 2);
-  pen.lineTo(-x, r);
-  pen.arc(-x, 0, r, Math.PI / 2, (Math.PI * 3) / 2);
-  pen.closePath();
 }
 
 /** Position and kind of a call's glyph. */

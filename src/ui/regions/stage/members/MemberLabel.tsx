@@ -103,7 +103,7 @@ function pillWidth(need: number, scale: number): number {
   return (need * 2 * DOT.r + (need - 1) * DOT.gap + DOT.r * 3) * scale;
 }
 
-function TallyPill({ have, need, scale }: { readonly have: number; readonly need: number; readonly scale: number }) {
+export function TallyPill({ have, need, scale }: { readonly have: number; readonly need: number; readonly scale: number }) {
   const r = DOT.r * scale;
   const gap = DOT.gap * scale;
   const outer = pillWidth(need, scale);

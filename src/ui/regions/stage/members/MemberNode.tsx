@@ -150,7 +150,7 @@ function LabelHitArea({ place, layout }: { readonly place: MemberPosition; reado
 }
 
 /** The badge at the lower right of a paused member. */
-function PausedBadge({ layout: { radius, small } }: { readonly layout: StageLayout }) {
+export function PausedBadge({ layout: { radius, small } }: { readonly layout: StageLayout }) {
   const at = round(radius * 0.78);
   const size = small ? 0.75 : Math.max(1, radius / 45);
   return (
@@ -165,7 +165,7 @@ function PausedBadge({ layout: { radius, small } }: { readonly layout: StageLayo
 /**
  * The badge of a member that is catching up: a hexagon with the percentage of the snapshot sent, or an arrow for log replication.
  */
-function CatchUpBadge({
+export function CatchUpBadge({
   ordinal,
   how,
   layout,

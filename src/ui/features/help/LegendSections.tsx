@@ -1,0 +1,61 @@
+/** The legend of every shape on the stage and in the log. A row without a sample or a text is a type error. */
+import type { ReactNode } from 'react';
+import { legendMessages } from '../../../i18n/index.ts';
+import type { EntryKind, Fill } from '../../../view/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import type { GlyphKind } from '../../regions/stage/canvas/messageGlyphs.ts';
+import styles from './LegendSections.module.css';
+import { BothSizesSample, EntrySample, LOG_MARK_SAMPLES } from './logSamples.tsx';
+import { DELIVERY_SAMPLES, GlyphSample, MEMBER_SAMPLES, NETWORK_SAMPLES } from './stageSamples.tsx';
+
+export function LegendSections() {
+  const legend = legendMessages(useMessages());
+  return (
+    <>
+      <Section name="members" title={legend.sections.members}>
+        <Rows<keyof typeof MEMBER_SAMPLES> group="member" texts={legend.members} sample={(id) => MEMBER_SAMPLES[id]} />
+      </Section>
+      <Section name="messages" title={legend.sections.messages}>
+        <Rows<GlyphKind> group="glyph" texts={legend.glyphs} sample={(kind) => <GlyphSample kind={kind} />} />
+        <Rows<keyof typeof DELIVERY_SAMPLES> group="delivery" texts={legend.delivery} sample={(id) => DELIVERY_SAMPLES[id]} />
+      </Section>
+      <Section name="network" title={legend.sections.network}>
+        <Rows<keyof typeof NETWORK_SAMPLES> group="network" texts={legend.network} sample={(id) => NETWORK_SAMPLES[id]} />
+      </Section>
+      <Section name="log" title={legend.sections.log}>
+        <Rows<Fill> group="fill" texts={legend.fills} sample={(fill) => <BothSizesSample fill={fill} />} />
+        <Rows<keyof typeof LOG_MARK_SAMPLES> group="mark" texts={legend.logMarks} sample={(id) => LOG_MARK_SAMPLES[id]} />
+        <Rows<EntryKind> group="kind" texts={legend.kinds} sample={(kind) => <EntrySample kind={kind} />} />
+      </Section>
+    </>
+  );
+}
+
+function Section({ name, title, children }: { readonly name: string; readonly title: string; readonly children: ReactNode }) {
+  return (
+    <details className={styles.section} data-legend-section={name}>
+      <summary>{title}</summary>
+      <ul className={styles.rows}>{children}</ul>
+    </details>
+  );
+}
+
+interface RowsProps<Id extends string> {
+  readonly group: string;
+  readonly texts: Readonly<Record<Id, readonly [name: string, text: string]>>;
+  readonly sample: (id: Id) => ReactNode;
+}
+
+function Rows<Id extends string>({ group, texts, sample }: RowsProps<Id>) {
+  const ids = Object.keys(texts) as Id[]; // the legend's texts have no keys other than the ids
+  return ids.map((id) => (
+    <li key={id} className={styles.row} data-legend={`${group}:${id}`}>
+      <span className={styles.sample} inert>
+        {sample(id)}
+      </span>
+      <span>
+        <b className={styles.name}>{texts[id][0]}</b> {texts[id][1]}
+      </span>
+    </li>
+  ));
+}

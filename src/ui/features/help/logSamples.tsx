@@ -1,0 +1,36 @@
+/** The legend's samples of the log, drawn with the log's own cells and commit line. */
+import { CommitLine } from '../../regions/log/CommitLine.tsx';
+import { type CellLook, CellSample } from '../../regions/log/LogCell.tsx';
+import styles from './LegendSections.module.css';
+import { TERM } from './stageSamples.tsx';
+
+const ENTRY: CellLook = { term: TERM, fill: 'disk', kind: 'put', key: 'key', value: '', replacedBy: 0, compacted: 'no' };
+const NO_ENTRY = { term: 0, fill: undefined } as const;
+
+/** A cell with a key. */
+export function EntrySample(look: Partial<CellLook>) {
+  return <CellSample cell={{ ...ENTRY, ...look }} />;
+}
+
+/** A cell with a key beside the same cell in its compact form. */
+export function BothSizesSample(look: Partial<CellLook>) {
+  return (
+    <span className={styles.pair}>
+      <EntrySample {...look} />
+      <CellSample cell={{ ...ENTRY, ...look }} detail="term" />
+    </span>
+  );
+}
+
+export const LOG_MARK_SAMPLES = {
+  term: <BothSizesSample term={3} />,
+  absent: <EntrySample {...NO_ENTRY} />,
+  commitLine: (
+    <span className={styles.commit}>
+      <CommitLine index={4} x={0} side="at" isLabelRight={false} />
+    </span>
+  ),
+  conflict: <BothSizesSample replacedBy={2} />,
+  compacted: <EntrySample {...NO_ENTRY} compacted="yes" />,
+  snapshot: <EntrySample {...NO_ENTRY} compacted="last" />,
+};

@@ -1,0 +1,213 @@
+/** The legend's samples of members, messages and links, drawn with the stage's components, styles and glyph code. */
+import type { ReactNode } from 'react';
+import type { CutState } from '../../../view/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import type { Tokens } from '../../core/theme/cssTokens.ts';
+import { termHue } from '../../core/theme/termHue.ts';
+import type { Pen } from '../../regions/stage/canvas/glyphShapes.ts';
+import {
+  drawCountPill,
+  drawGlyph,
+  drawHalo,
+  drawSlash,
+  type GlyphKind,
+  type GlyphStyle,
+} from '../../regions/stage/canvas/messageGlyphs.ts';
+import { paintRings } from '../../regions/stage/canvas/timerRings.ts';
+import { layoutStage, positionOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
+import { Crown, Name } from '../../regions/stage/members/CrownAndName.tsx';
+import { LinkLine } from '../../regions/stage/members/LinkLine.tsx';
+import { TallyPill } from '../../regions/stage/members/MemberLabel.tsx';
+import memberStyles from '../../regions/stage/members/MemberNode.module.css';
+import { CatchUpBadge, PausedBadge } from '../../regions/stage/members/MemberNode.tsx';
+import { MemberShape, type ShapeView } from '../../regions/stage/members/MemberShape.tsx';
+import { MiniLog } from '../../regions/stage/members/MiniLog.tsx';
+import linkStyles from '../../regions/stage/members/PeerLink.module.css';
+import wallStyles from '../../regions/stage/walls/Walls.module.css';
+import { CanvasSample } from './CanvasSample.tsx';
+import styles from './LegendSections.module.css';
+
+/** The term of all samples. */
+export const TERM = 1;
+const LAYOUT: StageLayout = { ...layoutStage(3, { width: 800, height: 600 }), radius: 20, outer: 26, small: false };
+const FOLLOWER: ShapeView = { name: 'n1', health: 'up', standing: 'voter', role: 'follower', votes: [] };
+const GLYPH = 28;
+const LINK_LENGTH = 72;
+
+/** An SVG whose origin is its centre. */
+function Drawing({ children }: { readonly children: ReactNode }) {
+  return (
+    <svg className={styles.layer} viewBox="-40 -32 80 64" width={80} height={64} data-hue={termHue(TERM)} aria-hidden="true">
+      {children}
+    </svg>
+  );
+}
+
+interface MemberSampleProps extends Partial<ShapeView> {
+  readonly crown?: 'solid' | 'hollow';
+  readonly children?: ReactNode;
+}
+
+function MemberSample({ crown, children, ...shape }: MemberSampleProps) {
+  const view = { ...FOLLOWER, ...shape };
+  return (
+    <Drawing>
+      <g
+        className={memberStyles.member}
+        data-role={view.role}
+        data-health={view.health}
+        data-standing={view.standing}
+        data-crown={crown}
+      >
+        {crown !== undefined && <Crown view={{ crown }} layout={LAYOUT} />}
+        <MemberShape view={view} layout={LAYOUT} />
+        <g transform="translate(0 4)">
+          <Name view={view} layout={LAYOUT} />
+        </g>
+        {children}
+      </g>
+    </Drawing>
+  );
+}
+
+/** A member with its outer arcs: two thirds of its timer left, or a leader that has heard from three of four voters. */
+function ArcsSample({ leads }: { readonly leads: boolean }) {
+  const draw = (pen: Pen, tokens: Tokens) => {
+    const { x, y } = positionOf(LAYOUT, 1);
+    const timer = { timerFrom: 0, timerAt: 3 };
+    const ring = {
+      ordinal: 1,
+      term: TERM,
+      health: 'up',
+      leads,
+      voters: [1, 2, 3, 4, 5],
+      heardAt: [0, 1, 1, 1, 0],
+      ...timer,
+    } as const;
+    pen.translate(-x, -y);
+    paintRings(pen, [ring], 1, LAYOUT, { hue: tokens.termColour, rule: tokens.text('--rule'), rule2: tokens.text('--rule-2') });
+  };
+  return (
+    <>
+      {leads ? <MemberSample {...LEADER} /> : <MemberSample />}
+      <CanvasSample draw={draw} />
+    </>
+  );
+}
+
+const LEADER = { role: 'leader', crown: 'solid' } as const;
+const PRE_CANDIDATE = { role: 'preCandidate', votes: ['granted', 'granted', 'waiting'] } as const;
+const CANDIDATE = { role: 'candidate', votes: ['granted', 'waiting', 'refused', 'unreachable'] } as const;
+const MINI_FILLS = ['applied', 'applied', 'applied', 'committed', 'disk', 'memory'] as const;
+
+export const MEMBER_SAMPLES = {
+  leader: <MemberSample {...LEADER} />,
+  oldLeader: <MemberSample {...LEADER} crown="hollow" />,
+  follower: <MemberSample />,
+  preCandidate: <MemberSample {...PRE_CANDIDATE} />,
+  candidate: <MemberSample {...CANDIDATE} />,
+  learner: <MemberSample standing="learner" />,
+  crashed: <MemberSample health="stopped" />,
+  removed: <MemberSample standing="removed" />,
+  threw: <MemberSample health="threw" />,
+  paused: (
+    <MemberSample>
+      <PausedBadge layout={LAYOUT} />
+    </MemberSample>
+  ),
+  catchingUp: (
+    <MemberSample>
+      <CatchUpBadge ordinal={0} how="log" layout={LAYOUT} />
+    </MemberSample>
+  ),
+  installing: (
+    <MemberSample>
+      <CatchUpBadge ordinal={0} how="snapshot" layout={LAYOUT} />
+    </MemberSample>
+  ),
+  timer: <ArcsSample leads={false} />,
+  contact: <ArcsSample leads />,
+  tally: (
+    <Drawing>
+      <g className={memberStyles.member}>
+        <TallyPill have={2} need={3} scale={1} />
+      </g>
+    </Drawing>
+  ),
+  miniLog: (
+    <Drawing>
+      <g className={memberStyles.member} transform="translate(-36 -4) scale(0.65)">
+        <MiniLog cells={MINI_FILLS.map((fill) => ({ index: 0, term: TERM, fill }))} />
+      </g>
+    </Drawing>
+  ),
+};
+
+const CLIENT_GLYPHS: readonly GlyphKind[] = ['request', 'answer', 'error', 'watch'];
+
+function inkOf(kind: GlyphKind, tokens: Tokens): GlyphStyle {
+  const isClient = CLIENT_GLYPHS.includes(kind);
+  return {
+    colour: isClient ? tokens.text('--ink') : tokens.termColour(TERM),
+    on: tokens.text(isClient ? '--paper' : '--on'),
+    ground: tokens.text('--stage'),
+    text: tokens.text('--ink'),
+    mono: tokens.text('--font-mono'),
+  };
+}
+
+export function GlyphSample({ kind, fate }: { readonly kind: GlyphKind; readonly fate?: 'doomed' | 'lost' }) {
+  const draw = (pen: Pen, tokens: Tokens) => {
+    drawGlyph(pen, kind, GLYPH, kind === 'snapshot' ? 40 : 2, inkOf(kind, tokens));
+    if (fate === 'doomed') drawHalo(pen, kind, GLYPH, tokens.text('--fault'));
+    if (fate === 'lost') drawSlash(pen, kind, GLYPH, tokens.text('--fault'), tokens.text('--stage'));
+  };
+  return <CanvasSample draw={draw} />;
+}
+
+export const DELIVERY_SAMPLES = {
+  doomed: <GlyphSample kind="append" fate="doomed" />,
+  lost: <GlyphSample kind="append" fate="lost" />,
+  many: <CanvasSample draw={(pen, tokens) => drawCountPill(pen, 'append', 9, 1, inkOf('append', tokens))} />,
+};
+
+interface LinkSampleProps {
+  readonly cut?: CutState;
+  readonly leads?: boolean;
+  readonly walled?: boolean;
+  readonly latencyMs?: number;
+}
+
+function LinkSample({ cut = 'none', leads = false, walled = false, latencyMs }: LinkSampleProps) {
+  const { stage } = useMessages();
+  return (
+    <Drawing>
+      <g className={linkStyles.link} data-cut={cut} data-leads={leads} transform={`translate(${-LINK_LENGTH / 2} 0)`}>
+        <LinkLine cut={cut} walled={walled} length={LINK_LENGTH} offered={false} />
+        {latencyMs !== undefined && (
+          <text className={linkStyles.slowness} x={LINK_LENGTH / 2} y={-5} fontSize={12}>
+            {stage.takes(latencyMs)}
+          </text>
+        )}
+      </g>
+      {walled && <path className={wallStyles.wall} d="M0 -16V16" />}
+    </Drawing>
+  );
+}
+
+export const NETWORK_SAMPLES = {
+  link: <LinkSample />,
+  leaderLink: <LinkSample leads />,
+  slow: <LinkSample latencyMs={200} />,
+  cut: <LinkSample cut="both" />,
+  oneWay: <LinkSample cut="backward" />,
+  wall: <LinkSample cut="both" walled />,
+  group: (
+    <>
+      <Drawing>
+        <rect className={wallStyles.ground} x={-36} y={-18} width={72} height={36} rx={10} />
+      </Drawing>
+      <b className={wallStyles.island}>A</b>
+    </>
+  ),
+};

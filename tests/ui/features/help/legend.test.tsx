@@ -1,0 +1,54 @@
+// @vitest-environment happy-dom
+/** The help's legend has a row with a sample for every message glyph and every kind of entry, in both languages. */
+import { readFileSync } from 'node:fs';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, it } from 'vitest';
+import { ENGLISH, type Messages } from '../../../../src/i18n/index.ts';
+import { zh } from '../../../../src/i18n/zh/index.ts';
+import { AppProvider, createAppServices, MessagesProvider } from '../../../../src/ui/core/appContext.tsx';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { LegendSections } from '../../../../src/ui/features/help/LegendSections.tsx';
+import { createSceneRun } from '../../inlineRun.ts';
+
+/** The string literals of a union type, read from its source because types do not exist at run time. */
+function literalsOf(path: string, type: string): readonly string[] {
+  const declaration = new RegExp(`export type ${type} =([^;]*);`).exec(readFileSync(path, 'utf8'))?.[1] ?? '';
+  const literals = [...declaration.matchAll(/'(\w+)'/g)].map(([, literal = '']) => literal);
+  expect(literals, type).not.toEqual([]);
+  return literals;
+}
+
+function render(messages: Messages): HTMLElement {
+  const run = createSceneRun('open');
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
+  const page = document.createElement('div');
+  page.innerHTML = renderToStaticMarkup(
+    <AppProvider app={app}>
+      <MessagesProvider messages={messages}>
+        <LegendSections />
+      </MessagesProvider>
+    </AppProvider>,
+  );
+  run.dispose();
+  return page;
+}
+
+it.for([
+  ['English', ENGLISH, /[a-z]{3}/],
+  ['Chinese', zh, /\p{Script=Han}/u],
+] as const)('explains every glyph, fill and kind of entry in %s', { tags: 'long' }, ([, messages, script]) => {
+  const rows = [...render(messages).querySelectorAll<HTMLElement>('[data-legend]')];
+  const frame = 'src/view/frame/frame.ts';
+  const glyphs = [...literalsOf(frame, 'FlightKind'), ...literalsOf('src/ui/regions/stage/canvas/messageGlyphs.ts', 'GlyphKind')];
+  expect(rows.map((row) => row.dataset.legend)).toEqual(
+    expect.arrayContaining([
+      ...glyphs.map((kind) => `glyph:${kind}`),
+      ...literalsOf(frame, 'Fill').map((fill) => `fill:${fill}`),
+      ...literalsOf(frame, 'EntryKind').map((kind) => `kind:${kind}`),
+    ]),
+  );
+  for (const row of rows) {
+    expect(row.firstElementChild?.childElementCount, row.dataset.legend).toBeGreaterThan(0);
+    expect(row.lastElementChild?.textContent, row.dataset.legend).toMatch(script);
+  }
+});
