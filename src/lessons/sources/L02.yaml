@@ -1,35 +1,35 @@
 title: {en: "Why 2N+1?", zh: "为什么是 2N+1？"}
 minutes: 6
-look: {en: "Where dots appear, each is a member that is needed; the filled ones are there.", zh: "看圆点：有几个圆点，就需要几个成员；实心的已经到位。"}
+look: {en: "The dots show the quorum: one per member needed, filled when that member counts.", zh: "圆点表示多数派：需要几个节点就有几个圆点，实心的表示已满足。"}
 scenario: {members: 4, electionTimeouts: {1: [10], 2: [13], 3: [19], 4: [17]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - ask:
-      en: "Four members. How many of them may be stopped while writes still work?"
-      zh: "4 个成员，最多停止几个还能写入？"
+      en: "This cluster has four members. How many can crash while writes still succeed?"
+      zh: "4 节点集群最多宕机几个节点，仍然可以写入？"
     of: needed
     answers:
       - text: {en: "1", zh: "1 个"}
         isRight: true
         why:
-          en: "A majority of 4 is 3, so only one may be missing: the same as with 3 members."
-          zh: "4 的多数派是 3，只能少 1 个，和 3 个成员时一样。"
+          en: "The quorum of 4 is 3, so it tolerates one failure, just like a cluster of 3."
+          zh: "4 个节点的多数派是 3 个，只能容忍 1 个故障，和 3 节点集群一样。"
       - text: {en: "2", zh: "2 个"}
         why:
-          en: "Two of four is half, not more than half: the two halves could decide differently."
-          zh: "剩 2 个只是一半，不是过半：两个一半可能各自做出不同的决定。"
+          en: "Two of four is not a majority: the two halves could commit conflicting entries."
+          zh: "2 个只是一半，没有过半：两边可能各自提交相互冲突的日志。"
       - text: {en: "3", zh: "3 个"}
         why:
-          en: "Then any member could decide alone, and two of them could disagree."
-          zh: "那样任何一个成员都能独自决定，彼此就会冲突。"
+          en: "Then any member could commit alone, and their logs could diverge."
+          zh: "那样每个节点都能独自提交，数据就会不一致。"
   - do:
       - stop n4
       - w1 = n1$ put a 1
       - wait 300ms
   - expect: ok(w1)
   - say:
-      en: "3 members survive one failure, 5 survive two: 2N+1 survive N. A fourth or a sixth only raises the majority."
-      zh: "3 个成员容忍 1 个故障，5 个容忍 2 个：2N+1 个容忍 N 个。多加第 4 个或第 6 个，只会抬高多数派。"
+      en: "3 members tolerate one failure and 5 tolerate two: 2N+1 tolerate N. A fourth or sixth member only raises the quorum."
+      zh: "3 个节点容忍 1 个故障，5 个容忍 2 个，即 2N+1 个容忍 N 个。加上第 4 个或第 6 个节点，只会提高多数派的门槛。"
     of: needed
   - do:
       - stop n3
@@ -37,8 +37,8 @@ steps:
   - until: leader() == 0
   - expect: waits(w2)
   - say:
-      en: "Not even n1 leads any more: a leader that hears no majority for an election timeout resigns (CheckQuorum). Nobody tells the client of b=2: it still waits."
-      zh: "连 n1 也不再是 Leader：一个选举超时内听不到多数派，Leader 就退位（CheckQuorum）。但没有人告诉写 b=2 的客户端：它还在等。"
+      en: "n1 is no longer the leader: without responses from a quorum for an election timeout, a leader steps down (CheckQuorum). The client that wrote b=2 is still waiting."
+      zh: "n1 也不再是 Leader 了：一个选举超时内收不到多数派的响应，Leader 就会退位（CheckQuorum）。写 b=2 的客户端并不知情，仍在等待。"
     of: n1
   - until: failed(w2)
   - expect:
@@ -47,37 +47,37 @@ steps:
       - leader() == 0
       - commit(n1) == 2
       - last(n1) == 3
-  # Until its error stands in the console.
+  # Until the console prints the error.
   - do: wait 100ms
   - ask:
-      en: "After 5 s the client gave up on b=2: “context deadline exceeded”. Now n3 starts again. What happens to b?"
-      zh: "客户端等了 5 秒，放弃了 b=2：context deadline exceeded。现在 n3 重新启动，b 会怎样？"
+      en: "After 5 s the put of b=2 timed out: “context deadline exceeded”. Now n3 restarts. What happens to b?"
+      zh: "5 秒后，b=2 的写入超时：context deadline exceeded。现在重启 n3，b 会怎样？"
     of: log
     answers:
-      - text: {en: "It is discarded: the client saw an error", zh: "被丢弃：客户端看到了报错"}
-        why: {en: "No message tells the logs to forget it.", zh: "没有任何消息让日志忘掉它。"}
+      - text: {en: "It is discarded: the client saw an error", zh: "被丢弃：客户端已收到报错"}
+        why: {en: "A client timeout does not remove the entry from the log.", zh: "客户端超时并不会删除日志里的条目。"}
       - text: {en: "It may still be committed", zh: "仍可能提交"}
         isRight: true
         why:
-          en: "n1 and n2 still hold the entry; only they can be elected, and the winner finishes the job."
-          zh: "n1 和 n2 还有这个条目；只有它们能当选，当选者会把它提交。"
-      - text: {en: "Nothing, until n4 is back too", zh: "要等 n4 也回来"}
-        why: {en: "3 of 4 is a majority again.", zh: "4 个里有 3 个，又是多数派了。"}
+          en: "n1 and n2 still have the entry. Only they can be elected, and the new leader commits it."
+          zh: "n1 和 n2 还存有这条日志，也只有它们能当选，新 Leader 会提交它。"
+      - text: {en: "Nothing, until n4 is back too", zh: "要等 n4 也恢复"}
+        why: {en: "3 of 4 is a quorum again.", zh: "4 个节点恢复到 3 个，已经构成多数派。"}
   - do: start n3
   - until: leader() > 0 && kv(leader(), b) == 2
   - do: wait 300ms
   - expect: kv(n3, b) == 2
   - say:
-      en: "A timeout means “unknown”, not “no”. Remember it when you write code that retries."
-      zh: "超时的意思是“不知道”，不是“没成功”。写重试代码时请记住。"
+      en: "A timeout means that the outcome is unknown, not that the write failed. Keep this in mind when you write retry logic."
+      zh: "超时表示结果未知，不代表写入失败。写重试逻辑时一定要考虑这一点。"
     of: log
 challenge:
   text:
-    en: "Five members: stop as many as you can while a new put still succeeds."
-    zh: "5 个成员：在新的 put 仍能成功的前提下，尽量多停。"
+    en: "Five members: crash as many as you can while a new put still succeeds."
+    zh: "5 节点集群：在 put 仍能成功的前提下，让尽量多的节点宕机。"
   why:
-    en: "Three of five are still a majority; with two, nobody could commit."
-    zh: "5 个里剩 3 个仍是多数派；只剩 2 个，谁也无法提交。"
+    en: "Three of five are still a quorum. Two could not commit."
+    zh: "剩 3 个节点仍是多数派，只剩 2 个就无法提交了。"
   scenario: {members: 5, electionTimeouts: {1: [10]}}
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
@@ -97,13 +97,13 @@ challenge:
   missed:
     - when: count(n => true) < 3
       text:
-        en: "With fewer than three of five nobody can commit. Start one again."
-        zh: "5 个里不到 3 个在运行，谁也无法提交。再启动一个。"
+        en: "Fewer than three of five cannot commit. Restart a member."
+        zh: "运行中的节点不足 3 个，无法提交。请重启一个节点。"
     - when: count(n => true) > 3 && answered() > 0
       text:
-        en: "It succeeds. Does it with one more stopped?"
-        zh: "成功了。再停一个，还能成功吗？"
+        en: "The put succeeded. Does it with one more member down?"
+        zh: "写入成功。再宕机一个节点，还能成功吗？"
     - when: count(n => true) == 3 && leader() > 0 && since() > 2s
       text:
-        en: "Three are left, and one leads. Put a key now, also if an earlier put had no answer."
-        zh: "还剩 3 个，也有 Leader 了。现在 put 一个键；之前没有得到回答的也再试一次。"
+        en: "Three members are left, and they have a leader. Put a key now, even if an earlier put got no response."
+        zh: "还剩 3 个节点，也有 Leader。现在写入一个 key；之前的 put 没有响应的话，就再试一次。"

@@ -1,4 +1,4 @@
-title: {en: "The leader stops", zh: "Leader 停止"}
+title: {en: "The leader crashes", zh: "Leader 宕机"}
 minutes: 4
 scenario: {electionTimeouts: {1: [10, 15], 2: [13], 3: [17]}}
 steps:
@@ -7,19 +7,19 @@ steps:
       - w = n1$ put x 1
       - wait 300ms
   - ask:
-      en: "The leader stops (heartbeats every 100 ms, election timeout 1 s). How long will there be no leader?"
-      zh: "Leader 停止（每 100 ms 一次心跳，选举超时 1 秒）。会有多久没有 Leader？"
+      en: "The leader crashes (heartbeat interval 100 ms, election timeout 1 s). How long is the cluster without a leader?"
+      zh: "心跳间隔 100 ms，选举超时 1 秒。Leader 宕机后，集群会有多久没有 Leader？"
     of: n1
     answers:
-      - text: {en: "About 100 ms: one missed heartbeat", zh: "约 100 ms：漏一次心跳"}
-        why: {en: "One lost heartbeat proves nothing: networks lose packets.", zh: "漏一次心跳说明不了什么：网络会丢包。"}
+      - text: {en: "About 100 ms: one missed heartbeat", zh: "约 100 ms：丢一次心跳"}
+        why: {en: "One missed heartbeat proves nothing: networks drop packets.", zh: "网络本来就会丢包，丢一次心跳不能说明 Leader 故障。"}
       - text: {en: "1 to 2 seconds", zh: "1 到 2 秒"}
         isRight: true
         why:
-          en: "Each follower waits a random 1 to 2 s; then two short rounds are enough, pre-vote and vote."
-          zh: "每个 Follower 随机等 1 到 2 秒，再走预投票和投票两轮即可。"
-      - text: {en: "Until an operator acts", zh: "直到人工处理"}
-        why: {en: "The two others are a majority and elect by themselves.", zh: "另外两个就是多数派，会自行选举。"}
+          en: "Each follower has a randomized election timeout of 1 to 2 s. Then PreVote and RequestVote take one round trip each."
+          zh: "每个 Follower 的选举超时在 1 到 2 秒之间随机；超时后，预投票和正式投票各只需一个来回。"
+      - text: {en: "Until an operator intervenes", zh: "直到人工介入"}
+        why: {en: "The other two are a quorum and elect a leader on their own.", zh: "剩下两个节点构成多数派，会自动选出新 Leader。"}
   - do: stop n1
   - until: leader() == n2
   - expect:
@@ -28,8 +28,8 @@ steps:
       - vote(n3) == n2
       - kv(n2, x) == 1
   - say:
-      en: "The write that was answered OK is in n2's log. It had to be: at least two of three have it, and it takes two of three to elect."
-      zh: "已回复 OK 的写入就在 n2 的日志里。这是必然的：三个里至少有两个存了它，而当选需要三个里的两个。"
+      en: "The acknowledged write is in n2's log. That is guaranteed: it is on two of three members, and a leader needs the votes of two of three."
+      zh: "已确认的写入仍在 n2 的日志里。这是必然的：它已存到 2 个节点上，而当选也需要 2 票，两个多数派必有交集。"
     of: log
   - do:
       - start n1
@@ -39,16 +39,16 @@ steps:
       - role(n1) == follower
       - term(n1) == 2
   - say:
-      en: "n1 does not take over again: it hears of term 2 and follows. Terms are Raft's clock, and the lower one gives way."
-      zh: "n1 不会重新掌权：它得知任期 2，就当 Follower。任期是 Raft 的时钟，小的让位给大的。"
+      en: "n1 does not become leader again: it sees term 2 and stays a follower. Terms are Raft's logical clock, and the higher term always wins."
+      zh: "n1 重启后不会夺回 Leader：它发现任期已是 2，于是作为 Follower 加入。任期是 Raft 的逻辑时钟，一律以较大的为准。"
     of: timeline
 challenge:
   text:
-    en: "Make n3 the leader without stopping anybody: `etcdctl move-leader`. It leads after some 35 ms instead of a second or two; etcdctl says so only after 0.1 s, because the member looks once per heartbeat."
-    zh: "不停止任何成员，让 n3 当 Leader：`etcdctl move-leader`。约 35 ms 后它就是 Leader，不用等一两秒；etcdctl 要到 0.1 秒后才说，因为成员每个心跳间隔才看一次。"
+    en: "Make n3 the leader without a crash: `etcdctl move-leader`. The transfer takes about 35 ms instead of 1 to 2 s. etcdctl returns after 0.1 s, because the member checks once per heartbeat interval."
+    zh: "不让任何节点宕机，用 `etcdctl move-leader` 把 Leader 转移给 n3。转移只需约 35 ms，不用等一两秒；但节点每个心跳间隔才检查一次结果，所以 etcdctl 要 0.1 秒后才返回。"
   why:
-    en: "The old leader told n3 to campaign at once, so nobody waited for a timeout."
-    zh: "老 Leader 让 n3 立刻参选，谁也不用等超时。"
+    en: "The old leader sent TimeoutNow, so n3 started an election without waiting for its election timeout."
+    zh: "原 Leader 发出 TimeoutNow，n3 立即发起选举，不必等待选举超时。"
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: leader() == n3 && count(n => true) == 3 && did(stop) + did(cut) + did(pause) == 0
@@ -67,5 +67,5 @@ challenge:
   missed:
     - when: did(stop) + did(cut) + did(pause) > 0
       text:
-        en: "Somebody was stopped or cut off, and a leader can hand over by itself."
-        zh: "有成员被停止或切断了，而 Leader 自己就能交班。"
+        en: "You crashed or paused a member, or cut a link. A leader can transfer leadership without any fault."
+        zh: "你让节点宕机、暂停，或切断了链路。其实 Leader 可以主动转移，不需要制造故障。"

@@ -1,11 +1,11 @@
-title: {en: "The unanswered write", zh: "没有回音的写入"}
+title: {en: "A write with no response", zh: "没收到响应的写入"}
 minutes: 5
 scenario: {electionTimeouts: {1: [10, 19], 2: [15], 3: [12]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
-      en: "First run: a client asks n1 to put x=1. n1 will write that to its own disk, but nothing that it sends will arrive, and then it stops."
-      zh: "第一次：客户端请 n1 写入 x=1。n1 会把它写到自己的磁盘，但发出的消息都送不到，随后它停止。"
+      en: "First run: a client sends `put x 1` to n1. n1 persists the entry, but all its messages are dropped, and then it crashes."
+      zh: "第一次实验：客户端向 n1 写入 x=1。n1 会把日志落盘，但发出的消息全部丢失，随后宕机。"
     of: n1
   - do:
       - cut 1>2,3
@@ -21,14 +21,14 @@ steps:
       - wait 1s
   - expect: all(n => kv(n, x) == '')
   - say:
-      en: "x=1 is gone, and rightly: the others never saw it, and nobody was told OK."
-      zh: "x=1 没了，这并不违规：其他成员从没见过它，也没有人收到过 OK。"
+      en: "x=1 is lost, and that is allowed: it was never replicated, and the client never got OK."
+      zh: "x=1 丢了，但这不违反任何保证：它没有复制到其他节点，客户端也没收到 OK。"
     of: log
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
-      en: "Second run: the same put once more, but now it will reach n2. Only n2's answer will be lost before n1 stops."
-      zh: "第二次：同样的 put，但这次会到达 n2；只是 n2 的应答会丢，然后 n1 停止。"
+      en: "Second run: the same put, but this time it reaches n2. n2's acknowledgement is dropped, and then n1 crashes."
+      zh: "第二次实验：同样的 put，这次日志复制到了 n2，但 n2 的确认丢失，随后 n1 宕机。"
     of: n1
   - do:
       - cut 1>3 2>1
@@ -41,17 +41,17 @@ steps:
       - failed(wb)
       - last(n2) == 2 && last(n3) == 1
   - ask:
-      en: "The client sees the same error as when the write reached nobody. n3 has the shorter election timeout. What will x be?"
-      zh: "客户端看到的报错，和写入谁也没收到的那次一样。n3 的选举超时更短。x 会是什么？"
+      en: "The client sees the same error as in the first run. n3 has the shorter election timeout. What will x be?"
+      zh: "客户端收到的报错和第一次完全一样。已知 n3 的选举超时更短，x 最终是什么？"
     of: log
     answers:
-      - text: {en: "Missing, as when it reached nobody", zh: "没有，和谁也没收到的那次一样"}
-        why: {en: "n3 wakes first, but n2 refuses it: n2's log is longer.", zh: "n3 先醒，但 n2 拒绝它：n2 的日志更长。"}
-      - text: {en: "1: the write comes alive", zh: "1：写入“复活”"}
+      - text: {en: "Not set, as in the first run", zh: "不存在，和第一次一样"}
+        why: {en: "n3 times out first, but n2 rejects it: n2's log is more up-to-date.", zh: "n3 先发起选举，但 n2 的日志比它新，不会投给它。"}
+      - text: {en: "1: the write is committed after all", zh: "1：写入最终提交了"}
         isRight: true
-        why: {en: "Only n2 can win, and its log has the entry.", zh: "只有 n2 能赢，而它的日志里有这一条。"}
-      - text: {en: "Missing: n2 deletes it after the error", zh: "没有：报错后 n2 会删掉它"}
-        why: {en: "n2 knows nothing of the client.", zh: "n2 对客户端一无所知。"}
+        why: {en: "Only n2 can win the election, and its log has the entry.", zh: "只有 n2 能当选，而它的日志里有这条写入。"}
+      - text: {en: "Not set: n2 deletes it after the error", zh: "不存在：报错后 n2 会删掉它"}
+        why: {en: "n2 does not know about the client's error.", zh: "n2 并不知道客户端收到了报错。"}
   - until: leader() == n2
   - do:
       - wait 300ms
@@ -59,16 +59,16 @@ steps:
       - wait 1s
   - expect: all(n => kv(n, x) == 1)
   - say:
-      en: "The same error, opposite fates. After an error, read before you retry, or make the retry harmless."
-      zh: "同样的报错，相反的结局。出错后先读再重试，或者让重试无害。"
+      en: "The same error, with opposite outcomes. After such an error, read before you retry, or make the retry idempotent."
+      zh: "报错相同，结果却相反。遇到这类错误，要么先读再重试，要么保证重试幂等。"
     of: console
 challenge:
   text:
-    en: "Make an unanswered write survive two changes of leader before it is committed. Cut links first, so that the answer is lost."
-    zh: "让没有回音的写入熬过两次换 Leader 再提交。提示：先切断链路，让应答丢失。"
+    en: "Make an unacknowledged write survive two leader changes before it is committed. Hint: cut links first, so that the acknowledgement is dropped."
+    zh: "让一条没收到响应的写入经历两次 Leader 切换后才提交。提示：先切断链路，让确认丢失。"
   why:
-    en: "Each new leader had the entry in its log, and finished what the first one had begun."
-    zh: "每个新 Leader 的日志里都有这一条，最后由它完成了第一个 Leader 没做完的事。"
+    en: "Each new leader had the entry in its log, and the last one committed it."
+    zh: "每一任新 Leader 的日志里都有这条写入，最后一任提交了它。"
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: outlived(x) >= 2
@@ -100,5 +100,5 @@ challenge:
   missed:
     - when: answered() > 0
       text:
-        en: "That write was answered: its leader lived to commit it. Cut links before you write."
-        zh: "这次写入得到了应答：它的 Leader 撑到了提交。写入之前先切断链路。"
+        en: "That write got a response: its leader committed it. Cut links before you write."
+        zh: "这次写入已被 Leader 提交并返回了响应。请先切断链路再写入。"

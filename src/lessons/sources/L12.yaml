@@ -1,4 +1,4 @@
-title: {en: "The leader on the wrong side", zh: "站错边的 Leader"}
+title: {en: "The leader in the minority partition", zh: "落在少数派分区的 Leader"}
 minutes: 5
 scenario: {members: 5, electionTimeouts: {1: [10], 2: [14], 3: [17], 4: [15], 5: [19]}}
 steps:
@@ -9,17 +9,17 @@ steps:
       - split 1,2 | 3,4,5
       - wait 50ms
   - ask:
-      en: "n1 still leads, but only n2 can hear it. What will happen to `put x left` at n1?"
-      zh: "n1 还是 Leader，但只有 n2 听得到它。现在在 n1 上 `put x left`，会怎样？"
+      en: "n1 is still the leader, but can reach only n2. What happens to `put x left` on n1?"
+      zh: "n1 仍是 Leader，但只有 n2 还能与它通信。此时在 n1 上执行 `put x left` 会怎样？"
     of: n1
     answers:
-      - text: {en: "It is committed: the leader decides", zh: "提交：Leader 说了算"}
-        why: {en: "A leader without a majority can append, but not commit.", zh: "没有多数派的 Leader 只能追加，不能提交。"}
-      - text: {en: "n1 and n2 append it, but cannot commit it", zh: "n1 和 n2 会追加，但提交不了"}
+      - text: {en: "It is committed: the leader decides", zh: "提交成功：Leader 说了算"}
+        why: {en: "Without a quorum, a leader can append entries but not commit them.", zh: "得不到多数派确认，Leader 只能追加日志，不能提交。"}
+      - text: {en: "n1 and n2 append it, but cannot commit it", zh: "n1 和 n2 会追加日志，但无法提交"}
         isRight: true
-        why: {en: "2 of 5 is not a majority.", zh: "5 个里的 2 个不是多数派。"}
-      - text: {en: "n1 refuses it at once", zh: "n1 立刻拒绝"}
-        why: {en: "n1 does not know yet that it is cut off.", zh: "n1 还不知道自己被隔离了。"}
+        why: {en: "2 of 5 is not a quorum.", zh: "5 个节点中的 2 个不构成多数派。"}
+      - text: {en: "n1 rejects it immediately", zh: "n1 立即拒绝"}
+        why: {en: "n1 has not detected the partition yet.", zh: "n1 还没有察觉网络分区。"}
   - do: w1 = n1$ put x left
   - until: any(n => n > n2 && role(n) == leader)
   - expect:
@@ -27,14 +27,14 @@ steps:
       - term(leader()) == 2
       - commit(n1) == 2
   - say:
-      en: "Two leaders at once are allowed as long as their terms differ, for only one can have a majority. So a split is not yet split-brain."
-      zh: "只要任期不同，同时有两个 Leader 并不违规，因为只有一个能拥有多数派。所以分区不等于脑裂。"
+      en: "Two leaders can coexist in different terms, because only one can reach a quorum. So a network partition does not cause split-brain."
+      zh: "两个 Leader 可以同时存在，只要任期不同：其中只有一个能得到多数派确认。所以网络分区不会导致脑裂。"
     of: stage
   - do: w2 = n4$ put x right
   - until: ok(w2)
   - say:
-      en: "On the other side, n4 was asked to `put x right`, and answered OK: three of five are a majority. Next, the network will be healed."
-      zh: "在另一边，n4 收到 `put x right`，并回答了 OK：5 个里的 3 个是多数派。接下来修复网络。"
+      en: "On the majority side, n4 received `put x right` and returned OK: three of five are a quorum. Next, the partition heals."
+      zh: "在多数派一侧，n4 收到 `put x right` 并返回了 OK，因为 3 个节点已构成多数派。接下来修复分区。"
     of: n4
   - until: role(n1) != leader
   - do:
@@ -47,16 +47,16 @@ steps:
       - '!ok(w1)'
       - leaders() == 1
   - say:
-      en: "Nobody had to put the logs right: they follow the new leader. `left` is gone, but whoever wrote it never got an OK: no promise is broken."
-      zh: "日志不需要人工处理：以新 Leader 的为准。`left` 没了，但写它的人从没收到 OK：没有违背承诺。"
+      en: "No manual repair is needed: the new leader overwrites the conflicting entries. `left` is lost, but its client never got OK, so no guarantee is violated."
+      zh: "无需人工修复：冲突的日志会被新 Leader 覆盖。`left` 丢了，但客户端从未收到 OK，因此不违反任何保证。"
     of: log
 challenge:
   text:
-    en: "Split so that the old leader keeps its job. Then look at the terms."
-    zh: "换个分法，让老 Leader 留任。再看看任期。"
+    en: "Partition the cluster so that n1 stays the leader. Then check the terms."
+    zh: "换一种分区方式，让 n1 继续担任 Leader，再观察各节点的任期。"
   why:
-    en: "The leader stayed with a majority, so nobody there missed it; and with PreVote the other side cannot raise the term."
-    zh: "Leader 留在多数派一边，那边没人需要选举；而有了预投票，另一边也抬不高任期。"
+    en: "The leader is on the majority side, so no election starts there. PreVote keeps the minority side from increasing its term."
+    zh: "Leader 在多数派一侧，这一侧不会发起选举；少数派一侧通不过预投票，任期也不会增加。"
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: parted() >= 3s && leader() == n1 && all(n => term(n) == 1)
@@ -71,5 +71,5 @@ challenge:
   missed:
     - when: parted() > 0 && leader() != n1
       text:
-        en: "The old leader is left with two of five, and the other three have a new one. Where would it have to stand?"
-        zh: "老 Leader 这边只有 5 个里的 2 个，另外 3 个选出了新的。它该站在哪一边？"
+        en: "The old leader is on the minority side, and the majority has elected a new one. Which side does n1 need to be on?"
+        zh: "原 Leader 落在了少数派一侧，多数派已选出新 Leader。n1 应该在哪一侧？"

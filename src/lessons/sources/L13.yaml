@@ -1,4 +1,4 @@
-title: {en: "All power off", zh: "全部断电"}
+title: {en: "A full power outage", zh: "整个集群断电"}
 minutes: 4
 scenario: {electionTimeouts: {1: [10], 2: [14], 3: [18]}}
 steps:
@@ -15,21 +15,21 @@ steps:
       - ok(w1)
       - failed(w2)
   - ask:
-      en: "x=1 was answered OK. x=2 was not: n1 alone had written it down when the power failed everywhere. Now all three start again. What may x be?"
-      zh: "x=1 得到了 OK。x=2 没有：全部断电时，只有 n1 写下了它。现在三个都重新启动，x 可能是什么？"
+      en: "x=1 was acknowledged. x=2 was not: only n1 had persisted it when all members lost power. Now all three restart. What can x be?"
+      zh: "x=1 已返回 OK；x=2 没有，断电时它只在 n1 上落了盘。现在 3 个节点全部重启，x 可能是什么？"
     of: log
     answers:
-      - text: {en: "Nothing: memory is gone", zh: "没有值：内存都没了"}
-        why: {en: "Term, vote and log are on the disk before a member answers.", zh: "任期、投票和日志在应答之前就已落盘。"}
+      - text: {en: "Not set: memory is lost", zh: "不存在：内存数据都丢了"}
+        why: {en: "A member persists its term, vote and log before it responds.", zh: "节点在响应之前，就已把任期、投票和日志落盘。"}
       - text: {en: "1, or 2 if n1 is elected", zh: "1；若 n1 当选则是 2"}
         isRight: true
         why:
-          en: "x=1 was answered OK, so it must survive; x=2 is on n1's disk only."
-          zh: "x=1 已确认，必须保住；x=2 只在 n1 的磁盘上。"
+          en: "x=1 was acknowledged, so it must survive. x=2 is only on n1's disk."
+          zh: "x=1 已确认，一定不会丢；x=2 只在 n1 的磁盘上。"
       - text: {en: "Always 1", zh: "一定是 1"}
-        why: {en: "n1 still has the entry with x=2 and may win.", zh: "n1 还有 x=2 那一条，可能当选。"}
+        why: {en: "n1 still has the entry for x=2 and may be elected.", zh: "n1 还存有 x=2 这条日志，而且可能当选。"}
   - do: wait 1s
-  - say: {en: "Stopped members keep the tinted cells: what is on the disk stays.", zh: "停止的成员还留着浅色格子：盘上的不会丢。"}
+  - say: {en: "Crashed members keep their tinted cells: persisted entries survive a crash.", zh: "宕机的节点仍保留浅色格子：已落盘的日志不会丢失。"}
     of: log
   - do: start n1,n2,n3
   - until: leader() > 0
@@ -38,10 +38,10 @@ steps:
       - leader() == n1
       - all(n => kv(n, x) == 2)
   - say:
-      en: "Nothing that was answered OK is lost. This time even the unanswered write came true, because n1 woke first."
-      zh: "得到 OK 的都没有丢。这次连没得到应答的写入也成真了，因为 n1 先醒。"
+      en: "No acknowledged write is lost. This time even the unacknowledged write was committed, because n1 timed out first and was elected."
+      zh: "已确认的写入都没有丢。这次 n1 先发起选举并当选，所以连未确认的写入也提交了。"
     of: log
 challenge:
-  text: {en: "Try to lose an answered write by stopping and starting alone.", zh: "只靠停止和启动，试着弄丢一次已确认的写入。"}
+  text: {en: "Try to lose an acknowledged write using only crashes and restarts.", zh: "只用宕机和重启，试试能否让已确认的写入丢失。"}
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)

@@ -1,4 +1,4 @@
-title: {en: "Two kinds of get", zh: "两种 get"}
+title: {en: "Linearizable and serializable reads", zh: "线性一致读与串行化读"}
 minutes: 7
 scenario: {electionTimeouts: {1: [10], 2: [14, 10], 3: [18, 16]}}
 steps:
@@ -13,21 +13,21 @@ steps:
       - ok(w1)
       - kv(n3, x) == old
   - ask:
-      en: "n3 was cut off before x became new. Ask it twice: a plain get, and `get --consistency=s`. What comes back?"
-      zh: "x 变成 new 之前，n3 就被隔离了。问它两次：普通 get 和 `get --consistency=s`。各得到什么？"
+      en: "n3 was isolated before x changed from old to new. Send it a default get and a `get --consistency=s`. What do they return?"
+      zh: "x 从 old 改成 new 之前，n3 已被隔离。现在向 n3 分别发送默认的 get 和 `get --consistency=s`，各返回什么？"
     of: n3
     answers:
-      - text: {en: "old and old", zh: "old 和 old"}
+      - text: {en: "old and old", zh: "都返回 old"}
         why:
-          en: "Then the plain get would lie: new was already answered OK."
-          zh: "那普通 get 就在说谎：new 早已得到 OK。"
-      - text: {en: "The plain get waits; the other says old", zh: "普通 get 在等；另一个回答 old"}
+          en: "That would violate linearizability: new was already acknowledged."
+          zh: "那就违反了线性一致性：new 早已写入成功。"
+      - text: {en: "The default get waits; the other returns old", zh: "默认的 get 阻塞，另一个返回 old"}
         isRight: true
         why:
-          en: "A plain get (linearizable) needs a leader that a majority confirms. The other (serializable) reads n3's own store: it sounds strict, but is the weaker one."
-          zh: "普通 get（线性一致）需要一个得到多数派确认的 Leader。另一个（串行化）只读 n3 自己的存储：听起来严格，其实更弱。"
-      - text: {en: "new and old", zh: "new 和 old"}
-        why: {en: "No message reaches n3, so it cannot know of new.", zh: "没有消息能到 n3，它不可能知道 new。"}
+          en: "The default get is linearizable: it needs a leader confirmed by a quorum. The other is serializable: it reads n3's local store. Despite the name, that is the weaker guarantee."
+          zh: "默认的 get 是线性一致读，需要多数派确认 Leader 身份。另一个是串行化读，只读 n3 的本地存储；名字听着严格，保证反而更弱。"
+      - text: {en: "new and old", zh: "分别返回 new 和 old"}
+        why: {en: "No message reaches n3, so it cannot know about new.", zh: "n3 收不到任何消息，不可能读到 new。"}
   - do:
       - plain = n3$ get x
       - own = n3$ get x --consistency=s
@@ -36,21 +36,21 @@ steps:
       - prints(own) == 'x old'
       - waits(plain)
   - say:
-      en: "n3 has answered `old` to `--consistency=s`, from its own store. The plain get still waits; now n3 will be connected again."
-      zh: "n3 用自己的存储回答了 `old`，因为有 `--consistency=s`。普通 get 还在等；接下来把 n3 重新连上。"
+      en: "With `--consistency=s`, n3 returned `old` from its local store. The default get is still waiting. Next, n3 is reconnected."
+      zh: "加了 `--consistency=s`，n3 从本地存储读出了 `old`。默认的 get 仍在等待。接下来恢复 n3 的网络。"
     of: n3
   - do: rejoin n3
   - until: ok(plain)
   - expect: prints(plain) == 'x new'
   - say:
-      en: "Connected again in time, the waiting get says new. It was slow, never wrong."
-      zh: "及时重新连上，等待中的 get 回答 new。它慢，但从不出错。"
+      en: "n3 reconnected before the timeout, and the waiting get returns new. A linearizable read may be slow, but is never stale."
+      zh: "网络在超时前恢复，等待中的 get 返回了 new。线性一致读可能慢，但不会读到旧值。"
     of: n3
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
-      en: "The same cluster from its start. Could at least the leader answer from its memory? n1 leads, and will be cut off."
-      zh: "还是这个集群，回到开头。至少 Leader 可以直接用内存回答吧？n1 是 Leader，接下来把它隔离。"
+      en: "Back to the start. Can the leader, at least, serve reads from its local state? n1 is the leader, and is about to be isolated."
+      zh: "回到开头。Leader 总可以直接读本地数据吧？n1 是 Leader，接下来把它隔离。"
     of: n1
   - do:
       - w2 = n1$ put x old
@@ -63,17 +63,17 @@ steps:
       - role(n1) == leader && term(n1) == 1
       - leader() != n1
   - ask:
-      en: "The others have elected a new leader and written x=new. n1 still thinks that it leads. If it answered a get from its memory, what would it say?"
-      zh: "其他成员选出了新 Leader，并写入了 x=new。n1 还以为自己是 Leader。如果它直接用内存回答 get，会说什么？"
+      en: "The others have elected a new leader and committed x=new. n1 still considers itself the leader. If it served a get from its local state, what would it return?"
+      zh: "其他节点已选出新 Leader，并提交了 x=new，而 n1 仍以为自己是 Leader。如果它直接读本地数据，get 会返回什么？"
     of: n1
     answers:
-      - text: {en: "old: a stale read", zh: "old：陈旧读"}
+      - text: {en: "old: a stale read", zh: "old：读到旧值"}
         isRight: true
-        why: {en: "x=new was answered OK before this read began.", zh: "x=new 在这次读开始之前就已得到 OK。"}
-      - text: {en: "new: a leader always knows", zh: "new：Leader 总是知道的"}
-        why: {en: "It cannot hear the other side.", zh: "它听不到另一边。"}
+        why: {en: "x=new was acknowledged before this read began.", zh: "这次读开始之前，x=new 就已写入成功。"}
+      - text: {en: "new: a leader is always up to date", zh: "new：Leader 的数据总是最新的"}
+        why: {en: "n1 receives no messages from the other side.", zh: "n1 收不到另一侧的任何消息。"}
       - text: {en: "An error: it is no longer the leader", zh: "报错：它已不是 Leader"}
-        why: {en: "Nobody has told it yet.", zh: "还没人告诉它。"}
+        why: {en: "n1 has not seen the new term yet.", zh: "n1 还不知道已经有了新任期。"}
   - do:
       - own = n1$ get x --consistency=s
       - plain = n1$ get x
@@ -82,24 +82,24 @@ steps:
       - prints(own) == 'x old'
       - waits(plain)
   - say:
-      en: "`--consistency=s` made n1 answer `old`. For a plain get, even a leader first asks a majority whether it still leads (ReadIndex); here nobody answers, and it waits."
-      zh: "`--consistency=s` 让 n1 回答了 `old`。而普通 get，连 Leader 也要先问多数派自己是否仍是 Leader（ReadIndex）；这里没人应答，它就等着。"
+      en: "With `--consistency=s`, n1 returned `old`. For a default get, even the leader first confirms its leadership with a quorum (ReadIndex). No follower responds, so the read waits."
+      zh: "加了 `--consistency=s`，n1 返回 `old`。而处理默认的 get 时，Leader 也要先向多数派确认自己的身份（ReadIndex）；现在收不到响应，读请求只能等待。"
     of: n1
   - until: role(n1) != leader
   - do: heal all
   - until: ok(plain)
   - expect: prints(plain) == 'x new'
   - say:
-      en: "Connected again, n1 follows the new leader, and the get that waited says new."
-      zh: "重新连上后，n1 跟随新 Leader，等待中的 get 回答 new。"
+      en: "After reconnecting, n1 follows the new leader, and the waiting get returns new."
+      zh: "网络恢复后，n1 成为新 Leader 的 Follower，等待中的 get 返回 new。"
     of: n1
 challenge:
   text:
-    en: "Three `get --consistency=s` at one instant, three different answers."
-    zh: "同一时刻三个 `get --consistency=s`，三个不同答案。"
+    en: "Get three different values from three `get --consistency=s` at the same time."
+    zh: "同时发出三个 `get --consistency=s`，让它们返回三个不同的值。"
   why:
-    en: "Each member answered from its own store: n3 was cut off, and n2 hears of a commit a moment after n1."
-    zh: "每个成员都只读自己的存储：n3 被隔离，n2 又比 n1 晚一点才得知提交。"
+    en: "Each member read its local store: n3 was isolated, and n2 learns of a commit slightly later than n1."
+    zh: "每个节点读的都是本地存储：n3 被隔离，n2 得知提交又比 n1 稍晚。"
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: answers() == 3
@@ -132,5 +132,5 @@ challenge:
   missed:
     - when: answers() == 2
       text:
-        en: "Two different answers. Who has not yet heard of the newest commit, and who cannot hear of it at all?"
-        zh: "两种答案。谁还没得知最新的提交？谁根本得不到消息？"
+        en: "Two different values so far. Which member has not learned of the latest commit yet, and which cannot learn of it at all?"
+        zh: "目前有两个不同的值。哪个节点还没得知最新的提交？哪个节点根本收不到消息？"

@@ -1,4 +1,4 @@
-title: {en: "/cron/jobs: prefixes, and a watch that survives", zh: "/cron/jobs：前缀，以及打不断的 watch"}
+title: {en: "/cron/jobs: prefixes, and resuming a watch", zh: "/cron/jobs：前缀查询与 watch 断线续传"}
 minutes: 7
 scenario: {electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
@@ -10,16 +10,16 @@ steps:
       - wait 300ms
   - ask:
       en: "/cron/jobs/job1 and /cron/jobs/job2 exist. What does `etcdctl get /cron/jobs` print?"
-      zh: "已有 /cron/jobs/job1 和 /cron/jobs/job2。`etcdctl get /cron/jobs` 会打印什么？"
+      zh: "已有 /cron/jobs/job1 和 /cron/jobs/job2 两个 key。`etcdctl get /cron/jobs` 会输出什么？"
     of: keys
     answers:
       - text: {en: "Both jobs", zh: "两个 job"}
-        why: {en: "That needs `--prefix`.", zh: "那要加 `--prefix`。"}
-      - text: {en: "Nothing", zh: "什么都没有"}
+        why: {en: "That needs `--prefix`.", zh: "那需要加 `--prefix`。"}
+      - text: {en: "Nothing", zh: "没有输出"}
         isRight: true
         why:
-          en: "No key is exactly /cron/jobs. Keys are sorted bytes; slashes mean nothing to etcd."
-          zh: "没有哪个键正好叫 /cron/jobs。键只是有序的字节串，斜杠对 etcd 没有含义。"
+          en: "No key is exactly /cron/jobs. Keys are byte strings in sorted order, and a slash has no special meaning."
+          zh: "没有哪个 key 恰好是 /cron/jobs。key 只是按序排列的字节串，斜杠没有特殊含义。"
       - text: {en: "An error: it is a directory", zh: "报错：这是目录"}
         why: {en: "etcd v3 has no directories.", zh: "etcd v3 没有目录。"}
   - do:
@@ -30,8 +30,8 @@ steps:
       - ok(g0) && prints(g0) == ''
       - prints(g1) == '/cron/jobs/job1 {...job1}'
   - say:
-      en: "Nothing: only the whole name finds a job. Next, a console at n2 watches everything below /cron/jobs/, and somebody else changes job2 and then deletes it."
-      zh: "什么都没有：只有写全名字才找得到 job。接下来，n2 上的控制台监听 /cron/jobs/ 下的一切，另有人修改 job2，再删除它。"
+      en: "No output: a get needs the exact key. Next, a console on n2 watches the prefix /cron/jobs/, and another client updates job2 and then deletes it."
+      zh: "没有输出：get 默认精确匹配。接下来在 n2 上 watch 前缀 /cron/jobs/，再由另一个客户端修改并删除 job2。"
     of: keys
   - do:
       - w = n2$ watch --prefix /cron/jobs/ --endpoints=n2:2379,n3:2379
@@ -42,38 +42,38 @@ steps:
       - wait 300ms
   - expect: prints(w) == 'PUT /cron/jobs/job2 {111} DELETE /cron/jobs/job2'
   - say:
-      en: "Changes are pushed in the order of revisions; nobody has to poll."
-      zh: "变更按修订版本的顺序推送，不用轮询。"
+      en: "Events are pushed in revision order, so clients do not need to poll."
+      zh: "事件按 revision 顺序推送，客户端不用轮询。"
     of: watches
   - ask:
-      en: "The watch is connected to n2. n2 stops, then job3 is put at n1. Is the event lost?"
-      zh: "watch 连在 n2 上。n2 停止，然后在 n1 写入 job3。事件会丢吗？"
+      en: "The watch is connected to n2. n2 crashes, and then job3 is written on n1. Is the event lost?"
+      zh: "watch 连的是 n2。现在 n2 宕机，随后在 n1 上写入 job3。这个事件会丢吗？"
     of: watches
     answers:
-      - text: {en: "Lost", zh: "丢了"}
-        why: {en: "The client remembers the last revision that it saw.", zh: "客户端记得自己看到的最后一个修订版本。"}
+      - text: {en: "Lost", zh: "会丢"}
+        why: {en: "The client remembers the last revision it received.", zh: "客户端记着自己收到的最后一个 revision。"}
       - text: {en: "Delivered twice", zh: "收到两次"}
-        why: {en: "The client goes on at exactly the next revision.", zh: "客户端正好从下一个修订版本接着看。"}
-      - text: {en: "Delivered once, a little later", zh: "收到一次，稍晚一点"}
+        why: {en: "The client resumes from exactly the next revision.", zh: "客户端正好从下一个 revision 续传，不会重复。"}
+      - text: {en: "Delivered once, a little later", zh: "只收到一次，但稍有延迟"}
         isRight: true
         why:
-          en: "The client goes on at the next member of its `--endpoints`, from the next revision: the history is there too."
-          zh: "客户端换到 `--endpoints` 里的下一个成员，从下一个修订版本接着看：那里也有历史。"
+          en: "The client reconnects to the next of its `--endpoints` and resumes from the next revision. Every member has the history."
+          zh: "客户端改连 `--endpoints` 中的下一个节点，从下一个 revision 续传；每个节点都保存着历史版本。"
   - do:
       - stop n2
       - n1$ put /cron/jobs/job3 "{job3}"
   - until: prints(w) == 'PUT /cron/jobs/job2 {111} DELETE /cron/jobs/job2 PUT /cron/jobs/job3 {job3}'
   - say:
-      en: "In order, no gap, no duplicate, whichever member serves it: this is why etcd is good at distributing configuration."
-      zh: "有序、不漏、不重，由哪个成员提供都一样：这就是 etcd 适合分发配置的原因。"
+      en: "Events arrive in order, without gaps or duplicates, whichever member serves the watch. This is why etcd suits configuration distribution."
+      zh: "无论连到哪个节点，事件都有序、不丢、不重。这就是 etcd 适合做配置分发的原因。"
     of: watches
 challenge:
   text:
-    en: "A key that `get /cron/jobs --prefix` shows although it is not “in the directory”."
-    zh: "让 `get /cron/jobs --prefix` 显示一个“不在目录里”的键。"
+    en: "Write a key that `get /cron/jobs --prefix` returns although it is not “in the directory”."
+    zh: "写入一个“不在该目录下”，却能被 `get /cron/jobs --prefix` 查到的 key。"
   why:
-    en: "A prefix is nothing but the first bytes of a key. With a slash at its end it asks for what is “in the directory”."
-    zh: "前缀只是键开头的几个字节。末尾加上斜杠，要的才是“目录里”的键。"
+    en: "A prefix is just the first bytes of a key. End it with a slash to match only keys “in the directory”."
+    zh: "前缀只是 key 开头的若干字节。要只匹配“目录下”的 key，前缀必须以斜杠结尾。"
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
     - do:
@@ -91,5 +91,5 @@ challenge:
   missed:
     - when: keys(n1, '/cron/jobs/') > 1
       text:
-        en: "That one is “in the directory” too. Which key begins with /cron/jobs and has no slash behind it?"
-        zh: "这个键也在“目录里”。哪个键以 /cron/jobs 开头，后面却没有斜杠？"
+        en: "That key is “in the directory” too. Which key starts with /cron/jobs but has no slash right after it?"
+        zh: "这个 key 也在“目录下”。什么样的 key 以 /cron/jobs 开头，后面紧跟的却不是斜杠？"

@@ -1,7 +1,7 @@
 title: {en: "Figure 7 of the Raft paper", zh: "Raft 论文图 7"}
 text:
-  en: "Say which entries will go; then let time run: n1 is elected and makes every log like its own."
-  zh: "先说出哪些日志条目会消失，再让时间走：n1 当选后会让每份日志都和自己的一样。"
+  en: "Predict which entries will be overwritten, then press Play: n1 is elected and makes every log match its own."
+  zh: "先预测哪些日志会被覆盖，再点“播放”：n1 当选后，各节点的日志都会与它一致。"
 scenario:
   members: 7
   electionTimeouts: {1: [10], 2: [19], 3: [18], 4: [17], 5: [16], 6: [15], 7: [14]}

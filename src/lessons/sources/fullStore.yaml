@@ -1,7 +1,7 @@
-title: {en: "A full store", zh: "存满的存储"}
+title: {en: "Storage quota exceeded", zh: "存储空间耗尽"}
 text:
-  en: "Every put is refused: make room with `compaction 6` and `defrag` at each member, then `alarm disarm`."
-  zh: "每次 put 都被拒绝：先用 `compaction 6`，再在每个成员上 `defrag` 腾出空间，最后 `alarm disarm`。"
+  en: "Every put is rejected: free space with `compaction 6` and `defrag` on each member, then run `alarm disarm`."
+  zh: "所有 put 都被拒绝：先执行 `compaction 6`，再对每个节点执行 `defrag` 释放空间，最后执行 `alarm disarm`。"
 scenario: {quotaBytes: 40960, electionTimeouts: {1: [10], 2: [13], 3: [17]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)

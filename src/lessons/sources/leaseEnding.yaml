@@ -1,7 +1,7 @@
-title: {en: "A lease about to end", zh: "即将到期的租约"}
+title: {en: "A lease about to expire", zh: "即将过期的租约"}
 text:
-  en: "In a second /session goes with its lease: stop the leader before, and see how much longer the key lives."
-  zh: "再过一秒，/session 就会随租约消失：在那之前停止 Leader，看看这个键会多活多久。"
+  en: "In one second the lease expires and /session is deleted: crash the leader before that, and see how much longer the key lives."
+  zh: "再过 1 秒租约就会过期，/session 随之删除：赶在这之前让 Leader 宕机，看这个 key 能多存活多久。"
 scenario: {electionTimeouts: {1: [10], 2: [13], 3: [17]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)

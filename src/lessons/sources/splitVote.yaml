@@ -1,7 +1,7 @@
 title: {en: "A split vote", zh: "选票瓜分"}
 text:
-  en: "n2 and n3 have two votes each and need three: say who wakes next, and in which term somebody wins."
-  zh: "n2 和 n3 各有两票，而当选要三票：猜猜谁先醒，又在哪个任期有人当选。"
+  en: "n2 and n3 have two votes each and need three: predict which member times out next, and in which term a leader is elected."
+  zh: "n2 和 n3 各得 2 票，而当选需要 3 票：猜猜下一个发起选举的是谁，哪个任期能选出 Leader。"
 scenario: {members: 5, uneven: {2-4: 0.004, 3-5: 0.004}, electionTimeouts: {1: [10], 2: [19], 3: [19], 4: [19], 5: [19]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)

@@ -1,7 +1,7 @@
-title: {en: "A partition with two leaders", zh: "有两个 Leader 的分区"}
+title: {en: "A partition with two leaders", zh: "分区后出现两个 Leader"}
 text:
-  en: "Put a value at n1 and another at n2: only one of the two leaders can answer OK."
-  zh: "在 n1 和 n2 上各写一个值：两个 Leader 里只有一个能回答 OK。"
+  en: "Put one value on n1 and another on n2: only one of the two leaders can commit and return OK."
+  zh: "分别向 n1 和 n2 写入一个值：两个 Leader 中只有一个能提交并返回 OK。"
 scenario: {members: 5, electionTimeouts: {1: [10], 2: [14, 12], 3: [19], 4: [19], 5: [19]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)

@@ -32,6 +32,9 @@ export function glossarySections(language: Language): readonly GlossarySection[]
     });
 }
 
+/** Matches anywhere but between two characters of a Latin word or flag. Chinese has no word boundaries. */
+const NOT_INSIDE_WORD = '(?!(?<=[\\w-])[\\w-])';
+
 /** Returns a function that splits a text at glossary terms. Only the first occurrence of each term is matched. */
 export function createTermFinder(language: Language): (text: string) => readonly TextSegment[] {
   const terms = glossarySections(language)
@@ -39,9 +42,10 @@ export function createTermFinder(language: Language): (text: string) => readonly
     .sort((a, b) => a.names.length - b.names.length); // a name's own row wins over a row that lists it among others
   const byName = new Map<string, GlossaryTerm>();
   for (const term of terms) for (const name of term.names) if (!byName.has(name)) byName.set(name, term);
+  if (language === 'en') for (const [name, term] of [...byName]) byName.set(name.replace(/y$/, 'ies'), term);
   const names = [...byName.keys()].sort((a, b) => b.length - a.length).map((name) => name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
-  const pattern = language === 'zh' ? `(${names.join('|')})` : `(?<![\\w-])(${names.join('|')})(?:e?s)?(?![\\w-])`;
-  const termPattern = new RegExp(pattern, 'giu');
+  const plural = language === 'en' ? '(?:e?s)?' : '';
+  const termPattern = new RegExp(`${NOT_INSIDE_WORD}(${names.join('|')})${plural}${NOT_INSIDE_WORD}`, 'giu');
   return (text) => {
     const pieces: TextSegment[] = [];
     const seen = new Set<GlossaryTerm>();

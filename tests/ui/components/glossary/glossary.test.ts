@@ -38,7 +38,8 @@ describe('terms in a sentence', () => {
         ['log', 'log'],
       ],
     ],
-    ['in place of the host', []], // the explorer's own words
+    ['two entries', [['entries', 'entry']]],
+    ['in place of the host', []], // a term for contributors
   ])('%s', (text, expected) => {
     expect(found('en', text)).toEqual(expected);
     expect(
@@ -51,9 +52,13 @@ describe('terms in a sentence', () => {
   test('中文: matches aliases in brackets, longest first', () => {
     expect(found('zh', 'Leader 收到多数派的预投票')).toEqual([
       ['Leader', 'Leader（领导者）'],
-      ['多数派', '多数派（法定人数）'],
+      ['多数派', '多数派（quorum）'],
       ['预投票', '预投票（PreVote）'],
     ]);
+  });
+
+  test('中文: matches English terms only as whole words', () => {
+    expect(found('zh', '在 terminal 里加 --lease，查看revision')).toEqual([['revision', 'revision（修订版本）']]);
   });
 });
 

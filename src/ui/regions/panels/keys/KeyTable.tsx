@@ -35,10 +35,10 @@ export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTa
               {messages.columns.version}
             </th>
             <th scope="col" data-number>
-              {messages.columns.created}
+              <FieldName name={messages.columns.created} />
             </th>
             <th scope="col" data-number>
-              {messages.columns.modified}
+              <FieldName name={messages.columns.modified} />
             </th>
             {hasLeases && (
               <th scope="col" data-lease>
@@ -90,5 +90,17 @@ export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTa
         </tbody>
       </table>
     </section>
+  );
+}
+
+/** A field name of etcd's API that may wrap after its first underscore, to fit a narrow column. */
+function FieldName({ name }: { readonly name: string }) {
+  const end = name.indexOf('_') + 1;
+  return (
+    <>
+      {name.slice(0, end)}
+      <wbr />
+      {name.slice(end)}
+    </>
   );
 }
