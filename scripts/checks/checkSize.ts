@@ -11,7 +11,7 @@ import { gzipSync } from 'node:zlib';
 import { parse, type Reference, referenceOf, walk } from './syntaxTree.ts';
 
 /** Bytes, gzipped. */
-export const FIRST_VIEW_BUDGET = 250_000;
+export const FIRST_VIEW_BUDGET = 300_000;
 
 /** Bytes on disk: WOFF2 is already compressed. */
 export const FONT_BUDGET = 100_000;

@@ -24,7 +24,7 @@ export const LAYERS: readonly Layer[] = [
     'ui',
     9,
     ['workers', 'channel', 'shell', 'i18n', 'console', 'lessons', 'view', 'base'],
-    ['react', 'react-dom', 'framer-motion', 'zustand', 'idb', 'uqr', '@fontsource-variable', 'GLOSSARY.md'],
+    ['react', 'react-dom', '@base-ui', 'framer-motion', 'zustand', 'idb', 'uqr', '@fontsource-variable', 'GLOSSARY.md'],
   ),
   layer('workers', 8, ['channel', 'console', 'view', 'runs', 'sim', 'engine/server', 'base'], ['comlink']),
   layer('shell', 7, ['console', 'base'], ['just-bash']),

@@ -93,9 +93,9 @@ test('the second click of a double click is ignored if the button has changed', 
   expect(await actions()).toEqual(['crash', 'restart']);
 });
 
-test('a click outside an open menu only closes it, and Esc closes it wherever the focus is', async ({ page }) => {
+test('a click outside an open menu only closes it, and so does Esc', async ({ page }) => {
   await openQuiet(page);
-  const menus = page.locator('[role="menu"], [data-region="stage"] [role="toolbar"]');
+  const menus = page.getByRole('menu');
   const openings: readonly (() => Promise<void>)[] = [
     () => menuButton(page, 'view').click(),
     () => endpointButton(page).click(),
@@ -113,10 +113,10 @@ test('a click outside an open menu only closes it, and Esc closes it wherever th
     await expect(prompt(page)).not.toBeFocused();
     await open();
     await expect(menus).toHaveCount(1);
-    await prompt(page).focus();
+    await page.keyboard.press('/');
     await page.keyboard.press('Escape');
     await expect(menus).toHaveCount(0);
-    await expect(prompt(page)).not.toBeFocused();
+    await expect(prompt(page), 'a menu suppresses the shortcuts').not.toBeFocused();
   }
   // The next click works as usual.
   await actionButton(page, 'stopLeader').click();

@@ -125,13 +125,13 @@ test('the partition scenario by keyboard only', async ({ page }) => {
     ] as const) {
       await page.keyboard.press('Enter');
       await page.keyboard.press('ArrowDown');
-      await expect(page.getByRole('button', { name: `${label} n${second.leader}` })).toBeFocused();
+      await expect(page.getByRole('menuitem', { name: `${label} n${second.leader}` })).toBeFocused();
       await page.keyboard.press('Enter');
       await advanceBy(page, 1_000);
       await expect(memberState(page, second.leader)).toHaveAttribute('data-paused', String(isPaused));
     }
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('button', { name: `Stop n${second.leader}` })).toBeFocused();
+    await expect(page.getByRole('menuitem', { name: `Stop n${second.leader}` })).toBeFocused();
     await page.keyboard.press('Enter');
     await advanceUntil(page, (run, member) => run.frame().members[member - 1]?.health === 'stopped', { given: second.leader });
     await advanceUntil(
@@ -144,12 +144,7 @@ test('the partition scenario by keyboard only', async ({ page }) => {
     );
     await expect(page.locator(`[data-stage-member="${second.leader}"]`)).toBeFocused();
     await page.keyboard.press('Enter');
-    await expect(
-      page
-        .getByRole('button', { name: `Start n${second.leader}` })
-        .and(page.locator('[data-verb="start"]'))
-        .last(),
-    ).toBeFocused();
+    await expect(page.getByRole('menuitem', { name: `Start n${second.leader}` })).toBeFocused();
     await page.keyboard.press('Enter');
     await advanceUntil(page, allAgree);
     await expect(memberState(page, second.leader)).toHaveAttribute('data-role', 'follower');

@@ -285,7 +285,7 @@ export function coveredControls(page: Page): Promise<string[]> {
 /** Items of an open menu that are outside the window or covered. */
 export function coveredMenuItems(page: Page): Promise<string[]> {
   return page.evaluate(() => {
-    const choices = [...document.querySelectorAll('[role="menu"] button, [data-region="stage"] [role="toolbar"] button')];
+    const choices = [...document.querySelectorAll('[role^="menuitem"]')];
     if (choices.length === 0) return ['no menu is open'];
     const isWhole = (choice: Element) => {
       const { left, right, top, bottom } = choice.getBoundingClientRect();

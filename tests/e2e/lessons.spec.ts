@@ -84,7 +84,7 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
   await page.getByRole('button', { name: 'Begin again' }).click();
   await expect(page.getByText('a leader can hand over by itself')).toHaveCount(0);
   await page.locator('[data-stage-member="3"]').click();
-  await page.getByRole('button', { name: /Make it the leader/ }).click();
+  await page.getByRole('menuitem', { name: /Make it the leader/ }).click();
   await advanceUntilShown(page, 'You did it.');
   await expect(page.getByRole('button', { name: /^Next: / })).toBeVisible();
 });

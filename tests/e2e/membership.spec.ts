@@ -26,7 +26,7 @@ const HEALTHY = 5 * SECOND;
 /** Presses a button in a member's menu. */
 async function pressInMenu(page: Page, member: number, label: string): Promise<void> {
   await stageMember(page, member).click();
-  await memberMenu(page, member).getByRole('button', { name: label }).click();
+  await memberMenu(page, member).getByRole('menuitem', { name: label }).click();
 }
 
 /** The last line that etcdctl printed. */
@@ -47,7 +47,7 @@ test('by menu: a learner joins, catches up and is promoted; leadership is transf
   const { leader, term } = await leaderOf(page);
   // Too early, so etcd rejects it.
   await stageMember(page, leader).click();
-  const add = page.getByRole('toolbar').getByRole('button', { name: 'Add a learner' });
+  const add = page.getByRole('menuitem', { name: 'Add a learner' });
   await expect(add).toContainText('etcd takes it from 00:05.');
   await add.click();
   await advanceBy(page, SECOND / 4);
@@ -67,7 +67,7 @@ test('by menu: a learner joins, catches up and is promoted; leadership is transf
   await advanceUntil(page, (run) => run.frame().members[5]?.isLearner === true, { stride: 1_000 });
   await expect(page.locator('[data-twin="lanes"] [data-member="n6"]')).toHaveText('n6: not started, term 0');
   await endpointButton(page).click();
-  await expect(page.getByRole('menuitemradio', { name: /^n6/ })).toHaveText('n6not started');
+  await expect(page.getByRole('menuitemradio', { name: /^n6/ })).toHaveText('n6, not started');
   await page.keyboard.press('Escape');
   await advanceUntil(page, (run) => run.frame().members[5]?.isLearner === true && run.frame().members[5]?.health === 'up');
   await expect(memberState(page, 6)).toHaveAttribute('data-standing', 'learner');

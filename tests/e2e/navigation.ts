@@ -92,8 +92,8 @@ const ACTIONS = {
 
 export const actionBar = (page: Page) => page.getByRole('toolbar', { name: 'What can be done', exact: true });
 export const actionButton = (page: Page, action: keyof typeof ACTIONS) => button(page, ACTIONS[action]);
-export const memberMenu = (page: Page, member: number) => page.getByRole('toolbar', { name: `What can be done with n${member}` });
-export const putHereButton = (page: Page) => button(page, 'Put here');
+export const memberMenu = (page: Page, member: number) => page.getByRole('menu', { name: `Actions for n${member}` });
+export const putHereButton = (page: Page) => page.locator('[role="menuitem"][data-verb="put"]');
 
 // Playback
 

@@ -117,7 +117,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
   await test.step('the leader crashes: its worker ends, and a new leader is elected', async () => {
     await stageMember(page, crashed).click();
     await memberMenu(page, crashed)
-      .getByRole('button', { name: `Stop n${crashed}` })
+      .getByRole('menuitem', { name: `Stop n${crashed}` })
       .click();
     await advanceUntil(page, (run, member) => run.frame().members[member - 1]?.health === 'stopped', { given: crashed });
     await expect.poll(() => memberWorkers(page)).toBe(4);

@@ -38,7 +38,7 @@ async function begin(page: Page): Promise<{ readonly member: number; readonly te
 test('by pointer; a member that is left out keeps its timer', async ({ page }) => {
   const { member, term } = await begin(page);
   await stageMember(page, member).click();
-  await page.getByRole('button', { name: 'Split the vote …' }).click();
+  await page.getByRole('menuitem', { name: 'Split the vote …' }).click();
   const timers = page.getByRole('group', { name: 'Timers that run out together' }).getByRole('button');
   await expect(timers).toHaveCount(4);
   await timers.nth(0).click();
@@ -55,7 +55,7 @@ test('by keyboard; a single election timeout is ignored', async ({ page }) => {
   const { member, term } = await begin(page);
   await stageMember(page, member).focus();
   await page.keyboard.press('Enter');
-  const alone = page.getByRole('button', { name: /^Let its timer run out/ });
+  const alone = page.getByRole('menuitem', { name: /^Let its timer run out/ });
   await expect(alone).toContainText(/The others hear n\d and will ignore it/);
   for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowDown');
   await expect(alone).toBeFocused();
@@ -76,7 +76,7 @@ test.describe('on a phone', () => {
   test('by touch', async ({ page }) => {
     const { member, term } = await begin(page);
     await stageMember(page, member).tap();
-    await page.getByRole('button', { name: 'Split the vote …' }).tap();
+    await page.getByRole('menuitem', { name: 'Split the vote …' }).tap();
     await confirmButton(page).tap();
     await expectSplitVote(page, term, 4);
   });

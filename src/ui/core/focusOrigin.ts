@@ -4,8 +4,8 @@
 const NAVIGATION_KEYS = /^(Tab|Arrow.*|Home|End)$/;
 
 let isByKeyboard = true;
-/** The input that is moving the focus. Undefined: a navigation key or a script. */
-let cause: 'pointer' | 'key' | undefined;
+/** The input that is moving the focus. Undefined: a script. */
+let cause: 'pointer' | 'navigation' | 'key' | undefined;
 
 export function isKeyboardFocus(): boolean {
   return isByKeyboard;
@@ -19,18 +19,23 @@ export function trackFocusOrigin(): void {
 
 export function recordKeyPress(key: string): void {
   // After a click, Space controls playback and does not operate the focused element.
-  if (isByKeyboard || key !== ' ') setCause(NAVIGATION_KEYS.test(key) ? undefined : 'key');
+  if (isByKeyboard || key !== ' ') setCause(NAVIGATION_KEYS.test(key) ? 'navigation' : 'key');
 }
 
-function onPointer(): void {
+function onPointer(event: Event): void {
+  // Enter and Space fire a click without a count.
+  if (event.type === 'click' && event instanceof UIEvent && event.detail === 0) return;
   isByKeyboard = false;
   setCause('pointer');
 }
 
 function onFocus({ target, relatedTarget }: FocusEvent): void {
+  const involves = (selector: string) => [target, relatedTarget].some((each) => each instanceof Element && each.closest(selector));
   // Keep the previous value if a key opened or closed something, or if a dialog took or restored the focus.
-  if (cause === 'key' || (cause === undefined && (isInDialog(target) || isInDialog(relatedTarget)))) return;
-  isByKeyboard = cause === undefined;
+  if (cause === 'key' || (cause !== 'pointer' && involves('dialog'))) return;
+  // A menu's focus also follows the pointer.
+  if (cause === undefined && involves('[role="menu"]')) return;
+  isByKeyboard = cause !== 'pointer';
 }
 
 /** Sets `cause` until the event and its default action are over. */
@@ -39,8 +44,4 @@ function setCause(now: typeof cause): void {
   setTimeout(() => {
     cause = undefined;
   });
-}
-
-function isInDialog(target: EventTarget | null): boolean {
-  return target instanceof Element && target.closest('dialog') !== null;
 }

@@ -15,7 +15,7 @@ export interface KeyPress {
 }
 
 /** The shortcuts whose handler a component supplies, with `useShortcut`. */
-export type ComponentShortcut = 'closeTooltip' | 'closeMenu' | 'chooseAnswer' | 'notesNext' | 'notesBack' | 'notesReveal';
+export type ComponentShortcut = 'chooseAnswer' | 'notesNext' | 'notesBack' | 'notesReveal';
 
 export interface Shortcut {
   /** Matches `KeyboardEvent.key`. Omitted: a widget handles the keys itself, and the row is only listed in the help. */
@@ -39,7 +39,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   {
     key: /^k$/i,
     ctrl: true,
-    when: ({ shiftKey }) => !shiftKey,
+    when: (press) => !press.shiftKey && !isIn(press, '[role="menu"]'),
     capture: (press) => !hasTextAfterCaret(press),
     help: ['Ctrl K', 'search'],
     run: openPalette,
@@ -60,9 +60,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: /^t$/i, help: ['T', 'toggleTimeline'], run: (app) => app.workbench.getState().toggleDockTab('timeline') },
   { key: /^f$/i, help: ['F', 'maximize'], run: toggleMaximized },
 
-  // Esc leaves one thing at a time. An open dialog closes by itself, after its tooltips and menus.
-  { key: ESCAPE, when: () => true, capture: () => true, run: 'closeTooltip' },
-  { key: ESCAPE, when: ({ isComposing }) => !isComposing, capture: () => true, run: 'closeMenu' },
+  // Esc leaves one thing at a time. Tooltips, menus and dialogs close by themselves, before these rows.
   // The help was requested, but its chunk has not loaded yet.
   { key: ESCAPE, run: ({ overlay }) => 'help' in overlay.getState().opened && overlay.getState().close('help') },
   { key: ESCAPE, run: ({ stageTool }) => stageTool.getState().mode !== 'none' && stageTool.getState().leave() },
@@ -116,7 +114,8 @@ function isUndoFree(press: KeyPress): boolean {
 
 /** Popups, dialogs and input methods have their own use for Esc. */
 function isEscapeFree(press: KeyPress): boolean {
-  return !press.isComposing && !isIn(press, 'dialog, [role="dialog"], [role="menu"], [data-branch] input');
+  const openTerm = '[aria-expanded="true"][aria-describedby]';
+  return !press.isComposing && !isIn(press, `dialog, [role="dialog"], [role="menu"], ${openTerm}, [data-branch] input`);
 }
 
 function isInDockOrPanel(press: KeyPress): boolean {

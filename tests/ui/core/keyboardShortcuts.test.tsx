@@ -26,27 +26,18 @@ function setUp() {
     target?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...more }));
     return calls.splice(0);
   };
-  return { Bind, calls, press, render: (children: ReactNode) => act(() => root.render(children)) };
+  return { Bind, press, render: (children: ReactNode) => act(() => root.render(children)) };
 }
 
-it('gives Esc to a tooltip before a menu, and before the focused element', () => {
-  const { Bind, calls, press, render } = setUp();
-  const field = <input key="field" onKeyDown={() => calls.push('field')} />;
-  const menu = <Bind key="menu" id="closeMenu" />;
-  const tooltip = <Bind key="tooltip" id="closeTooltip" />;
-  for (const order of [
-    [menu, tooltip],
-    [tooltip, menu],
-  ]) {
-    render([field]);
-    render([field, ...order]);
-    expect(press('Escape', 'input')).toEqual(['closeTooltip']);
-  }
-  render([field, menu, <Bind key="tooltip" id="closeTooltip" accepts={false} />]);
-  expect(press('Escape', 'input')).toEqual(['closeMenu']);
-  expect(press('Escape', 'input', { isComposing: true })).toEqual(['field']);
-  render([field]);
-  expect(press('Escape', 'input')).toEqual(['field']);
+it('gives a key to one mounted handler that accepts it', () => {
+  const { Bind, press, render } = setUp();
+  const older = <Bind key="older" id="notesNext" />;
+  render([older, <Bind key="newer" id="notesNext" />]);
+  expect(press('PageDown')).toEqual(['notesNext']);
+  render([older, <Bind key="newer" id="notesNext" accepts={false} />]);
+  expect(press('PageDown')).toEqual(['notesNext']);
+  render([]);
+  expect(press('PageDown')).toEqual([]);
 });
 
 it('leaves other keys to a field, to an element that uses them, and to the browser with a modifier', () => {

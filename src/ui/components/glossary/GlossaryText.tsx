@@ -1,12 +1,11 @@
 /** Turns the glossary terms in a text into buttons that show a definition. The text is plain until the glossary has lazy-loaded. */
 
-import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
-import { createPortal } from 'react-dom';
+import { type ReactNode, useId, useState } from 'react';
 import type { Language } from '../../../i18n/index.ts';
 import { useSettings } from '../../core/hooks.ts';
-import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { afterFirstPaint } from '../../core/lazy/afterFirstPaint.ts';
 import { useLazyValue } from '../../core/lazy/useLazyValue.ts';
+import { usePopups } from '../popups/usePopups.ts';
 import styles from './GlossaryText.module.css';
 import type { GlossaryTerm, PunctuatedSegment } from './glossary.ts';
 
@@ -46,69 +45,30 @@ async function loadFinder(language: Language): Promise<Find | undefined> {
 
 function TermButton({ text, term }: { readonly text: string; readonly term: GlossaryTerm }) {
   const id = useId();
-  const button = useRef<HTMLButtonElement>(null);
-  const [isOpen, setOpen] = useState(false);
-  useShortcut('closeTooltip', () => setOpen(false), isOpen);
-  useEffect(() => {
-    if (!isOpen) return;
-    const close = (event: Event) => {
-      if (event.target !== button.current) setOpen(false);
-    };
-    window.addEventListener('pointerdown', close, true);
-    window.addEventListener('scroll', close, true);
-    return () => {
-      window.removeEventListener('pointerdown', close, true);
-      window.removeEventListener('scroll', close, true);
-    };
-  }, [isOpen]);
+  /** The button, while its definition is shown. */
+  const [anchor, setAnchor] = useState<Element | undefined>(undefined);
+  const isOpen = anchor !== undefined;
+  const popups = usePopups(isOpen);
+  const close = () => setAnchor(undefined);
   return (
     <>
       <button
-        ref={button}
         type="button"
         className={styles.word}
         aria-expanded={isOpen}
         aria-describedby={isOpen ? id : undefined}
-        onClick={() => setOpen(!isOpen)}
-        onBlur={() => setOpen(false)}
+        onClick={(event) => setAnchor(isOpen ? undefined : event.currentTarget)}
+        // Not on focus, which a dialog that opens or closes also moves here.
+        onKeyUp={(event) => event.key === 'Tab' && setAnchor(event.currentTarget)}
+        onBlur={close}
       >
         {text}
       </button>
-      {isOpen &&
-        button.current !== null &&
-        // A modal dialog is in the top layer, so the tooltip must be rendered inside it to be visible.
-        createPortal(
-          <DefinitionTooltip id={id} term={term} beside={button.current} />,
-          button.current.closest('dialog') ?? document.body,
-        )}
+      {isOpen && popups !== undefined && (
+        <popups.Tooltip id={id} anchor={anchor} side="bottom" look="card" onEscape={close} onPressOutside={close}>
+          <b className={styles.title}>{term.title}</b> {term.definition}
+        </popups.Tooltip>
+      )}
     </>
-  );
-}
-
-const VIEWPORT_MARGIN = 8;
-
-function DefinitionTooltip({
-  id,
-  term,
-  beside,
-}: {
-  readonly id: string;
-  readonly term: GlossaryTerm;
-  readonly beside: HTMLElement;
-}) {
-  const tooltip = useRef<HTMLParagraphElement>(null);
-  useLayoutEffect(() => {
-    const { current } = tooltip;
-    if (current === null) return;
-    const { left, top, bottom } = beside.getBoundingClientRect();
-    const { width, height } = current.getBoundingClientRect();
-    const below = bottom + VIEWPORT_MARGIN + height <= window.innerHeight;
-    current.style.left = `${Math.max(VIEWPORT_MARGIN, Math.min(left, window.innerWidth - width - VIEWPORT_MARGIN))}px`;
-    current.style.top = `${below ? bottom + 4 : top - height - 4}px`;
-  }, [beside]);
-  return (
-    <p ref={tooltip} id={id} role="tooltip" className={styles.meaning}>
-      <b>{term.title}</b> {term.definition}
-    </p>
   );
 }

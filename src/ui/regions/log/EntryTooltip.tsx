@@ -1,8 +1,9 @@
 /**
  * Tooltip with a log cell's full command, placed clear of the rows. Hidden from screen readers, since it repeats the cell's label.
  */
-import { useLayoutEffect, useRef } from 'react';
+import { useState } from 'react';
 import type { LogCell } from '../../../view/index.ts';
+import { usePopups } from '../../components/popups/usePopups.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import styles from './EntryTooltip.module.css';
@@ -15,42 +16,28 @@ export interface TooltipAnchor {
   readonly box: TooltipBox;
 }
 
-/** In viewport px: the horizontal extent of the cell and the vertical extent of all rows. */
 interface TooltipBox {
-  readonly left: number;
-  readonly width: number;
-  readonly top: number;
-  readonly bottom: number;
+  readonly cell: HTMLElement;
+  /** In viewport px: the horizontal extent of the cell and the vertical extent of all rows. */
+  readonly area: DOMRect;
 }
 
 export function tooltipBoxOf(cell: HTMLElement): TooltipBox {
-  const { left, width, top, bottom } = cell.getBoundingClientRect();
-  const groups = [...(cell.closest('table')?.tBodies ?? [])].map((group) => group.getBoundingClientRect());
-  return {
-    left,
-    width,
-    top: Math.min(top, ...groups.map((group) => group.top)),
-    bottom: Math.max(bottom, ...groups.map((group) => group.bottom)),
-  };
+  const own = cell.getBoundingClientRect();
+  const rects = [own, ...[...(cell.closest('table')?.tBodies ?? [])].map((group) => group.getBoundingClientRect())];
+  const top = Math.min(...rects.map((rect) => rect.top));
+  const bottom = Math.max(...rects.map((rect) => rect.bottom));
+  return { cell, area: new DOMRect(own.left, top, own.width, bottom - top) };
 }
-
-const MARGIN = 8;
 
 export function EntryTooltip({ name, cell, box }: { readonly name: string; readonly cell: LogCell; readonly box: TooltipBox }) {
   const messages = useMessages();
   const { exampleCalls } = useRun();
-  const ref = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    const tip = ref.current;
-    if (tip === null) return;
-    const { width, height } = tip.getBoundingClientRect();
-    const left = Math.max(MARGIN, Math.min(window.innerWidth - width - MARGIN, box.left + box.width / 2 - width / 2));
-    const above = box.top - height - MARGIN;
-    tip.style.left = `${left}px`;
-    tip.style.top = `${above >= MARGIN ? above : box.bottom + MARGIN}px`;
-  });
+  const popups = usePopups();
+  const [dismissed, setDismissed] = useState<TooltipBox | undefined>(undefined);
+  if (popups === undefined || dismissed === box) return undefined;
   return (
-    <div ref={ref} className={styles.tip} aria-hidden="true">
+    <popups.Tooltip anchor={box.cell} area={box.area} side="top" look="label" isRedundant onEscape={() => setDismissed(box)}>
       {cell.fill === undefined ? (
         <span>{messages.log.absent(name, cell.index)}</span>
       ) : (
@@ -63,6 +50,6 @@ export function EntryTooltip({ name, cell, box }: { readonly name: string; reado
           {cell.replacedBy !== 0 && <span>{messages.log.replacedBy(cell.replacedBy)}</span>}
         </>
       )}
-    </div>
+    </popups.Tooltip>
   );
 }

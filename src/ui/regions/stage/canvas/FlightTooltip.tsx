@@ -1,12 +1,13 @@
 /** Hit testing and tooltip for the hovered or clicked in-flight message: its kind, sender, receiver and term. */
 import { type PointerEvent, useRef, useState } from 'react';
 import { type Flight, type Frame, refusalsOf, toVoteRejection } from '../../../../view/index.ts';
+import { usePopups } from '../../../components/popups/usePopups.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useRun, useSelection } from '../../../core/hooks.ts';
 import { type FlightPosition, flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import { linkSegment, type StageLayout } from '../geometry/layout.ts';
 import { along } from '../geometry/primitives.ts';
-import styles from './FlightTooltip.module.css';
+import { StageAnchor } from '../StageAnchor.tsx';
 
 /** A message and its position at the time of the hit test. */
 interface FlightHit {
@@ -74,7 +75,7 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
 const TOUCH_RADIUS = 18;
 /** Hit radius of the scissors in the middle of a link, px. */
 const SCISSORS_RADIUS = 16;
-const CONTROLS_SELECTOR = '[data-stage-member], [data-wall], [data-offer], button, [role="menu"], [role="toolbar"]';
+const CONTROLS_SELECTOR = '[data-stage-member], [data-wall], [data-offer], button';
 
 /** The nearest message within `reach` px of the point. */
 function hitTest(frame: Frame, time: number, layout: StageLayout, x: number, y: number, reach: number): FlightHit | undefined {
@@ -92,7 +93,7 @@ function hitTest(frame: Frame, time: number, layout: StageLayout, x: number, y: 
 }
 
 interface FlightTooltipProps {
-  readonly tip: Pick<FlightTooltipState, 'flight' | 'clicked'>;
+  readonly tip: Pick<FlightTooltipState, 'flight' | 'clicked' | 'leave'>;
   readonly frame: Frame;
   readonly layout: StageLayout;
 }
@@ -100,23 +101,32 @@ interface FlightTooltipProps {
 export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
   const { stage: messages, headline } = useMessages();
   const run = useRun();
+  const { selection } = useApp();
+  const popups = usePopups();
   const flight = frame.flights.find((flying) => flying.id === tip.flight);
   const place = flight && flightPosition(flight, run.playhead(), layout, placeWalls(frame.walls, layout), false);
   const hit = flight === undefined || place === undefined ? tip.clicked : { flight, at: place };
   // The user may have rewound to before the message was sent.
-  if (hit === undefined || frame.time < hit.flight.sentAt) return undefined;
+  if (popups === undefined || hit === undefined || frame.time < hit.flight.sentAt) return undefined;
   const { at } = hit;
   const { from, to, term } = hit.flight;
   const name = (member: number) => frame.members[member - 1]?.name ?? '';
   const refused = refusalOn(frame, hit.flight);
-  const left = at.x > layout.box.width - 240;
+  const close = () => {
+    tip.leave();
+    if (tip.clicked !== undefined) selection.getState().select(undefined);
+  };
   return (
-    <p className={styles.tip} data-left={left} role="tooltip" style={{ left: at.x, top: at.y - layout.glyph }}>
-      <b>{describeFlight(hit.flight, messages.flight)}</b>
-      <span>{messages.flightWay(name(from), name(to), term)}</span>
-      {refused !== undefined && <span>{headline.refused(refused)}</span>}
-      {at.fate === 'dead' && <span>{messages.lost}</span>}
-    </p>
+    <StageAnchor center={at} radius={layout.glyph / 2}>
+      {(anchor) => (
+        <popups.Tooltip anchor={anchor} side="top" look="label" onEscape={close}>
+          <b>{describeFlight(hit.flight, messages.flight)}</b>
+          <span>{messages.flightWay(name(from), name(to), term)}</span>
+          {refused !== undefined && <span>{headline.refused(refused)}</span>}
+          {at.fate === 'dead' && <span>{messages.lost}</span>}
+        </popups.Tooltip>
+      )}
+    </StageAnchor>
   );
 }
 

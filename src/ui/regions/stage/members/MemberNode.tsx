@@ -25,7 +25,7 @@ interface MemberNodeProps {
   readonly tabbable: boolean;
   readonly label: string;
   readonly buttonRef: Ref<SVGGElement>;
-  readonly onSelect: (ordinal: number, byKeyboard: boolean) => void;
+  readonly onSelect: (ordinal: number) => void;
   readonly onHover: (ordinal: number | undefined) => void;
   readonly onMove: (ordinal: number, key: string) => void;
 }
@@ -41,7 +41,7 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
-      onSelect(view.ordinal, true);
+      onSelect(view.ordinal);
     } else if (event.key.startsWith('Arrow') || event.key === 'Home' || event.key === 'End') {
       event.preventDefault();
       onMove(view.ordinal, event.key);
@@ -70,7 +70,7 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
       data-selected={selected}
       data-hovered={hovered}
       data-small={small}
-      onClick={() => onSelect(view.ordinal, false)}
+      onClick={() => onSelect(view.ordinal)}
       onKeyDown={onKeyDown}
       onPointerOver={() => onHover(view.ordinal)}
       onPointerLeave={() => onHover(undefined)}

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import controls from '../../../components/controls.module.css';
 import { Icon } from '../../../components/Icon.tsx';
-import styles from './MenuPopover.module.css';
+import styles from './MemberPicker.module.css';
 
 export interface MemberPickerSpec {
   readonly title: string;

@@ -1,14 +1,10 @@
-/**
- * The popover that lists the actions of a member or link: positioning, keyboard navigation and icons. Esc or a press outside closes
- * it. On a phone it spans the window's width.
- */
-import { AnimatePresence, m, useIsPresent } from 'framer-motion';
-import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { clampToWindow, windowSize } from '../../../components/popupPosition.ts';
-import { useDismiss } from '../../../components/useDismiss.ts';
-import { useApp } from '../../../core/appContext.tsx';
+/** The open menu of a member or link, with its icons. An item can replace it with a member picker. */
+import { type ReactNode, useState } from 'react';
+import { MenuPopup, Popover } from '../../../components/popups/index.ts';
+import type { MenuItem } from '../../../components/popups/menuItem.ts';
 import { useMedia } from '../../../core/hooks.ts';
-import type { Box, Point, Rect } from '../geometry/primitives.ts';
+import type { Point } from '../geometry/primitives.ts';
+import { StageAnchor } from '../StageAnchor.tsx';
 import { MemberPicker, type MemberPickerSpec } from './MemberPicker.tsx';
 import styles from './MenuPopover.module.css';
 
@@ -43,158 +39,60 @@ export interface StageMenuItem {
   readonly disabledReason?: string | undefined;
 }
 
-interface PopoverProps {
-  readonly open: boolean;
+interface MenuPopoverProps {
   readonly label: string;
-  /** 'menu' for a link, 'toolbar' for a member. */
-  readonly kind: 'menu' | 'toolbar';
-  /** Groups of related items, separated by rules. */
-  readonly verbs: readonly (readonly StageMenuItem[])[];
-  readonly box: Box;
-  /** The popover opens beside this rectangle without covering it. */
-  readonly anchor: Rect;
-  /** Moves the focus to the first item, for a popover opened by keyboard. */
-  readonly takesFocus: boolean;
-  readonly onClose: (back: boolean) => void;
+  /** Groups of related items, separated by rules. An item's action closes the menu itself. */
+  readonly groups: readonly (readonly StageMenuItem[])[];
+  /** The menu opens beside this circle without covering it. */
+  readonly center: Point;
+  readonly radius: number;
+  readonly onClose: () => void;
 }
 
-export function MenuPopover(props: PopoverProps) {
-  const { open, anchor, box, kind, label, verbs, takesFocus, onClose } = props;
-  const { tokens } = useApp();
-  return (
-    <AnimatePresence>
-      {open && (
-        <Positioned key={label} box={box} anchor={anchor} duration={tokens.px('--dur-panel') / 1000}>
-          <ItemList kind={kind} label={label} verbs={verbs} takesFocus={takesFocus} onClose={onClose} />
-        </Positioned>
-      )}
-    </AnimatePresence>
-  );
-}
-
-/** Positions its children beside the anchor and inside the window, above all other regions. */
-function Positioned({
-  box,
-  anchor,
-  duration,
-  children,
-}: {
-  readonly box: Box;
-  readonly anchor: Rect;
-  readonly duration: number;
-  readonly children: ReactNode;
-}) {
-  const element = useRef<HTMLDivElement>(null);
-  const [at, setAt] = useState<Point>({ x: 0, y: 0 });
-  const docks = useMedia('(max-width: 639px)');
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a resized stage may also have moved
-  useLayoutEffect(() => {
-    const { current } = element;
-    const stage = current?.closest('[data-region="stage"]')?.getBoundingClientRect();
-    if (current === null || stage === undefined) return;
-    const beside = { ...anchor, x: anchor.x + stage.x, y: anchor.y + stage.y };
-    const reposition = () => {
-      const size = { width: current.offsetWidth, height: current.offsetHeight };
-      setAt((docks ? positionBelowOrAbove : positionBeside)(beside, size, windowSize()));
-    };
-    reposition();
-    // The size changes when a member picker replaces the menu.
-    const observer = new ResizeObserver(reposition);
-    observer.observe(current);
-    return () => observer.disconnect();
-  }, [anchor, box, docks]);
-  return (
-    <m.div
-      ref={element}
-      className={styles.popover}
-      data-docked={docks || undefined}
-      style={docks ? { top: at.y } : { left: at.x, top: at.y }}
-      initial={{ opacity: 0 }}
-      animate={{ opacity: 1 }}
-      exit={{ opacity: 0 }}
-      transition={{ duration }}
-    >
-      {children}
-    </m.div>
-  );
-}
-
-/** Prefers the right of the anchor, then left, below and above. Always inside the window. */
-function positionBeside(anchor: Rect, size: Box, window: Box): Point {
-  const margin = 8;
-  const middleY = anchor.y + anchor.height / 2 - size.height / 2;
-  const right = anchor.x + anchor.width + margin;
-  if (right + size.width <= window.width - margin) return clampToWindow({ x: right, y: middleY }, size, window);
-  const left = anchor.x - margin - size.width;
-  if (left >= margin) return clampToWindow({ x: left, y: middleY }, size, window);
-  return positionBelowOrAbove(anchor, size, window);
-}
-
-/** Below the anchor, or above it where it does not fit. */
-function positionBelowOrAbove(anchor: Rect, size: Box, window: Box): Point {
-  const margin = 8;
-  const x = anchor.x + anchor.width / 2 - size.width / 2;
-  const below = anchor.y + anchor.height + margin;
-  const fits = below + size.height <= window.height - margin;
-  return clampToWindow({ x, y: fits ? below : anchor.y - margin - size.height }, size, window);
-}
-
-function ItemList({
-  kind,
-  label,
-  verbs,
-  takesFocus,
-  onClose,
-}: Pick<PopoverProps, 'kind' | 'label' | 'verbs' | 'takesFocus' | 'onClose'>) {
-  const list = useRef<HTMLDivElement>(null);
+export function MenuPopover({ label, groups, center, radius, onClose }: MenuPopoverProps) {
+  const side = useMedia('(max-width: 639px)') ? 'bottom' : 'right';
   const [pickerId, setPickerId] = useState('');
-  const choice = verbs.flat().find(({ id }) => id === pickerId)?.choice;
-  useEffect(() => {
-    if (takesFocus) list.current?.querySelector<HTMLElement>('button')?.focus();
-  }, [takesFocus]);
-  useDismiss(useIsPresent(), list, () => onClose(true));
-  const onKeyDown = (event: KeyboardEvent) => {
-    const buttons = [...(list.current?.querySelectorAll<HTMLElement>('button') ?? [])];
-    const at = buttons.indexOf(document.activeElement as HTMLElement); // any other element yields -1
-    const step =
-      event.key === 'ArrowDown' || event.key === 'ArrowRight' ? 1 : event.key === 'ArrowUp' || event.key === 'ArrowLeft' ? -1 : 0;
-    if (step !== 0) {
-      event.preventDefault();
-      buttons[(at + step + buttons.length) % buttons.length]?.focus();
-    } else if (event.key === 'Tab' && kind === 'menu') onClose(true);
-  };
+  const picker = groups.flat().find(({ id }) => id === pickerId)?.choice;
+  const items = groups.flatMap((group) =>
+    group.map(
+      ({ id, text, note, icon, fault, disabledReason, choice, act }, index): MenuItem => ({
+        id,
+        verb: id,
+        text,
+        note,
+        disabledReason,
+        chosen: undefined,
+        choose: choice === undefined ? act : () => setPickerId(id),
+        icon: (
+          <svg className={styles.icon} viewBox="0 0 18 18" aria-hidden="true" data-fault={fault}>
+            {ICONS[icon]}
+          </svg>
+        ),
+        ...(index === 0 && { heading: '' }),
+      }),
+    ),
+  );
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: its role is `menu` or `toolbar`
-    // biome-ignore lint/a11y/useAriaPropsSupportedByRole: both roles have an orientation
-    <div ref={list} role={kind} aria-label={label} aria-orientation="vertical" className={styles.card} onKeyDown={onKeyDown}>
-      {choice !== undefined && <MemberPicker choice={choice} />}
-      {(choice === undefined ? verbs : []).map((group) => (
-        // biome-ignore lint/a11y/useSemanticElements: a fieldset would be announced, but the grouping is only visual
-        <div key={group[0]?.id} role="group" className={styles.group}>
-          {group.map((item) => (
-            <button
-              key={item.id}
-              type="button"
-              role={kind === 'menu' ? 'menuitem' : undefined}
-              className={styles.verb}
-              data-verb={item.id}
-              data-fault={item.fault}
-              aria-disabled={item.disabledReason !== undefined}
-              title={item.disabledReason}
-              onClick={() => (item.choice === undefined ? item.act() : setPickerId(item.id))}
-            >
-              <svg viewBox="0 0 18 18" aria-hidden="true">
-                {ICONS[item.icon]}
-              </svg>
-              <span>
-                {item.text}
-                {item.note !== undefined && <small className={styles.note}>{item.note}</small>}
-              </span>
-            </button>
-          ))}
-        </div>
-      ))}
-    </div>
+    <StageAnchor center={center} radius={radius}>
+      {(anchor) =>
+        picker === undefined ? (
+          <MenuPopup
+            anchor={anchor}
+            side={side}
+            align="center"
+            label={label}
+            className={styles.menu}
+            items={items}
+            onChoose={(item) => item.choose()}
+            onClose={onClose}
+          />
+        ) : (
+          <Popover anchor={anchor} side={side} label={label} onClose={onClose}>
+            <MemberPicker choice={picker} />
+          </Popover>
+        )
+      }
+    </StageAnchor>
   );
 }
 

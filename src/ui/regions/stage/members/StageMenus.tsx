@@ -1,11 +1,11 @@
-/** The popover menus of members and links. A lazy-loaded chunk, since they are not needed before the cluster is running. */
+/** The menus of members and links. A lazy-loaded chunk, since they are not needed before the cluster is running. */
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { isKeyboardFocus } from '../../../core/focusOrigin.ts';
 import { useFrame, useFrameValue, usePageState, useRun } from '../../../core/hooks.ts';
 import type { StageLayout } from '../geometry/layout.ts';
-import type { Rect } from '../geometry/primitives.ts';
 import { MenuPopover } from './MenuPopover.tsx';
 import { linkMenuItems, memberMenuItems, membershipGateKey } from './menuItems.ts';
-import type { Menus } from './useMenus.ts';
+import type { LinkMenuTarget, Menus } from './useMenus.ts';
 
 interface MenuProps {
   readonly layout: StageLayout;
@@ -14,85 +14,54 @@ interface MenuProps {
 
 /** @param followedKey the key that "Put here" writes */
 export function StageMenus({ layout, menus, followedKey }: MenuProps & { readonly followedKey: string }) {
-  return (
-    <>
-      <MemberMenu layout={layout} menus={menus} followedKey={followedKey} />
-      <LinkMenu layout={layout} menus={menus} />
-    </>
-  );
+  const { link, chosen, isMemberMenuOpen, close } = menus;
+  if (link !== undefined) return <LinkMenu key={`${link.a}-${link.b}`} link={link} onClose={close} />;
+  if (chosen === undefined || !isMemberMenuOpen) return undefined;
+  return <MemberMenu key={chosen} ordinal={chosen} layout={layout} followedKey={followedKey} onClose={close} />;
 }
 
-function MemberMenu({ layout, menus, followedKey }: MenuProps & { readonly followedKey: string }) {
+interface MemberMenuProps {
+  readonly ordinal: number;
+  readonly layout: StageLayout;
+  readonly followedKey: string;
+  readonly onClose: Menus['close'];
+}
+
+function MemberMenu({ ordinal, layout, followedKey, onClose }: MemberMenuProps) {
   const { actions } = useApp();
   const messages = useMessages().stage;
   const run = useRun();
-  const prompt = usePageState((desk) => desk.prompt);
-  const { chosen, isMemberMenuOpen, link, byKeyboard, close } = menus;
-  const open = chosen !== undefined && isMemberMenuOpen && link === undefined;
-  const frame = useFrame((current) => (open ? current : undefined));
+  const prompt = usePageState((state) => state.prompt);
+  const member = useFrame((frame) => frame).members[ordinal - 1];
   // Time alone can make etcd accept a membership change, so re-render when that happens.
-  useFrameValue((now) => (open ? membershipGateKey(now, chosen) : ''));
-  const member = frame?.members[(chosen ?? 0) - 1];
+  useFrameValue((now) => membershipGateKey(now, ordinal));
+  const center = layout.members.find((place) => place.ordinal === ordinal);
+  if (member === undefined || center === undefined) return undefined;
+  const onDone = () => onClose(isKeyboardFocus());
   return (
     <MenuPopover
-      open={open}
-      kind="toolbar"
-      label={member === undefined ? '' : messages.memberVerbs(member.name)}
-      verbs={
-        member === undefined
-          ? []
-          : memberMenuItems(member, {
-              frame: run.frame(),
-              messages,
-              actions,
-              run,
-              prompt,
-              followedKey,
-              onDone: () => close(byKeyboard),
-            })
-      }
-      box={layout.box}
-      anchor={anchorOf(layout, chosen)}
-      takesFocus={byKeyboard}
-      onClose={close}
+      label={messages.memberVerbs(member.name)}
+      groups={memberMenuItems(member, { frame: run.frame(), messages, actions, run, prompt, followedKey, onDone })}
+      center={center}
+      radius={layout.outer + 10}
+      onClose={() => onClose(true)}
     />
   );
 }
 
-function LinkMenu({ layout, menus }: MenuProps) {
+function LinkMenu({ link: { a, b, at }, onClose }: { readonly link: LinkMenuTarget; readonly onClose: Menus['close'] }) {
   const { actions } = useApp();
   const messages = useMessages().stage;
-  const { link, close } = menus;
-  const frame = useFrame((current) => (link === undefined ? undefined : current));
-  const name = (member: number) => frame?.members[member - 1]?.name ?? '';
+  const frame = useFrame((current) => current);
+  const name = (member: number) => frame.members[member - 1]?.name ?? '';
+  const onDone = () => onClose(true);
   return (
     <MenuPopover
-      open={link !== undefined}
-      kind="menu"
-      label={link === undefined ? '' : messages.linkMenu(name(link.a), name(link.b))}
-      verbs={
-        link === undefined || frame === undefined
-          ? []
-          : linkMenuItems(link.a, link.b, {
-              frame,
-              messages,
-              actions,
-              onDone: () => close(true),
-            })
-      }
-      box={layout.box}
-      anchor={{ x: (link?.at.x ?? 0) - 14, y: (link?.at.y ?? 0) - 14, width: 28, height: 28 }}
-      takesFocus={true}
-      onClose={close}
+      label={messages.linkMenu(name(a), name(b))}
+      groups={linkMenuItems(a, b, { frame, messages, actions, onDone })}
+      center={at}
+      radius={18}
+      onClose={onDone}
     />
   );
 }
-
-function anchorOf(layout: StageLayout, member: number | undefined): Rect {
-  const place = layout.members.find((each) => each.ordinal === member);
-  if (place === undefined) return EMPTY_RECT;
-  const r = layout.outer + 6;
-  return { x: place.x - r, y: place.y - r, width: 2 * r, height: 2 * r };
-}
-
-const EMPTY_RECT: Rect = { x: 0, y: 0, width: 0, height: 0 };

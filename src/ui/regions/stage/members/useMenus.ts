@@ -6,7 +6,7 @@ import { isPlaced, memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Point } from '../geometry/primitives.ts';
 import { type RovingFocus, useRovingFocus } from './useRovingFocus.ts';
 
-interface LinkMenu {
+export interface LinkMenuTarget {
   readonly a: number;
   readonly b: number;
   readonly at: Point;
@@ -16,14 +16,12 @@ export interface Menus {
   readonly members: RovingFocus;
   readonly links: RovingFocus;
   /** The link whose menu is open. */
-  readonly link: LinkMenu | undefined;
+  readonly link: LinkMenuTarget | undefined;
   /** Ordinal of the selected member. */
   readonly chosen: number | undefined;
   /** The selected member's menu is open. */
   readonly isMemberMenuOpen: boolean;
-  /** That menu was opened by keyboard. */
-  readonly byKeyboard: boolean;
-  readonly openMember: (member: number, byKeyboard: boolean) => void;
+  readonly openMember: (member: number) => void;
   readonly openLink: (a: number, b: number, x: number, y: number) => void;
   readonly leaveLink: (a: number, b: number) => void;
   /** @param restoreFocus moves the focus back to the member or link */
@@ -33,8 +31,7 @@ export interface Menus {
 export function useMenus(layout: StageLayout): Menus {
   const { selection } = useApp();
   const selected = useSelection((state) => state.selected);
-  const [link, setLink] = useState<LinkMenu | undefined>(undefined);
-  const [byKeyboard, setByKeyboard] = useState(false);
+  const [link, setLink] = useState<LinkMenuTarget | undefined>(undefined);
   const [isMemberMenuOpen, setMemberMenuOpen] = useState(false);
   const ordinals = layout.members.map((place) => place.ordinal);
   const members = useRovingFocus(ordinals.join(' '));
@@ -44,10 +41,9 @@ export function useMenus(layout: StageLayout): Menus {
       .join(' '),
   );
   const openMember = useCallback(
-    (member: number, keyboard: boolean) => {
+    (member: number) => {
       setLink(undefined);
       members.setTabStop(String(member));
-      setByKeyboard(keyboard);
       setMemberMenuOpen(true);
       selection.getState().select({ type: 'member', member });
     },
@@ -80,7 +76,7 @@ export function useMenus(layout: StageLayout): Menus {
   );
   const chosen = selected?.type === 'member' && isPlaced(layout, selected.member) ? selected.member : undefined;
   return useMemo(
-    () => ({ members, links, link, chosen, isMemberMenuOpen, byKeyboard, openMember, openLink, leaveLink, close }),
-    [members, links, link, chosen, isMemberMenuOpen, byKeyboard, openMember, openLink, leaveLink, close],
+    () => ({ members, links, link, chosen, isMemberMenuOpen, openMember, openLink, leaveLink, close }),
+    [members, links, link, chosen, isMemberMenuOpen, openMember, openLink, leaveLink, close],
   );
 }
