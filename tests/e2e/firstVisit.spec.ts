@@ -26,12 +26,7 @@ test('a first visit offers a start, and links open a scene or lesson that a relo
   await page.goto('./?lesson=L99');
   const unknown = page.getByRole('dialog', { name: 'There is no lesson “L99”' });
   await unknown.getByRole('button', { name: 'L05' }).click();
-  await expect(
-    page
-      .getByRole('region', { name: /^Lesson 3/ })
-      .or(page.locator('[data-lesson="L05"]'))
-      .first(),
-  ).toBeVisible();
+  await expect(page.locator('[data-lesson="L05"]')).toBeVisible();
   await expect(task).toBeHidden();
   expect(new URL(page.url()).search).toBe('');
   await page.locator('[data-action="backToMyRun"]').click();
