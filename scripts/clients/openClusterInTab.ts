@@ -31,7 +31,7 @@ export async function startTab(plan?: object): Promise<Pick<Server, 'endpoints' 
   if (plan !== undefined) await page.evaluate(openRun(plan));
   await page.getByRole('button', { name: /^Cluster:/ }).click();
   await page.locator('[data-choice="outside"]').click();
-  const line = await page.getByRole('region', { name: 'Programs outside' }).getByRole('textbox').inputValue();
+  const line = await page.getByRole('region', { name: 'Real clients' }).getByRole('textbox').inputValue();
 
   async function execute(line: string): Promise<ControlResponse> {
     const command = parseControlLine(line, PERMISSIVE_CONTEXT);

@@ -16,7 +16,7 @@ test('prints output, errors and hints to their streams, and exits with the last 
   expect(runCli('shell', [], 'put a 1\nfor i in 1 2; do put b $i\n')).toMatchObject({
     code: 2,
     stdout: '',
-    stderr: 'bash: line 2: syntax error: unexpected end of file\nNothing of what was pasted ran.\n',
+    stderr: 'bash: line 2: syntax error: unexpected end of file\nNone of the pasted commands ran.\n',
   });
 });
 

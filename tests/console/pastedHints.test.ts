@@ -40,7 +40,7 @@ test.each([
   const { out, err, hints } = await enter(line);
   expect(err.trimEnd()).toBe(flag === undefined ? '' : `Error: unknown flag: ${flag}`);
   expect(out).toMatch(/^NAME:\n\s+snapshot - /);
-  expect(hints).toEqual([expect.stringMatching(/^snapshot \w+ is of an older etcdctl\. Today: etcdutl snapshot /)]);
+  expect(hints).toEqual([expect.stringMatching(/^snapshot \w+ belongs to an older etcdctl\. Use: etcdutl snapshot /)]);
   expect(hints[0]).toMatch(new RegExp(` ${today}$`));
 });
 
@@ -51,7 +51,7 @@ test('the suggested replacement for snapshot restore runs', async () => {
 });
 
 const TXN = 'etcdctl txn --interactive\n\ncompares:\nvalue("user1") = "bad"\n\nsuccess requests (get, put, del):\ndel user1\n';
-const MISSING = 'An empty line ends each of the three blocks. It is missing above ';
+const MISSING = 'Each of the three blocks ends with an empty line. One is missing before ';
 
 test.each([
   [`${TXN}\nfailure requests (get, put, del):\nput user1 good\netcdctl get user1`, `${MISSING}etcdctl get user1`],
@@ -59,13 +59,13 @@ test.each([
   [`${TXN}etcdctl endpoint health\n`, `${MISSING}etcdctl endpoint health`],
   [`${TXN}etcdctl get user1\n`, 'The operations are put, get and del: get user1'],
   ['txn\netcdctl lease list\n', `${MISSING}etcdctl lease list`],
-  ['txn\n\nvalue("user1") = "bad"\n', 'Here stand put, get and del. Comparisons stand above the first empty line.'],
+  ['txn\n\nvalue("user1") = "bad"\n', 'This block takes put, get and del. Comparisons go before the first empty line.'],
 ])('a transaction that runs into the next command: %j', async (text, hint) => {
   expect((await enter(text)).hints).toContain(hint);
 });
 
 test('the startup options hint appears only for missing etcd configuration files', { tags: 'long' }, async () => {
-  const options = [expect.stringContaining('A member’s start options are in')];
+  const options = [expect.stringContaining('A member’s flags are on')];
   for (const line of ['cat /etc/etcd/etcd.conf', 'cat etcd.conf.yml', 'stat /etc/kubernetes/manifests/etcd.yaml'])
     expect((await enter(line)).hints, line).toEqual(options);
   for (const line of ['diff a etcd.yaml', 'stat /etc/hostname', 'cat pod.yaml', 'grep nothing etcd.yaml'])
@@ -80,7 +80,7 @@ test('functions can be unset, and exported variables are listed', { tags: 'long'
   expect((await enter('export A=1', 'export -p')).out).toContain('declare -x A="1"\n');
 });
 
-const FIRST = 'not set, so nothing stood there. Type this first: ';
+const FIRST = 'not set and expanded to nothing. Run this first: ';
 
 test.each([
   ['etcdctl --endpoints=$ENDPOINTS put web1 value1', `ENDPOINTS is ${FIRST}ENDPOINTS=n1:2379`],
@@ -91,8 +91,8 @@ test.each([
   ['get $KEY', `KEY is ${FIRST}KEY=VALUE`],
   ['put "$KEY" "$WHAT"', `KEY and WHAT are ${FIRST}KEY=VALUE WHAT=VALUE`],
   ['etcdctl $FLAGS gett a', 'Did you mean get?'],
-  ['etcdctl --endpoints= get a', '--endpoints names no member. Leave it out, or write --endpoints=n1:2379'],
-  ["ENDPOINTS=''; etcdctl --endpoints=$ENDPOINTS get a", '--endpoints names no member. Leave it out, or write --endpoints=n1:2379'],
+  ['etcdctl --endpoints= get a', '--endpoints names no member. Omit it, or use --endpoints=n1:2379'],
+  ["ENDPOINTS=''; etcdctl --endpoints=$ENDPOINTS get a", '--endpoints names no member. Omit it, or use --endpoints=n1:2379'],
 ])('an unset variable: %s', async (line, hint) => {
   expect((await enter(line)).hints).toEqual([hint]);
 });
@@ -101,5 +101,5 @@ test('the suggested assignment fixes the line, and variables that are set are no
   const line = 'etcdctl --endpoints=$ENDPOINTS put web1 value1';
   const [hint = ''] = (await enter(line)).hints;
   expect(await enter(hint.replace(/^.*first: /, ''), line)).toEqual({ out: 'OK\n', err: '', hints: [] });
-  expect((await enter('KEY=a', 'get $KEY b c $KEY --limit=x')).hints).toEqual(['get --help shows how it is used.']);
+  expect((await enter('KEY=a', 'get $KEY b c $KEY --limit=x')).hints).toEqual(['get --help shows its usage.']);
 });

@@ -47,7 +47,7 @@ for (const { theme, hall } of [
     await page.keyboard.press('Escape');
 
     await openShare(page);
-    await expect(page.getByRole('button', { name: 'Copy the link' })).toBeFocused();
+    await expect(page.getByRole('button', { name: 'Copy link' })).toBeFocused();
     await expectAccessible(page, scope);
     await page.keyboard.press('Escape');
 
@@ -63,7 +63,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   test('each view', async ({ page }) => {
     await openPage(page);
-    for (const name of ['Stage', 'Log', 'Time']) {
+    for (const name of ['Cluster', 'Log', 'Timeline']) {
       await phoneTab(page, name).tap();
       await expect(phoneTab(page, name)).toHaveAttribute('aria-selected', 'true');
       await expectAccessible(page);

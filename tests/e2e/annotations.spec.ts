@@ -7,7 +7,7 @@ import { linkField, openShare, toastUndoButton } from './navigation.ts';
 /** Adds a note at the playhead. */
 async function addNote(page: Page, text: string): Promise<void> {
   await page.keyboard.press('m');
-  await page.getByRole('textbox', { name: 'What is there to say?' }).fill(text);
+  await page.getByRole('textbox', { name: 'Note' }).fill(text);
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: text })).toBeVisible();
 }
@@ -17,16 +17,16 @@ const playhead = (page: Page) => inPage(page, (run) => run.playhead());
 test('a question is added by keyboard, shared in a link, and answered in another browser', async ({ page, browser }) => {
   await openUnseeded(page);
   await page.keyboard.press('m');
-  await expect(page.getByRole('textbox', { name: 'What is there to say?' })).toBeFocused();
+  await expect(page.getByRole('textbox', { name: 'Note' })).toBeFocused();
   await page.keyboard.type('Who leads next?');
-  await page.getByRole('checkbox', { name: 'With answers to choose from' }).press('Space');
+  await page.getByRole('checkbox', { name: 'Multiple-choice question' }).press('Space');
   // A question without answers is not saved.
-  await page.getByRole('textbox', { name: 'What do you ask?' }).press('Enter');
-  await expect(page.getByText('A question has two answers at least')).toBeVisible();
+  await page.getByRole('textbox', { name: 'Question' }).press('Enter');
+  await expect(page.getByText('A question needs at least two answers')).toBeVisible();
   await page.getByRole('textbox', { name: 'Answer A' }).fill('n1');
-  await page.getByRole('textbox', { name: 'Why A is right, or not' }).fill('Its log is behind.');
+  await page.getByRole('textbox', { name: 'Explanation for A' }).fill('Its log is behind.');
   await page.getByRole('textbox', { name: 'Answer B' }).fill('n2');
-  await page.getByRole('checkbox', { name: 'B is right' }).press('Space');
+  await page.getByRole('checkbox', { name: 'B is correct' }).press('Space');
   await page.getByRole('textbox', { name: 'Answer B' }).press('Enter');
   await expect(page.getByRole('heading', { name: 'Who leads next?' })).toBeVisible();
   await openShare(page);
@@ -41,7 +41,7 @@ test('a question is added by keyboard, shared in a link, and answered in another
   await expect(needed).toBeHidden();
   // Exporting an image does not reveal it.
   await openShare(other);
-  await other.getByRole('button', { name: 'Make a picture' }).click();
+  await other.getByRole('button', { name: 'Export image' }).click();
   await expect(other.getByRole('dialog').getByRole('img')).toBeVisible();
   await other.keyboard.press('Escape');
   await expect(other.getByRole('dialog')).toBeHidden();
@@ -50,7 +50,7 @@ test('a question is added by keyboard, shared in a link, and answered in another
   await expect(other.getByText('Its log is behind.')).toBeVisible();
   await expect(needed).toBeHidden();
   await other.getByRole('button', { name: 'B n2' }).click();
-  await expect(other.getByText('Right', { exact: true })).toBeVisible();
+  await expect(other.getByText('Correct', { exact: true })).toBeVisible();
   await expect(needed).toBeVisible();
   await context.close();
 });
@@ -58,8 +58,8 @@ test('a question is added by keyboard, shared in a link, and answered in another
 test('playback pauses at a note, also after a reload; notes can be moved and deleted, with Undo', async ({ page }) => {
   await openUnseeded(page);
   const first = await playhead(page);
-  await page.getByRole('button', { name: 'Say something at this moment' }).click();
-  await page.getByRole('textbox', { name: 'What is there to say?' }).fill('Here it begins.');
+  await page.getByRole('button', { name: 'Add a note or question' }).click();
+  await page.getByRole('textbox', { name: 'Note' }).fill('Here it begins.');
   await page.getByRole('button', { name: 'Save' }).click();
   await advanceBy(page, SECOND / 4);
   await addNote(page, 'Here it ends.');
@@ -82,7 +82,7 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
   expect(await inPage(page, (run) => [run.playhead(), run.state().playing])).toEqual([second, false]);
 
   // Drag it to another time, and undo.
-  const mark = page.getByRole('navigation', { name: 'Marks' }).getByRole('button').first();
+  const mark = page.getByRole('navigation', { name: 'Notes and questions' }).getByRole('button').first();
   const box = await mark.boundingBox();
   if (box === null) throw new Error('the note has no box');
   await page.mouse.move(box.x + 8, box.y + 8);
@@ -130,7 +130,7 @@ test('a run that diverges from its saved digests says from when', async ({ page 
   const other = file.replace(/("at": 6, "digest": "1:)\w{4}/, '$10000');
   expect(other).not.toBe(file);
   await drop(page, 'other.etcdscope.json', Buffer.from(other));
-  await expect(page.getByRole('status')).toContainText('After 00:04.250 this run goes differently than when it was saved');
+  await expect(page.getByRole('status')).toContainText('After 00:04.250 this run differs from the saved one');
   // The same for an autosaved run that is reloaded with another engine.
   await page.addInitScript(() => {
     const tail = JSON.parse(sessionStorage.getItem('etcdscope.tail') ?? '{}');
@@ -138,5 +138,5 @@ test('a run that diverges from its saved digests says from when', async ({ page 
     sessionStorage.setItem('etcdscope.tail', JSON.stringify(tail));
   });
   await page.reload();
-  await expect(page.getByRole('status')).toContainText('This run goes differently than when it was saved');
+  await expect(page.getByRole('status')).toContainText('This run differs from the saved one');
 });

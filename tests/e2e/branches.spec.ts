@@ -20,7 +20,7 @@ const digests = (page: Page) => inPage(page, async (run) => ({ live: run.live(),
 
 /** Waits for the new branch, and pauses it. */
 async function waitForBranch(page: Page): Promise<void> {
-  await expect(page.getByRole('status').filter({ hasText: 'The old future is kept' })).toBeVisible();
+  await expect(page.getByRole('status').filter({ hasText: 'Started a new branch' })).toBeVisible();
   await pause(page);
 }
 
@@ -90,31 +90,31 @@ test('two branches are compared side by side on one clock, and the list switches
   await actionButton(page, 'stopLeader').click();
   await waitForBranch(page);
   await advanceBy(page, SECOND / 2);
-  const left = tree.getByRole('listitem').filter({ hasText: 'n4 not stopped' });
+  const left = tree.getByRole('listitem').filter({ hasText: 'n4 not crashed' });
   await left.hover();
-  await left.getByRole('button', { name: 'More for “n4 not stopped”' }).click();
+  await left.getByRole('button', { name: 'Actions for “n4 not crashed”' }).click();
   await page.getByRole('menuitem', { name: 'Compare side by side' }).click();
 
   const comparison = page.getByRole('dialog', { name: 'Side by side' });
   const lane = (half: string) => comparison.getByRole('region', { name: half }).locator('[data-twin="lanes"] [data-member="n4"]');
-  await expect(comparison.getByText('Different now: n4')).toBeVisible();
-  await expect(lane('n4 stopped at 5.1 s')).toHaveAttribute('data-role', 'stopped');
-  await expect(lane('n4 not stopped')).toHaveAttribute('data-role', 'leader');
-  await comparison.getByRole('button', { name: 'Back to the decision before' }).click();
-  await expect(comparison.getByText('Both are the same now')).toBeVisible();
+  await expect(comparison.getByText('Differences at this point: n4')).toBeVisible();
+  await expect(lane('n4 crashed at 5.1 s')).toHaveAttribute('data-role', 'stopped');
+  await expect(lane('n4 not crashed')).toHaveAttribute('data-role', 'leader');
+  await comparison.getByRole('button', { name: 'Previous step' }).click();
+  await expect(comparison.getByText('Identical at this point')).toBeVisible();
   const playheads = comparison.getByRole('slider', { name: 'Timeline' });
   await expect(playheads.nth(1)).toHaveAttribute('aria-valuetext', (await playheads.first().getAttribute('aria-valuetext')) ?? '');
   await page.keyboard.press('Escape');
   await expect(comparison).toHaveCount(0);
 
-  await left.getByRole('button', { name: 'n4 not stopped', exact: true }).click();
+  await left.getByRole('button', { name: 'n4 not crashed', exact: true }).click();
   await expect.poll(() => digests(page)).toEqual(old);
 });
 
 test('a reload keeps all branches and their names', async ({ page }) => {
   const { old, tree } = await openTwoBranches(page);
   await blockStoreWrites(page, 'etcdscope.branches', 'trees');
-  await tree.getByRole('button', { name: 'More for “n4 not stopped”' }).click();
+  await tree.getByRole('button', { name: 'Actions for “n4 not crashed”' }).click();
   await page.getByRole('menuitem', { name: 'Rename' }).click();
   await tree.getByRole('textbox', { name: 'Name' }).fill('All is well');
   await page.keyboard.press('Enter');
@@ -139,8 +139,8 @@ test('closed tabs are recovered with all their branches, the latest first', asyn
   const second = { ...(await openTwoBranches(other, 3)), stopped: await digests(other) };
   await page.close();
   // A change just before the tab closes is kept too.
-  await second.tree.getByRole('button', { name: 'n4 not stopped', exact: true }).click();
-  await expect(second.tree.locator('[aria-current]')).toHaveAccessibleName(/n4 not stopped/);
+  await second.tree.getByRole('button', { name: 'n4 not crashed', exact: true }).click();
+  await expect(second.tree.locator('[aria-current]')).toHaveAccessibleName(/n4 not crashed/);
   await other.close();
   for (const { old, stopped } of [second, first]) {
     const next = await context.newPage();
@@ -148,16 +148,16 @@ test('closed tabs are recovered with all their branches, the latest first', asyn
     await recoverButton(next).click();
     const tree = branchList(next);
     await expect(tree.getByRole('listitem')).toHaveCount(2);
-    await tree.getByRole('button', { name: /^n4 stopped at/ }).click();
+    await tree.getByRole('button', { name: /^n4 crashed at/ }).click();
     await expect.poll(() => digests(next)).toEqual(stopped);
-    await tree.getByRole('button', { name: /^n4 not stopped/ }).click();
+    await tree.getByRole('button', { name: /^n4 not crashed/ }).click();
     await expect.poll(() => digests(next)).toEqual(old);
   }
 });
 
 test('branches survive a lesson with a reload in it, and are part of a saved run', async ({ page }) => {
   const { old, tree } = await openTwoBranches(page);
-  const others = tree.getByRole('button', { name: 'n4 not stopped', exact: true });
+  const others = tree.getByRole('button', { name: 'n4 not crashed', exact: true });
 
   await openLesson(page, /Why 2N/);
   await expect(page.getByRole('region', { name: /^Lesson 2/ })).toBeVisible();
@@ -172,9 +172,7 @@ test('branches survive a lesson with a reload in it, and are part of a saved run
   await expect(saved).toBeVisible();
   await page.getByRole('button', { name: /rename, save as a file/ }).click();
   await page.getByRole('menuitem', { name: 'Save as a file' }).click();
-  await expect(page.getByRole('dialog').getByRole('status')).toContainText(
-    'of its futures, the file has the one that was on the page',
-  );
+  await expect(page.getByRole('dialog').getByRole('status')).toContainText('the file contains only the active branch');
   await page.keyboard.press('Escape');
   await chooseMenuItem(page, 'cluster', 'reset');
   await expect(tree).toHaveCount(0);

@@ -17,9 +17,9 @@ test('the notes window controls the presentation, which shows no controls', asyn
   await expect(page.getByRole('heading', { name: 'n3 is stopped. Does a write work?' })).toBeVisible();
   await inPage(page, (run) => run.setPace(10));
   await openClassSetup(page);
-  await page.getByRole('spinbutton', { name: 'Minutes that you have' }).fill('90');
+  await page.getByRole('spinbutton', { name: 'Class length in minutes' }).fill('90');
   const opening = page.waitForEvent('popup');
-  await page.getByRole('button', { name: 'Open the notes' }).click();
+  await page.getByRole('button', { name: 'Open speaker notes' }).click();
   const notes = await opening;
 
   // Only the notes show the answer and its explanation.
@@ -27,10 +27,10 @@ test('the notes window controls the presentation, which shows no controls', asyn
   await expect(notes.getByText('90 min left')).toBeVisible();
   await expect(notes.getByText('One of three decides nothing.')).toBeVisible();
   await expect(page.getByText('Two of three are a majority.')).toBeHidden();
-  for (const name of ['Play', 'Show again', 'Theme', 'Keys']) await expect(page.getByRole('button', { name })).toHaveCount(0);
+  for (const name of ['Play', 'Replay', 'Theme', 'Keys']) await expect(page.getByRole('button', { name })).toHaveCount(0);
 
   // Vote, discuss, vote again.
-  const [first, second] = [notes.getByLabel('Hands, counted'), notes.getByLabel('Hands after the discussion')];
+  const [first, second] = [notes.getByLabel('Votes', { exact: true }), notes.getByLabel('Votes after discussion')];
   await first.fill('5 12 1');
   await first.press('Enter');
   await expect(notes.getByText('More numbers than answers.')).toBeVisible();
@@ -57,7 +57,7 @@ test('the notes window controls the presentation, which shows no controls', asyn
   await page.reload();
   await expect(votes.getByRole('listitem')).toHaveText(['AYes515', 'BNo122']);
   await notes.close();
-  await page.getByRole('button', { name: 'End the class' }).click();
+  await page.getByRole('button', { name: 'End class' }).click();
   await expect(menuButton(page, 'view')).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('data-mode', 'desk');
 });

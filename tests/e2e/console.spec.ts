@@ -15,7 +15,7 @@ test('the console is loaded with the first view, and works offline afterwards', 
   const texts = async () => (await consoleLines(page)).map(({ text }) => text);
   await expect.poll(texts).toEqual(['n1 $ version', 'etcdctl version: 3.6.14', 'API version: 3.6']);
   await typeLine(page, 'help get');
-  await expect.poll(texts).toContain('  get - reads one key, or all keys of a range');
+  await expect.poll(texts).toContain('  get - gets a key or a range of keys');
 });
 
 test('a password is masked, and is in neither the history nor the page', async ({ page }) => {
@@ -23,7 +23,7 @@ test('a password is masked, and is in neither the history nor the page', async (
   await advanceUntilAnswered(page);
   await typeLine(page, 'user add bob');
   await expect(prompt(page)).toHaveAttribute('type', 'password');
-  await expect(prompt(page)).toHaveAttribute('placeholder', 'A password: it is not shown.');
+  await expect(prompt(page)).toHaveAttribute('placeholder', 'Password (input is hidden).');
   await typeLine(page, 's3cret');
   await typeLine(page, 's3cret');
   await expect(prompt(page)).toHaveAttribute('type', 'text');
@@ -89,7 +89,7 @@ test('typing in the scrollback goes to the input, and completions hide no line',
   await expect(log.getByText('n1 $ help get')).toBeInViewport();
   // A hint at the end of the output is scrolled into view.
   await typeLine(page, 'set name maya');
-  await expect(log.getByText('Today: put name maya')).toBeInViewport({ ratio: 1 });
+  await expect(log.getByText('Use: put name maya')).toBeInViewport({ ratio: 1 });
   await typeLine(page, 'echo done');
   const leftBelow = () => log.evaluate((element) => element.scrollHeight - element.clientHeight - element.scrollTop);
   await expect.poll(leftBelow).toBeLessThan(2);

@@ -149,7 +149,7 @@ test('a member that throws stops alone, and the page reports it and continues', 
   await advanceUntil(page, (run) => run.state().thrown.length > 0);
   await expect(memberState(page, 3)).toHaveAttribute('data-health', 'threw');
   const alert = page.getByRole('alert');
-  await expect(alert).toContainText('n3 failed and was stopped');
+  await expect(alert).toContainText('n3 stopped with an internal error');
   await alert.locator('summary').click();
   await expect(alert.locator('pre')).toContainText('at ');
   await expect.poll(() => memberWorkers(page)).toBe(4);

@@ -23,7 +23,7 @@ test.afterAll(async () => {
   await server.close();
 });
 
-const bar = (page: Page) => page.getByRole('region', { name: 'Programs outside' });
+const bar = (page: Page) => page.getByRole('region', { name: 'Real clients' });
 
 /** Each member's address, as the page shows it. */
 async function endpoints(page: Page): Promise<readonly string[]> {
@@ -42,19 +42,19 @@ async function dialMember(page: Page, member: number): Promise<GrpcClient> {
 test('an external put is shown on the stage, waits while the run is paused, and times out in a minority', async ({ page }) => {
   await openUnseeded(page, server.url);
   await connectRealClients(page);
-  await expect(bar(page)).toContainText('Nobody is connected');
+  await expect(bar(page)).toContainText('No clients connected');
   const first = await dialMember(page, 1);
 
   // The run is paused, so the request waits.
   const put = first.ask(PUT, { 1: 'from', 2: 'outside' });
-  await expect(bar(page)).toContainText('a request waits');
+  await expect(bar(page)).toContainText('1 request is waiting');
   await expect(page.getByText('put from outside').first()).toBeVisible();
   // A request that is cancelled meanwhile is dropped.
   const cancelled = first.open(PUT);
   cancelled.send({ 1: 'from', 2: 'nobody' });
-  await expect(bar(page)).toContainText('2 requests wait');
+  await expect(bar(page)).toContainText('2 requests are waiting');
   cancelled.stream.close();
-  await expect(bar(page)).toContainText('a request waits');
+  await expect(bar(page)).toContainText('1 request is waiting');
   expect(await inPage(page, (run) => run.state().waiting.length)).toBe(1);
   await playButton(page).click();
   await put;
@@ -84,7 +84,7 @@ test('an external put is shown on the stage, waits while the run is paused, and 
   // After a reload the run continues, on the same ports.
   const before = await endpoints(page);
   await page.reload();
-  await expect(bar(page)).toContainText('Nobody is connected');
+  await expect(bar(page)).toContainText('No clients connected');
   expect(await endpoints(page)).toEqual(before);
   expect(await (await dialMember(page, 4)).ask(RANGE, { 1: 'from', 4: 0 })).toContain('the other side');
 

@@ -61,7 +61,7 @@ for (const [language, part] of [
       theme: 'light',
     });
     await page.goto(site.url);
-    const heading = language === 'en' ? 'A part of this page could not be loaded' : '页面的一部分加载失败';
+    const heading = language === 'en' ? 'Part of this page failed to load' : '部分页面加载失败';
     await expect(page.getByRole('alert').getByRole('heading', { name: heading })).toBeVisible();
     await expect(page.getByText(language === 'en' ? 'Starting the cluster' : '正在启动集群')).toHaveCount(0);
     await expectAccessible(page, { within: '[data-failure]' });
@@ -85,13 +85,13 @@ test('a new cluster that cannot start keeps the previous one, and a failed run k
   site.missing = ['bus'];
   await chooseMenuItem(page, 'cluster', 'reset');
   await expect(failure(page)).toBeVisible();
-  await failure(page).getByRole('button', { name: 'Back to the cluster before' }).click();
+  await failure(page).getByRole('button', { name: 'Returned to the previous cluster' }).click();
   await expect(failure(page)).toHaveCount(0);
   expect(await inPage(page, (run) => run.digests())).toEqual(digests);
 
   await inPage(page, (run) => run.act({ type: 'crash', member: 99 }));
   await advanceBy(page, SECOND);
-  await expect(failure(page)).toContainText('What happened until now can still be looked at');
+  await expect(failure(page)).toContainText('You can still review the run so far');
   await inPage(page, (run) => run.seek(4_000_000));
   await expect(page.locator('[data-region="stage"]')).toBeVisible();
   site.close();
@@ -139,7 +139,7 @@ test('a rejection inside a worker reaches the page', async ({ page }) => {
   });
   await page.goto(site.url);
   await expect(failure(page)).toContainText('The simulation stopped: a worker failed');
-  await failure(page).getByText('What the browser says').click();
+  await failure(page).getByText('Error details').click();
   await expect(failure(page)).toContainText('bus: Error: nobody caught it');
   site.close();
 });
@@ -148,8 +148,8 @@ test('the page shows a message if its main script is missing', async ({ page }) 
   const site = await openSite();
   site.missing = ['index'];
   await page.goto(site.url);
-  await expect(page.getByRole('alert')).toContainText('A part of this page could not be loaded.');
-  await expect(page.getByRole('alert')).toContainText('页面的一部分加载失败。');
+  await expect(page.getByRole('alert')).toContainText('Part of this page failed to load.');
+  await expect(page.getByRole('alert')).toContainText('部分页面加载失败');
   site.close();
 });
 

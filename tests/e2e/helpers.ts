@@ -192,7 +192,7 @@ export async function drop(
   page: Page,
   name: string,
   buffer: Buffer,
-  invitation = 'Drop a run to open it, or a snapshot: a new cluster starts from it',
+  invitation = 'Drop a run file to open it, or a snapshot to restore a new cluster',
 ): Promise<void> {
   const transfer = await page.evaluateHandle(
     ({ name, bytes }) => {

@@ -30,7 +30,7 @@ test('the space bar toggles playback after any click, and presses a button that 
     stageMember(page, 3), // opens its menu
     page.locator('td[data-member="2"]').last(),
     menuButton(page, 'view'), // its menu opens
-    page.getByRole('button', { name: 'Fold the console' }).or(page.getByRole('button', { name: 'Open the console' })),
+    page.getByRole('button', { name: 'Collapse the console' }).or(page.getByRole('button', { name: 'Open the console' })),
     timeline(page),
     page.locator('[data-region="stage"]'),
   ];
@@ -226,7 +226,7 @@ test('a link is cut in one direction, then in the other; Undo says that lost mes
   const toast = page.getByRole('status').filter({ hasText: 'Undone' });
   await closeToast(page);
   await page.keyboard.press('Control+z');
-  await expect(toast).toContainText('Cut n3 → n1. Lost messages stay lost.');
+  await expect(toast).toContainText('Cut n3 → n1. Dropped messages are not recovered.');
   await advanceBy(page, 1_000);
   await expect(link).toHaveAttribute('data-cut', 'forward');
   await page.keyboard.press('Control+z');
@@ -242,7 +242,7 @@ test('a link is cut in one direction, then in the other; Undo says that lost mes
   await advanceBy(page, SECOND);
   expect(await inPage(page, (run) => run.journal().length)).toBe(done);
   await page.keyboard.press('Control+z');
-  await expect(page.getByRole('status').filter({ hasText: 'There is nothing to undo' })).toBeVisible();
+  await expect(page.getByRole('status').filter({ hasText: 'Nothing to undo' })).toBeVisible();
 });
 
 test('clicking a timeline marker or its label seeks to just before the event, and Show again replays it', async ({ page }) => {
@@ -267,7 +267,7 @@ test('clicking a timeline marker or its label seeks to just before the event, an
     await page.mouse.move(box.x + box.width - 5, box.y + y);
   }
   expect(await inPage(page, (run) => run.frame().calls.some(({ state }) => state === 'open'))).toBe(false);
-  await page.getByRole('button', { name: 'Show again' }).click();
+  await page.getByRole('button', { name: 'Replay' }).click();
   await expect.poll(playhead).toBeGreaterThan(put);
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   expect(await inPage(page, (run) => run.state().atLive)).toBe(false);

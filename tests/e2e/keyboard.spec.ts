@@ -88,7 +88,7 @@ test('the partition scenario by keyboard only', async ({ page }) => {
     await tabTo(page, links.and(page.locator('[tabindex="0"]')));
     await page.keyboard.press('Home');
     await page.keyboard.press('ArrowRight');
-    const link = page.getByRole('button', { name: 'Link n1–n3, open. Press to cut' });
+    const link = page.getByRole('button', { name: 'Link n1–n3, connected. Press to cut' });
     await expect(link).toBeFocused();
     await page.keyboard.press('m');
     await expect(page.getByRole('menu', { name: 'Link n1–n3' })).toBeVisible();
@@ -96,14 +96,14 @@ test('the partition scenario by keyboard only', async ({ page }) => {
     await expect(page.getByRole('menuitem', { name: 'Cut only n1 → n3' })).toBeFocused();
     await page.keyboard.press('Enter');
     await advanceBy(page, 1_000);
-    const oneWay = page.getByRole('button', { name: 'Link n1–n3: n1 does not reach n3. Press to heal' });
+    const oneWay = page.getByRole('button', { name: 'Link n1–n3: n1 cannot reach n3. Press to heal' });
     await expect(oneWay).toBeFocused();
     await page.keyboard.press('Enter');
     await advanceBy(page, 1_000);
     await expect(link).toBeFocused();
     for (const [label, then] of [
-      ['Slow: 200 ms', page.getByRole('button', { name: 'Link n1–n3, slow: 200 ms. Press to cut' })],
-      ['As fast as before', link],
+      ['Set latency to 200 ms', page.getByRole('button', { name: 'Link n1–n3, slow: 200 ms. Press to cut' })],
+      ['Reset latency', link],
     ] as const) {
       await page.keyboard.press('m');
       await page.keyboard.press('ArrowUp');
@@ -131,7 +131,7 @@ test('the partition scenario by keyboard only', async ({ page }) => {
       await expect(memberState(page, second.leader)).toHaveAttribute('data-paused', String(isPaused));
     }
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('menuitem', { name: `Stop n${second.leader}` })).toBeFocused();
+    await expect(page.getByRole('menuitem', { name: `Crash n${second.leader}` })).toBeFocused();
     await page.keyboard.press('Enter');
     await advanceUntil(page, (run, member) => run.frame().members[member - 1]?.health === 'stopped', { given: second.leader });
     await advanceUntil(

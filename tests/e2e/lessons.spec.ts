@@ -39,9 +39,9 @@ async function advanceUntilShown(page: Page, text: string): Promise<void> {
 
 test('a lesson by pointer: answer, playback, explanation, a detour on a branch, and the challenge', async ({ page }) => {
   await openUnseeded(page);
-  await openLesson(page, /The leader stops/);
+  await openLesson(page, /The leader crashes/);
   await skip(page);
-  await expect(heading(page, /How long will there be no leader/)).toBeVisible();
+  await expect(heading(page, /How long is the cluster without a leader/)).toBeVisible();
   // The explanation would give the answer away, and the question cannot be skipped.
   await expect(page.locator('[data-region="needed"] > *').first()).toBeHidden();
   await expect(next(page)).toBeDisabled();
@@ -51,41 +51,41 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
     .click();
   await expect(page.getByText('You expect: About 100 ms: one missed heartbeat')).toBeVisible();
   await skip(page);
-  await expect(page.getByRole('listitem').filter({ hasText: 'networks lose packets' })).toBeVisible();
-  await expect(page.getByRole('listitem').filter({ hasText: 'Each follower waits a random 1 to 2 s' })).toBeVisible();
+  await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
+  await expect(page.getByRole('listitem').filter({ hasText: 'randomized election timeout of 1 to 2 s' })).toBeVisible();
   expect(await inPage(page, (run) => run.frame().members.map(({ role }) => role))).toContain('leader');
 
   const at = await inPage(page, (run) => run.live());
   await actionButton(page, 'put').click();
   await backToLessonButton(page).click();
-  await expect(page.getByRole('listitem').filter({ hasText: 'networks lose packets' })).toBeVisible();
+  await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
   expect(await inPage(page, (run) => [run.live(), run.journal().length])).toEqual([at, 2]);
 
   await next(page).click();
   await expect(heading(page, /is in n2's log/)).toBeVisible();
   await next(page).click();
   await skip(page);
-  await expect(heading(page, /n1 does not take over again/)).toBeVisible();
+  await expect(heading(page, /n1 does not become leader again/)).toBeVisible();
   await page.getByRole('button', { name: 'Back', exact: true }).click();
   await expect(heading(page, /is in n2's log/)).toBeVisible();
   expect(await inPage(page, (run) => run.playhead())).toBe(at);
   expect(at).toBeGreaterThan(before);
   await next(page).click();
   await skip(page);
-  await expect(heading(page, /n1 does not take over again/)).toBeVisible();
+  await expect(heading(page, /n1 does not become leader again/)).toBeVisible();
   await next(page).click();
 
   // The challenge, on a cluster of its own.
   await page.getByRole('button', { name: 'Try it' }).click();
-  await expect(page.getByRole('region', { name: 'Lesson 3: The leader stops' })).toHaveAttribute('data-where', 'challenge');
+  await expect(page.getByRole('region', { name: 'Lesson 3: The leader crashes' })).toHaveAttribute('data-where', 'challenge');
   // A failed attempt gets a hint, and can be restarted.
   await actionButton(page, 'stopLeader').click();
-  await advanceUntilShown(page, 'a leader can hand over by itself');
-  await page.getByRole('button', { name: 'Begin again' }).click();
-  await expect(page.getByText('a leader can hand over by itself')).toHaveCount(0);
+  await advanceUntilShown(page, 'A leader can transfer leadership without any fault');
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(page.getByText('A leader can transfer leadership without any fault')).toHaveCount(0);
   await page.locator('[data-stage-member="3"]').click();
-  await page.getByRole('menuitem', { name: /Make it the leader/ }).click();
-  await advanceUntilShown(page, 'You did it.');
+  await page.getByRole('menuitem', { name: /Transfer leadership here/ }).click();
+  await advanceUntilShown(page, 'Challenge solved.');
   await expect(page.getByRole('button', { name: /^Next: / })).toBeVisible();
 });
 
@@ -104,8 +104,8 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
   await page.keyboard.press('Enter');
   await expect(menuItem(page, 'lessons')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: /All power off/ })).toBeVisible();
-  await tabTo(page.getByRole('button', { name: /All power off/ }));
+  await expect(page.getByRole('button', { name: /A full power outage/ })).toBeVisible();
+  await tabTo(page.getByRole('button', { name: /A full power outage/ }));
   await page.keyboard.press('Enter');
   const question = page.locator('[data-marked="question"]').getByRole('heading');
   await skipByKey();
@@ -162,9 +162,9 @@ test('a lesson on a phone, in Chinese, fits the screen', async ({ browser }) => 
   await menuItem(page, 'lessons').tap();
   await page.getByRole('button', { name: /一次写入，两个阶段/ }).tap();
   const nextButton = page.getByRole('button', { name: /^(下一步|跳过)$/ });
-  await expect(heading(page, /等写入安全了/)).toBeInViewport({ ratio: 1 });
+  await expect(heading(page, /写入提交后会收到/)).toBeInViewport({ ratio: 1 });
   await nextButton.tap();
-  const choices = page.getByRole('group', { name: '答案' }).getByRole('button');
+  const choices = page.getByRole('group', { name: '选项' }).getByRole('button');
   await expect(choices).toHaveCount(4);
   for (const target of [...(await choices.all()), nextButton]) {
     const box = await target.boundingBox();
@@ -200,7 +200,7 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
     .click();
   await skip(page);
   await expect(lesson.locator('[aria-live]')).toHaveText(
-    /^Not quite\. One copy of three may be lost with n1.* n1 and n2 are two of three/,
+    /^Incorrect\. A single copy would be lost with n1.* n1 and n2 are two of three/,
   );
   await expect(lesson.getByRole('img', { name: 'Step 3 of 6' })).toBeVisible();
   // The line that points at a region is decorative.

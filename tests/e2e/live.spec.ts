@@ -11,7 +11,7 @@ test('the live page shows a cluster, and writes to it only when allowed', async 
     const members = page.getByRole('region', { name: 'Members' });
     await expect(members.getByRole('listitem')).toHaveCount(3);
     await expect(members.getByText('leads', { exact: true })).toHaveCount(1);
-    await expect(members).toContainText('cannot be seen from outside: unknown');
+    await expect(members).toContainText('are not visible through etcd’s client API');
 
     const line = page.getByRole('textbox', { name: 'etcdctl, real cluster' });
     const type = async (text: string) => {
@@ -20,7 +20,7 @@ test('the live page shows a cluster, and writes to it only when allowed', async 
     };
     const printed = page.getByRole('log', { name: 'Console output' });
     await type('put app/a 1');
-    await expect(printed).toContainText('this page only reads');
+    await expect(printed).toContainText('this page is read-only');
     await page.getByRole('switch', { name: 'Allow writes' }).click();
     await type('put app/a 1');
     await type('put app/b 2');
@@ -28,7 +28,7 @@ test('the live page shows a cluster, and writes to it only when allowed', async 
     await expect(page.getByRole('row', { name: 'app/b 2' })).toBeVisible();
 
     await type('del app/ --prefix');
-    await expect(page.getByRole('dialog', { name: 'Delete 2 keys?' })).toContainText('all keys that begin with app/');
+    await expect(page.getByRole('dialog', { name: 'Delete 2 keys?' })).toContainText('all keys with prefix app/');
     await page.getByRole('button', { name: 'Delete 2 keys' }).click();
     await expect(page.getByText('There are no keys.')).toBeVisible();
   } finally {

@@ -48,10 +48,10 @@ test('by menu: a learner joins, catches up and is promoted; leadership is transf
   // Too early, so etcd rejects it.
   await stageMember(page, leader).click();
   const add = page.getByRole('menuitem', { name: 'Add a learner' });
-  await expect(add).toContainText('etcd takes it from 00:05.');
+  await expect(add).toContainText('Available from 00:05.');
   await add.click();
   await advanceBy(page, SECOND / 4);
-  const refusal = page.getByText('Refused: etcdserver: unhealthy cluster. Ask again at 00:05.');
+  const refusal = page.getByText('Rejected: etcdserver: unhealthy cluster. Retry at 00:05.');
   await expect(refusal).toBeVisible();
   expect(await refusal.evaluate((text) => text.scrollHeight - text.clientHeight), 'it is not clipped').toBeLessThanOrEqual(1);
   await advanceBy(page, HEALTHY);
@@ -82,9 +82,9 @@ test('by menu: a learner joins, catches up and is promoted; leadership is transf
 
   // The console is connected to the learner, which rejects this request, so the menu sends it to another member.
   await stageMember(page, 6).click();
-  await expect(putHereButton(page)).toContainText('a learner takes no writes');
+  await expect(putHereButton(page)).toContainText('A learner rejects writes');
   await page.keyboard.press('Escape');
-  await pressInMenu(page, 6, 'Follow in the prompt');
+  await pressInMenu(page, 6, 'Connect the console');
   await pressInMenu(page, 6, 'Promote to voter');
   await advanceUntil(page, (run) => run.frame().members[5]?.isVoter === true);
   await expect(memberState(page, 6)).toHaveAttribute('data-standing', 'voter');
@@ -94,7 +94,7 @@ test('by menu: a learner joins, catches up and is promoted; leadership is transf
   await advanceUntilAnswered(page);
   expect(await lastPrinted(page)).toMatch(/^Member +[0-9a-f]+ promoted in cluster +[0-9a-f]+$/);
 
-  await pressInMenu(page, 6, 'Make it the leader');
+  await pressInMenu(page, 6, 'Transfer leadership here');
   await advanceUntil(page, (run) => run.frame().members[5]?.role === 'leader', { within: SECOND });
   await expect(memberState(page, 6)).toHaveAttribute('data-role', 'leader');
   await expect(memberState(page, 6)).toHaveAttribute('data-term', String(term + 1));
@@ -119,7 +119,7 @@ test('by menu: a voter is replaced through joint consensus', async ({ page }) =>
   const { leader } = await leaderOf(page);
   await advanceBy(page, HEALTHY);
   const leaving = leader === 1 ? 2 : 1;
-  await pressInMenu(page, leaving, 'Replace it by n6 in one step');
+  await pressInMenu(page, leaving, 'Replace with n6 (joint consensus)');
   await advanceUntil(page, (run) => run.frame().config.votersOutgoing.length > 0);
   await expect(page.locator('[data-joint]')).toBeVisible();
   await advanceUntil(page, (run, gone) => run.frame().members[gone - 1]?.health === 'stopped', { given: leaving });

@@ -42,11 +42,11 @@ export const connectRealClients = (page: Page) => chooseMenuItem(page, 'cluster'
 export const openMyRuns = (page: Page) => chooseMenuItem(page, 'runs', 'library');
 export const savedRunList = (page: Page) => page.getByRole('list', { name: 'Saved runs' });
 export const recentRunList = (page: Page) => page.getByRole('list', { name: 'Recent runs' });
-export const runNameField = (page: Page) => page.getByRole('textbox', { name: 'Save the run on the page' });
+export const runNameField = (page: Page) => page.getByRole('textbox', { name: 'Save the current run' });
 /** In the toast that offers the run of a closed tab. */
-export const recoverButton = (page: Page) => page.getByRole('status').getByRole('button', { name: 'Go on with it' });
+export const recoverButton = (page: Page) => page.getByRole('status').getByRole('button', { name: 'Resume it' });
 export const toastUndoButton = (page: Page) => page.getByRole('status').getByRole('button', { name: 'Undo' });
-export const branchList = (page: Page) => page.getByRole('list', { name: 'Futures of this run' });
+export const branchList = (page: Page) => page.getByRole('list', { name: 'Branches of this run' });
 
 // Share
 
@@ -73,7 +73,7 @@ export async function openLesson(page: Page, title: RegExp): Promise<void> {
 }
 
 export const openTutorial = (page: Page) => chooseMenuItem(page, 'learn', 'tutorial');
-export const nextTutorialRow = (page: Page) => button(page, 'The next line').click();
+export const nextTutorialRow = (page: Page) => button(page, 'Next topic').click();
 
 export async function openTutorialRow(page: Page, row: number): Promise<void> {
   await openTutorial(page);
@@ -84,13 +84,13 @@ export async function openTutorialRow(page: Page, row: number): Promise<void> {
 
 const ACTIONS = {
   cutLink: 'Cut a link',
-  heal: 'Heal the split',
+  heal: 'Heal partition',
   put: 'Put a key',
-  split: /^Split$/,
-  stopLeader: 'Stop leader',
+  split: /^Partition$/,
+  stopLeader: 'Crash leader',
 } as const;
 
-export const actionBar = (page: Page) => page.getByRole('toolbar', { name: 'What can be done', exact: true });
+export const actionBar = (page: Page) => page.getByRole('toolbar', { name: 'Quick actions', exact: true });
 export const actionButton = (page: Page, action: keyof typeof ACTIONS) => button(page, ACTIONS[action]);
 export const memberMenu = (page: Page, member: number) => page.getByRole('menu', { name: `Actions for n${member}` });
 export const putHereButton = (page: Page) => page.locator('[role="menuitem"][data-verb="put"]');
@@ -107,7 +107,7 @@ const PANELS = {
   keys: { name: 'Keys', shortcut: '1' },
   watches: { name: 'Watches', shortcut: '2' },
   leases: { name: 'Leases', shortcut: '3' },
-  memberLog: { name: 'Member log', shortcut: '4' },
+  memberLog: { name: 'Server log', shortcut: '4' },
 } as const;
 type PanelId = keyof typeof PANELS;
 

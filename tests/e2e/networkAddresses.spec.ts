@@ -25,7 +25,7 @@ test('the share dialog uses the first network URL, and offers the others', async
   await openShare(page);
   const link = linkField(page);
   await expect(link).toHaveValue(/^http:\/\/192\.0\.2\.5:8080\/#run=1/);
-  await expect(page.getByText('on this machine only')).toHaveCount(0);
+  await expect(page.getByText('only on this machine')).toHaveCount(0);
   await page.getByRole('combobox', { name: 'Network address' }).selectOption('192.0.2.6');
   await expect(link).toHaveValue(/^http:\/\/192\.0\.2\.6:8080\/#run=1/);
 });

@@ -40,7 +40,7 @@ test('after one visit it opens without a network, in both languages; a newer ver
   expect(updated).not.toBe(worker);
   writeFileSync(join(root, 'sw.js'), updated);
   await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
-  const offer = page.getByRole('button', { name: '使用' });
+  const offer = page.getByRole('button', { name: '更新' });
   await expect(offer).toBeVisible();
   await page.reload(); // a reload must not install it
   await pauseWhenReady(page);

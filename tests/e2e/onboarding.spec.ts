@@ -35,9 +35,9 @@ test('a glossary tooltip, the label on example data, and the first step in the h
   await page.keyboard.press('Escape');
   await expect(meaning).toBeHidden();
   await expect(help).toBeVisible();
-  await help.getByRole('button', { name: 'Stop leader' }).click();
+  await help.getByRole('button', { name: 'Crash leader' }).click();
   await expect(help).toBeHidden();
-  await expect(stageMember(page, leader)).toHaveAccessibleName(/stopped/);
+  await expect(stageMember(page, leader)).toHaveAccessibleName(/crashed/);
 });
 
 test('hint chips appear with their tool, do not look like faults, and disappear', async ({ page }) => {
@@ -57,7 +57,7 @@ test('hint chips appear with their tool, do not look like faults, and disappear'
   await expect(chip).toHaveCount(0);
 
   await actionButton(page, 'split').click();
-  await expect(chip).toHaveText('drag to split');
+  await expect(chip).toHaveText('drag to partition');
   const line = page.locator('[data-is="offered"]');
   // A real wall has another colour.
   expect(await line.evaluate((element) => getComputedStyle(element).stroke)).not.toBe(

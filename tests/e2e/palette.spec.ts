@@ -23,7 +23,7 @@ test('Ctrl+K finds a term and an action in either language, and returns the focu
   await devtools.send('Input.imeSetComposition', { text: 'tingzhi', selectionStart: 7, selectionEnd: 7 });
   await devtools.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', key: 'Enter', windowsVirtualKeyCode: 229 });
   await expect(first).toBeVisible();
-  await page.keyboard.insertText('停止');
+  await page.keyboard.insertText('宕机');
   await page.keyboard.type(' Ｎ２');
   await expect(first).toHaveAttribute('data-command', 'members/stop-n2');
   await page.keyboard.press('Enter');

@@ -151,9 +151,9 @@ test('a stopped member has no store to show, but its earlier state is available'
   });
   await openPanel(page, 'keys');
   const keys = panel(page, 'keys');
-  await keys.getByRole('button', { name: 'Whose view' }).click();
-  await page.getByRole('menuitemradio', { name: `n${leader}, stopped` }).click();
-  await expect(keys.locator('[data-empty]')).toContainText(`n${leader} is stopped`);
+  await keys.getByRole('button', { name: 'Member to inspect' }).click();
+  await page.getByRole('menuitemradio', { name: `n${leader}, crashed` }).click();
+  await expect(keys.locator('[data-empty]')).toContainText(`n${leader} is down`);
   await openPanel(page, 'memberLog');
   await expect(panel(page, 'memberLog').getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();
   await openPanel(page, 'keys');
@@ -169,11 +169,11 @@ test('debug lines of Raft and the server are shown on request', async ({ page })
   await advanceBy(page, SECOND);
   await openPanel(page, 'memberLog');
   const log = panel(page, 'memberLog');
-  await log.getByRole('button', { name: 'Whose view' }).click();
-  await page.getByRole('menuitemradio', { name: 'The leader’s' }).click();
+  await log.getByRole('button', { name: 'Member to inspect' }).click();
+  await page.getByRole('menuitemradio', { name: 'Current leader' }).click();
   await expect(log.getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();
   await expect(log.locator('[data-level="debug"]')).toHaveCount(0);
-  await log.getByRole('button', { name: 'From level' }).click();
+  await log.getByRole('button', { name: 'Minimum level' }).click();
   await page.getByRole('menuitemradio', { name: 'debug' }).click();
   const debug = log.locator('[data-level="debug"]');
   await expect(debug.filter({ hasText: 'applyEntryNormal' }).first()).toBeAttached();
@@ -200,7 +200,7 @@ test('watches and leases show their state, with and without a leader', async ({ 
   await advanceBy(page, 4 * SECOND);
   await expect(lease).toHaveAttribute('data-clock', 'paused');
   await openPanel(page, 'watches');
-  await expect(watches.locator('li[data-state="away"]')).toContainText('Not connected');
+  await expect(watches.locator('li[data-state="away"]')).toContainText('Disconnected');
   await expect(watches.locator('[data-empty]')).toHaveCount(0);
 });
 

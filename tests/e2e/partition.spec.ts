@@ -45,7 +45,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
     const minority = [leader, follower].sort().join(' ');
     await expect(page.locator(`li[data-island][data-members="${minority}"]`)).toHaveAttribute('data-quorum', 'false');
     await expect(page.locator(`li[data-island][data-members="${others.join(' ')}"]`)).toHaveAttribute('data-quorum', 'true');
-    await expect(page.getByText('Split in two')).toBeVisible();
+    await expect(page.getByText('Network partitioned')).toBeVisible();
   });
 
   let stale = 0;
@@ -117,7 +117,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', async ({ p
   await test.step('the leader crashes: its worker ends, and a new leader is elected', async () => {
     await stageMember(page, crashed).click();
     await memberMenu(page, crashed)
-      .getByRole('menuitem', { name: `Stop n${crashed}` })
+      .getByRole('menuitem', { name: `Crash n${crashed}` })
       .click();
     await advanceUntil(page, (run, member) => run.frame().members[member - 1]?.health === 'stopped', { given: crashed });
     await expect.poll(() => memberWorkers(page)).toBe(4);

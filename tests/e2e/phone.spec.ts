@@ -28,7 +28,7 @@ test('a tap on the empty stage cancels Split', async ({ page }) => {
   await openPage(page);
   const split = actionButton(page, 'split');
   await split.tap();
-  await expect(page.getByText('A tap on the stage leaves.')).toBeVisible();
+  await expect(page.getByText('Tap the background to cancel.')).toBeVisible();
   await page.locator('[data-region="stage"]').tap({ position: { x: 8, y: 8 } });
   await expect(split).toHaveAttribute('aria-pressed', 'false');
   expect(await inPage(page, (run) => run.state().waiting)).toEqual([]);
@@ -93,7 +93,7 @@ test('a put, its response and the start of the help are visible above the keyboa
 test('the first tabs are Stage, Log and Time', async ({ page }) => {
   await openPage(page);
   const tabs = page.getByRole('navigation', { name: 'Views' }).getByRole('tab');
-  await expect.poll(async () => (await tabs.allTextContents()).slice(0, 3)).toEqual(['Stage', 'Log', 'Time']);
+  await expect.poll(async () => (await tabs.allTextContents()).slice(0, 3)).toEqual(['Cluster', 'Log', 'Timeline']);
   await expect(page.locator('[data-region="stage"]')).toBeVisible();
   await tabs.nth(1).tap();
   await expect(page.locator('[data-region="log"]')).toBeVisible();

@@ -7,7 +7,7 @@ test.use({ reducedMotion: 'no-preference' });
 
 test('a paused page paints nothing; steps go forward to decisions and rows, and back', async ({ page }) => {
   await openPage(page);
-  await page.getByRole('group', { name: 'Time' }).getByRole('button', { name: 'Play' }).click();
+  await page.getByRole('group', { name: 'Playback' }).getByRole('button', { name: 'Play' }).click();
   await expect.poll(() => inPage(page, (run) => run.state().playing)).toBe(true);
   const before = await page.evaluate(() => window.etcdscope?.paints() ?? 0);
   await expect.poll(() => page.evaluate(() => window.etcdscope?.paints() ?? 0)).toBeGreaterThan(before);
@@ -19,7 +19,7 @@ test('a paused page paints nothing; steps go forward to decisions and rows, and 
   const clock = page.locator('[data-clock]');
   const pausedAt = await clock.textContent();
   const start = await inPage(page, (run) => run.live());
-  await page.getByRole('button', { name: 'On to the next decision' }).click();
+  await page.getByRole('button', { name: 'Next step' }).click();
   await expect.poll(() => inPage(page, (run) => run.live())).toBeGreaterThan(start);
   await inPage(page, (run) => run.whenIdle());
   const decided = await inPage(page, (run) => run.playhead());
@@ -35,7 +35,7 @@ test('a paused page paints nothing; steps go forward to decisions and rows, and 
   const decision = await inPage(page, (run) => run.live());
 
   // Each step back goes to an earlier decision, and stepping forward returns to the same times.
-  await page.getByRole('button', { name: 'Back to the decision before' }).click();
+  await page.getByRole('button', { name: 'Previous step' }).click();
   const back = await inPage(page, (run) => ({ at: run.playhead(), atLive: run.state().atLive, live: run.live() }));
   expect(back.atLive).toBe(false);
   expect(back.at).toBeLessThan(decision);
@@ -64,7 +64,7 @@ test('in the past later lines are hidden, and seeking changes nothing', async ({
   await expect.poll(() => inPage(page, (run) => run.playhead())).toBeLessThan(between + SECOND);
   await expect.poll(texts).toEqual(['n1 $ put color green', 'OK']);
 
-  await expect(prompt(page)).toHaveAttribute('placeholder', 'A command goes on from this moment.');
+  await expect(prompt(page)).toHaveAttribute('placeholder', 'A command entered here starts a new branch.');
   const journal = await inPage(page, (run) => run.journal().length);
   // A script's action is rejected while the playhead is in the past.
   expect(await inPage(page, (run) => run.act({ type: 'crash', member: 1 }))).toBe(false);

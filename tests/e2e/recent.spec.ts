@@ -221,7 +221,7 @@ test('failed writes are retried, and the messages about them are true', async ({
     if (fault === 'abort') await reload(page);
     if (fault === 'abort') await expect(page.getByText('Autosave failed and is retrying')).toBeVisible();
     await page.evaluate(() => sessionStorage.removeItem('fault'));
-    await expect(page.getByText('Autosave works again')).toBeVisible();
+    await expect(page.getByText('Autosave resumed')).toBeVisible();
   }
   // A new tab sees only what reached the database.
   await page.close();
@@ -268,7 +268,7 @@ test('work survives a simulator failure, and a database that opens only later', 
   await work(page, 'second');
   await expect(page.getByRole('alert')).toContainText('Autosave failed');
   await page.evaluate(() => sessionStorage.removeItem('fault'));
-  await expect(page.getByText('Autosave works again')).toBeVisible();
+  await expect(page.getByText('Autosave resumed')).toBeVisible();
   await reload(page);
   expect(await workOf(page)).toEqual(['second']);
   await expect(backButton(page)).toHaveAccessibleName(/^My previous run/);

@@ -49,7 +49,7 @@ test.describe('7237d82', () => {
   async function expectBothBranches(page: Page): Promise<void> {
     await expectRun(page, current);
     await expectConsole(page);
-    await page.getByRole('button', { name: 'n4 not stopped', exact: true }).click();
+    await page.getByRole('button', { name: 'n4 not crashed', exact: true }).click();
     await expectRun(page, otherBranch);
   }
 
@@ -108,7 +108,7 @@ test('stored settings still apply, and a dropped snapshot becomes a cluster with
   await expect(root).toHaveAttribute('data-theme', 'dark');
   await expect(root).toHaveAttribute('data-mode', 'projector');
 
-  await drop(page, 'store.snapshot', fileOf('fed9a07/store.snapshot'), '放下保存的运行即可打开；放下快照文件则用它启动新集群');
+  await drop(page, 'store.snapshot', fileOf('fed9a07/store.snapshot'), '拖入运行记录可直接打开，拖入快照可恢复出新集群');
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: '启动集群' }).click();
   await expect(dialog).toBeHidden();

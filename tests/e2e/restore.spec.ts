@@ -80,7 +80,7 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
 
   await test.step('through the menu, by keyboard only', async () => {
     await chooseSnapshot(page, 'cluster.db', file);
-    const dialog = page.getByRole('dialog', { name: 'A new cluster from cluster.db' });
+    const dialog = page.getByRole('dialog', { name: 'Restore a cluster from cluster.db' });
     await expect(dialog.getByRole('button', { name: 'Start the cluster' })).toBeFocused();
     await expect(dialog.getByRole('definition').first()).toHaveText('8 compacted to 5');
     await dialog.getByRole('radio', { name: '3', exact: true }).press('Space');
@@ -135,9 +135,9 @@ test('a revision bump needs both options, as in etcdutl, and compacts all earlie
   const file = await saveSnapshot(page);
   await prompt(page).press('Escape');
   await drop(page, 'cluster.db', file);
-  const dialog = page.getByRole('dialog', { name: 'A new cluster from cluster.db' });
-  const bump = dialog.getByRole('textbox', { name: 'Raise the revision by' });
-  const mark = dialog.getByRole('checkbox', { name: 'Mark everything before it as compacted' });
+  const dialog = page.getByRole('dialog', { name: 'Restore a cluster from cluster.db' });
+  const bump = dialog.getByRole('textbox', { name: 'Bump revision by' });
+  const mark = dialog.getByRole('checkbox', { name: 'Mark earlier revisions as compacted' });
   const start = dialog.getByRole('button', { name: 'Start the cluster' });
   const error = dialog.getByRole('status');
   await expect(error).toBeEmpty();
@@ -187,15 +187,15 @@ test('an invalid or damaged snapshot is rejected with the position of the error,
   damaged[400] = (damaged[400] ?? 0) ^ 1;
   const wrong: readonly [string, Buffer, RegExp][] = [
     ['damaged.db', damaged, new RegExp(`SHA-256 of bytes 1 – ${(file.length - 32).toLocaleString('en')}:`)],
-    ['half.db', file.subarray(0, 700), /By bytes 22 – 25 it has [\d,]+ bytes\.\s*It has 700\./],
-    ['photo.png', Buffer.from('\x89PNG\r\n', 'latin1'), /not a snapshot of etcdscope/],
+    ['half.db', file.subarray(0, 700), /Expected size \(bytes 22 – 25\): [\d,]+ bytes\.\s*Actual size: 700 bytes\./],
+    ['photo.png', Buffer.from('\x89PNG\r\n', 'latin1'), /not an etcdscope snapshot/],
     ['empty.db', Buffer.alloc(0), /The file is empty/],
   ];
   for (const [name, content, message] of wrong) {
     await drop(page, name, content);
     const dialog = page.getByRole('dialog', { name: `${name} cannot be restored` });
     await expect(dialog).toContainText(message);
-    await expect(dialog).toContainText('Nothing has changed');
+    await expect(dialog).toContainText('The current cluster is not affected');
     await page.keyboard.press('Escape');
     await expect(dialog).toBeHidden();
   }
@@ -206,7 +206,7 @@ test('an invalid or damaged snapshot is rejected with the position of the error,
   await prompt(page).press('Escape');
   await drop(page, 'cluster.db', file);
   await page
-    .getByRole('dialog', { name: 'A new cluster from cluster.db' })
+    .getByRole('dialog', { name: 'Restore a cluster from cluster.db' })
     .getByRole('button', { name: 'Start the cluster' })
     .click();
   await pauseWhenReady(page);

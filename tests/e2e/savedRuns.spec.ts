@@ -54,11 +54,14 @@ test('without IndexedDB, a run is saved as a file and opened from it', async ({ 
   await advanceBy(page, SECOND);
   const saved = await stateOf(page);
   await openMyRuns(page);
-  await expect(page.getByText('This browser keeps nothing for this page. Save the run as a file')).toBeVisible();
+  await expect(page.getByText('Browser storage is unavailable. Save the run as a file')).toBeVisible();
   await runNameField(page).fill('Two/three: 了');
   const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
   expect(download.suggestedFilename()).toBe('Two three 了.etcdscope.json');
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByRole('button', { name: 'Add a file' }).click()]);
+  const [chooser] = await Promise.all([
+    page.waitForEvent('filechooser'),
+    page.getByRole('button', { name: 'Import a file' }).click(),
+  ]);
   await chooser.setFiles({ name: 'a.json', mimeType: '', buffer: readFileSync(await download.path()) });
   await expect(page.getByRole('status')).toContainText('Opened: Two/three: 了');
   await ready(page);
@@ -70,11 +73,11 @@ test('an exported image has names, fonts and messages in flight, and makes no re
   await openPage(page, { theme: 'dark', language: 'zh' });
   await advanceUntil(page, (run) => run.frame().flights.some(({ kind }) => kind === 'heartbeat'), { stride: 3_000 });
   await page.keyboard.press('m');
-  await page.getByRole('textbox', { name: '想说什么？' }).fill('Here it stood still');
+  await page.getByRole('textbox', { name: '备注内容' }).fill('Here it stood still');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Here it stood still' })).toBeVisible();
   await openShare(page);
-  await page.getByRole('button', { name: '生成图片' }).click();
+  await page.getByRole('button', { name: '导出图片' }).click();
   await page.getByRole('radio', { name: '浅色' }).check();
   await page.getByRole('radio', { name: '集群图' }).check();
   await page.getByRole('radio', { name: '2560 × 1440' }).check();

@@ -108,9 +108,9 @@ test('a link can open at the start of its run', async ({ page, browser }) => {
   await openShare(page);
   const field = linkField(page);
   const link = await field.inputValue();
-  await page.getByRole('checkbox', { name: 'Begin at the start' }).check();
+  await page.getByRole('checkbox', { name: 'Play from the start' }).check();
   await expect(field).not.toHaveValue(link);
-  await expect(page.getByText(/sees this cluster from its start up to \d/)).toBeVisible();
+  await expect(page.getByText(/plays this run from the start to \d/)).toBeVisible();
   const context = await browser.newContext();
   const other = await context.newPage();
   await openUnseeded(other, await field.inputValue());
@@ -300,7 +300,7 @@ test('a playing run keeps playing after a reload', async ({ page }) => {
 
 for (const [language, labels] of [
   ['en', ['This link cannot be opened', 'Close']],
-  ['zh', ['这个链接无法打开', '关闭']],
+  ['zh', ['无法打开此链接', '关闭']],
 ] as const) {
   test(`a damaged link is rejected, and the page opens as usual: ${language}`, async ({ page }) => {
     await page.addInitScript((language) => {
@@ -376,7 +376,7 @@ test('opening a long run shows progress, and can be cancelled', async ({ page })
   const before = await summaryOf(page);
   const hours = { format: 'etcdscope run 1', place: { at: 20_000 } };
   await drop(page, 'long.json', Buffer.from(JSON.stringify(hours)));
-  const progress = page.getByRole('progressbar', { name: 'Playing the run up to its moment' });
+  const progress = page.getByRole('progressbar', { name: 'Replaying the run to its saved position' });
   await expect(progress).toBeVisible();
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(progress).toBeHidden();
@@ -412,7 +412,7 @@ test('without IndexedDB the page says so, and works', async ({ page }) => {
     };
   });
   await openUnseeded(page);
-  await expect(page.getByRole('status')).toContainText('This browser keeps nothing for this page');
+  await expect(page.getByRole('status')).toContainText('Browser storage is unavailable');
   await advanceUntilAnswered(page);
   await runLine(page, 'put color blue');
 });

@@ -82,10 +82,10 @@ test('a command of several lines can be discarded, and is one entry in the histo
   const log = page.getByRole('log');
   for (const line of ['for i in 1 2; do', 'put k$i "turn', '$i"']) await typeLine(page, line);
   await expect(prompt(page)).toHaveAccessibleDescription('for i in 1 2; do put k$i "turn $i"');
-  await expect(prompt(page)).toHaveAttribute('placeholder', 'The command goes on.');
+  await expect(prompt(page)).toHaveAttribute('placeholder', 'The command continues on this line.');
   await typeLine(page, "put it's");
-  await expect(prompt(page)).toHaveAttribute('placeholder', "Another ' ends the text.");
-  await page.getByRole('button', { name: 'Drop the command (Ctrl-C)' }).click();
+  await expect(prompt(page)).toHaveAttribute('placeholder', "Type the closing ' to end the string.");
+  await page.getByRole('button', { name: 'Discard the command (Ctrl-C)' }).click();
   await expect(log.getByText('for i in 1 2; do')).toHaveCount(0);
   await expect(prompt(page)).toBeFocused();
   for (const line of ['for i in 1 2; do', 'put k$i "turn $i"', 'done']) await typeLine(page, line);
@@ -104,7 +104,7 @@ test('during a slow script, the page points to the speed menu', async ({ page })
   await openPage(page);
   await advanceUntilAnswered(page);
   await paste(page, 'for i in 1 2 3 4 5 6 7 8 9; do put k $i; done\nput k end\n');
-  const notice = page.getByRole('status').filter({ hasText: 'The menu “Pace” beside the clock (“Auto”) makes it faster.' });
+  const notice = page.getByRole('status').filter({ hasText: 'use the “Speed” menu beside the clock (now “Auto”).' });
   await expect(notice).toHaveCount(0);
   await playButton(page).click();
   await expect(notice).toBeVisible();

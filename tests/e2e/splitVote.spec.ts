@@ -2,7 +2,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { advanceBy, advanceUntil, leaderOf, openPage, stageMember } from './helpers.ts';
 
-const confirmButton = (page: Page) => page.getByRole('button', { name: /^Stop n\d, let them run out$/ });
+const confirmButton = (page: Page) => page.getByRole('button', { name: /^Crash n\d and trigger timeouts$/ });
 
 /** The next term has candidates with a vote each and ends without a leader. */
 async function expectSplitVote(page: Page, term: number, candidates: number): Promise<void> {
@@ -38,13 +38,13 @@ async function begin(page: Page): Promise<{ readonly member: number; readonly te
 test('by pointer; a member that is left out keeps its timer', async ({ page }) => {
   const { member, term } = await begin(page);
   await stageMember(page, member).click();
-  await page.getByRole('menuitem', { name: 'Split the vote …' }).click();
-  const timers = page.getByRole('group', { name: 'Timers that run out together' }).getByRole('button');
+  await page.getByRole('menuitem', { name: 'Force a split vote …' }).click();
+  const timers = page.getByRole('group', { name: 'Members that time out together' }).getByRole('button');
   await expect(timers).toHaveCount(4);
   await timers.nth(0).click();
-  await expect(page.getByText('Each votes for itself: nobody gets 3 votes.')).toBeVisible();
+  await expect(page.getByText('Each votes for itself, so none gets 3 votes.')).toBeVisible();
   await timers.nth(1).click();
-  await expect(page.getByText('For a split vote choose 3 or more.')).toBeVisible();
+  await expect(page.getByText('Select at least 3 members for a split vote.')).toBeVisible();
   await timers.nth(1).click();
   await confirmButton(page).click();
   await expectSplitVote(page, term, 3);
@@ -55,8 +55,8 @@ test('by keyboard; a single election timeout is ignored', async ({ page }) => {
   const { member, term } = await begin(page);
   await stageMember(page, member).focus();
   await page.keyboard.press('Enter');
-  const alone = page.getByRole('menuitem', { name: /^Let its timer run out/ });
-  await expect(alone).toContainText(/The others hear n\d and will ignore it/);
+  const alone = page.getByRole('menuitem', { name: /^Trigger election timeout/ });
+  await expect(alone).toContainText(/Members that get n\d’s heartbeats will ignore it/);
   for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowDown');
   await expect(alone).toBeFocused();
   await page.keyboard.press('Enter');
@@ -76,7 +76,7 @@ test.describe('on a phone', () => {
   test('by touch', async ({ page }) => {
     const { member, term } = await begin(page);
     await stageMember(page, member).tap();
-    await page.getByRole('menuitem', { name: 'Split the vote …' }).tap();
+    await page.getByRole('menuitem', { name: 'Force a split vote …' }).tap();
     await confirmButton(page).tap();
     await expectSplitVote(page, term, 4);
   });

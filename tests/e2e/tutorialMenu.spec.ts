@@ -22,7 +22,7 @@ test('the tutorial menu lists all rows, and opens a command, a lesson and Go cod
   // The row's command is filled in but not run, on a prepared cluster whose second session already watches.
   await search.fill('第一个终端 job2');
   await search.press('Enter');
-  const guide = page.getByRole('region', { name: 'Follow the tutorial' });
+  const guide = page.getByRole('region', { name: 'Tutorial' });
   await expect(guide).toContainText('Tutorial 54/56');
   const prompt = page.getByRole('textbox', { name: 'etcdctl, n1' });
   await expect(prompt).toHaveValue('put /cron/jobs/job2 {111}');

@@ -55,7 +55,7 @@ test('a wall is dragged elsewhere, back by Undo, and away', async ({ page }) => 
   const after = await islands(page);
   expect(after).toHaveLength(2);
   expect(after).not.toEqual(before);
-  await expect(page.getByText('The wall was moved')).toBeVisible();
+  await expect(page.getByText('Partition moved')).toBeVisible();
 
   await page.getByRole('button', { name: 'Undo' }).click();
   await advanceBy(page, 1_000);
@@ -92,7 +92,7 @@ test('a wall is moved with arrow keys; Esc cancels and Enter confirms', async ({
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('Enter');
   await advanceBy(page, 1_000);
-  await expect(page.getByText('The wall was moved')).toBeVisible();
+  await expect(page.getByText('Partition moved')).toBeVisible();
   await expect(label).toHaveCount(1);
   // The label keeps the focus, and another Enter removes the wall.
   await expect(label).toBeFocused();

@@ -9,14 +9,9 @@ const file = (text: string) => readRunFile(utf8Encode(`{\n"format": "etcdscope r
 it('reports the cause and location of an error', async () => {
   const chinese = await loadMessages('zh');
   const cases = [
-    [
-      file('"journal": [{ "at": 1, "stop": 12 }]'),
-      'Line 3, journal[0].stop',
-      'This has to lie between 1 and 9.',
-      '应在 1 和 9 之间。',
-    ],
-    [file('"end": ,'), 'Line 3, column 8', 'This is no JSON: “,” cannot stand here.', '这不是 JSON：这里不能出现“,”。'],
-    [decodeRunLink('1abc'), '', /Copy all of it/, /复制完整的链接/],
+    [file('"journal": [{ "at": 1, "stop": 12 }]'), 'Line 3, journal[0].stop', 'Must be between 1 and 9.', '应在 1 和 9 之间。'],
+    [file('"end": ,'), 'Line 3, column 8', 'Invalid JSON: unexpected “,”.', 'JSON 格式错误：此处不应出现“,”。'],
+    [decodeRunLink('1abc'), '', /Copy the whole link/, /复制完整的链接/],
     [decodeRunLink('2abc'), '', /newer/, /格式 2/],
   ] as const;
   for (const [read, where, english, translated] of cases) {

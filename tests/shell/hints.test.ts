@@ -44,7 +44,7 @@ test('common address forms reach a member, in etcdctl and curl', { tags: 'long' 
   // A path without a scheme is part of the port, for Go; other ports and hosts are nobody's.
   for (const address of ['n1:2379/', 'localhost:22379', '10.0.0.1:2379']) {
     const { hint } = await enter(`--endpoints=${address} --command-timeout=100ms get k`);
-    expect(hint, address).toBe(`Nobody listens at ${address}. The members are at n1:2379, n2:2379, n3:2379.`);
+    expect(hint, address).toBe(`No member listens on ${address}. The endpoints are n1:2379, n2:2379, n3:2379.`);
   }
   // What the library logs of a failed attempt names the address that was typed.
   expect((await enter('--endpoints=localhost:2379 --command-timeout=1us put k v')).err).toContain('/localhost:2379"');
@@ -57,7 +57,7 @@ test('large values: a pipe is limited by the request size, an argument by the sy
   const { err, hint } = await enter(`etcdctl put big "$(head -c 131072 /dev/zero | tr '\\0' x)"`);
   expect([err, hint]).toEqual([
     'bash: /usr/local/bin/etcdctl: Argument list too long\n',
-    expect.stringContaining('through a pipe'),
+    expect.stringContaining('on standard input'),
   ]);
   expect((await enter(`etcdctl put big "$(head -c 131071 /dev/zero | tr '\\0' x)"`)).out).toBe('OK\n');
 });
@@ -77,7 +77,7 @@ test('an empty result gets a hint about the query', async () => {
     ['get j --prefix', /^No key begins with j/],
     ['get k --prefix --rev=1', /^At revision 1 no key began with k/],
     ['get x --from-key', /^There is no key from x on/],
-    ['get k --min-mod-rev=99', /within these bounds/],
+    ['get k --min-mod-rev=99', /within these revision bounds/],
     ['get x --consistency=s', /^No key x exists\. This was the member’s own store/],
   ] as const)
     expect(await enter(line), line).toMatchObject({ out: '', err: '', hint: expect.stringMatching(hint) });
@@ -92,15 +92,15 @@ test('programs and files of a real machine get a hint to their equivalent', { ta
     ['wget https://example.com/etcd.tar.gz', 'bash: wget: command not found\n', /nothing to install/],
     ['tar xzvf etcd.tar.gz', 'bash: tar: command not found\n', /nothing to install/],
     ['cd /tmp && ./etcd', 'bash: ./etcd: No such file or directory\n', /run already/],
-    ['kill -9 4711', 'bash: kill: (4711) - No such process\n', /Pause \(as by kill -STOP\)/],
+    ['kill -9 4711', 'bash: kill: (4711) - No such process\n', /pause \(kill -STOP\)/],
     ['less nohup.out', 'bash: less: command not found\n', /“Member log”/],
     ['systemctl status etcd', 'bash: systemctl: command not found\n', /“Member log”/],
-    ['sudo systemctl stop etcd', 'bash: systemctl: command not found\n', /Press a member on the stage/],
+    ['sudo systemctl stop etcd', 'bash: systemctl: command not found\n', /Click a member in the cluster diagram/],
     ['journalctl -u etcd', 'bash: journalctl: command not found\n', /“Member log”/],
     ['cat nohup.out', 'cat: nohup.out: No such file or directory\n', /“Member log”/],
     ['ssh etcd-0 /usr/local/bin/etcdctl put a "b c"', 'bash: ssh: command not found\n', /: etcdctl put a 'b c'$/],
-    ['kubectl exec -it etcd-0 -- sh', 'bash: kubectl: command not found\n', /^No kubectl is needed here: etcdctl$/],
-    ['iptables -A INPUT -j DROP', 'bash: iptables: command not found\n', /cut and healed on the stage.*has Slow/],
+    ['kubectl exec -it etcd-0 -- sh', 'bash: kubectl: command not found\n', /^kubectl is not needed here: etcdctl$/],
+    ['iptables -A INPUT -j DROP', 'bash: iptables: command not found\n', /Cut and heal links.*adds latency/],
     ['curl -L https://example.com', 'curl: (6) Could not resolve host: example.com\n', /Only the members/],
   ] as const)
     expect(await enter(line), line).toMatchObject({ err, hint: expect.stringMatching(hint) });
@@ -135,8 +135,8 @@ test('lookalike characters are stored as typed, with a hint', async () => {
     ['get k —prefix', /^—prefix .* Type --prefix/],
     ['get\u00a0k', /U\+00A0/],
     ['get k\u3000-w json', /U\+3000/],
-    ['ｇｅｔ k', /^ｇ is a full-width character, not g/],
-    ['get k --limit＝1', /^＝ is a full-width character, not =/],
+    ['ｇｅｔ k', /^ｇ is a full-width character\. The command line expects g/],
+    ['get k --limit＝1', /^＝ is a full-width character\. The command line expects =/],
     ['put k ”a"', /^” is no quote/],
   ] as const)
     expect((await enter(line)).hint, line).toMatch(hint);
@@ -148,11 +148,11 @@ test('lookalike characters are stored as typed, with a hint', async () => {
 test('arguments that etcdctl ignores', async () => {
   const enter = openPrompt();
   for (const [line, hint] of [
-    ['put k hello world', 'etcdctl took no notice of world. Perhaps: put k "hello world"'],
-    ['put k it costs $ 5', `etcdctl took no notice of costs $ 5. Perhaps: put k 'it costs $ 5'`],
-    ['endpoint status n1:2379', 'etcdctl took no notice of n1:2379. Perhaps: endpoint status --endpoints=n1:2379'],
-    ['get k l m', 'etcdctl took no notice of m.'],
-    ['member list all', 'etcdctl took no notice of all.'],
+    ['put k hello world', 'etcdctl ignored world. Try: put k "hello world"'],
+    ['put k it costs $ 5', `etcdctl ignored costs $ 5. Try: put k 'it costs $ 5'`],
+    ['endpoint status n1:2379', 'etcdctl ignored n1:2379. Try: endpoint status --endpoints=n1:2379'],
+    ['get k l m', 'etcdctl ignored m.'],
+    ['member list all', 'etcdctl ignored all.'],
   ] as const)
     expect((await enter(line)).hint, line).toContain(hint);
   expect((await enter('get k --print-value-only')).out).toBe('it\n');
@@ -169,7 +169,7 @@ test('txn hints at the intended comparison, operation or empty line', async () =
     ["createRevision('key1') > '0'\n\nget key1\n\n\n", 'create("key1") > "0"'],
     ['mod("key1") > "0"\nput key1 x\n\n', 'missing above put key1 x'],
     ['\ndelete key1\n\n\n', 'del key1'],
-    ['\nvalue("key1") = "a"\n\n\n', 'Comparisons stand above the first empty line'],
+    ['\nvalue("key1") = "a"\n\n\n', 'Comparisons go before the first empty line'],
     ['\nput key1 hello world\n\n\n', 'put key1 "hello world"'],
   ] as const)
     expect((await enter(`txn -i\n${lines}`)).hint, lines).toContain(hint);
@@ -187,7 +187,7 @@ test('etcdutl reads what snapshot save wrote', async () => {
   expect((await enter('etcdutl snapshot status b.db --write-out=table')).out).toContain('| TOTAL KEYS |');
   const restored = await enter('etcdutl snapshot restore a.db --data-dir=new.etcd');
   expect(restored.err).toMatch(/restoring snapshot[\s\S]*"data-dir": "new\.etcd"[\s\S]*restored snapshot/);
-  expect(restored.hint).toContain('A new cluster can start from the file');
+  expect(restored.hint).toContain('To restore a new cluster from the file');
   expect((await enter('etcdutl snapshot restore b.db --data-dir=new.etcd')).err).toBe(
     'Error: data-dir "new.etcd" not empty or could not be read\n',
   );
@@ -224,7 +224,7 @@ test('a file is saved at its path, or the missing directory is named', { tags: '
       const folder = path.replace(/\/a\.db$/, '');
       expect(await enter(`etcdctl snapshot save ${path}`)).toMatchObject({
         err: `Error: could not open ${path}.part (open ${path}.part: no such file or directory)\n`,
-        hint: `There is no such folder yet. It is made by mkdir -p ${folder}`,
+        hint: `The directory does not exist. Create it with mkdir -p ${folder}`,
       });
       await enter(`sudo mkdir -p ${folder}`);
       expect((await enter(`etcdctl snapshot save ${path}`)).out).toContain(`Snapshot saved at ${path}\n`);
@@ -234,7 +234,7 @@ test('a file is saved at its path, or the missing directory is named', { tags: '
 
 test('a hint about the environment is shown once', async () => {
   const enter = openPrompt();
-  const hint = 'Certificates are not checked here: the members speak plain HTTP.';
+  const hint = 'Certificates are not checked here: the members use plain HTTP.';
   expect((await enter('etcdctl --cacert=ca.pem put a 1\nfor i in 1 2; do curl -ks https://n1:2379/health; done')).hint).toBe(hint);
   expect((await enter('etcdctl --cacert=ca.pem get b')).hint).toMatch(/^No key b exists/);
 });

@@ -53,12 +53,12 @@ it('the headline reports rejected puts until the alarm clears, and the hint name
   for (let i = 0; i < 8; i++) frame = put();
   expect(frame.calls.at(-1)?.state).toBe('error');
   expect(statementOf(frame)).toContain(FULL);
-  expect(hintIn(frame)).toContain('In this order: compaction REVISION, defrag --cluster, alarm disarm.');
+  expect(hintIn(frame)).toContain('Run in order: compaction REVISION, defrag --cluster, alarm disarm.');
 
   const revision = Math.max(...frame.revisions.keys());
   ask(1, { type: 'compaction', revision, physical: true });
   pass(SECOND);
-  expect(hintIn(put())).toContain('Still to do, in this order: defrag --cluster, alarm disarm.');
+  expect(hintIn(put())).toContain('Run in order: defrag --cluster, alarm disarm.');
 
   ask(1, { type: 'defragment' });
   expect(hintIn(put())).toContain('defrag --cluster');
@@ -66,7 +66,7 @@ it('the headline reports rejected puts until the alarm clears, and the hint name
   frame = put();
   expect(frame.calls.at(-1)?.state).toBe('error');
   expect(statementOf(frame)).toContain(FULL);
-  expect(hintIn(frame)).toBe('There is room, but the alarm still stands. Still to do: alarm disarm.');
+  expect(hintIn(frame)).toBe('Space has been freed, but the NOSPACE alarm is still active. Run alarm disarm.');
 
   const { alarms } = run.hosts.get(1)?.member ?? { alarms: [] };
   for (const { memberId, alarm } of alarms) ask(1, { type: 'alarm', action: 'deactivate', memberId, alarm });

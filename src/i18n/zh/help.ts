@@ -20,7 +20,7 @@ export const help: typeof english = {
   shortcuts: {
     search: '搜索操作、课程和术语（Mac 上是 ⌘ K）',
     play: '播放、暂停',
-    step: '上一步、下一步',
+    step: '单步后退、单步前进',
     stepEvent: '下一个事件',
     goToAnnotation: '上一条、下一条备注；在时间线上则后退、前进一秒',
     annotate: '添加备注或提问',

@@ -80,7 +80,7 @@ async function refused(text: string): Promise<string> {
   });
   await terminal.enter(`etcdctl put before 1\n${text}`, 2 * SECOND);
   const [hint = '', ...others] = said;
-  expect(others, text).toEqual(['Nothing of what was pasted ran.']);
+  expect(others, text).toEqual(['None of the pasted commands ran.']);
   await terminal.enter('get before', 2 * SECOND);
   expect(said.at(-1), text).toBe('The store is empty.');
   return hint;
@@ -102,7 +102,7 @@ test.each([
   ['.\\etcdctl get a | Select-String b', 'Select-String'],
   ['etcdctl put a (Get-Date)', 'Get-Date'],
 ])('other PowerShell syntax is reported: %s', async (text, found) => {
-  expect(await refused(text)).toMatch(`${found} is for PowerShell`);
+  expect(await refused(text)).toMatch(`${found} is PowerShell syntax`);
 });
 
 test('syntax that bash also has is left to the shell', { tags: 'long' }, async () => {
@@ -134,13 +134,13 @@ test('syntax that bash also has is left to the shell', { tags: 'long' }, async (
 });
 
 test.each([
-  ['put a 1 &amp;&amp; put b 2', '&amp; is how the source of a web page writes &.'],
-  ['cat &lt; a', '&lt; is how the source of a web page writes <.'],
-  ['get a &gt; b', '&gt; is how the source of a web page writes >.'],
-  ['for i in 1 2; do\nput a &quot;$i&quot;\ndone', '&quot; is how the source of a web page writes ".'],
-  ['etcdctl put a `\n  1', 'A ` at the end of a line is how PowerShell goes on in the next one. Type \\'],
-  ['etcdctl put a `\n  1 `\n  --prev-kv', 'A ` at the end of a line is how PowerShell goes on in the next one. Type \\'],
-  ['etcdctl put a ^\n  1', 'A ^ at the end of a line is how cmd goes on in the next one. Type \\'],
+  ['put a 1 &amp;&amp; put b 2', '&amp; is the HTML entity for &.'],
+  ['cat &lt; a', '&lt; is the HTML entity for <.'],
+  ['get a &gt; b', '&gt; is the HTML entity for >.'],
+  ['for i in 1 2; do\nput a &quot;$i&quot;\ndone', '&quot; is the HTML entity for ".'],
+  ['etcdctl put a `\n  1', 'A trailing ` is the line continuation of PowerShell. Use \\'],
+  ['etcdctl put a `\n  1 `\n  --prev-kv', 'A trailing ` is the line continuation of PowerShell. Use \\'],
+  ['etcdctl put a ^\n  1', 'A trailing ^ is the line continuation of cmd. Use \\'],
 ])('an escaped or foreign character is reported: %s', async (text, hint) => {
   expect(await refused(text)).toContain(hint);
 });

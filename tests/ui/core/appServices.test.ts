@@ -203,7 +203,7 @@ describe('actions', () => {
     app.actions.pause(3);
     expect(app.toasts.getState().current?.text(ENGLISH)).toBe('n3 paused');
     app.toasts.getState().current?.undo?.();
-    expect(app.toasts.getState().current?.text(ENGLISH)).toBe('Undone: n3 paused. What happened meanwhile stays.');
+    expect(app.toasts.getState().current?.text(ENGLISH)).toBe('Undone: n3 paused. Changes made in the meantime remain.');
     app.actions.resume(3);
     app.actions.undo();
     expect(acted.map((action) => action.type)).toEqual(['pause', 'resume', 'resume', 'pause']);
@@ -216,7 +216,7 @@ describe('actions', () => {
       [3, 2],
     ];
     app.actions.slowLink(2, 3);
-    expect(app.toasts.getState().current?.text(ENGLISH)).toBe('Slowed n2 – n3');
+    expect(app.toasts.getState().current?.text(ENGLISH)).toBe('Latency changed on n2 – n3');
     app.toasts.getState().current?.undo?.();
     expect(acted).toEqual([
       { type: 'slow', links, latency: 200_000 },
@@ -232,15 +232,15 @@ describe('actions', () => {
     app.actions.stop(4);
     app.toasts.getState().current?.undo?.();
     app.actions.undo();
-    expect(said()).toBe('Undone: Cut n2 – n3. Lost messages stay lost.');
+    expect(said()).toBe('Undone: Cut n2 – n3. Dropped messages are not recovered.');
     app.actions.undo();
     expect(acted.map((action) => action.type)).toEqual(['crash', 'cut', 'crash', 'restart', 'heal', 'restart']);
     app.pageState.getState().setPrompt({ focus: () => undefined, activateIdle: () => 1, submit: () => undefined });
     app.actions.putNext();
     app.actions.undo();
-    expect(said()).toBe('Cannot be undone: put color blue. The log keeps it.');
+    expect(said()).toBe('Cannot undo: put color blue. It stays in the Raft log.');
     app.actions.undo();
-    expect(said()).toBe('There is nothing to undo');
+    expect(said()).toBe('Nothing to undo');
     // Another cluster's actions can be undone only when it is current again.
     app.actions.stop(5);
     app.actions.restart(3);
@@ -259,7 +259,7 @@ describe('actions', () => {
     app.actions.healLink(2, 3);
     expect(waiting()).toEqual([]);
     app.actions.undo();
-    expect(app.toasts.getState().current?.text(ENGLISH)).toBe('There is nothing to undo');
+    expect(app.toasts.getState().current?.text(ENGLISH)).toBe('Nothing to undo');
   });
 
   it('heal a wall, and build the same wall again', { tags: 'long' }, () => {
@@ -278,9 +278,9 @@ describe('actions', () => {
     app.actions.cutLink(2, 3);
     expect(said()).toBe('On play: Cut n2 – n3');
     app.actions.stop(1);
-    expect(said()).toBe('On play: n1 stopped');
+    expect(said()).toBe('On play: n1 crashed');
     run.play();
-    expect(said()).toBe('n1 stopped');
+    expect(said()).toBe('n1 crashed');
     expect(app.toasts.getState().current?.undo).toBeDefined();
     // A dismissed toast does not come back.
     run.pause();
@@ -300,13 +300,13 @@ describe('actions', () => {
     expect(said()).toBe('Cut n1 – n3');
     expect(acted.at(-1)).toMatchObject({ type: 'cut', cause: 'hand' });
     across([1, 3]);
-    expect(said()).toBe('Nothing was cut: the line crosses no open link');
+    expect(said()).toBe('No link was cut: the line crosses no connected link');
     across([1, 3], [1, 2], [1, 4]);
     expect(said()).toBe('Cut two links');
     expect(acted).toHaveLength(2);
     // The last link to the other members.
     across([1, 5]);
-    expect(said()).toBe('Split in two');
+    expect(said()).toBe('Network partitioned');
     expect(acted.at(-1)).toMatchObject({ type: 'cut', cause: 'wall:1', wall: line });
   });
 

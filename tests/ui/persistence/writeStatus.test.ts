@@ -21,7 +21,7 @@ it('warns from the first edit until every kind of write succeeds again', { tags:
   reportWrite(app, 'run', 1, false);
   expect(toast()).toBeUndefined();
   reportWrite(app, 'run', 2, false);
-  expect(toast()).toContain('keeps nothing');
+  expect(toast()).toContain('not available yet');
   expect(warnings()).toEqual({ banner: false, prompt: false });
 
   run.act({ type: 'crash', member: 1 });
@@ -33,7 +33,7 @@ it('warns from the first edit until every kind of write succeeds again', { tags:
   reportWrite(app, 'branches', 0);
   vi.advanceTimersByTime(20_000);
   expect(warnings()).toEqual({ banner: false, prompt: false });
-  expect(toast()).toBe('Autosave works again');
+  expect(toast()).toBe('Autosave resumed');
 
   reportWrite(app, 'run', 2);
   expect(toast()).toBeUndefined();

@@ -6,7 +6,7 @@ import { deleteOrphans } from '../../persistence/branchDb.ts';
 import type { RecentManager } from './manager.ts';
 import { recentKey } from './records.ts';
 
-/** Older runs are listed under "My runs" but not offered. */
+/** Older runs are listed under "Saved runs" but not offered. */
 const OFFER_FOR_MS = 24 * 3_600_000;
 
 export async function archiveClosedTabs(db: AutosaveDb, manager: RecentManager): Promise<void> {

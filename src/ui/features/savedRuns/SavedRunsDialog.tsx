@@ -1,4 +1,4 @@
-/** The "My runs" dialog: saves the current run under a name, lists saved and recent runs, and imports dropped files. */
+/** The "Saved runs" dialog: saves the current run under a name, lists saved and recent runs, and imports dropped files. */
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { formatRunReadError, savedRunsMessages } from '../../../i18n/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';

@@ -1,4 +1,4 @@
-/** The banner shown for as long as autosave fails and work is at risk. Its button opens "My runs", which exports the work as files. */
+/** The banner shown for as long as autosave fails and work is at risk. Its button opens "Saved runs", which exports the work as files. */
 import { savedRunsMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';

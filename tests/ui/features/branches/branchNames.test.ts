@@ -22,7 +22,7 @@ function namesOf(own: readonly JournalEntry[], other: readonly JournalEntry[], m
 test('a branch is named by its first action, or by the one that it omits', () => {
   const past = at(2, { type: 'crash', member: 5 });
   const stop = at(5, { type: 'crash', member: 2 });
-  expect(namesOf([past, stop], [past])).toEqual(['n2 stopped at 5.0 s', 'n2 not stopped']);
+  expect(namesOf([past, stop], [past])).toEqual(['n2 stopped at 5.0 s', 'n2 not crashed']);
   expect(namesOf([past, stop], [past, at(6.29, put('put color red'))])).toEqual(['n2 stopped at 5.0 s', 'put color red at 6.2 s']);
   expect(namesOf([past], [past])).toEqual(['from 5.0 s on', 'from 5.0 s on']);
   // The page's own requests and cancellations do not name a branch.
@@ -60,8 +60,8 @@ test('every kind of action has a name in both languages', async () => {
     'n3 not resumed',
     'n1, n3 not timed out',
     'n1–n2 not cut',
-    'n4 not cut off',
-    'not split',
+    'n4 not isolated',
+    'not partitioned',
     'n1–n2 not healed',
     'not healed',
     'without put a 1',
@@ -69,13 +69,13 @@ test('every kind of action has a name in both languages', async () => {
   expect(said(await loadMessages('zh'))).toEqual([
     'n3 未启动',
     'n3 未暂停',
-    'n3 未继续运行',
+    'n3 未恢复运行',
     'n1, n3 未超时',
-    '未断开 n1–n2',
+    '未切断 n1–n2',
     '未隔离 n4',
-    '未分开',
-    '未恢复 n1–n2',
-    '未恢复链路',
-    '没有 put a 1',
+    '未分区',
+    '未修复 n1–n2',
+    '未修复链路',
+    '未执行 put a 1',
   ]);
 });

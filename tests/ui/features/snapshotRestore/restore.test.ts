@@ -146,8 +146,8 @@ describe('a file', () => {
 });
 
 it('the etcdutl command is labelled as not for this file, which a real etcd cannot read', async () => {
-  expect(ENGLISH.snapshotRestore.command('n1')).toContain('it cannot read this one');
-  expect((await loadMessages('zh')).snapshotRestore.command('n1')).toContain('它读不了本文件');
+  expect(ENGLISH.snapshotRestore.command('n1')).toContain('it cannot read this file');
+  expect((await loadMessages('zh')).snapshotRestore.command('n1')).toContain('无法读取本文件');
 });
 
 describe('an error message', () => {
@@ -162,10 +162,11 @@ describe('an error message', () => {
     const size = FILE.length;
     expect(await said('')).toEqual({ why: 'The file is empty.', where: '' });
     expect((await said('\x89PNG\r\n\x1a\n and more')).where).toBe('\ufffdPNG···· and more');
-    expect((await said(FILE.slice(0, -7))).where).toBe(`By bytes 22 – 25 it has ${size} bytes.\nIt has ${size - 7}.`);
+    expect((await said(FILE.slice(0, -7))).where).toBe(`Expected size (bytes 22 – 25): ${size} bytes.
+Actual size: ${size - 7} bytes.`);
     const changed = await said(`${FILE.slice(0, 100)}?${FILE.slice(101)}`);
     expect(changed.where).toContain(`SHA-256 of bytes 1 – ${size - 32}:`);
-    expect(changed.where).toContain(`Bytes ${size - 31} – ${size} say:`);
+    expect(changed.where).toContain(`Bytes ${size - 31} – ${size} contain:`);
     expect((await said(encodeSnapshotFile({ ...STATE, kv: { ...STATE.kv, revision: 9 } }))).where).toBe('kv.revision');
   });
 

@@ -112,7 +112,7 @@ it('explains what a command does in the past, and hides later output', { tags: '
   await press('Enter');
   expect(output().length).toBeGreaterThan(1);
   await act(async () => run.seek(1_000_000));
-  expect(input().placeholder).toBe('A command goes on from this moment.');
+  expect(input().placeholder).toBe('A command entered here starts a new branch.');
   expect(output()).toEqual([]);
   await act(async () => run.backToLive());
   expect(output().length).toBeGreaterThan(1);
@@ -125,7 +125,7 @@ it('marks unread output on a background tab, but only at live time', { tags: 'lo
   const tab = () => page.querySelector<HTMLElement>('[role="tab"][data-client="2"]');
   expect(tab()?.textContent).toBe('n2');
   await act(async () => shelf.storeFor(run).getState().submit(2, 'version'));
-  expect(tab()?.textContent).toBe('n2new lines');
+  expect(tab()?.textContent).toBe('n2new output');
   await act(async () => run.seek(1_000_000));
   expect(tab()?.textContent).toBe('n2');
   await act(async () => run.backToLive());

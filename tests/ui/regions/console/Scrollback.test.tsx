@@ -42,9 +42,9 @@ it('shows the outcome of a write as of the playhead', { tags: 'long' }, async ()
     });
     return page.querySelector('[data-kind="hint"]')?.textContent;
   };
-  expect(await look(withCommit(1))).toMatch(/still open\.$/);
-  expect(await look(withCommit(2))).toMatch(/still open\. Since then it was committed: entry 2\.$/);
-  expect(await look(withCommit(1))).toMatch(/still open\.$/);
+  expect(await look(withCommit(1))).toMatch(/unknown at that point\.$/);
+  expect(await look(withCommit(2))).toMatch(/unknown at that point\. It was later committed as entry 2\.$/);
+  expect(await look(withCommit(1))).toMatch(/unknown at that point\.$/);
   await act(async () => root.unmount());
   run.dispose();
 });

@@ -57,10 +57,8 @@ describe('the followed key', () => {
 });
 
 it('rejected requests and unclosed input have hint texts', () => {
-  expect(formatHint(ENGLISH, { code: 'refused', error: 'canceled' })).toBe('The member refused.');
-  expect(formatHint(ENGLISH, { code: 'unclosedQuote', quote: '"', at: 0 })).toBe(
-    'Close it with another ", or put a backslash before it: \\"',
-  );
+  expect(formatHint(ENGLISH, { code: 'refused', error: 'canceled' })).toBe('The member rejected the request.');
+  expect(formatHint(ENGLISH, { code: 'unclosedQuote', quote: '"', at: 0 })).toBe('Close it with another ", or escape it: \\"');
 });
 
 it('a pending request shows its elapsed time only above a threshold', () => {

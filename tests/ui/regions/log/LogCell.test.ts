@@ -13,13 +13,13 @@ test('an applied entry names the revision it created, or says that no key change
   const { groups } = logGrid(frame, { columns: 5, last: undefined });
   const said = groups[0]?.rows.flatMap(({ name, cells }) => cells.slice(0, 4).map((cell) => describeCell(ENGLISH, name, cell)));
   expect(said?.map((line) => line.split(' · ').slice(3).join(' · '))).toEqual([
-    'n1 has applied it',
+    'applied on n1',
     'n1 has applied it · revision 5',
     'n1 has applied it · no key changed',
     'n1 has applied it · no key changed',
-    'n2 has applied it',
-    'n2 knows that it is committed',
-    'n2 knows that it is committed',
-    'n2 knows that it is committed',
+    'applied on n2',
+    'committed on n2',
+    'committed on n2',
+    'committed on n2',
   ]);
 });

@@ -49,7 +49,7 @@ it('labels each cell with its member, its entry and the state of that entry', { 
   expect({ ...cell(4, flag).dataset }).toMatchObject({ term: '3', fill: 'applied', kind: 'noop' });
   expect(cell(4, flag).dataset.replaced).toBeUndefined();
   expect(cell(1, flag).getAttribute('aria-label')).toBe(
-    `put color = red · term 2 · index ${flag} · n1 has it on disk · the committed entry of term 3 will replace it`,
+    `put color = red · term 2 · index ${flag} · persisted on n1 · will be overwritten by the committed entry of term 3`,
   );
   expect([...page.querySelectorAll('tbody')].map((group) => group.dataset.quorum)).toEqual(['false', 'true']);
 });

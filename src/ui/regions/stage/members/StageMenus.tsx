@@ -12,7 +12,7 @@ interface MenuProps {
   readonly menus: Menus;
 }
 
-/** @param followedKey the key that "Put here" writes */
+/** @param followedKey the key that "Put a key here" writes */
 export function StageMenus({ layout, menus, followedKey }: MenuProps & { readonly followedKey: string }) {
   const { link, chosen, isMemberMenuOpen, close } = menus;
   if (link !== undefined) return <LinkMenu key={`${link.a}-${link.b}`} link={link} onClose={close} />;

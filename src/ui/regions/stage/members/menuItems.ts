@@ -39,7 +39,7 @@ export interface MenuContext {
 export interface MemberMenuContext extends MenuContext {
   readonly run: Run;
   readonly prompt: PromptHandle | undefined;
-  /** The key that "Put here" writes. */
+  /** The key that "Put a key here" writes. */
   readonly followedKey: string;
 }
 

@@ -1,0 +1,43 @@
+/** The page's messages, the lessons and the tutorial use the standard terms of GLOSSARY.md instead of the wordings listed here. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+
+const RETIRED: readonly (readonly [retired: RegExp, standard: string])[] = [
+  [/\b(another|new|old|its) futures?\b(?! revision| leader)/i, 'branch'],
+  [/\bPace\b/, 'Speed'],
+  [/\bStop (leader|\$\{)/, 'Crash'],
+  [/\b(the|a) split\b(?! vote)/i, 'partition'],
+  [/\b(Member|Replicated) log\b/, 'Server log, Raft log'],
+  [/\ba rehearsal\b|\byeses\b/i, 'PreVote'],
+  [/\btimers? (runs?|ran|has run) out\b|\bpatience\b/i, 'election timeout'],
+  [/\bto resign\b|\bit resigns\b/i, 'step down'],
+  [/\bbeing copied\b/, 'being replicated'],
+  [/\b(whoever|somebody)\b/i, 'the name of the subject'],
+  [/个成员|投票成员/, '节点'],
+  [/["'`]复制日志["'`]/, 'Raft 日志'],
+  [/修订版本/, 'revision'],
+  [/提交位置/, 'commit index'],
+  [/块磁盘的确认/, '节点落盘确认'],
+  [/在途/, '发送中、传输中'],
+  [/(个|的)未来/, '分支'],
+  [/回到实时/, '回到最新'],
+  [/您/, '你'],
+];
+
+const FILES = [
+  ...['src/i18n/en', 'src/i18n/zh', 'src/lessons/sources'].flatMap((folder) =>
+    readdirSync(folder).map((name) => `${folder}/${name}`),
+  ),
+  'src/ui/features/tutorial/tutorialRows.ts',
+];
+
+test('no message, lesson or tutorial row uses a retired term', () => {
+  const findings = FILES.flatMap((file) => {
+    const withoutComments = readFileSync(file, 'utf8').replace(/^\s*(\/\*|\*|\/\/|#).*$/gm, '');
+    return RETIRED.flatMap(([retired, standard]) => {
+      const match = retired.exec(withoutComments);
+      return match === null ? [] : [`${file}: “${match[0]}”, use ${standard}`];
+    });
+  });
+  expect(findings).toEqual([]);
+});
