@@ -103,7 +103,9 @@ test('typing in the scrollback goes to the input, and completions hide no line',
   await expect.poll(leftBelow).toBeLessThan(2);
 });
 
-test('the console opens on request, keeps its height, never covers the stage, and collapses for a stage tool', async ({ page }) => {
+test('the console opens on request, keeps its height, never covers the stage, and stays open for a stage tool', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page);
   await advanceUntilAnswered(page);
@@ -143,8 +145,8 @@ test('the console opens on request, keeps its height, never covers the stage, an
   await expect(log.getByText('API version: 3.6')).toBeInViewport();
 
   await actionButton(page, 'cutLink').click();
-  await expect(region.getByRole('button', { name: 'Open the console' })).toBeVisible();
-  expect(await expectApart()).toBe(collapsed);
+  await expect(region.getByRole('log')).toBeVisible();
+  expect(await expectApart()).toBe(open);
 });
 
 test('a description in help wraps with a hanging indent, and on a phone below its flag', async ({ page }) => {

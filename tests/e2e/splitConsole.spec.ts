@@ -19,7 +19,10 @@ test('a watch on an isolated member stays beside its writer, catches up after he
   await inPage(
     page,
     (run, member) => {
-      const links = [1, 2, 3, 4, 5].filter((other) => other !== member).map((other): [number, number] => [member, other]);
+      const all = [1, 2, 3, 4, 5];
+      const links = all
+        .flatMap((a) => all.map((b): [number, number] => [a, b]))
+        .filter(([a, b]) => (a === member) !== (b === member));
       run.act({ type: 'cut', cause: 'wall:1', links, wall: { x1: 0.3, y1: 0, x2: 0.4, y2: 1 } });
     },
     isolated,
