@@ -76,11 +76,21 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
       };
       const root = document.getElementById('root');
       if (root === null) throw new Error('there is no page');
-      const regions = [...root.querySelectorAll('[data-region]')]
+      const regions = [...root.querySelectorAll('[data-region]:not([data-region] *)')]
         .filter(isVisible)
         .map((element) => boxOf(element.getAttribute('data-region') ?? '', element.getBoundingClientRect()));
-      const targets = [...root.querySelectorAll('button, input, [role="slider"], [data-wall] [role="button"]')]
-        .filter(isVisible)
+      const isScrolledIntoView = (element: Element) => {
+        const { top, bottom } = element.getBoundingClientRect();
+        for (let each = element.parentElement; each !== null; each = each.parentElement) {
+          if (each.scrollHeight <= each.clientHeight || getComputedStyle(each).overflowY !== 'auto') continue;
+          const box = each.getBoundingClientRect();
+          if (top < box.top || bottom > box.bottom) return false;
+        }
+        return true;
+      };
+      // Annotation pins lie on the scrubber by design.
+      const targets = [...root.querySelectorAll('button:not([data-mark]), input, [role="slider"], [data-wall] [role="button"]')]
+        .filter((element) => isVisible(element) && isScrolledIntoView(element))
         .map((element) => boxOf(element.getAttribute('aria-label') ?? element.textContent ?? '', element.getBoundingClientRect()));
 
       const marks = (what: string, selector: string) =>
@@ -230,6 +240,29 @@ export async function expectLayout(
   for (const [rule, found] of Object.entries(violations)) expect.soft(found, rule).toEqual([]);
 }
 
+/** The box that the ring is promised in every desktop window from 1280×600 up, px. */
+const MIN_STAGE = { width: 420, height: 300 };
+
+export async function expectRoomForRing(page: Page): Promise<void> {
+  const box = await page.locator('[data-region="stage"]').boundingBox();
+  expect.soft(box?.width, 'the width of the stage').toBeGreaterThanOrEqual(MIN_STAGE.width);
+  expect.soft(box?.height, 'the height of the stage').toBeGreaterThanOrEqual(MIN_STAGE.height);
+}
+
+/** Expects that these regions show all their content without scrolling. */
+export async function expectUnscrolled(page: Page, regions: readonly string[]): Promise<void> {
+  const scrolling = await page.evaluate(
+    (names) =>
+      names.filter((name) =>
+        [...document.querySelectorAll(`[data-region="${name}"], [data-region="${name}"] > div`)].some(
+          (box) => getComputedStyle(box).overflowY === 'auto' && box.scrollHeight > box.clientHeight + 2,
+        ),
+      ),
+    regions,
+  );
+  expect.soft(scrolling, 'regions that scroll').toEqual([]);
+}
+
 /**
  * Members, links, buttons and inputs that a click at their centre would miss. Links cross each other, so one free point on a link is
  * enough.
@@ -273,7 +306,7 @@ export function coveredControls(page: Page): Promise<string[]> {
     for (const element of document.querySelectorAll('#root :is(button, input)')) {
       const box = element.getBoundingClientRect();
       // Controls in a scrolling container are reached by scrolling.
-      const mayScroll = element.closest('[role="toolbar"], [role="log"]') !== null;
+      const mayScroll = element.closest('[role="toolbar"], [role="log"], [data-region="rail"], [data-region="needed"]') !== null;
       if (mayScroll || !element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
       if (!isHit(element, box.x + box.width / 2, box.y + box.height / 2))
         covered.push(element.getAttribute('aria-label') ?? element.textContent ?? '');

@@ -97,7 +97,18 @@ export const putHereButton = (page: Page) => page.locator('[role="menuitem"][dat
 
 // Playback
 
+/** The scrubber, or the phone's timeline. */
 export const timeline = (page: Page) => page.getByRole('slider', { name: 'Timeline' });
+export const dockTab = (page: Page, tab: 'console' | 'timeline') => page.locator(`[data-dock-tab="${tab}"]`);
+
+/** Opens the dock's Timeline tab, which has the lanes, the branch tracks and the annotations' texts. */
+export async function openTimeline(page: Page): Promise<void> {
+  if ((await dockTab(page, 'timeline').getAttribute('aria-expanded')) === 'false') await dockTab(page, 'timeline').click();
+  await expect(page.locator('[data-region="lanes"]')).toBeVisible();
+}
+
+export const maximizeButton = (page: Page, region: string) =>
+  page.locator(`[data-maximizable="${region}"] [data-action="maximize"]`);
 export const playButton = (page: Page) => button(page, 'Play');
 export const backToLiveButton = (page: Page) => button(page, 'Back to live').first();
 
