@@ -162,7 +162,7 @@ test('a lesson’s question, the annotation editor and a banner leave the ring i
   await expectLayoutAt(page, 'the tutorial bar and the tallest dock', [SHORT]);
   await page.locator('[data-edge="console"]').press('Enter');
 
-  await openLesson(page, /^\D*1\D/);
+  await openLesson(page, /Why 2N/);
   await expect(async () => {
     await page.locator('[data-action="nextInLesson"]').dispatchEvent('click');
     await expect(page.locator('[data-answer]').first()).toBeVisible({ timeout: 200 });

@@ -12,6 +12,7 @@ import { createOverlayStore, type OverlayStore } from './stores/overlay.ts';
 import { createPageState, type PageStateStore } from './stores/pageState.ts';
 import { createPanels, type PanelStore } from './stores/panels.ts';
 import { createRecent, type RecentStore } from './stores/recentRuns.ts';
+import { revealOpenedContent } from './stores/revealOpenedContent.ts';
 import { createRuns, type RunStore, type StartRun } from './stores/runs.ts';
 import { createSelection, type SelectionStore } from './stores/selection.ts';
 import type { SettingsStore } from './stores/settings.ts';
@@ -73,16 +74,8 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     if (toast?.undo !== undefined && toast.button === undefined) toasts.getState().dismiss(toast.id);
   });
   const workbench = createWorkbench(settings);
-  // A maximized region must not hide a panel, editor or lesson that has just opened, nor outlast its own content.
-  panels.subscribe(({ open }, before) => {
-    const hasOpened = open.some((panel) => !before.open.includes(panel));
-    if (workbench.getState().maximized === 'panel' ? open.length === 0 : hasOpened) workbench.getState().restore();
-  });
-  pageState.subscribe(({ editedAnnotation, guide }, before) => {
-    const hasOpened = (editedAnnotation && !before.editedAnnotation) || (guide && !before.guide);
-    if (hasOpened && workbench.getState().maximized !== 'stage') workbench.getState().restore();
-  });
   const branches = createBranches();
+  revealOpenedContent(workbench, { panels, pageState, branches });
   const runInNewBranch = (act: () => void) =>
     void branches
       .getState()

@@ -21,8 +21,8 @@ export interface Workbench {
   /** Closes a visible tab; opens any other. */
   toggleDockTab(tab: DockTab): void;
   closeDock(): void;
-  /** Opens a view on the page's initiative: an open console stays, and the choice is not persisted. */
-  revealDockView(view: DockView): void;
+  /** Opens a view on the page's initiative: an open console stays, and the choice is not persisted. Undefined: back to the user's choice. */
+  revealDockView(view: DockView | undefined): void;
   setConsoleOpen(isOpen: boolean): void;
   setCanStack(canStack: boolean): void;
   /** Maximizing a closed dock opens its console. */
@@ -51,7 +51,7 @@ export function createWorkbench(settings: SettingsStore): WorkbenchStore {
       set({ isConsoleOpen, dockView, maximized: isClosed && maximized === 'dock' ? undefined : maximized });
     };
     const chooseTabs = (isConsoleOpen: boolean, dockView: DockView | undefined) => {
-      if (dockView !== get().dockView) settings.getState().setDockView(dockView);
+      if (dockView !== settings.getState().dockView) settings.getState().setDockView(dockView);
       setTabs(isConsoleOpen, dockView);
     };
     return {
@@ -73,7 +73,7 @@ export function createWorkbench(settings: SettingsStore): WorkbenchStore {
         else chooseTabs(state.isConsoleOpen, undefined);
       },
       closeDock: () => chooseTabs(false, undefined),
-      revealDockView: (dockView) => set({ dockView }),
+      revealDockView: (view) => setTabs(get().isConsoleOpen, view ?? settings.getState().dockView),
       setConsoleOpen: (isOpen) => setTabs(isOpen, get().dockView),
       setCanStack: (canStack) => set({ canStack }),
       toggleMaximized: (region) => {

@@ -1,5 +1,5 @@
 /** The bottom dock: a tab for the console and for each view. While the console is closed, its prompt stands beside the tabs. */
-import { type ComponentType, createElement, useEffect, useLayoutEffect } from 'react';
+import { type ComponentType, createElement, useLayoutEffect } from 'react';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { ResizeHandle } from '../../components/ResizeHandle.tsx';
@@ -22,19 +22,11 @@ const views: Partial<Record<DockView, ComponentType>> = {};
 
 export function Dock() {
   const messages = useMessages().workbench;
-  const { branches, workbench } = useApp();
+  const { workbench } = useApp();
   const isConsoleOpen = useWorkbench((state) => state.isConsoleOpen);
   const view = useWorkbench(visibleDockView);
   const isTall = useMedia(TALL);
   useLayoutEffect(() => workbench.getState().setCanStack(isTall), [workbench, isTall]);
-  // Shows the branch tracks when a branch starts. A reopened run brings its branches without a replay in the background.
-  useEffect(
-    () =>
-      branches.subscribe(({ pending }, before) => {
-        if (pending === undefined && before.pending?.run.state().phase === 'ready') workbench.getState().revealDockView('timeline');
-      }),
-    [branches, workbench],
-  );
   const isOpen = isConsoleOpen || view !== undefined;
   return (
     <section

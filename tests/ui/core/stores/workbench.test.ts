@@ -49,8 +49,11 @@ describe('the dock', () => {
 
   test('remembers a view that the user opened, but not one that the page revealed', () => {
     const storage = { value: undefined };
-    visit(storage).workbench().revealDockView('timeline');
-    expect(visit(storage).tabs()).toEqual([]);
+    const first = visit(storage);
+    first.workbench().revealDockView('timeline');
+    expect([first.tabs(), visit(storage).tabs()]).toEqual([['timeline'], []]);
+    first.workbench().revealDockView(undefined);
+    expect(first.tabs()).toEqual([]);
     visit(storage).workbench().toggleDockTab('timeline');
     expect(visit(storage).tabs()).toEqual(['timeline']);
     visit(storage).workbench().closeDock();
