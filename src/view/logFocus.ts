@@ -21,13 +21,16 @@ const CLIENT_KINDS: readonly EntryKind[] = ['put', 'delete', 'txn', 'lease', 'co
 /**
  * The range that covers the clients' entries, the uncommitted entries and every index at which the members' logs differ. It ends
  * no earlier than the next index to commit. Client entries stay in it, so it does not shrink each time an entry commits.
+ *
+ * @param exampleCalls the number of initial calls that the page made itself, whose entries do not count
  */
-export function relevantRange(frame: Frame): IndexRange {
+export function relevantRange(frame: Frame, exampleCalls = 0): IndexRange {
   const last = Math.max(newestIndex(frame), frame.flag + 1);
   const unsettled = Math.min(frame.flag, agreedUpTo(frame)) + 1;
   for (let index = Math.max(1, frame.flag - LOOKBACK); index < unsettled; index++) {
     const text = entryText(frame.texts, committedTerm(frame, index), index);
-    if (text !== undefined && (text.call > 0 || CLIENT_KINDS.includes(text.kind))) return { first: index, last };
+    if (text !== undefined && (text.call > 0 ? text.call > exampleCalls : CLIENT_KINDS.includes(text.kind)))
+      return { first: index, last };
   }
   return { first: unsettled, last };
 }

@@ -25,6 +25,11 @@ it('the relevant range includes the entries of clients, but not those of the boo
   expect(relevantRange(frameOf(agreeing(12, 12), { texts }))).toEqual({ first: 5, last: 13 });
 });
 
+it('the relevant range leaves out the page’s example calls', () => {
+  const put = (call: number) => ({ term: 1, index: 8 + call, kind: 'put', key: 'k', value: 'v', call }) as const;
+  expect(relevantRange(frameOf(agreeing(12, 12), { texts: textsOf(put(1), put(2), put(3)) }), 2).first).toBe(11);
+});
+
 it('the followed range leaves the commit line for the entry that the headline names', () => {
   expect(followedRange(frameOf(agreeing(60, 60)), 16)).toEqual({ first: 46, last: 61 });
   const lagging = frameOf([...agreeing(60, 60).slice(0, 2), memberOf(3, '1 '.repeat(20), 20)]);

@@ -35,7 +35,8 @@ export function ImageExportDialog() {
   const [part, setPart] = useState<ImageLayout>('whole');
   const [theme, setTheme] = useState<ImageTheme>(() => themeOf(document.documentElement));
   const [outputWidth, setOutputWidth] = useState<number>(WIDTHS[0]);
-  const [picture, setPicture] = useState<DisplayList>();
+  const [taken, setTaken] = useState<{ readonly options: string; readonly picture: DisplayList }>();
+  const picture = taken?.picture;
   const [typedRange, setTypedRange] = useState<RangeText>();
   const hasLog = part === 'whole' || part === 'log';
   const newest = lastExportable(frozenRun.frame());
@@ -47,6 +48,7 @@ export function ImageExportDialog() {
     tooMany: messages.range.tooMany(MAX_INDEXES),
   };
   const isValid = typeof range !== 'string';
+  const options = JSON.stringify([part, range, theme, language]);
   const close = () => overlay.getState().close('imageExport');
   const heightAt = (width: number) => Math.round(picture === undefined ? 0 : (picture.height / picture.width) * width);
   return (
@@ -55,13 +57,13 @@ export function ImageExportDialog() {
       <Preview picture={picture} />
       {isValid && (
         <OffscreenFrame
-          key={`${part} ${range.first} ${range.last} ${theme} ${language}`}
+          key={options}
           run={frozenRun}
           part={part}
           range={range}
           theme={theme}
           language={language}
-          onTaken={setPicture}
+          onTaken={(picture) => setTaken({ options, picture })}
         />
       )}
       <div className={styles.choices}>
@@ -95,8 +97,13 @@ export function ImageExportDialog() {
           />
         )}
       </div>
-      {picture !== undefined && isValid && (
-        <ExportButtons picture={picture} outputWidth={outputWidth} name={`${part}-${timeForFileName(frozenRun.playhead())}`} />
+      {picture !== undefined && (
+        <ExportButtons
+          picture={picture}
+          isStale={taken?.options !== options}
+          outputWidth={outputWidth}
+          name={`${part}-${timeForFileName(frozenRun.playhead())}`}
+        />
       )}
     </Dialog>
   );
@@ -154,12 +161,14 @@ function RadioGroup<T extends string | number>({ legend, options, chosen, labelO
 
 interface ExportButtonsProps {
   readonly picture: DisplayList;
+  /** The picture was taken with other options, so it must not be saved. */
+  readonly isStale: boolean;
   readonly outputWidth: number;
   /** The file name without its extension. */
   readonly name: string;
 }
 
-function ExportButtons({ picture, outputWidth, name }: ExportButtonsProps) {
+function ExportButtons({ picture, isStale, outputWidth, name }: ExportButtonsProps) {
   const messages = imageExportMessages(useMessages());
   const [outcome, setOutcome] = useState<'copied' | 'failed'>();
   const png = () => {
@@ -183,14 +192,14 @@ function ExportButtons({ picture, outputWidth, name }: ExportButtonsProps) {
         {outcome === 'failed' ? messages.failed : messages.svgNote}
       </p>
       {'ClipboardItem' in window && (
-        <button type="button" className={controls.button} onClick={copy}>
+        <button type="button" className={controls.button} disabled={isStale} onClick={copy}>
           {outcome === 'copied' ? messages.copied : messages.copy}
         </button>
       )}
-      <button type="button" className={controls.button} onClick={saveSvg}>
+      <button type="button" className={controls.button} disabled={isStale} onClick={saveSvg}>
         {messages.svg}
       </button>
-      <button type="button" className={controls.button} data-kind="primary" onClick={savePng}>
+      <button type="button" className={controls.button} data-kind="primary" disabled={isStale} onClick={savePng}>
         {messages.png}
       </button>
     </footer>

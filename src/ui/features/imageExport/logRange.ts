@@ -8,8 +8,8 @@ export type LayoutWithLog = 'whole' | 'log';
 
 /** The most indexes in one image. At the largest image size their terms can still be read. */
 export const MAX_INDEXES = 120;
-/** The most indexes by default, which are legible on a slide. */
-const DEFAULT_INDEXES: Readonly<Record<LayoutWithLog, number>> = { whole: 24, log: 48 };
+/** The most indexes by default, which are legible on a slide and leave the whole view at 16:9. */
+const DEFAULT_INDEXES: Readonly<Record<LayoutWithLog, number>> = { whole: 19, log: 48 };
 /** The log's least width, and the width up to which it grows to show keys, px. */
 export const LOG_WIDTHS: Readonly<Record<LayoutWithLog, { readonly min: number; readonly withKeys: number }>> = {
   whole: { min: 440, withKeys: 440 },
@@ -43,6 +43,6 @@ export function parseRange(from: string, to: string, newest: number): IndexRange
 export function logWidth(frame: Frame, part: LayoutWithLog, { first, last }: IndexRange): number {
   const widthAt = (pitch: number) => Math.ceil(PADDING + ROW_LABEL * FONT + (last - first + 1) * pitch);
   const { min, withKeys } = LOG_WIDTHS[part];
-  const wanted = widthAt(KEY_PITCH) <= withKeys ? widthAt(KEY_PITCH) : widthAt(minPitch(FONT, highestTerm(frame)) + 2);
+  const wanted = widthAt(KEY_PITCH) <= withKeys ? widthAt(KEY_PITCH) : widthAt(minPitch(FONT, highestTerm(frame)) + 0.5);
   return Math.max(min, wanted);
 }

@@ -90,12 +90,14 @@ function CellContent({ cell, ...size }: CellSize & { readonly cell: CellLook }) 
   const messages = useMessages();
   const { term, kind, replacedBy } = cell;
   if (term === 0) return cell.compacted === 'last' && <SnapshotIcon />;
+  // In a compact cell only the rarer kinds have an icon, because a row of puts would read as an equation.
+  const hasIcon = showsKeys(size) || (size.detail === 'kind' && kind !== 'put' && kind !== 'other');
   return (
     <>
       <span className={styles.head}>
         {size.detail === 'value' && <span className={styles.word}>{messages.log.termLabel}</span>}
         <span className={styles.term}>{term}</span>
-        {size.detail !== 'term' && replacedBy === 0 && <EntryKindIcon kind={kind} />}
+        {hasIcon && replacedBy === 0 && <EntryKindIcon kind={kind} />}
       </span>
       {showsKeys(size) && <span className={styles.text}>{cellText(messages, cell, size)}</span>}
       {cell.fill === 'applied' && replacedBy === 0 && <i className={styles.dot} />}

@@ -2,7 +2,7 @@
 import { type RefObject, useLayoutEffect, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { highestTerm, type IndexRange, relevantRange } from '../../../view/index.ts';
-import { useFrame } from '../../core/hooks.ts';
+import { useFrame, useRun } from '../../core/hooks.ts';
 import { type LogLayout, layoutColumns, layoutLog, showsKeys } from './layout.ts';
 
 /** Width of a row's header in em: name and crown, or on a phone with the role below. */
@@ -20,7 +20,8 @@ interface LogLayoutState {
 /** @param range shows exactly these indexes */
 export function useLogLayout(body: RefObject<HTMLElement | null>, phone: boolean, range: IndexRange | undefined): LogLayoutState {
   const size = useSize(body);
-  const { first, last, term } = useFrame((frame) => ({ ...relevantRange(frame), term: highestTerm(frame) }), shallow);
+  const { exampleCalls } = useRun();
+  const { first, last, term } = useFrame((frame) => ({ ...relevantRange(frame, exampleCalls), term: highestTerm(frame) }), shallow);
   const [zoom, setZoom] = useState<'auto' | 'in' | 'out'>('auto');
   const box = { ...size, label: phone ? ROW_LABEL_WITH_ROLE : ROW_LABEL, term };
   const wanted = { auto: last - first + 1, in: 1, out: Number.POSITIVE_INFINITY };

@@ -7,7 +7,8 @@ import { frameOf, memberOf } from '../../../view/buildFrame.ts';
 const frameWith = (length: number, term = 1) => frameOf([memberOf(1, `${term} `.repeat(length), length, { role: 'leader' })]);
 
 it('is the whole log by default, or its end if that is too long to read', () => {
-  expect(defaultRange(frameWith(24), 'whole')).toEqual({ first: 1, last: 24 });
+  expect(defaultRange(frameWith(19), 'whole')).toEqual({ first: 1, last: 19 });
+  expect(logWidth(frameWith(19), 'whole', { first: 1, last: 19 })).toBe(440);
   expect(defaultRange(frameWith(100), 'log')).toEqual({ first: 53, last: 100 });
   expect(defaultRange(frameWith(0), 'log')).toEqual({ first: 1, last: 1 });
 });

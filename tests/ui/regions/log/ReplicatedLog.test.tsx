@@ -85,3 +85,14 @@ it('scrolls to the first entry on Home', { tags: 'long' }, async () => {
   expect(document.activeElement).toBe(cell(5, 1));
   expect(page.querySelector('section')?.dataset.first).toBe('1');
 });
+
+it('zooms between cells with keys and compact cells', { tags: 'long' }, async () => {
+  const { flag } = app.runs.getState().run.frame();
+  const zoom = () => act(async () => page.querySelector<HTMLElement>('button[aria-label^="Zoom"]')?.click());
+  expect(cell(1, flag).textContent).toContain('color');
+  await zoom();
+  expect(cell(1, flag).textContent).toBe('2');
+  expect(page.querySelectorAll('td[data-member="1"]')).toHaveLength(16);
+  await zoom();
+  expect(cell(1, flag).textContent).toContain('color');
+});
