@@ -1,12 +1,11 @@
 /** The Raft log shows all of Figure 7, on the page and in an exported image. */
 import { readFile } from 'node:fs/promises';
 import { expect, type Page, test } from '@playwright/test';
-import { logCell, pauseWhenReady, ready, setInitialSettings } from './helpers.ts';
+import { logCell, ready, setInitialSettings } from './helpers.ts';
 import { openConsole, openShare, phoneTab } from './navigation.ts';
 
 async function openFigure7(page: Page): Promise<void> {
   await setInitialSettings(page, { language: 'en', visits: 9 });
-  await pauseWhenReady(page);
   await page.goto('./?scene=figure7');
   await expect(logCell(page, 5, 12)).toHaveAttribute('data-term', '7');
   await ready(page);

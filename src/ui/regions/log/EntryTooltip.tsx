@@ -24,7 +24,7 @@ interface TooltipBox {
 
 export function tooltipBoxOf(cell: HTMLElement): TooltipBox {
   const own = cell.getBoundingClientRect();
-  const rects = [own, ...[...(cell.closest('table')?.tBodies ?? [])].map((group) => group.getBoundingClientRect())];
+  const rects = [own, ...[...(cell.closest('table')?.rows ?? [])].map((row) => row.getBoundingClientRect())];
   const top = Math.min(...rects.map((rect) => rect.top));
   const bottom = Math.max(...rects.map((rect) => rect.bottom));
   return { cell, area: new DOMRect(own.left, top, own.width, bottom - top) };

@@ -7,7 +7,7 @@ import { useMessages } from '../../core/appContext.tsx';
 import { termHue } from '../../core/theme/termHue.ts';
 import { EntryKindIcon, SnapshotIcon } from './icons.tsx';
 import styles from './LogCell.module.css';
-import { BADGE_CHARS, type CellDetail, keyAndValue, keyTail, showsKeys } from './layout.ts';
+import { BADGE_CHARS, type CellDetail, fitsWhole, keyAndValue, keyTail, showsKeys } from './layout.ts';
 
 /** The fields that decide how a cell looks. */
 export type CellLook = Pick<Cell, 'term' | 'fill' | 'kind' | 'key' | 'value' | 'replacedBy' | 'compacted'>;
@@ -112,7 +112,7 @@ function CellContent({ cell, ...size }: CellSize & { readonly cell: CellLook }) 
 
 function cellText(messages: Messages, { kind, key, value }: CellLook, { detail, chars }: CellSize): string {
   if (kind === 'other') return isInternal(key) ? messages.log.own[key] : messages.log.short.other;
-  if (kind === 'put' && detail === 'value') return keyAndValue(key, value, chars);
+  if (kind === 'put' && (detail === 'value' || fitsWhole(key, value, chars))) return keyAndValue(key, value, chars);
   return kind === 'put' || kind === 'delete' ? keyTail(key, chars) : messages.log.short[kind];
 }
 

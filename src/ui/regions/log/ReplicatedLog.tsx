@@ -26,8 +26,8 @@ import { MemberRow } from './MemberRow.tsx';
 import styles from './ReplicatedLog.module.css';
 import { useLogLayout } from './useLogLayout.ts';
 
-/** Space that the commit line's label and the count of later entries take, em. */
-const COMMIT_LABEL = 11;
+/** Space that the commit line's label without its digits, and the count of later entries, take; em. */
+const COMMIT_LABEL = 7.8;
 const BEYOND_LABEL = 6;
 
 /** @param range shows exactly these indexes, without controls, as in an exported image */
@@ -79,6 +79,9 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
     const target = body.current?.querySelector(`td[data-member="${tabbable.member}"][data-index="${tabbable.index}"]`);
     if (target instanceof HTMLElement) target.focus();
   });
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a tooltip's position is stale once the cells have been resized
+  useEffect(() => setTip(undefined), [layout.pitch]);
 
   /** The cell that contains an event's target, and its entry. */
   const cellOf = (
@@ -228,7 +231,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
           index={grid.flag}
           x={commitX}
           side={grid.flag > grid.last ? 'after' : grid.flag < grid.first - 1 ? 'before' : 'at'}
-          isLabelRight={commitX < COMMIT_LABEL * layout.font}
+          isLabelRight={commitX < (COMMIT_LABEL + 0.6 * String(grid.flag).length) * layout.font}
         />
         {grid.beyond > 0 && hasRoomForBeyond && <span className={styles.beyond}>{messages.log.beyond(grid.beyond)}</span>}
       </div>

@@ -133,6 +133,11 @@ export function keyAndValue(key: string, value: string, maxWidth: number): strin
   return `${shownKey}=${characters.join('')}…`;
 }
 
+/** Whether there is a value, and `key=value` needs no truncation. */
+export function fitsWhole(key: string, value: string, maxWidth: number): boolean {
+  return value !== '' && key.length + value.length < maxWidth && textWidth([...key, ...value]) < maxWidth;
+}
+
 function textWidth(characters: readonly string[]): number {
   return characters.reduce((sum, character) => sum + charWidth(character), 0);
 }
