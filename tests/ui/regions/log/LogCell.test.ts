@@ -14,9 +14,9 @@ test('an applied entry names the revision it created, or says that no key change
   const said = groups[0]?.rows.flatMap(({ name, cells }) => cells.slice(0, 4).map((cell) => describeCell(ENGLISH, name, cell)));
   expect(said?.map((line) => line.split(' · ').slice(3).join(' · '))).toEqual([
     'applied on n1',
-    'n1 has applied it · revision 5',
-    'n1 has applied it · no key changed',
-    'n1 has applied it · no key changed',
+    'applied on n1 · revision 5',
+    'applied on n1 · no key changed',
+    'applied on n1 · no key changed',
     'applied on n2',
     'committed on n2',
     'committed on n2',

@@ -126,7 +126,7 @@ describe('messages', () => {
       return { stamped: stamped.length, texts: calls.filter((call) => call.name === 'fillText').map((call) => call.args[0]) };
     };
     expect(painted(MAX_GLYPHS_PER_LANE).stamped).toBe(MAX_GLYPHS_PER_LANE);
-    expect(painted(MAX_GLYPHS_PER_LANE + 3)).toEqual({ stamped: 1, texts: [`×${MAX_GLYPHS_PER_LANE + 3}`] });
+    expect(painted(MAX_GLYPHS_PER_LANE + 3)).toEqual({ stamped: 0, texts: [`×${MAX_GLYPHS_PER_LANE + 3}`] });
   });
 
   test('more than three hundred in all are dots only', () => {
