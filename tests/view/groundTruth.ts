@@ -3,7 +3,7 @@
  * everything by brute force, independently of the view's code.
  */
 import { DEFAULT_RANGE_OPTIONS, range } from '../../src/engine/kv/index.ts';
-import { raftLastIndex, raftTermAt } from '../../src/engine/raft/index.ts';
+import { type Message, raftFirstIndex, raftLastIndex, raftTermAt } from '../../src/engine/raft/index.ts';
 import { type InlineRun, TICK } from '../../src/sim/index.ts';
 
 export interface Being {
@@ -22,6 +22,9 @@ export interface Being {
   readonly isFull: boolean;
   /** For a stopped member, the log on its disk. */
   readonly last: number;
+  /** The first index that is not compacted. */
+  readonly first: number;
+  /** 0 where it has no entry. */
   readonly termAt: (index: number) => number;
   /** Highest index that a crash would leave. */
   readonly onDisk: number;
@@ -46,13 +49,24 @@ export interface Truth {
   readonly isCut: (from: number, to: number) => boolean;
   /** A partition is among the causes that cut the link, in either direction. */
   readonly isWalled: (a: number, b: number) => boolean;
+  /** The Raft messages in flight. */
+  readonly messages: readonly InFlight[];
   readonly life: Life;
+}
+
+export interface InFlight {
+  /** Ordinals. */
+  readonly from: number;
+  readonly to: number;
+  readonly message: Message;
 }
 
 /** State accumulated over the run. */
 export interface Life {
   /** Term of each entry that any member ever knew to be committed, by index. */
   readonly decided: Map<number, number>;
+  /** The terms of the uncommitted entries that each member last held, because a commit may compact them at once. */
+  readonly held: Map<string, number>;
   /** The last known configuration, for when no member is running. */
   config: Pick<Truth, 'voters' | 'outgoing' | 'learners'>;
   /** The clients' requests, by call. */
@@ -74,6 +88,7 @@ export interface Life {
 export function newLife(): Life {
   return {
     decided: new Map(),
+    held: new Map(),
     config: { voters: [], outgoing: [], learners: [] },
     calls: new Map(),
     votes: new Map(),
@@ -96,6 +111,8 @@ export interface Asked {
   readonly at: number;
   /** undefined = it is open. */
   readonly endedAt: number | undefined;
+  /** The latest response that a member sent. */
+  readonly result: 'ok' | 'error' | 'compareFailed' | undefined;
   /** Its latest log entry. */
   readonly entry: { readonly term: number; readonly index: number } | undefined;
 }
@@ -114,10 +131,13 @@ export function truthOf({ kernel, hosts }: InlineRun, life: Life): Truth {
     const raft = host?.member.raft;
     if (host === undefined || raft === undefined) {
       const terms = new Map<number, number>();
-      let last = 0;
+      let [first, last] = [1, 0];
       for (let at = disk.records.start; at < disk.records.end; at++) {
         const record = disk.records.chunks[Math.floor(at / 256) - disk.records.firstChunk]?.[at % 256];
-        if (record?.type === 'snapshot') last = Math.max(last, record.snapshot.index);
+        if (record?.type === 'snapshot') {
+          [first, last] = [record.snapshot.index + 1, record.snapshot.index];
+          terms.set(last, record.snapshot.term);
+        }
         if (record?.type !== 'entries') continue;
         for (const { index, term } of record.entries) {
           terms.set(index, term);
@@ -138,7 +158,15 @@ export function truthOf({ kernel, hosts }: InlineRun, life: Life): Truth {
         patience: 0,
         connected: new Map(),
       } as const;
-      return { ordinal, isUp: false, ...none, last, onDisk: last, termAt: (index) => (index > last ? 0 : (terms.get(index) ?? 0)) };
+      return {
+        ordinal,
+        isUp: false,
+        ...none,
+        first,
+        last,
+        onDisk: last,
+        termAt: (index) => (index > last ? 0 : (terms.get(index) ?? 0)),
+      };
     }
     return {
       ordinal,
@@ -154,6 +182,7 @@ export function truthOf({ kernel, hosts }: InlineRun, life: Life): Truth {
         return found.ok ? found.value.kvs[0]?.value : undefined;
       },
       isFull: host.member.alarms.some(({ alarm }) => alarm === 'nospace'),
+      first: raftFirstIndex(raft),
       last: raftLastIndex(raft),
       termAt: (index) => raftTermAt(raft, index) ?? 0,
       onDisk: Math.min(raftLastIndex(raft), raft.log.unstable.offset - 1),
@@ -180,6 +209,9 @@ export function truthOf({ kernel, hosts }: InlineRun, life: Life): Truth {
     now: kernel.now,
     beings,
     ...life.config,
+    messages: kernel.members.flatMap(({ ordinal: to, inbox }) =>
+      inbox.flatMap(({ from, input }) => (input.type === 'message' ? { from, to, message: input.message } : [])),
+    ),
     life,
     isCut: (from, to) => severed.has(`${from}>${to}`),
     isWalled: (a, b) =>
@@ -242,6 +274,21 @@ export function isNewer(one: Being, other: Being): boolean {
   return a > b || (a === b && one.last > other.last);
 }
 
+/** The voters, running or not, whose log would get the votes of a majority. Raft §5.4.1. */
+export function electable(truth: Truth): readonly Being[] {
+  const voters = allVoters(truth);
+  const supporters = (candidate: Being) => voters.filter((voter) => !isNewer(being(truth, voter), candidate));
+  return voters.map((voter) => being(truth, voter)).filter((candidate) => isMajority(truth, supporters(candidate)));
+}
+
+/** The number of leading entries that a member shares with the leader. A compacted entry is the committed one. */
+export function sharedEntries({ life }: Truth, one: Being, leader: Being): number {
+  const termIn = ({ first, termAt }: Being, index: number) => (index < first ? life.decided.get(index) : termAt(index));
+  let shared = 0;
+  while (shared < Math.min(one.last, leader.last) && termIn(one, shared + 1) === termIn(leader, shared + 1)) shared++;
+  return shared;
+}
+
 /** How many running voters may fail, whichever they are; -1 = the cluster is already unavailable. */
 export function mayFail(truth: Truth): number {
   const running = allVoters(truth).filter((voter) => being(truth, voter).isUp);
@@ -267,10 +314,12 @@ const KNOWN = new Map<string, number>();
 
 /** Records what the members know to be committed. */
 export function remember({ beings, life }: Truth): void {
-  for (const { ordinal, isUp, term, vote, committed, termAt } of beings) {
+  for (const { ordinal, isUp, term, vote, committed, last, termAt } of beings) {
     if (vote !== 0) life.votes.set(term, (life.votes.get(term) ?? new Map()).set(ordinal, vote));
-    for (let index = committed; isUp && index > 0 && !life.decided.has(index) && termAt(index) > 0; index--) {
-      life.decided.set(index, termAt(index));
+    const termOf = (index: number) => termAt(index) || (life.held.get(`${ordinal}/${index}`) ?? 0);
+    for (let index = committed; isUp && index > 0 && !life.decided.has(index) && termOf(index) > 0; index--) {
+      life.decided.set(index, termOf(index));
     }
+    for (let index = committed + 1; isUp && index <= last; index++) life.held.set(`${ordinal}/${index}`, termAt(index));
   }
 }

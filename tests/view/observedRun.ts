@@ -14,7 +14,7 @@ import {
 } from '../../src/sim/index.ts';
 import { createFrameBuilder, createRecording, type Frame, project, record } from '../../src/view/index.ts';
 import { freshRunSetup } from '../../src/workers/shared/runSetup.ts';
-import { newLife, remember, type Truth, truthOf } from './groundTruth.ts';
+import { type Asked, newLife, remember, type Truth, truthOf } from './groundTruth.ts';
 
 export interface Moment {
   /** The page's view. */
@@ -43,6 +43,7 @@ export function observe(run: InlineRun, members: number): (until: number) => Mom
           words: wordsOf(action.request),
           at: action.endpoints[0] ?? 0,
           endedAt: undefined,
+          result: undefined,
           entry: undefined,
         });
     }
@@ -52,7 +53,13 @@ export function observe(run: InlineRun, members: number): (until: number) => Mom
     }
     for (const item of released.news) {
       const call = life.calls.get(item.call);
-      if (item.type === 'end' && call !== undefined) life.calls.set(item.call, { ...call, endedAt: item.time });
+      if (item.type === 'failed' && call !== undefined) life.calls.set(item.call, { ...call, result: 'error' });
+      if (item.type !== 'end' || call === undefined) continue;
+      life.calls.set(item.call, { ...call, endedAt: item.time, result: resultOf(item.outcome) ?? call.result });
+    }
+    for (const { event } of [...run.kernel.clients.values()].flatMap(({ inbox }) => inbox)) {
+      const call = life.calls.get(event.call);
+      if (call !== undefined) life.calls.set(event.call, { ...call, result: resultOf(event) ?? call.result });
     }
     for (const row of released.rows) {
       if (row.kind === ROW_KIND.boot) life.ran.add(row.a);
@@ -66,6 +73,12 @@ export function observe(run: InlineRun, members: number): (until: number) => Mom
     remember(truth);
     return { frame, truth, hasEvents: released.rows.length > 0 };
   };
+}
+
+/** The result in a response that is in flight, or in the outcome of a call. */
+function resultOf({ type, response }: { readonly type: string; readonly response?: object }): Asked['result'] {
+  if (response === undefined) return type === 'refuse' || type === 'error' ? 'error' : undefined;
+  return 'succeeded' in response && response.succeeded === false ? 'compareFailed' : 'ok';
 }
 
 /** A user action and its time. */
@@ -131,5 +144,6 @@ export function askAt(member: number, call: number, request: Extract<Action, { t
 
 function wordsOf(request: Extract<Action, { type: 'call' }>['request']): string {
   if (request.type === 'put') return `put ${request.key} ${request.value}`;
+  if (request.type === 'txn') return 'txn';
   return request.type === 'range' ? `get ${request.key}` : 'a call';
 }

@@ -3,8 +3,6 @@ import { allVoters, type Being, being, company, isMajority, leaders, mayFail, ty
 
 export type Rule = readonly [sentence: RegExp, holds: (truth: Truth, ...words: string[]) => boolean];
 
-const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
-export const count = (word: string) => (word === 'none' || word === 'None' ? 0 : NUMBERS.indexOf(word.toLowerCase()));
 export const members = (words: string) => (words.match(/n\d/g) ?? []).map((name) => Number(name.slice(1)));
 export const member = (truth: Truth, name: string): Being => being(truth, Number(name.slice(1)));
 
@@ -17,16 +15,20 @@ export const canCommit = (truth: Truth, ordinal: number) => isMajority(truth, co
 export const nobodyCan = (truth: Truth) =>
   !ranked(truth).some((voter) => canCommit(truth, voter)) && !leaders(truth).some(({ ordinal }) => canCommit(truth, ordinal));
 export const everybody = (truth: Truth) => [...allVoters(truth), ...truth.learners];
+export const isCommitted = ({ life }: Truth, index: number, term: number) => life.decided.get(index) === term;
 export const top = (truth: Truth) => leaders(truth)[0];
-/** Checks a stated number of voters, which must exclude learners. */
+/** Checks a phrase such as "5 members", which must count only voters, and call them that if there are learners. */
 export const isAll = (truth: Truth, words: string) =>
-  count(words.replace(/^the | voters$/g, '')) === allVoters(truth).length && words.startsWith('the ') === truth.learners.length > 0;
-export const tolerates = (truth: Truth, spare: string) => mayFail(truth) === count(spare);
+  Number.parseInt(words, 10) === allVoters(truth).length && words.includes('voter') === truth.learners.length > 0;
+export const tolerates = (truth: Truth, spare: string) => mayFail(truth) === Number(spare);
+/** The voters of each majority that has to agree, with its size. */
+export const halves = ({ voters, outgoing }: Truth) =>
+  [voters, outgoing].filter((half) => half.length > 0).map((half) => ({ voters: half, needed: Math.floor(half.length / 2) + 1 }));
 
 /** The writes and reads that wait at this member without a log entry, in order. */
 export const pending = ({ life }: Truth, name: string) =>
   [...life.calls].flatMap(([call, { words, at, endedAt, entry }]) =>
-    /^(?:put|get) /.test(words) && `n${at}` === name && endedAt === undefined && entry === undefined ? [call] : [],
+    /^(?:put |get |txn)/.test(words) && `n${at}` === name && endedAt === undefined && entry === undefined ? [call] : [],
   );
 export const isPending = (truth: Truth, name: string) => pending(truth, name).length > 0;
 
@@ -38,7 +40,6 @@ export function deny({ life }: Truth, sentence: string, hasHappened: (life: Trut
 
 export const N = '(n\\d)';
 export const L = '(n\\d(?:(?:, n\\d)*(?: and | or |, )n\\d)?)';
-export const C = '(\\w+)';
-export const V = '(\\w+|the \\w+ voters)';
+export const V = '(\\d+ (?:member|voter)s?)';
 export const I = '(\\d+)';
 export const rule = (text: string, holds: Rule[1]): Rule => [new RegExp(`^${text}$`), holds];

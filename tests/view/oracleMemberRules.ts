@@ -15,7 +15,7 @@ function catchesUp(truth: Truth, { ordinal, last }: Being): boolean {
 
 const TREE: readonly Rule[] = [
   rule(
-    `${N}, (leader|candidate|pre-candidate|follower), term ${I}, log to ${I}, committed ${I}(?:, (learner|removed))?(, catching up)?(?:, ${I} of ${I} votes needed)?(?:, (.*))?`,
+    `${N}, (leader|candidate|pre-candidate|follower), term ${I}, last index ${I}, commit index ${I}(?:, (learner|removed))?(, catching up)?(?:, ${I} of ${I} votes needed)?(?:, (.*))?`,
     (truth, name, role, term, last, commit, place, late, votes, needed, value) => {
       const one = member(truth, name);
       const granted = one.granted.filter((voter) => allVoters(truth).includes(voter)).length;
@@ -28,19 +28,16 @@ const TREE: readonly Rule[] = [
     },
   ),
   rule(
-    `${N}, (stopped|not started), log to ${I} on its disk(?:, (?:learner|removed))?`,
+    `${N}, (crashed|not started), last index ${I} on disk(?:, (?:learner|removed))?`,
     (truth, name, state, last) =>
       !member(truth, name).isUp &&
       member(truth, name).last === Number(last) &&
-      truth.life.ran.has(member(truth, name).ordinal) === (state === 'stopped'),
+      truth.life.ran.has(member(truth, name).ordinal) === (state === 'crashed'),
   ),
   rule(`Link ${N}–${N}, cut`, (truth, a, b) => isLost(truth, a, b) && isLost(truth, b, a)),
+  rule(`Link ${N}–${N}: ${N} cannot reach ${N}`, (truth, _a, _b, from, to) => isLost(truth, from, to) && !isLost(truth, to, from)),
   rule(
-    `Link ${N}–${N}: ${N} does not reach ${N}`,
-    (truth, _a, _b, from, to) => isLost(truth, from, to) && !isLost(truth, to, from),
-  ),
-  rule(
-    `Island \\w: ((?:n\\d(?:, )?)+); ${I} of the ${I} voters needed, (can commit|can elect a leader|cannot commit)`,
+    `Group \\w: ((?:n\\d(?:, )?)+); ${I} voters?, quorum is ${I}, (can commit|can elect a leader|cannot commit)`,
     (truth, some, reached, needed, can) => {
       const votes = members(some).map((one) => company(truth, one).filter((other) => allVoters(truth).includes(other)).length);
       const isAble = members(some).some(
@@ -62,7 +59,7 @@ const isLost = (truth: Truth, from: string, to: string) => truth.isCut(member(tr
 
 function hasValue(one: Being, said: string): boolean {
   const [key = '', value] = said.split(' is ');
-  return one.valueOf(key.replace('no ', '')) === value;
+  return one.valueOf(key.replace(' not set', '')) === value;
 }
 
 const isStanding = ({ isUp, role }: Being) => isUp && (role === 'candidate' || role === 'pre-candidate');
@@ -74,13 +71,13 @@ const WORDS: readonly Rule[] = [
     (truth, name, role) => member(truth, name).role === role && member(truth, name).isUp,
   ),
   rule(
-    `${N}: old leader`,
+    `${N}: stale leader`,
     (truth, name) => member(truth, name).role === 'leader' && member(truth, name).term < (top(truth)?.term ?? 0),
   ),
   rule(`${N}: (learner|removed)`, (truth, name, place) => standing(truth, member(truth, name)) === place),
   rule(`${N}: catching up`, (truth, name) => catchesUp(truth, member(truth, name))),
   rule(`${N}: voted ${N}`, (truth, name, other) => member(truth, name).vote === member(truth, other).ordinal),
-  rule(`${N}: (?:refused|ignored) ${N}`, (truth, name, other) => {
+  rule(`${N}: (?:rejected|ignored) ${N}`, (truth, name, other) => {
     const { role, granted } = member(truth, other);
     const { leader, term } = member(truth, name);
     // A member that follows a leader elected since then is done with that vote.
@@ -119,7 +116,7 @@ function takesChange(truth: Truth, { ordinal, connected }: Being, verb: string, 
 /** Text about its menu actions. */
 const MENU: readonly Rule[] = [
   rule(
-    `${N}, (Add|Remove|Replace).*: etcd takes it from (\\d+):([\\d.]+) on: 5 s after the members connected`,
+    `${N}, (Add|Remove|Replace).*: Available from (\\d+):([\\d.]+), 5 s after the members connected`,
     (truth, name, verb, minutes, seconds) => {
       const at = (60 * Number(minutes) + Number(seconds)) * 1e6;
       const takes = (time: number) =>
@@ -129,29 +126,29 @@ const MENU: readonly Rule[] = [
       return at > truth.now && !takes(truth.now - 50_000) && takes(at + 50_000);
     },
   ),
-  rule(`${N}, Pause n\\d: It stands still, as by kill -STOP`, (truth, name) => member(truth, name).isUp),
-  rule(`${N}, .*: Nobody leads now`, (truth) => leaders(truth).length === 0),
-  rule(`${N}, .*: ${N} does not run`, (truth, _name, other) => !member(truth, other).isUp),
+  rule(`${N}, Pause n\\d: Freezes the process \\(kill -STOP\\)`, (truth, name) => member(truth, name).isUp),
+  rule(`${N}, .*: There is no leader`, (truth) => leaders(truth).length === 0),
+  rule(`${N}, .*: ${N} is not running`, (truth, _name, other) => !member(truth, other).isUp),
   rule(
-    `${N}, .*: ${N} does not reach ${N}`,
+    `${N}, .*: ${N} cannot reach ${N}`,
     (truth, _name, from, to) => !meet(truth, member(truth, from).ordinal, member(truth, to).ordinal),
   ),
   rule(`${N}, .*: ${N} is still catching up`, (truth, _name, late) => {
     const leader = top(truth);
     return leader !== undefined && (leader.matches.get(member(truth, late).ordinal) ?? 0) < 0.9 * leader.last;
   }),
-  rule(`${N}, (?:Replace it|Add a learner|Add a voter).*: All nine places are taken`, ({ beings }) => beings.length === 9),
+  rule(`${N}, (?:Replace|Add a learner|Add a voter).*: The limit is nine members`, ({ beings }) => beings.length === 9),
   rule(`${N}, .*: It is the only voter`, (truth) => allVoters(truth).length === 1),
-  rule(`${N}, Let its timer run out: The others hear ${N} and will ignore it`, (truth, name, leader) => {
+  rule(`${N}, Trigger election timeout: Members that get ${N}’s heartbeats will ignore it`, (truth, name, leader) => {
     const [one, heard] = [member(truth, name), member(truth, leader)];
     const others = allVoters(truth).filter((other) => other !== one.ordinal && meet(truth, one.ordinal, other));
     return others.every((other) => being(truth, other).leader === heard.ordinal && !truth.isCut(heard.ordinal, other));
   }),
   rule(
-    `${N}, Split the vote …: Each votes for itself: nobody gets ${I} votes\\.`,
+    `${N}, Force a split vote …: Each votes for itself, so none gets ${I} votes\\.`,
     (truth, _name, needed) => majority(truth) === Number(needed),
   ),
-  rule(`${N}, Split the vote …: The log of ${N} is newer, so it may win\\.`, (truth, _name, newest) =>
+  rule(`${N}, Force a split vote …: ${N}’s log is more up-to-date, so it may win\\.`, (truth, _name, newest) =>
     truth.beings.some((other) => other.isUp && isNewer(member(truth, newest), other)),
   ),
 ];
@@ -159,22 +156,22 @@ const MENU: readonly Rule[] = [
 /** The cells of its row in the log. */
 const CELLS: readonly Rule[] = [
   rule(
-    `.+ · term ${I} · index ${I} · ${N} (has it in memory only|has it on disk|knows that it is committed|has applied it)(?: · revision \\d+| · no key changed)?(?: · the committed entry of term ${I} will replace it)?`,
-    ({ beings, life }, term, at, name, fill, by) => {
+    `.+ · term ${I} · index ${I} · (in memory|persisted|committed|applied) on ${N}(?:, not yet persisted)?(?: · revision \\d+| · no key changed)?(?: · will be overwritten by the committed entry of term ${I})?`,
+    ({ beings, life }, term, at, fill, name, by) => {
       const index = Number(at);
       const one = beings[Number(name.slice(1)) - 1];
       if (one === undefined || one.termAt(index) !== Number(term)) return false;
       const decided = life.decided.get(index);
       const isReplaced = decided !== undefined && decided !== Number(term);
       if (isReplaced ? decided !== Number(by) : by !== undefined) return false;
-      if (fill === 'has applied it') return one.applied >= index;
-      if (fill === 'knows that it is committed') return one.committed >= index && one.applied < index;
-      return one.committed < index && (fill === 'has it on disk') === one.onDisk >= index;
+      if (fill === 'applied') return one.applied >= index;
+      if (fill === 'committed') return one.committed >= index && one.applied < index;
+      return one.committed < index && (fill === 'persisted') === one.onDisk >= index;
     },
   ),
   rule(`${N} has no entry ${I} yet`, (truth, name, index) => member(truth, name).last < Number(index)),
   rule(
-    `${N} has compacted its log up to ${I}: a snapshot stands in for entry ${I}`,
+    `${N} has compacted its log up to index ${I}: entry ${I} is covered by a snapshot`,
     (truth, name, to, index) => Number(index) <= Number(to) && member(truth, name).last >= Number(to),
   ),
 ];

@@ -1,6 +1,6 @@
 /**
  * Collects every English sentence that the page would show for a frame: the headline, the quorum status, the accessibility tree
- * with its islands, member labels and menus, vote refusals, log cells and console hints.
+ * with its islands, member labels and menus, call labels, vote refusals, log cells and console hints.
  */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
@@ -10,6 +10,7 @@ import { createSelection } from '../../src/ui/core/stores/selection.ts';
 import { createSettings } from '../../src/ui/core/stores/settings.ts';
 import { describeCell } from '../../src/ui/regions/log/LogCell.tsx';
 import { FactCard } from '../../src/ui/regions/quorum/QuorumStatus.tsx';
+import { describeCallState } from '../../src/ui/regions/stage/canvas/CallLabel.tsx';
 import { memberView, roleLabel } from '../../src/ui/regions/stage/members/memberView.ts';
 import { type MemberMenuContext, memberMenuItems } from '../../src/ui/regions/stage/members/menuItems.ts';
 import { StageA11y } from '../../src/ui/regions/stage/StageA11y.tsx';
@@ -45,6 +46,10 @@ const PLACES = {
     return said;
   },
   stage: (frame: Frame) => textsIn(renderToStaticMarkup(<StageInWords frame={frame} />), /<li[ >].*?<\/li>/g),
+  call: (frame: Frame) =>
+    frame.calls.flatMap((call) =>
+      call.answer === undefined ? [] : `Call ${call.id}: ${describeCallState(frame, call, ENGLISH.stage, false)}`,
+    ),
   menu: (frame: Frame) => frame.members.filter(isPresent).flatMap((member) => menuOf(frame, member)),
   refusal: (frame: Frame) =>
     frame.members.flatMap((candidate) =>
@@ -117,7 +122,7 @@ function outcomeOf(frame: Frame, call: CallFrame): readonly string[] {
   const refused = { code: 'refused', error: 'timeout' } as const;
   const said = formatHint(ENGLISH, diagnoseHint({ ...frame, calls: [call] }, refused, undefined, call.client));
   return sentencesOf(said)
-    .filter((sentence) => /^The write|^Whether/.test(sentence))
+    .filter((sentence) => /^The write|^The outcome/.test(sentence))
     .map((sentence) => `${formatCallFrame(call)}: ${sentence}`);
 }
 
@@ -125,7 +130,7 @@ function outcomeOf(frame: Frame, call: CallFrame): readonly string[] {
 function sinceOf(frame: Frame, { call, index, term }: EntryText): readonly string[] {
   const hint: OpenHint = { code: 'refused', error: 'timeout', outcome: 'open', open: { call } };
   return sentencesOf(formatHint(ENGLISH, withSettledIndex(hint, settledIndexOf(frame, hint))))
-    .filter((sentence) => sentence.startsWith('Since'))
+    .filter((sentence) => sentence.startsWith('It was later'))
     .map((sentence) => `Entry ${index} of term ${term}: ${sentence}`);
 }
 
@@ -139,7 +144,7 @@ function hintsAt(frame: Frame, name: string): readonly string[] {
 /** In a log conflict, each entry's text stays in one piece, prefixed with the index. */
 function neededIn(markup: string): readonly string[] {
   const texts = textsIn(markup, /<(?:p|h2)[ >].*?<\/(?:p|h2)>/g);
-  const [, index] = /^Index (\d+), twice$/.exec(texts[0] ?? '') ?? [];
+  const [, index] = /^Log conflict at index (\d+)$/.exec(texts[0] ?? '') ?? [];
   return index === undefined ? texts.flatMap(sentencesOf) : texts.slice(1).map((text) => `At ${index}: ${text}`);
 }
 
@@ -155,6 +160,6 @@ function textsIn(markup: string, element: RegExp): readonly string[] {
 
 function sentencesOf(text: string): readonly string[] {
   return text
-    .split(/(?<=[.?])(?<!a quorum is \d\.) +(?!It would have)(?=[A-Z]|n\d|put |get |del )/)
+    .split(/(?<=[.?])(?<!; quorum is \d\.) +(?!To recover)(?=[A-Z\d]|n\d|put |get |del |txn )/)
     .filter((sentence) => sentence !== '');
 }

@@ -1,6 +1,7 @@
 /**
- * A seeded random run for moment-by-moment inspection: one-way and two-way cuts, crashes, learners, membership changes, transfers,
- * election timeouts and continuous calls. The frame and the real members are always of the same instant.
+ * A seeded random run for moment-by-moment inspection: diverging preset logs, frequent snapshots, one-way and two-way cuts, crashes,
+ * learners, membership changes, transfers, election timeouts, puts, reads and transactions. The frame and the real members are
+ * always of the same instant.
  */
 import { below, chance, createPrng, type Prng, pick, ZERO_ID } from '../../src/base/index.ts';
 import { drawLinks, drawPartition, healAll } from '../../src/cli/sim/randomPlan.ts';
@@ -14,6 +15,7 @@ import {
   leaderInline,
   MAX_MEMBERS,
   MILLISECOND,
+  type Scenario,
   SECOND,
 } from '../../src/sim/index.ts';
 import { type Moment, observe } from './observedRun.ts';
@@ -21,21 +23,51 @@ import { type Moment, observe } from './observedRun.ts';
 /** The line that draws a partition. */
 const LINE = { x1: 0.5, y1: 0, x2: 0.5, y2: 1 };
 
-/** Runs for this many virtual seconds and yields a moment every 30 ms on average. */
+/** With heartbeats alone in flight, one step in this many yields a moment. */
+const IDLE_STRIDES = 40;
+
+/** Runs for this many virtual seconds, and yields a moment every few ms while anything but heartbeats is in flight. */
 export function liveAndLook(seed: number, seconds: number, look: (moment: Moment) => void): void {
   const members = 3 + 2 * (seed % 3);
-  const run = createInlineRun({ ...freshScenario(members, seed), snapshotCount: 40, catchUpEntries: 5 });
-  const advance = observe(run, members);
   const prng = createPrng(seed, 'lived');
+  const run = createInlineRun({
+    ...freshScenario(members, seed),
+    snapshotCount: pick(prng, [3, 8, 40]),
+    catchUpEntries: below(prng, 3),
+    bandwidth: 500_000,
+    ...(seed % 4 !== 0 && { logs: drawLogs(prng, members) }),
+  });
+  const advance = observe(run, members);
   const calls = { next: 1 };
-  let nextAct = 3 * SECOND;
-  while (run.kernel.now < seconds * SECOND) {
+  let nextAct = below(prng, 3 * SECOND);
+  for (let step = 0; run.kernel.now < seconds * SECOND; step++) {
     if (run.kernel.now >= nextAct) {
       for (const action of drawActs(run, prng, calls)) actInline(run, action);
       nextAct = run.kernel.now + below(prng, 700 * MILLISECOND);
     }
-    look(advance(run.kernel.now + 1 + below(prng, chance(prng, 1, 3) ? 150 * MILLISECOND : 6 * MILLISECOND)));
+    const moment = advance(run.kernel.now + 1 + below(prng, 10 * MILLISECOND));
+    const isBusy = moment.frame.flights.some(({ kind, lostAt }) => lostAt === undefined && !kind.startsWith('heartbeat'));
+    if (isBusy || step % IDLE_STRIDES === 0) look(moment);
   }
+}
+
+/** Logs as in Figure 7: in each of several terms, a member that can be elected appends entries and replicates them to a few. */
+function drawLogs(prng: Prng, members: number): NonNullable<Scenario['logs']> {
+  let logs: readonly (readonly number[])[] = Array.from({ length: members }, () => [1, 1]);
+  const lastTerm = 3 + below(prng, 5);
+  const isBehind = (one: readonly number[], other: readonly number[]) =>
+    ((one.at(-1) ?? 0) - (other.at(-1) ?? 0) || one.length - other.length) < 0;
+  for (let term = 2; term <= lastTerm; term++) {
+    const electable = [...logs.entries()].filter(([, log]) => 2 * logs.filter((other) => !isBehind(log, other)).length > members);
+    const [leader, before] = pick(prng, electable);
+    const grown = [...before, ...new Array<number>(1 + below(prng, 3)).fill(term)];
+    logs = logs.map((log, i) => {
+      if (i === leader) return grown;
+      const sent = chance(prng, 1, 4) ? grown.slice(0, 1 + below(prng, grown.length)) : [];
+      return sent.every((each, at) => log[at] === each) ? log : sent;
+    });
+  }
+  return Object.fromEntries(logs.map((terms, i) => [i + 1, { terms, term: lastTerm, vote: 0, commit: 2 }]));
 }
 
 function drawActs(run: InlineRun, prng: Prng, calls: { next: number }): readonly Action[] {
@@ -51,12 +83,12 @@ function drawActs(run: InlineRun, prng: Prng, calls: { next: number }): readonly
     request,
     timeout: 5 * SECOND,
     requireLeader: false,
-    text: 'a call',
+    text: request.type === 'txn' ? 'txn' : 'a call',
   });
   const [key, value] = [`k${below(prng, 3)}`, `v${calls.next}`];
   const put = { type: 'put', key, value, lease: ZERO_ID, prevKv: false, ignoreValue: false, ignoreLease: false } as const;
   const peerUrls = [`http://n${Math.min(MAX_MEMBERS, places.length + 1)}:2380`];
-  switch (below(prng, 16)) {
+  switch (below(prng, 21)) {
     case 0:
       return [{ type: 'crash', member: leader === 0 ? pick(prng, places) : leader }];
     case 1:
@@ -86,6 +118,27 @@ function drawActs(run: InlineRun, prng: Prng, calls: { next: number }): readonly
       return [{ type: 'electionTimeout', members: places.filter(() => chance(prng, 1, 2)) }];
     case 13:
       return [ask(rangeRequest(key, ''))];
+    case 14:
+    case 15: {
+      const compare = {
+        key,
+        rangeEnd: '',
+        target: 'version',
+        result: pick(prng, ['equal', 'greater'] as const),
+        version: 0,
+      } as const;
+      return [ask({ type: 'txn', compare: [compare], success: [put], failure: [rangeRequest(key, '')] })];
+    }
+    case 16:
+      // Enough entries for a compaction, which leaves a stopped member in need of a snapshot.
+      return [1, 2, 3, 4, 5].map((i) => ask({ ...put, value: `${value}x${i}` }, leader || 1));
+    case 17: {
+      const member = pick(prng, places);
+      return [
+        { type: 'restart', member },
+        { type: 'crash', member },
+      ];
+    }
     default:
       return [ask(put)];
   }

@@ -50,25 +50,27 @@ it('the loser of a PreVote may win the term, and the text follows the front runn
     [4_200, { type: 'electionTimeout', members: [2] }],
     [5_240, { type: 'electionTimeout', members: [2] }],
   );
-  const lost = story.indexOf('needed: n2 does not get the yeses it needs.');
+  const lost = story.indexOf('needed: n2 cannot get enough pre-votes.');
   expect(lost).toBeGreaterThan(0);
   expect(story.indexOf('statement: n2 leads term 3.')).toBeGreaterThan(lost);
-  expect(story).not.toContain('needed: n2 cannot win term 3 any more.');
+  expect(story).not.toContain('needed: n2 cannot win term 3.');
 });
 
 it('the loser of a PreVote is not mentioned while another candidate collects the winning votes', () => {
   const story = play(7, 5_330, [4_300, { type: 'crash', member: 3 }]);
-  const wins = story.indexOf('needed: n5 asks first');
-  expect(story.slice(wins).filter((sentence) => /^(?:statement|needed): .*(?:ignored|refused|in vain)/.test(sentence))).toEqual([]);
+  const wins = story.indexOf('needed: PreVote: n5 needs 3 pre-votes');
+  expect(
+    story.slice(wins).filter((sentence) => /^(?:statement|needed): .*(?:ignored|rejected|not elected)/.test(sentence)),
+  ).toEqual([]);
   expect(story).toContain('statement: n5 leads term 3.');
 });
 
 it('a split vote: no winner, the reason, and what comes next', () => {
   const story = play(11, 5_500, [4_300, { type: 'crash', member: 1 }, { type: 'electionTimeout', members: [2, 3, 4, 5] }]);
-  expect(story).toContain('statement: Nobody won term 3.');
-  expect(story).toContain('statement: n2, n3, n4 and n5 each voted for itself, but three votes elect.');
-  expect(story).toContain('statement: Next, n2’s timer runs out, and it asks the others.');
-  expect(story).toContain('needed: Nobody won term 3.');
+  expect(story).toContain('statement: Split vote in term 3.');
+  expect(story).toContain('statement: n2, n3, n4 and n5 voted for themselves, but a leader needs 3.');
+  expect(story).toContain('statement: n2 times out first.');
+  expect(story).toContain('needed: No candidate can win term 3.');
   expect(story).toContain('statement: n2 leads term 4.');
 });
 
@@ -76,30 +78,30 @@ it('a write in the minority has the same fate in every region, even after its de
   const story = play(7, 9_700, [4_450, WALL, putAt(3, 4, 'color', 'blue')]);
   const committed = story.findIndex((sentence) => /^needed: At 16: no-op, term 3: committed/.test(sentence));
   const after = story.slice(committed);
-  expect(after).toContain('hint: put color blue: The write is lost for good.');
-  expect(after.filter((sentence) => /knows no leader|may still be lost|still open/.test(sentence))).toEqual([]);
+  expect(after).toContain('hint: put color blue: The write is lost and will never commit.');
+  expect(after.filter((sentence) => /knows no leader|may still be committed|was unknown/.test(sentence))).toEqual([]);
 });
 
 it('a write in the majority that is forwarded to the old leader is lost, and the new leader never has it', () => {
   const story = play(7, 9_000, [4_450, WALL, putAt(1, 4, 'color', 'blue')]);
   const elected = story.findIndex((sentence) => /^statement: n\d leads term 3/.test(sentence));
   expect(elected).toBeGreaterThan(0);
-  expect(story.slice(elected)).toContain('statement: n1 passed the request on, and it was lost.');
-  expect(story.slice(elected).filter((sentence) => /passes the request on|request waits there/.test(sentence))).toEqual([]);
+  expect(story.slice(elected)).toContain('statement: n1 forwarded the request, but it was lost.');
+  expect(story.slice(elected).filter((sentence) => /forwards the request|request waits there/.test(sentence))).toEqual([]);
 });
 
 it('a write in the majority is described while the minority campaigns in vain', () => {
   const story = play(7, 10_000, [4_450, WALL], [9_300, putAt(1, 4, 'color', 'blue')]);
-  const asks = story.findIndex((sentence) => /^statement: n[23] .*asks? who would vote/.test(sentence));
+  const asks = story.findIndex((sentence) => /^statement: n[23] .*in PreVote/.test(sentence));
   expect(asks).toBeGreaterThan(0);
   expect(story.slice(asks)).toContain('statement: A put is committed.');
 });
 
 it('a put: missing disk writes and missing acknowledgements are counted separately', () => {
   const story = playSlowly(1, 7, 4_200);
-  const sent = story.indexOf('needed: n4 has it on disk and said so: the ack is on its way.');
-  expect(story.slice(sent - 2, sent + 1)).toContain('needed: One more disk must have it.');
-  expect(story).toContain('needed: Two more acks decide.');
+  const sent = story.indexOf('needed: n4 persisted it, and the ack is in flight.');
+  expect(story.slice(sent - 2, sent + 1)).toContain('needed: 1 more member must persist it.');
+  expect(story).toContain('needed: It needs 2 more acks.');
 });
 
 it('a retried call has waited since its first attempt', () => {
@@ -120,6 +122,6 @@ it('a member that was added and never ran has not started; one that was stopped 
   const story = play(7, 10_300, [9_000, askAt(1, 4, added)], [9_900, { type: 'crash', member: 5 }]);
   const waits = story.indexOf('statement: n6 has not started yet.');
   expect(waits).toBeGreaterThan(0);
-  expect(story.indexOf('statement: n5 is stopped.')).toBeGreaterThan(waits);
-  expect(story).toContain('stage: n6, not started, log to 0 on its disk');
+  expect(story.indexOf('statement: n5 is down.')).toBeGreaterThan(waits);
+  expect(story).toContain('stage: n6, not started, last index 0 on disk');
 });

@@ -1,35 +1,33 @@
 /**
  * Checks every sentence that the page would show, at thousands of moments of random runs, against an oracle that reads the real
- * members. Then repeats this with corrupted frames, to show that each kind of mistake is caught.
+ * members. The same moments are also checked with corrupted frames, to show that each kind of mistake is caught.
  *
  * @module-tag long
  */
 import { expect, it } from 'vitest';
 import type { Frame, MemberFrame } from '../../src/view/index.ts';
+import { scaled } from '../scale.ts';
 import { broken } from './groundTruth.ts';
 import { isSo } from './oracle.ts';
 import { type Place, pageSentences } from './pageSentences.tsx';
 import { liveAndLook } from './randomRun.ts';
 
-it('every sentence on the page is true', () => {
-  const complaints = new Set<string>();
-  let moments = 0;
-  // In the last one a write waits with a member that is elected.
-  for (const seed of [1, 2, 3, 4, 5, 13]) {
-    liveAndLook(seed, 12, ({ frame, truth }) => {
-      moments++;
-      for (const [place, sentence] of pageSentences(frame)) {
-        const holds = isSo(truth, sentence);
-        if (holds !== true)
-          complaints.add(`seed ${seed}, ${frame.time} µs, ${place}, ${holds === false ? 'false' : 'unheard of'}: ${sentence}`);
-      }
-      for (const sentence of broken(truth))
-        complaints.add(`seed ${seed}, ${frame.time} µs, said before and false now: ${sentence}`);
-    });
-  }
-  expect([...complaints].slice(0, 20)).toEqual([]);
-  expect(moments).toBeGreaterThan(2_000);
-});
+/** Rendering the stage, its menus, the log and the hints dominates the time, so most moments check only these regions. */
+const CHEAP: readonly Place[] = ['statement', 'needed', 'call', 'refusal'];
+
+/** The sentences of rare situations, each of which the runs must reach. */
+const REACHED: readonly RegExp[] = [
+  /overwrites uncommitted entries: on .* from index \d+, on .* from \d+/,
+  /Every member that can be elected has it/,
+  /The next leader may keep it or overwrite it/,
+  /No member that has it can be elected/,
+  /so n\d needs a snapshot/,
+  /so it sends n\d a snapshot at index/,
+  /^n\d sends n\d a snapshot at index/,
+  /^A txn is being replicated/,
+  /its compare was false/,
+  /returns FAILURE/,
+];
 
 const each = (change: (member: MemberFrame) => Partial<MemberFrame>) => (frame: Frame) => ({
   ...frame,
@@ -45,30 +43,30 @@ const MISTAKES: readonly (readonly [what: string, place: Place, plant: (frame: F
       const voters = [...frame.config.voters, ...frame.config.learners];
       return { ...each((member) => ({ isVoter: voters.includes(member.ordinal) }))(frame), config: { ...frame.config, voters } };
     },
-    /may fail|are left|must agree/,
+    /may fail|A quorum is/,
   ],
-  ['links that are whole though they are cut', 'statement', (frame) => ({ ...frame, cut: [] }), /Everybody hears it/],
-  ['a member that reaches its leader through others', 'hint', (frame) => ({ ...frame, cut: [] }), /^n\d had a leader and a quorum/],
+  ['links that are whole though they are cut', 'statement', (frame) => ({ ...frame, cut: [] }), /^Any \d of/],
+  ['a member that reaches its leader through others', 'hint', (frame) => ({ ...frame, cut: [] }), /^The request was lost before/],
   [
-    'a commit that nobody told of',
+    'a commit that is missing from the frame',
     'log',
     (frame) => ({ ...frame, committed: { ...frame.committed, end: 1 } }),
-    /^[^·]+ · term \d+ · index \d+ · n\d has it on disk$/,
+    /^[^·]+ · term \d+ · index \d+ · persisted on n\d$/,
   ],
   [
     'a timer that has run longest',
     'statement',
     each((member) => ({ timerAt: member.timerAt === 0 ? 0 : 1e12 - member.timerAt })),
-    /’s timer/,
+    /times out first/,
   ],
-  ['a stopped member that is asked for its commit', 'stage', each(() => ({ health: 'up' })), /committed 0/],
+  ['a stopped member that is asked for its commit', 'stage', each(() => ({ health: 'up' })), /commit index 0/],
   [
-    'a vote that was given to somebody else',
+    'a vote that was given to another candidate',
     'refusal',
     each(({ refusals }) => ({
       refusals: refusals.map((one) => (one.type === 'voted' ? { ...one, vote: (one.vote % 3) + 1 } : one)),
     })),
-    /has already voted for/,
+    /already voted for/,
   ],
   [
     'a refusal for a log that is older',
@@ -76,20 +74,59 @@ const MISTAKES: readonly (readonly [what: string, place: Place, plant: (frame: F
     each(({ refusals }) => ({
       refusals: refusals.map((one) => (one.type === 'newerLog' ? { ...one, term: one.candidateTerm, index: 0 } : one)),
     })),
-    /refused n\d: its l/,
+    /rejected n\d: its l/,
+  ],
+  [
+    'a snapshot of an earlier index',
+    'statement',
+    (frame) => ({
+      ...frame,
+      flights: frame.flights.map((one) => (one.kind === 'snapshot' ? { ...one, index: one.index - 1 } : one)),
+    }),
+    /a snapshot at index/,
+  ],
+  [
+    'a failed compare that counts as a success',
+    'call',
+    (frame) => ({
+      ...frame,
+      calls: frame.calls.map((one) => ({ ...one, answer: one.answer && { ...one.answer, isCompareFailed: false } })),
+    }),
+    /returns OK/,
   ],
 ];
 
-it('each kind of corrupted frame is caught', () => {
+it('every sentence on the page is true, and each kind of corrupted frame is caught', { timeout: scaled(60_000) }, () => {
+  /** The first complaint about each form of sentence. */
+  const complaints = new Map<string, string>();
+  const seen = new Set<string>();
   const uncaught = new Set(MISTAKES);
-  for (let seed = 1; seed <= 30 && uncaught.size > 0; seed++) {
-    liveAndLook(seed, 14, ({ frame, truth }) => {
+  let moments = 0;
+  for (let seed = 1; seed <= scaled(9); seed++) {
+    liveAndLook(seed, 12, ({ frame, truth }) => {
+      const complain = (problem: string, sentence: string) => {
+        const form = `${problem} ${sentence.replace(/\d+/g, '')}`;
+        if (!complaints.has(form)) complaints.set(form, `seed ${seed}, ${frame.time} µs, ${problem}: ${sentence}`);
+      };
+      const places = moments++ % 6 === 0 ? undefined : CHEAP;
+      for (const [place, sentence] of pageSentences(frame, places)) {
+        seen.add(sentence);
+        const holds = isSo(truth, sentence);
+        if (holds === false && /n2, Add a voter/.test(sentence) && frame.time < 6_460_000) console.log('DEBUG', sentence, truth.now, JSON.stringify([truth.voters, truth.learners, truth.beings.map((b) => [b.isUp, b.role, [...b.connected].join(' ')]), frame.members.map((m) => m.since), frame.rejoinedAt.filter(Boolean), frame.partedAt.filter(Boolean), frame.cut.filter(Boolean).length]));
+        if (holds !== true) complain(`${place}, ${holds === false ? 'false' : 'no rule'}`, sentence);
+      }
+      for (const sentence of broken(truth)) complain('said before and false now', sentence);
       for (const mistake of uncaught) {
         const [, place, plant, caught] = mistake;
-        const said = pageSentences(plant(frame), [place]);
-        if (said.some(([, sentence]) => caught.test(sentence) && isSo(truth, sentence) === false)) uncaught.delete(mistake);
+        const said = places?.includes(place) === false ? [] : pageSentences(plant(frame), [place]);
+        if (said.some(([, sentence]) => caught.test(sentence) && isSo(truth, sentence) === false)) {uncaught.delete(mistake); console.log('DEBUG', seed, mistake[0]);}
       }
     });
   }
+  console.log('DEBUG', moments, process.cpuUsage(), [...uncaught].map(([what]) => what), REACHED.filter((pattern) => ![...seen].some((sentence) => pattern.test(sentence))));
+  expect([...complaints.values()]).toEqual([]);
+  expect(REACHED.filter((pattern) => ![...seen].some((sentence) => pattern.test(sentence)))).toEqual([]);
   expect([...uncaught].map(([what]) => what)).toEqual([]);
+  expect(moments).toBeGreaterThan(2_000);
 });
+
