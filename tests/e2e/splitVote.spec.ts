@@ -14,7 +14,7 @@ async function expectSplitVote(page: Page, term: number, candidates: number): Pr
     },
     { given: { term, candidates }, within: 100_000, stride: 1_000 },
   );
-  await expect(page.getByRole('heading', { name: /all want term 3\.$/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /are candidates in term 3\.$/ })).toBeVisible();
   await advanceUntil(page, (run, term) => run.timeline().bands.some((band) => band.term > term), { given: term });
   expect(
     await page.evaluate(

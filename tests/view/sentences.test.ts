@@ -112,21 +112,18 @@ it('every sentence on the page is true, and each kind of corrupted frame is caug
       for (const [place, sentence] of pageSentences(frame, places)) {
         seen.add(sentence);
         const holds = isSo(truth, sentence);
-        if (holds === false && /n2, Add a voter/.test(sentence) && frame.time < 6_460_000) console.log('DEBUG', sentence, truth.now, JSON.stringify([truth.voters, truth.learners, truth.beings.map((b) => [b.isUp, b.role, [...b.connected].join(' ')]), frame.members.map((m) => m.since), frame.rejoinedAt.filter(Boolean), frame.partedAt.filter(Boolean), frame.cut.filter(Boolean).length]));
         if (holds !== true) complain(`${place}, ${holds === false ? 'false' : 'no rule'}`, sentence);
       }
       for (const sentence of broken(truth)) complain('said before and false now', sentence);
       for (const mistake of uncaught) {
         const [, place, plant, caught] = mistake;
         const said = places?.includes(place) === false ? [] : pageSentences(plant(frame), [place]);
-        if (said.some(([, sentence]) => caught.test(sentence) && isSo(truth, sentence) === false)) {uncaught.delete(mistake); console.log('DEBUG', seed, mistake[0]);}
+        if (said.some(([, sentence]) => caught.test(sentence) && isSo(truth, sentence) === false)) uncaught.delete(mistake);
       }
     });
   }
-  console.log('DEBUG', moments, process.cpuUsage(), [...uncaught].map(([what]) => what), REACHED.filter((pattern) => ![...seen].some((sentence) => pattern.test(sentence))));
   expect([...complaints.values()]).toEqual([]);
   expect(REACHED.filter((pattern) => ![...seen].some((sentence) => pattern.test(sentence)))).toEqual([]);
   expect([...uncaught].map(([what]) => what)).toEqual([]);
   expect(moments).toBeGreaterThan(2_000);
 });
-

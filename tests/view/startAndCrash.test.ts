@@ -1,7 +1,14 @@
 /** Starts and crashes in one instant, whose trace rows are not in the order of the actions. */
 import { expect, it } from 'vitest';
 import { actInline, advanceInline, createInlineRun, freshScenario, MILLISECOND, packRows } from '../../src/sim/index.ts';
-import { createFrameBuilder, createRecording, createTimelineBuilder, project, record, updateTimeline } from '../../src/view/index.ts';
+import {
+  createFrameBuilder,
+  createRecording,
+  createTimelineBuilder,
+  project,
+  record,
+  updateTimeline,
+} from '../../src/view/index.ts';
 
 /** How n2 is shown after it has crashed, and these actions followed in one later instant. */
 function shownAfter(...types: readonly ('crash' | 'restart')[]) {

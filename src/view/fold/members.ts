@@ -36,6 +36,8 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       member.timerFrom = row.p === 0 ? 0 : member.timerAt - row.q;
       break;
     case ROW_KIND.append:
+      // Two boots in one instant have their rows interleaved, so each entry is reported twice.
+      if (row.index >= member.log.start && row.index < member.log.end) chunkTruncate(member.log, row.index);
       for (let i = 0; i < row.p; i++) chunkPush(member.log, row.term);
       // A new leader appends its pending proposals before its role row is emitted, so a candidate counts as well.
       if (row.q === 0 && member.role !== 'follower') linkCalls(fold, row, context);
@@ -65,6 +67,8 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       member.firstIndex = row.index + 1;
       break;
     case ROW_KIND.compact:
+      // Entries that are committed and compacted in one step have this row before their commit row.
+      extendCommitted(fold.committed, member.log, row.index);
       member.firstIndex = row.index + 1;
       chunkDrop(member.log, row.index);
       break;
