@@ -84,7 +84,7 @@ export async function openTutorialRow(page: Page, row: number): Promise<void> {
 
 const ACTIONS = {
   cutLink: 'Cut a link',
-  heal: 'Heal partition',
+  heal: /^Heal partition$/,
   put: 'Put a key',
   split: /^Partition$/,
   stopLeader: 'Crash leader',

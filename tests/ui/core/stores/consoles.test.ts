@@ -6,6 +6,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ConsoleTarget, TargetCall } from '../../../../src/console/index.ts';
 import {
+  type ConsoleOptions,
   type ConsoleStore,
   createConsoles,
   memberAtLine,
@@ -23,6 +24,7 @@ interface Held {
 
 let held: Held[];
 let followed: string[];
+let options: ConsoleOptions;
 let canSplit: boolean;
 let store: ConsoleStore;
 /** Continues the sessions in a new store, as a reload does. */
@@ -65,7 +67,7 @@ beforeEach(() => {
     sleep: () => ({ id: undefined, cancel() {} }),
   });
   const run = { ...createSceneRun('open'), target };
-  const options = {
+  options = {
     followKey: (key: string) => followed.push(key),
     wake: () => {},
     canSplit: () => canSplit,
@@ -240,6 +242,12 @@ describe('panes', () => {
     store.getState().setMember(2, 1);
     store.getState().activateOtherPane();
     expect([layout(), members()]).toEqual(['1 2 | [3]', [1, 1, 2]]);
+  });
+
+  it('connect the second pane to the majority during a partition', () => {
+    store = createConsoles(createSceneRun('partition'), options);
+    store.getState().activateOtherPane();
+    expect(members()).toEqual([1, 3]);
   });
 
   it('bring a background watch beside an idle session', () => {
