@@ -51,7 +51,9 @@ export function search<Entry extends SearchTexts>(entries: readonly Entry[], que
 }
 
 function scoreOf(entry: SearchTexts, words: readonly string[]): number {
-  const titles = entry.titles.map((title) => wordsOf(title).filter((word) => !isFiller(word)));
+  // A title may list several names, as in "quorum, majority".
+  const names = entry.titles.flatMap((title) => [title, ...title.split(/[,、(（]/)]);
+  const titles = names.map((title) => wordsOf(title).filter((word) => !isFiller(word)));
   const fields = [
     { weight: WEIGHTS.titles, words: entry.titles.flatMap(wordsOf) },
     { weight: WEIGHTS.categories, words: entry.categories.flatMap(wordsOf) },

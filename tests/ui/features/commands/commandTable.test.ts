@@ -73,6 +73,7 @@ describe('the command table', { tags: 'long' }, () => {
     const app = createApp();
     const [term] = search(paletteEntries(english(app), [chinese(app)]), '任期');
     expect(term?.command).toMatchObject({ text: 'term', note: expect.stringContaining('election') });
+    expect(search(paletteEntries(chinese(app), [english(app)]), 'quorum')[0]?.command.note).toMatch(/半/);
   });
 
   it('runs a command, and then offers its reversal', () => {
