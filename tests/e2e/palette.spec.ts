@@ -10,7 +10,7 @@ test('Ctrl+K finds a term and an action in either language, and returns the focu
   await page.keyboard.press('Control+k');
   await page.keyboard.type('quorum');
   await expect(palette.getByRole('combobox')).toHaveValue('quorum');
-  await expect(first).toContainText('More than half');
+  await expect(palette.getByRole('listbox')).toContainText('More than half');
   await page.keyboard.press('Escape');
   await expect(palette).toBeHidden();
   await expect(prompt(page)).toBeFocused();

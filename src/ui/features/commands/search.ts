@@ -89,7 +89,9 @@ function scoreOf(entry: SearchTexts, words: readonly string[]): number {
     const covered = matched.filter((word) => matchQuality(title, word) > 0);
     return Math.min(1, covered.join('').length / Math.max(1, title.join('').length));
   });
-  return scores.reduce((sum, score) => sum + score) + COVERAGE_BONUS * Math.max(0, ...coverage.filter((share) => share >= MIN_COVERAGE));
+  return (
+    scores.reduce((sum, score) => sum + score) + COVERAGE_BONUS * Math.max(0, ...coverage.filter((share) => share >= MIN_COVERAGE))
+  );
 }
 
 /** 1 for a whole word (or its singular) and for any part of a Chinese text, less for the start of a word, 0 for no match. */
