@@ -29,7 +29,7 @@ export async function startTab(plan?: object): Promise<Pick<Server, 'endpoints' 
   const page = await browser.newPage({ locale: 'en-GB' });
   await page.goto(site.url);
   if (plan !== undefined) await page.evaluate(openRun(plan));
-  await page.getByRole('button', { name: /^Cluster:/ }).click();
+  await page.locator('[data-menu="cluster"] > button').click();
   await page.locator('[data-choice="outside"]').click();
   const line = await page.getByRole('region', { name: 'Real clients' }).getByRole('textbox').inputValue();
 
