@@ -46,7 +46,7 @@ test.each([
 
 test('the suggested replacement for snapshot restore runs', async () => {
   const { hints } = await enter('etcdctl --cert=/c snapshot restore a.db --data-dir "my dir"');
-  const { err } = await enter('snapshot save a.db', hints[0]?.replace(/^.*Today: /, '') ?? '');
+  const { err } = await enter('snapshot save a.db', hints[0]?.replace(/^.*Use: /, '') ?? '');
   expect(err).toMatch(/restored snapshot.*"data-dir": "my dir"/);
 });
 

@@ -18,7 +18,7 @@ const RETIRED: readonly (readonly [retired: RegExp, standard: string])[] = [
   [/修订版本/, 'revision'],
   [/提交位置/, 'commit index'],
   [/块磁盘的确认/, '节点落盘确认'],
-  [/在途/, '发送中、传输中'],
+  [/在途(?!中)/, '发送中、传输中'],
   [/(个|的)未来/, '分支'],
   [/回到实时/, '回到最新'],
   [/您/, '你'],

@@ -68,7 +68,7 @@ test('an empty result gets a hint about the query', async () => {
   await enter('put k v');
   await enter('put /r 1');
   for (const [line, hint] of [
-    ['get nosuch', /^No key nosuch exists: /],
+    ['get nosuch', /^Key nosuch does not exist: /],
     ['get k --rev=1', /^k did not exist at revision 1/],
     ['get "" --prefix --rev=1', /^At revision 1 the store was empty/],
     ['get a b', /^There is no key from a up to b, without b itself/],
@@ -87,17 +87,17 @@ test('an empty result gets a hint about the query', async () => {
 test('programs and files of a real machine get a hint to their equivalent', { tags: 'long' }, async () => {
   const enter = openPrompt();
   for (const [line, err, hint] of [
-    ['./etcd --name infra0', 'bash: ./etcd: No such file or directory\n', /run already.*Member log.*Running:/],
-    ['nohup ./etcd > etcd.log 2>&1 &', '[1] 1001\n[1]+  Exit 127                nohup ./etcd > etcd.log 2>&1\n', /run already/],
+    ['./etcd --name infra0', 'bash: ./etcd: No such file or directory\n', /already running.*Server log.*Running:/],
+    ['nohup ./etcd > etcd.log 2>&1 &', '[1] 1001\n[1]+  Exit 127                nohup ./etcd > etcd.log 2>&1\n', /already running/],
     ['wget https://example.com/etcd.tar.gz', 'bash: wget: command not found\n', /nothing to install/],
     ['tar xzvf etcd.tar.gz', 'bash: tar: command not found\n', /nothing to install/],
-    ['cd /tmp && ./etcd', 'bash: ./etcd: No such file or directory\n', /run already/],
+    ['cd /tmp && ./etcd', 'bash: ./etcd: No such file or directory\n', /already running/],
     ['kill -9 4711', 'bash: kill: (4711) - No such process\n', /pause \(kill -STOP\)/],
-    ['less nohup.out', 'bash: less: command not found\n', /“Member log”/],
-    ['systemctl status etcd', 'bash: systemctl: command not found\n', /“Member log”/],
+    ['less nohup.out', 'bash: less: command not found\n', /“Server log”/],
+    ['systemctl status etcd', 'bash: systemctl: command not found\n', /“Server log”/],
     ['sudo systemctl stop etcd', 'bash: systemctl: command not found\n', /Click a member in the cluster diagram/],
-    ['journalctl -u etcd', 'bash: journalctl: command not found\n', /“Member log”/],
-    ['cat nohup.out', 'cat: nohup.out: No such file or directory\n', /“Member log”/],
+    ['journalctl -u etcd', 'bash: journalctl: command not found\n', /“Server log”/],
+    ['cat nohup.out', 'cat: nohup.out: No such file or directory\n', /“Server log”/],
     ['ssh etcd-0 /usr/local/bin/etcdctl put a "b c"', 'bash: ssh: command not found\n', /: etcdctl put a 'b c'$/],
     ['kubectl exec -it etcd-0 -- sh', 'bash: kubectl: command not found\n', /^kubectl is not needed here: etcdctl$/],
     ['iptables -A INPUT -j DROP', 'bash: iptables: command not found\n', /Cut and heal links.*adds latency/],
@@ -119,7 +119,7 @@ test('obsolete etcdctl commands and flags get a hint to the current ones', async
     ['get /app --recursive', '--prefix'],
     ['get a --peers=n1:2379', '--endpoints'],
   ] as const)
-    expect((await enter(line)).hint, line).toMatch(new RegExp(`is of an older etcdctl\\. Today: ${today}$`));
+    expect((await enter(line)).hint, line).toMatch(new RegExp(`belongs to an older etcdctl\\. Use: ${today}$`));
   // The shell has its own ls, for its own files.
   expect((await enter('ls /app')).hint).toContain('get /app --prefix --keys-only');
   expect((await enter('set -- a b; echo $2')).out).toBe('b\n');
@@ -127,17 +127,20 @@ test('obsolete etcdctl commands and flags get a hint to the current ones', async
 
 test('lookalike characters are stored as typed, with a hint', async () => {
   const enter = openPrompt();
-  expect(await enter('put k “hello”')).toMatchObject({ out: 'OK\n', hint: expect.stringMatching(/^“ is no quote .* Type "/) });
+  expect(await enter('put k “hello”')).toMatchObject({
+    out: 'OK\n',
+    hint: expect.stringMatching(/treats “ as an ordinary character.* Use "/),
+  });
   expect((await enter('get k --print-value-only')).out).toBe('“hello”\n');
   for (const [line, hint] of [
-    ['put k ‘a’', /^‘ is no quote .* Type '/],
-    ['get k –prefix', /^–prefix .* Type --prefix/],
-    ['get k —prefix', /^—prefix .* Type --prefix/],
+    ['put k ‘a’', /treats ‘ as an ordinary character.* Use '/],
+    ['get k –prefix', /^–prefix .* Use --prefix/],
+    ['get k —prefix', /^—prefix .* Use --prefix/],
     ['get\u00a0k', /U\+00A0/],
     ['get k\u3000-w json', /U\+3000/],
     ['ｇｅｔ k', /^ｇ is a full-width character\. The command line expects g/],
     ['get k --limit＝1', /^＝ is a full-width character\. The command line expects =/],
-    ['put k ”a"', /^” is no quote/],
+    ['put k ”a"', /treats ” as an ordinary character/],
   ] as const)
     expect((await enter(line)).hint, line).toMatch(hint);
   // Whoever means them is left alone: in quotes, as an apostrophe, in Chinese.
@@ -167,13 +170,13 @@ test('txn hints at the intended comparison, operation or empty line', async () =
     ['value(key1)=a\n\nget key1\n\n\n', 'value("key1") = "a"'],
     ['value(“key1”) = “a”\n\nget key1\n\n\n', 'value("key1") = "a"'],
     ["createRevision('key1') > '0'\n\nget key1\n\n\n", 'create("key1") > "0"'],
-    ['mod("key1") > "0"\nput key1 x\n\n', 'missing above put key1 x'],
+    ['mod("key1") > "0"\nput key1 x\n\n', 'missing before put key1 x'],
     ['\ndelete key1\n\n\n', 'del key1'],
     ['\nvalue("key1") = "a"\n\n\n', 'Comparisons go before the first empty line'],
     ['\nput key1 hello world\n\n\n', 'put key1 "hello world"'],
   ] as const)
     expect((await enter(`txn -i\n${lines}`)).hint, lines).toContain(hint);
-  expect((await enter('txn <<EOF\nvalue("key1") = "a"\n\nget key1\nEOF')).hint).toMatch(/^Three blocks/);
+  expect((await enter('txn <<EOF\nvalue("key1") = "a"\n\nget key1\nEOF')).hint).toMatch(/^A txn has three blocks/);
 });
 
 test('etcdutl reads what snapshot save wrote', async () => {
@@ -195,7 +198,7 @@ test('etcdutl reads what snapshot save wrote', async () => {
     (await enter('mkdir c.etcd; etcdutl snapshot restore b.db --data-dir=c.etcd; ls new.etcd/member c.etcd/member/snap')).out,
   ).toBe('c.etcd/member/snap:\n0000000000000001-0000000000000001.snap\ndb\n\nnew.etcd/member:\nsnap\nwal\n');
   expect((await enter('etcdutl snapshot status c.etcd/member/snap/db')).out).toMatch(/^[\da-f]+, 4, 1, /);
-  expect((await enter('etcdutl defrag --data-dir=n1.etcd')).hint).toMatch(/ does the same: etcdctl defrag$/);
+  expect((await enter('etcdutl defrag --data-dir=n1.etcd')).hint).toMatch(/ online equivalent: etcdctl defrag$/);
   expect((await enter('etcdutl status')).err).toBe(
     'Error: unknown command "status" for "etcdutl"\nRun \'etcdutl --help\' for usage.\nError: unknown command "status" for "etcdutl"\n',
   );
@@ -236,7 +239,7 @@ test('a hint about the environment is shown once', async () => {
   const enter = openPrompt();
   const hint = 'Certificates are not checked here: the members use plain HTTP.';
   expect((await enter('etcdctl --cacert=ca.pem put a 1\nfor i in 1 2; do curl -ks https://n1:2379/health; done')).hint).toBe(hint);
-  expect((await enter('etcdctl --cacert=ca.pem get b')).hint).toMatch(/^No key b exists/);
+  expect((await enter('etcdctl --cacert=ca.pem get b')).hint).toMatch(/^Key b does not exist/);
 });
 
 test('placeholders are named, and nothing runs', async () => {
@@ -250,7 +253,7 @@ test('placeholders are named, and nothing runs', async () => {
     expect(await enter(line), line).toMatchObject({
       out: '',
       err,
-      hint: expect.stringMatching(new RegExp(`^${names} stands? for `)),
+      hint: expect.stringMatching(new RegExp(`^${names} (is a|are) placeholder`)),
     });
   // In quotes, in a text, and around the names of files they mean themselves.
   expect((await enter('put a "<b>"; put b <<E\n<html> x\nE\necho c > f; cat <f >g; cat g')).out).toBe('OK\nOK\nc\n');
@@ -271,6 +274,6 @@ test('Tab replaces a member name with its id', async () => {
   for (const line of ['member remove n2', 'member promote n2', 'move-leader n2'])
     expect(await enter(line)).toMatchObject({
       err: expect.stringContaining('ParseUint'),
-      hint: expect.stringMatching(/Tab behind n2 /),
+      hint: expect.stringMatching(/Tab after n2 /),
     });
 });

@@ -4,7 +4,7 @@ scenario: {electionTimeouts: {1: [10, 19], 2: [15], 3: [12]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:
-      en: "First run: a client sends `put x 1` to n1. n1 persists the entry, but all its messages are dropped, and then it crashes."
+      en: "First run: a client writes x=1 to n1. n1 persists the entry, but all its messages are dropped, and then it crashes."
       zh: "第一次实验：客户端向 n1 写入 x=1。n1 会把日志落盘，但发出的消息全部丢失，随后宕机。"
     of: n1
   - do:

@@ -28,14 +28,14 @@ describe('terms in a sentence', () => {
       'a pre-candidate waits for its election timeout',
       [
         ['pre-candidate', 'pre-candidate'],
-        ['election timeout', 'election timeout'],
+        ['election timeout', 'election timeout, election timer'],
       ],
     ],
     [
       'a snapshot of the log',
       [
         ['snapshot', 'snapshot (Raft)'],
-        ['log', 'log'],
+        ['log', 'log, Raft log'],
       ],
     ],
     ['two entries', [['entries', 'entry']]],

@@ -22,21 +22,21 @@ function namesOf(own: readonly JournalEntry[], other: readonly JournalEntry[], m
 test('a branch is named by its first action, or by the one that it omits', () => {
   const past = at(2, { type: 'crash', member: 5 });
   const stop = at(5, { type: 'crash', member: 2 });
-  expect(namesOf([past, stop], [past])).toEqual(['n2 stopped at 5.0 s', 'n2 not crashed']);
-  expect(namesOf([past, stop], [past, at(6.29, put('put color red'))])).toEqual(['n2 stopped at 5.0 s', 'put color red at 6.2 s']);
-  expect(namesOf([past], [past])).toEqual(['from 5.0 s on', 'from 5.0 s on']);
+  expect(namesOf([past, stop], [past])).toEqual(['n2 crashed at 5.0 s', 'n2 not crashed']);
+  expect(namesOf([past, stop], [past, at(6.29, put('put color red'))])).toEqual(['n2 crashed at 5.0 s', 'put color red at 6.2 s']);
+  expect(namesOf([past], [past])).toEqual(['from 5.0 s', 'from 5.0 s']);
   // The page's own requests and cancellations do not name a branch.
   expect(namesOf([at(5, put('')), at(6, { type: 'cancel', call: 1 }), at(7, put('get a'))], [])[0]).toBe('get a at 7.0 s');
 });
 
 test('generated names are unique, and names given by the user are unchanged', () => {
   const difference = differenceOf([at(6, { type: 'crash', member: 4 })], [], 5_000_000);
-  const named = ['', '', 'n4 stopped at 6.0 s (2)', ''].map((name, i) => ({ id: i + 1, name, forkAt: 5_000_000, difference }));
+  const named = ['', '', 'n4 crashed at 6.0 s (2)', ''].map((name, i) => ({ id: i + 1, name, forkAt: 5_000_000, difference }));
   expect([...distinctNames(ENGLISH, named)]).toEqual([
-    [1, 'n4 stopped at 6.0 s'],
-    [2, 'n4 stopped at 6.0 s (3)'],
-    [3, 'n4 stopped at 6.0 s (2)'],
-    [4, 'n4 stopped at 6.0 s (4)'],
+    [1, 'n4 crashed at 6.0 s'],
+    [2, 'n4 crashed at 6.0 s (3)'],
+    [3, 'n4 crashed at 6.0 s (2)'],
+    [4, 'n4 crashed at 6.0 s (4)'],
   ]);
 });
 

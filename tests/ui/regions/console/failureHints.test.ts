@@ -64,7 +64,7 @@ it('does not count a learner as a voter', () => {
     member.ordinal > 1 ? { ...member, health: 'stopped' as const } : member,
   );
   const frame = frameOf([...members, learner], { config: quietFrame(3, 1).config });
-  expect(say(timeout(frame, ['n1:2379']))).toMatch(/^n1 reached 1 of 3 voters.* to start n2 or n3\. Whether/);
+  expect(say(timeout(frame, ['n1:2379']))).toMatch(/^n1 reached 1 of 3 voters.* start n2 or n3\. The outcome/);
 });
 
 it('explains a member that is stopped, was removed or never existed', async () => {
@@ -101,7 +101,7 @@ it('explains errors for a lost leader or quorum in the same way, and a premature
     'n2 could not reach the leader, n3. To recover from this, heal that link, or connect to n1.',
   );
   const early = { code: 'unhealthy', request: 'memberAdd', endpoints } as const;
-  expect(say(early)).toMatch(/connected for 5 s\. Let 5 s .* pass/);
+  expect(say(early)).toMatch(/connected for 5 s\. Retry 5 s .* after/);
   expect(say(inform(early))).toMatch(/connected for 5 s\. The link to n3 was cut\.$/);
   expect(formatHint(await loadMessages('zh'), inform(early))).toMatch(/5 秒.*到 n3 的链路已切断。$/);
 });
@@ -213,5 +213,5 @@ it('after a partition, suggests healing the partition rather than one of its lin
   );
   // With two members stopped as well, healing alone does not restore a quorum of three.
   const members = led.members.map((member) => (member.ordinal > 2 ? { ...member, health: 'stopped' as const } : member));
-  expect(say(timeout(frameOf(members, wallBetween([1, 2], [3, 4, 5])), ['n1:2379']))).toMatch(/to start n3 or n4 or n5/);
+  expect(say(timeout(frameOf(members, wallBetween([1, 2], [3, 4, 5])), ['n1:2379']))).toMatch(/, start n3 or n4 or n5/);
 });
