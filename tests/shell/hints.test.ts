@@ -71,14 +71,14 @@ test('an empty result gets a hint about the query', async () => {
     ['get nosuch', /^Key nosuch does not exist: /],
     ['get k --rev=1', /^k did not exist at revision 1/],
     ['get "" --prefix --rev=1', /^At revision 1 the store was empty/],
-    ['get a b', /^There is no key from a up to b, without b itself/],
+    ['get a b', /^There is no key from a up to b \(exclusive\)/],
     ['get a b --keys-only', /^There is no key from a up to b/],
-    ['get z a', /^The range is empty: a comes before z/],
+    ['get z a', /^The range is empty: a does not sort after z/],
     ['get j --prefix', /^No key begins with j/],
     ['get k --prefix --rev=1', /^At revision 1 no key began with k/],
     ['get x --from-key', /^There is no key from x on/],
     ['get k --min-mod-rev=99', /within these revision bounds/],
-    ['get x --consistency=s', /^No key x exists\. This was the member’s own store/],
+    ['get x --consistency=s', /^Key x does not exist\. This serializable read used the member’s local store/],
   ] as const)
     expect(await enter(line), line).toMatchObject({ out: '', err: '', hint: expect.stringMatching(hint) });
   expect((await enter('get a z --keys-only')).hint).toBe('');
@@ -143,7 +143,7 @@ test('lookalike characters are stored as typed, with a hint', async () => {
     ['put k ”a"', /treats ” as an ordinary character/],
   ] as const)
     expect((await enter(line)).hint, line).toMatch(hint);
-  // Whoever means them is left alone: in quotes, as an apostrophe, in Chinese.
+  // No hint where they are intended: in quotes, as an apostrophe, in Chinese.
   for (const line of ['put k "“a”"', 'put k it’s', 'put k 你好，世界', 'put k a–b'])
     expect(await enter(line), line).toMatchObject({ out: 'OK\n', hint: '' });
 });
