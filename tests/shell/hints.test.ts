@@ -87,7 +87,7 @@ test('an empty result gets a hint about the query', async () => {
 test('programs and files of a real machine get a hint to their equivalent', { tags: 'long' }, async () => {
   const enter = openPrompt();
   for (const [line, err, hint] of [
-    ['./etcd --name infra0', 'bash: ./etcd: No such file or directory\n', /already running.*Server log.*Running:/],
+    ['./etcd --name infra0', 'bash: ./etcd: No such file or directory\n', /already running.*Running:.*Server log/],
     ['nohup ./etcd > etcd.log 2>&1 &', '[1] 1001\n[1]+  Exit 127                nohup ./etcd > etcd.log 2>&1\n', /already running/],
     ['wget https://example.com/etcd.tar.gz', 'bash: wget: command not found\n', /nothing to install/],
     ['tar xzvf etcd.tar.gz', 'bash: tar: command not found\n', /nothing to install/],
