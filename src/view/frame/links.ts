@@ -3,7 +3,7 @@
  * layout.
  */
 import { isCut as isCutIn, isLinked as isLinkedIn } from '../../sim/index.ts';
-import type { Frame } from './frame.ts';
+import type { Frame, WallFrame } from './frame.ts';
 import { presentOrdinals } from './membership.ts';
 
 /** Whether messages from one member to another are lost. */
@@ -33,6 +33,6 @@ export function cutPairs(frame: Frame): number {
 }
 
 /** Whether a partition cuts the link. Its wall is drawn anyway, so the link needs no cut marker of its own. */
-export function isWalled(frame: Frame, a: number, b: number): boolean {
+export function isWalled(frame: { readonly walls: readonly Pick<WallFrame, 'links'>[] }, a: number, b: number): boolean {
   return frame.walls.some((wall) => wall.links.some(([from, to]) => (from === a && to === b) || (from === b && to === a)));
 }

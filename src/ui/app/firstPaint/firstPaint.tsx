@@ -175,7 +175,7 @@ function Cluster({ members, layout }: { readonly members: readonly MemberView[];
               data-health={view.health}
               data-crown={view.crown}
             >
-              <circle className={member.clear} r={layout.small ? layout.radius + 4 : layout.outer + 6} />
+              <circle className={member.clear} r={layout.gap} />
               {leads(view.ordinal) && <Crown view={view} layout={layout} />}
               <MemberShape view={view} layout={layout} />
               <Name view={view} layout={layout} />

@@ -17,7 +17,7 @@ import { paintRings } from '../../regions/stage/canvas/timerRings.ts';
 import { layoutStage, positionOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
 import { Crown, Name } from '../../regions/stage/members/CrownAndName.tsx';
 import { LinkLine } from '../../regions/stage/members/LinkLine.tsx';
-import { TallyPill } from '../../regions/stage/members/MemberLabel.tsx';
+import { VoteTally } from '../../regions/stage/members/MemberLabel.tsx';
 import memberStyles from '../../regions/stage/members/MemberNode.module.css';
 import { CatchUpBadge, PausedBadge } from '../../regions/stage/members/MemberNode.tsx';
 import { MemberShape, type ShapeView } from '../../regions/stage/members/MemberShape.tsx';
@@ -61,7 +61,7 @@ function MemberSample({ crown, children, ...shape }: MemberSampleProps) {
       >
         {crown !== undefined && <Crown view={{ crown }} layout={LAYOUT} />}
         <MemberShape view={view} layout={LAYOUT} />
-        <g transform="translate(0 4)">
+        <g transform="translate(0 6)">
           <Name view={view} layout={LAYOUT} />
         </g>
         {children}
@@ -129,8 +129,8 @@ export const MEMBER_SAMPLES = {
   contact: <ArcsSample leads />,
   tally: (
     <Drawing>
-      <g className={memberStyles.member}>
-        <TallyPill have={2} need={3} scale={1} />
+      <g className={memberStyles.member} transform="translate(0 30)">
+        <VoteTally view={{ ...PRE_CANDIDATE, needed: 3 }} radius={56} />
       </g>
     </Drawing>
   ),

@@ -2,21 +2,20 @@
 
 import type { ThumbnailData } from '../../core/stores/thumbnailData.ts';
 import { termHue } from '../../core/theme/termHue.ts';
-import { arrangements } from '../../regions/stage/geometry/memberArrangements.ts';
+import { ringPoints } from '../../regions/stage/geometry/ring.ts';
 import { crownPath } from '../../regions/stage/geometry/svgPaths.ts';
 import styles from './ClusterThumbnail.module.css';
 
 const WIDTH = 88;
 const HEIGHT = 56;
-const MARGIN = { side: 16, top: 15, bottom: 10 };
+/** The centre and the radii of the ring. */
+const RING = { x: WIDTH / 2, y: 32, radiusX: 27, radiusY: 18 };
 
 /** @param members the cluster size, used if there is no `sketch` */
 export function ClusterThumbnail({ sketch, members }: { readonly sketch: ThumbnailData | undefined; readonly members: number }) {
   const count = sketch?.members.length ?? members;
   const radius = count > 5 ? 4.5 : 6;
-  const positions = (arrangements(count, false)[0] ?? []).map(
-    ([x, y]) => [MARGIN.side + x * (WIDTH - 2 * MARGIN.side), MARGIN.top + y * (HEIGHT - MARGIN.top - MARGIN.bottom)] as const,
-  );
+  const positions = ringPoints(count).map(({ x, y }) => [RING.x + x * RING.radiusX, RING.y + y * RING.radiusY] as const);
   const isCut = (a: number, b: number) => sketch?.cut.some(([from, to]) => from === a && to === b) === true;
   const links = positions.flatMap(([x1, y1], a) =>
     positions.slice(a + 1).flatMap(([x2, y2], i) => (isCut(a, a + 1 + i) ? [] : `M${x1} ${y1}L${x2} ${y2}`)),

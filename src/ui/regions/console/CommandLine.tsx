@@ -46,13 +46,14 @@ export function CommandLine({
   const atLive = useRunState((state) => state.atLive);
   const removed = useRemovedEndpoint(tab.member);
   const followedKey = usePageState((state) => state.followedKey);
-  const isPaused = useRunState((state) => !state.playing);
+  // A request that has been sent by stepping no longer waits for play.
+  const isHeld = useRunState((state) => !state.playing && state.waiting.some((action) => action.type === 'call'));
   const busy = atLive && tab.session.running !== undefined;
 
   const placeholder = (): string => {
     if (removed !== undefined && atLive && !busy) return phone ? messages.console.removedShort : messages.console.removed(name);
     const error = open || busy || !atLive ? undefined : unreadError(tab);
-    const time = !atLive ? 'past' : isPaused ? 'stands' : 'live';
+    const time = !atLive ? 'past' : isHeld ? 'stands' : 'live';
     return error ?? placeholderOf(messages, tab, time, followedKey, phone ? (open ? 'sheet' : 'line') : 'desk');
   };
 

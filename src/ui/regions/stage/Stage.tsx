@@ -11,16 +11,17 @@ import { hintOnLine, hintOnLink } from './geometry/hintPositions.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box, Segment } from './geometry/primitives.ts';
 import { useBox, useLayout } from './geometry/useLayout.ts';
-import { defaultWall, wallSegment } from './geometry/wallPosition.ts';
+import { defaultWall, placeWall, wallSegment } from './geometry/wallPosition.ts';
 import { FirstRunHint, useFirstRunHint } from './members/FirstRunHint.tsx';
 import { LinkLayer } from './members/LinkLayer.tsx';
+import { pendingLinkAction } from './members/linkView.ts';
 import { MemberLayer } from './members/MemberLayer.tsx';
 import { type Menus, useMenus } from './members/useMenus.ts';
 import styles from './Stage.module.css';
 import { StageA11y } from './StageA11y.tsx';
 import { usePartitionViews } from './walls/usePartitionViews.ts';
 import { useWallDrag } from './walls/useWallDrag.ts';
-import { DraftWall, IslandLabels, IslandShading, Walls } from './walls/Walls.tsx';
+import { DraftWall, IslandLabels, IslandLetters, IslandShading, WallGrips, Walls } from './walls/Walls.tsx';
 
 const NoMenus = () => undefined;
 const StageMenus = lazyComponent(() => import('./members/StageMenus.tsx').then((module) => module.StageMenus), NoMenus);
@@ -98,6 +99,7 @@ function Cluster({ box }: { readonly box: Box }) {
         role="presentation"
       >
         <IslandShading islands={partitions.islands} />
+        <WallGrips walls={partitions.walls} />
         <LinkLayer
           className={styles.links}
           layout={layout}
@@ -105,20 +107,23 @@ function Cluster({ box }: { readonly box: Box }) {
           draft={draft}
           isDrawing={wall.draft !== undefined}
           sunk={partitions.sunkMembers}
-        />
-        {draft !== undefined && <DraftWall segment={draft} is={wall.draft === undefined ? 'offered' : 'drawn'} />}
-        <PendingWalls box={box} />
-        <Walls walls={partitions.walls} onRemove={actions.removeWall} onKey={wall.press} onBlur={wall.leave} />
-        <MemberLayer
-          className={styles.members}
-          layout={layout}
-          menus={menus}
-          followedKey={followedKey}
-          sunk={partitions.sunkMembers}
-        />
+          walls={partitions.walls}
+        >
+          {draft !== undefined && <DraftWall segment={draft} is={wall.draft === undefined ? 'offered' : 'drawn'} />}
+          <PendingWalls layout={layout} />
+          <Walls walls={partitions.walls} onRemove={actions.removeWall} onKey={wall.press} onBlur={wall.leave} />
+          <MemberLayer
+            className={styles.members}
+            layout={layout}
+            menus={menus}
+            followedKey={followedKey}
+            sunk={partitions.sunkMembers}
+          />
+        </LinkLayer>
       </svg>
       <StageCanvas className={styles.canvas} layout={layout} sunk={partitions.sunk} lit={lit} />
-      <IslandLabels islands={partitions.islands} narrow={layout.narrow} />
+      <IslandLabels islands={partitions.islands} />
+      <IslandLetters letters={partitions.letters} layout={layout} />
       {mode === 'none' && !isOverLink && (
         <WithFrame>
           {(now) => <CallLabel frame={now} layout={layout} captions={partitions.captions} walls={partitions.walls} />}
@@ -127,7 +132,7 @@ function Cluster({ box }: { readonly box: Box }) {
       {showsTooltip && wall.draft === undefined && (
         <WithFrame>{(now) => <FlightTooltip tip={tip} frame={now} layout={layout} />}</WithFrame>
       )}
-      <StageHint layout={layout} menus={menus} drawn={wall.draft} offered={offered} />
+      <StageHint layout={layout} menus={menus} drawn={wall.draft} offered={offered} isHidden={showsTooltip} />
       {isReady && <StageMenus layout={layout} menus={menus} followedKey={followedKey} />}
       <A11yDescription past={!atLive} followedKey={followedKey} />
     </div>
@@ -182,12 +187,12 @@ function useSuggestedWall(layout: StageLayout, isDrawing: boolean): Segment | un
 }
 
 /** Walls built while playback is paused, which take effect on play. */
-function PendingWalls({ box }: { readonly box: Box }) {
+function PendingWalls({ layout }: { readonly layout: StageLayout }) {
   const waiting = useRunState((state) => state.waiting);
   return waiting.map((action) => {
     if (action.type !== 'cut' || action.wall === undefined) return undefined;
-    const segment = wallSegment(action.wall, box);
-    return <DraftWall key={`${segment.from.x} ${segment.from.y}`} segment={segment} is="coming" />;
+    const segment = placeWall({ line: action.wall, links: action.links }, layout);
+    return segment && <DraftWall key={`${segment.from.x} ${segment.from.y}`} segment={segment} is="coming" />;
   });
 }
 
@@ -196,15 +201,20 @@ interface StageHintProps {
   readonly menus: Menus;
   readonly drawn: Segment | undefined;
   readonly offered: Segment | undefined;
+  /** A message's tooltip is open. The hint would cover it, and a click on a message selects it instead of cutting its link. */
+  readonly isHidden: boolean;
 }
 
 /** On first visits, a hint that explains how to cut the hovered link or draw a wall. */
-function StageHint({ layout, menus, drawn, offered }: StageHintProps) {
+function StageHint({ layout, menus, drawn, offered, isHidden }: StageHintProps) {
   const atLive = useRunState((state) => state.atLive);
   const hovered = useSelection((state) => state.hovered);
   const over = hovered?.type === 'link' && drawn === undefined && menus.link === undefined ? hovered : undefined;
   const isOpen = useFrame((frame) => over !== undefined && cutState(frame, over.a, over.b) === 'none');
-  const chip = useFirstRunHint(!atLive ? undefined : offered !== undefined ? 'split' : isOpen ? 'cut' : undefined);
+  // While playback is paused, a second click withdraws the pending cut.
+  const isCutPending = useRunState(({ waiting }) => over !== undefined && pendingLinkAction(waiting, over.a, over.b) === 'cut');
+  const wouldCut = isOpen && !isCutPending;
+  const chip = useFirstRunHint(!atLive || isHidden ? undefined : offered !== undefined ? 'split' : wouldCut ? 'cut' : undefined);
   const line = drawn ?? offered;
   const at =
     chip === 'cut' && over !== undefined

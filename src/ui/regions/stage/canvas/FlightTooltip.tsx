@@ -5,8 +5,7 @@ import { usePopups } from '../../../components/popups/usePopups.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useRun, useSelection } from '../../../core/hooks.ts';
 import { type FlightPosition, flightPosition, placeWalls } from '../geometry/flightPosition.ts';
-import { linkSegment, type StageLayout } from '../geometry/layout.ts';
-import { along } from '../geometry/primitives.ts';
+import { type StageLayout, scissorsPosition } from '../geometry/layout.ts';
 import { StageAnchor } from '../StageAnchor.tsx';
 
 /** A message and its position at the time of the hit test. */
@@ -45,7 +44,7 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
     const { hovered } = selection.getState();
     if (hovered?.type !== 'link' || !run.state().playing) return false;
     const rect = event.currentTarget.getBoundingClientRect();
-    const middle = along(linkSegment(layout, hovered.a, hovered.b), 0.5);
+    const middle = scissorsPosition(layout, hovered.a, hovered.b);
     return Math.hypot(event.clientX - rect.left - middle.x, event.clientY - rect.top - middle.y) <= SCISSORS_RADIUS;
   };
   return {

@@ -1,7 +1,7 @@
 /** Finds a free position for the label of a client call by scoring candidates along the call's path. */
 
 import { linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
-import { tightFootprint } from '../geometry/memberBounds.ts';
+import { coveredMembers } from '../geometry/memberBounds.ts';
 import { grow, onCurve, type Point, type Rect, rectCrossesSegment, rectsOverlap, type Segment } from '../geometry/primitives.ts';
 import { callPath } from './paint.ts';
 
@@ -22,7 +22,6 @@ export function callLabelPosition(
   { captions, walls, others }: Obstacles,
 ): Point | undefined {
   const path = callPath(layout, member);
-  const taken = [...layout.members.flatMap((place) => tightFootprint(layout, place)), ...captions];
   const height = 36 * layout.scale;
   // Keeps clear of the request's glyph anywhere on the path.
   const beside = Math.max(16, layout.glyph / 2 + 5);
@@ -40,7 +39,8 @@ export function callLabelPosition(
       const rect: Rect = { x, y: on.y - height / 2, width, height };
       if (rect.x < 4 || rect.x + width > layout.box.width - 4 || rect.y + height > layout.box.height - 2) continue;
       if (
-        taken.some((other) => rectsOverlap(rect, other)) ||
+        coveredMembers(layout, rect) > 0 ||
+        captions.some((other) => rectsOverlap(rect, other)) ||
         walls.some(({ segment }) => rectCrossesSegment(grow(rect, 5), segment))
       )
         continue;

@@ -58,7 +58,7 @@ export function drawGlyph(pen: Pen, kind: GlyphKind, size: number, count: number
     pen.stroke();
     pen.fillStyle = ink.colour;
   };
-  const big = size >= 23;
+  const big = size >= 24;
   switch (kind) {
     case 'append':
       box(pen, 11, 8.5);
@@ -230,7 +230,7 @@ export function drawCountPill(pen: Pen, kind: GlyphKind, count: number, scale: n
 
 function label(pen: Pen, text: string, colour: string, mono: string): void {
   pen.fillStyle = colour;
-  pen.font = `700 ${text.length > 2 ? 10 : 12.5}px ${mono}`;
+  pen.font = `700 ${text.length > 2 ? 12 : 12.5}px ${mono}`;
   pen.textAlign = 'center';
   pen.textBaseline = 'alphabetic';
   pen.fillText(text, 0, 4.4);

@@ -1,6 +1,6 @@
 /** Computes the position of an in-flight message at a given time, and the point at which a lost message stops. */
 import type { Flight, WallFrame } from '../../../../view/index.ts';
-import { isPlaced, linkSegment, positionOf, type StageLayout } from './layout.ts';
+import { isPlaced, linkSegment, positionOf, type StageLayout, scissorsFraction } from './layout.ts';
 import { along, crossing, type Segment } from './primitives.ts';
 import { placeWall } from './wallPosition.ts';
 
@@ -19,14 +19,25 @@ export interface FlightPosition {
 
 /** A wall with its position on this stage. */
 export interface PlacedWall {
+  readonly id: number;
   readonly segment: Segment;
   readonly since: number;
   /** Directed links that it cuts. */
   readonly links: readonly (readonly [number, number])[];
 }
 
+const placedWalls = new WeakMap<readonly WallFrame[], { readonly layout: StageLayout; readonly placed: readonly PlacedWall[] }>();
+
+/** The walls that can be drawn in this layout. Memoized, because the canvas needs them in every frame. */
 export function placeWalls(walls: readonly WallFrame[], layout: StageLayout): readonly PlacedWall[] {
-  return walls.map((wall) => ({ segment: placeWall(wall, layout), since: wall.since, links: wall.links }));
+  const cached = placedWalls.get(walls);
+  if (cached?.layout === layout) return cached.placed;
+  const placed = walls.flatMap((wall) => {
+    const segment = placeWall(wall, layout);
+    return segment === undefined ? [] : [{ id: wall.id, segment, since: wall.since, links: wall.links }];
+  });
+  placedWalls.set(walls, { layout, placed });
+  return placed;
 }
 
 /** Virtual time for which a lost message stays visible, µs. */
@@ -94,8 +105,10 @@ function lossFraction(flight: Flight, layout: StageLayout, segment: Segment, wal
   }
   const lostAt = flight.lostAt ?? flight.arrivesAt;
   const at = (lostAt - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt);
-  // Lost on sending, or at the middle, where a cut link has its bars: it stops before them, or they would hide it.
-  if (at <= 0 || Math.abs(at - 0.5) < 0.002)
-    return Math.max(0.02, 0.5 - half - 10 / Math.hypot(segment.to.x - segment.from.x, segment.to.y - segment.from.y));
+  // Lost on sending, or half-way, which means on a cut link: it stops before the bars, or they would hide it.
+  if (at <= 0 || Math.abs(at - 0.5) < 0.002) {
+    const bars = scissorsFraction(layout, flight.from, flight.to);
+    return Math.max(0.02, bars - half - 10 / Math.hypot(segment.to.x - segment.from.x, segment.to.y - segment.from.y));
+  }
   return Math.min(1, at);
 }

@@ -1,24 +1,23 @@
 /** Positions the first-run hints on a link or a wall. */
 
-import { linkSegment, type StageLayout } from './layout.ts';
-import { tightFootprint } from './memberBounds.ts';
-import { along, type Point, rectsOverlap, type Segment } from './primitives.ts';
+import { type StageLayout, scissorsPosition } from './layout.ts';
+import { coveredMembers } from './memberBounds.ts';
+import { along, type Point, type Segment } from './primitives.ts';
 
 /** Above the scissors of a link between two members. */
 export function hintOnLink(layout: StageLayout, a: number, b: number): Point {
-  const middle = along(linkSegment(layout, a, b), 0.5);
-  return { x: middle.x, y: middle.y - 18 };
+  const { x, y } = scissorsPosition(layout, a, b);
+  return { x, y: y - 18 };
 }
 
 /** The point on a line above which a hint covers the least. */
 export function hintOnLine(line: Segment, layout: StageLayout): Point {
-  const taken = layout.members.flatMap((place) => tightFootprint(layout, place));
   let best = along(line, 0.5);
   let bestCost = Number.POSITIVE_INFINITY;
   for (let step = 4; step <= 16; step++) {
     const at = along(line, step / 20);
     const chip = { x: at.x - 60, y: at.y - 38, width: 120, height: 44 };
-    const cost = taken.filter((rect) => rectsOverlap(chip, rect)).length * 10 + Math.abs(step - 6) + (chip.y < 0 ? 20 : 0);
+    const cost = coveredMembers(layout, chip) * 10 + Math.abs(step - 6) + (chip.y < 0 ? 20 : 0);
     if (cost < bestCost) {
       bestCost = cost;
       best = at;

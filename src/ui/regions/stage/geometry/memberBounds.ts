@@ -1,88 +1,85 @@
-/** Sizes and bounding boxes, in px, of a member's label or caption, its vote tally and the member as a whole. */
-import { captionRect } from './captionSides.ts';
-import type { BaseLayout, MemberPosition } from './layoutTypes.ts';
-import type { Point, Rect } from './primitives.ts';
+/** Sizes and bounding boxes, in px, of a member's disc, crown and label. */
+import type { MemberPosition, MemberSizes, RingLayout } from './layoutTypes.ts';
+import { type Box, corners, distanceTo, type Point, polar, type Rect, rectsOverlap } from './primitives.ts';
 
 /** Six cells of 16 with gaps of 3. */
 export const MINI_LOG = { cells: 6, width: 16, height: 12, gap: 3, total: 6 * 16 + 5 * 3 } as const;
 /** Heights of the role line and the value line of a label. */
 export const ROLE_LINE = 21;
-export const VALUE_LINE = 20;
-/** How far a candidate's vote tally pushes its label down. */
-const TALLY_HEIGHT = 16;
-/** Widths of the longest role name and of the vote tally after it. */
-const ROLE_WIDTH = 107;
-const TALLY_WIDTH = 61;
-export const BELOW_LABEL = 20;
-/** Height of a label with all its lines. */
-export const BESIDE_LABEL = ROLE_LINE + MINI_LOG.height + VALUE_LINE;
+const VALUE_LINE = 20;
+/** A label with a mini log. The width holds a value line of 15 characters. */
+const LABEL: Box = { width: 117, height: ROLE_LINE + MINI_LOG.height + VALUE_LINE };
+/** A caption has two lines, each wide enough for "candidate". */
+export const CAPTION = { width: 64, line: 15, size: 13 } as const;
 
-/** Below this radius a member shows its term as a bare number; px at scale 1. */
+/** Radii at scale 1 below which a member shows its term as a bare number, has no mini log, and is `small`. */
 export const MIN_TERM_TEXT_RADIUS = 32;
+export const MIN_MINI_LOG_RADIUS = 26;
+const MIN_TIMER_RADIUS = 20;
 
-/** Top left corner of a member's label, relative to its centre. `pill`: a vote tally lies between the ring and the label. */
-export function labelOrigin(
-  { radius, outer, scale }: BaseLayout,
-  { side, isLevel }: Pick<MemberPosition, 'side' | 'isLevel'>,
-  pill: boolean,
-): Point {
-  if (side === 'below') return { x: (-MINI_LOG.total / 2) * scale, y: pill ? radius + 27 * scale : outer + 11 * scale };
-  // Beside a small member the label moves up, clear of the links that leave to the right.
-  const y = isLevel ? (-BESIDE_LABEL / 2) * scale : Math.min(-radius * 0.9, radius * 0.2 - BESIDE_LABEL * scale);
-  return { x: side === 'left' ? -outer - 12 - MINI_LOG.total * scale : outer + 12, y };
+export function memberSizes(radius: number, scale: number, hasMiniLogs: boolean): MemberSizes {
+  const small = radius < MIN_TIMER_RADIUS * scale;
+  const outer = small ? radius + 1 : radius + Math.max(5, radius * 0.15);
+  const glyph = Math.max(18, Math.min(32 * scale, Math.round(radius * 0.57)));
+  return { radius, outer, gap: outer + (small ? 3 : 6), small, hasMiniLogs, scale, glyph };
 }
 
-/** The space reserved for a member's label, including the role and value lines. */
-export function labelRect(layout: BaseLayout, place: MemberPosition): Rect {
-  const { scale } = layout;
-  const at = labelOrigin(layout, place, false);
-  return { x: place.x + at.x - 4, y: place.y + at.y, width: MINI_LOG.total * scale + 8, height: BESIDE_LABEL * scale };
+export function labelSize({ hasMiniLogs, scale }: MemberSizes): Box {
+  const { width, height } = hasMiniLogs ? LABEL : { width: CAPTION.width, height: 2 * CAPTION.line };
+  return { width: width * scale, height: height * scale };
 }
 
-/** The space reserved for a candidate's vote tally below its ring, when the label is at the side. */
-export function tallyRect({ radius, scale }: BaseLayout, { x, y }: MemberPosition): Rect {
-  return { x: x - 33 * scale, y: y + radius + 4 * scale, width: 66 * scale, height: 18 * scale };
+/**
+ * Aligns the content of a label towards its member.
+ *
+ * @returns `x` and `y`: the share of the label's unused space that lies to the left of its content and above it
+ */
+export function labelAlignment({ x, y, width, height }: Rect): Point & { readonly anchor: 'start' | 'middle' | 'end' } {
+  const middle = x + width / 2;
+  const down = y > -1 ? 0 : y + height < 1 ? 1 : 0.5;
+  if (Math.abs(middle) < 1) return { x: 0.5, y: down, anchor: 'middle' };
+  return middle > 0 ? { x: 0, y: down, anchor: 'start' } : { x: 1, y: down, anchor: 'end' };
 }
 
-/** Two bounding boxes: the member's disc with timer ring and crown, and its full label or caption. */
-export function footprint(layout: BaseLayout, place: MemberPosition): readonly Rect[] {
-  const { outer, radius, small } = layout;
-  const crown = small ? 10 : radius * 0.42;
-  const disc = { x: place.x - outer, y: place.y - outer - crown, width: 2 * outer, height: 2 * outer + crown };
-  return [disc, small ? captionRect(layout, place) : labelRect(layout, place)];
+/** The space reserved for a member's label on the stage: one rectangle, or none. */
+export function labelRects({ x, y, label }: MemberPosition): readonly Rect[] {
+  return label === undefined ? [] : [{ ...label, x: x + label.x, y: y + label.y }];
 }
 
-/** A tighter outline than `footprint`, for placing other labels: four rectangles around the disc, the crown and the label. */
-export function tightFootprint(layout: BaseLayout, place: MemberPosition): Rect[] {
-  const { outer, radius } = layout;
-  const bands = [
-    [1, 0.38],
-    [0.92, 0.71],
-    [0.71, 0.92],
-    [0.38, 1],
-  ] as const;
-  return [
-    ...bands.map(([w, h]) => ({ x: place.x - w * outer, y: place.y - h * outer, width: 2 * w * outer, height: 2 * h * outer })),
-    { x: place.x - radius * 0.45, y: place.y - radius * 1.5, width: radius * 0.9, height: radius },
-    ...labelWithoutRole(layout, place),
-  ];
+export function crownWidth({ radius, small }: MemberSizes): number {
+  return small ? Math.max(14, radius * 0.7) : radius * 0.86;
 }
 
-/** The label of a candidate, including its vote tally below the ring or after the role name. */
-export function fullLabel(layout: BaseLayout, place: MemberPosition): readonly Rect[] {
-  const { scale, charWidth, small } = layout;
-  const label = small ? captionRect(layout, place) : labelRect(layout, place);
-  if (small) return [label];
-  if (place.isLevel) return [label, tallyRect(layout, place)];
-  return place.side === 'right'
-    ? [{ ...label, width: Math.max(label.width, (ROLE_WIDTH * charWidth + TALLY_WIDTH) * scale) }]
-    : [{ ...label, height: label.height + TALLY_HEIGHT * scale }];
+/** The space reserved for a member's crown, whether or not it is the leader now. */
+export function crownRect(sizes: MemberSizes, { x, y }: Point): Rect {
+  const width = crownWidth(sizes) + 4;
+  const height = width * 0.62;
+  return { x: x - width / 2, y: y - sizes.radius * 0.95 - height, width, height };
 }
 
-/** The label without the role line, which followers do not have. */
-export function labelWithoutRole(layout: BaseLayout, place: MemberPosition): readonly Rect[] {
-  const word = ROLE_LINE * layout.scale;
-  return footprint(layout, place)
-    .slice(1)
-    .map((label) => (place.side !== 'below' || layout.small ? label : { ...label, height: label.height - word }));
+/** Whether a rectangle overlaps a member's disc, crown or label. */
+export function coversMember(sizes: MemberSizes, place: MemberPosition, rect: Rect): boolean {
+  return (
+    distanceTo(rect, place) < sizes.outer + 3 ||
+    rectsOverlap(rect, crownRect(sizes, place)) ||
+    labelRects(place).some((label) => rectsOverlap(rect, label))
+  );
+}
+
+/** The number of members whose disc, crown or label a rectangle overlaps. */
+export function coveredMembers(layout: RingLayout, rect: Rect): number {
+  return layout.members.filter((place) => coversMember(layout, place, rect)).length;
+}
+
+/** Points on a circle just outside a member's outer ring. */
+export function discOutline({ outer }: MemberSizes, place: Point): readonly Point[] {
+  return Array.from({ length: 16 }, (_, i) => {
+    const [x, y] = polar(outer + 4, i * 22.5);
+    return { x: place.x + x, y: place.y + y };
+  });
+}
+
+/** Points whose convex hull contains a member with its crown and label. */
+export function memberOutline(sizes: MemberSizes, place: MemberPosition): readonly Point[] {
+  return [...discOutline(sizes, place), ...[crownRect(sizes, place), ...labelRects(place)].flatMap(corners)];
 }

@@ -37,11 +37,6 @@ export function distanceTo(rect: Rect, point: Point): number {
   );
 }
 
-/** Distance between two rectangles; 0 if they touch or overlap. */
-export function gapBetween(a: Rect, b: Rect): number {
-  return Math.hypot(Math.max(b.x - a.x - a.width, 0, a.x - b.x - b.width), Math.max(b.y - a.y - a.height, 0, a.y - b.y - b.height));
-}
-
 /** The point at `t` (0 … 1) of a curve. */
 export function onCurve(curve: Curve, t: number): Point {
   const u = 1 - t;
@@ -125,6 +120,17 @@ export function nearestOn(segment: Segment, point: Point): Point {
   return along(segment, Math.max(0, Math.min(1, t)));
 }
 
+export function distanceToSegment(segment: Segment, point: Point): number {
+  const near = nearestOn(segment, point);
+  return Math.hypot(near.x - point.x, near.y - point.y);
+}
+
+/** Distance from a convex polygon to a point; 0 inside it. */
+export function distanceToPolygon(polygon: readonly Point[], point: Point): number {
+  if (inside(polygon, point)) return 0;
+  return Math.min(...polygon.map((from, i) => distanceToSegment({ from, to: polygon[(i + 1) % polygon.length] ?? from }, point)));
+}
+
 /** Convex hull, anticlockwise on screen; Andrew's monotone chain. */
 export function hull(points: readonly Point[]): readonly Point[] {
   const sorted = [...points].sort((a, b) => a.x - b.x || a.y - b.y);
@@ -180,12 +186,6 @@ export function grow(rect: Rect, by: number): Rect {
 
 export function rectsOverlap(a: Rect, b: Rect): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-}
-
-export function overlapArea(a: Rect, b: Rect): number {
-  const w = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
-  const h = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y);
-  return w > 0 && h > 0 ? w * h : 0;
 }
 
 export function rectCrossesSegment(rect: Rect, segment: Segment): boolean {

@@ -3,7 +3,7 @@ import { useLayoutEffect, useMemo, useState } from 'react';
 import { presentOrdinals } from '../../../../view/index.ts';
 import { useApp } from '../../../core/appContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
-import { layoutStage, type StageLayout } from './layout.ts';
+import { layoutStage, type StageLayout, turnLabelsFromWalls } from './layout.ts';
 import type { Box } from './primitives.ts';
 import { useLayoutTransition } from './useLayoutTransition.ts';
 
@@ -38,9 +38,18 @@ export function useLayout(box: Box): StageLayout {
   const ordinalsKey = useFrame((frame) => presentOrdinals(frame).join(' '));
   const tokenVersion = tokens.version();
   // biome-ignore lint/correctness/useExhaustiveDependencies: `tokenVersion` changes when the token values do
-  const target = useMemo(
+  const ring = useMemo(
     () => layoutStage(ordinalsKey.split(' ').map(Number), box, tokens.px('--member') || 56, tokens.fontWidthFactor()),
     [ordinalsKey, box, tokens, tokenVersion],
+  );
+  const walls = useFrame((frame) => frame.walls);
+  const target = useMemo(
+    () =>
+      turnLabelsFromWalls(
+        ring,
+        walls.flatMap((wall) => wall.links),
+      ),
+    [ring, walls],
   );
   return useLayoutTransition(target);
 }

@@ -4,16 +4,16 @@
 import { type Frame, topLeader, type WallFrame } from '../../../../view/index.ts';
 import type { WallLine } from '../../../../workers/index.ts';
 import { isPlaced, memberPairs, placedOrdinals, positionOf, type StageLayout } from './layout.ts';
-import { footprint, labelWithoutRole } from './memberBounds.ts';
+import { discOutline, labelRects, memberOutline } from './memberBounds.ts';
 import {
   type Box,
-  corners,
   crossing,
+  distanceToSegment,
   extendToBox,
   hull,
   nearestOn,
   type Point,
-  polar,
+  rectCrossesSegment,
   type Segment,
   sideOf,
 } from './primitives.ts';
@@ -24,54 +24,44 @@ export function wallSegment(line: WallLine, box: Box): Segment {
 }
 
 /**
- * The position of a wall in this layout. Its line may come from a stage of another size (a phone, a shared link). If it does not
- * separate the same members here, or passes over a member's disc, it is moved between the two groups.
+ * The position of a wall in this layout. Its line may come from a stage of another size (a phone, a shared link) or from a script.
+ * If it does not cut the same links here, or touches a member, it is moved between the two groups. Undefined if no straight line
+ * separates them without touching a member, as for interleaved groups; the links are then drawn as cut one by one.
  */
-export function placeWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: StageLayout): Segment {
+export function placeWall(wall: Pick<WallFrame, 'line' | 'links'>, layout: StageLayout): Segment | undefined {
   const drawn = wallSegment(wall.line, layout.box);
+  const keysOf = (links: WallFrame['links']) => new Set(links.map(([a, b]) => (a < b ? `${a}-${b}` : `${b}-${a}`)));
   // Ignores members that have been removed since.
-  const links = wall.links.filter(([a, b]) => isPlaced(layout, a) && isPlaced(layout, b));
-  const cut = new Set(links.map(([a, b]) => (a < b ? `${a}-${b}` : `${b}-${a}`)));
-  const crossed = new Set(crossedLinks(layout, drawn).map(([a, b]) => (a < b ? `${a}-${b}` : `${b}-${a}`)));
-  const same = cut.size === crossed.size && [...cut].every((link) => crossed.has(link));
-  const clear = layout.members.every((place) => {
-    const near = nearestOn(drawn, place);
-    return Math.hypot(near.x - place.x, near.y - place.y) > layout.outer;
-  });
-  if (same && clear) return drawn;
-  const pairs = memberPairs(placedOrdinals(layout));
-  const side = new Set(layout.members.slice(0, 1).map((place) => place.ordinal));
-  for (let grown = true; grown; ) {
-    grown = false;
-    for (const [a, b] of pairs) {
-      if (cut.has(`${a}-${b}`) || side.has(a) === side.has(b)) continue;
-      side.add(a).add(b);
-      grown = true;
-    }
-  }
-  const one = layout.members.map((place) => place.ordinal).filter((member) => side.has(member));
-  const other = layout.members.map((place) => place.ordinal).filter((member) => !side.has(member));
-  if (other.length === 0 || one.length * other.length !== cut.size) return drawn;
-  const between = separate(one, other, layout);
-  if (between === undefined) return drawn;
+  const cut = keysOf(wall.links.filter(([a, b]) => isPlaced(layout, a) && isPlaced(layout, b)));
+  const crossed = keysOf(crossedLinks(layout, drawn));
+  const isValid =
+    cut.size === crossed.size &&
+    [...cut].every((link) => crossed.has(link)) &&
+    layout.members.every((place) => distanceToSegment(drawn, place) > layout.outer + 3);
+  if (isValid && !layout.members.flatMap(labelRects).some((label) => rectCrossesSegment(label, drawn))) return drawn;
+  const ordinals = placedOrdinals(layout);
+  const other = ordinals.filter((member) => cut.has(`${ordinals[0]}-${member}`));
+  const one = ordinals.filter((member) => !other.includes(member));
+  const isTwoWay = memberPairs(ordinals).every(([a, b]) => cut.has(`${a}-${b}`) === (one.includes(a) !== one.includes(b)));
+  const between = isTwoWay ? separate(one, other, layout) : undefined;
+  if (isValid && between?.clear !== true) return drawn;
+  if (between === undefined) return undefined;
   const line = extendToBox(between.line, layout.box, 8);
   // Preserves the direction: the wall is animated from where the drag began.
   const near = (point: Point) => Math.hypot(point.x - drawn.from.x, point.y - drawn.from.y);
   return near(line.from) <= near(line.to) ? line : { from: line.to, to: line.from };
 }
 
-/** The line between two groups with the widest margin to their discs and labels. Falls back to discs, then to centres. */
+/** The line between two groups with the widest margin to their discs, crowns and labels (`clear`), or else to their discs. */
 function separate(
   one: readonly number[],
   other: readonly number[],
   layout: StageLayout,
 ): { readonly line: Segment; readonly margin: number; readonly clear: boolean } | undefined {
-  for (const points of [discAndLabel, discAndShortLabel, disc, centre]) {
-    const between = widestGap(
-      one.flatMap((member) => points(layout, member)),
-      other.flatMap((member) => points(layout, member)),
-    );
-    if (between !== undefined) return { ...between, clear: points === discAndLabel || points === discAndShortLabel };
+  for (const outline of [memberOutline, discOutline]) {
+    const pointsOf = (members: readonly number[]) => members.flatMap((member) => outline(layout, positionOf(layout, member)));
+    const between = widestGap(pointsOf(one), pointsOf(other));
+    if (between !== undefined) return { ...between, clear: outline === memberOutline };
   }
   return undefined;
 }
@@ -106,7 +96,7 @@ export interface DefaultWall {
 /**
  * The wall that the Split button builds. It puts the leader of the highest term into the largest possible minority (with one
  * neighbour in a cluster of five), choosing the neighbours that give the widest margin. Without a leader, all groups of neighbours
- * are candidates. Undefined for a single member.
+ * are candidates. Undefined for a single member, and on a stage with no room for a wall.
  */
 export function defaultWall(frame: Frame, layout: StageLayout): DefaultWall | undefined {
   const count = layout.members.length;
@@ -130,27 +120,6 @@ export function defaultWall(frame: Frame, layout: StageLayout): DefaultWall | un
   if (best === undefined) return undefined;
   const line = best.line.from.y <= best.line.to.y ? best.line : { from: best.line.to, to: best.line.from };
   return { line: wallLine(line, layout.box), links: crossedLinks(layout, line), minority: best.minority };
-}
-
-function disc(layout: StageLayout, ordinal: number): readonly Point[] {
-  const place = positionOf(layout, ordinal);
-  return Array.from({ length: 16 }, (_, i) => {
-    const [x, y] = polar(layout.outer + 4, i * 22.5);
-    return { x: place.x + x, y: place.y + y };
-  });
-}
-
-function discAndLabel(layout: StageLayout, ordinal: number): readonly Point[] {
-  return [...disc(layout, ordinal), ...footprint(layout, positionOf(layout, ordinal)).slice(1).flatMap(corners)];
-}
-
-/** The disc and the label without its role line, which is the usual case below a member. */
-function discAndShortLabel(layout: StageLayout, ordinal: number): readonly Point[] {
-  return [...disc(layout, ordinal), ...labelWithoutRole(layout, positionOf(layout, ordinal)).flatMap(corners)];
-}
-
-function centre(layout: StageLayout, ordinal: number): readonly Point[] {
-  return [positionOf(layout, ordinal)];
 }
 
 /** The line that separates two sets of points with the widest margin, or undefined when none separates them. */

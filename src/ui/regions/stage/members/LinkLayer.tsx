@@ -1,7 +1,7 @@
 /** The SVG layer of all links, with the handlers that cut and heal them. */
-import { useCallback } from 'react';
+import { type ReactNode, useCallback } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { cutState } from '../../../../view/index.ts';
+import { cutState, type WallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
@@ -20,9 +20,13 @@ interface LinkLayerProps {
   readonly isDrawing: boolean;
   /** Members in islands without a quorum, whose background is shaded. */
   readonly sunk: ReadonlySet<number>;
+  /** The walls that are drawn. */
+  readonly walls: readonly Pick<WallFrame, 'links'>[];
+  /** Drawn above the links and below the controls of the hovered link. */
+  readonly children: ReactNode;
 }
 
-export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk }: LinkLayerProps) {
+export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk, walls, children }: LinkLayerProps) {
   const { actions, selection, stageTool } = useApp();
   const messages = useMessages().stage;
   const run = useRun();
@@ -35,7 +39,7 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk }: 
   const views = useFrame(
     (frame) =>
       memberPairs(layout.members.map((place) => place.ordinal)).map(([a, b]) =>
-        linkView(frame, a, b, { layout, offered: showsControls(a, b), draft, waiting, sunk }),
+        linkView(frame, a, b, { layout, offered: showsControls(a, b), draft, waiting, sunk, walls }),
       ),
     sameViews,
   );
@@ -68,23 +72,26 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk }: 
   const onMove = useCallback((a: number, b: number, pressed: string) => roving.move(`${a}-${b}`, pressed), [roving.move]);
   const name = (member: number) => names[member - 1] ?? '';
   return (
-    // biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset
-    // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a <g> is not interactive
-    <g role="group" aria-label={messages.links} className={className}>
-      {views.map((view) => (
-        <PeerLink
-          key={`${view.a}-${view.b}`}
-          view={view}
-          layout={layout}
-          tabbable={roving.tabbable === `${view.a}-${view.b}`}
-          label={describeLink(view, name, messages)}
-          buttonRef={roving.refFor(`${view.a}-${view.b}`)}
-          onPress={onPress}
-          onMenu={onMenu}
-          onHover={onHover}
-          onMove={onMove}
-        />
-      ))}
+    <>
+      {/* biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset */}
+      {/* biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a <g> is not interactive */}
+      <g role="group" aria-label={messages.links} className={className}>
+        {views.map((view) => (
+          <PeerLink
+            key={`${view.a}-${view.b}`}
+            view={view}
+            layout={layout}
+            tabbable={roving.tabbable === `${view.a}-${view.b}`}
+            label={describeLink(view, name, messages)}
+            buttonRef={roving.refFor(`${view.a}-${view.b}`)}
+            onPress={onPress}
+            onMenu={onMenu}
+            onHover={onHover}
+            onMove={onMove}
+          />
+        ))}
+      </g>
+      {children}
       {views.map(
         (view) =>
           view.showsControls && (
@@ -98,7 +105,7 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk }: 
             />
           ),
       )}
-    </g>
+    </>
   );
 }
 

@@ -20,14 +20,17 @@ export function LinkLine({
   cut,
   walled,
   length,
+  fraction = 0.5,
   offered,
 }: {
   readonly cut: CutState;
   readonly walled: boolean;
   readonly length: number;
+  /** Position of the scissors or the cut bars, 0 … 1. */
+  readonly fraction?: number;
   readonly offered: boolean;
 }) {
-  const middle = round(length / 2);
+  const middle = round(length * (cut === 'forward' ? 1 - fraction : fraction));
   const end = round(length);
   switch (cut) {
     case 'none':
@@ -47,7 +50,7 @@ export function LinkLine({
     case 'backward':
       // Drawn for a cut from right to left, and rotated for the other direction.
       return (
-        <g transform={cut === 'backward' ? '' : `rotate(180 ${middle} 0)`}>
+        <g transform={cut === 'backward' ? '' : `rotate(180 ${round(length / 2)} 0)`}>
           <path className={styles.line} d={`M0 5H${end}M${end - 7} 1L${end} 5L${end - 7} 9`} />
           <path className={styles.dotted} d={`M${end} -5H${middle + 8}M0 -5H${middle - 8}`} />
           <path className={styles.bar} data-side="one" d={`M${middle + 8} -12V2`} />

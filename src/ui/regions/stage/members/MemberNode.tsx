@@ -7,11 +7,12 @@ import { writeText } from '../../../core/rendering/domWrites.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { percentSent } from '../canvas/paint.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
-import { labelRect, MIN_TERM_TEXT_RADIUS } from '../geometry/memberBounds.ts';
-import { round } from '../geometry/svgPaths.ts';
-import { Crown, Name } from './CrownAndName.tsx';
+import { MIN_MINI_LOG_RADIUS, MIN_TERM_TEXT_RADIUS } from '../geometry/memberBounds.ts';
+import { corners, hull, type Rect } from '../geometry/primitives.ts';
+import { polygonPath, round } from '../geometry/svgPaths.ts';
+import { Crown, Name, nameBaseline } from './CrownAndName.tsx';
 import { MemberCaption } from './MemberCaption.tsx';
-import { MemberLabel } from './MemberLabel.tsx';
+import { MemberLabel, VoteTally } from './MemberLabel.tsx';
 import styles from './MemberNode.module.css';
 import { MemberShape } from './MemberShape.tsx';
 import { type MemberView, sameView } from './memberView.ts';
@@ -33,11 +34,15 @@ interface MemberNodeProps {
 export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
   const { view, place, layout, selected, hovered, tabbable, label, buttonRef, onSelect, onHover, onMove } = props;
   const messages = useMessages().stage;
-  const { radius, outer, small } = layout;
-  const leads = view.role === 'leader' && view.health === 'up';
+  const { radius, gap, small, scale } = layout;
+  const isUp = view.health === 'up';
+  const leads = view.role === 'leader' && isUp;
   // Text is at least 16 px in presentation mode.
-  const termSize = Math.max(layout.scale === 1 ? 12 : 13 * layout.scale, radius * 0.25);
-  const term = view.health === 'up' ? messages.term(view.term) : view.standing === 'joining' ? messages.joining : messages.stopped;
+  const termSize = Math.max(scale === 1 ? 12 : 13 * scale, radius * 0.25);
+  const hasTermText = radius >= MIN_TERM_TEXT_RADIUS * scale;
+  const term = isUp ? messages.term(view.term) : view.standing === 'joining' ? messages.joining : messages.stopped;
+  // That a member is down is written inside it, or in its label if it does not fit there.
+  const word = view.word === '' && !isUp && !hasTermText ? term : view.word;
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
@@ -77,26 +82,27 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
       onFocus={() => onHover(view.ordinal)}
       onBlur={() => onHover(undefined)}
     >
-      {!small && place.side !== 'below' && <LabelHitArea place={place} layout={layout} />}
-      <circle className={styles.clear} r={small ? radius + 4 : outer + 6} />
-      <circle className={styles.halo} r={small ? radius + 5 : outer + 6} />
-      <circle className={styles.focus} r={small ? radius + 6 : outer + 8} />
+      {place.label !== undefined && layout.hasMiniLogs && <LabelHitArea rect={place.label} />}
+      <circle className={styles.clear} r={gap} />
+      <circle className={styles.halo} r={gap} />
+      <circle className={styles.focus} r={gap + 2} />
       <AnimatedCrown leads={leads} crown={view.crown} layout={layout} />
       <MemberShape view={view} layout={layout} />
       <Name view={view} layout={layout} />
-      {!small && (
-        <text className={styles.term} y={round(radius * 0.06 + termSize * 1.32)} fontSize={termSize}>
-          {view.health === 'up' && radius < MIN_TERM_TEXT_RADIUS * layout.scale ? view.term : term}
+      {!small && (hasTermText || isUp) && (
+        <text className={styles.term} y={round(nameBaseline(layout) + termSize * (hasTermText ? 1.28 : 1.1))} fontSize={termSize}>
+          {hasTermText ? term : view.term}
         </text>
       )}
+      {view.votes.length > 1 && radius >= MIN_MINI_LOG_RADIUS * scale && <VoteTally view={view} radius={radius} />}
       {view.isPaused && <PausedBadge layout={layout} />}
       {!small && !view.isPaused && view.catchingUp !== undefined && (
         <CatchUpBadge ordinal={view.ordinal} how={view.catchingUp} layout={layout} />
       )}
-      {small ? (
-        <MemberCaption layout={layout} side={place.side} word={view.word} term={term} />
+      {place.label === undefined ? undefined : layout.hasMiniLogs ? (
+        <MemberLabel view={view} layout={layout} rect={place.label} word={word} />
       ) : (
-        <MemberLabel view={view} layout={layout} place={place} />
+        <MemberCaption layout={layout} rect={place.label} word={word} term={small && isUp ? term : ''} />
       )}
     </g>
   );
@@ -143,10 +149,9 @@ const AnimatedCrown = memo(function AnimatedCrown({ leads, crown, layout }: Anim
   );
 });
 
-/** Extends the member's hit area to a label at its side. */
-function LabelHitArea({ place, layout }: { readonly place: MemberPosition; readonly layout: StageLayout }) {
-  const { x, y, width, height } = labelRect(layout, place);
-  return <rect className={styles.target} x={round(x - place.x)} y={round(y - place.y)} width={width} height={height} />;
+/** Extends the member's hit area from its centre to its label. */
+function LabelHitArea({ rect }: { readonly rect: Rect }) {
+  return <path className={styles.target} d={polygonPath(hull([{ x: 0, y: 0 }, ...corners(rect)]))} />;
 }
 
 /** The badge at the lower right of a paused member. */
@@ -180,14 +185,14 @@ export function CatchUpBadge({
     writeText(text.current, flight === undefined ? '' : String(percentSent(flight, run.playhead())));
   });
   const at = round(layout.radius * 0.78);
-  const size = Math.max(1, layout.radius / 45);
+  const size = Math.max(layout.scale === 1 ? 1 : 1.4, layout.radius / 45);
   return (
     <g className={styles.badge} transform={`translate(${at} ${at}) scale(${round(size)})`} data-badge={how}>
       <circle className={styles.clear} r={14} />
       {how === 'snapshot' ? (
         <>
-          <path className={styles.hexagon} d="M0 -11L9.5 -5.5V5.5L0 11L-9.5 5.5V-5.5Z" />
-          <text ref={text} className={styles.percent} y={3.6} fontSize={10} />
+          <path className={styles.hexagon} d="M0 -12.7L11 -6.4V6.4L0 12.7L-11 6.4V-6.4Z" />
+          <text ref={text} className={styles.percent} y={4.3} fontSize={12} />
         </>
       ) : (
         <>

@@ -2,8 +2,8 @@
 import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, type Ref, useRef } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
 import { latencyLabelPosition } from '../geometry/latencyLabel.ts';
-import { linkSegment, nearestLink, type StageLayout } from '../geometry/layout.ts';
-import { along, type Point, type Segment } from '../geometry/primitives.ts';
+import { linkSegment, nearestLink, type StageLayout, scissorsFraction, scissorsPosition } from '../geometry/layout.ts';
+import type { Point, Segment } from '../geometry/primitives.ts';
 import { round } from '../geometry/svgPaths.ts';
 import { LinkLine, lengthOf, linkTransform } from './LinkLine.tsx';
 import type { LinkView } from './linkView.ts';
@@ -32,7 +32,8 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
   const opened = useRef(false);
   const segment = linkSegment(layout, a, b);
   const length = lengthOf(segment);
-  const middle = along(segment, 0.5);
+  const fraction = scissorsFraction(layout, a, b);
+  const scissors = scissorsPosition(layout, a, b);
   const latencyAt = latencyTextPosition(view, segment, layout);
   /** The hit areas of links overlap, so the target is the link nearest to the pointer. */
   const targetLink = ({ currentTarget, clientX, clientY }: MouseEvent<SVGGElement>) => {
@@ -49,7 +50,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       onPress(a, b);
     } else if (event.key === 'm' || event.key === 'M') {
       event.preventDefault();
-      onMenu(a, b, middle.x, middle.y);
+      onMenu(a, b, scissors.x, scissors.y);
     } else if (event.key.startsWith('Arrow') || event.key === 'Home' || event.key === 'End') {
       event.preventDefault();
       onMove(a, b, event.key);
@@ -57,7 +58,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
   };
   const openMenu = (link: readonly [number, number]) => {
     opened.current = true;
-    const { x, y } = along(linkSegment(layout, ...link), 0.5);
+    const { x, y } = scissorsPosition(layout, ...link);
     onMenu(...link, x, y);
   };
   const onPointerDown = (event: PointerEvent<SVGGElement>) => {
@@ -110,9 +111,9 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
     >
       <g transform={linkTransform(segment)}>
         {view.showsControls && <path className={styles.under} d={`M0 0H${round(length)}`} />}
-        <LinkLine cut={cut} walled={view.walled} length={length} offered={view.showsControls} />
+        <LinkLine cut={cut} walled={view.walled} length={length} fraction={fraction} offered={view.showsControls} />
         {view.waiting === 'cut' && cut === 'none' && (
-          <path className={styles.pendingCut} d={`M${round(length / 2 - 8)} -8V8m16 -16V8`} />
+          <path className={styles.pendingCut} d={`M${round(length * fraction - 8)} -8V8m16 -16V8`} />
         )}
         <path className={styles.focus} d={`M-4 -15H${round(length + 4)}V15H-4Z`} />
         <path className={styles.hit} d={`M0 0H${round(length)}`} />
@@ -145,9 +146,9 @@ function sameProps(a: PeerLinkProps, b: PeerLinkProps): boolean {
 }
 
 /** The latency label lies beside the middle of the link, or below the hover controls while they are shown. */
-function latencyTextPosition({ cut, showsControls }: LinkView, segment: Segment, layout: StageLayout): Point {
+function latencyTextPosition({ a, b, cut, showsControls }: LinkView, segment: Segment, layout: StageLayout): Point {
   if (!showsControls) return latencyLabelPosition(segment, layout, cut !== 'none');
-  const { x, y } = along(segment, 0.5);
+  const { x, y } = scissorsPosition(layout, a, b);
   return { x, y: y + 26 * layout.scale };
 }
 
@@ -159,21 +160,21 @@ interface LinkControlsProps {
   readonly onHover: (link: { readonly a: number; readonly b: number } | undefined) => void;
 }
 
-/** A hovered link's cut or heal icon and menu button. Drawn above all links, so that no other link takes the pointer first. */
+/** A hovered link's cut or heal icon and menu button. Drawn on top, so that no other link or member takes the pointer first. */
 export function LinkControls({ view, layout, onPress, onMenu, onHover }: LinkControlsProps) {
   const { linkMore } = useMessages().stage;
   const { a, b, cut } = view;
-  const middle = along(linkSegment(layout, a, b), 0.5);
+  const scissors = scissorsPosition(layout, a, b);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the link itself takes Enter for the toggle and M for the menu
     <g
-      transform={`translate(${round(middle.x)} ${round(middle.y)})`}
+      transform={`translate(${round(scissors.x)} ${round(scissors.y)})`}
       className={styles.offer}
       data-offer={`${a}-${b}`}
       data-heals={cut !== 'none'}
       onClick={(event) => {
         event.stopPropagation();
-        if (event.target instanceof Element && event.target.closest('[data-more]') !== null) onMenu(a, b, middle.x, middle.y);
+        if (event.target instanceof Element && event.target.closest('[data-more]') !== null) onMenu(a, b, scissors.x, scissors.y);
         else onPress(a, b);
       }}
       // Keeps the focus on the link, whose blur would unmount these controls before the click fires.

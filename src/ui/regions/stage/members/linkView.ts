@@ -1,5 +1,5 @@
 /** The view model of a link, its accessible label and its pending action. */
-import { type CutState, cutState, type Frame, isLeaderNow, isWalled, linkDelayOf } from '../../../../view/index.ts';
+import { type CutState, cutState, type Frame, isLeaderNow, isWalled, linkDelayOf, type WallFrame } from '../../../../view/index.ts';
 import type { Action } from '../../../../workers/index.ts';
 import { positionOf, type StageLayout } from '../geometry/layout.ts';
 import { crossing, type Segment } from '../geometry/primitives.ts';
@@ -30,13 +30,15 @@ interface LinkViewOptions {
   readonly offered: boolean;
   /** The wall that is being drawn. */
   readonly draft: Segment | undefined;
+  /** The walls that are drawn. */
+  readonly walls: readonly Pick<WallFrame, 'links'>[];
   readonly waiting: readonly Action[];
   /** Members in islands without a quorum, whose background is shaded. */
   readonly sunk: ReadonlySet<number>;
 }
 
 export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
-  const { layout, offered, draft, waiting, sunk } = options;
+  const { layout, offered, draft, waiting, sunk, walls } = options;
   const cut = cutState(frame, a, b);
   return {
     a,
@@ -44,7 +46,7 @@ export function linkView(frame: Frame, a: number, b: number, options: LinkViewOp
     cut,
     // A fully cut link carries nothing, so its latency is not shown.
     slowness: cut === 'both' ? undefined : linkDelayOf(frame, a, b),
-    walled: cut === 'both' && isWalled(frame, a, b),
+    walled: cut === 'both' && isWalled({ walls }, a, b),
     leads:
       cut === 'none' &&
       [a, b].some((end) => isLeaderNow(frame, end)) &&

@@ -1,14 +1,16 @@
 /** Draws partitions: the shading and labels of islands, and walls with their remove buttons. */
 import { AnimatePresence, m } from 'framer-motion';
-import type { IslandPower } from '../../../../view/index.ts';
+import type { IslandPower, WallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
+import type { StageLayout } from '../geometry/layout.ts';
 import type { Rect, Segment } from '../geometry/primitives.ts';
 import { polygonPath, round, roundedPath } from '../geometry/svgPaths.ts';
 import type { IslandArea } from './islandLayout.ts';
+import type { IslandLabelFormat } from './partitionLabels.ts';
 import styles from './Walls.module.css';
 
-export interface IslandView {
+export interface IslandView extends IslandArea {
   readonly label: string;
   readonly members: readonly number[];
   readonly needed: number;
@@ -18,7 +20,7 @@ export interface IslandView {
   readonly power: IslandPower;
   /** The highest term in the island, which gives its dots their hue. */
   readonly term: number;
-  readonly ground: IslandArea;
+  readonly caption: { readonly format: IslandLabelFormat; readonly rect: Rect };
 }
 
 /** Shades the islands that have no quorum. */
@@ -26,49 +28,78 @@ export function IslandShading({ islands }: { readonly islands: readonly IslandVi
   const { tokens } = useApp();
   return (
     <AnimatePresence>
-      {islands
-        .filter((island) => !island.hasQuorum)
-        .map((island) => (
-          <m.path
-            key={island.members.join()}
-            className={styles.ground}
-            d={island.ground.walled ? roundedPath(island.ground.polygon, 14) : roundedPath(island.ground.polygon, 40)}
-            initial={{ opacity: 0 }}
-            animate={{ opacity: 1 }}
-            exit={{ opacity: 0 }}
-            transition={{ duration: tokens.px('--dur-wall') / 1000 }}
-          />
-        ))}
+      {islands.map(
+        (island) =>
+          !island.hasQuorum &&
+          island.polygon !== undefined && (
+            <m.path
+              key={island.members.join()}
+              className={styles.ground}
+              data-shading={island.members.join(' ')}
+              d={roundedPath(island.polygon, 14)}
+              initial={{ opacity: 0 }}
+              animate={{ opacity: 1 }}
+              exit={{ opacity: 0 }}
+              transition={{ duration: tokens.px('--dur-wall') / 1000 }}
+            />
+          ),
+      )}
     </AnimatePresence>
   );
 }
 
 /** Labels each island with its letter, its quorum dots and whether it can commit. */
-export function IslandLabels({ islands, narrow }: { readonly islands: readonly IslandView[]; readonly narrow: boolean }) {
+export function IslandLabels({ islands }: { readonly islands: readonly IslandView[] }) {
   const messages = useMessages().stage;
-  return islands.map((island) => (
+  return islands.map(({ label, term, hasQuorum, needed, reached, power, caption: { format, rect } }) => (
     <div
-      key={island.label}
+      key={label}
       className={styles.island}
-      data-hue={termHue(island.term)}
-      data-quorum={island.hasQuorum}
-      data-narrow={narrow}
-      data-form={island.ground.form}
-      style={{ left: island.ground.name.x, top: island.ground.name.y, width: island.ground.name.width }}
+      data-island-label={label}
+      data-hue={termHue(term)}
+      data-quorum={hasQuorum}
+      data-compact={format.isCompact}
+      data-form={format.form}
+      style={{ left: rect.x, top: rect.y, width: rect.width }}
       aria-hidden="true"
     >
-      <b>{island.label}</b>
-      {island.ground.form !== 'plain' && island.ground.form !== 'folded' && (
+      <b>{label}</b>
+      {format.form !== 'letter' && (
         <span className={styles.dots}>
-          {Array.from({ length: island.needed }, (_, i) => (
+          {Array.from({ length: needed }, (_, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity other than their position
-            <i key={i} data-filled={i < island.reached} />
+            <i key={i} data-filled={i < reached} />
           ))}
         </span>
       )}{' '}
-      {island.ground.form !== 'brief' && <b className={styles.can}>{messages.power[island.power]}</b>}
+      {(format.form === 'line' || format.form === 'stacked') && <b className={styles.can}>{messages.power[power]}</b>}
     </div>
   ));
+}
+
+/** Marks each member with the letter of its island, at its lower left. In HTML, so that it lies above the canvas's timer rings. */
+export function IslandLetters({
+  letters,
+  layout,
+}: {
+  readonly letters: ReadonlyMap<number, string>;
+  readonly layout: StageLayout;
+}) {
+  const offset = layout.radius * 0.62 + 6;
+  return layout.members.map(
+    ({ ordinal, x, y }) =>
+      letters.has(ordinal) && (
+        <b
+          key={ordinal}
+          className={styles.letter}
+          data-badge="island"
+          style={{ left: x - offset, top: y + offset }}
+          aria-hidden="true"
+        >
+          {letters.get(ordinal)}
+        </b>
+      ),
+  );
 }
 
 export interface WallView {
@@ -76,6 +107,9 @@ export interface WallView {
   readonly segment: Segment;
   /** The islands that it separates, as `A | B`; '' if none. */
   readonly sides: string;
+  readonly links: WallFrame['links'];
+  /** The text of its label, which may have been shortened to fit. */
+  readonly text: string;
   readonly label: Rect;
   readonly scale: number;
 }
@@ -98,7 +132,6 @@ export function Walls({
   return (
     <AnimatePresence>
       {walls.map((wall) => {
-        const text = wall.sides === '' ? messages.wall : messages.split(wall.sides);
         const { x, y, width, height } = wall.label;
         const middle = { x: x + width / 2, y: y + height / 2 };
         const k = wall.scale;
@@ -134,7 +167,7 @@ export function Walls({
             >
               <rect x={round(x)} y={round(y)} width={round(width)} height={height} rx={4} />
               <text x={round(middle.x - 9 * k)} y={round(middle.y + 4.8 * k)}>
-                {text}
+                {wall.text}
               </text>
               <path transform={`translate(${round(x + width - 17 * k)} ${round(middle.y)}) scale(${k})`} d="M-4 -4L4 4M-4 4L4 -4" />
             </m.g>
@@ -143,6 +176,13 @@ export function Walls({
       })}
     </AnimatePresence>
   );
+}
+
+/** The invisible areas by which walls are dragged. They lie below the links, so that a link can be clicked where a wall crosses it. */
+export function WallGrips({ walls }: { readonly walls: readonly WallView[] }) {
+  return walls.map(({ id, segment: { from, to } }) => (
+    <line key={id} className={styles.grip} data-wall-grip={id} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />
+  ));
 }
 
 /** A wall that is not in effect yet: being drawn, suggested by the Split button, or queued until play. */

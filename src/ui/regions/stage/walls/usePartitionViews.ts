@@ -1,12 +1,14 @@
 /** Derives the view models of islands and walls from the frame, memoized because placing their labels is expensive. */
 import { useMemo } from 'react';
-import { type Frame, type Island, islandPower } from '../../../../view/index.ts';
+import { type Frame, islandPower } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
+import { placeWalls } from '../geometry/flightPosition.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Point, Rect } from '../geometry/primitives.ts';
-import { placeWall } from '../geometry/wallPosition.ts';
-import { type IslandArea, islandAreas, separatedIslands, wallLabelPosition, wallLabelSize } from './islandLayout.ts';
+import type { StageMessages } from '../members/menuItems.ts';
+import { islandArea, separatedIslands } from './islandLayout.ts';
+import { islandLabel, wallLabel } from './partitionLabels.ts';
 import type { IslandView, WallView } from './Walls.tsx';
 
 export interface PartitionViews {
@@ -17,24 +19,26 @@ export interface PartitionViews {
   /** Areas and members of the islands without a quorum, which are shaded. */
   readonly sunk: readonly (readonly Point[])[];
   readonly sunkMembers: ReadonlySet<number>;
+  /** The letter of each member's island, by ordinal. Empty if walls separate all islands. */
+  readonly letters: ReadonlyMap<number, string>;
 }
 
 export function usePartitionViews(layout: StageLayout): PartitionViews {
   const messages = useMessages().stage;
   const frame = useFrame((current) => current, isSamePartitioning);
-  const areas = useIslandAreas(frame, layout);
-  const islands = useIslands(frame, areas);
-  const walls = useWalls(frame, layout, areas, messages.wall, messages.split);
+  const islandsKey = frame.islands
+    .map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, ...members].join())
+    .join(' ');
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the frame changes with every message, and `islandsKey` covers what matters
+  const placed = useMemo(() => placePartition(frame, layout, messages), [islandsKey, frame.walls, layout, messages]);
   return useMemo(() => {
-    const withoutQuorum = islands.filter((island) => !island.hasQuorum);
-    return {
-      islands,
-      walls,
-      captions: [...islands.map((island) => island.ground.name), ...walls.map((wall) => wall.label)],
-      sunk: withoutQuorum.map((island) => island.ground.polygon),
-      sunkMembers: new Set(withoutQuorum.flatMap((island) => island.members)),
-    };
-  }, [islands, walls]);
+    const islands = placed.islands.map((before): IslandView => {
+      const island = frame.islands.find(({ label }) => label === before.label) ?? before;
+      const terms = island.members.map((ordinal) => frame.members[ordinal - 1]?.term ?? 0);
+      return { ...before, reached: island.reached, power: islandPower(frame, island), term: Math.max(0, ...terms) };
+    });
+    return { ...placed, islands };
+  }, [placed, frame]);
 }
 
 /** An unpartitioned cluster has no island labels, so changes to its members are ignored. */
@@ -43,59 +47,45 @@ function isSamePartitioning(a: Frame, b: Frame): boolean {
   return a.walls === b.walls && (isWhole || (a.islands === b.islands && a.members === b.members && a.cut === b.cut));
 }
 
-type IslandsWithArea = readonly (Island & { readonly ground: IslandArea })[];
-
-/** Recomputed only when the islands' composition changes, since `frame.members` changes with every message. */
-function useIslandAreas({ islands, walls }: Frame, layout: StageLayout): IslandsWithArea {
-  const islandsKey = islands
-    .map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, ...members].join())
-    .join(' ');
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `islandsKey` covers the fields of `islands` that matter here
-  return useMemo(() => {
-    if (islands.length < 2) return [];
-    const lines = walls.map((wall) => placeWall(wall, layout));
-    return islandAreas(islands, lines, layout).map((ground, i) => ({ ...(islands[i] as Island), ground })); // same order
-  }, [islandsKey, walls, layout]);
-}
-
-function useIslands({ islands, members, cut, config }: Frame, areas: IslandsWithArea): readonly IslandView[] {
-  return useMemo(
-    () =>
-      areas.map(({ ground, ...before }): IslandView => {
-        const island = islands.find(({ label }) => label === before.label) ?? before;
-        const terms = island.members.map((ordinal) => members[ordinal - 1]?.term ?? 0);
-        return {
-          label: island.label,
-          members: island.members,
-          needed: island.needed,
-          reached: island.reached,
-          hasQuorum: island.hasQuorum,
-          power: islandPower({ members, cut, config }, island),
-          term: Math.max(0, ...terms),
-          ground,
-        };
-      }),
-    [islands, areas, members, cut, config],
-  );
-}
-
-function useWalls(
-  frame: Frame,
+/** Positions everything that a partition adds to the stage. */
+export function placePartition(
+  frame: Pick<Frame, 'islands' | 'walls'>,
   layout: StageLayout,
-  islands: IslandsWithArea,
-  plain: string,
-  split: (sides: string) => string,
-): readonly WallView[] {
-  const { walls } = frame;
-  return useMemo(() => {
-    const captions = islands.map((island) => island.ground.name);
-    return walls.map((wall): WallView => {
-      const segment = placeWall(wall, layout);
-      const sides = separatedIslands(segment, islands, layout);
-      const size = wallLabelSize(sides === '' ? plain : split(sides), layout);
-      const label = wallLabelPosition(segment, size, captions, layout);
-      captions.push(label);
-      return { id: wall.id, segment, sides, scale: layout.scale, label };
+  messages: Pick<StageMessages, 'wall' | 'split' | 'power'>,
+) {
+  const groups = frame.islands.length < 2 ? [] : frame.islands;
+  const captions: Rect[] = [];
+  // Walls choose first, since their labels have the fewest positions.
+  const walls = placeWalls(frame.walls, layout).map(({ id, segment, links }): WallView => {
+    const sides = separatedIslands(segment, groups, layout);
+    const { text, rect } = wallLabel(segment, [sides === '' ? messages.wall : messages.split(sides), sides, ''], captions, layout);
+    captions.push(rect);
+    return { id, segment, links, sides, text, scale: layout.scale, label: rect };
+  });
+  const lines = walls.map((wall) => wall.segment);
+  const withAreas = groups.map((island) => ({ ...island, ...islandArea(island, groups, lines, layout) }));
+  const { commit, elect, none } = messages.power;
+  const islands = withAreas
+    .toSorted((a, b) => a.members.length - b.members.length)
+    .map((island) => {
+      const areas = withAreas.flatMap((other) =>
+        other === island || other.polygon === undefined || (other.hasQuorum && !other.walled) ? [] : [other.polygon],
+      );
+      const status = !island.hasQuorum ? none : commit.length > elect.length ? commit : elect;
+      const caption = islandLabel(island, status, { taken: captions, walls: lines, areas }, layout);
+      captions.push(caption.rect);
+      return { ...island, caption };
     });
-  }, [walls, layout, islands, plain, split]);
+  const shaded = islands.flatMap(({ hasQuorum, polygon, members }) =>
+    hasQuorum || polygon === undefined ? [] : [{ polygon, members }],
+  );
+  const lettered = islands.every((island) => island.walled) ? [] : islands;
+  return {
+    islands,
+    walls,
+    captions,
+    sunk: shaded.map(({ polygon }) => polygon),
+    sunkMembers: new Set(shaded.flatMap(({ members }) => members)),
+    letters: new Map(lettered.flatMap(({ label, members }) => members.map((member) => [member, label] as const))),
+  };
 }

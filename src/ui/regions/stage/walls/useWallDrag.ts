@@ -84,8 +84,8 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
     start(event) {
       dragged.current = false;
       if (event.button !== 0 || !event.isPrimary || !(event.target instanceof Element)) return;
-      const label = event.target.closest('[data-wall]');
-      const wall = walls.find(({ id }) => String(id) === label?.getAttribute('data-wall'));
+      const grabbed = event.target.getAttribute('data-wall-grip') ?? event.target.closest('[data-wall]')?.getAttribute('data-wall');
+      const wall = walls.find(({ id }) => String(id) === grabbed);
       if (wall === undefined && event.target.closest('[data-stage-member],[data-wall],button') !== null) return;
       drag.current = { from: at(event), wall };
     },

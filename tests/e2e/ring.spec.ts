@@ -1,0 +1,143 @@
+// The cluster stays a ring with clickable links, in every window and whatever is open, while a partition stands.
+import { expect, type Page, test } from '@playwright/test';
+import { advanceBy, inPage, openPage, ready, SECOND, setInitialSettings } from './helpers.ts';
+import { actionButton, chooseMenuItem, closeConsole, openConsole, openPanel, pressShortcut } from './navigation.ts';
+import { inspectRing } from './ringChecks.ts';
+
+const LAPTOPS = [
+  { width: 1280, height: 600 },
+  { width: 1366, height: 657 },
+  { width: 1280, height: 720 },
+];
+const PROJECTOR = { width: 1920, height: 1080 };
+const PHONE = { width: 390, height: 844 };
+
+test.use({ viewport: { width: 1280, height: 600 } });
+
+async function openCluster(page: Page, members: number): Promise<void> {
+  await page.evaluate((plan) => window.etcdscope?.open(plan).pause(), { scenario: { members, seed: 7 }, openAt: 3 * SECOND });
+  await ready(page);
+}
+
+/** Builds a wall as a script does, whose line is not between the groups, and runs until the majority has a leader. */
+async function partition(page: Page, group: readonly number[]): Promise<void> {
+  await inPage(
+    page,
+    (run, side) => {
+      const others = run.frame().members.flatMap(({ ordinal }) => (side.includes(ordinal) ? [] : [ordinal]));
+      const links = side.flatMap((a) => others.flatMap((b) => [[a, b] as const, [b, a] as const]));
+      run.act({ type: 'cut', cause: 'wall:1', links, wall: { x1: 0.5, y1: 0, x2: 0.5, y2: 1 } });
+    },
+    group,
+  );
+  await advanceBy(page, 3 * SECOND);
+}
+
+/** Calls `check` in each window: the laptops, the phone, and a projector in presentation mode. */
+async function inEachWindow(page: Page, check: (window: string, isPhone: boolean) => Promise<void>): Promise<void> {
+  for (const size of [...LAPTOPS, PHONE, PROJECTOR]) {
+    await page.setViewportSize(size);
+    if (size === PROJECTOR) await chooseMenuItem(page, 'view', 'hall');
+    await check(`${size.width}×${size.height}`, size === PHONE);
+  }
+}
+
+async function expectRing(page: Page, state: string, expected: object): Promise<void> {
+  const ring = await inspectRing(page);
+  expect.soft(ring, state).toMatchObject({ faults: [], ...expected });
+  expect.soft(ring.height, `${state}: height of the stage`).toBeGreaterThanOrEqual(300);
+}
+
+for (const [members, minority] of [
+  [3, [2]],
+  [5, [2, 3]],
+  [7, [2, 3, 4]],
+] as const) {
+  test(`${members} partitioned members stay a ring with each region open`, async ({ page }) => {
+    await openPage(page);
+    await openCluster(page, members);
+    const { centres } = await inspectRing(page);
+    expect(centres).toHaveLength(members);
+    await partition(page, minority);
+    await expectRing(page, 'members keep their places', { centres });
+
+    await inEachWindow(page, async (window, isPhone) => {
+      const check = (region: string) => expectRing(page, `${window}, ${region}`, { walls: 1, shadings: 1 });
+      await check('nothing open');
+      // On a phone the other regions replace the stage.
+      if (isPhone) return;
+      await pressShortcut(page, 't');
+      await expect(page.locator('[data-view="timeline"]')).toBeVisible();
+      await check('timeline');
+      await openConsole(page);
+      await check('console');
+      await openPanel(page, 'keys');
+      await check('console and panel');
+      await pressShortcut(page, 'm');
+      await expect(page.locator('[data-region="writer"]')).toBeVisible();
+      await check('console, panel and note editor');
+      await page.keyboard.press('Escape');
+      await closeConsole(page);
+      await openPanel(page, 'keys');
+      if (await page.locator('[data-view="timeline"]').isVisible()) await pressShortcut(page, 't');
+    });
+  });
+}
+
+test('the cluster of a lesson stays a ring, also with the console open', async ({ page }) => {
+  await setInitialSettings(page, { language: 'en', visits: 9 });
+  await page.goto('./?lesson=L12');
+  await expect(page.locator('[data-lesson]').first()).toBeVisible();
+  await ready(page);
+  await inEachWindow(page, async (window, isPhone) => {
+    await expectRing(page, `${window}, lesson`, {});
+    if (isPhone) return;
+    await openConsole(page);
+    await expectRing(page, `${window}, lesson and console`, {});
+    await closeConsole(page);
+  });
+});
+
+test('interleaved groups have letters and cut links, and a click heals or cuts exactly the link under it', async ({ page }) => {
+  await openPage(page);
+  await openCluster(page, 6);
+  await partition(page, [1, 3]);
+  await expectRing(page, 'interleaved', { walls: 0, shadings: 0, letters: 'ABABBB' });
+  // The three diameters cross in the centre, so their scissors are elsewhere.
+  for (const [a, b, action] of [
+    [1, 4, 'heal'],
+    [2, 5, 'cut'],
+    [3, 6, 'heal'],
+  ] as const) {
+    await page.locator(`[data-link="${a}-${b}"]`).focus();
+    const controls = await page.locator(`[data-offer="${a}-${b}"] > path`).first().boundingBox();
+    if (controls === null) throw new Error('the link has no scissors');
+    await page.mouse.click(controls.x + controls.height / 2, controls.y + controls.height / 2);
+    const pending = await inPage(page, (run) => run.state().waiting.at(-1));
+    expect(pending).toMatchObject({ type: action, links: expect.arrayContaining([[a, b]]) });
+    await page.mouse.move(0, 0);
+  }
+});
+
+test('a hint gives way to a tooltip, and "On play" goes once a request has been sent', async ({ page }) => {
+  await openPage(page, { chips: true });
+  await actionButton(page, 'put').click();
+  const input = page.locator('[data-region="prompt"] input');
+  await expect(input).toHaveAttribute('placeholder', /^On play/);
+  await advanceBy(page, 500);
+  await expect(input).toHaveAttribute('placeholder', /^put /);
+
+  const { from, to } = await inPage(page, async (run) => {
+    await run.advanceTo(run.live() + 2_000);
+    const flight = run.frame().flights.at(-1);
+    if (flight === undefined) throw new Error('no message is in flight');
+    await run.advanceTo(Math.round((flight.sentAt + flight.arrivesAt) / 2));
+    return flight;
+  });
+  const link = page.locator(`[data-link="${Math.min(from, to)}-${Math.max(from, to)}"]`);
+  await link.focus();
+  await expect(page.locator('[data-chip="cut"]')).toHaveCount(1);
+  await link.hover();
+  await expect(page.getByRole('tooltip')).toBeVisible();
+  await expect(page.locator('[data-chip="cut"]')).toHaveCount(0);
+});

@@ -1,0 +1,273 @@
+/** The cluster is a ring in every box: its shape, its labels, its links, and the walls and shading of every partition. */
+import { describe, expect, test } from 'vitest';
+import { stage as messages } from '../../../../src/i18n/en/stage.ts';
+import { placeWalls } from '../../../../src/ui/regions/stage/geometry/flightPosition.ts';
+import {
+  layoutStage,
+  linkSegment,
+  memberPairs,
+  placedOrdinals,
+  type StageLayout,
+  scissorsPosition,
+  turnLabelsFromWalls,
+} from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import { coveredMembers, crownRect, labelRects } from '../../../../src/ui/regions/stage/geometry/memberBounds.ts';
+import {
+  along,
+  distanceTo,
+  distanceToPolygon,
+  distanceToSegment,
+  inside,
+  type Rect,
+  rectCrossesSegment,
+  rectsOverlap,
+} from '../../../../src/ui/regions/stage/geometry/primitives.ts';
+import { crossedLinks, defaultWall } from '../../../../src/ui/regions/stage/geometry/wallPosition.ts';
+import { wrapCaption } from '../../../../src/ui/regions/stage/members/MemberCaption.tsx';
+import { islandArea } from '../../../../src/ui/regions/stage/walls/islandLayout.ts';
+import { placePartition } from '../../../../src/ui/regions/stage/walls/usePartitionViews.ts';
+import type { Island, WallFrame } from '../../../../src/view/index.ts';
+import { quietFrame } from '../../../view/buildFrame.ts';
+
+/** Width, height and base radius. */
+type Stage = readonly [number, number, number];
+
+const DESKTOP = [420, 500, 640, 860, 1400].flatMap((width) => [300, 360, 450, 760].map((height): Stage => [width, height, 56]));
+const PHONE: readonly Stage[] = [
+  [360, 330, 42],
+  [390, 450, 42],
+  [390, 560, 42],
+];
+const PRESENTATION: readonly Stage[] = [
+  [560, 300, 70],
+  [900, 420, 84],
+  [1300, 700, 84],
+];
+const EMBEDS: readonly Stage[] = [
+  [352, 260, 56],
+  [620, 200, 56],
+  [300, 160, 42],
+];
+/** The smallest, a typical one and a phone's. */
+const PARTITION_STAGES: readonly Stage[] = [
+  [420, 300, 56],
+  [860, 420, 56],
+  [390, 450, 42],
+];
+
+const layoutOn = (count: number, [width, height, base]: Stage) => layoutStage(count, { width, height }, base);
+
+function isInBox({ box }: StageLayout, { x, y, width, height }: Rect): boolean {
+  return x >= 0 && y >= 0 && x + width <= box.width && y + height <= box.height;
+}
+
+function shapeFaults(layout: StageLayout): string[] {
+  const { members, outer, gap } = layout;
+  const faults: string[] = [];
+  const extent = (axis: 'x' | 'y') => Math.max(...members.map((m) => m[axis])) - Math.min(...members.map((m) => m[axis]));
+  const aspect = extent('x') / extent('y');
+  if (members.length > 2 && !(aspect > 0.6 && aspect < 1.8)) faults.push(`the aspect ratio is ${aspect}`);
+  for (const place of members) {
+    const disc = { x: place.x - outer, y: place.y - outer, width: 2 * outer, height: 2 * outer };
+    if (!isInBox(layout, disc) || !isInBox(layout, crownRect(layout, place))) faults.push(`n${place.ordinal} is clipped`);
+    for (const [a, b] of memberPairs(members.length)) {
+      if (a === place.ordinal || b === place.ordinal) continue;
+      if (distanceToSegment(linkSegment(layout, a, b), place) <= gap) faults.push(`link ${a}-${b} touches n${place.ordinal}`);
+    }
+  }
+  return faults;
+}
+
+function labelFaults(layout: StageLayout): string[] {
+  const { members, outer, glyph } = layout;
+  const messagePositions = memberPairs(members.length).flatMap(([a, b]) =>
+    Array.from({ length: 11 }, (_, i) => along(linkSegment(layout, a, b), i / 10)),
+  );
+  return members.flatMap((place) => {
+    const [label] = labelRects(place);
+    if (label === undefined) return [`n${place.ordinal} has no label`];
+    const checks = {
+      'is clipped': !isInBox(layout, label),
+      'lies on a member': members.some((other) => distanceTo(label, other) < outer),
+      'lies on a crown': members.some((other) => rectsOverlap(label, crownRect(layout, other))),
+      'lies on a label': members.some((other) => other !== place && labelRects(other).some((rect) => rectsOverlap(label, rect))),
+      'lies under messages': messagePositions.some((point) => distanceTo(label, point) < glyph / 2),
+    };
+    return Object.entries(checks).flatMap(([fault, holds]) => (holds ? [`the label of n${place.ordinal} ${fault}`] : []));
+  });
+}
+
+function scissorsFaults(layout: StageLayout): string[] {
+  const pairs = memberPairs(layout.members.length);
+  return pairs.flatMap(([a, b]) => {
+    const at = scissorsPosition(layout, a, b);
+    const isFree =
+      layout.members.every((place) => Math.hypot(place.x - at.x, place.y - at.y) > layout.gap + 6) &&
+      pairs.every(([c, d]) => (c === a && d === b) || distanceToSegment(linkSegment(layout, c, d), at) >= 5);
+    return isFree ? [] : [`the scissors of ${a}-${b} are not free`];
+  });
+}
+
+function faultsOn(stages: readonly Stage[], count: number, check: (layout: StageLayout) => string[]): string[] {
+  return stages.flatMap((stage) => check(layoutOn(count, stage)).map((fault) => `${stage.join(' ')}: ${fault}`));
+}
+
+describe('the ring', { tags: 'long' }, () => {
+  const stages = [...DESKTOP, ...PHONE, ...PRESENTATION];
+
+  test.each([3, 4, 5, 6, 7])('of %i members has free labels and clickable links in every box', (count) => {
+    expect(faultsOn(stages, count, (layout) => [shapeFaults, labelFaults, scissorsFaults].flatMap((f) => f(layout)))).toEqual([]);
+  });
+
+  test.each([1, 2, 8, 9])('of %i members keeps its shape and its labels', (count) => {
+    expect(faultsOn([...DESKTOP, ...PHONE], count, (layout) => [...shapeFaults(layout), ...labelFaults(layout)])).toEqual([]);
+  });
+
+  test('keeps its shape in small embeds', () => {
+    expect([3, 5, 7].flatMap((count) => faultsOn(EMBEDS, count, shapeFaults))).toEqual([]);
+  });
+
+  test('shrinks its members and then drops their mini logs', () => {
+    const sizes = (count: number, stage: Stage) => {
+      const { radius, hasMiniLogs } = layoutOn(count, stage);
+      return { radius, hasMiniLogs };
+    };
+    expect(sizes(5, [1000, 600, 56])).toEqual({ radius: 60, hasMiniLogs: true });
+    expect(sizes(7, [860, 450, 56])).toEqual({ radius: 34, hasMiniLogs: true });
+    expect(sizes(5, [640, 300, 56]).hasMiniLogs).toBe(true);
+    expect(sizes(5, [640, 300, 56]).radius).toBeLessThanOrEqual(34);
+    expect(sizes(5, [390, 450, 42]).hasMiniLogs).toBe(true);
+    expect(sizes(7, [420, 300, 56]).hasMiniLogs).toBe(false);
+  });
+});
+
+/** Every way to divide the members into two or three groups. */
+function partitionsOf(count: number): number[][][] {
+  let partitions: number[][][] = [[]];
+  for (let member = 1; member <= count; member++) {
+    partitions = partitions.flatMap((groups) => [
+      ...groups.map((_, i) => groups.with(i, [...(groups[i] ?? []), member])),
+      ...(groups.length < 3 ? [[...groups, [member]]] : []),
+    ]);
+  }
+  return partitions.filter((groups) => groups.length > 1);
+}
+
+/** The islands of a partition and its walls: one around each group but the last, with the line that a script gives it. */
+function partitionFrame(groups: readonly (readonly number[])[]): { islands: Island[]; walls: WallFrame[] } {
+  const all = groups.flat();
+  const needed = Math.floor(all.length / 2) + 1;
+  const islands = groups.map((members, i) => {
+    return { label: 'ABC'.charAt(i), members, needed, reached: members.length, hasQuorum: members.length >= needed, leader: 0 };
+  });
+  const walls = groups.slice(0, -1).map((group, id) => {
+    const others = all.filter((member) => !group.includes(member));
+    const links = group.flatMap((a) => others.flatMap((b) => [[a, b] as const, [b, a] as const]));
+    return { id, line: { x1: 0.5, y1: 0, x2: 0.5, y2: 1 }, links, since: 0 };
+  });
+  return { islands, walls };
+}
+
+function partitionFaults(layout: StageLayout, groups: readonly (readonly number[])[]): string[] {
+  const { islands, walls } = partitionFrame(groups);
+  const placed = placeWalls(walls, layout);
+  const faults: string[] = [];
+  for (const { segment, links } of placed) {
+    if (layout.members.some((place) => distanceToSegment(segment, place) < layout.outer + 3)) faults.push('a wall is on a member');
+    const [crossed, cut] = [crossedLinks(layout, segment), links].map((list) => list.map(String).sort().join(' '));
+    if (crossed !== cut) faults.push('a wall crosses other links than it cuts');
+  }
+  const lines = placed.map((wall) => wall.segment);
+  for (const island of islands) {
+    const { polygon } = islandArea(island, islands, lines, layout);
+    if (polygon === undefined) continue;
+    for (const place of layout.members) {
+      const isRight = island.members.includes(place.ordinal)
+        ? inside(polygon, place)
+        : distanceToPolygon(polygon, place) >= layout.outer;
+      if (!isRight) faults.push(`the area of ${island.label} is wrong for n${place.ordinal}`);
+    }
+  }
+  return faults.map((fault) => `${groups.join(' | ')}: ${fault}`);
+}
+
+describe('a partition', { tags: 'long' }, () => {
+  test.each([3, 4, 5, 6, 7])('of %i members into any two or three groups puts no wall or foreign shading on a member', (count) => {
+    const partitions = partitionsOf(count);
+    expect(partitions).toHaveLength((3 ** (count - 1) - 1) / 2);
+    const check = (layout: StageLayout) => partitions.flatMap((groups) => partitionFaults(layout, groups));
+    expect(faultsOn(PARTITION_STAGES, count, check)).toEqual([]);
+  });
+
+  test.each([3, 5, 7])('suggested for %i members has a wall, shading and free labels, whichever member leads', (count) => {
+    const check = (layout: StageLayout) =>
+      placedOrdinals(layout).flatMap((leader) => {
+        const wall = defaultWall(quietFrame(count, leader), layout);
+        if (wall === undefined) return [`n${leader} leads: no wall`];
+        expect(wall.minority).toContain(leader);
+        expect(wall.minority).toHaveLength((count - 1) / 2);
+        const { islands } = partitionFrame([wall.minority, placedOrdinals(layout).filter((m) => !wall.minority.includes(m))]);
+        const views = placePartition({ islands, walls: [{ ...wall, id: 1, since: 0 }] }, layout, messages);
+        expect([views.walls.length, [...views.sunkMembers], views.letters.size]).toEqual([1, wall.minority, 0]);
+        const scissors = memberPairs(count).map(([a, b]) => scissorsPosition(layout, a, b));
+        const isFree = (rect: Rect) =>
+          isInBox(layout, rect) &&
+          coveredMembers(layout, rect) === 0 &&
+          scissors.every((point) => distanceTo(rect, point) > 0) &&
+          views.captions.every((other) => other === rect || !rectsOverlap(rect, other));
+        return views.captions.every(isFree) ? [] : [`n${leader} leads: a label covers something`];
+      });
+    expect(faultsOn(PARTITION_STAGES, count, check)).toEqual([]);
+  });
+
+  const layout = layoutOn(5, [860, 420, 56]);
+
+  test('turns the label of the top member away from the wall, and moves no member', () => {
+    const { walls } = partitionFrame([
+      [2, 3],
+      [1, 4, 5],
+    ]);
+    const tight = layoutStage(5, { width: 551, height: 364 });
+    const turned = turnLabelsFromWalls(
+      tight,
+      walls.flatMap((wall) => wall.links),
+    );
+    const crossedLabels = (stage: StageLayout) =>
+      placeWalls(walls, stage).map(
+        ({ segment }) => stage.members.flatMap(labelRects).filter((rect) => rectCrossesSegment(rect, segment)).length,
+      );
+    expect([crossedLabels(tight), crossedLabels(turned)]).toEqual([[1], [0]]);
+    expect(labelFaults(turned)).toEqual([]);
+    expect(turned.members.map(({ x, y }) => [x, y])).toEqual(tight.members.map(({ x, y }) => [x, y]));
+  });
+
+  test('of interleaved groups has letters instead of a wall and shading', () => {
+    const groups = [
+      [1, 3],
+      [2, 4, 5],
+    ];
+    const { walls, sunk, letters } = placePartition(partitionFrame(groups), layout, messages);
+    expect([walls, sunk]).toEqual([[], []]);
+    expect([1, 2, 3, 4, 5].map((member) => letters.get(member)).join('')).toBe('ABABB');
+  });
+
+  test('without a wall shades an isolated member, and puts the label nearest to it', () => {
+    for (const member of placedOrdinals(layout)) {
+      const { islands } = partitionFrame([[member], placedOrdinals(layout).filter((other) => other !== member)]);
+      const views = placePartition({ islands, walls: [] }, layout, messages);
+      expect([...views.sunkMembers]).toEqual([member]);
+      const label = views.islands.find((island) => island.label === 'A')?.caption.rect;
+      const [nearest] = label === undefined ? [] : layout.members.toSorted((a, b) => distanceTo(label, a) - distanceTo(label, b));
+      expect(nearest?.ordinal).toBe(member);
+    }
+  });
+});
+
+test('a long caption is broken into two lines', () => {
+  expect(['candidate', 'pre-candidate', 'crashes on play', '将在播放后崩溃'].map(wrapCaption)).toEqual([
+    ['candidate'],
+    ['pre-', 'candidate'],
+    ['crashes', 'on play'],
+    ['将在播', '放后崩溃'],
+  ]);
+});
