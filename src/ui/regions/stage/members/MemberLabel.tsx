@@ -1,6 +1,7 @@
 /** A member's label (its role, mini log and value of the followed key) and a candidate's vote tally. */
 import { useRef } from 'react';
 import { estimateTextWidth } from '../../../components/format/estimateTextWidth.ts';
+import { useMessages } from '../../../core/appContext.tsx';
 import { usePainter } from '../../../core/hooks.ts';
 import { writeAttribute } from '../../../core/rendering/domWrites.ts';
 import type { StageLayout } from '../geometry/layout.ts';
@@ -28,7 +29,9 @@ export function MemberLabel({ view, layout: { scale, charWidth }, rect, word }: 
   const textX = round(align.x * rect.width);
   const logX = round(align.x * (rect.width - MINI_LOG.total * scale));
   const logY = round(ROLE_LINE * scale * (word === '' ? align.y : 1));
-  const text = pairText(view.followedKey, view.value ?? '–');
+  const { memberValue } = useMessages().stage;
+  // The placeholder reserves the width of the message for a missing key.
+  const text = pairText(view.followedKey, view.value ?? 'not set');
   const value = useRef<SVGTextElement>(null);
   const seen = useRef({ index: view.valueIndex, at: Number.NEGATIVE_INFINITY, time: 0 });
   usePainter((run) => {
@@ -71,7 +74,8 @@ export function MemberLabel({ view, layout: { scale, charWidth }, rect, word }: 
           fontSize={13 * scale}
           data-missing={view.value === undefined}
         >
-          {text.key}={view.value === undefined ? <tspan>{text.value}</tspan> : <tspan className={styles.have}>{text.value}</tspan>}
+          {view.value === undefined ? memberValue(text.key, undefined) : `${text.key}=`}
+          {view.value !== undefined && <tspan className={styles.have}>{text.value}</tspan>}
         </text>
       )}
     </g>
