@@ -242,7 +242,7 @@ test('neither the headline’s length nor pending actions move the ring or the b
   }
   expect(await places()).toEqual(beside);
   await closeConsole(page);
-  expect(await places()).toEqual(above);
+  await expect.poll(places).toEqual(above);
   await expectLayoutAt(page, 'five pre-candidates', [DESKTOP, PHONE]);
 });
 

@@ -121,6 +121,7 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
         const style = getComputedStyle(element);
         const scale = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : 1;
         const size = Number.parseFloat(style.fontSize) * scale;
+        if (size === 0) continue; // only for screen readers
         if (size < minFontSize - 0.05) small.push(`${text}: ${size} px`);
         for (const rect of range.getClientRects()) {
           let visible = { left: rect.left, top: rect.top, right: rect.right, bottom: rect.bottom };

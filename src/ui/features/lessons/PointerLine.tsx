@@ -66,10 +66,10 @@ function routeTo(text: HTMLElement, topic: Topic) {
   const target = targetOf(topic);
   const region = text.closest('[data-region="statement"]');
   if (target === undefined || region === null) return [];
-  const { right } = region.getBoundingClientRect();
+  const { right, top } = region.getBoundingClientRect();
   const others = document.querySelectorAll('[data-stage-member], [data-verb], [data-answer], [data-call-note]');
   const between = [...others].filter((other) => !other.contains(target) && other !== target).map(rectOf);
-  return routePointer({ from: textBounds(text), to: rectOf(target), right, between });
+  return routePointer({ from: textBounds(text), to: rectOf(target), right, top, between });
 }
 
 /** Undefined: the target is not on screen, or it is the whole stage. */

@@ -15,6 +15,8 @@ export interface PointerGeometry {
   readonly to: Rect;
   /** Right edge of the text's region, px. */
   readonly right: number;
+  /** Top edge of the text's region, px. With it, a line to the right may pass above the members. */
+  readonly top?: number;
   readonly between: readonly Rect[];
 }
 
@@ -25,14 +27,18 @@ export function routePointer(geometry: PointerGeometry): readonly Point[] {
   return routes[costs.indexOf(Math.min(...costs))] ?? [];
 }
 
-function routesOf({ from, to, right }: PointerGeometry): readonly (readonly Point[])[] {
+function routesOf({ from, to, right, top }: PointerGeometry): readonly (readonly Point[])[] {
   const bottom = from.y + from.height;
   const middle = { x: to.x + to.width / 2, y: to.y + Math.min(to.height / 2, Math.max(20, from.y + from.height / 2 - to.y)) };
   // A target to the right of the text's region is level with the text or lower.
   if (to.x >= right) {
     const start = { x: from.x + from.width + GAP, y: from.y + from.height / 2 };
     const turn = right - GUTTER;
-    return [[start, { x: turn, y: start.y }, { x: turn, y: middle.y }, { x: to.x - GAP + GUTTER, y: middle.y }]];
+    const end = { x: to.x - GAP + GUTTER, y: middle.y };
+    const direct = [start, { x: turn, y: start.y }, { x: turn, y: middle.y }, end];
+    if (top === undefined) return [direct];
+    const [x, y] = [to.x - GUTTER, top + GUTTER / 2];
+    return [direct, [start, { x: turn, y: start.y }, { x: turn, y }, { x, y }, { x, y: middle.y }, end]];
   }
   const level = to.y + to.height / 2;
   const routes: (readonly Point[])[] = [
