@@ -123,7 +123,9 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
         const size = Number.parseFloat(style.fontSize) * scale;
         if (size === 0) continue; // only for screen readers
         if (size < minFontSize - 0.05) small.push(`${text}: ${size} px`);
-        for (const rect of range.getClientRects()) {
+        // A line that ends in an ellipsis is reported twice: whole, and truncated.
+        const isOneLine = style.textOverflow === 'ellipsis' && style.whiteSpace === 'nowrap';
+        for (const rect of [...range.getClientRects()].slice(0, isOneLine ? 1 : undefined)) {
           let visible = { left: rect.left, top: rect.top, right: rect.right, bottom: rect.bottom };
           let mayScroll = false;
           let hasEllipsis = false;
