@@ -102,8 +102,9 @@ function takesChange(truth: Truth, { ordinal, connected }: Being, verb: string, 
   // A new connection takes a round trip. If a process ended behind a cut, only its own side knows of the new connection.
   const since = (voter: number) => {
     const [here, there] = [connected.get(voter), being(truth, voter).connected.get(ordinal)];
-    if (!being(truth, voter).isUp) return at; // the others are about to hear of it
     const isComing = meet(truth, ordinal, voter);
+    // A connection to a process that has ended, even one that has restarted behind a cut, is about to be dropped.
+    if (!being(truth, voter).isUp || (!isComing && there === undefined)) return at;
     return here === undefined ? (isComing ? now : at) : isComing ? Math.max(here, there ?? now) : here;
   };
   const staying = verb.startsWith('Replace') ? voters.filter((voter) => voter !== changed) : voters;
