@@ -59,7 +59,7 @@ test('the space bar toggles playback after any click, and presses a button that 
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Space');
-  await expect(page.getByRole('menu', { name: 'Theme' })).toBeVisible();
+  await expect(page.getByRole('menu', { name: 'View' })).toBeVisible();
   await page.keyboard.press('Escape');
   await page.keyboard.press('/');
   await page.keyboard.type('put a b');
@@ -180,7 +180,7 @@ test('clicking a message shows its tooltip and does not cut its link', async ({ 
   await link.click();
   await page.mouse.move(2, 2);
   const tip = page.getByRole('tooltip').filter({ hasText: says });
-  await expect(tip).toContainText('heartbeat');
+  await expect(tip).toContainText('Heartbeat');
   expect(await pendingActions(page)).toEqual([]);
   // The tooltip stays after the message has arrived.
   await advanceBy(page, 50_000);

@@ -1,5 +1,6 @@
 /** An open menu beside an anchor element. Its owner mounts it to open it, and moves the focus back when it closes. */
 import { Menu } from '@base-ui/react/menu';
+import { useState } from 'react';
 import { isKeyboardFocus } from '../../core/focusOrigin.ts';
 import { Icon } from '../Icon.tsx';
 import { Backdrop, closeUnlessPressed } from './Backdrop.tsx';
@@ -24,14 +25,20 @@ interface MenuPopupProps extends ItemsProps {
   readonly onClose: () => void;
 }
 
+/** Base UI's menu popup takes this prop of its popover, but does not declare it. */
+const WITHOUT_FOCUS = { initialFocus: false };
+
 export function MenuPopup({ anchor, side, align, label, className = '', items, onChoose, onClose }: MenuPopupProps) {
+  // An embedded page must not take the focus from its host, whose arrow keys turn the slides.
+  const [hasFocus] = useState(() => document.hasFocus());
   return (
-    <Menu.Root open modal={false} onOpenChange={closeUnlessPressed(onClose)}>
-      <Menu.Portal container={containerOf(anchor)}>
+    <Menu.Root open modal={false} highlightItemOnHover={hasFocus} onOpenChange={closeUnlessPressed(onClose)}>
+      {/* A landmark, since the portal is outside those of the page. */}
+      <Menu.Portal container={containerOf(anchor)} role="region" aria-label={label}>
         <Backdrop onClose={onClose}>
           <Menu.Positioner {...POSITIONER} anchor={anchor} side={side} align={align}>
             <Menu.Popup
-              ref={takeFocus}
+              {...(hasFocus ? { ref: takeFocus } : WITHOUT_FOCUS)}
               className={`${popup.card} ${styles.menu} ${className}`}
               aria-label={label}
               finalFocus={false}
