@@ -2,8 +2,8 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import controls from './controls.module.css';
 import styles from './Menu.module.css';
-import type { MenuItem } from './popups/menuItem.ts';
-import { preloadPopups, usePopups } from './popups/usePopups.ts';
+import type { MenuItem } from './menuItem.ts';
+import { preloadPopups, usePopups } from './usePopups.ts';
 
 export type { MenuItem };
 

@@ -34,7 +34,7 @@ async function openMenu(): Promise<string[]> {
   }
   await act(async () => root.render(<Owner />));
   await click('[data-menu] > button');
-  await act(() => import('../../../src/ui/components/popups/index.ts'));
+  await act(() => import('../../../src/ui/components/popups.ts'));
   return calls;
 }
 

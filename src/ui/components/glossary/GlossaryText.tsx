@@ -5,7 +5,7 @@ import type { Language } from '../../../i18n/index.ts';
 import { useSettings } from '../../core/hooks.ts';
 import { afterFirstPaint } from '../../core/lazy/afterFirstPaint.ts';
 import { useLazyValue } from '../../core/lazy/useLazyValue.ts';
-import { usePopups } from '../popups/usePopups.ts';
+import { usePopups } from '../usePopups.ts';
 import styles from './GlossaryText.module.css';
 import type { GlossaryTerm, PunctuatedSegment } from './glossary.ts';
 

@@ -1,12 +1,12 @@
 /** Hit testing and tooltip for the hovered or clicked in-flight message: its kind, sender, receiver and term. */
 import { type PointerEvent, useRef, useState } from 'react';
 import { type Flight, type Frame, refusalsOf, toVoteRejection } from '../../../../view/index.ts';
-import { usePopups } from '../../../components/popups/usePopups.ts';
+import { usePopups } from '../../../components/usePopups.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useRun, useSelection } from '../../../core/hooks.ts';
 import { type FlightPosition, flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import { type StageLayout, scissorsPosition } from '../geometry/layout.ts';
-import { StageAnchor } from '../StageAnchor.tsx';
+import { StageAnchor } from '../geometry/StageAnchor.tsx';
 
 /** A message and its position at the time of the hit test. */
 interface FlightHit {

@@ -1,10 +1,10 @@
 /** The open menu of a member or link, with its icons. An item can replace it with a member picker. */
 import { type ReactNode, useState } from 'react';
-import { MenuPopup, Popover } from '../../../components/popups/index.ts';
-import type { MenuItem } from '../../../components/popups/menuItem.ts';
+import type { MenuItem } from '../../../components/menuItem.ts';
+import { MenuPopup, Popover } from '../../../components/popups.ts';
 import { useMedia } from '../../../core/hooks.ts';
 import type { Point } from '../geometry/primitives.ts';
-import { StageAnchor } from '../StageAnchor.tsx';
+import { StageAnchor } from '../geometry/StageAnchor.tsx';
 import { MemberPicker, type MemberPickerSpec } from './MemberPicker.tsx';
 import styles from './MenuPopover.module.css';
 

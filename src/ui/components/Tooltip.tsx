@@ -1,8 +1,8 @@
 /** An open tooltip that stays clear of its anchor. Its owner mounts it to show it, so that one instance can serve many elements. */
 import { Tooltip as Base } from '@base-ui/react/tooltip';
 import { type ReactNode, useMemo } from 'react';
-import { containerOf, POSITIONER, type Side } from './placement.ts';
 import styles from './popup.module.css';
+import { containerOf, POSITIONER, type Side } from './popupPlacement.ts';
 
 interface TooltipProps {
   readonly anchor: Element;

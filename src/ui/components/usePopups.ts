@@ -1,14 +1,14 @@
 /** Lazy-loads the popups, which keeps Base UI out of the first view. A popup that is opened earlier appears when they have loaded. */
-import { afterFirstPaint } from '../../core/lazy/afterFirstPaint.ts';
-import { useLazyValue } from '../../core/lazy/useLazyValue.ts';
+import { afterFirstPaint } from '../core/lazy/afterFirstPaint.ts';
+import { useLazyValue } from '../core/lazy/useLazyValue.ts';
 
-type Popups = typeof import('./index.ts');
+type Popups = typeof import('./popups.ts');
 
 /** Cached, so that a popup renders in the same event that opens it. `React.lazy` would suspend once even after a preload. */
 let popups: Popups | undefined;
 
 async function loadPopups(): Promise<Popups | undefined> {
-  popups ??= await import('./index.ts');
+  popups ??= await import('./popups.ts');
   return popups;
 }
 

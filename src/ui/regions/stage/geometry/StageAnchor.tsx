@@ -1,6 +1,6 @@
 /** An invisible element over a part of the stage, to which a menu or tooltip is anchored. */
 import { type ReactNode, useState } from 'react';
-import type { Point } from './geometry/primitives.ts';
+import type { Point } from './primitives.ts';
 
 interface StageAnchorProps {
   /** In the stage's coordinates, px. */

@@ -1,13 +1,13 @@
 /** An open menu beside an anchor element. Its owner mounts it to open it, and moves the focus back when it closes. */
 import { Menu } from '@base-ui/react/menu';
 import { useState } from 'react';
-import { isKeyboardFocus } from '../../core/focusOrigin.ts';
-import { Icon } from '../Icon.tsx';
+import { isKeyboardFocus } from '../core/focusOrigin.ts';
 import { Backdrop, closeUnlessPressed } from './Backdrop.tsx';
+import { Icon } from './Icon.tsx';
 import styles from './MenuPopup.module.css';
 import type { MenuItem } from './menuItem.ts';
-import { containerOf, POSITIONER, type Side } from './placement.ts';
 import popup from './popup.module.css';
+import { containerOf, POSITIONER, type Side } from './popupPlacement.ts';
 
 interface ItemsProps {
   readonly items: readonly MenuItem[];

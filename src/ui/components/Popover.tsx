@@ -2,8 +2,8 @@
 import { Popover as Base } from '@base-ui/react/popover';
 import type { ReactNode } from 'react';
 import { Backdrop, closeUnlessPressed } from './Backdrop.tsx';
-import { containerOf, POSITIONER, type Side } from './placement.ts';
 import styles from './popup.module.css';
+import { containerOf, POSITIONER, type Side } from './popupPlacement.ts';
 
 interface PopoverProps {
   readonly anchor: Element;
