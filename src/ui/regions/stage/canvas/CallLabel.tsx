@@ -1,5 +1,6 @@
 /** Labels the newest client call with its command and status, beside the call's dotted path. */
 import { useMemo } from 'react';
+import type { Messages } from '../../../../i18n/index.ts';
 import { type CallFrame, cutState, type Frame, formatCallFrame, labelledCall, linkDelayOf } from '../../../../view/index.ts';
 import { estimateTextWidth } from '../../../components/format/estimateTextWidth.ts';
 import { useMessages } from '../../../core/appContext.tsx';
@@ -7,7 +8,6 @@ import { useRun } from '../../../core/hooks.ts';
 import { latencyLabelRect } from '../geometry/latencyLabel.ts';
 import { isPlaced, linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
 import type { Point, Rect, Segment } from '../geometry/primitives.ts';
-import type { StageMessages } from '../members/menuItems.ts';
 import styles from './CallLabel.module.css';
 import { callLabelPosition } from './callLabelPosition.ts';
 
@@ -44,7 +44,7 @@ export function CallLabel({ frame, layout, captions, walls }: CallLabelProps) {
 }
 
 /** The label's second line. Exported for tests. */
-export function describeCallState(frame: Frame, call: CallFrame, messages: StageMessages, isExample: boolean): string {
+export function describeCallState(frame: Frame, call: CallFrame, messages: Messages['stage'], isExample: boolean): string {
   const member = frame.members[call.member - 1];
   const name = member?.name ?? '';
   const isUp = member?.health === 'up';

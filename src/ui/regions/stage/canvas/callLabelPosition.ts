@@ -2,7 +2,16 @@
 
 import { linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
 import { coveredMembers } from '../geometry/memberBounds.ts';
-import { grow, onCurve, type Point, type Rect, rectCrossesSegment, rectsOverlap, type Segment } from '../geometry/primitives.ts';
+import {
+  distanceTo,
+  grow,
+  onCurve,
+  type Point,
+  type Rect,
+  rectCrossesSegment,
+  rectsOverlap,
+  type Segment,
+} from '../geometry/primitives.ts';
 import { callPath } from './paint.ts';
 
 interface Obstacles {
@@ -30,6 +39,14 @@ export function callLabelPosition(
     return SAMPLES.map((t) => onCurve(path, t));
   });
   const links = memberPairs(placedOrdinals(layout)).map(([a, b]) => linkSegment(layout, a, b));
+  const isFree = (rect: Rect) =>
+    rect.x >= 4 &&
+    rect.y >= 2 &&
+    rect.x + width <= layout.box.width - 4 &&
+    rect.y + height <= layout.box.height - 2 &&
+    coveredMembers(layout, rect) === 0 &&
+    !captions.some((other) => rectsOverlap(rect, other)) &&
+    !walls.some(({ segment }) => rectCrossesSegment(grow(rect, 5), segment));
   let best: Point | undefined;
   let bestCost = Number.POSITIVE_INFINITY;
   for (let step = 2; step <= 19; step += 0.25) {
@@ -37,13 +54,7 @@ export function callLabelPosition(
       const on = onCurve(path, step / 20);
       const x = side === 0 ? on.x - width / 2 : side > 0 ? on.x + beside : on.x - beside - width;
       const rect: Rect = { x, y: on.y - height / 2, width, height };
-      if (rect.x < 4 || rect.x + width > layout.box.width - 4 || rect.y + height > layout.box.height - 2) continue;
-      if (
-        coveredMembers(layout, rect) > 0 ||
-        captions.some((other) => rectsOverlap(rect, other)) ||
-        walls.some(({ segment }) => rectCrossesSegment(grow(rect, 5), segment))
-      )
-        continue;
+      if (!isFree(rect)) continue;
       // Prefers the right of the path, then the left, then the path itself; and positions near the prompt.
       const crossed = otherPathPoints.some((point) => contains(rect, point));
       const cost =
@@ -57,8 +68,19 @@ export function callLabelPosition(
       }
     }
   }
-  return best;
+  if (best !== undefined) return best;
+  // A small ring has no room along the path, so the label takes the free position nearest to the request.
+  return Array.from({ length: GRID * GRID }, (_, i): Rect => {
+    const x = Math.round(4 + ((layout.box.width - 9 - width) * (i % GRID)) / (GRID - 1));
+    const y = Math.round(2 + ((layout.box.height - 5 - height) * Math.floor(i / GRID)) / (GRID - 1));
+    return { x, y, width, height };
+  })
+    .sort((a, b) => distanceTo(a, path.to) - distanceTo(b, path.to))
+    .find(isFree);
 }
+
+/** Candidate positions away from the path, per axis. */
+const GRID = 17;
 
 const SAMPLES = Array.from({ length: 40 }, (_, i) => (i + 1) / 41);
 

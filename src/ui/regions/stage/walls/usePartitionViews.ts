@@ -1,12 +1,12 @@
 /** Derives the view models of islands and walls from the frame, memoized because placing their labels is expensive. */
 import { useMemo } from 'react';
+import type { Messages } from '../../../../i18n/index.ts';
 import { type Frame, islandPower } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
 import { placeWalls } from '../geometry/flightPosition.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import type { Point, Rect } from '../geometry/primitives.ts';
-import type { StageMessages } from '../members/menuItems.ts';
 import { islandArea, separatedIslands } from './islandLayout.ts';
 import { islandLabel, wallLabel } from './partitionLabels.ts';
 import type { IslandView, WallView } from './Walls.tsx';
@@ -51,7 +51,7 @@ function isSamePartitioning(a: Frame, b: Frame): boolean {
 export function placePartition(
   frame: Pick<Frame, 'islands' | 'walls'>,
   layout: StageLayout,
-  messages: Pick<StageMessages, 'wall' | 'split' | 'power'>,
+  messages: Pick<Messages['stage'], 'wall' | 'split' | 'power'>,
 ) {
   const groups = frame.islands.length < 2 ? [] : frame.islands;
   const captions: Rect[] = [];
