@@ -103,6 +103,7 @@ function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, '
   const election = explainElection(frame);
   // A candidate that cannot reach a quorum campaigns forever, so client requests take precedence over it.
   const mayWin = frame.members.some((member) => isCampaigning(member) && reachesQuorum(frame, member));
+  const lag = explainLag(frame, leader);
   return (
     explainLogConflict(frame, leader) ??
     (mayWin ? election : undefined) ??
@@ -113,7 +114,9 @@ function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, '
     election ??
     explainFirstEntry(frame, leader) ??
     explainJoint(frame) ??
+    // A snapshot is rare and brief, so it takes precedence over a lasting fault.
+    (lag?.why.type === 'snapshot' ? lag : undefined) ??
     explainFaults(frame, leader) ??
-    explainLag(frame, leader) ?? { note: undefined, why: explainTolerance(frame, leader) }
+    lag ?? { note: undefined, why: explainTolerance(frame, leader) }
   );
 }

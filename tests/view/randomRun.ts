@@ -18,6 +18,7 @@ import {
   type Scenario,
   SECOND,
 } from '../../src/sim/index.ts';
+import { leaders, meet, type Truth } from './groundTruth.ts';
 import { type Moment, observe } from './observedRun.ts';
 
 /** The line that draws a partition. */
@@ -47,8 +48,16 @@ export function liveAndLook(seed: number, seconds: number, look: (moment: Moment
     }
     const moment = advance(run.kernel.now + 1 + below(prng, 10 * MILLISECOND));
     const isBusy = moment.frame.flights.some(({ kind, lostAt }) => lostAt === undefined && !kind.startsWith('heartbeat'));
-    if (isBusy || step % IDLE_STRIDES === 0) look(moment);
+    if (isBusy || isSnapshotDue(moment.truth) || step % IDLE_STRIDES === 0) look(moment);
   }
+}
+
+/** The leader reaches a member whose next entry it has compacted. Only heartbeats are in flight until it notices. */
+function isSnapshotDue(truth: Truth): boolean {
+  const [leader] = leaders(truth);
+  return (
+    leader !== undefined && truth.beings.some((one) => one.last + 1 < leader.first && meet(truth, leader.ordinal, one.ordinal))
+  );
 }
 
 /** Logs as in Figure 7: in each of several terms, a member that can be elected appends entries and replicates them to a few. */

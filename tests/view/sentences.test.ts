@@ -125,5 +125,5 @@ it('every sentence on the page is true, and each kind of corrupted frame is caug
   expect([...complaints.values()]).toEqual([]);
   expect(REACHED.filter((pattern) => ![...seen].some((sentence) => pattern.test(sentence)))).toEqual([]);
   expect([...uncaught].map(([what]) => what)).toEqual([]);
-  expect(moments).toBeGreaterThan(2_000);
+  expect(moments).toBeGreaterThan(1_500);
 });

@@ -22,9 +22,11 @@ function explainSplit(frame: Frame): Finding | undefined {
   const { term, isOver } = split;
   const candidates = split.candidates.map(({ member, votes }) => ({ name: member.name, votes }));
   const why: Rationale = { type: 'splitVotes', candidates, needed: frame.quorum, isOver, next: split.next?.name };
-  const note: ClusterActivity = isOver
-    ? { type: 'nobodyWon', term }
-    : { type: 'rivals', candidates: candidates.map(({ name }) => name), term };
+  if (isOver) return { note: { type: 'nobodyWon', term }, why };
+  // A member that voted for itself may have crashed or become a follower since.
+  const names = split.candidates.filter(({ member }) => isCampaigning(member)).map(({ member }) => member.name);
+  const note: ClusterActivity =
+    names.length > 1 ? { type: 'rivals', candidates: names, term } : { type: 'campaigns', candidate: names.join(), term };
   return { note, why };
 }
 
