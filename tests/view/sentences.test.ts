@@ -96,13 +96,13 @@ const MISTAKES: readonly (readonly [what: string, place: Place, plant: (frame: F
   ],
 ];
 
-it('every sentence on the page is true, and each kind of corrupted frame is caught', { timeout: scaled(60_000) }, () => {
+it('every sentence on the page is true, and each kind of corrupted frame is caught', { timeout: scaled(120_000) }, () => {
   /** The first complaint about each form of sentence. */
   const complaints = new Map<string, string>();
   const seen = new Set<string>();
   const uncaught = new Set(MISTAKES);
   let moments = 0;
-  for (let seed = 1; seed <= scaled(9); seed++) {
+  for (let seed = 1; seed <= scaled(10); seed++) {
     liveAndLook(seed, 12, ({ frame, truth }) => {
       const complain = (problem: string, sentence: string) => {
         const form = `${problem} ${sentence.replace(/\d+/g, '')}`;
