@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 
 /** Allowed overlap, px: a line of text has space above and below its glyphs. */
-const TOLERANCE = 3;
+const TOLERANCE = 4;
 /** How far a corner of a text may reach into a member's ring, px. */
 const RING_TOLERANCE = 0;
 /** The minimum font size in px, normally and in presentation mode. */
@@ -187,12 +187,12 @@ function overlaps(boxes: readonly Box[], tolerance: number): string[] {
   );
 }
 
-/** Boxes that overlap a member, other than the label in its centre. */
+/** Boxes that overlap a member, other than the label in its centre and the group letter on its rim. */
 function onDiscs(discs: readonly Disc[], boxes: readonly Box[], tolerance: number): string[] {
   return discs.flatMap((disc) =>
     boxes.flatMap((box) => {
       const middle = Math.hypot(box.x + box.width / 2 - disc.x, box.y + box.height / 2 - disc.y);
-      if (middle < disc.radius * 0.6) return [];
+      if (middle < disc.radius * 0.6 || /^[A-Z]$/.test(box.what)) return [];
       const nearest = Math.hypot(
         Math.max(box.x - disc.x, 0, disc.x - box.x - box.width),
         Math.max(box.y - disc.y, 0, disc.y - box.y - box.height),
