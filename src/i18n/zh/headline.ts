@@ -235,7 +235,7 @@ function spare(reason: Reason<'spare'>): string {
   }
   return running === needed
     ? `${quorum}，目前正好 ${running} 个在运行，再故障一个就无法提交。`
-    : `${quorum}，${reason.vital.join(' 或 ')} 一旦故障就凑不齐。`;
+    : `${quorum}，${reason.vital.join('、')} ${reason.vital.length > 1 ? '中任何一个' : '一旦'}故障就凑不齐。`;
 }
 
 function votes({ candidate, needed, granted, coming, unaware }: Reason<'votes'>): string {

@@ -157,7 +157,7 @@ export const quorum: typeof english = {
   calmEmpty: '还没有已提交的日志',
   calmSpare: (spare, hasLearners) => (spare === 0 ? '没有容错余量。' : `可容忍任意 ${spare} 个${nodes(hasLearners)}故障。`),
   calmWhy: (leader, members) => (members === 1 ? `${leader} 自己就是多数派。` : '剩下的节点仍能构成多数派。'),
-  calmNoneWhy: (vital) => `${vital.join(' 或 ')} 一旦故障，就凑不齐多数派。`,
+  calmNoneWhy: (vital) => `${list(vital)} ${vital.length > 1 ? '中任何一个' : '一旦'}故障，就凑不齐多数派。`,
 
   starting: '集群启动中',
   startingBold: '各节点正在启动。',

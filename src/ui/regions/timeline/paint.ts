@@ -14,6 +14,8 @@ export const LABELS_HEIGHT = 30;
 const AXIS_HEIGHT = 20;
 /** Height of the scrubber's strip of term bands, px. */
 const STRIP_HEIGHT = 5;
+/** Space between that strip and the bottom of the window, px. */
+const STRIP_MARGIN = 4;
 
 /** @returns the markers, for hit testing */
 export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView, tokens: Tokens): readonly MarkerTarget[] {
@@ -43,7 +45,7 @@ export function paintTimeline(ctx: CanvasRenderingContext2D, view: TimelineView,
 }
 
 function lanesOf({ form, height, names }: TimelineView, tokens: Tokens): Lanes {
-  if (form === 'scrubber') return { top: height - STRIP_HEIGHT, bottom: height, pitch: STRIP_HEIGHT };
+  if (form === 'scrubber') return { top: height - STRIP_MARGIN - STRIP_HEIGHT, bottom: height - STRIP_MARGIN, pitch: STRIP_HEIGHT };
   const [top, bottom] = form === 'lanes' ? [tokens.px('--fs-0') + 6, height] : [LABELS_HEIGHT, height - AXIS_HEIGHT];
   return { top, bottom, pitch: (bottom - top) / names.length };
 }

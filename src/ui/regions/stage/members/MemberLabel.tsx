@@ -14,6 +14,8 @@ import type { MemberView } from './memberView.ts';
 
 /** Virtual time for which a changed value stays underlined, µs. */
 const UNDERLINE_DURATION = 20_000;
+/** The number of characters that fill a label's value line. */
+const VALUE_LENGTH = 15;
 
 interface MemberLabelProps {
   readonly view: MemberView;
@@ -32,6 +34,7 @@ export function MemberLabel({ view, layout: { scale, charWidth }, rect, word }: 
   const { memberValue } = useMessages().stage;
   // The placeholder reserves the width of the message for a missing key.
   const text = pairText(view.followedKey, view.value ?? 'not set');
+  const valueLine = view.value === undefined ? memberValue(text.key, undefined) : `${text.key}=${text.value}`;
   const value = useRef<SVGTextElement>(null);
   const seen = useRef({ index: view.valueIndex, at: Number.NEGATIVE_INFINITY, time: 0 });
   usePainter((run) => {
@@ -72,9 +75,12 @@ export function MemberLabel({ view, layout: { scale, charWidth }, rect, word }: 
           y={round(logY + (MINI_LOG.height + 16) * scale)}
           textAnchor={align.anchor}
           fontSize={13 * scale}
+          // Glyph widths are rounded to pixels, so a full line could overflow the label and be cut at the stage's edge.
+          textLength={estimateTextWidth(valueLine) >= VALUE_LENGTH ? rect.width : undefined}
+          lengthAdjust="spacingAndGlyphs"
           data-missing={view.value === undefined}
         >
-          {view.value === undefined ? memberValue(text.key, undefined) : `${text.key}=`}
+          {view.value === undefined ? valueLine : `${text.key}=`}
           {view.value !== undefined && <tspan className={styles.have}>{text.value}</tspan>}
         </text>
       )}
@@ -83,11 +89,11 @@ export function MemberLabel({ view, layout: { scale, charWidth }, rect, word }: 
 }
 
 /**
- * Shortens `key=value` to 15 characters, keeping the end of the key and the start of the value, which are the distinctive parts.
+ * Shortens `key=value` to `VALUE_LENGTH` characters, keeping the end of the key and the start of the value, which are the distinctive parts.
  */
 function pairText(key: string, value: string): { readonly key: string; readonly value: string } {
   const shortValue = value.length > 9 ? `${value.slice(0, 8)}…` : value;
-  const maxKeyLength = 14 - shortValue.length;
+  const maxKeyLength = VALUE_LENGTH - 1 - shortValue.length;
   return { key: key.length > maxKeyLength ? `…${key.slice(-(maxKeyLength - 1))}` : key, value: shortValue };
 }
 
