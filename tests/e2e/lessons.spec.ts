@@ -49,7 +49,7 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
   await answers(page)
     .getByRole('button', { name: /one missed heartbeat/ })
     .click();
-  await expect(page.getByText('You expect: About 100 ms: one missed heartbeat')).toBeVisible();
+  await expect(page.getByText('Your answer: About 100 ms: one missed heartbeat')).toBeVisible();
   await skip(page);
   await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
   await expect(page.getByRole('listitem').filter({ hasText: 'randomized election timeout of 1 to 2 s' })).toBeVisible();
