@@ -1,11 +1,20 @@
 /**
- * axe finds no violations in the first view of each theme, a partition with its menus, the help, the share dialog, the dialogs for
- * a rejected file and link, and the views of a phone.
+ * axe finds no violations in the first visit of each theme, a partition with a menu, the split console, the timeline's lanes, the
+ * command palette, the help, the share dialog, the dialogs for a rejected file and link, and the views of a phone.
  */
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { advanceBy, openPage, prompt, runLine, stageMember } from './helpers.ts';
-import { actionButton, chooseMenuItem, helpButton, memberMenu, openShare, phoneTab } from './navigation.ts';
+import {
+  actionButton,
+  chooseMenuItem,
+  helpButton,
+  memberMenu,
+  openShare,
+  openTimeline,
+  phoneTab,
+  pressShortcut,
+} from './navigation.ts';
 
 for (const { theme, hall } of [
   { theme: 'light', hall: false },
@@ -14,8 +23,11 @@ for (const { theme, hall } of [
 ] as const) {
   // The other themes change only colours.
   const scope = theme === 'light' ? {} : { rules: ['color-contrast'] };
-  test(`the first view, a partition and the dialogs, ${theme}`, async ({ page }) => {
-    await openPage(page, { theme, hall });
+  // The page behind a dialog is inert, and has been checked already.
+  const inDialog = { ...scope, within: 'dialog[open]' };
+  test(`the first visit, a partition and the dialogs, ${theme}`, async ({ page }) => {
+    await openPage(page, { theme, hall, firstVisit: true });
+    await expect(page.locator('[data-region="welcome"]')).toBeVisible();
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme === 'light' ? 'light' : 'dark');
     await expectAccessible(page, scope);
 
@@ -30,39 +42,49 @@ for (const { theme, hall } of [
     await expectAccessible(page, scope);
 
     await page.keyboard.press('Escape');
-    await page.locator('body').press('ArrowLeft');
+    await page.locator('[data-action="split-console"]').click();
+    await expect(page.locator('[data-pane="right"]')).toBeVisible();
+    await openTimeline(page);
+    await pressShortcut(page, 'ArrowLeft');
+    await expect(page.locator('[data-action="goOn"]')).toBeVisible();
     await expectAccessible(page, scope);
 
     if (theme === 'black') return; // dialogs have the colours of the dark theme
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('leader');
+    await expect(page.locator('[data-region="palette"] [data-definition="true"]').first()).toBeAttached();
+    await expectAccessible(page, inDialog);
+    await page.keyboard.press('Escape');
+
     const choosing = page.waitForEvent('filechooser');
     await chooseMenuItem(page, 'cluster', 'restore');
     await (await choosing).setFiles({ name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('notes') });
     await expect(page.getByRole('dialog', { name: 'notes.txt cannot be restored' })).toBeVisible();
-    await expectAccessible(page, scope);
+    await expectAccessible(page, inDialog);
     await page.keyboard.press('Escape');
 
     await helpButton(page).click();
     await expect(page.getByRole('dialog')).toBeVisible();
-    await expectAccessible(page, scope);
+    await expectAccessible(page, inDialog);
     await page.keyboard.press('Escape');
 
     await openShare(page);
     await expect(page.getByRole('button', { name: 'Copy link' })).toBeFocused();
-    await expectAccessible(page, scope);
+    await expectAccessible(page, inDialog);
     await page.keyboard.press('Escape');
 
     await page.evaluate(() => {
       window.location.hash = '#run=1nothing';
     });
     await expect(page.getByRole('dialog', { name: 'This link cannot be opened' })).toBeVisible();
-    await expectAccessible(page, scope);
+    await expectAccessible(page, inDialog);
   });
 }
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   test('each view', async ({ page }) => {
-    await openPage(page);
+    await openPage(page, { firstVisit: true });
     for (const name of ['Cluster', 'Log', 'Timeline']) {
       await phoneTab(page, name).tap();
       await expect(phoneTab(page, name)).toHaveAttribute('aria-selected', 'true');

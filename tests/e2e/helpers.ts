@@ -14,14 +14,16 @@ export interface PageOptions {
   readonly language?: 'en' | 'zh';
   /** Shows the hint chips, as on a second visit, which has no welcome banner. */
   readonly chips?: boolean;
+  /** Shows the welcome banner. */
+  readonly firstVisit?: boolean;
   /** Presentation mode. */
   readonly hall?: boolean;
 }
 
 /** Opens the page with a seed, so that every load starts a new run. The run is paused at exactly its opening time. */
 export async function openPage(page: Page, options: PageOptions = {}): Promise<void> {
-  const { seed = 1, theme = 'light', language = 'en', chips = false, hall = false } = options;
-  await setInitialSettings(page, { theme, language, visits: chips ? 1 : 9, chipsDone: [], hall });
+  const { seed = 1, theme = 'light', language = 'en', chips = false, firstVisit = false, hall = false } = options;
+  await setInitialSettings(page, { theme, language, visits: firstVisit ? 0 : chips ? 1 : 9, chipsDone: [], hall });
   const pausing = await page.addInitScript(pauseFirstRun);
   await page.goto(`./?seed=${seed}`);
   await pausing.dispose();

@@ -242,18 +242,18 @@ test('a link is cut in one direction, then in the other; Undo says that lost mes
   await advanceBy(page, SECOND);
   expect(await inPage(page, (run) => run.journal().length)).toBe(done);
   await page.keyboard.press('Control+z');
-  await expect(page.getByRole('status').filter({ hasText: 'Nothing to undo' })).toBeVisible();
+  await expect(page.getByRole('status').getByText('Nothing to undo')).toBeVisible();
 });
 
-test('clicking a timeline marker or its label seeks to just before the event, and Show again replays it', async ({ page }) => {
+test('clicking a timeline marker or its label seeks to just before the event, and Replay shows it again', async ({ page }) => {
   await openQuiet(page);
   const put = await inPage(page, (run) => run.timeline().events.findLast(({ kind }) => kind === 'call')?.time ?? 0);
   const slider = timeline(page);
   const box = await slider.boundingBox();
   if (box === null) throw new Error('there is no timeline');
   const playhead = () => inPage(page, (run) => run.playhead());
-  // The latest marker: first its line across the lanes, then its label.
-  for (const y of [box.height / 2, 14]) {
+  // The latest marker: first its line across the strip of terms, then its label.
+  for (const y of [box.height - 3, 10]) {
     await page.keyboard.press('l');
     let x = box.x + box.width;
     while ((await slider.getAttribute('data-over')) !== 'mark' || x > box.x + box.width - 30) {

@@ -17,8 +17,10 @@ import { actionButton, endpointButton, timeline } from './navigation.ts';
 
 /** Presses Tab until the element has the focus, and checks that it is in the viewport. */
 async function tabTo(page: Page, target: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {
+  // Resolved once, because a role query after each press is slow.
+  const handle = await target.elementHandle();
   for (let presses = 0; presses < 80; presses++) {
-    if (await target.evaluate((element) => element === document.activeElement)) {
+    if (await handle?.evaluate((element) => element === document.activeElement)) {
       await expect(target).toBeInViewport();
       return;
     }
@@ -38,7 +40,7 @@ test('the partition scenario by keyboard only', async ({ page }) => {
   await advanceUntilAnswered(page);
   const { leader, term } = await leaderOf(page);
 
-  await test.step('Split, pressed twice, builds the suggested partition', async () => {
+  await test.step('Partition, pressed twice, builds the suggested partition', async () => {
     await tabTo(page, actionButton(page, 'split'));
     await page.keyboard.press('Enter');
     await page.keyboard.press('Enter');
@@ -114,7 +116,7 @@ test('the partition scenario by keyboard only', async ({ page }) => {
     }
   });
 
-  await test.step('the leader is chosen by arrow keys, paused, stopped and started', async () => {
+  await test.step('the leader is chosen by arrow keys, paused, crashed and started', async () => {
     const members = page.getByRole('group', { name: 'Members', exact: true }).getByRole('button');
     await tabTo(page, members.and(page.locator('[tabindex="0"]')));
     await page.keyboard.press('Home');

@@ -23,9 +23,14 @@ import { closeConsole, endpointButton, memberMenu, openConsole, putHereButton } 
 /** etcd adds no member until the existing ones have been connected for five seconds (strict-reconfig-check). */
 const HEALTHY = 5 * SECOND;
 
+/** Clicks the member's name: the centre of its bounding box may lie on its mini log, where a click selects an entry. */
+function openMemberMenu(page: Page, member: number): Promise<void> {
+  return stageMember(page, member).getByText(`n${member}`, { exact: true }).click();
+}
+
 /** Presses a button in a member's menu. */
 async function pressInMenu(page: Page, member: number, label: string): Promise<void> {
-  await stageMember(page, member).click();
+  await openMemberMenu(page, member);
   await memberMenu(page, member).getByRole('menuitem', { name: label }).click();
 }
 
@@ -46,7 +51,7 @@ test('by menu: a learner joins, catches up and is promoted; leadership is transf
   await advanceUntilAnswered(page);
   const { leader, term } = await leaderOf(page);
   // Too early, so etcd rejects it.
-  await stageMember(page, leader).click();
+  await openMemberMenu(page, leader);
   const add = page.getByRole('menuitem', { name: 'Add a learner' });
   await expect(add).toContainText('Available from 00:05.');
   await add.click();
@@ -55,7 +60,7 @@ test('by menu: a learner joins, catches up and is promoted; leadership is transf
   await expect(refusal).toBeVisible();
   expect(await refusal.evaluate((text) => text.scrollHeight - text.clientHeight), 'it is not clipped').toBeLessThanOrEqual(1);
   await advanceBy(page, HEALTHY);
-  await stageMember(page, leader).click();
+  await openMemberMenu(page, leader);
   await expect(add).toHaveText('Add a learner');
   await page.keyboard.press('Escape');
   await prompt(page).focus();
@@ -81,7 +86,7 @@ test('by menu: a learner joins, catches up and is promoted; leadership is transf
   expect(await lastPrinted(page)).toContain('ETCD_INITIAL_CLUSTER_STATE="existing"');
 
   // The console is connected to the learner, which rejects this request, so the menu sends it to another member.
-  await stageMember(page, 6).click();
+  await openMemberMenu(page, 6);
   await expect(putHereButton(page)).toContainText('A learner rejects writes');
   await page.keyboard.press('Escape');
   await pressInMenu(page, 6, 'Connect the console');
@@ -176,7 +181,7 @@ test('a session whose member was removed says so, and offers another member', as
   const id = (await runLine(page, 'member list')).find((line) => line.includes(', n2, '))?.split(',')[0];
   expect(await runLine(page, `member remove ${id}`)).toEqual([expect.stringMatching(/ removed from cluster /)]);
   await advanceUntil(page, (run) => run.frame().members[1]?.health === 'stopped');
-  const instead = page.getByRole('button', { name: /^Ask n\d$/ });
+  const instead = page.getByRole('button', { name: /^Connect to n\d$/ });
   await expect(instead).toHaveCount(0);
   await sessionTab(page, 2).click();
   await expect(prompt(page)).toHaveAccessibleName('etcdctl, n2');
@@ -186,7 +191,7 @@ test('a session whose member was removed says so, and offers another member', as
   await advanceBy(page, 6 * SECOND);
   await expect
     .poll(async () => (await consoleLines(page)).at(-1)?.text)
-    .toMatch(/^n2 had been removed from the cluster\. It would have helped to ask n\d\.$/);
+    .toMatch(/^n2 had been removed from the cluster\. To recover from this, connect to n\d\.$/);
   await instead.click();
   await expect(prompt(page)).toHaveAccessibleName(/^etcdctl, n[^2]$/);
   expect(await runLine(page, 'put a 1')).toEqual(['OK']);

@@ -24,7 +24,7 @@ test('a tap on a link cuts it, and a tap heals it', async ({ page }) => {
   await expect(link).toHaveAttribute('data-cut', 'none');
 });
 
-test('a tap on the empty stage cancels Split', async ({ page }) => {
+test('a tap on the empty stage cancels Partition', async ({ page }) => {
   await openPage(page);
   const split = actionButton(page, 'split');
   await split.tap();
@@ -90,7 +90,7 @@ test('a put, its response and the start of the help are visible above the keyboa
   await expect(page.getByRole('button', { name: 'Put', exact: true })).toBeInViewport({ ratio: 1 });
 });
 
-test('the first tabs are Stage, Log and Time', async ({ page }) => {
+test('the first tabs are Cluster, Log and Timeline', async ({ page }) => {
   await openPage(page);
   const tabs = page.getByRole('navigation', { name: 'Views' }).getByRole('tab');
   await expect.poll(async () => (await tabs.allTextContents()).slice(0, 3)).toEqual(['Cluster', 'Log', 'Timeline']);
