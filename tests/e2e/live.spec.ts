@@ -10,7 +10,7 @@ test('the live page shows a cluster, and writes to it only when allowed', async 
     await page.goto(live.address);
     const members = page.getByRole('region', { name: 'Members' });
     await expect(members.getByRole('listitem')).toHaveCount(3);
-    await expect(members.getByText('leads', { exact: true })).toHaveCount(1);
+    await expect(members.getByText('leader', { exact: true })).toHaveCount(1);
     await expect(members).toContainText('are not visible through etcd’s client API');
 
     const line = page.getByRole('textbox', { name: 'etcdctl, real cluster' });

@@ -30,6 +30,7 @@ import {
   openLastScene,
   openLesson,
   openMyRuns,
+  openTimeline,
   openTutorialRow,
   recentRunList,
   recoverButton,
@@ -158,6 +159,7 @@ test('a link in the address of a reload keeps the run of the tab with its branch
   await ready(page);
   await reload(page);
   await expect(backButton(page)).toBeVisible();
+  await openTimeline(page);
   await expect(branches).toHaveCount(0);
   await replacing(page, () => backButton(page).click());
   expect(await workOf(page)).toEqual(['first']);

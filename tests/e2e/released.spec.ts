@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { advanceBy, consoleLines, drop, inPage, openPage, pause, ready, SECOND } from './helpers.ts';
-import { leaveLessonButton, openMyRuns } from './navigation.ts';
+import { leaveLessonButton, openMyRuns, openTimeline } from './navigation.ts';
 
 const fileOf = (path: string) => readFileSync(new URL(`../released/recorded/${path}`, import.meta.url));
 const jsonOf = (path: string) => JSON.parse(fileOf(path).toString());
@@ -49,6 +49,7 @@ test.describe('7237d82', () => {
   async function expectBothBranches(page: Page): Promise<void> {
     await expectRun(page, current);
     await expectConsole(page);
+    await openTimeline(page);
     await page.getByRole('button', { name: 'n4 not crashed', exact: true }).click();
     await expectRun(page, otherBranch);
   }

@@ -412,7 +412,7 @@ test('without IndexedDB the page says so, and works', async ({ page }) => {
     };
   });
   await openUnseeded(page);
-  await expect(page.getByRole('status')).toContainText('Browser storage is unavailable');
+  await expect(page.getByRole('status')).toContainText('Browser storage is not available yet');
   await advanceUntilAnswered(page);
   await runLine(page, 'put color blue');
 });

@@ -35,7 +35,7 @@ test('with a full disk the page says so, and works', async ({ page, context, bas
   const session = await context.newCDPSession(page);
   await session.send('Storage.overrideQuotaForOrigin', { origin: new URL(String(baseURL)).origin, quotaSize: 1 });
   await open(page);
-  await expect(page.getByRole('status')).toContainText('Browser storage is unavailable');
+  await expect(page.getByRole('status')).toContainText('Browser storage is not available yet');
   await advanceUntilAnswered(page);
   await runLine(page, 'put color blue');
 });
