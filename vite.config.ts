@@ -5,6 +5,7 @@ import { build, defineConfig, type InlineConfig, normalizePath, type Plugin } fr
 import project from './package.json' with { type: 'json' };
 import { engineIdOfSources } from './scripts/build/engineId.ts';
 import { firstViewChunk } from './scripts/build/firstViewChunkPlugin.ts';
+import { guide } from './scripts/build/guidePlugin.ts';
 import { thirdPartyNotices } from './scripts/build/noticesPlugin.ts';
 import { offline } from './scripts/build/offlinePlugin.ts';
 import { precomputed } from './scripts/build/precomputedPlugin.ts';
@@ -154,6 +155,7 @@ export default defineConfig({
     notices.collect(),
     notices.emit,
     firstPaintScript(),
+    guide(CONTENT_SECURITY_POLICY),
     offline(pathOf('src/ui/app/offline/serviceWorker.ts'), TARGET),
   ],
   // With the default format a worker's dynamic imports are silently inlined.

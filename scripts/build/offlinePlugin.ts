@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { build, type Plugin } from 'vite';
+import { GUIDE_FOLDER } from './guidePlugin.ts';
 
 /** @param source the service worker's entry file @param target the build's browser targets */
 export function offline(source: string, target: readonly string[]): Plugin {
@@ -18,6 +19,8 @@ export function offline(source: string, target: readonly string[]): Plugin {
         .filter((file) => statSync(join(folder, file)).isFile())
         .map((file) => file.replaceAll(sep, '/'))
         .filter((file) => file !== 'sw.js' && !file.endsWith('.txt'))
+        // The guide's text works offline. Its pictures are too large to download on every first visit.
+        .filter((file) => !file.startsWith(`${GUIDE_FOLDER}/images/`))
         .toSorted();
       const hash = createHash('sha256');
       for (const file of files) hash.update(`${file}\0`).update(readFileSync(join(folder, file)));

@@ -1,50 +1,223 @@
 /**
- * Takes the README's screenshots from the built page: `npm run build && npm run screenshots`. Each scene is a seeded run that is
- * advanced to a fixed event.
+ * Takes the pictures of the READMEs and the guides from the built page, in both languages. Each scene is a seeded run, paused and
+ * advanced to fixed events.
+ *
+ *     npm run build && npm run screenshots [-- SCENE… LANGUAGE…]
  */
-import { mkdirSync } from 'node:fs';
-import { chromium, type Page } from 'playwright';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { type Browser, chromium, type Page } from 'playwright';
 import { serve } from '../../src/cli/page/staticServer.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
+import { type AnimationFrame, encodeGif, encodePng } from './encodeImages.ts';
 
-const FOLDER = 'docs/images';
-const SETTINGS = JSON.stringify({ theme: 'light', language: 'en', visits: 9, chipsDone: [] });
+interface Scene {
+  /** Default: `?seed=1`. */
+  readonly query?: string;
+  readonly settings?: object;
+  readonly viewport?: { readonly width: number; readonly height: number };
+  /** A scene that captures frames becomes a GIF. Any other becomes a PNG of its final state. */
+  play(page: Page, capture: (delayMs: number) => Promise<void>): Promise<void>;
+}
 
-/** Each script runs in the page before its screenshot, with `run` in scope. */
-const SCENES: readonly { readonly file: string; readonly script: string }[] = [
-  {
-    file: 'election.png',
-    script: `
-      await run.advanceTo(4_700_000);
-      run.act({ type: 'crash', member: run.frame().members.find((member) => member.role === 'leader').ordinal });
-      await until(() => run.frame().members.some((member) => member.role === 'candidate'), 1_000);
-      await run.advanceTo(run.live() + 8_000);`,
+const LANGUAGES = ['en', 'zh'];
+const VIEWPORT = { width: 1366, height: 768 };
+const PROMPT = '[data-pane][data-active] input';
+const LEADER = `run.frame().members.find((member) => member.role === 'leader').ordinal`;
+const HAS_CANDIDATE = `run.frame().members.some((member) => member.role === 'candidate')`;
+
+const SCENES: Readonly<Record<string, Scene>> = {
+  partition: {
+    viewport: { width: 1120, height: 640 },
+    async play(page, capture) {
+      const film = async (frames: number, strideMs: number, delayMs: number) => {
+        for (let frame = 0; frame < frames; frame++) {
+          await advance(page, strideMs);
+          await capture(delayMs);
+        }
+      };
+      await advance(page, 600);
+      await capture(1_500);
+      await partition(page);
+      await film(1, 1, 1_800);
+      await chooseForMember(page, await evaluate(page, `return ${LEADER}`), 'put');
+      await film(9, 3, 160);
+      await film(1, 30, 2_000);
+      await advanceUntil(page, `run.frame().members.some((member) => member.role === 'preCandidate')`);
+      await film(16, 4, 180);
+      await film(1, 40, 2_500);
+      await page.click('[data-verb="heal"]');
+      await film(1, 1, 1_200);
+      await film(14, 8, 180);
+      await film(1, 200, 3_000);
+    },
   },
-  {
-    file: 'partition.png',
-    script: `
-      await run.advanceTo(4_700_000);
-      document.querySelector('[data-verb=split]').click();
-      await rest(300);
-      document.querySelector('[data-verb=split]').click();
-      await until(() => run.frame().members.filter((member) => member.role === 'leader').length > 1, 1_000);
-      await run.advanceTo(run.live() + 14_000);`,
+  screen: {
+    async play(page) {
+      await advance(page, 600);
+      await type(page, 'put color blue');
+      await page.keyboard.press('Escape');
+      await advance(page, 20);
+      await numberRegions(page, {
+        topbar: 0.28,
+        statement: 0.75,
+        stage: 0.96,
+        log: 0.91,
+        needed: 0.92,
+        rail: 0.5,
+        prompt: 0.5,
+        timeline: 0.35,
+      });
+    },
   },
-];
+  faults: {
+    async play(page) {
+      await advance(page, 600);
+      await partition(page);
+      await advance(page, 3_000);
+      await page.click('[data-stage-member="2"]');
+      await page.waitForSelector('[role="menu"]');
+    },
+  },
+  branches: {
+    settings: { dockView: 'timeline' },
+    async play(page) {
+      await advance(page, 1_900);
+      await page.click('[data-verb="stop"]');
+      await advance(page, 4_000);
+      await evaluate(page, 'run.seek(5_500_000)');
+      await partition(page);
+      await page.waitForSelector('[data-region="branches"]');
+      await advanceUntil(page, HAS_CANDIDATE);
+      await advance(page, 2_500);
+    },
+  },
+  console: {
+    async play(page) {
+      await advance(page, 600);
+      await type(page, 'watch color');
+      await advance(page, 100);
+      await page.click('[data-action="second-console"]');
+      for (const value of ['blue', 'gold']) {
+        await type(page, `put color ${value}`);
+        await advance(page, 200);
+      }
+    },
+  },
+  lecture: {
+    query: '?scene=figure7',
+    settings: { hall: true },
+    async play(page) {
+      await page.waitForSelector('[data-region="sceneTask"]');
+    },
+  },
+  search: {
+    async play(page) {
+      await advance(page, 600);
+      await page.keyboard.press('Control+k');
+      await page.fill('[data-region="palette"] input', 'leader');
+    },
+  },
+};
 
-async function main(): Promise<void> {
-  mkdirSync(FOLDER, { recursive: true });
+/** Runs a script in the page with `run` in scope, and waits for the page to show its result. */
+function evaluate(page: Page, script: string): Promise<number> {
+  return page.evaluate(`(async () => {
+    await etcdscope.whenIdle();
+    const run = etcdscope.run();
+    const result = await (async () => { ${script} })();
+    etcdscope.wake();
+    await etcdscope.whenIdle();
+    return result;
+  })()`);
+}
+
+async function advance(page: Page, virtualMs: number): Promise<void> {
+  await evaluate(page, `await run.advanceTo(run.live() + ${virtualMs * 1_000})`);
+}
+
+async function advanceUntil(page: Page, condition: string): Promise<void> {
+  await evaluate(
+    page,
+    `const end = run.live() + 10_000_000;
+    while (!(${condition})) {
+      if (run.live() > end) throw new Error('the scene did not reach its event');
+      await run.advanceTo(run.live() + 5_000);
+    }`,
+  );
+}
+
+/** The second press accepts the suggested partition, which leaves the leader in the minority. */
+async function partition(page: Page): Promise<void> {
+  await page.click('[data-verb="split"]');
+  await evaluate(page, '');
+  await page.click('[data-verb="split"]');
+}
+
+async function chooseForMember(page: Page, member: number, verb: string): Promise<void> {
+  await page.click(`[data-stage-member="${member}"]`);
+  await page.click(`[role="menuitem"][data-verb="${verb}"]`);
+}
+
+async function type(page: Page, line: string): Promise<void> {
+  await page.fill(PROMPT, line);
+  await page.press(PROMPT, 'Enter');
+}
+
+/** Draws the numbers that the guides' table of regions refers to. @param regions each with its number's position across its width, 0 to 1 */
+async function numberRegions(page: Page, regions: Readonly<Record<string, number>>): Promise<void> {
+  await page.evaluate(`${JSON.stringify(Object.entries(regions))}.forEach(([region, across], i) => {
+    const box = document.querySelector('[data-region="' + region + '"]').getBoundingClientRect();
+    const badge = document.body.appendChild(document.createElement('div'));
+    badge.textContent = i + 1;
+    badge.style.cssText = 'position:fixed;z-index:999;width:26px;border-radius:50%;background:#111;color:#fff;font:700 15px/26px var(--font-ui);text-align:center';
+    badge.style.left = box.left + box.width * across - 13 + 'px';
+    badge.style.top = box.top + box.height / 2 - 13 + 'px';
+  })`);
+}
+
+/** Toasts close by the wall clock and the pointer leaves hover effects, so a picture has neither. */
+async function screenshot(page: Page): Promise<Buffer> {
+  await page.mouse.move(0, 0);
+  await page.evaluate(`[...document.querySelectorAll('[role="status"] button')].at(-1)?.click()`);
+  await evaluate(page, '');
+  return page.screenshot({ animations: 'disabled' });
+}
+
+async function record(browser: Browser, url: string, scene: Scene, language: string): Promise<[extension: string, Uint8Array]> {
+  const { query = '?seed=1', viewport = VIEWPORT } = scene;
+  const page = await browser.newPage({ viewport, reducedMotion: 'reduce', serviceWorkers: 'block' });
+  const settings = JSON.stringify({ theme: 'light', language, visits: 9, ...scene.settings });
+  // Pauses the run when the page publishes its scripting API, before any virtual time has passed.
+  await page.addInitScript(`
+    localStorage.setItem('etcdscope.settings', ${JSON.stringify(settings)});
+    Object.defineProperty(window, 'etcdscope', { configurable: true, set(api) {
+      Object.defineProperty(window, 'etcdscope', { value: api });
+      api.run().pause();
+    } });`);
+  await page.goto(url + query);
+  const frames: AnimationFrame[] = [];
+  await scene.play(page, async (delayMs) => void frames.push({ png: await screenshot(page), delayMs }));
+  const still = frames.length === 0 ? await screenshot(page) : undefined;
+  await page.close();
+  return still === undefined ? ['gif', encodeGif(frames)] : ['png', encodePng(still)];
+}
+
+async function main(names: readonly string[]): Promise<void> {
+  const known = [...Object.keys(SCENES), ...LANGUAGES];
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined) throw new Error(`"${unknown}" is no scene or language. Choose from: ${known.join(', ')}`);
+  const isChosen = (name: string, all: readonly string[]) => names.includes(name) || !all.some((each) => names.includes(each));
   const site = await serve({ root: 'dist' });
   const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });
   try {
-    for (const { file, script } of SCENES) {
-      const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, deviceScaleFactor: 1.5 });
-      await page.addInitScript(`localStorage.setItem('etcdscope.settings', ${JSON.stringify(SETTINGS)})`);
-      await page.goto(`${site.url}?seed=1`);
-      await playScene(page, script);
-      await page.screenshot({ path: `${FOLDER}/${file}` });
-      console.log(`${FOLDER}/${file}`);
-      await page.close();
+    for (const language of LANGUAGES.filter((each) => isChosen(each, LANGUAGES))) {
+      mkdirSync(`docs/images/${language}`, { recursive: true });
+      for (const [name, scene] of Object.entries(SCENES).filter(([each]) => isChosen(each, Object.keys(SCENES)))) {
+        const [extension, bytes] = await record(browser, site.url, scene, language);
+        const file = `docs/images/${language}/${name}.${extension}`;
+        writeFileSync(file, bytes);
+        console.log(`${file}  ${Math.round(bytes.length / 1000)} kB`);
+      }
     }
   } finally {
     await browser.close();
@@ -52,19 +225,4 @@ async function main(): Promise<void> {
   }
 }
 
-async function playScene(page: Page, script: string): Promise<void> {
-  // Sent as a string, as from the developer console, because the page's CSP forbids eval.
-  await page.evaluate(`(async () => {
-    const rest = (ms) => new Promise((done) => setTimeout(done, ms));
-    while (window.etcdscope?.run().state().phase !== 'ready') await rest(20);
-    const run = window.etcdscope.run();
-    run.pause();
-    await run.whenIdle();
-    const until = async (holds, stride) => { while (!holds()) await run.advanceTo(run.live() + stride); };
-    ${script}
-    await run.whenIdle();
-    await rest(700); // until the animations have ended
-  })()`);
-}
-
-await main();
+await main(process.argv.slice(2));

@@ -1,0 +1,47 @@
+// The user guide as the build ships it, and the agreement of the English and Chinese docs.
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { GUIDE_FOLDER, guideFiles } from '../../../scripts/build/guidePlugin.ts';
+import { legend as english } from '../../../src/i18n/en/legend.ts';
+import { legend as chinese } from '../../../src/i18n/zh/legend.ts';
+
+const matches = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, match = '']) => match);
+const read = (file: string) => readFileSync(file, 'utf8');
+const LINK = /\]\(([^)]+)\)/g;
+
+test('the help links to the built guides, whose links, anchors and pictures all resolve', { tags: ['long'] }, () => {
+  const files = guideFiles("default-src 'self'");
+  for (const [{ guideUrl }, doc, language] of [
+    [english, 'docs/guide.md', 'en'],
+    [chinese, 'docs/guide.zh-CN.md', 'zh-CN'],
+  ] as const) {
+    const html = String(files.get(guideUrl.replace(`${GUIDE_FOLDER}/`, '')));
+    expect(html).toContain(`<html lang="${language}">`);
+    expect(html).toContain(`content="default-src 'self'"`);
+    expect(matches(html, /<main>(.*)/gs).flatMap((main) => matches(main, /href="([^"]+)"/g))).toHaveLength(
+      matches(read(doc), LINK).length,
+    );
+  }
+  for (const [name, html] of files) {
+    if (!name.endsWith('.html')) continue;
+    for (const target of matches(String(html), /<[^>]+(?:href|src)="(?!\.\.\/|https?:)([^"]+)"/g)) {
+      const [file, anchor] = target.split('#');
+      expect([...files.keys()]).toContain(file || name);
+      if (anchor !== undefined) expect(matches(String(files.get(file || name)), / id="([^"]+)"/g)).toContain(anchor);
+    }
+  }
+});
+
+test.each(['README', 'docs/guide'])(
+  '%s has the same outline and pictures in both languages, and links to existing files',
+  (name) => {
+    const [en, zh] = [read(`${name}.md`), read(`${name}.zh-CN.md`)];
+    const outline = (text: string) => matches(text, /^(#+ |\| |- |\d\. |!\[)/gm);
+    const pictures = (text: string, language: string) => matches(text, new RegExp(`images/${language}/([^)]+)`, 'g'));
+    expect(outline(zh)).toEqual(outline(en));
+    expect(pictures(zh, 'zh')).toEqual(pictures(en, 'en'));
+    const files = matches(en + zh, LINK).map((target) => join(dirname(name), target.replace(/#.*/, '')));
+    expect(files.filter((file) => !existsSync(file))).toEqual([]);
+  },
+);
