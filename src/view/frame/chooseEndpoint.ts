@@ -45,10 +45,23 @@ export function betterEndpoint(frame: Frame, member: number, need: RequestNeed =
 /** The earliest time at which any serving member accepts a membership change, virtual µs; undefined if now, or unknown. */
 export function reconfigAllowedAt(frame: Frame, need: RequestNeed): number | undefined {
   const leader = leaderWithQuorum(frame);
-  if (leader === undefined) return undefined;
+  if (leader === undefined || hasUnnoticedRestart(frame)) return undefined;
   const serving = frame.members.filter((one) => one.isVoter && reaches(frame, one, leader));
   const opens = Math.min(...serving.map((one) => memberAcceptsReconfigAt(frame, one, need) ?? Number.POSITIVE_INFINITY));
   return opens > frame.time && Number.isFinite(opens) ? opens : undefined;
+}
+
+/**
+ * Whether a process recently started or stopped behind a cut that its peer had not noticed yet. The peer may then still count the old
+ * connection, which the frame does not record.
+ */
+function hasUnnoticedRestart({ members, partedAt, time }: Frame): boolean {
+  return members.some(({ ordinal, since }) =>
+    members.some((peer) => {
+      const cutAt = peer.ordinal === ordinal ? 0 : (partedAt[pairIndex(ordinal, peer.ordinal)] ?? 0);
+      return cutAt > 0 && since >= cutAt && since < cutAt + PEER_TIMEOUT && time < cutAt + PEER_TIMEOUT + MIN_CONNECTED_TIME;
+    }),
+  );
 }
 
 /** When this member starts to accept a membership change: once enough voters have been connected to it for long enough. */
