@@ -11,6 +11,7 @@ import {
   leaveLessonButton,
   openLesson,
   openMyRuns,
+  openTimeline,
   recoverButton,
   savedRunList,
   toastUndoButton,
@@ -20,7 +21,7 @@ const digests = (page: Page) => inPage(page, async (run) => ({ live: run.live(),
 
 /** Waits for the new branch, and pauses it. */
 async function waitForBranch(page: Page): Promise<void> {
-  await expect(page.getByRole('status').filter({ hasText: 'Started a new branch' })).toBeVisible();
+  await expect(page.getByRole('status').getByText('Started a new branch')).toBeVisible();
   await pause(page);
 }
 
@@ -121,6 +122,7 @@ test('a reload keeps all branches and their names', async ({ page }) => {
   await expect(tree.getByRole('button', { name: 'All is well', exact: true })).toBeVisible();
 
   await page.reload();
+  await openTimeline(page);
   await tree.getByRole('button', { name: 'All is well', exact: true }).click();
   await expect.poll(() => digests(page)).toEqual(old);
   await expect(tree.getByRole('listitem')).toHaveCount(2);
@@ -130,6 +132,7 @@ test('a reload keeps all branches and their names', async ({ page }) => {
   await advanceBy(page, 2 * SECOND);
   await stopInPast(page);
   await page.goto('./');
+  await openTimeline(page);
   await expect(tree.getByRole('button', { name: /^All is well/ }).first()).toBeVisible();
 });
 
@@ -146,6 +149,8 @@ test('closed tabs are recovered with all their branches, the latest first', asyn
     const next = await context.newPage();
     await next.goto('./');
     await recoverButton(next).click();
+    await expect(next.getByText('2 branches')).toBeVisible();
+    await openTimeline(next);
     const tree = branchList(next);
     await expect(tree.getByRole('listitem')).toHaveCount(2);
     await tree.getByRole('button', { name: /^n4 crashed at/ }).click();
@@ -164,6 +169,8 @@ test('branches survive a lesson with a reload in it, and are part of a saved run
   await expect(tree).toHaveCount(0);
   await page.reload();
   await leaveLessonButton(page).click();
+  await expect(page.getByText('2 branches')).toBeVisible();
+  await openTimeline(page);
   await expect(others).toBeVisible();
 
   await openMyRuns(page);
@@ -178,6 +185,8 @@ test('branches survive a lesson with a reload in it, and are part of a saved run
   await expect(tree).toHaveCount(0);
   await openMyRuns(page);
   await saved.click();
+  await expect(page.getByText('2 branches')).toBeVisible();
+  await openTimeline(page);
   await others.click();
   await expect.poll(() => digests(page)).toEqual(old);
 });

@@ -37,6 +37,7 @@ test('a password is masked, and is in neither the history nor the page', async (
 });
 
 test('a log line of the client library is dimmed, and expands on click', async ({ page }) => {
+  await page.setViewportSize({ width: 900, height: 900 });
   await openPage(page);
   await advanceUntilAnswered(page);
   const printed = await runLine(page, 'get a --rev=99');

@@ -37,7 +37,7 @@ async function recordFirstFrames(page: Page, address: string, settings: object):
     const look = () => {
       const run = window.etcdscope?.run();
       // First the static placeholder, then the app; never both and never neither.
-      const shown = [document.getElementById('opening'), document.getElementById('root')?.firstElementChild].filter(
+      const shown = [document.getElementById('opening'), document.querySelector('#root:not(:empty)')].filter(
         (each) => each != null,
       );
       for (const page of shown) {

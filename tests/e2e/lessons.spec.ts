@@ -93,7 +93,7 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
   await openUnseeded(page);
   const focused = (target: Locator) => target.and(page.locator(':focus'));
   const tabTo = async (target: Locator) => {
-    for (let i = 0; i < 12 && (await focused(target).count()) === 0; i++) await page.keyboard.press('Tab');
+    for (let i = 0; i < 24 && (await focused(target).count()) === 0; i++) await page.keyboard.press('Tab');
     await expect(focused(target)).toBeVisible();
   };
   const skipByKey = async () => {
@@ -194,7 +194,7 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   await expect(lesson.locator('[aria-live]')).toHaveText(/^You are the client/);
   await next(page).click();
   // The answers are announced with the question.
-  await expect(lesson.locator('[aria-live]')).toHaveText(/When will the client see OK\? A: .* B: .* C: .* D: /);
+  await expect(lesson.locator('[aria-live]')).toHaveText(/When does the client get its OK\? A: .* B: .* C: .* D: /);
   await answers(page)
     .getByRole('button', { name: /As soon as n1 has it/ })
     .click();

@@ -6,7 +6,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { quoteWord } from '../../src/console/index.ts';
 import { advanceInline, clusterOf, createInlineRun, freshScenario, leaderInline, type Scenario } from '../../src/sim/index.ts';
 import { ACTIVE_PANE, advanceBy, advanceUntil, inPage, prompt, ready, SECOND, typeLine } from './helpers.ts';
-import { chooseEndpoint, newSessionButton } from './navigation.ts';
+import { chooseEndpoint, newSessionButton, openConsole } from './navigation.ts';
 
 const MS = 1_000;
 
@@ -123,6 +123,7 @@ class Typist {
   }
 
   async #startInBackground(step: TypedStep): Promise<void> {
+    await openConsole(this.#page);
     await newSessionButton(this.#page).click();
     const tab = this.#page.getByRole('tab', { selected: true }).and(this.#page.locator('[data-client]'));
     const client = await tab.getAttribute('data-client');
