@@ -123,7 +123,7 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
 
   await page.reload();
   await ready(page);
-  await expect(heading(page, caption)).toBeVisible();
+  await expect(page.locator('[data-marked="caption"]').getByRole('heading')).toHaveText(caption);
   expect(await inPage(page, (run) => run.playhead())).toBe(at);
   await expect(page.locator('[data-lesson][data-where="step"]')).toBeVisible();
   await page.keyboard.press('ArrowLeft');
