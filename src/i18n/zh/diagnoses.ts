@@ -42,7 +42,7 @@ export const diagnoses: typeof english = {
       return text === '' ? '' : `${text.slice(1)}。`;
     },
     election: (name) => `当时 ${name} 能连通多数派，但还没有可提交日志的 Leader，请重试。`,
-    over: (name) => `请求在 ${name} 重新连上 Leader 和多数派之前就已丢失，请重试。`,
+    over: (name) => `${name} 重新连上 Leader 和多数派时，请求已被丢弃，请重试。`,
     short: (name, seconds) => `${name} 与 Leader 和多数派的连接正常，只是 ${seconds} 秒的超时太短，请改用 --command-timeout=5s。`,
   },
   now: {
