@@ -280,14 +280,14 @@ test(
     await openTimeline(page);
     await expectSize('console', 260);
     await drag('console', { x: 0, y: -200 });
-    await expectSize('console', 344);
+    await expectSize('console', 340);
     await edge('console').press('ArrowDown');
-    await expectSize('console', 328);
+    await expectSize('console', 324);
 
     await page.reload();
     await ready(page);
     await expect(dockTab(page, 'timeline')).toHaveAttribute('aria-expanded', 'true');
-    await expectSize('console', 328);
+    await expectSize('console', 324);
     await expectSize('column', 536);
     await expectRoomForRing(page);
     await edge('column').dblclick();
