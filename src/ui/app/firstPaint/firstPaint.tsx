@@ -16,7 +16,9 @@ import headline from '../../regions/headline/Headline.module.css';
 import rail from '../../regions/panels/sidebar/PanelRail.module.css';
 import side from '../../regions/panels/sidebar/Sidebar.module.css';
 import phone from '../../regions/phone/PhoneBars.module.css';
-import { layoutStage, linkSegment, memberPairs, positionOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
+import { linkSegment, memberPairs, positionOf } from '../../regions/stage/geometry/layout.ts';
+import type { RingLayout } from '../../regions/stage/geometry/layoutTypes.ts';
+import { fitRing } from '../../regions/stage/geometry/ring.ts';
 import { Crown, Name } from '../../regions/stage/members/CrownAndName.tsx';
 import { LinkLine, lengthOf, linkTransform } from '../../regions/stage/members/LinkLine.tsx';
 import member from '../../regions/stage/members/MemberNode.module.css';
@@ -87,7 +89,8 @@ function draw(root: HTMLElement, { members, isDefaultRun }: InitialCluster): voi
   );
   document.body.append(placeholder);
   const box = { width: Math.floor(container.clientWidth), height: Math.floor(container.clientHeight) };
-  const layout = layoutStage(members.length, box, tokens.px('--member') || 56); // positions do not depend on the font
+  const ordinals = members.map(({ ordinal }) => ordinal);
+  const layout = fitRing(ordinals, box, tokens.px('--member') || 56); // positions do not depend on the font
   container.append(element(<Cluster members={members} layout={layout} />));
 }
 
@@ -144,7 +147,7 @@ function HeadlinePlaceholder({ hasText }: { readonly hasText: boolean }) {
   );
 }
 
-function Cluster({ members, layout }: { readonly members: readonly MemberView[]; readonly layout: StageLayout }) {
+function Cluster({ members, layout }: { readonly members: readonly MemberView[]; readonly layout: RingLayout }) {
   const { width, height } = layout.box;
   const leads = (ordinal: number) => members[ordinal - 1]?.role === 'leader';
   return (

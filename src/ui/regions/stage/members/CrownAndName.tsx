@@ -1,11 +1,11 @@
 /** A member's crown and name. They use no hooks, so that the first-paint placeholder can draw them before React loads. */
-import type { StageLayout } from '../geometry/layout.ts';
+import type { RingLayout } from '../geometry/layoutTypes.ts';
 import { crownWidth } from '../geometry/memberBounds.ts';
 import { crownPath, round } from '../geometry/svgPaths.ts';
 import styles from './MemberNode.module.css';
 import type { MemberView } from './memberView.ts';
 
-export function Crown({ view, layout }: { readonly view: Pick<MemberView, 'crown'>; readonly layout: StageLayout }) {
+export function Crown({ view, layout }: { readonly view: Pick<MemberView, 'crown'>; readonly layout: RingLayout }) {
   const { radius } = layout;
   return (
     <path
@@ -18,11 +18,11 @@ export function Crown({ view, layout }: { readonly view: Pick<MemberView, 'crown
 }
 
 /** The baseline of a member's name above its term, relative to the centre, px. */
-export function nameBaseline({ radius, scale }: StageLayout): number {
+export function nameBaseline({ radius, scale }: RingLayout): number {
   return round(radius * 0.14 - 4 * scale);
 }
 
-export function Name({ view, layout }: { readonly view: Pick<MemberView, 'name'>; readonly layout: StageLayout }) {
+export function Name({ view, layout }: { readonly view: Pick<MemberView, 'name'>; readonly layout: RingLayout }) {
   const { radius, small, scale } = layout;
   const smallName = Math.max(scale === 1 ? 12 : 16, radius * 0.7);
   return (

@@ -1,7 +1,7 @@
 /**
  * Draws a member's role as a shape: a disc (leader), a ring (follower), a split ring (candidate), dots (learner) or dashes (down).
  */
-import type { StageLayout } from '../geometry/layout.ts';
+import type { RingLayout } from '../geometry/layoutTypes.ts';
 import { polar } from '../geometry/primitives.ts';
 import { arcPath, round } from '../geometry/svgPaths.ts';
 import styles from './MemberShape.module.css';
@@ -10,7 +10,7 @@ import type { MemberView } from './memberView.ts';
 /** The fields that decide a member's shape. */
 export type ShapeView = Pick<MemberView, 'name' | 'health' | 'standing' | 'role' | 'votes'>;
 
-export function MemberShape({ view, layout }: { readonly view: ShapeView; readonly layout: StageLayout }) {
+export function MemberShape({ view, layout }: { readonly view: ShapeView; readonly layout: RingLayout }) {
   const { radius, small } = layout;
   const ring = small ? 3 : Math.max(3, radius * 0.107);
   if (view.health !== 'up') {
