@@ -45,7 +45,7 @@ export interface AppServices {
   readonly overlay: OverlayStore;
   /** Which panels are open, and which member they show. */
   readonly panels: PanelStore;
-  /** What the dock shows, and which region is maximized. */
+  /** The workbench store: the active dock tab and the maximized region. */
   readonly workbench: WorkbenchStore;
   /** `matchMedia` of the window that contains the page. */
   readonly media: (query: string) => MediaQueryList;

@@ -24,7 +24,7 @@ export const BADGE_CHARS = 6;
 const SCALE_FROM = 60;
 const MAX_SCALE = 1.4;
 
-/** What a cell shows: its term; also its kind; also its key; or also its value and the word "term". */
+/** Detail level of a log cell: its term; also its kind; also its key; or also its value and the word "term". */
 export type CellDetail = 'term' | 'kind' | 'key' | 'value';
 
 export interface LogBox {
