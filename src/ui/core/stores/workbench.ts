@@ -1,4 +1,4 @@
-/** The workbench store: what the bottom dock shows, and which region is maximized. */
+/** The workbench store: what the bottom dock shows, which region is maximized, and whether the log has progress markers. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { DOCK_VIEWS, type DockView, type SettingsStore } from './settings.ts';
 
@@ -16,6 +16,8 @@ export interface Workbench {
   /** The window is tall enough for the console above a view. */
   readonly canStack: boolean;
   readonly maximized: MaximizableRegion | undefined;
+  /** The log marks the leader's nextIndex and matchIndex for each follower. */
+  readonly showsProgress: boolean;
   /** Opens a tab, and restores the layout if another region is maximized. */
   showDockTab(tab: DockTab): void;
   /** Closes a visible tab; opens any other. */
@@ -25,6 +27,7 @@ export interface Workbench {
   revealDockView(view: DockView | undefined): void;
   setConsoleOpen(isOpen: boolean): void;
   setCanStack(canStack: boolean): void;
+  setShowsProgress(showsProgress: boolean): void;
   /** Maximizing a closed dock opens its console. */
   toggleMaximized(region: MaximizableRegion): void;
   /** @returns whether a region was maximized */
@@ -59,6 +62,7 @@ export function createWorkbench(settings: SettingsStore): WorkbenchStore {
       isConsoleOpen: false,
       canStack: false,
       maximized: undefined,
+      showsProgress: false,
       showDockTab: (tab) => {
         const { canStack, dockView, isConsoleOpen, maximized, restore } = get();
         if (maximized !== 'dock') restore();
@@ -76,6 +80,7 @@ export function createWorkbench(settings: SettingsStore): WorkbenchStore {
       revealDockView: (view) => setTabs(get().isConsoleOpen, view ?? settings.getState().dockView),
       setConsoleOpen: (isOpen) => setTabs(isOpen, get().dockView),
       setCanStack: (canStack) => set({ canStack }),
+      setShowsProgress: (showsProgress) => set({ showsProgress }),
       toggleMaximized: (region) => {
         const { maximized, dockView, isConsoleOpen } = get();
         if (maximized === region) set({ maximized: undefined });
