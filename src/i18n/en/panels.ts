@@ -3,9 +3,9 @@ import type { OpenWatch } from '../../view/index.ts';
 
 export const panels = {
   rail: 'Panels',
-  names: { keys: 'Keys', watches: 'Watches', leases: 'Leases', memberLog: 'Server log' },
+  names: { inspector: 'Inspector', keys: 'Keys', watches: 'Watches', leases: 'Leases', memberLog: 'Server log' },
   /** Labels for the panel rail, which is 52 px wide. */
-  short: { keys: 'Keys', watches: 'Watches', leases: 'Leases', memberLog: 'Server log' },
+  short: { inspector: 'Inspect', keys: 'Keys', watches: 'Watches', leases: 'Leases', memberLog: 'Server log' },
   inspect: 'Inspect',
   close: (name: string) => `Close ${name}`,
   open: (name: string, key: string) => `${name} (${key})`,

@@ -3,8 +3,8 @@ import type { panels as english } from '../en/panels.ts';
 
 export const panels: typeof english = {
   rail: '面板',
-  names: { keys: '键值', watches: 'Watch', leases: '租约', memberLog: '服务日志' },
-  short: { keys: '键值', watches: 'Watch', leases: '租约', memberLog: '服务日志' },
+  names: { inspector: '检查器', keys: '键值', watches: 'Watch', leases: '租约', memberLog: '服务日志' },
+  short: { inspector: '检查器', keys: '键值', watches: 'Watch', leases: '租约', memberLog: '服务日志' },
   inspect: '详情',
   close: (name) => `关闭“${name}”`,
   open: (name, key) => `${name}（${key}）`,

@@ -14,12 +14,13 @@ import { createPanels, type PanelStore } from './stores/panels.ts';
 import { createRecent, type RecentStore } from './stores/recentRuns.ts';
 import { revealOpenedContent } from './stores/revealOpenedContent.ts';
 import { createRuns, type RunStore, type StartRun } from './stores/runs.ts';
-import { createSelection, type SelectionStore } from './stores/selection.ts';
+import { createSelection, type Selectable, type SelectionStore } from './stores/selection.ts';
 import type { SettingsStore } from './stores/settings.ts';
 import { createStageToolStore, type StageToolStore } from './stores/stageTool.ts';
 import { createToasts, type ToastStore } from './stores/toasts.ts';
 import { createWorkbench, type WorkbenchStore } from './stores/workbench.ts';
 import { createTokens, type Tokens } from './theme/cssTokens.ts';
+import { PHONE } from './theme/mediaQueries.ts';
 
 export interface AppServices {
   readonly settings: SettingsStore;
@@ -47,6 +48,8 @@ export interface AppServices {
   readonly panels: PanelStore;
   /** The workbench store: the active dock tab and the maximized region. */
   readonly workbench: WorkbenchStore;
+  /** Selects an item and shows the inspector, which takes the focus if it was closed. Without an item, the selection stays. */
+  readonly inspect: (item?: Selectable) => void;
   /** `matchMedia` of the window that contains the page. */
   readonly media: (query: string) => MediaQueryList;
 }
@@ -87,6 +90,13 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   const sessions = (run: Run) => (run.state().phase === 'starting' ? undefined : registry?.sessionsOf(run)) ?? attached.get(run);
   const recent = createRecent(runs, sessions);
   const actions = createAppActions({ runs, recent, toasts, pageState, settings, scheduler, runInNewBranch });
+  const media = (query: string) => (root.ownerDocument.defaultView ?? window).matchMedia(query);
+  const inspect = (item?: Selectable) => {
+    if (item !== undefined) selection.getState().select(item);
+    if (!media(PHONE).matches) return panels.getState().show('inspector');
+    panels.getState().inspect('inspector');
+    pageState.getState().setTab('inspect');
+  };
   return {
     settings,
     selection,
@@ -110,7 +120,8 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     overlay: createOverlayStore(),
     panels,
     workbench,
-    media: (query) => (root.ownerDocument.defaultView ?? window).matchMedia(query),
+    inspect,
+    media,
   };
 }
 

@@ -2,7 +2,6 @@
 import type { Messages } from '../../i18n/index.ts';
 import type { AppServices } from './appContext.tsx';
 import { goToAnnotation } from './run/annotationNavigation.ts';
-import { PANELS } from './stores/panels.ts';
 import { MAXIMIZABLE_REGIONS } from './stores/workbench.ts';
 
 export interface KeyPress {
@@ -53,10 +52,11 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { help: ['← ↑ ↓ →', 'moveWall'] },
   { key: /^\/$/, when: (press) => !isTyping(press), help: ['/', 'focusConsole'], run: focusConsole },
   { help: ['Ctrl \\', 'otherConsole'] },
-  { key: /^\d$/, help: [`1 – ${PANELS.length}`, 'togglePanel'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
+  { key: /^\d$/, help: ['1 – 4', 'togglePanel'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
   { key: /^l$/i, help: ['L', 'backToLive'], run: (app) => app.runs.getState().run.backToLive() },
   { key: /^z$/i, ctrl: true, when: isUndoFree, help: ['Ctrl Z', 'undo'], run: (app) => app.actions.undo() },
   { key: /^[a-z]$/i, when: (press) => !isTyping(press), run: 'chooseAnswer' },
+  { key: /^i$/i, help: ['I', 'toggleInspector'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
   { key: /^t$/i, help: ['T', 'toggleTimeline'], run: (app) => app.workbench.getState().toggleDockTab('timeline') },
   { key: /^f$/i, help: ['F', 'maximize'], run: toggleMaximized },
 

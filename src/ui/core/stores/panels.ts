@@ -1,11 +1,20 @@
 /** The panel store: which panels are open, which member they show, and which one takes the focus. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
-/** In the order of the rail. A panel's keyboard shortcut is its position, counted from 1. */
-export const PANELS = ['keys', 'watches', 'leases', 'memberLog'] as const;
+/** In the order of the rail. */
+export const PANELS = ['inspector', 'keys', 'watches', 'leases', 'memberLog'] as const;
 
 /** The type checker requires a row in `regions/panels/panelTable.ts` and labels in the translations for each id. */
 export type PanelId = (typeof PANELS)[number];
+
+/** The keyboard shortcut of each panel. */
+export const PANEL_KEYS: Readonly<Record<PanelId, string>> = {
+  inspector: 'I',
+  keys: '1',
+  watches: '2',
+  leases: '3',
+  memberLog: '4',
+};
 
 /** Panels shown in a wide window. Opening another closes the least recently opened one. */
 const MAX_SHOWN_WIDE = 2;
@@ -23,10 +32,12 @@ export interface Panels {
   readonly focusTarget: PanelId | undefined;
   /** Closes a visible panel; opens any other. */
   toggle(panel: PanelId): void;
+  /** Opens a panel, unless it is visible already. */
+  show(panel: PanelId): void;
   close(panel: PanelId): void;
   /** Closes the panel that was opened last. */
   closeNewest(): void;
-  /** '1' is the first panel. @returns whether there is such a panel */
+  /** @returns whether a panel has this shortcut */
   toggleByKey(key: string): boolean;
   inspect(panel: PanelId): void;
   showMember(member: number): void;
@@ -46,13 +57,17 @@ export function createPanels(): PanelStore {
   return createStore<Panels>()((set, get) => ({
     open: [],
     maxShown: MAX_SHOWN_WIDE,
-    inspected: 'watches',
+    inspected: 'inspector',
     member: 0,
     focusTarget: undefined,
     toggle: (panel) => {
-      const { open, maxShown, close } = get();
-      if (open.slice(-maxShown).includes(panel)) close(panel);
-      else set({ open: [...open.filter((other) => other !== panel), panel].slice(-maxShown), focusTarget: panel });
+      if (shownPanels(get()).includes(panel)) get().close(panel);
+      else get().show(panel);
+    },
+    show: (panel) => {
+      const { open, maxShown } = get();
+      if (shownPanels(get()).includes(panel)) return;
+      set({ open: [...open.filter((other) => other !== panel), panel].slice(-maxShown), focusTarget: panel });
     },
     close: (panel) => {
       const { open } = get();
@@ -64,7 +79,7 @@ export function createPanels(): PanelStore {
       if (newest !== undefined) get().close(newest);
     },
     toggleByKey: (key) => {
-      const panel = /^[1-9]$/.test(key) ? PANELS[Number(key) - 1] : undefined;
+      const panel = PANELS.find((each) => PANEL_KEYS[each] === key.toUpperCase());
       if (panel !== undefined) get().toggle(panel);
       return panel !== undefined;
     },

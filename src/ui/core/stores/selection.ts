@@ -7,8 +7,8 @@ export type Selectable =
   | { readonly type: 'call'; readonly call: number }
   /** A revision of the key-value store. */
   | { readonly type: 'revision'; readonly revision: number }
-  /** A message between members, by its id. */
-  | { readonly type: 'flight'; readonly flight: number }
+  /** A message between members, by its id. Its send time finds it in the run's history after it has arrived. */
+  | { readonly type: 'flight'; readonly flight: number; readonly sentAt: number }
   /** Both directions between two members, a < b. */
   | { readonly type: 'link'; readonly a: number; readonly b: number }
   | { readonly type: 'wall'; readonly wall: number };

@@ -3,7 +3,7 @@ import { commandMessages, type Messages, tutorialMessages } from '../../../i18n/
 import { LESSONS } from '../../../lessons/index.ts';
 import { glossarySections } from '../../components/glossary/glossary.ts';
 import { stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
-import { PANELS, shownPanels } from '../../core/stores/panels.ts';
+import { PANEL_KEYS, PANELS } from '../../core/stores/panels.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { PANEL_TABLE } from '../../regions/panels/panelTable.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
@@ -44,17 +44,17 @@ const playback: CommandGroup = ({ app, messages }) => {
 };
 
 const panels: CommandGroup = ({ app, messages }) =>
-  PANELS.map((id, i) => ({
+  PANELS.map((id) => ({
     id,
     text: messages.panels.names[id],
-    keys: String(i + 1),
+    keys: PANEL_KEYS[id],
     run: () => {
       const state = app.panels.getState();
       const { phoneTab } = PANEL_TABLE[id];
       if (app.media(PHONE).matches) {
         if (phoneTab === 'inspect') state.inspect(id);
         app.pageState.getState().setTab(phoneTab);
-      } else if (!shownPanels(state).includes(id)) state.toggle(id);
+      } else state.show(id);
     },
   }));
 

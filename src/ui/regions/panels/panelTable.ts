@@ -13,6 +13,11 @@ interface PanelDefinition {
 
 /** A panel's labels are `panels.names` and `panels.short` in the translations, under the same id. */
 export const PANEL_TABLE: Readonly<Record<PanelId, PanelDefinition>> = {
+  inspector: {
+    icon: 'M14.5 8.7a5.8 5.8 0 1 1-11.6 0a5.8 5.8 0 0 1 11.6 0M13 13l4.5 4.5M6.2 7.2h5M6.2 10.2h3',
+    phoneTab: 'inspect',
+    load: async () => (await import('./inspector/InspectorPanel.tsx')).InspectorPanel,
+  },
   keys: {
     icon: 'M2.5 6h9M14.5 6h3M2.5 14h4M9.5 14h8M14.6 6a1.6 1.6 0 1 1-3.2 0a1.6 1.6 0 0 1 3.2 0M9.6 14a1.6 1.6 0 1 1-3.2 0a1.6 1.6 0 0 1 3.2 0',
     phoneTab: 'keys',

@@ -22,10 +22,10 @@ const frame = frameOf([memberOf(1, '1 1 1 2', 3, { role: 'leader' }), memberOf(2
 });
 
 it('highlights the entries of a MsgApp or an acknowledgement, and none for a heartbeat', () => {
-  expect(highlightFor(frame, { type: 'flight', flight: 7 }).entries).toEqual(['1/3', '2/4']);
-  expect(highlightFor(frame, { type: 'flight', flight: 8 }).entries).toEqual(['1/2']);
-  expect(highlightFor(frame, { type: 'flight', flight: 9 }).entries).toEqual([]);
-  expect(highlightFor(frame, { type: 'flight', flight: 99 }).entries).toEqual([]);
+  expect(highlightFor(frame, { type: 'flight', flight: 7, sentAt: 0 }).entries).toEqual(['1/3', '2/4']);
+  expect(highlightFor(frame, { type: 'flight', flight: 8, sentAt: 0 }).entries).toEqual(['1/2']);
+  expect(highlightFor(frame, { type: 'flight', flight: 9, sentAt: 0 }).entries).toEqual([]);
+  expect(highlightFor(frame, { type: 'flight', flight: 99, sentAt: 0 }).entries).toEqual([]);
 });
 
 it('highlights the same entry on every member and the entry of a call, but never an empty cell', () => {

@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
-import { createPanels, PANELS } from '../../../../src/ui/core/stores/panels.ts';
+import { createPanels } from '../../../../src/ui/core/stores/panels.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { revisionAt, revisionScale, rulerTicks, slotAt } from '../../../../src/ui/regions/panels/keys/revisionScale.ts';
 import { createQueryThrottle } from '../../../../src/ui/regions/panels/shared/useHistoryQuery.ts';
@@ -83,12 +83,12 @@ describe('panels', () => {
     expect(press('1')).toBe(true);
     expect(press('2')).toBe(true);
     expect(press('9')).toBe(false);
-    expect(app.panels.getState().open).toEqual(PANELS.slice(0, 2));
+    expect(app.panels.getState().open).toEqual(['keys', 'watches']);
     app.selection.getState().select({ type: 'member', member: 1 });
     press('Escape');
     expect(app.panels.getState().open).toHaveLength(2);
     press('Escape');
-    expect(app.panels.getState().open).toEqual(PANELS.slice(0, 1));
+    expect(app.panels.getState().open).toEqual(['keys']);
     press('1');
     expect(app.panels.getState().open).toEqual([]);
     run.dispose();

@@ -3,7 +3,7 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { usePanels } from '../../../core/hooks.ts';
-import { PANELS, shownPanels } from '../../../core/stores/panels.ts';
+import { PANEL_KEYS, PANELS, shownPanels } from '../../../core/stores/panels.ts';
 import { PANEL_TABLE } from '../panelTable.ts';
 import { OutlineIcon } from '../shared/OutlineIcon.tsx';
 import styles from './PanelRail.module.css';
@@ -15,15 +15,15 @@ export function PanelRail() {
 
   return (
     <nav className={styles.rail} aria-label={messages.rail} data-region="rail">
-      {PANELS.map((panel, at) => (
+      {PANELS.map((panel) => (
         <button
           key={panel}
           type="button"
           className={styles.panel}
           data-panel={panel}
           aria-expanded={shown.includes(panel)}
-          aria-keyshortcuts={String(at + 1)}
-          title={messages.open(messages.names[panel], String(at + 1))}
+          aria-keyshortcuts={PANEL_KEYS[panel]}
+          title={messages.open(messages.names[panel], PANEL_KEYS[panel])}
           onClick={(event) => {
             panels.getState().toggle(panel);
             // Drops the focus after a pointer click closes the panel, so that Space toggles playback instead of reopening it.
@@ -32,7 +32,7 @@ export function PanelRail() {
         >
           <OutlineIcon path={PANEL_TABLE[panel].icon} />
           <span className={styles.name}>{messages.short[panel]}</span>
-          <kbd>{at + 1}</kbd>
+          <kbd>{PANEL_KEYS[panel]}</kbd>
         </button>
       ))}
     </nav>

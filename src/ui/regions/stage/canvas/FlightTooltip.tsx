@@ -64,7 +64,7 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
       pressed.current = undefined;
       setClicked(hit);
       if (hit === undefined) return false;
-      selection.getState().select({ type: 'flight', flight: hit.flight.id });
+      selection.getState().select({ type: 'flight', flight: hit.flight.id, sentAt: hit.flight.sentAt });
       return true;
     },
   };

@@ -1,0 +1,93 @@
+/** The presentational parts that all views of the inspector are built from. */
+import { type ReactNode, useId } from 'react';
+import { useApp } from '../../../../core/appContext.tsx';
+import type { Selectable } from '../../../../core/stores/selection.ts';
+import { termHue } from '../../../../core/theme/termHue.ts';
+import styles from './parts.module.css';
+
+/** The first lines of a view: what is inspected, and its state in a few words. */
+export function ViewHeader({ title, children }: { readonly title: ReactNode; readonly children?: ReactNode }) {
+  return (
+    <div className={styles.header}>
+      <h3>{title}</h3>
+      {children !== undefined && <p>{children}</p>}
+    </div>
+  );
+}
+
+/** A titled part of a view. Sections stand side by side when the inspector is maximized. */
+export function Section({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  const titleId = useId();
+  return (
+    <section className={styles.section} aria-labelledby={titleId}>
+      <h4 id={titleId}>{title}</h4>
+      {children}
+    </section>
+  );
+}
+
+/** A list of `Field`s. */
+export function Fields({ children }: { readonly children: ReactNode }) {
+  return <dl className={styles.fields}>{children}</dl>;
+}
+
+export function Field({ name, children }: { readonly name: ReactNode; readonly children: ReactNode }) {
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{children}</dd>
+    </div>
+  );
+}
+
+/** @param children the rows: `tr` elements that start with a `th` */
+export function Table({ columns, children }: { readonly columns: readonly string[]; readonly children: ReactNode }) {
+  return (
+    <table className={styles.table}>
+      <thead>
+        <tr>
+          {columns.map((column) => (
+            <th key={column} scope="col">
+              {column}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>{children}</tbody>
+    </table>
+  );
+}
+
+/** Secondary text: an explanation of terms, or the reason why something is missing. */
+export function Note({ children }: { readonly children: ReactNode }) {
+  return <p className={styles.note}>{children}</p>;
+}
+
+/** A number, key or identifier, in the monospace font. */
+export function Code({ children }: { readonly children: ReactNode }) {
+  return <code className={styles.code}>{children}</code>;
+}
+
+/** A term's number on its colour. */
+export function TermBadge({ term }: { readonly term: number }) {
+  return (
+    <span className={styles.term} data-hue={termHue(term)}>
+      {term}
+    </span>
+  );
+}
+
+/** A link that shows another item in the inspector. The playhead stays. */
+export function InspectLink({ item, children }: { readonly item: Selectable; readonly children: ReactNode }) {
+  const { inspect } = useApp();
+  return <LinkButton onClick={() => inspect(item)}>{children}</LinkButton>;
+}
+
+/** A button that looks like a link. */
+export function LinkButton({ onClick, children }: { readonly onClick: () => void; readonly children: ReactNode }) {
+  return (
+    <button type="button" className={styles.link} onClick={onClick}>
+      {children}
+    </button>
+  );
+}
