@@ -106,3 +106,4 @@ export {
   watchCoversKey,
   watchPosition,
 } from './watchesPanelData.ts';
+export type { WhySubject } from './why/subject.ts';

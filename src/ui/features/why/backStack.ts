@@ -1,0 +1,42 @@
+/** Follows links to causes, and keeps the stack of places to which Back returns. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Run } from '../../../workers/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import type { Selectable } from '../../core/stores/selection.ts';
+
+/** The playhead and the selection before a link was followed. */
+export interface Place {
+  readonly time: number;
+  readonly selected: Selectable | undefined;
+}
+
+type Navigator = Pick<AppServices, 'runs' | 'selection' | 'inspect'>;
+
+/** Each run has its own stack, because times and events mean nothing in another run. */
+const stacks = new WeakMap<Run, StoreApi<readonly Place[]>>();
+
+export function backStackOf(run: Run): StoreApi<readonly Place[]> {
+  const stack = stacks.get(run) ?? createStore<readonly Place[]>()(() => []);
+  stacks.set(run, stack);
+  return stack;
+}
+
+/** Pauses at `time` and inspects `item`. */
+export function followCause(app: Navigator, item: Selectable, time: number): void {
+  const { run } = app.runs.getState();
+  const place = { time: run.playhead(), selected: app.selection.getState().selected };
+  backStackOf(run).setState((places) => [...places, place], true);
+  run.seek(time);
+  app.inspect(item);
+}
+
+/** Returns to the time and selection from which the last link was followed. */
+export function goBack(app: Navigator): void {
+  const { run } = app.runs.getState();
+  const stack = backStackOf(run);
+  const place = stack.getState().at(-1);
+  if (place === undefined) return;
+  stack.setState((places) => places.slice(0, -1), true);
+  run.seek(place.time);
+  app.selection.getState().select(place.selected);
+}
