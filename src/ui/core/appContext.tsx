@@ -15,6 +15,7 @@ import { createRecent, type RecentStore } from './stores/recentRuns.ts';
 import { revealOpenedContent } from './stores/revealOpenedContent.ts';
 import { createRuns, type RunStore, type StartRun } from './stores/runs.ts';
 import { createSelection, type Selectable, type SelectionStore } from './stores/selection.ts';
+import { createSequenceStore, type SequenceStore } from './stores/sequence.ts';
 import type { SettingsStore } from './stores/settings.ts';
 import { createStageToolStore, type StageToolStore } from './stores/stageTool.ts';
 import { createToasts, type ToastStore } from './stores/toasts.ts';
@@ -50,6 +51,8 @@ export interface AppServices {
   readonly workbench: WorkbenchStore;
   /** Selects an item and shows the inspector, which takes the focus if it was closed. Without an item, the selection stays. */
   readonly inspect: (item?: Selectable) => void;
+  /** The range and filter of the sequence diagram and the event list. */
+  readonly sequence: SequenceStore;
   /** `matchMedia` of the window that contains the page. */
   readonly media: (query: string) => MediaQueryList;
 }
@@ -65,10 +68,12 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   runs.subscribe(({ run }) => scheduler.attach(run));
   const selection = createSelection();
   const panels = createPanels();
+  const sequence = createSequenceStore();
   // Selection, tool and editor refer to the cluster that was replaced.
   runs.subscribe(({ generation }, before) => {
     if (generation === before.generation) return;
     selection.getState().clear();
+    sequence.getState().setRange(undefined, 'activity');
     stageTool.getState().leave();
     panels.getState().showMember(0);
     pageState.getState().setEditedAnnotation(undefined);
@@ -120,6 +125,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     overlay: createOverlayStore(),
     panels,
     workbench,
+    sequence,
     inspect,
     media,
   };

@@ -12,6 +12,7 @@ import type { Panels } from './stores/panels.ts';
 import type { Recent } from './stores/recentRuns.ts';
 import type { Runs } from './stores/runs.ts';
 import type { Selection } from './stores/selection.ts';
+import type { SequenceView } from './stores/sequence.ts';
 import type { Settings } from './stores/settings.ts';
 import type { StageToolState } from './stores/stageTool.ts';
 import type { Toasts } from './stores/toasts.ts';
@@ -101,6 +102,10 @@ export function useBranches<T>(select: (branches: Branches) => T, equal?: Equal<
 
 export function usePanels<T>(select: (panels: Panels) => T, equal?: Equal<T>): T {
   return useStore(useApp().panels, select, equal);
+}
+
+export function useSequenceView<T>(select: (view: SequenceView) => T, equal?: Equal<T>): T {
+  return useStore(useApp().sequence, select, equal);
 }
 
 export function useWorkbench<T>(select: (workbench: Workbench) => T, equal?: Equal<T>): T {

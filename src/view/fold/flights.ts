@@ -7,17 +7,22 @@ import type { Fold } from './state.ts';
 const LOSS_FADE_TIME = 150_000;
 
 export function foldSend(fold: Fold, row: Row): void {
-  const kind = KINDS[row.p] ?? 'other';
-  const carriesRead = row.p === MESSAGE_CODE.heartbeatRead || row.p === MESSAGE_CODE.heartbeatAckRead;
-  const travel = Math.abs(row.r);
+  const flight = flightOf(row);
   const from = fold.members[row.a - 1];
-  if (kind === 'forward' && from !== undefined) {
-    from.passed = { id: row.ref, sentAt: row.time, arrivesAt: row.time + travel };
+  if (flight.kind === 'forward' && from !== undefined) {
+    from.passed = { id: flight.id, sentAt: flight.sentAt, arrivesAt: flight.arrivesAt };
     from.version++;
   }
-  fold.flights.set(row.ref, {
+  fold.flights.set(flight.id, flight);
+  if (!HEARTBEAT_KINDS.has(flight.kind) || flight.carriesRead) fold.revision++;
+}
+
+/** The message of a send row. A later `lost` row is not reflected. */
+export function flightOf(row: Row): Flight {
+  const travel = Math.abs(row.r);
+  return {
     id: row.ref,
-    kind,
+    kind: KINDS[row.p] ?? 'other',
     from: row.a,
     to: row.b,
     term: row.term,
@@ -26,9 +31,8 @@ export function foldSend(fold: Fold, row: Row): void {
     sentAt: row.time,
     arrivesAt: row.time + travel,
     lostAt: row.r < 0 ? row.time + Math.floor(travel / 2) : undefined, // halfway, where the cut is drawn
-    carriesRead,
-  });
-  if (!HEARTBEAT_KINDS.has(kind) || carriesRead) fold.revision++;
+    carriesRead: row.p === MESSAGE_CODE.heartbeatRead || row.p === MESSAGE_CODE.heartbeatAckRead,
+  };
 }
 
 /** Removes the messages that are no longer visible at `time`, and records the responses that reached a leader. */

@@ -139,7 +139,7 @@ export function foldRefusal(fold: Fold, row: Row): void {
   candidate.version++;
 }
 
-function refusalOf({ time: at, a: voter, term, index, p, q, r, ref }: Row): Refusal | undefined {
+export function refusalOf({ time: at, a: voter, term, index, p, q, r, ref }: Row): Refusal | undefined {
   const common = { voter, at, isAnswered: ref === 1 };
   switch (p) {
     case REFUSAL_CODE.newerLog:
@@ -193,5 +193,5 @@ function ordinalsIn(mask: number): number[] {
   return ordinals;
 }
 
-const ROLES: readonly Role[] = ['follower', 'preCandidate', 'candidate', 'leader'];
+export const ROLES: readonly Role[] = ['follower', 'preCandidate', 'candidate', 'leader'];
 const PROGRESS_STATES: readonly PeerProgressState[] = ['probe', 'replicate', 'snapshot'];

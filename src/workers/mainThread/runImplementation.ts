@@ -226,6 +226,7 @@ export function openPageRun(
     playhead: trace.playhead,
     live: () => recording.live,
     rows: () => recording.count,
+    recording: () => recording,
     frame: () => frameBuilder.frame,
     publishedFrame: trace.publisher.publishedFrame,
     publishTicks: trace.publisher.tickCount,

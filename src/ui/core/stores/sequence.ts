@@ -1,0 +1,30 @@
+/** The time range and the filter that the sequence diagram and the event list share. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { SequenceFilter, SequenceKind, TimeRange } from '../../../view/index.ts';
+
+/** What moves the range: the latest activity up to the playhead, the playhead itself, or only the user. */
+export type FollowMode = 'activity' | 'playhead' | 'off';
+
+export interface SequenceView {
+  /** The range that the diagram shows, or last showed. Undefined until it is opened. It can change in every frame of playback. */
+  readonly range: TimeRange | undefined;
+  readonly follow: FollowMode;
+  readonly filter: SequenceFilter;
+  setRange(range: TimeRange | undefined, follow: FollowMode): void;
+  toggleKind(kind: SequenceKind): void;
+}
+
+export type SequenceStore = StoreApi<SequenceView>;
+
+export function createSequenceStore(): SequenceStore {
+  return createStore<SequenceView>()((set, get) => ({
+    range: undefined,
+    follow: 'activity',
+    filter: { hidden: ['heartbeat'] },
+    setRange: (range, follow) => set({ range, follow }),
+    toggleKind: (kind) => {
+      const { hidden } = get().filter;
+      set({ filter: { hidden: hidden.includes(kind) ? hidden.filter((other) => other !== kind) : [...hidden, kind] } });
+    },
+  }));
+}

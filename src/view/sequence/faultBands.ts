@@ -1,0 +1,76 @@
+/** Derives the intervals in which faults were active from the journal's faults and repairs. */
+import { unreachable } from '../../base/index.ts';
+import type { Fault, Links } from '../../sim/index.ts';
+import { describeFault, membersOf } from '../faults.ts';
+import type { FaultBand } from './events.ts';
+
+export interface FaultBands {
+  readonly bands: FaultBand[];
+  /** The active effects, such as `pause/3` or `cut/1>2/hand`, each with the index of its band. A band ends with its last effect. */
+  readonly active: Map<string, number>;
+}
+
+export function addFault(state: FaultBands, fault: Fault, id: number, time: number): void {
+  const begin = (effects: readonly string[], members: readonly number[]) => {
+    const added = effects.filter((effect) => !state.active.has(effect));
+    if (added.length === 0) return;
+    for (const effect of added) state.active.set(effect, state.bands.length);
+    state.bands.push({ id, from: time, to: Number.POSITIVE_INFINITY, description: describeFault(fault), members });
+  };
+  const end = (prefixes: readonly string[]) => endEffects(state, prefixes, time);
+  switch (fault.type) {
+    case 'crash':
+      end([`pause/${fault.member}/`]);
+      begin([`crash/${fault.member}/`], [fault.member]);
+      return;
+    case 'restart':
+      end([`crash/${fault.member}/`]);
+      return;
+    case 'pause':
+      if (!state.active.has(`crash/${fault.member}/`)) begin([`pause/${fault.member}/`], [fault.member]);
+      return;
+    case 'resume':
+      end([`pause/${fault.member}/`]);
+      return;
+    case 'cut':
+      begin(linkEffects('cut', fault.links, `${fault.cause}/`), affectedMembers(fault));
+      return;
+    case 'heal':
+      end(linkEffects('cut', fault.links, fault.cause === 'all' ? '' : `${fault.cause}/`));
+      return;
+    case 'slow':
+      end(linkEffects('slow', fault.links, ''));
+      if (fault.latency !== undefined) begin(linkEffects('slow', fault.links, ''), affectedMembers(fault));
+      return;
+    case 'electionTimeout':
+      return;
+    default:
+      unreachable(fault);
+  }
+}
+
+function linkEffects(name: string, links: Links, suffix: string): string[] {
+  return links.map(([from, to]) => `${name}/${from}>${to}/${suffix}`);
+}
+
+function endEffects({ bands, active }: FaultBands, prefixes: readonly string[], time: number): void {
+  for (const [effect, index] of active) {
+    if (!prefixes.some((prefix) => effect.startsWith(prefix))) continue;
+    active.delete(effect);
+    const band = bands[index];
+    if (band !== undefined && ![...active.values()].includes(index)) bands[index] = { ...band, to: time };
+  }
+}
+
+/** The members that the description names; otherwise those on the most links, which in a partition are the smaller side. */
+function affectedMembers(fault: Extract<Fault, { readonly links: Links }>): readonly number[] {
+  const named = describeFault(fault).members;
+  if (named.length > 0) return named;
+  const all = membersOf(fault.links);
+  const peersOf = (member: number) =>
+    membersOf(fault.links.filter((link) => link.includes(member))).filter((peer) => peer !== member);
+  if (fault.type !== 'cut') return all;
+  const most = Math.max(...all.map((member) => peersOf(member).length));
+  const otherSide = peersOf(all.find((member) => peersOf(member).length === most) ?? 0);
+  return all.filter((member) => !otherSide.includes(member));
+}

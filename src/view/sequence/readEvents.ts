@@ -1,0 +1,186 @@
+/** Reads events from the index: by id, by time range and filter, and the neighbours of an event. */
+import { assert } from '../../base/index.ts';
+import { callText, isFault, OUTCOME_CODE, ROW_KIND, type Row } from '../../sim/index.ts';
+import { describeFault, isHarmful } from '../faults.ts';
+import { flightOf } from '../fold/flights.ts';
+import { ROLES, refusalOf } from '../fold/members.ts';
+import { recordedRow } from '../traceRecording.ts';
+import {
+  type FaultBand,
+  type Loss,
+  type RoleState,
+  SEQUENCE_KINDS,
+  type SequenceEvent,
+  type SequenceEventBody,
+  type SequenceFilter,
+  type SequenceKind,
+  type TimeRange,
+} from './events.ts';
+import { FATE, kindIndexOf, type SequenceIndex } from './sequenceIndex.ts';
+
+/** The first of 0 … length - 1 for which `isReached` holds, or `length`. It must hold for all later ones too. */
+export function firstWhere(length: number, isReached: (i: number) => boolean): number {
+  let low = 0;
+  let high = length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (isReached(middle)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+export function shownKinds({ hidden }: SequenceFilter): SequenceKind[] {
+  return SEQUENCE_KINDS.filter((kind) => !hidden.includes(kind));
+}
+
+/** The id of the first event at or after `time`; `index.count` if there is none. */
+export function firstIdFrom({ count, columns }: SequenceIndex, time: number): number {
+  return firstWhere(count, (id) => (columns.at[id] ?? 0) >= time);
+}
+
+/** The id of the first event after `time`; `index.count` if there is none. */
+export function firstIdAfter({ count, columns }: SequenceIndex, time: number): number {
+  return firstWhere(count, (id) => (columns.at[id] ?? 0) > time);
+}
+
+/** The ids of the events that begin in the range, ascending. A long list can be paged with `sequenceEventAt`. */
+export function sequenceIds(
+  index: SequenceIndex,
+  range: TimeRange,
+  filter: SequenceFilter,
+  limit = Number.POSITIVE_INFINITY,
+): number[] {
+  const isShown = SEQUENCE_KINDS.map((kind) => !filter.hidden.includes(kind));
+  const end = firstIdAfter(index, range.to);
+  const ids: number[] = [];
+  for (let id = firstIdFrom(index, range.from); id < end && ids.length < limit; id++) {
+    if (isShown[index.columns.kind[id] ?? 0]) ids.push(id);
+  }
+  return ids;
+}
+
+/** The first `limit` events that begin in the range, in time order. */
+export function sequenceEvents(index: SequenceIndex, range: TimeRange, filter: SequenceFilter, limit?: number): SequenceEvent[] {
+  return sequenceIds(index, range, filter, limit).map((id) => sequenceEventAt(index, id));
+}
+
+/** The number of events of one kind that begin in the range, in logarithmic time. */
+export function countSequenceEvents(index: SequenceIndex, range: TimeRange, kind: SequenceKind): number {
+  const { ids } = kindIndexOf(index, kind);
+  const before = (bound: number) => firstWhere(ids.length, (i) => (ids[i] ?? 0) >= bound);
+  return Math.max(0, before(firstIdAfter(index, range.to)) - before(firstIdFrom(index, range.from)));
+}
+
+/** The nearest shown event after (1) or before (-1) an id. */
+export function adjacentSequenceId(
+  index: SequenceIndex,
+  id: number,
+  direction: 1 | -1,
+  filter: SequenceFilter,
+): number | undefined {
+  const nearest = shownKinds(filter).flatMap((kind) => {
+    const { ids } = kindIndexOf(index, kind);
+    const next = firstWhere(ids.length, (i) => (ids[i] ?? 0) >= (direction === 1 ? id + 1 : id));
+    return ids[direction === 1 ? next : next - 1] ?? [];
+  });
+  return nearest.length === 0 ? undefined : direction === 1 ? Math.min(...nearest) : Math.max(...nearest);
+}
+
+/** The faults that were active at some time in the range. */
+export function faultBandsIn(index: SequenceIndex, range: TimeRange): FaultBand[] {
+  return index.faults.bands.filter(({ from, to }) => from <= range.to && to >= range.from);
+}
+
+/** @param id 0 … `index.count` - 1 */
+export function sequenceEventAt(index: SequenceIndex, id: number): SequenceEvent {
+  const row = rowOf(index, id);
+  const kind = SEQUENCE_KINDS[index.columns.kind[id] ?? 0] ?? 'peer';
+  return Object.assign(bodyOf(index, id, row), { id, at: row.time, kind, row });
+}
+
+function rowOf({ recording, columns }: SequenceIndex, id: number): Row {
+  return recordedRow(recording, columns.position[id] ?? 0);
+}
+
+function bodyOf(index: SequenceIndex, id: number, row: Row): SequenceEventBody {
+  const { time, a, b, p, q, r, ref } = row;
+  switch (row.kind) {
+    case ROW_KIND.send: {
+      const { kind, from, to, term, count, carriesRead, arrivesAt } = flightOf(row);
+      const loss = lossOf(index, id);
+      return { type: 'message', message: kind, flight: ref, from, to, term, index: row.index, count, carriesRead, arrivesAt, loss };
+    }
+    case ROW_KIND.call:
+      return {
+        type: 'request',
+        client: a,
+        member: b,
+        call: ref,
+        text: textOf(index, ref),
+        arrivesAt: time + r,
+        loss: lossOf(index, id),
+      };
+    case ROW_KIND.answer: {
+      const outcome = p === 0 ? 'error' : p === 2 ? 'stream' : q === 1 ? 'compareFailed' : 'ok';
+      return { type: 'response', client: a, member: b, call: ref, text: textOf(index, ref), arrivesAt: time + r, outcome };
+    }
+    case ROW_KIND.end:
+      return {
+        type: 'abort',
+        client: a,
+        call: ref,
+        text: textOf(index, ref),
+        outcome: p === OUTCOME_CODE.timeout ? 'timeout' : 'canceled',
+      };
+    case ROW_KIND.role: {
+      const previous = index.previousRole.get(id);
+      return {
+        type: 'role',
+        member: a,
+        ...roleOf(row),
+        previous: previous === undefined ? undefined : roleOf(rowOf(index, previous)),
+      };
+    }
+    case ROW_KIND.refusal: {
+      const refusal = refusalOf(row);
+      assert(refusal !== undefined, 'a refusal row has a known reason', { code: p });
+      return { type: 'refusal', member: a, candidate: b, refusal };
+    }
+    case ROW_KIND.action: {
+      const fault = index.recording.actions.get(ref);
+      assert(fault !== undefined && isFault(fault), 'only the action rows of faults are indexed', { order: ref });
+      return { type: 'fault', fault, description: describeFault(fault), isHarmful: isHarmful(fault) };
+    }
+    case ROW_KIND.boot:
+      return { type: 'boot', member: a };
+    case ROW_KIND.stop:
+      return { type: 'stop', member: a, reason: p === 1 ? 'threw' : p === 2 ? 'removed' : 'crashed' };
+    case ROW_KIND.append:
+      return { type: 'append', member: a, term: row.term, index: row.index, count: p };
+    case ROW_KIND.apply:
+      return { type: 'apply', member: a, index: row.index, revision: p };
+    case ROW_KIND.truncate:
+      return { type: 'truncate', member: a, index: row.index };
+    case ROW_KIND.durable:
+      return { type: 'fsync', member: a, index: row.index };
+    case ROW_KIND.commit:
+      return { type: 'commit', member: a, index: row.index };
+    default:
+      return { type: row.kind === ROW_KIND.snapshot ? 'snapshot' : 'compact', member: a, index: row.index };
+  }
+}
+
+function roleOf({ term, p, q, r }: Row): RoleState {
+  return { role: ROLES[p] ?? 'follower', term, vote: q, leader: r };
+}
+
+function lossOf({ columns }: SequenceIndex, id: number): Loss | undefined {
+  const fate = columns.fate[id];
+  return fate === FATE.delivered ? undefined : { at: columns.end[id] ?? 0, by: fate === FATE.cut ? 'cut' : 'stopped' };
+}
+
+function textOf({ recording, orderOfCall }: SequenceIndex, call: number): string {
+  const action = recording.actions.get(orderOfCall.get(call) ?? -1);
+  return action?.type === 'call' ? action.text || callText(action.request) : '';
+}

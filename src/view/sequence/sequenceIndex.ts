@@ -1,0 +1,313 @@
+/**
+ * Indexes a recording's rows as sequence events, incrementally and only when asked. The index is a set of columns by event id, with
+ * sorted id lists by kind and lane, so that any range is found by binary search. `readEvents.ts` makes records from it.
+ */
+import { isFault, MESSAGE_CODE, OUTCOME_CODE, REPEATED_ROW, ROW_KIND, type RowBatch } from '../../sim/index.ts';
+import type { Recording } from '../traceRecording.ts';
+import { type Lane, SEQUENCE_KINDS, type SequenceKind } from './events.ts';
+import { addFault, type FaultBands } from './faultBands.ts';
+
+export const FATE = { delivered: 0, cut: 1, stopped: 2 } as const;
+
+/** The events of one kind. */
+export interface KindIndex {
+  readonly ids: number[];
+  /** The latest `end` among `ids[0..i]`. It is sorted, so the messages still in flight at a time can be found. */
+  readonly latestEnd: number[];
+  /** The ids by the lane on which the event begins. */
+  readonly byLane: Map<Lane, number[]>;
+  /** The ids of the lost messages, by the sender's lane, ascending. */
+  readonly lostByLane: Map<Lane, number[]>;
+}
+
+interface MemberState {
+  bootAt: number;
+  durable: number;
+  /** The id of its process's latest role event; -1 = none. */
+  role: number;
+  /** The ids of its messages. Flight ids are consecutive, and end at `lastFlight`. */
+  readonly sent: number[];
+  lastFlight: number;
+}
+
+/** By event id. The arrays are replaced when they grow. */
+interface Columns {
+  readonly position: Int32Array;
+  readonly at: Float64Array;
+  /** When a message arrives or is lost; `at` for other events. */
+  readonly end: Float64Array;
+  /** An index into `SEQUENCE_KINDS`. */
+  readonly kind: Uint8Array;
+  readonly from: Int16Array;
+  /** The receiver's lane; 0 for other events than messages. */
+  readonly to: Int16Array;
+  readonly fate: Uint8Array;
+}
+
+export interface SequenceIndex {
+  readonly recording: Recording;
+  /** `recording.first` when indexing began. */
+  readonly first: number;
+  /** The next row and batch to index. */
+  position: number;
+  batch: number;
+  count: number;
+  columns: Columns;
+  /** In the order of `SEQUENCE_KINDS`. */
+  readonly kinds: readonly KindIndex[];
+  readonly faults: FaultBands;
+  /** For each role event, the id of the same process's previous one. */
+  readonly previousRole: Map<number, number>;
+  /** The id of each call's latest request, and the journal order of its action. */
+  readonly requestOfCall: Map<number, number>;
+  readonly orderOfCall: Map<number, number>;
+  readonly members: Map<number, MemberState>;
+  /** The latest link row that cut a link. The rows of the messages lost on it follow immediately. */
+  lastCut: { readonly from: number; readonly to: number; readonly time: number } | undefined;
+}
+
+const indexes = new WeakMap<Recording, SequenceIndex>();
+
+/** The index of a recording, brought up to date. A backfill of earlier rows replaces it with a new one. */
+export function sequenceOf(recording: Recording): SequenceIndex {
+  let index = indexes.get(recording);
+  if (index?.first !== recording.first) {
+    index = createIndex(recording);
+    indexes.set(recording, index);
+  }
+  for (const batch of recording.batches.slice(index.batch)) {
+    reserve(index, batch.count);
+    for (let i = 0; i < batch.count; i++, index.position++) addRow(index, batch, i);
+    index.batch++;
+  }
+  return index;
+}
+
+export function kindIndexOf(index: SequenceIndex, kind: SequenceKind): KindIndex {
+  return index.kinds[SEQUENCE_KINDS.indexOf(kind)] as KindIndex; // there is one for each kind
+}
+
+function createIndex(recording: Recording): SequenceIndex {
+  const orderOfCall = new Map<number, number>();
+  // A recording that starts at a checkpoint has no action rows for the calls that were open then.
+  if (recording.first > 0) {
+    for (const [order, action] of recording.actions) if (action.type === 'call') orderOfCall.set(action.call, order);
+  }
+  return {
+    recording,
+    first: recording.first,
+    position: recording.first,
+    batch: 0,
+    count: 0,
+    columns: createColumns(recording.count - recording.first),
+    kinds: SEQUENCE_KINDS.map(() => ({ ids: [], latestEnd: [], byLane: new Map(), lostByLane: new Map() })),
+    faults: { bands: [], active: new Map() },
+    previousRole: new Map(),
+    requestOfCall: new Map(),
+    orderOfCall,
+    members: new Map(),
+    lastCut: undefined,
+  };
+}
+
+function createColumns(size: number): Columns {
+  return {
+    position: new Int32Array(size),
+    at: new Float64Array(size),
+    end: new Float64Array(size),
+    kind: new Uint8Array(size),
+    from: new Int16Array(size),
+    to: new Int16Array(size),
+    fate: new Uint8Array(size),
+  };
+}
+
+function reserve(index: SequenceIndex, added: number): void {
+  const old = index.columns;
+  if (index.count + added <= old.at.length) return;
+  index.columns = createColumns(Math.ceil(1.5 * (index.count + added)));
+  for (const name of ['position', 'at', 'end', 'kind', 'from', 'to', 'fate'] as const) index.columns[name].set(old[name]);
+}
+
+const kindCode = (kind: SequenceKind) => SEQUENCE_KINDS.indexOf(kind);
+
+const MESSAGE_KINDS: Readonly<Record<keyof typeof MESSAGE_CODE, SequenceKind>> = {
+  other: 'peer',
+  append: 'replication',
+  commit: 'replication',
+  ack: 'replication',
+  reject: 'replication',
+  forward: 'replication',
+  heartbeat: 'heartbeat',
+  heartbeatAck: 'heartbeat',
+  heartbeatRead: 'read',
+  heartbeatAckRead: 'read',
+  readIndex: 'read',
+  readIndexAnswer: 'read',
+  preVote: 'election',
+  preVoteGranted: 'election',
+  preVoteRefused: 'election',
+  vote: 'election',
+  voteGranted: 'election',
+  voteRefused: 'election',
+  timeoutNow: 'election',
+  snapshot: 'snapshot',
+};
+
+let kindsByMessageCode: readonly number[] | undefined;
+
+function messageKindCode(code: number): number {
+  kindsByMessageCode ??= Object.entries(MESSAGE_CODE)
+    .sort(([, a], [, b]) => a - b)
+    .map(([name]) => kindCode(MESSAGE_KINDS[name as keyof typeof MESSAGE_CODE])); // the names are the keys of MESSAGE_CODE
+  return kindsByMessageCode[code] ?? kindCode('peer');
+}
+
+/** Reads the columns directly, because a `Row` object for each of several hundred thousand rows would delay opening. */
+function addRow(index: SequenceIndex, rows: RowBatch, i: number): void {
+  const kind = rows.kind[i];
+  if (kind === ROW_KIND.timer || kind === ROW_KIND.progress) return;
+  const time = rows.time[i] ?? 0;
+  const a = rows.a[i] ?? 0;
+  const b = rows.b[i] ?? 0;
+  const p = rows.p[i] ?? 0;
+  const r = rows.r[i] ?? 0;
+  const ref = rows.ref[i] ?? 0;
+  switch (kind) {
+    case ROW_KIND.send: {
+      const id = addEvent(index, messageKindCode(p), time, a, b, time + Math.abs(r));
+      const sender = memberOf(index, a);
+      sender.sent.push(id);
+      sender.lastFlight = ref;
+      if (r < 0) markLost(index, id, time + Math.floor(-r / 2), FATE.cut);
+      return;
+    }
+    case ROW_KIND.lost: {
+      const { sent, lastFlight } = memberOf(index, a);
+      const { lastCut } = index;
+      const isCut = lastCut?.time === time && lastCut.from === a && lastCut.to === b;
+      markLost(index, sent[sent.length - 1 - (lastFlight - ref)], time, isCut ? FATE.cut : FATE.stopped);
+      return;
+    }
+    case ROW_KIND.link:
+      if (p === 1) index.lastCut = { from: a, to: b, time };
+      return;
+    case ROW_KIND.call:
+      index.requestOfCall.set(ref, addEvent(index, kindCode('client'), time, -a, b, time + r));
+      return;
+    case ROW_KIND.answer:
+      addEvent(index, kindCode('client'), time, b, -a, time + r);
+      return;
+    case ROW_KIND.drop:
+      if (p === 0) markLost(index, index.requestOfCall.get(ref), time, FATE.stopped);
+      return;
+    case ROW_KIND.end:
+      if (p === OUTCOME_CODE.timeout || p === OUTCOME_CODE.canceled) addEvent(index, kindCode('client'), time, -a, 0, time);
+      return;
+    case ROW_KIND.action: {
+      const action = index.recording.actions.get(ref);
+      if (action?.type === 'call') index.orderOfCall.set(action.call, ref);
+      if (action === undefined || !isFault(action)) return;
+      addFault(
+        index.faults,
+        action,
+        addEvent(index, kindCode('fault'), time, 'member' in action ? action.member : 0, 0, time),
+        time,
+      );
+      return;
+    }
+    default: {
+      const markKind = markKindOf(index, rows, i);
+      if (markKind !== undefined) addEvent(index, kindCode(markKind), time, a, 0, time);
+    }
+  }
+}
+
+/** The kind of a row about one member; undefined if it is no event, such as the log being read back at boot. */
+function markKindOf(index: SequenceIndex, rows: RowBatch, i: number): SequenceKind | undefined {
+  const time = rows.time[i] ?? 0;
+  const logIndex = rows.index[i] ?? 0;
+  const member = memberOf(index, rows.a[i] ?? 0);
+  switch (rows.kind[i]) {
+    case ROW_KIND.boot:
+      member.bootAt = time;
+      member.durable = 0;
+      member.role = -1;
+      return 'role';
+    case ROW_KIND.stop:
+      return 'role';
+    case ROW_KIND.role:
+      if (rows.ref[i] === REPEATED_ROW) return undefined;
+      if (member.role >= 0) index.previousRole.set(index.count, member.role);
+      member.role = index.count;
+      return 'role';
+    case ROW_KIND.refusal:
+      return 'election';
+    case ROW_KIND.append:
+      return rows.q[i] === 1 ? undefined : 'log';
+    case ROW_KIND.truncate:
+      member.durable = Math.min(member.durable, logIndex - 1);
+      return 'log';
+    case ROW_KIND.durable: {
+      const isSynced = logIndex > member.durable && time !== member.bootAt;
+      member.durable = logIndex;
+      return isSynced ? 'fsync' : undefined;
+    }
+    case ROW_KIND.commit:
+      return 'commit';
+    case ROW_KIND.apply:
+      return 'apply';
+    case ROW_KIND.snapshot:
+      return rows.p[i] === 1 ? 'snapshot' : undefined;
+    case ROW_KIND.compact:
+      return 'snapshot';
+    default:
+      return undefined;
+  }
+}
+
+function memberOf({ members }: SequenceIndex, ordinal: number): MemberState {
+  let member = members.get(ordinal);
+  if (member === undefined) {
+    member = { bootAt: -1, durable: 0, role: -1, sent: [], lastFlight: 0 };
+    members.set(ordinal, member);
+  }
+  return member;
+}
+
+function addEvent(index: SequenceIndex, kind: number, at: number, from: Lane, to: Lane, end: number): number {
+  const { columns } = index;
+  const id = index.count++;
+  columns.position[id] = index.position;
+  columns.at[id] = at;
+  columns.end[id] = end;
+  columns.kind[id] = kind;
+  columns.from[id] = from;
+  columns.to[id] = to;
+  const { ids, latestEnd, byLane } = index.kinds[kind] as KindIndex; // there is one for each kind
+  latestEnd.push(ids.length === 0 ? end : Math.max(end, latestEnd[ids.length - 1] ?? 0));
+  ids.push(id);
+  listOf(byLane, from).push(id);
+  return id;
+}
+
+/** @param id undefined if the message was sent before the recording's first row */
+function markLost({ columns, kinds }: SequenceIndex, id: number | undefined, time: number, fate: number): void {
+  if (id === undefined) return;
+  columns.end[id] = Math.min(time, columns.end[id] ?? 0);
+  columns.fate[id] = fate;
+  const { lostByLane } = kinds[columns.kind[id] ?? 0] as KindIndex; // there is one for each kind
+  const lost = listOf(lostByLane, columns.from[id] ?? 0);
+  let slot = lost.length;
+  while (slot > 0 && (lost[slot - 1] ?? 0) > id) slot--;
+  lost.splice(slot, 0, id);
+}
+
+function listOf(lists: Map<Lane, number[]>, lane: Lane): number[] {
+  let list = lists.get(lane);
+  if (list === undefined) {
+    list = [];
+    lists.set(lane, list);
+  }
+  return list;
+}
