@@ -8,6 +8,7 @@ import type { compare } from './compare.ts';
 import type { consoleHints } from './consoleHints.ts';
 import type { contentLinks } from './contentLinks.ts';
 import type { etcdctlHelp } from './etcdctlHelp.ts';
+import type { events } from './events.ts';
 import type { externalClients } from './externalClients.ts';
 import type { externalClientsBar } from './externalClientsBar.ts';
 import type { goCode } from './goCode.ts';
@@ -31,6 +32,7 @@ export interface LazyMessages {
   readonly branches: typeof branches;
   readonly classroom: typeof classroom;
   readonly etcdctlHelp: typeof etcdctlHelp;
+  readonly events: typeof events;
   readonly goCode: typeof goCode;
   readonly help: typeof help;
   readonly legend: typeof legend;

@@ -12,6 +12,7 @@ import { consoleHints } from './consoleHints.ts';
 import { contentLinks } from './contentLinks.ts';
 import { diagnoses } from './diagnoses.ts';
 import { etcdctlHelp } from './etcdctlHelp.ts';
+import { events } from './events.ts';
 import { externalClients } from './externalClients.ts';
 import { externalClientsBar } from './externalClientsBar.ts';
 import { goCode } from './goCode.ts';
@@ -48,6 +49,7 @@ export const zh: Messages = {
   log,
   console,
   etcdctlHelp,
+  events,
   headline,
   quorum,
   goCode,

@@ -1,0 +1,177 @@
+/** Formats a `SequenceEvent` as a sentence (event list, tooltips, screen readers) and as the short label of an arrow or note. */
+import { replaceControlChars, unreachable } from '../base/index.ts';
+import type { FlightKind, MermaidLabels, SequenceEvent } from '../view/index.ts';
+import { eventMessages, type events } from './en/events.ts';
+import type { Messages } from './en/messages.ts';
+import { formatAction } from './formatAction.ts';
+
+type Texts = typeof events;
+type EventOf<Type extends SequenceEvent['type']> = Extract<SequenceEvent, { readonly type: Type }>;
+
+/** Characters of a command line that an event shows. */
+const MAX_COMMAND_LENGTH = 120;
+
+/** etcd's names. `other` is a peer HTTP call or a rare Raft message; the trace does not say which. */
+const MESSAGE_TYPES: Readonly<Record<FlightKind, string>> = {
+  append: 'MsgApp',
+  commit: 'MsgApp',
+  ack: 'MsgAppResp',
+  reject: 'MsgAppResp',
+  heartbeat: 'MsgHeartbeat',
+  heartbeatAck: 'MsgHeartbeatResp',
+  preVote: 'MsgPreVote',
+  preVoteGranted: 'MsgPreVoteResp',
+  preVoteRefused: 'MsgPreVoteResp',
+  vote: 'MsgVote',
+  voteGranted: 'MsgVoteResp',
+  voteRefused: 'MsgVoteResp',
+  snapshot: 'MsgSnap',
+  timeoutNow: 'MsgTimeoutNow',
+  forward: 'MsgProp',
+  readIndex: 'MsgReadIndex',
+  readIndexAnswer: 'MsgReadIndexResp',
+  other: '',
+};
+
+/** 0 is a member that has no slot, and therefore no name. */
+const nameOf = (member: number) => `n${member || '?'}`;
+
+/** One sentence; a lost message has a second one. */
+export function formatEvent(messages: Messages, event: SequenceEvent): string {
+  const texts = eventMessages(messages);
+  const parts = [clauseOf(messages, event)];
+  if ((event.type === 'message' || event.type === 'request') && event.loss !== undefined)
+    parts.push(texts.lost[event.loss.by](nameOf(event.type === 'message' ? event.to : event.member)));
+  return texts.sentences(parts);
+}
+
+export function mermaidLabels(messages: Messages): MermaidLabels {
+  return { client: eventMessages(messages).client, event: (event) => labelOf(messages, event) };
+}
+
+function clauseOf(messages: Messages, event: SequenceEvent): string {
+  const texts = eventMessages(messages);
+  switch (event.type) {
+    case 'message': {
+      const { message, index, count, carriesRead, term } = event;
+      const clause = texts.message[message]({ from: nameOf(event.from), to: nameOf(event.to), index, count, carriesRead });
+      if (message === 'other') return clause;
+      return texts.withDetails(clause, term > 0 ? [MESSAGE_TYPES[message], texts.term(term)] : [MESSAGE_TYPES[message]]);
+    }
+    case 'request':
+      return texts.request(event.client, commandOf(event), nameOf(event.member));
+    case 'response':
+      return texts.response[event.outcome](nameOf(event.member), event.client, commandOf(event));
+    case 'abort':
+      return texts.abort[event.outcome](event.client, commandOf(event));
+    case 'role':
+      return texts.role.changes(nameOf(event.member), roleChanges(texts, event));
+    case 'refusal':
+      return texts.refusal.of(nameOf(event.member), nameOf(event.candidate), event.refusal.isAnswered, reasonOf(texts, event));
+    case 'boot':
+      return texts.boot(nameOf(event.member));
+    case 'stop':
+      return texts.stop[event.reason](nameOf(event.member));
+    case 'append':
+      return texts.append(nameOf(event.member), event.index, event.index + event.count - 1, event.term);
+    case 'apply':
+      return texts.apply(nameOf(event.member), event.index, event.revision);
+    case 'truncate':
+    case 'fsync':
+    case 'commit':
+    case 'snapshot':
+    case 'compact':
+      return texts[event.type](nameOf(event.member), event.index);
+    case 'fault':
+      return texts.fault(faultOf(messages, event));
+    default:
+      return unreachable(event);
+  }
+}
+
+function commandOf({ text }: { readonly text: string }): string {
+  // The pattern drops the first half of a surrogate pair that the cut has split.
+  const shown = text.length > MAX_COMMAND_LENGTH ? `${text.slice(0, MAX_COMMAND_LENGTH).replace(/\p{Cs}$/u, '')}…` : text;
+  return replaceControlChars(shown.replaceAll('\n', ' '));
+}
+
+function roleChanges({ role: texts }: Texts, { member, role, term, vote, leader, previous }: EventOf<'role'>): string[] {
+  if (previous === undefined) return [texts.is(role, term)];
+  const isNewTerm = term !== previous.term;
+  const changes: string[] = [];
+  if (role !== previous.role || (isNewTerm && role !== 'follower'))
+    changes.push(previous.role === 'leader' && role === 'follower' ? texts.stepsDown(term) : texts.becomes(role, term));
+  else if (isNewTerm) changes.push(texts.movesTo(term));
+  if (vote > 0 && (isNewTerm || vote !== previous.vote))
+    changes.push(vote === member ? texts.votesForItself : texts.votesFor(nameOf(vote)));
+  if (leader > 0 && leader !== member && (isNewTerm || leader !== previous.leader)) changes.push(texts.follows(nameOf(leader)));
+  if (changes.length > 0) return changes;
+  return [leader === 0 && previous.leader > 0 ? texts.losesLeader : texts.is(role, term)];
+}
+
+function reasonOf({ refusal: texts }: Texts, { member, refusal }: EventOf<'refusal'>): string {
+  switch (refusal.type) {
+    case 'newerLog':
+      return texts.newerLog(refusal.term, refusal.index, refusal.candidateTerm, refusal.candidateIndex);
+    case 'voted':
+      return texts.voted(refusal.vote === member ? undefined : nameOf(refusal.vote), refusal.term);
+    case 'hearsLeader':
+      return refusal.leader === member ? texts.isLeader : texts.hearsLeader(nameOf(refusal.leader), Math.round(refusal.ago / 1000));
+    case 'laterTerm':
+      return texts.laterTerm(refusal.term, refusal.asked);
+    default:
+      return unreachable(refusal);
+  }
+}
+
+/** The toast's text, with the members on each side if the fault separates two groups. */
+function faultOf(messages: Messages, { fault, description }: EventOf<'fault'>): string {
+  const { done } = formatAction(messages, description, nameOf);
+  if (fault.type === 'cut' && description.members.length === 0) {
+    const cutFrom = (member: number | undefined) =>
+      [...new Set(fault.links.flatMap(([from, to]) => (from === member ? [to] : [])))].sort();
+    const second = cutFrom(fault.links[0]?.[0]);
+    const first = cutFrom(second[0]);
+    const isAcross = ([from, to]: readonly [number, number]) =>
+      (first.includes(from) && second.includes(to)) || (second.includes(from) && first.includes(to));
+    if (fault.links.length > 0 && fault.links.length === 2 * first.length * second.length && fault.links.every(isAcross))
+      return eventMessages(messages).withDetails(done, [[first, second].map((side) => side.map(nameOf).join(', ')).join(' | ')]);
+  }
+  return done;
+}
+
+/** An arrow's ends already name its sender and receiver. Frequent marks have etcd's words in every language. */
+function labelOf(messages: Messages, event: SequenceEvent): string {
+  const texts = eventMessages(messages);
+  const { label } = texts;
+  switch (event.type) {
+    case 'message':
+    case 'request': {
+      const name = event.type === 'request' ? commandOf(event) : MESSAGE_TYPES[event.message] || label.peer;
+      const details = [...(event.type === 'message' ? detailsOf(texts, event) : []), ...(event.loss ? [label.lost] : [])];
+      return details.length === 0 ? name : texts.withDetails(name, details);
+    }
+    case 'response':
+      return label.response[event.outcome];
+    case 'append':
+      return `append ${event.index}${event.count > 1 ? `–${event.index + event.count - 1}` : ''}`;
+    case 'fsync':
+    case 'commit':
+    case 'apply':
+      return `${event.type} ${event.index}`;
+    case 'fault':
+      return faultOf(messages, event);
+    default:
+      return clauseOf(messages, event);
+  }
+}
+
+function detailsOf({ label, term: termOf }: Texts, { message, term, index, count, carriesRead }: EventOf<'message'>): string[] {
+  const details = term > 0 ? [termOf(term)] : [];
+  if (message === 'append') details.push(label.entries(index - count + 1, index));
+  if (message === 'ack' || message === 'reject') details.push(label.index(index));
+  if (message === 'voteGranted' || message === 'preVoteGranted') details.push(label.granted);
+  if (message === 'voteRefused' || message === 'preVoteRefused' || message === 'reject') details.push(label.rejected);
+  if (carriesRead) details.push(label.read);
+  return details;
+}

@@ -1,0 +1,112 @@
+/** Chinese sentences and short labels of sequence events, and the event list's controls. */
+import type { events as english } from '../en/events.ts';
+
+const entries = (first: number, last: number) => `条目 ${first === last ? last : `${first}–${last}`}`;
+
+const ROLES = { follower: 'Follower', preCandidate: 'PreCandidate', candidate: 'Candidate', leader: 'Leader' };
+
+export const events: typeof english = {
+  sentences: (parts) => `${parts.join('。')}。`,
+  withDetails: (text, details) => `${text}（${details.join('，')}）`,
+  term: (term) => `任期 ${term}`,
+  client: (client) => `客户端 ${client}`,
+
+  message: {
+    append: ({ from, to, index, count }) => `${from} 向 ${to} 发送 AppendEntries，携带${entries(index - count + 1, index)}`,
+    commit: ({ from, to }) => `${from} 用不带条目的 AppendEntries 向 ${to} 同步 commit index`,
+    ack: ({ from, to, index }) =>
+      index === 0 ? `${from} 回复 ${to}，未确认任何条目` : `${from} 向 ${to} 确认日志已匹配到索引 ${index}`,
+    reject: ({ from, to, index }) => `${from} 拒绝 ${to} 的 AppendEntries，因为日志在索引 ${index} 处不匹配`,
+    heartbeat: ({ from, to, carriesRead }) => `${from} 向 ${to} 发送心跳${carriesRead ? '，为读请求确认自己仍是 Leader' : ''}`,
+    heartbeatAck: ({ from, to, carriesRead }) => `${from} 响应 ${to} ${carriesRead ? '为读请求发出' : ''}的心跳`,
+    preVote: ({ from, to }) => `${from} 向 ${to} 请求预投票`,
+    preVoteGranted: ({ from, to }) => `${from} 同意 ${to} 的预投票请求`,
+    preVoteRefused: ({ from, to }) => `${from} 回复 ${to}，拒绝预投票`,
+    vote: ({ from, to }) => `${from} 向 ${to} 发送 RequestVote`,
+    voteGranted: ({ from, to }) => `${from} 回复 ${to}，同意投票`,
+    voteRefused: ({ from, to }) => `${from} 回复 ${to}，拒绝投票`,
+    snapshot: ({ from, to }) => `${from} 向 ${to} 发送 InstallSnapshot`,
+    timeoutNow: ({ from, to }) => `${from} 为转移 Leader，让 ${to} 立即发起选举`,
+    forward: ({ from, to }) => `${from} 把提案转发给 ${to}`,
+    readIndex: ({ from, to }) => `${from} 向 ${to} 请求 read index`,
+    readIndexAnswer: ({ from, to }) => `${from} 向 ${to} 返回 read index`,
+    other: ({ from, to }) => `${from} 向 ${to} 发送节点间消息`,
+  },
+  lost: { cut: () => '链路已切断，消息丢失', stopped: (to) => `${to} 未运行，消息丢失` },
+  request: (client, text, to) => `客户端 ${client} 向 ${to} 发送“${text}”`,
+  response: {
+    ok: (from, client, text) => `${from} 对客户端 ${client} 的“${text}”返回 OK`,
+    compareFailed: (from, client, text) => `比较条件不成立，${from} 对客户端 ${client} 的“${text}”返回 FAILURE`,
+    error: (from, client, text) => `${from} 对客户端 ${client} 的“${text}”返回错误`,
+    stream: (from, client, text) => `${from} 通过“${text}”的流向客户端 ${client} 推送一条消息`,
+  },
+  abort: {
+    timeout: (client, text) => `客户端 ${client} 等待“${text}”超时`,
+    canceled: (client, text) => `客户端 ${client} 取消“${text}”`,
+  },
+
+  role: {
+    changes: (name, predicates) => `${name} ${predicates.join('，')}`,
+    is: (role, term) => `当前是 ${ROLES[role]}（任期 ${term}）`,
+    becomes: (role, term) => `成为 ${ROLES[role]}（任期 ${term}）`,
+    stepsDown: (term) => `退为 Follower（任期 ${term}）`,
+    movesTo: (term) => `进入任期 ${term}`,
+    votesFor: (name) => `投票给 ${name}`,
+    votesForItself: '投票给自己',
+    follows: (name) => `跟随 ${name}`,
+    losesLeader: '不再有已知的 Leader',
+  },
+  refusal: {
+    of: (voter, candidate, isAnswered, reason) => `${voter} ${isAnswered ? '拒绝' : '忽略'} ${candidate} 的投票请求，因为${reason}`,
+    newerLog: (term, index, candidateTerm, candidateIndex) =>
+      `自己的日志比对方新（自己：任期 ${term}、索引 ${index}；对方：任期 ${candidateTerm}、索引 ${candidateIndex}）`,
+    voted: (name, term) => `它在任期 ${term} 已投给${name === undefined ? '自己' : ` ${name}`}`,
+    hearsLeader: (leader, ms) => `它 ${ms} ms 前刚收到 Leader ${leader} 的消息`,
+    isLeader: '它自己就是 Leader',
+    laterTerm: (term, asked) => `它已在任期 ${term}，而请求的任期是 ${asked}`,
+  },
+  boot: (name) => `${name} 的进程启动`,
+  stop: {
+    crashed: (name) => `${name} 的进程停止`,
+    threw: (name) => `${name} 因内部错误停止`,
+    removed: (name) => `${name} 已被移出集群，进程退出`,
+  },
+  append: (name, first, last, term) => `${name} 向日志追加${entries(first, last)}（任期 ${term}）`,
+  truncate: (name, index) => `${name} 删除索引 ${index} 及之后的冲突条目`,
+  fsync: (name, index) => `${name} 的日志已落盘到索引 ${index}（fsync）`,
+  commit: (name, index) => `${name} 把 commit index 推进到 ${index}`,
+  apply: (name, index, revision) => `${name} 应用日志到索引 ${index}，当前 revision 为 ${revision}`,
+  snapshot: (name, index) => `${name} 安装快照（到索引 ${index}）`,
+  compact: (name, index) => `${name} 把日志压缩到索引 ${index}`,
+  fault: (done) => `用户操作：${done}`,
+
+  label: {
+    entries,
+    index: (index) => `索引 ${index}`,
+    granted: '同意',
+    rejected: '拒绝',
+    read: 'ReadIndex',
+    lost: '丢失',
+    peer: '节点间消息',
+    response: { ok: 'OK', compareFailed: 'FAILURE', error: '错误', stream: '流消息' },
+  },
+  mermaidTooLarge: (length, limit) =>
+    `Mermaid 文本有 ${length} 个字符，超过了 Mermaid 默认的上限 ${limit}（maxTextSize），请缩小时间范围。`,
+
+  list: {
+    title: '事件',
+    help: '按方向键选择事件；按 Enter 跳到该时刻并查看详情。',
+    member: '节点',
+    allMembers: '全部节点',
+    find: '在事件中查找',
+    findShort: '查找',
+    count: (count) => `${count} 个事件`,
+    searching: '查找中…',
+    none: '没有符合筛选条件的事件。',
+    follow: '回到当前时刻',
+    copy: '复制',
+    copyAll: '把列出的事件复制为文本',
+    copied: (count) => `已复制 ${count} 个事件`,
+    notCopied: '浏览器不允许复制',
+  },
+};

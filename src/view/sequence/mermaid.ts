@@ -1,0 +1,76 @@
+/** Writes sequence events as a Mermaid `sequenceDiagram`. Mermaid has no time axis, so a message is placed where it was sent. */
+import { replaceControlChars } from '../../base/index.ts';
+import type { FlightKind } from '../frame/frame.ts';
+import type { Lane, SequenceEvent, SequenceFilter, TimeRange } from './events.ts';
+import { sequenceEventAt, sequenceIds } from './readEvents.ts';
+import type { SequenceIndex } from './sequenceIndex.ts';
+
+/** Mermaid's default `maxTextSize`, in characters. It draws an error instead of a longer diagram. */
+export const MERMAID_MAX_TEXT_SIZE = 50_000;
+
+/** Plain text; the writer escapes it. */
+export interface MermaidLabels {
+  client(client: number): string;
+  event(event: SequenceEvent): string;
+}
+
+const RESPONSES: readonly FlightKind[] = [
+  'ack',
+  'reject',
+  'heartbeatAck',
+  'preVoteGranted',
+  'preVoteRefused',
+  'voteGranted',
+  'voteRefused',
+  'readIndexAnswer',
+];
+
+export function mermaidText(index: SequenceIndex, range: TimeRange, filter: SequenceFilter, labels: MermaidLabels): string {
+  return `${[...mermaidLines(index, range, filter, labels)].join('\n')}\n`;
+}
+
+/** The lines of the events that begin in the range. Clients come first, then the members. */
+export function* mermaidLines(
+  index: SequenceIndex,
+  range: TimeRange,
+  filter: SequenceFilter,
+  labels: MermaidLabels,
+): Generator<string> {
+  const ids = sequenceIds(index, range, filter);
+  const lanes = new Set<Lane>(Array.from({ length: index.recording.members }, (_, i) => i + 1));
+  for (const id of ids) lanes.add(index.columns.from[id] ?? 0).add(index.columns.to[id] ?? 0);
+  const clients = [...lanes].filter((lane) => lane < 0).sort((a, b) => b - a);
+  const members = [...lanes].filter((lane) => lane > 0).sort((a, b) => a - b);
+  const allMembers = `n${members[0]},n${members.at(-1)}`;
+  yield 'sequenceDiagram';
+  for (const lane of clients) yield `  actor ${participantOf(lane)} as ${escapeText(labels.client(-lane))}`;
+  for (const lane of members) yield `  participant ${participantOf(lane)}`;
+  for (const id of ids) {
+    const event = sequenceEventAt(index, id);
+    const from = index.columns.from[id] ?? 0;
+    const to = index.columns.to[id] ?? 0;
+    const statement =
+      to === 0
+        ? `Note over ${from === 0 ? allMembers : participantOf(from)}`
+        : participantOf(from) + arrowOf(event) + participantOf(to);
+    yield `  ${statement}: ${escapeText(labels.event(event))}`;
+  }
+}
+
+function participantOf(lane: Lane): string {
+  return lane < 0 ? `c${-lane}` : `n${lane}`;
+}
+
+/** A response is dotted, and a lost message ends in a cross. */
+function arrowOf(event: SequenceEvent): string {
+  const isResponse = event.type === 'response' || (event.type === 'message' && RESPONSES.includes(event.message));
+  return (isResponse ? '--' : '-') + ('loss' in event && event.loss !== undefined ? 'x' : '>>');
+}
+
+/**
+ * Replaces with entity codes what Mermaid would interpret: `;` and `#` end a statement, `%%` starts a comment or directive, `:` a
+ * `wrap:` option, `$$` a formula, and `<` a tag; ﬂ and ¶ are its internal escapes. Backticks could end a Markdown code block.
+ */
+function escapeText(text: string): string {
+  return replaceControlChars(text).replace(/[;#%:$<>&"'`\ufb02\u00b6\u2028\u2029]/g, (character) => `#${character.charCodeAt(0)};`);
+}
