@@ -1,5 +1,6 @@
 /** Public API of the simulation. */
 
+export * from './causality/index.ts';
 export * from './checkers/index.ts';
 export { type Caller, type Callers, createCallers } from './consoleClients.ts';
 export {

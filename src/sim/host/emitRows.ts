@@ -246,7 +246,7 @@ function forEachTermRun(raft: Raft, from: number, to: number, onRun: (index: num
 }
 
 /** 0 = no member, or one without a slot. */
-function ordinalOf(host: Host, id: MemberId): number {
+export function ordinalOf(host: Host, id: MemberId): number {
   if (id === ZERO_ID) return 0;
   return host.added.get(id) ?? host.config.ids.indexOf(id) + 1;
 }

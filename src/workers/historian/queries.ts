@@ -28,6 +28,7 @@ import {
   passesFilter,
 } from '../../view/index.ts';
 import type { DigestTracker } from './digestTracker.ts';
+import { EVENT_QUERIES } from './eventQueries.ts';
 
 /** Limit on the keys in a response; the user finds others by prefix. */
 const MAX_KEYS = 400;
@@ -53,6 +54,7 @@ export interface QueryContext {
 type Query = (context: QueryContext, time: SimTime, ...args: never[]) => unknown;
 
 const QUERIES = {
+  ...EVENT_QUERIES,
   /** A member's keys and its state digest. */
   member({ history }, time, member: number): PastMember {
     const { isUp, revision, pairs, digest } = memberAt(history, member, time);

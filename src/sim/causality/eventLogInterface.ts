@@ -1,0 +1,32 @@
+/** The queries of the causal event log. They cover the history up to its current end; lists are in order of occurrence. */
+import type { SimTime } from '../run/scenario.ts';
+import type { EventRef } from './eventRef.ts';
+import type { CausalEvent, EventOf, Flight } from './events.ts';
+import type { MemberRaftState } from './raftState.ts';
+
+export interface EventLog {
+  get(ref: EventRef): CausalEvent | undefined;
+  /** The events in [from, to). It replays lazily, so a whole run can be streamed in bounded memory. */
+  between(from: SimTime, to: SimTime): Iterable<CausalEvent>;
+  /** The event, its cause, that event's cause, and so on to a root; at most `limit` events. */
+  chainOf(ref: EventRef, limit?: number): CausalEvent[];
+  /** The events before `until` that this one caused directly. By default it looks 2.5 s ahead, which covers an election timeout. */
+  effectsOf(ref: EventRef, until?: SimTime): CausalEvent[];
+  /** The events before `until` whose chain leads through this one; at most `limit`. */
+  futureOf(ref: EventRef, until: SimTime, limit?: number): CausalEvent[];
+  /** A message by its id (`ref` of its send row). @param sentAt saves a search if the caller knows it */
+  flightOf(flight: number, sentAt?: SimTime): Flight | undefined;
+  /**
+   * The events of a call before `until`, from its action to its end. For a write they include the messages that carry its entry,
+   * and the entry's events up to the call's end. Of a stream, the first events and the latest are returned.
+   */
+  eventsOfCall(call: number, until?: SimTime): CausalEvent[];
+  /** The appends, truncations, fsyncs, commits and applies of an entry on all members, before `until`. */
+  eventsOfEntry(term: number, index: number, until?: SimTime): CausalEvent[];
+  /** The last change of a member's role or term before `time` (for `role`, also of its term), or the last change of any kind. */
+  lastRoleChange(member: number, time: SimTime, of: 'role' | 'term' | 'any'): EventOf<'role'> | undefined;
+  /** The role changes into, within and out of a term, the votes and pre-votes for it, and its campaigns' timers, before `until`. */
+  eventsOfTerm(term: number, until?: SimTime): CausalEvent[];
+  /** A member's Raft state just before `time`; undefined if it was not running. */
+  stateAt(member: number, time: SimTime): MemberRaftState | undefined;
+}

@@ -1,0 +1,42 @@
+/** The historian's queries of the causal event log (`sim/causality`). The log's code is lazy-loaded with the first of them. */
+import type { CausalEvent, EventLog, EventRef, History, SimTime } from '../../sim/index.ts';
+
+/** The part of `QueryContext` that the log needs. */
+interface LogContext {
+  readonly history: History;
+  whenBackfilled(): Promise<void>;
+}
+
+/** Limit on the events in a response. */
+const MAX_EVENTS = 5_000;
+
+/** The run's event log. A cause may lie anywhere in the past, so it waits for the whole history. */
+export async function loadEventLog({ history, whenBackfilled }: LogContext): Promise<EventLog> {
+  const [{ eventLogOf }] = await Promise.all([import('./eventLogChunk.ts'), whenBackfilled()]);
+  return eventLogOf(history);
+}
+
+/** Queries that take a reference or a message id ignore the time, and cover the whole run. The others end at it. */
+export const EVENT_QUERIES = {
+  event: async (context: LogContext, _time: SimTime, ref: EventRef) => (await loadEventLog(context)).get(ref),
+  eventChain: async (context: LogContext, _time: SimTime, ref: EventRef) => (await loadEventLog(context)).chainOf(ref),
+  eventEffects: async (context: LogContext, _time: SimTime, ref: EventRef) => (await loadEventLog(context)).effectsOf(ref),
+  flight: async (context: LogContext, _time: SimTime, flight: number, sentAt?: SimTime) =>
+    (await loadEventLog(context)).flightOf(flight, sentAt),
+  /** The event with its causes, and its direct and indirect effects before `time`, as references. */
+  async eventCone(context: LogContext, time: SimTime, ref: EventRef): Promise<{ past: EventRef[]; future: EventRef[] }> {
+    const log = await loadEventLog(context);
+    const refOf = ({ id, at }: EventRef) => ({ id, at });
+    return { past: log.chainOf(ref).map(refOf), future: log.futureOf(ref, time, MAX_EVENTS).map(refOf) };
+  },
+  /** The first events from `from` on. */
+  async eventsSince(context: LogContext, time: SimTime, from: SimTime): Promise<CausalEvent[]> {
+    const events: CausalEvent[] = [];
+    for (const event of (await loadEventLog(context)).between(from, time)) if (events.push(event) === MAX_EVENTS) break;
+    return events;
+  },
+  callEvents: async (context: LogContext, time: SimTime, call: number) => (await loadEventLog(context)).eventsOfCall(call, time),
+  entryEvents: async (context: LogContext, time: SimTime, term: number, index: number) =>
+    (await loadEventLog(context)).eventsOfEntry(term, index, time),
+  raftState: async (context: LogContext, time: SimTime, member: number) => (await loadEventLog(context)).stateAt(member, time),
+};
