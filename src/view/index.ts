@@ -1,5 +1,6 @@
 /** Public API of `view`. */
 
+export type { EventRef } from '../sim/index.ts';
 export { earliestDeadline, SPEED_OF_MODE, type SpeedMode, type StepLimit, speedModeOf, stepLimitOf } from './autoSpeed.ts';
 export {
   leaderHeardByOthers,

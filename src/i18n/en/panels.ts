@@ -7,6 +7,10 @@ export const panels = {
   /** Labels for the panel rail, which is 52 px wide. */
   short: { inspector: 'Inspect', keys: 'Keys', watches: 'Watches', leases: 'Leases', memberLog: 'Server log' },
   inspect: 'Inspect',
+  /** Beside the headline. */
+  why: 'Why?',
+  whyTitle: 'Explain this in the inspector',
+  inspectVote: (name: string) => `Inspect ${name}’s vote`,
   close: (name: string) => `Close ${name}`,
   open: (name: string, key: string) => `${name} (${key})`,
   whose: 'Member to inspect',

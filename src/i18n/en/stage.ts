@@ -74,6 +74,7 @@ export const stage = {
   putHere: 'Put a key here',
   learnerRefuses: 'A learner rejects writes',
   follow: 'Connect the console',
+  inspect: (name: string) => `Inspect ${name}`,
   timeout: 'Trigger election timeout',
   timeoutIgnored: (leader: string) => `Members that get ${leader}’s heartbeats will ignore it`,
   splitVote: 'Force a split vote …',
@@ -148,5 +149,6 @@ export const stage = {
     other: 'message',
   },
   lost: 'dropped',
+  clickToInspect: 'Click to inspect',
   flightWay: (from: string, to: string, term: number) => `${from} → ${to}, term ${term}`,
 };

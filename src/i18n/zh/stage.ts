@@ -61,6 +61,7 @@ export const stage: typeof english = {
   rejoin: '恢复连接',
   putHere: '向此节点写入 key',
   learnerRefuses: 'Learner 会拒绝写入',
+  inspect: (name) => `查看 ${name} 的详情`,
   follow: '将控制台连到此节点',
   timeout: '触发选举超时',
   timeoutIgnored: (leader) => `仍能收到 ${leader} 心跳的节点会忽略它`,
@@ -127,5 +128,6 @@ export const stage: typeof english = {
     other: '消息',
   },
   lost: '已丢弃',
+  clickToInspect: '点击查看详情',
   flightWay: (from, to, term) => `${from} → ${to}，任期 ${term}`,
 };

@@ -14,14 +14,17 @@ import {
   useGeneration,
   useMedia,
   usePageState,
+  usePanels,
   useRun,
   useRunState,
   useSettings,
   useWorkbench,
 } from '../core/hooks.ts';
+import { HasInspector } from '../core/inspectorContext.ts';
 import { useKeyboardShortcuts } from '../core/keyboardShortcuts.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
 import { useLoadedMessages } from '../core/lazy/useLoadedMessages.ts';
+import { isInspectorShown } from '../core/stores/panels.ts';
 import { visibleDockView } from '../core/stores/workbench.ts';
 import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK } from '../core/theme/mediaQueries.ts';
@@ -85,10 +88,8 @@ function Layout({ first }: { readonly first: Messages }) {
           <WelcomeBar />
           {embed !== undefined ? (
             <EmbedPage key={generation} embed={embed} />
-          ) : phone ? (
-            <Phone key={generation} />
           ) : (
-            <Desktop key={generation} />
+            <HasInspector value>{phone ? <Phone key={generation} /> : <Desktop key={generation} />}</HasInspector>
           )}
           <Overlays />
           <FileDropTarget />
@@ -101,9 +102,10 @@ function Layout({ first }: { readonly first: Messages }) {
 function Desktop() {
   const starting = useStarting();
   const maximized = useWorkbench((state) => state.maximized);
+  const isColumnTall = useTallColumn() && maximized === undefined;
   return (
     <SharedTimelineScale>
-      <div className={styles.desk} data-starting={starting} data-maximized={maximized}>
+      <div className={styles.desk} data-starting={starting} data-maximized={maximized} data-tall-column={isColumnTall || undefined}>
         <TopBar />
         <main className={styles.main}>
           <div className={styles.area} data-maximizable="stage">
@@ -118,6 +120,13 @@ function Desktop() {
       </div>
     </SharedTimelineScale>
   );
+}
+
+/** Whether the right column extends beside the dock: while the inspector shares it with the log, if the dock can spare the width. */
+function useTallColumn(): boolean {
+  const isBelowLog = usePanels((panels) => panels.maxShown === 1 && isInspectorShown(panels));
+  const hasRoom = useMedia(useSettings((settings) => settings.hall) ? '(min-width: 1270px)' : '(min-width: 1000px)');
+  return isBelowLog && hasRoom;
 }
 
 /** The annotations move from the scrubber to the lanes while those are visible. */

@@ -53,6 +53,10 @@ export function shownPanels({ open, maxShown }: Panels): readonly PanelId[] {
   return open.slice(-maxShown);
 }
 
+export function isInspectorShown(panels: Panels): boolean {
+  return shownPanels(panels).includes('inspector');
+}
+
 export function createPanels(): PanelStore {
   return createStore<Panels>()((set, get) => ({
     open: [],

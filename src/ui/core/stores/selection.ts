@@ -1,5 +1,6 @@
 /** The selected and the hovered item, which every region highlights. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { EventRef } from '../../../view/index.ts';
 
 export type Selectable =
   | { readonly type: 'member'; readonly member: number }
@@ -9,6 +10,8 @@ export type Selectable =
   | { readonly type: 'revision'; readonly revision: number }
   /** A message between members, by its id. Its send time finds it in the run's history after it has arrived. */
   | { readonly type: 'flight'; readonly flight: number; readonly sentAt: number }
+  /** An event of the causal event log. */
+  | { readonly type: 'event'; readonly ref: EventRef }
   /** Both directions between two members, a < b. */
   | { readonly type: 'link'; readonly a: number; readonly b: number }
   | { readonly type: 'wall'; readonly wall: number };
@@ -54,6 +57,8 @@ export function isSameSelectable(a: Selectable | undefined, b: Selectable | unde
       return b.type === 'revision' && a.revision === b.revision;
     case 'flight':
       return b.type === 'flight' && a.flight === b.flight;
+    case 'event':
+      return b.type === 'event' && a.ref.id === b.ref.id;
     case 'link':
       return b.type === 'link' && a.a === b.a && a.b === b.b;
     case 'wall':

@@ -51,7 +51,8 @@ export function linkCommands(context: CommandContext): readonly Command[] {
 function menuContextOf({ app, messages }: CommandContext): MemberMenuContext {
   const { run } = app.runs.getState();
   const { prompt, followedKey } = app.pageState.getState();
-  return { frame: run.frame(), messages: messages.stage, actions: app.actions, run, prompt, followedKey, onDone: () => {} };
+  const { actions, inspect } = app;
+  return { frame: run.frame(), messages: messages.stage, actions, run, prompt, followedKey, inspect, onDone: () => {} };
 }
 
 function membersOf({ frame }: MemberMenuContext): readonly MemberFrame[] {

@@ -7,8 +7,9 @@ import { type ReactNode, useRef, useState } from 'react';
 import { type Explanation, explain, withTimersDue } from '../../../view/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
-import { useMessages } from '../../core/appContext.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
 import { hasVisibleFrame, PHONE, useMedia, usePageState, usePainter, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
+import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useCurrentAnnotations } from '../../features/annotations/useCurrentAnnotations.ts';
 import { useHideExplanation } from '../../features/annotations/useHideExplanation.ts';
@@ -78,6 +79,7 @@ export function Headline() {
   const usual = (
     <>
       <div className={styles.text}>
+        {showsDefault && <WhyButton />}
         <m.h2
           ref={headline}
           key={key}
@@ -116,6 +118,25 @@ export function Headline() {
         {messages.headline.said(said)}
       </p>
     </header>
+  );
+}
+
+/** Opens the inspector on the subject of the headline. */
+function WhyButton() {
+  const app = useApp();
+  const messages = useMessages().panels;
+  if (!useHasInspector()) return undefined;
+  const inspect = () => {
+    // The frame is read at once, because playback continues while the chunk loads.
+    const frame = app.runs.getState().run.frame();
+    import('../panels/inspector/subjects.ts')
+      .then(({ headlineSubject }) => app.inspect(headlineSubject(frame)))
+      .catch(app.actions.reportChunkError);
+  };
+  return (
+    <button type="button" className={styles.whyButton} title={messages.whyTitle} onClick={inspect}>
+      {messages.why}
+    </button>
   );
 }
 

@@ -37,13 +37,21 @@ export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
       dots={<QuorumDots have={have} needed={needed} term={term} label={messages.dots(have, needed)} />}
     >
       {fact.joint.length > 0 ? (
-        <JointBars halves={fact.joint} term={term} messages={messages} hollow={rehearsal} appearanceOf={ballotAppearance} />
+        <JointBars
+          halves={fact.joint}
+          term={term}
+          messages={messages}
+          hollow={rehearsal}
+          isElection
+          appearanceOf={ballotAppearance}
+        />
       ) : (
         <VotersBar
           term={term}
           needed={needed}
           mark={messages.mark(needed)}
           hollow={rehearsal}
+          isElection
           voters={fact.voters.map((voter) => ({ ...voter, ...ballotAppearance(voter.state, messages) }))}
         />
       )}
@@ -65,6 +73,7 @@ export function SplitVoteCard({ fact, messages }: FactProps<'tie'>) {
     >
       <VotersBar
         term={term}
+        isElection
         voters={fact.voters.map(({ vote, ...voter }) => ({
           ...voter,
           label: voter.state === 'other' ? messages.votedFor.other(vote) : messages.votedFor[voter.state],

@@ -13,12 +13,14 @@ export function JointBars<State extends string>({
   messages,
   appearanceOf,
   hollow,
+  isElection = false,
 }: {
   readonly halves: readonly Half<State>[];
   readonly term: number;
   readonly messages: QuorumMessages;
   readonly appearanceOf: (state: State, messages: QuorumMessages) => VoterAppearance;
   readonly hollow?: boolean;
+  readonly isElection?: boolean;
 }) {
   return (
     <div className={styles.joint} data-joint>
@@ -31,6 +33,7 @@ export function JointBars<State extends string>({
             mark={messages.mark(half.needed)}
             hollow={hollow ?? false}
             half
+            isElection={isElection}
             voters={half.voters.map((voter) => ({ ...voter, ...appearanceOf(voter.state, messages) }))}
           />
         </div>

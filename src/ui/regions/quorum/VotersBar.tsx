@@ -1,5 +1,6 @@
 /** A row of voters, those that count first, with a line at the quorum size and each voter's state below it. */
-import { useApp } from '../../core/appContext.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useHasInspector } from '../../core/inspectorContext.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import styles from './VotersBar.module.css';
 
@@ -25,10 +26,21 @@ interface VotersBarProps {
   readonly hollow?: boolean;
   /** One of the two bars of a joint configuration, which hide their text when space is short. */
   readonly half?: boolean;
+  /** The bar shows an election, so each voter is a button that opens its vote in the inspector. */
+  readonly isElection?: boolean;
 }
 
-export function VotersBar({ voters, learners = [], term, needed, mark, hollow = false, half = false }: VotersBarProps) {
-  const { selection } = useApp();
+export function VotersBar({ voters, learners = [], term, needed, mark, hollow = false, half = false, isElection }: VotersBarProps) {
+  const app = useApp();
+  const { selection } = app;
+  const messages = useMessages().panels;
+  const hasButtons = useHasInspector() && isElection;
+  const inspectVote = (voter: number) => {
+    const frame = app.runs.getState().run.frame();
+    import('../panels/inspector/subjects.ts')
+      .then(async ({ voteSubject }) => app.inspect(await voteSubject(app.runs.getState().run, frame, voter)))
+      .catch(app.actions.reportChunkError);
+  };
   const count = voters.length + learners.length;
   return (
     <ol
@@ -53,6 +65,14 @@ export function VotersBar({ voters, learners = [], term, needed, mark, hollow = 
         >
           <span className={styles.box}>{voter.name}</span>
           <span className={styles.words}>{voter.label}</span>
+          {hasButtons && (
+            <button
+              type="button"
+              className={styles.inspect}
+              aria-label={messages.inspectVote(voter.name)}
+              onClick={() => inspectVote(voter.member)}
+            />
+          )}
           {at + 1 === needed && at < voters.length && <i className={styles.mark} role="img" aria-label={mark} />}
         </li>
       ))}

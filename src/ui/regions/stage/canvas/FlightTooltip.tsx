@@ -1,23 +1,20 @@
-/** Hit testing and tooltip for the hovered or clicked in-flight message: its kind, sender, receiver and term. */
+/** Pointer handling and tooltip for in-flight messages. The tooltip gives kind, sender, receiver and term; a click inspects. */
 import { type PointerEvent, useRef, useState } from 'react';
 import { type Flight, type Frame, refusalsOf, toVoteRejection } from '../../../../view/index.ts';
 import { usePopups } from '../../../components/usePopups.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useRun, useSelection } from '../../../core/hooks.ts';
-import { type FlightPosition, flightPosition, placeWalls } from '../geometry/flightPosition.ts';
+import { useHasInspector } from '../../../core/inspectorContext.ts';
+import { isInspectorShown } from '../../../core/stores/panels.ts';
+import { type FlightHit, hitTestFlights } from '../geometry/flightHitTest.ts';
+import { flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import { type StageLayout, scissorsPosition } from '../geometry/layout.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
-
-/** A message and its position at the time of the hit test. */
-interface FlightHit {
-  readonly flight: Flight;
-  readonly at: FlightPosition;
-}
 
 interface FlightTooltipState {
   /** Id of the hovered message. Updated on pointer moves only, since messages move in every frame. */
   readonly flight: number | undefined;
-  /** The last clicked message. It may arrive before the user has read the tooltip, so the tooltip stays where the click was. */
+  /** The last clicked message, on a page without an inspector. Its tooltip stays where the click was, even after it has arrived. */
   readonly clicked: FlightHit | undefined;
   readonly hover: (event: PointerEvent) => void;
   readonly leave: () => void;
@@ -29,7 +26,8 @@ interface FlightTooltipState {
 
 export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
   const run = useRun();
-  const { selection } = useApp();
+  const { selection, panels, inspect } = useApp();
+  const hasInspector = useHasInspector();
   const [flight, setFlight] = useState<number | undefined>(undefined);
   const [clicked, setClicked] = useState<FlightHit | undefined>(undefined);
   const pressed = useRef<FlightHit | undefined>(undefined);
@@ -37,7 +35,14 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
   const under = (event: PointerEvent): FlightHit | undefined => {
     const rect = event.currentTarget.getBoundingClientRect();
     const reach = event.pointerType === 'touch' ? Math.max(TOUCH_RADIUS, layout.glyph) : layout.glyph * 0.6;
-    return hitTest(run.frame(), run.playhead(), layout, event.clientX - rect.left, event.clientY - rect.top, reach);
+    const point = { x: event.clientX - rect.left, y: event.clientY - rect.top };
+    const { playing, factor } = run.state();
+    const isInspecting = isInspectorShown(panels.getState());
+    const lag = playing ? factor * 1000 * (isInspecting ? INSPECTING_LAG_MS : LAG_MS) : 0;
+    const frame = run.frame();
+    // Heartbeats cross every link all the time, so they would catch clicks that are meant to cut it.
+    const flights = playing && !isInspecting ? frame.flights.filter(({ kind }) => !kind.startsWith('heartbeat')) : frame.flights;
+    return hitTestFlights({ flights, walls: frame.walls, time: run.playhead() }, layout, point, reach, lag);
   };
   /** During playback the scissors in the middle of a link take priority, since the user cannot avoid passing messages. */
   const isOnScissors = (event: PointerEvent): boolean => {
@@ -49,7 +54,7 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
   };
   return {
     flight,
-    clicked: isSelected ? clicked : undefined,
+    clicked: isSelected && !hasInspector ? clicked : undefined,
     hover(event) {
       if (event.pointerType !== 'touch') setFlight(under(event)?.flight.id);
     },
@@ -64,7 +69,9 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
       pressed.current = undefined;
       setClicked(hit);
       if (hit === undefined) return false;
-      selection.getState().select({ type: 'flight', flight: hit.flight.id, sentAt: hit.flight.sentAt });
+      const item = { type: 'flight', flight: hit.flight.id, sentAt: hit.flight.sentAt } as const;
+      if (hasInspector) inspect(item);
+      else selection.getState().select(item);
       return true;
     },
   };
@@ -72,24 +79,13 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
 
 /** Hit radius of a message for touch input, px. */
 const TOUCH_RADIUS = 18;
+/** A moving message is also hit where it was this long ago, in real time, because the hand lags behind the eye. */
+const LAG_MS = 200;
+/** While the inspector is open, a click is more likely meant for a message than for its link. */
+const INSPECTING_LAG_MS = 500;
 /** Hit radius of the scissors in the middle of a link, px. */
 const SCISSORS_RADIUS = 16;
 const CONTROLS_SELECTOR = '[data-stage-member], [data-wall], [data-offer], button';
-
-/** The nearest message within `reach` px of the point. */
-function hitTest(frame: Frame, time: number, layout: StageLayout, x: number, y: number, reach: number): FlightHit | undefined {
-  const walls = placeWalls(frame.walls, layout);
-  let best: FlightHit | undefined;
-  let bestDistance = reach;
-  for (const flight of frame.flights) {
-    const at = flightPosition(flight, time, layout, walls, false);
-    const distance = at === undefined ? Number.POSITIVE_INFINITY : Math.hypot(at.x - x, at.y - y);
-    if (at === undefined || distance >= bestDistance) continue;
-    best = { flight, at };
-    bestDistance = distance;
-  }
-  return best;
-}
 
 interface FlightTooltipProps {
   readonly tip: Pick<FlightTooltipState, 'flight' | 'clicked' | 'leave'>;
@@ -102,6 +98,7 @@ export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
   const run = useRun();
   const { selection } = useApp();
   const popups = usePopups();
+  const hasInspector = useHasInspector();
   const flight = frame.flights.find((flying) => flying.id === tip.flight);
   const place = flight && flightPosition(flight, run.playhead(), layout, placeWalls(frame.walls, layout), false);
   const hit = flight === undefined || place === undefined ? tip.clicked : { flight, at: place };
@@ -123,6 +120,7 @@ export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
           <span>{messages.flightWay(name(from), name(to), term)}</span>
           {refused !== undefined && <span>{headline.refused(refused)}</span>}
           {at.fate === 'dead' && <span>{messages.lost}</span>}
+          {hasInspector && <span>{messages.clickToInspect}</span>}
         </popups.Tooltip>
       )}
     </StageAnchor>
@@ -137,7 +135,10 @@ function refusalOn(frame: Frame, { kind, from, to }: Flight): ReturnType<typeof 
   return refusal === undefined ? undefined : toVoteRejection(frame, candidate, refusal);
 }
 
-function describeFlight(flight: Flight, messages: ReturnType<typeof useMessages>['stage']['flight']): string {
+export function describeFlight(
+  flight: Pick<Flight, 'kind' | 'count' | 'index' | 'carriesRead'>,
+  messages: ReturnType<typeof useMessages>['stage']['flight'],
+): string {
   switch (flight.kind) {
     case 'append':
       return messages.append(flight.count, flight.index);

@@ -21,6 +21,7 @@ export interface StageMenuItem {
     | 'slow'
     | 'put'
     | 'follow'
+    | 'inspect'
     | 'leader'
     | 'promote'
     | 'replace'
@@ -154,5 +155,6 @@ const ICONS: Readonly<Record<StageMenuItem['icon'], ReactNode>> = {
       <path d="M6.8 7.8V10.4L8.4 11.4M9.4 3.4A4.8 4.8 0 1 1 14.2 11.6" />
     </>
   ),
+  inspect: <path d="M13 7.8a5.2 5.2 0 1 1-10.4 0a5.2 5.2 0 0 1 10.4 0M11.7 11.7l4 4" />,
   follow: <path d="M2.5 3.5L7 8L2.5 12.5M9 13.5H15.5" />,
 };

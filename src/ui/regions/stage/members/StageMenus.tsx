@@ -2,6 +2,7 @@
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { isKeyboardFocus } from '../../../core/focusOrigin.ts';
 import { useFrame, useFrameValue, usePageState, useRun } from '../../../core/hooks.ts';
+import { useHasInspector } from '../../../core/inspectorContext.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { MenuPopover } from './MenuPopover.tsx';
 import { linkMenuItems, memberMenuItems, membershipGateKey } from './menuItems.ts';
@@ -28,7 +29,8 @@ interface MemberMenuProps {
 }
 
 function MemberMenu({ ordinal, layout, followedKey, onClose }: MemberMenuProps) {
-  const { actions } = useApp();
+  const app = useApp();
+  const inspect = useHasInspector() ? app.inspect : undefined;
   const messages = useMessages().stage;
   const run = useRun();
   const prompt = usePageState((state) => state.prompt);
@@ -41,7 +43,16 @@ function MemberMenu({ ordinal, layout, followedKey, onClose }: MemberMenuProps) 
   return (
     <MenuPopover
       label={messages.memberVerbs(member.name)}
-      groups={memberMenuItems(member, { frame: run.frame(), messages, actions, run, prompt, followedKey, onDone })}
+      groups={memberMenuItems(member, {
+        frame: run.frame(),
+        messages,
+        actions: app.actions,
+        run,
+        prompt,
+        followedKey,
+        inspect,
+        onDone,
+      })}
       center={center}
       radius={layout.outer + 10}
       onClose={() => onClose(true)}

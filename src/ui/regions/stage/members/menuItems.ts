@@ -21,7 +21,7 @@ import { formatClock } from '../../../components/format/formatTime.ts';
 import type { AppActions } from '../../../core/actions/appActions.ts';
 import { SLOW_LATENCY } from '../../../core/actions/faultActions.ts';
 import { nextPutValue } from '../../../core/actions/nextPutValue.ts';
-import type { useMessages } from '../../../core/appContext.tsx';
+import type { AppServices, useMessages } from '../../../core/appContext.tsx';
 import type { PromptHandle } from '../../../core/stores/pageState.ts';
 import type { MemberPickerSpec } from './MemberPicker.tsx';
 import type { StageMenuItem } from './MenuPopover.tsx';
@@ -41,15 +41,17 @@ export interface MemberMenuContext extends MenuContext {
   readonly prompt: PromptHandle | undefined;
   /** The key that "Put a key here" writes. */
   readonly followedKey: string;
+  /** Undefined on a page without an inspector. */
+  readonly inspect: AppServices['inspect'] | undefined;
 }
 
-/** The groups of a member's menu: faults, elections, membership and console. */
+/** The groups of a member's menu: faults, elections, membership, and console and inspector. */
 export function memberMenuItems(member: MemberFrame, context: MemberMenuContext): readonly (readonly StageMenuItem[])[] {
   return [
     faultItems(member, context),
     electionItems(member, context),
     membershipItems(member, context),
-    consoleItems(member, context),
+    [...consoleItems(member, context), ...inspectorItems(member, context)],
   ].filter(({ length }) => length > 0);
 }
 
@@ -187,6 +189,16 @@ function consoleItems(
   ];
 }
 
+function inspectorItems(
+  { ordinal, name }: MemberFrame,
+  { messages, inspect, onDone }: MemberMenuContext,
+): readonly StageMenuItem[] {
+  if (inspect === undefined) return [];
+  // The menu closes first, because closing it clears the selection and moves the focus.
+  const act = chain(onDone, () => inspect({ type: 'member', member: ordinal }));
+  return [{ id: 'inspect', text: messages.inspect(name), icon: 'inspect', fault: false, act }];
+}
+
 /** The menu of the link between the members with ordinals `a` and `b`. */
 export function linkMenuItems(
   a: number,
@@ -212,10 +224,10 @@ export function linkMenuItems(
   return [list];
 }
 
-function chain(act: () => void, onDone: () => void): () => void {
+function chain(first: () => void, second: () => void): () => void {
   return () => {
-    act();
-    onDone();
+    first();
+    second();
   };
 }
 

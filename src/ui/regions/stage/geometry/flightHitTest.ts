@@ -1,0 +1,39 @@
+/** Finds the message under the pointer, allowing for the distance that it has moved since the user aimed. */
+import type { Flight, Frame } from '../../../../view/index.ts';
+import { type FlightPosition, flightPosition, placeWalls } from './flightPosition.ts';
+import type { StageLayout } from './layout.ts';
+import type { Point } from './primitives.ts';
+
+/** A message and its position at the time of the hit test. */
+export interface FlightHit {
+  readonly flight: Flight;
+  readonly at: FlightPosition;
+}
+
+/**
+ * Of the messages that are within `reach` px of the point, or were during the last `lag` virtual µs, the one that is nearest now.
+ */
+export function hitTestFlights(
+  { flights, walls, time }: Pick<Frame, 'flights' | 'walls' | 'time'>,
+  layout: StageLayout,
+  point: Point,
+  reach: number,
+  lag: number,
+): FlightHit | undefined {
+  const placed = placeWalls(walls, layout);
+  let best: FlightHit | undefined;
+  let bestDistance = Number.POSITIVE_INFINITY;
+  for (const flight of flights) {
+    const at = flightPosition(flight, time, layout, placed, false);
+    if (at === undefined) continue;
+    const earlier = flightPosition(flight, Math.max(flight.sentAt, time - lag), layout, placed, false) ?? at;
+    const [x, y] = [at.x - point.x, at.y - point.y];
+    // How far back along its path the message passed the point most closely.
+    const back = Math.min(Math.max(0, x * at.dx + y * at.dy), at.flown - earlier.flown);
+    const distance = Math.hypot(x, y);
+    if (Math.hypot(x - back * at.dx, y - back * at.dy) >= reach || distance >= bestDistance) continue;
+    best = { flight, at };
+    bestDistance = distance;
+  }
+  return best;
+}
