@@ -125,7 +125,7 @@ export const events = {
   list: {
     title: 'Events',
     help: 'The arrow keys select an event. Enter moves the playhead to it and opens it in the inspector.',
-    member: 'Member',
+    member: (shown: string) => `Member: ${shown}`,
     allMembers: 'All members',
     find: 'Find in the events',
     findShort: 'Find',

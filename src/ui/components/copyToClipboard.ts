@@ -9,3 +9,21 @@ export async function copyFieldToClipboard(field: HTMLInputElement | HTMLTextAre
     return document.execCommand('copy');
   }
 }
+
+/** Copies text that is in no field. The focus stays where it is. @returns whether that succeeded */
+export async function copyTextToClipboard(text: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    // Without the Clipboard API, a copy event can still supply the text.
+    const supply = (event: ClipboardEvent) => {
+      event.clipboardData?.setData('text/plain', text);
+      event.preventDefault();
+    };
+    document.addEventListener('copy', supply);
+    const isCopied = document.execCommand('copy');
+    document.removeEventListener('copy', supply);
+    return isCopied;
+  }
+}

@@ -74,6 +74,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     if (generation === before.generation) return;
     selection.getState().clear();
     sequence.getState().setRange(undefined, 'activity');
+    sequence.getState().setListFilter({ member: 0, text: '' });
     stageTool.getState().leave();
     panels.getState().showMember(0);
     pageState.getState().setEditedAnnotation(undefined);

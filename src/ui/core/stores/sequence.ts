@@ -10,6 +10,9 @@ export interface SequenceView {
   readonly range: TimeRange | undefined;
   readonly follow: FollowMode;
   readonly filter: SequenceFilter;
+  /** The event list's additional filters. `member` is an ordinal; 0 = all. */
+  readonly listFilter: { readonly member: number; readonly text: string };
+  setListFilter(listFilter: SequenceView['listFilter']): void;
   setRange(range: TimeRange | undefined, follow: FollowMode): void;
   toggleKind(kind: SequenceKind): void;
 }
@@ -21,6 +24,8 @@ export function createSequenceStore(): SequenceStore {
     range: undefined,
     follow: 'activity',
     filter: { hidden: ['heartbeat'] },
+    listFilter: { member: 0, text: '' },
+    setListFilter: (listFilter) => set({ listFilter }),
     setRange: (range, follow) => set({ range, follow }),
     toggleKind: (kind) => {
       const { hidden } = get().filter;
