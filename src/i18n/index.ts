@@ -20,6 +20,7 @@ export { legendMessages } from './en/legend.ts';
 export { lessonMessages } from './en/lessons.ts';
 export { liveMessages } from './en/live.ts';
 export { savedRunsMessages } from './en/savedRuns.ts';
+export { sequenceMessages } from './en/sequence.ts';
 export { shareMessages } from './en/share.ts';
 export { tutorialMessages } from './en/tutorial.ts';
 export { formatAction } from './formatAction.ts';

@@ -12,6 +12,7 @@ export const legend = {
     messages: 'Messages',
     network: 'Links and partitions',
     log: 'Raft log',
+    sequence: 'Sequence diagram',
   },
   members: {
     leader: row('Leader', 'A filled disc with a crown.'),
@@ -83,6 +84,19 @@ export const legend = {
     conflict: row('Conflict', 'The committed entry of the corner’s term will overwrite this one.'),
     compacted: row('Compacted', 'Hatched: the entry was discarded, and a snapshot contains its effect.'),
     snapshot: row('Snapshot', 'The hexagon marks the last compacted index.'),
+  },
+  sequence: {
+    lanes: row('Lanes', 'Thick for a leader, plain for a follower, dotted while stopped. The colour is the term.'),
+    campaign: row('Campaigns', 'Double for a pre-candidate, slotted for a candidate.'),
+    role: row('Role change, refusal', 'A dot: a new role, term, vote or leader. A cross: a vote was refused, or a client gave up.'),
+    persist: row('Append, fsync', 'Dashed: entries were appended in memory. Tinted: they are now on disk.'),
+    commit: row('Commit, apply', 'Solid: the commit index advanced. With a dot: entries were applied.'),
+    discard: row(
+      'Truncation, snapshot',
+      'Crossed out: conflicting entries were deleted. A hexagon: a snapshot was installed, or the log compacted.',
+    ),
+    fault: row('Fault', 'A red band covers the affected lanes while a fault lasts. A red cross is a crash.'),
+    ticks: row('Folded events', 'Heartbeats, or events that are too close to draw. Red slashes are lost messages.'),
   },
   kinds: {
     put: row('Put', 'Writes a key. Wide cells also show the value.'),

@@ -20,6 +20,7 @@ import type { lessons } from './lessons.ts';
 import type { live } from './live.ts';
 import type { runReadErrors } from './runReadErrors.ts';
 import type { savedRuns } from './savedRuns.ts';
+import type { sequence } from './sequence.ts';
 import type { share } from './share.ts';
 import type { tutorial } from './tutorial.ts';
 
@@ -43,6 +44,7 @@ export interface LazyMessages {
   readonly live: typeof live;
   readonly imageExport: typeof imageExport;
   readonly runReadErrors: typeof runReadErrors;
+  readonly sequence: typeof sequence;
   readonly share: typeof share;
   readonly annotations: typeof annotations;
   readonly tutorial: typeof tutorial;

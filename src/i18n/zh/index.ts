@@ -28,6 +28,7 @@ import { persistence } from './persistence.ts';
 import { quorum } from './quorum.ts';
 import { runReadErrors } from './runReadErrors.ts';
 import { savedRuns } from './savedRuns.ts';
+import { sequence } from './sequence.ts';
 import { share } from './share.ts';
 import { snapshotRestore } from './snapshotRestore.ts';
 import { stage } from './stage.ts';
@@ -67,6 +68,7 @@ export const zh: Messages = {
   live,
   imageExport,
   runReadErrors,
+  sequence,
   share,
   annotations,
   tutorial,

@@ -9,6 +9,7 @@ export const legend: typeof english = {
     messages: '消息',
     network: '链路与网络分区',
     log: 'Raft 日志',
+    sequence: '时序图',
   },
   members: {
     leader: ['Leader', '带皇冠的实心圆。'],
@@ -80,6 +81,16 @@ export const legend: typeof english = {
     conflict: ['冲突', '这条日志将被角标所示任期的已提交条目覆盖。'],
     compacted: ['已压缩', '斜线底纹：条目已丢弃，其结果保存在快照中。'],
     snapshot: ['快照', '六边形标出最后一个已压缩的索引。'],
+  },
+  sequence: {
+    lanes: ['泳道', '粗线是 Leader，细线是 Follower，虚线表示已停止。颜色表示任期。'],
+    campaign: ['竞选', '双线是 PreCandidate，带格的线是 Candidate。'],
+    role: ['角色变化、拒绝', '圆点：角色、任期、投票或 Leader 变了。叉号：拒绝投票，或客户端不再等待。'],
+    persist: ['追加、落盘', '虚线框：日志已追加到内存。浅色：已 fsync 到磁盘。'],
+    commit: ['提交、应用', '实心：commit index 推进。带圆点：日志已应用到状态机。'],
+    discard: ['截断、快照', '打叉的方框：删除了冲突的日志。六边形：安装快照或压缩日志。'],
+    fault: ['故障', '故障持续期间，受影响的泳道带红色底色。红叉表示宕机。'],
+    ticks: ['折叠的事件', '心跳，或密得画不下的事件。红色斜线是丢失的消息。'],
   },
   kinds: {
     put: ['put', '写入一个 key，格子够宽时同时显示 value。'],

@@ -32,6 +32,7 @@ import { useDoubleClickGuard } from '../core/useDoubleClickGuard.ts';
 import { FileDropTarget } from '../features/openRun/FileDropTarget.tsx';
 import { WelcomeBar } from '../features/welcome/WelcomeBar.tsx';
 import { Dock } from '../regions/dock/Dock.tsx';
+import { PhoneTimeTab } from '../regions/dock/PhoneTimeTab.tsx';
 import { Headline } from '../regions/headline/Headline.tsx';
 import { Legend } from '../regions/log/Legend.tsx';
 import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';
@@ -151,7 +152,7 @@ function Phone() {
               <Legend />
             </section>
           )}
-          {tab === 'time' && <TimelineBar form="tall" />}
+          {tab === 'time' && <PhoneTimeTab />}
           {tab === 'keys' && <KeysTab />}
           {tab === 'inspect' && <InspectTab />}
         </div>

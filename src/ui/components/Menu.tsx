@@ -18,6 +18,8 @@ export interface MenuProps {
   /** Replaces the standard look of the button. */
   readonly buttonClass?: string | undefined;
   readonly align?: 'start' | 'end';
+  /** Choosing an item does not close the menu, so that several can be toggled. */
+  readonly staysOpen?: boolean;
   /** Name for tests and styles. */
   readonly name: string;
 }
@@ -31,6 +33,7 @@ export function Menu({
   iconOnly = false,
   buttonClass = controls.button,
   align = 'start',
+  staysOpen = false,
   name,
 }: MenuProps) {
   /** The button, while the menu is open. */
@@ -77,7 +80,7 @@ export function Menu({
           label={label}
           items={choices}
           onChoose={(item) => {
-            close();
+            if (!staysOpen) close();
             item.choose();
           }}
           onClose={close}

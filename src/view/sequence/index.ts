@@ -1,5 +1,11 @@
 /** The sequence model: trace rows as messages, marks and faults on lanes. The diagram, the event list and Mermaid text read it. */
+
+export { eventRefOfRow } from '../../sim/index.ts';
+export { type Activity, activityAt } from './activity.ts';
+export { type CausalCone, causalCone, coneOfEvent } from './causalCone.ts';
 export * from './events.ts';
+export { findAppend, findEventAt, findEventOfRef, findRequest, pointOfRef } from './findEvents.ts';
+export { detailOf, sampleEvents, sequenceClients } from './levelOfDetail.ts';
 export { MERMAID_MAX_TEXT_SIZE, type MermaidLabels, mermaidLines, mermaidText } from './mermaid.ts';
 export {
   adjacentSequenceId,

@@ -1,4 +1,4 @@
-/** The legend of every shape on the stage and in the log. A row without a sample or a text is a type error. */
+/** The legend of every shape on the stage, in the log and in the sequence diagram. A row without a sample or a text is a type error. */
 import type { ReactNode } from 'react';
 import { legendMessages } from '../../../i18n/index.ts';
 import type { EntryKind, Fill } from '../../../view/index.ts';
@@ -6,6 +6,7 @@ import { useMessages } from '../../core/appContext.tsx';
 import type { GlyphKind } from '../../regions/stage/canvas/messageGlyphs.ts';
 import styles from './LegendSections.module.css';
 import { BothSizesSample, EntrySample, LOG_MARK_SAMPLES } from './logSamples.tsx';
+import { SEQUENCE_SAMPLES } from './sequenceSamples.tsx';
 import { DELIVERY_SAMPLES, GlyphSample, MEMBER_SAMPLES, NETWORK_SAMPLES } from './stageSamples.tsx';
 
 export function LegendSections() {
@@ -26,6 +27,9 @@ export function LegendSections() {
         <Rows<Fill> group="fill" texts={legend.fills} sample={(fill) => <BothSizesSample fill={fill} />} />
         <Rows<keyof typeof LOG_MARK_SAMPLES> group="mark" texts={legend.logMarks} sample={(id) => LOG_MARK_SAMPLES[id]} />
         <Rows<EntryKind> group="kind" texts={legend.kinds} sample={(kind) => <EntrySample kind={kind} />} />
+      </Section>
+      <Section name="sequence" title={legend.sections.sequence}>
+        <Rows<keyof typeof SEQUENCE_SAMPLES> group="sequence" texts={legend.sequence} sample={(id) => SEQUENCE_SAMPLES[id]} />
       </Section>
     </>
   );

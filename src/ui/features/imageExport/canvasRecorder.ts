@@ -1,4 +1,5 @@
 /** A fake 2D canvas context that records drawing calls as a display list, so that messages and the timeline export as vectors. */
+import { assert } from '../../../base/index.ts';
 import {
   arcPath,
   boxPath,
@@ -58,8 +59,8 @@ export interface CanvasRecorder {
   readonly parts: () => readonly DisplayItem[];
 }
 
-/** @param measure a real canvas context, used to measure text */
-export function createCanvasRecorder(measure: Pick<CanvasRenderingContext2D, 'font' | 'measureText'>): CanvasRecorder {
+/** @param measure a real canvas context; needed only if the painter measures text */
+export function createCanvasRecorder(measure?: Pick<CanvasRenderingContext2D, 'font' | 'measureText'>): CanvasRecorder {
   let parts: DisplayItem[] = [];
   let state: DrawingState = { ...INITIAL_STATE, into: parts };
   const savedStates: DrawingState[] = [];
@@ -168,6 +169,7 @@ export function createCanvasRecorder(measure: Pick<CanvasRenderingContext2D, 'fo
       state.dash = [...dash];
     },
     measureText: (text: string) => {
+      assert(measure !== undefined, 'a recorder that measures text has a real context', {});
       measure.font = state.font;
       return measure.measureText(text);
     },

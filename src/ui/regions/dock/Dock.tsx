@@ -80,7 +80,7 @@ function Tab({ tab }: { readonly tab: DockTab }) {
   );
 }
 
-function LazyView({ view }: { readonly view: DockView }) {
+export function LazyView({ view }: { readonly view: DockView }) {
   views[view] ??= lazyComponent(DOCK_TABLE[view], ChunkError);
   return createElement(views[view]);
 }

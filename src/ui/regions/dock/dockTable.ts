@@ -5,4 +5,5 @@ import type { DockView } from '../../core/stores/settings.ts';
 /** Imports each view's component, which fills the dock. Its label is `workbench.tabs` in the translations, under the same id. */
 export const DOCK_TABLE: Readonly<Record<DockView, () => Promise<ComponentType>>> = {
   timeline: async () => (await import('./TimelineLanes.tsx')).TimelineLanes,
+  sequence: async () => (await import('../sequence/SequenceDiagram.tsx')).SequenceDiagram,
 };

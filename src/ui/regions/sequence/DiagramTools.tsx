@@ -1,0 +1,135 @@
+/** The diagram's controls: zoom, following, the filter and the exports. */
+import { eventMessages, type Messages, mermaidLabels, sequenceMessages } from '../../../i18n/index.ts';
+import { MERMAID_MAX_TEXT_SIZE, mermaidText, type TimeRange } from '../../../view/index.ts';
+import controls from '../../components/controls.module.css';
+import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
+import { formatClock } from '../../components/format/formatTime.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { Menu } from '../../components/Menu.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useSequenceView } from '../../core/hooks.ts';
+import { downloadBlob } from '../../core/stores/downloadFile.ts';
+import type { FollowMode } from '../../core/stores/sequence.ts';
+import type { DiagramController } from './controller.ts';
+import type { ImageFormat } from './exportDiagram.ts';
+import { ZOOM_STEP } from './gestures.ts';
+import { KindFilter } from './KindFilter.tsx';
+import styles from './SequenceDiagram.module.css';
+
+const FOLLOW_MODES: readonly FollowMode[] = ['activity', 'playhead', 'off'];
+
+export function DiagramTools({ controller }: { readonly controller: DiagramController }) {
+  const texts = sequenceMessages(useMessages());
+  const follow = useSequenceView((view) => view.follow);
+  const zoomButtons = [
+    { label: texts.zoomOut, path: 'M3.5 8h9', run: () => controller.zoom(ZOOM_STEP) },
+    { label: texts.zoomIn, path: 'M3.5 8h9M8 3.5v9', run: () => controller.zoom(1 / ZOOM_STEP) },
+    { label: texts.wholeRun, path: 'M1.5 4v8M14.5 4v8M4 8h8M6 6L4 8l2 2M10 6l2 2-2 2', run: controller.showWholeRun },
+  ];
+  return (
+    <div className={styles.tools}>
+      <div className={controls.group}>
+        {zoomButtons.map(({ label, path, run }) => (
+          <button
+            key={path}
+            type="button"
+            className={controls.button}
+            data-icon="only"
+            aria-label={label}
+            title={label}
+            onClick={run}
+          >
+            <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
+              <path d={path} fill="none" stroke="currentColor" strokeWidth={1.5} strokeLinecap="round" strokeLinejoin="round" />
+            </svg>
+          </button>
+        ))}
+      </div>
+      <Menu
+        name="sequenceFollow"
+        label={texts.follow.buttons[follow]}
+        kind="plain"
+        align="end"
+        button={
+          <>
+            {texts.follow.buttons[follow]}
+            <Icon name="down" />
+          </>
+        }
+        choices={FOLLOW_MODES.map((mode) => ({
+          id: mode,
+          text: texts.follow.buttons[mode],
+          note: texts.follow.notes[mode],
+          chosen: mode === follow,
+          choose: () => controller.follow(mode),
+        }))}
+      />
+      <KindFilter />
+      <ExportMenu controller={controller} />
+    </div>
+  );
+}
+
+const FORMATS: readonly ImageFormat[] = [false, true].flatMap((isPrint) =>
+  (['svg', 'png'] as const).map((type) => ({ type, isPrint })),
+);
+
+function ExportMenu({ controller }: { readonly controller: DiagramController }) {
+  const messages = useMessages();
+  const texts = sequenceMessages(messages).export;
+  const { toasts, tokens } = useApp();
+  const report = (tone: 'done' | 'refused', text: (messages: Messages) => string) =>
+    toasts.getState().show({ text, tone, undo: undefined });
+
+  async function saveImage(format: ImageFormat): Promise<void> {
+    const input = controller.painted()?.input;
+    if (input === undefined) return;
+    const { exportImage } = await import('./exportDiagram.ts');
+    const title = texts.title(formatClock(input.range.from), formatClock(input.range.to));
+    downloadBlob(fileName(input.range, format.type), await exportImage(input, format, tokens, title));
+  }
+
+  async function exportMermaid(isCopy: boolean): Promise<void> {
+    const input = controller.painted()?.input;
+    if (input === undefined) return;
+    const text = mermaidText(input.index, input.range, input.filter, mermaidLabels(messages));
+    if (!isCopy) downloadBlob(fileName(input.range, 'mmd'), new Blob([text], { type: 'text/plain' }));
+    if (isCopy && !(await copyTextToClipboard(text))) report('refused', (all) => eventMessages(all).list.notCopied);
+    else if (text.length > MERMAID_MAX_TEXT_SIZE)
+      report('refused', (all) => eventMessages(all).mermaidTooLarge(text.length, MERMAID_MAX_TEXT_SIZE));
+    else if (isCopy) report('done', (all) => sequenceMessages(all).export.copied);
+  }
+
+  const item = (id: string, text: string, work: () => Promise<void>) => ({
+    id,
+    text,
+    chosen: undefined,
+    choose: () => void work().catch(() => report('refused', (all) => sequenceMessages(all).export.failed)),
+  });
+  return (
+    <Menu
+      name="sequenceExport"
+      label={texts.button}
+      kind="plain"
+      align="end"
+      button={
+        <>
+          {texts.button}
+          <Icon name="down" />
+        </>
+      }
+      choices={[
+        ...FORMATS.map((format) => {
+          const text = (format.isPrint ? texts.savePrint : texts.save)(format.type.toUpperCase());
+          return item(format.type + (format.isPrint ? '-print' : ''), text, () => saveImage(format));
+        }),
+        { ...item('mermaid-copy', texts.copyMermaid, () => exportMermaid(true)), heading: '' },
+        item('mermaid', texts.saveMermaid, () => exportMermaid(false)),
+      ]}
+    />
+  );
+}
+
+function fileName({ from }: TimeRange, extension: string): string {
+  return `sequence-${formatClock(from).replace(':', 'm').replace('.', 's')}.${extension}`;
+}

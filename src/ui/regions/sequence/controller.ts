@@ -1,0 +1,225 @@
+/** Connects the diagram to the page's run, selection and range, outside React. It repaints only when something visible has changed. */
+import {
+  activityAt,
+  adjacentSequenceId,
+  firstIdAfter,
+  firstIdFrom,
+  type SequenceEvent,
+  type SequenceIndex,
+  sequenceEventAt,
+  sequenceOf,
+  type TimeRange,
+} from '../../../view/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import type { Selectable } from '../../core/stores/selection.ts';
+import type { FollowMode } from '../../core/stores/sequence.ts';
+import { eventAtPoint, layoutDiagram } from './layout/layoutDiagram.ts';
+import type { Diagram, DiagramInput, DiagramLabels, Highlight, Point } from './layout/primitives.ts';
+import { createMeasure, fontsOf, paintDiagram, paletteOf } from './paint.ts';
+import { highlightOf, idOfSelectable, selectableOf } from './selection.ts';
+import { contains, fitActivity, followPlayhead, panRange, revealTime, spanOf, wholeRun, zoomRange } from './viewport.ts';
+
+export interface DiagramController {
+  paint(canvas: HTMLCanvasElement, size: { readonly width: number; readonly height: number }, labels: DiagramLabels): void;
+  /** The input and result of the latest paint. */
+  painted(): { readonly input: DiagramInput; readonly diagram: Diagram } | undefined;
+  timeAt(x: number): number;
+  eventAt(point: Point, reach: number): SequenceEvent | undefined;
+  selectedEvent(): SequenceEvent | undefined;
+  select(event: SequenceEvent | undefined): void;
+  /** Selects the next or the previous event in time. */
+  selectAdjacent(direction: 1 | -1): void;
+  /** Selects the visible event that is nearest in time on a lower (1) or higher (-1) lane. */
+  selectAcross(direction: 1 | -1): void;
+  /** @param x the position that stays in place. Default: the selected event, the playhead, or the middle. */
+  zoom(factor: number, x?: number): void;
+  /** @param share of the width; positive towards later times */
+  pan(share: number): void;
+  showWholeRun(): void;
+  follow(mode: FollowMode): void;
+  seek(time: number): void;
+}
+
+/** The selection, resolved in one index. */
+interface Resolved {
+  readonly item: Selectable | undefined;
+  readonly index: SequenceIndex;
+  readonly count: number;
+  readonly id: number | undefined;
+  readonly highlight: Highlight | undefined;
+}
+
+/** A burst gets at least this many link latencies of width, which is enough for a forwarded write. */
+const MIN_ROUND_TRIPS = 5;
+
+export function createController({ runs, selection, sequence, scheduler, tokens }: AppServices): DiagramController {
+  let painted: ReturnType<DiagramController['painted']>;
+  let paintedKey: readonly unknown[] = [];
+  let resolved: Resolved | undefined;
+  /** The event that the user chose here. Several events can stand for one item, as a call's retries do. */
+  let chosen: Pick<Resolved, 'item' | 'index' | 'id'> | undefined;
+  /** Following is suspended for a selected event until the journal grows beyond this length. */
+  let pinnedAt: number | undefined;
+  let measure: { readonly version: number; readonly of: DiagramInput['measure'] } | undefined;
+
+  const run = () => runs.getState().run;
+  const rangeNow = () => sequence.getState().range ?? wholeRun(run().live());
+  const minSpan = () => MIN_ROUND_TRIPS * Math.max(2_000, run().scenario.latency);
+
+  function setRange(range: TimeRange, follow: FollowMode): void {
+    const state = sequence.getState();
+    if (state.range?.from !== range.from || state.range.to !== range.to || state.follow !== follow) state.setRange(range, follow);
+  }
+
+  function move(range: TimeRange, follow: FollowMode): void {
+    setRange(range, follow);
+    scheduler.invalidate();
+  }
+
+  function resolveSelection(index: SequenceIndex): Resolved {
+    const item = selection.getState().selected;
+    const isSame = resolved?.item === item && resolved?.index === index;
+    const isChosen = chosen?.item === item && chosen?.index === index;
+    const knownId = isChosen ? chosen?.id : isSame ? resolved?.id : undefined;
+    if (resolved !== undefined && isSame && knownId === resolved.id && (item === undefined || resolved.count === index.count))
+      return resolved;
+    const id = knownId ?? (item && idOfSelectable(index, item));
+    const hasChanged = !isSame || id !== resolved?.id;
+    resolved = { item, index, count: index.count, id, highlight: item && highlightOf(index, item, id) };
+    if (hasChanged) reveal(index, id === undefined ? resolved.highlight?.at : index.columns.at[id], isChosen);
+    return resolved;
+  }
+
+  /** An event chosen here keeps the zoom. One selected elsewhere is shown with its burst, unless it can be seen well already. */
+  function reveal(index: SequenceIndex, time: number | undefined, keepsZoom: boolean): void {
+    pinnedAt = time === undefined ? undefined : run().journal().length;
+    if (time === undefined) return;
+    const { range, follow, filter } = sequence.getState();
+    const activity = activityAt(index, time, filter);
+    const fitted = fitActivity(activity, time, undefined, minSpan());
+    const isKept = range !== undefined && (keepsZoom || (contains(range, time) && spanOf(range) < 8 * spanOf(fitted)));
+    setRange(revealTime(isKept ? range : fitted, time, run().live()), follow);
+  }
+
+  function followedRange(index: SequenceIndex): TimeRange {
+    const { range, follow, filter } = sequence.getState();
+    const playhead = run().playhead();
+    if (range !== undefined && (follow === 'off' || pinnedAt === run().journal().length)) return range;
+    if (range !== undefined && follow === 'playhead') return followPlayhead(range, playhead);
+    return fitActivity(activityAt(index, playhead, filter), playhead, range, minSpan());
+  }
+
+  function selectedEvent(): SequenceEvent | undefined {
+    const { index, id } = resolveSelection(sequenceOf(run().recording()));
+    return id === undefined ? undefined : sequenceEventAt(index, id);
+  }
+
+  function select(event: SequenceEvent | undefined): void {
+    selection.getState().select(event && selectableOf(event));
+    chosen = { item: selection.getState().selected, index: sequenceOf(run().recording()), id: event?.id };
+    scheduler.invalidate();
+  }
+
+  function selectAdjacent(direction: 1 | -1): void {
+    const index = sequenceOf(run().recording());
+    const { from, to } = rangeNow();
+    const start = selectedEvent()?.id ?? (direction === 1 ? firstIdFrom(index, from) - 1 : firstIdAfter(index, to));
+    const id = adjacentSequenceId(index, start, direction, sequence.getState().filter);
+    if (id !== undefined) select(sequenceEventAt(index, id));
+  }
+
+  function timeAt(x: number): number {
+    const range = rangeNow();
+    const { x: left = 0, width = 1 } = painted?.diagram.plot ?? {};
+    return range.from + Math.max(0, Math.min(1, (x - left) / width)) * spanOf(range);
+  }
+
+  return {
+    paint(canvas, { width, height }, labels) {
+      const context = canvas.getContext('2d');
+      if (context === null || width === 0 || height === 0) return;
+      const index = sequenceOf(run().recording());
+      const { highlight } = resolveSelection(index);
+      const range = followedRange(index);
+      const { follow, filter } = sequence.getState();
+      setRange(range, follow);
+      const [live, playhead, members] = [run().live(), run().playhead(), run().frame().members.length];
+      const pxOf = (time: number) =>
+        Math.max(-1, Math.min(2 * width + 1, Math.round((2 * width * (time - range.from)) / spanOf(range))));
+      const times = [range.from, range.to, pxOf(live), pxOf(playhead), firstIdAfter(index, range.to)];
+      const key = [
+        index,
+        highlight,
+        filter,
+        labels,
+        members,
+        width,
+        height,
+        devicePixelRatio,
+        tokens.version(),
+        document.fonts.status,
+        ...times,
+      ];
+      if (key.every((value, i) => value === paintedKey[i])) return;
+      paintedKey = key;
+
+      const fontSize = tokens.px('--fs-0');
+      const [fonts, palette] = [fontsOf(tokens, fontSize), paletteOf(tokens)];
+      if (measure?.version !== tokens.version()) measure = { version: tokens.version(), of: createMeasure(fonts) };
+      const { segments } = run().timeline();
+      const input: DiagramInput = {
+        ...{ index, segments, range, filter, live, playhead, highlight, width, height, fontSize, palette, labels },
+        members: segments.reduce((most, { member }) => Math.max(most, member), members),
+        measure: measure.of,
+      };
+      painted = { input, diagram: layoutDiagram(input) };
+      const [pixelWidth, pixelHeight] = [Math.round(width * devicePixelRatio), Math.round(height * devicePixelRatio)];
+      if (canvas.width !== pixelWidth || canvas.height !== pixelHeight)
+        Object.assign(canvas, { width: pixelWidth, height: pixelHeight });
+      context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
+      context.clearRect(0, 0, width, height);
+      paintDiagram(context, painted.diagram, palette, fonts);
+    },
+    painted: () => painted,
+    timeAt,
+    eventAt(point, reach) {
+      const id = painted && eventAtPoint(painted.diagram, point, reach);
+      return painted === undefined || id === undefined ? undefined : sequenceEventAt(painted.input.index, id);
+    },
+    selectedEvent,
+    select,
+    selectAdjacent,
+    selectAcross(direction) {
+      const current = selectedEvent();
+      if (painted === undefined || current === undefined) return selectAdjacent(1);
+      const { index } = painted.input;
+      const { from, at } = index.columns;
+      // Client lanes are negative, and stand above the members in the order of their ordinals.
+      const rankOf = (id: number) => ((from[id] ?? 0) < 0 ? -1_000 - (from[id] ?? 0) : (from[id] ?? 0));
+      const lanesAway = (id: number) => direction * (rankOf(id) - rankOf(current.id));
+      const timeAway = (id: number) => Math.abs((at[id] ?? 0) - current.at);
+      const ids = painted.diagram.targets.map(({ id }) => id).filter((id) => lanesAway(id) > 0 && from[id] !== 0);
+      const [nearest] = ids.sort((a, b) => lanesAway(a) - lanesAway(b) || timeAway(a) - timeAway(b));
+      if (nearest !== undefined) select(sequenceEventAt(index, nearest));
+    },
+    zoom(factor, x) {
+      const range = rangeNow();
+      const playhead = run().playhead();
+      const visible = [selectedEvent()?.at, playhead].find((time) => time !== undefined && contains(range, time));
+      const zoomed = zoomRange(range, factor, x === undefined ? (visible ?? (range.from + range.to) / 2) : timeAt(x), run().live());
+      move(zoomed, sequence.getState().follow !== 'off' && contains(zoomed, playhead) ? 'playhead' : 'off');
+    },
+    pan: (share) => move(panRange(rangeNow(), share, run().live()), 'off'),
+    showWholeRun: () => move(wholeRun(run().live()), 'off'),
+    follow(mode) {
+      pinnedAt = undefined;
+      move(rangeNow(), mode);
+    },
+    seek(time) {
+      move(rangeNow(), 'off');
+      if (time >= run().live()) run().backToLive();
+      else run().seek(time);
+      scheduler.wake();
+    },
+  };
+}

@@ -1,0 +1,106 @@
+/** The translated labels of the diagram's lanes, arrows and marks. Each list goes from the longest text to the shortest. */
+import { replaceControlChars } from '../../../base/index.ts';
+import { eventMessages, formatAction, type Messages, sequenceMessages } from '../../../i18n/index.ts';
+import type { FlightKind, SequenceEvent } from '../../../view/index.ts';
+import type { DiagramLabels } from './layout/primitives.ts';
+
+/** The paper's names, and etcd's where the paper has none. They are not translated. */
+const MESSAGE_NAMES: Partial<Record<FlightKind, string>> = {
+  preVote: 'PreVote',
+  vote: 'RequestVote',
+  timeoutNow: 'TimeoutNow',
+  forward: 'MsgProp',
+  readIndex: 'ReadIndex',
+  readIndexAnswer: 'ReadIndexResp',
+};
+
+export function diagramLabels(messages: Messages, names: readonly string[]): DiagramLabels {
+  const texts = sequenceMessages(messages);
+  const nameOf = (member: number) => names[member - 1] ?? `n${member}`;
+  return {
+    lane: (lane) => (lane > 0 ? [nameOf(lane)] : [texts.client(-lane), `c${-lane}`]),
+    moreClients: texts.clients,
+    term: eventMessages(messages).term,
+    role: (role) => texts.roles[role],
+    action: (description) => formatAction(messages, description, nameOf).label,
+    event: (event) => eventLabels(messages, event, nameOf),
+    playhead: texts.playhead,
+  };
+}
+
+function eventLabels(messages: Messages, event: SequenceEvent, nameOf: (member: number) => string): readonly string[] {
+  const { marks } = sequenceMessages(messages);
+  switch (event.type) {
+    case 'message':
+      return messageLabels(messages, event);
+    case 'request':
+      return commandLabels(event.text);
+    case 'response':
+      return [eventMessages(messages).label.response[event.outcome]];
+    case 'abort':
+      return [marks[event.outcome]];
+    case 'refusal':
+      return [(event.refusal.isAnswered ? marks.rejects : marks.ignores)(nameOf(event.candidate))];
+    case 'role':
+      return event.vote !== 0 &&
+        event.vote !== event.member &&
+        (event.vote !== event.previous?.vote || event.term !== event.previous.term)
+        ? [marks.votesFor(nameOf(event.vote))]
+        : [];
+    case 'append':
+      return [marks.append(indexRange(event.index, event.index + event.count - 1))];
+    case 'truncate':
+    case 'fsync':
+    case 'commit':
+    case 'apply':
+    case 'snapshot':
+    case 'compact':
+      return [marks[event.type](event.index)];
+    case 'boot':
+    case 'stop':
+    case 'fault':
+      return [];
+  }
+}
+
+function messageLabels(messages: Messages, event: Extract<SequenceEvent, { readonly type: 'message' }>): readonly string[] {
+  const { arrows } = sequenceMessages(messages);
+  const { label } = eventMessages(messages);
+  const { message, index, count } = event;
+  const entries = `[${indexRange(index - count + 1, index)}]`;
+  switch (message) {
+    case 'append':
+      return [`AppendEntries ${entries}`, entries];
+    case 'commit':
+      return ['AppendEntries []'];
+    case 'ack':
+      return index === 0 ? [] : [arrows.accepted(index)];
+    case 'reject':
+      return [arrows.rejectedAt(index), label.rejected];
+    case 'heartbeat':
+      return [arrows.heartbeat];
+    case 'preVoteGranted':
+    case 'voteGranted':
+      return [label.granted];
+    case 'preVoteRefused':
+    case 'voteRefused':
+      return [label.rejected];
+    case 'snapshot':
+      return [`InstallSnapshot [${index}]`, 'InstallSnapshot'];
+    default: {
+      const name = MESSAGE_NAMES[message];
+      return name === undefined ? [] : [name];
+    }
+  }
+}
+
+function indexRange(first: number, last: number): string {
+  return first === last ? String(last) : `${first}–${last}`;
+}
+
+function commandLabels(text: string): readonly string[] {
+  const characters = [...replaceControlChars(text.slice(0, 80))];
+  const cut = (length: number) =>
+    characters.length > length ? `${characters.slice(0, length - 1).join('')}…` : characters.join('');
+  return [cut(32), cut(16), cut(16).split(' ')[0] ?? ''];
+}

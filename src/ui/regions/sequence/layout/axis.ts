@@ -1,0 +1,65 @@
+/** Lays out the time axis and the playhead. */
+import { formatClock } from '../../../components/format/formatTime.ts';
+import { clampedX, type Sheet } from './sheet.ts';
+
+const SECOND = 1_000_000;
+const LONG_STEPS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600].map((seconds) => seconds * SECOND);
+const STEPS = [...[1, 10, 100, 1_000, 10_000, 100_000].flatMap((power) => [power, 2 * power, 5 * power]), ...LONG_STEPS];
+
+/** Formats a time like the page's clock, with the precision that `step` needs: 01:05, 01:05.250 or 01:05.250125. */
+export function formatTick(time: number, step: number): string {
+  const clock = formatClock(time);
+  if (step >= SECOND) return clock.slice(0, -4);
+  return step >= 1_000 ? clock : `${clock}${String(time % 1_000).padStart(3, '0')}`;
+}
+
+export function layoutAxis(sheet: Sheet): void {
+  const { range, plot, palette, frame, measure, fontSize } = sheet;
+  const timePerPx = (range.to - range.from) / plot.width;
+  const fits = (step: number) => step / timePerPx >= measure(formatTick(Math.ceil(range.to), step), 'mono') + 2.5 * fontSize;
+  const step = STEPS.find(fits) ?? Math.ceil((120 * timePerPx) / (3600 * SECOND)) * 3600 * SECOND;
+  const y = plot.y / 2;
+  const [takenFrom, takenTo] = layoutPlayhead(sheet, y);
+  const xs: number[] = [];
+  for (let time = Math.ceil(range.from / step) * step; time <= range.to; time += step) {
+    const x = sheet.xOf(time);
+    const text = formatTick(time, step);
+    const right = x + 4 + measure(text, 'mono');
+    xs.push(x);
+    if (right > sheet.width || (right > takenFrom && x < takenTo)) continue;
+    frame.push({ type: 'text', x: x + 4, y, text, font: 'mono', colour: palette.muted });
+  }
+  frame.push({ type: 'ticks', xs, y: y - 0.4 * fontSize, height: y + 0.4 * fontSize, slant: 0, colour: palette.rule });
+  frame.push({
+    type: 'line',
+    from: { x: plot.x, y: plot.y },
+    to: { x: plot.x + plot.width, y: plot.y },
+    width: 0.75,
+    colour: palette.rule,
+  });
+}
+
+/** A line, or a pointer at the edge if it is outside the range. @returns the part of the axis that it covers */
+function layoutPlayhead(sheet: Sheet, y: number): readonly [number, number] {
+  const { playhead, range, plot, palette, frame, scale, labels, live } = sheet;
+  if (playhead === undefined) return [0, 0];
+  const x = clampedX(sheet, playhead);
+  if (playhead < live && sheet.highlight?.cone === undefined) {
+    const width = clampedX(sheet, live) + 8 - x;
+    if (playhead < range.to) sheet.layers.labels.push({ type: 'box', ...plot, x, width, colour: palette.paper, alpha: 0.5 });
+  }
+  const line = { type: 'line', width: 1.5 * scale, colour: palette.ink } as const;
+  if (playhead >= range.from && playhead <= range.to) {
+    frame.push({ ...line, from: { x, y }, to: { x, y: plot.y + plot.height } });
+    frame.push({ ...line, from: { x, y: plot.y - 13 * scale }, to: { x, y: plot.y }, head: 13 * scale });
+    return [x - 6 * scale, x + 6 * scale];
+  }
+  const direction = playhead > range.to ? 1 : -1;
+  const tip = x - 4 * direction;
+  const tail = tip - 16 * scale * direction;
+  const width = sheet.measure(labels.playhead, 'bold');
+  const textX = direction === 1 ? tail - 4 - width : tail + 4;
+  frame.push({ ...line, from: { x: tail, y }, to: { x: tip, y }, head: 8 * scale });
+  frame.push({ type: 'text', x: textX, y, text: labels.playhead, font: 'bold', colour: palette.ink });
+  return [Math.min(tip, textX) - 8, Math.max(tip, textX + width) + 8];
+}

@@ -1,0 +1,50 @@
+/** Lays out the sequence diagram of a time range as drawing primitives, and finds the event at a point. It needs no DOM. */
+import { detailOf } from '../../../../view/index.ts';
+import { layoutAxis } from './axis.ts';
+import { layoutLanes, layoutTicks } from './lanes.ts';
+import { layoutFaults, layoutMarks } from './marks.ts';
+import { isTransfer, layoutMessages } from './messages.ts';
+import type { Diagram, DiagramInput, Point, Target } from './primitives.ts';
+import { createSheet, placeLabels } from './sheet.ts';
+
+/** Events are drawn one by one while each has this much of the width, px. A narrow diagram still has room for an election. */
+const PX_PER_EVENT = 3;
+const MIN_EVENTS = 240;
+
+export function layoutDiagram(input: DiagramInput): Diagram {
+  const sheet = createSheet(input);
+  const { plot, layers, frame, targets } = sheet;
+  const { events, folded } = detailOf(input.index, input.range, input.filter, Math.max(MIN_EVENTS, plot.width / PX_PER_EVENT));
+  const laneEvents = events.filter((event) => !isTransfer(event));
+  layoutLanes(sheet);
+  layoutTicks(sheet, folded);
+  layoutFaults(sheet, laneEvents);
+  layoutMarks(sheet, laneEvents);
+  layoutMessages(sheet, events.filter(isTransfer));
+  placeLabels(sheet);
+  layoutAxis(sheet);
+  const clipped = [...layers.lanes, ...layers.bands, ...layers.arrows, ...layers.marks, ...layers.labels];
+  return { plot, clipped, frame, targets, isFolded: folded.length > 0 };
+}
+
+/** A mark or glyph wins over a line that is up to this much nearer, px. */
+const POINT_BONUS = 6;
+
+/** The id of the nearest event within `reach` px. */
+export function eventAtPoint({ targets }: Diagram, point: Point, reach: number): number | undefined {
+  let nearest: number | undefined;
+  let least = reach;
+  for (const target of targets) {
+    const distance = distanceTo(target, point) - (target.from === target.to ? POINT_BONUS : 0);
+    if (distance >= least) continue;
+    least = distance;
+    nearest = target.id;
+  }
+  return nearest;
+}
+
+function distanceTo({ from, to }: Target, { x, y }: Point): number {
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const share = Math.max(0, Math.min(1, ((x - from.x) * dx + (y - from.y) * dy) / (dx * dx + dy * dy || 1)));
+  return Math.hypot(from.x + share * dx - x, from.y + share * dy - y);
+}

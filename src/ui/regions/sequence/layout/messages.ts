@@ -1,0 +1,152 @@
+/** Lays out messages, requests and responses: an arrow from lane to lane with the stage's glyph, or a slash where it was lost. */
+import type { SequenceEvent } from '../../../../view/index.ts';
+import type { GlyphKind } from '../../stage/canvas/messageGlyphs.ts';
+import { boxAround } from './occupancy.ts';
+import type { Point } from './primitives.ts';
+import { type Emphasis, emphasisOf, FADED, RANK, type Sheet } from './sheet.ts';
+
+export type Transfer = Extract<SequenceEvent, { readonly type: 'message' | 'request' | 'response' }>;
+
+export function isTransfer(event: SequenceEvent): event is Transfer {
+  return event.type === 'message' || event.type === 'request' || event.type === 'response';
+}
+
+interface Arrow {
+  readonly event: Transfer;
+  readonly emphasis: Emphasis;
+  readonly colour: string;
+  /** The visible part. */
+  readonly from: Point;
+  readonly to: Point;
+  /** `open`: it leaves the plot, or is still in flight at live time. */
+  readonly ending: 'arrived' | 'lost' | 'open';
+  /** The px between its sending and its arrival. */
+  readonly run: number;
+}
+
+/** Below this run, the arrows of a burst merge, and a glyph could not be attributed to one of them. */
+const MIN_RUN_FOR_GLYPH = 7;
+const RESPONSES: readonly GlyphKind[] = ['ack', 'heartbeatAck', 'preVoteGranted', 'voteGranted', 'readIndexAnswer', 'commit'];
+
+export function layoutMessages(sheet: Sheet, events: readonly Transfer[]): void {
+  const drawn = new Set<string>();
+  const arrows = events.flatMap((event) => {
+    const arrow = arrowOf(sheet, event);
+    if (arrow === undefined) return [];
+    const key = `${Math.round(arrow.from.x)} ${arrow.from.y} ${Math.round(arrow.to.x)} ${arrow.to.y} ${arrow.emphasis}`;
+    if (!drawn.has(key)) addLine(sheet, arrow);
+    drawn.add(key);
+    return arrow;
+  });
+  const priority = ({ emphasis, ending }: Arrow) => (emphasis === 'selected' ? 2 : ending === 'lost' ? 1 : 0);
+  for (const arrow of arrows.sort((a, b) => priority(b) - priority(a))) addGlyph(sheet, arrow);
+}
+
+function arrowOf(sheet: Sheet, event: Transfer): Arrow | undefined {
+  const { index, plot, pitch, palette, live } = sheet;
+  const [fromY, toY] = [sheet.yOf(index.columns.from[event.id] ?? 0), sheet.yOf(index.columns.to[event.id] ?? 0)];
+  if (fromY === undefined || toY === undefined) return undefined;
+  const loss = event.type === 'response' ? undefined : event.loss;
+  const endsAt = loss?.at ?? event.arrivesAt;
+  let endY = toY;
+  if (loss !== undefined) {
+    // It ends between two lanes, so that it does not seem to reach a member on its way.
+    const gaps = Math.round(Math.abs(toY - fromY) / pitch);
+    const passed = Math.min(gaps - 1, Math.floor((gaps * (endsAt - event.at)) / (event.arrivesAt - event.at)));
+    endY = fromY + Math.sign(toY - fromY) * (passed + 0.5) * pitch;
+  }
+  const [fromX, endX] = [sheet.xOf(event.at), sheet.xOf(endsAt)];
+  const [left, right] = [Math.max(fromX, plot.x), Math.min(endX, plot.x + plot.width, sheet.xOf(live))];
+  if (right < left) return undefined;
+  const pointAt = (x: number) => ({ x, y: fromY + ((x - fromX) / (endX - fromX)) * (endY - fromY) });
+  const emphasis = emphasisOf(sheet, event);
+  return {
+    event,
+    emphasis,
+    colour: event.type === 'message' ? palette.term(event.term) : palette.ink,
+    from: left === fromX ? { x: fromX, y: fromY } : pointAt(left),
+    to: right === endX ? { x: endX, y: endY } : pointAt(right),
+    ending: right < endX ? 'open' : loss === undefined ? 'arrived' : 'lost',
+    run: sheet.xOf(event.arrivesAt) - fromX,
+  };
+}
+
+function addLine(
+  { layers, occupancy, targets, palette, scale }: Sheet,
+  { event, emphasis, colour, from, to, ending, run }: Arrow,
+): void {
+  const isSelected = emphasis === 'selected';
+  const isLost = event.type !== 'response' && event.loss !== undefined;
+  // The head stops short of the lane's middle, where a mark or a leader's thick line would hide it.
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const share = ending === 'arrived' && length > 12 * scale ? 1 - (5 * scale) / length : 1;
+  layers.arrows.push({
+    type: 'line',
+    from,
+    to: { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) },
+    colour: isSelected ? palette.ink : colour,
+    width: (isSelected ? 2.5 : RESPONSES.includes(glyphOf(event)) ? 0.9 : 1.3) * scale,
+    dash: isLost ? [4 * scale, 3 * scale] : undefined,
+    head:
+      ending === 'arrived' && (run >= MIN_RUN_FOR_GLYPH || event.type !== 'message') ? (isSelected ? 10 : 7) * scale : undefined,
+    alpha: emphasis === 'faded' ? FADED : 1,
+  });
+  if (emphasis !== 'faded') occupancy.addLine(from, to);
+  targets.push({ id: event.id, from, to });
+}
+
+function addGlyph(sheet: Sheet, arrow: Arrow): void {
+  const { event, emphasis, colour, ending, to, run } = arrow;
+  const { layers, occupancy, palette, pitch, scale, fontSize } = sheet;
+  // Under 24 px, where the stage's glyphs have no text.
+  const size = Math.min(23, Math.max(11, Math.min(0.56 * pitch, (sheet.isNarrow ? 15 : 19) * scale)));
+  const isFaded = emphasis === 'faded';
+  const isClient = event.type !== 'message';
+  const hasRoom = !isFaded && (isClient || emphasis === 'selected' || run >= MIN_RUN_FOR_GLYPH);
+  const spots = !hasRoom ? [] : ending === 'lost' ? [to] : glyphSpots(sheet, arrow);
+  const spot = spots.find((point) => Number.isFinite(occupancy.costOf(boxAround(point, 0.7 * size))));
+  const kind = glyphOf(event);
+  if (spot !== undefined) {
+    occupancy.addBox(boxAround(spot, 0.9 * size));
+    layers.marks.push({ type: 'glyph', ...spot, kind, size, count: event.type === 'message' ? event.count : 0, colour });
+    sheet.targets.push({ id: event.id, from: spot, to: spot });
+  }
+  if (ending === 'lost') {
+    layers.marks.push({ type: 'slash', ...to, size: spot ? size : 0.6 * size, colour: palette.fault, alpha: isFaded ? FADED : 1 });
+  }
+  const beside = spot ?? (emphasis === 'selected' ? spots[0] : undefined);
+  if (beside === undefined) return;
+  const gap = 0.45 * size + 4;
+  const offsets = pitch > 3.5 * fontSize ? [0, -0.9 * fontSize, 0.9 * fontSize] : [0];
+  const isDetail = RESPONSES.includes(kind) || event.type === 'response';
+  sheet.labelRequests.push({
+    texts: sheet.labels.event(event),
+    anchors: offsets.flatMap((dy) => [
+      { x: beside.x + gap, y: beside.y + dy, side: 'right' } as const,
+      { x: beside.x - gap, y: beside.y + dy, side: 'left' } as const,
+    ]),
+    colour: emphasis === 'selected' ? palette.ink : colour,
+    font: emphasis === 'selected' ? 'bold' : 'plain',
+    rank: emphasis === 'selected' ? RANK.selected : isDetail ? RANK.detail : isClient ? RANK.client : RANK.message,
+    group: event.type === 'message' ? `${event.from} ${event.at} ${kind} ${event.index} ${event.count}` : undefined,
+    id: event.id,
+  });
+}
+
+/** The points of an arrow midway between two lanes, the nearest to the receiver first, and then some others. */
+function glyphSpots({ rows, pitch }: Sheet, { from, to }: Arrow): Point[] {
+  const at = (share: number) => ({ x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) });
+  const sharesAt = (offset: number) =>
+    rows
+      .map(({ y }) => (y + offset * pitch - from.y) / (to.y - from.y))
+      .filter((share) => share > 0 && share < 1)
+      .sort((a, b) => b - a);
+  const shares = (pitch > 50 ? [0.5, 0.28, 0.72] : [0.5]).flatMap(sharesAt);
+  return (shares.length > 0 ? shares : [0.5]).map(at);
+}
+
+function glyphOf(event: Transfer): GlyphKind {
+  if (event.type === 'request') return 'request';
+  if (event.type === 'response') return event.outcome === 'stream' ? 'watch' : event.outcome === 'error' ? 'error' : 'answer';
+  return event.message === 'heartbeat' && event.carriesRead ? 'readHeartbeat' : event.message;
+}

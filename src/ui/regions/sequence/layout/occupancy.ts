@@ -1,0 +1,55 @@
+/** A coarse bitmap of what has been drawn, so that glyphs and labels can be placed without overlaps in constant time. */
+import type { Box, Point } from './primitives.ts';
+
+export interface Occupancy {
+  /** Reserves the box of a glyph, a mark or a label. */
+  addBox(box: Box): void;
+  addLine(from: Point, to: Point): void;
+  /** The share of a box that lines cross; Infinity if it overlaps a reserved box or leaves the bounds. */
+  costOf(box: Box): number;
+}
+
+const CELL = 3;
+const LINE = 1;
+const RESERVED = 2;
+
+export function createOccupancy(bounds: Box): Occupancy {
+  const columns = Math.max(0, Math.ceil(bounds.width / CELL));
+  const rows = Math.max(0, Math.ceil(bounds.height / CELL));
+  const cells = new Uint8Array(columns * rows);
+  const columnOf = (x: number) => Math.max(0, Math.min(columns - 1, Math.floor((x - bounds.x) / CELL)));
+  const rowOf = (y: number) => Math.max(0, Math.min(rows - 1, Math.floor((y - bounds.y) / CELL)));
+  return {
+    addBox({ x, y, width, height }) {
+      const [first, last] = [columnOf(x), columnOf(x + width)];
+      for (let row = rowOf(y); row <= rowOf(y + height); row++)
+        cells.fill(RESERVED, row * columns + first, row * columns + last + 1);
+    },
+    addLine(from, to) {
+      const steps = Math.max(1, Math.ceil(Math.max(Math.abs(to.x - from.x), Math.abs(to.y - from.y)) / CELL));
+      for (let step = 0; step <= steps; step++) {
+        const share = step / steps;
+        cells[rowOf(from.y + share * (to.y - from.y)) * columns + columnOf(from.x + share * (to.x - from.x))] ||= LINE;
+      }
+    },
+    costOf({ x, y, width, height }) {
+      const isInside =
+        x >= bounds.x && y >= bounds.y && x + width <= bounds.x + bounds.width && y + height <= bounds.y + bounds.height;
+      if (!isInside) return Number.POSITIVE_INFINITY;
+      const [first, last, top, bottom] = [columnOf(x), columnOf(x + width), rowOf(y), rowOf(y + height)];
+      let crossed = 0;
+      for (let row = top; row <= bottom; row++) {
+        for (let column = first; column <= last; column++) {
+          const cell = cells[row * columns + column];
+          if (cell === RESERVED) return Number.POSITIVE_INFINITY;
+          if (cell === LINE) crossed++;
+        }
+      }
+      return crossed / ((last - first + 1) * (bottom - top + 1));
+    },
+  };
+}
+
+export function boxAround({ x, y }: Point, width: number, height = width): Box {
+  return { x: x - width / 2, y: y - height / 2, width, height };
+}

@@ -1,0 +1,117 @@
+/** The input of the diagram's layout, and its output: drawing primitives in px, which the canvas and the exports both paint. */
+import type {
+  ActionDescription,
+  CausalCone,
+  Lane,
+  LaneSegment,
+  SequenceEvent,
+  SequenceFilter,
+  SequenceIndex,
+  TimeRange,
+} from '../../../../view/index.ts';
+import type { GlyphKind } from '../../stage/canvas/messageGlyphs.ts';
+
+export interface Palette {
+  readonly paper: string;
+  readonly ink: string;
+  /** Secondary text, and client lanes. */
+  readonly muted: string;
+  readonly rule: string;
+  readonly fault: string;
+  term(term: number): string;
+}
+
+export interface DiagramLabels {
+  /** From longest to shortest, like all lists here. */
+  lane(lane: Lane): readonly string[];
+  moreClients(count: number): string;
+  term(term: number): string;
+  role(role: LaneSegment['role']): string;
+  action(description: ActionDescription): readonly string[];
+  event(event: SequenceEvent): readonly string[];
+  readonly playhead: string;
+}
+
+export interface Highlight {
+  /** The selected events. */
+  isSelected(event: SequenceEvent): boolean;
+  /** Everything outside it is faded. */
+  readonly cone: CausalCone | undefined;
+  /** The selected member, or the lane of a selected instant that is no event of the diagram. */
+  readonly lane?: Lane;
+  readonly at?: number;
+}
+
+export interface DiagramInput {
+  readonly index: SequenceIndex;
+  readonly segments: readonly LaneSegment[];
+  readonly members: number;
+  readonly range: TimeRange;
+  readonly filter: SequenceFilter;
+  /** Nothing is known after this time. */
+  readonly live: number;
+  /** Undefined in an export. */
+  readonly playhead: number | undefined;
+  readonly highlight: Highlight | undefined;
+  readonly width: number;
+  readonly height: number;
+  readonly fontSize: number;
+  readonly palette: Palette;
+  readonly labels: DiagramLabels;
+  /** The width of a text, px. */
+  measure(text: string, font: FontStyle): number;
+}
+
+export type FontStyle = 'plain' | 'bold' | 'mono';
+
+/** The first four are filled like an entry in the log: in memory, on disk, committed, applied. */
+export type MarkShape = 'append' | 'fsync' | 'commit' | 'apply' | 'truncate' | 'snapshot' | 'refusal' | 'cross' | 'dot' | 'ring';
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface Box extends Point {
+  readonly width: number;
+  readonly height: number;
+}
+
+export type Primitive = { readonly colour: string; readonly alpha?: number } & (
+  | (Box & { readonly type: 'box' })
+  | {
+      readonly type: 'line';
+      readonly from: Point;
+      readonly to: Point;
+      readonly width: number;
+      readonly dash?: readonly number[] | undefined;
+      /** The length of an arrowhead at `to`. */
+      readonly head?: number | undefined;
+    }
+  /** Short strokes that hang from `y`, and lean by `slant` px. */
+  | { readonly type: 'ticks'; readonly xs: readonly number[]; readonly y: number; readonly height: number; readonly slant: number }
+  | (Point & { readonly type: 'glyph'; readonly kind: GlyphKind; readonly size: number; readonly count: number })
+  | (Point & { readonly type: 'slash'; readonly size: number })
+  | (Point & { readonly type: 'mark'; readonly shape: MarkShape; readonly size: number })
+  /** `x` is its left end and `y` its middle. A halo in the paper's colour separates it from lines. */
+  | (Point & { readonly type: 'text'; readonly text: string; readonly font: FontStyle; readonly hasHalo?: boolean })
+);
+
+/** The clickable extent of an event: a line, or a point if both ends are equal. */
+export interface Target {
+  readonly id: number;
+  readonly from: Point;
+  readonly to: Point;
+}
+
+export interface Diagram {
+  /** The area of the lanes, between the names and below the axis. */
+  readonly plot: Box;
+  /** Back to front, clipped to the plot. */
+  readonly clipped: readonly Primitive[];
+  /** The names, the axis and the playhead. */
+  readonly frame: readonly Primitive[];
+  readonly targets: readonly Target[];
+  /** Some shown kinds have too many events, and are drawn as ticks. */
+  readonly isFolded: boolean;
+}

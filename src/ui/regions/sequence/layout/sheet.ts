@@ -1,0 +1,141 @@
+/** The state of one layout pass: the lanes' positions, the time scale, and the primitives and labels collected so far. */
+import { type Lane, type SequenceEvent, sampleEvents, sequenceClients } from '../../../../view/index.ts';
+import { createOccupancy, type Occupancy } from './occupancy.ts';
+import type { Box, DiagramInput, FontStyle, Point, Primitive, Target } from './primitives.ts';
+
+/** A row of the diagram. It has several lanes only if there is no room for a row per client. */
+export interface LaneRow {
+  readonly lanes: readonly Lane[];
+  readonly name: string;
+  readonly y: number;
+}
+
+/** A text's left end, or its right end, and its middle. */
+export interface LabelAnchor extends Point {
+  readonly side: 'left' | 'right';
+}
+
+export interface LabelRequest {
+  /** From longest to shortest. */
+  readonly texts: readonly string[];
+  readonly anchors: readonly LabelAnchor[];
+  readonly colour: string;
+  readonly font: FontStyle;
+  readonly rank: number;
+  /** Only one label of a group is shown, such as one for all messages of a broadcast. */
+  readonly group?: string | undefined;
+  /** The event that a click on it selects. */
+  readonly id?: number;
+}
+
+/** Labels are placed in this order. Those below `message` must not cross any line. */
+export const RANK = { selected: 6, fault: 5, term: 4, client: 3, message: 2, commit: 1, detail: 0 } as const;
+
+export interface Sheet extends DiagramInput {
+  readonly plot: Box;
+  readonly rows: readonly LaneRow[];
+  /** The distance between two rows. */
+  readonly pitch: number;
+  /** 1 at the usual font size; more in presentation mode. */
+  readonly scale: number;
+  readonly isNarrow: boolean;
+  readonly occupancy: Occupancy;
+  /** Back to front. */
+  readonly layers: Readonly<Record<'lanes' | 'bands' | 'arrows' | 'marks' | 'labels', Primitive[]>>;
+  readonly frame: Primitive[];
+  readonly labelRequests: LabelRequest[];
+  readonly targets: Target[];
+  xOf(time: number): number;
+  yOf(lane: Lane): number | undefined;
+}
+
+const MAX_CLIENT_ROWS = 8;
+const NARROW = 600;
+/** The opacity of what is outside the selected event's causal cone. */
+export const FADED = 0.2;
+
+export function createSheet(input: DiagramInput): Sheet {
+  const { width, height, fontSize, labels, range, measure } = input;
+  const isNarrow = width < NARROW;
+  const top = fontSize + 8;
+  const groups = laneGroups(input, Math.floor((height - top) / (1.7 * fontSize)) - input.members);
+  // The extra third of a row leaves room for labels above the first row and below the last.
+  const pitch = Math.min(10 * fontSize, (height - top) / (groups.length + 0.3));
+  const rows = groups.map((lanes, i) => {
+    const names = lanes.length > 1 ? [labels.moreClients(lanes.length)] : labels.lane(lanes[0] ?? 0);
+    return { lanes, name: names.at(isNarrow ? -1 : 0) ?? '', y: Math.round(top + (i + 0.7) * pitch) };
+  });
+  const termWidth = measure(isNarrow ? '00' : labels.term(10), 'plain') + 6;
+  const left = 14 + Math.max(...rows.map(({ lanes, name }) => measure(name, 'bold') + ((lanes[0] ?? 0) > 0 ? termWidth : 0)));
+  const plot = {
+    x: Math.round(left),
+    y: top,
+    width: Math.max(1, width - Math.round(left) - 4),
+    height: pitch * (groups.length + 0.3),
+  };
+  const ys = new Map(rows.flatMap(({ lanes, y }) => lanes.map((lane) => [lane, y] as const)));
+  return {
+    ...input,
+    plot,
+    rows,
+    pitch,
+    scale: fontSize / 12,
+    isNarrow,
+    occupancy: createOccupancy(plot),
+    layers: { lanes: [], bands: [], arrows: [], marks: [], labels: [] },
+    frame: [],
+    labelRequests: [],
+    targets: [],
+    xOf: (time) => plot.x + ((time - range.from) / (range.to - range.from)) * plot.width,
+    yOf: (lane) => ys.get(lane),
+  };
+}
+
+/** The clients above the members. If not all clients fit, those that are active in the range come first and the rest share a row. */
+function laneGroups({ index, range, members, filter }: DiagramInput, room: number): readonly (readonly Lane[])[] {
+  const memberRows = Array.from({ length: members }, (_, i) => [i + 1]);
+  const clients = filter.hidden.includes('client') ? [] : sequenceClients(index).map((client) => -client);
+  const capacity = Math.max(1, Math.min(MAX_CLIENT_ROWS, room));
+  if (clients.length <= capacity) return [...clients.map((lane) => [lane]), ...memberRows];
+  const isActive = (lane: Lane) => sampleEvents(index, range, 1, { kinds: ['client'], lanes: [lane], isLost: false })[0] !== -1;
+  const own = clients.filter(isActive).slice(0, capacity - 1);
+  return [...own.map((lane) => [lane]), clients.filter((lane) => !own.includes(lane)), ...memberRows];
+}
+
+export type Emphasis = 'selected' | 'normal' | 'faded';
+
+export function emphasisOf({ highlight }: Sheet, event: SequenceEvent): Emphasis {
+  if (highlight === undefined) return 'normal';
+  if (highlight.isSelected(event)) return 'selected';
+  return highlight.cone === undefined || highlight.cone.includes(event.id) ? 'normal' : 'faded';
+}
+
+/** The x of a time, kept just outside the plot. At a high zoom the true value is millions of px away. */
+export function clampedX({ xOf, plot }: Sheet, time: number): number {
+  return Math.max(plot.x - 2, Math.min(plot.x + plot.width + 2, xOf(time)));
+}
+
+/** Gives each label its longest text that fits, at the anchor where it crosses the fewest lines. Omits those that do not fit. */
+export function placeLabels({ labelRequests, occupancy, layers, targets, measure, fontSize }: Sheet): void {
+  const placedGroups = new Set<string | undefined>();
+  for (const { texts, anchors, colour, font, rank, group, id } of labelRequests.sort((a, b) => b.rank - a.rank)) {
+    if (group !== undefined && placedGroups.has(group)) continue;
+    const maxCost = rank > RANK.message ? 1 : rank === RANK.message ? 0.09 : 0;
+    for (const text of texts) {
+      const width = measure(text, font);
+      const height = 0.7 * fontSize;
+      const options = anchors.map(({ x, y, side }) => {
+        const box = { x: side === 'right' ? x : x - width, y: y - height / 2, width, height };
+        return { box, y, cost: occupancy.costOf(box) };
+      });
+      const best = options.sort((a, b) => (a.cost === b.cost ? 0 : a.cost - b.cost))[0];
+      if (best === undefined || best.cost > maxCost) continue;
+      const { box, y } = best;
+      occupancy.addBox({ x: box.x - 3, y: box.y - 1.5, width: width + 6, height: height + 3 });
+      layers.labels.push({ type: 'text', x: box.x, y, text, colour, font, hasHalo: true });
+      if (id !== undefined) targets.push({ id, from: { x: box.x, y }, to: { x: box.x + width, y } });
+      placedGroups.add(group);
+      break;
+    }
+  }
+}

@@ -1,0 +1,189 @@
+/** Paints a diagram's primitives on a canvas, or on the recorder that the exports use. */
+import { mixColours, type Tokens } from '../../core/theme/cssTokens.ts';
+import { circle, hexagon, line, type Pen } from '../stage/canvas/glyphShapes.ts';
+import { drawGlyph, drawSlash } from '../stage/canvas/messageGlyphs.ts';
+import type { Diagram, FontStyle, MarkShape, Palette, Primitive } from './layout/primitives.ts';
+
+export type Fonts = Readonly<Record<FontStyle, string>>;
+
+export function fontsOf(tokens: Tokens, size: number): Fonts {
+  const ui = tokens.text('--font-ui');
+  return { plain: `500 ${size}px ${ui}`, bold: `600 ${size}px ${ui}`, mono: `400 ${size}px ${tokens.text('--font-mono')}` };
+}
+
+export function paletteOf(tokens: Tokens): Palette {
+  return {
+    paper: tokens.text('--panel'),
+    ink: tokens.text('--ink'),
+    muted: tokens.text('--ink-2'),
+    rule: tokens.text('--rule-2'),
+    fault: tokens.text('--fault'),
+    term: tokens.termColour,
+  };
+}
+
+/** Black on white. Terms are told apart by their numbers. */
+export const PRINT_PALETTE: Palette = {
+  paper: '#ffffff',
+  ink: '#000000',
+  muted: '#000000',
+  rule: '#777777',
+  fault: '#000000',
+  term: () => '#000000',
+};
+
+export function paintDiagram(
+  context: CanvasRenderingContext2D,
+  { plot, clipped, frame }: Diagram,
+  palette: Palette,
+  fonts: Fonts,
+): void {
+  let font: FontStyle | undefined;
+  const paint = (primitive: Primitive) => {
+    if (primitive.type !== 'text') return paintShape(context, primitive, palette);
+    const { text, x, y, colour, hasHalo } = primitive;
+    if (font !== primitive.font) context.font = fonts[primitive.font];
+    font = primitive.font;
+    context.globalAlpha = 1;
+    context.fillStyle = colour;
+    context.strokeStyle = palette.paper;
+    context.lineWidth = 3;
+    if (hasHalo) context.strokeText(text, x, y);
+    context.fillText(text, x, y);
+  };
+  context.textAlign = 'left';
+  context.textBaseline = 'middle';
+  context.lineJoin = 'round';
+  context.save();
+  context.beginPath();
+  context.rect(plot.x, plot.y, plot.width, plot.height);
+  context.clip();
+  clipped.forEach(paint);
+  context.restore();
+  font = undefined;
+  frame.forEach(paint);
+}
+
+export function paintShape(pen: Pen, shape: Exclude<Primitive, { readonly type: 'text' }>, { paper, ink }: Palette): void {
+  pen.globalAlpha = shape.alpha ?? 1;
+  pen.fillStyle = pen.strokeStyle = shape.colour;
+  if (shape.type === 'box') {
+    rectangle(pen, shape.x, shape.y, shape.width, shape.height);
+    pen.fill();
+  } else if (shape.type === 'line') paintLine(pen, shape);
+  else if (shape.type === 'ticks') {
+    pen.lineWidth = 1.25;
+    pen.beginPath();
+    for (const x of shape.xs) {
+      pen.moveTo(x + shape.slant / 2, shape.y);
+      pen.lineTo(x - shape.slant / 2, shape.y + shape.height);
+    }
+    pen.stroke();
+  } else {
+    pen.save();
+    pen.translate(shape.x, shape.y);
+    if (shape.type === 'mark') paintMark(pen, shape.shape, shape.size, shape.colour, paper);
+    else if (shape.type === 'slash') drawSlash(pen, 'append', shape.size, shape.colour, paper);
+    else {
+      // A tick or a cross has no fill, and would merge with its arrow.
+      if (shape.kind === 'ack' || shape.kind === 'reject') fillDisc(pen, 0.42 * shape.size, paper);
+      drawGlyph(pen, shape.kind, shape.size, shape.count, { colour: shape.colour, on: paper, ground: paper, text: ink, mono: '' });
+    }
+    pen.restore();
+  }
+}
+
+function paintLine(pen: Pen, { from, to, width, dash, head = 0 }: Extract<Primitive, { readonly type: 'line' }>): void {
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
+  const [dx, dy] = [((to.x - from.x) / length) * head, ((to.y - from.y) / length) * head];
+  pen.lineWidth = width;
+  if (dash !== undefined) pen.setLineDash([...dash]);
+  line(pen, [from.x, from.y], [to.x - 0.8 * dx, to.y - 0.8 * dy]);
+  if (dash !== undefined) pen.setLineDash([]);
+  if (head === 0) return;
+  pen.beginPath();
+  pen.moveTo(to.x, to.y);
+  pen.lineTo(to.x - dx - 0.38 * dy, to.y - dy + 0.38 * dx);
+  pen.lineTo(to.x - dx + 0.38 * dy, to.y - dy - 0.38 * dx);
+  pen.fill();
+}
+
+function paintMark(pen: Pen, shape: MarkShape, size: number, colour: string, paper: string): void {
+  const half = size / 2;
+  const cross = (reach: number) => {
+    line(pen, [-reach, -reach], [reach, reach]);
+    line(pen, [-reach, reach], [reach, -reach]);
+  };
+  pen.lineWidth = size / 8;
+  switch (shape) {
+    case 'ring':
+      pen.lineWidth = size / 10;
+      circle(pen, half);
+      pen.stroke();
+      return;
+    case 'dot':
+      fillDisc(pen, 0.9 * half + 1, paper);
+      fillDisc(pen, 0.8 * half, colour);
+      return;
+    case 'cross':
+    case 'refusal':
+      fillDisc(pen, half + 1, paper);
+      pen.lineWidth = size / (shape === 'cross' ? 4 : 6);
+      cross(half * (shape === 'cross' ? 1 : 0.75));
+      return;
+    case 'snapshot':
+      hexagon(pen, 1.3 * half);
+      pen.fillStyle = paper;
+      pen.fill();
+      pen.stroke();
+      return;
+    default:
+      // The margin separates it from a leader's thick lane.
+      pen.fillStyle = paper;
+      rectangle(pen, -half - 1.5, -half, size + 3, size);
+      pen.fill();
+      pen.fillStyle =
+        shape === 'commit' || shape === 'apply' ? colour : shape === 'fsync' ? mixColours(colour, paper, 0.25) : paper;
+      rectangle(pen, 0.5 - half, 0.5 - half, size - 1, size - 1);
+      pen.fill();
+      if (shape === 'append') pen.setLineDash([size / 5, size / 7]);
+      pen.stroke();
+      if (shape === 'apply') fillDisc(pen, size / 5, paper);
+      if (shape === 'truncate') cross(half - 0.5);
+  }
+}
+
+function fillDisc(pen: Pen, radius: number, colour: string): void {
+  pen.fillStyle = colour;
+  circle(pen, radius);
+  pen.fill();
+}
+
+function rectangle(pen: Pen, x: number, y: number, width: number, height: number): void {
+  pen.beginPath();
+  pen.moveTo(x, y);
+  pen.lineTo(x + width, y);
+  pen.lineTo(x + width, y + height);
+  pen.lineTo(x, y + height);
+  pen.closePath();
+}
+
+/** Entries in the cache of text widths before it is cleared. */
+const MAX_MEASURED = 5_000;
+
+/** Measures texts with a canvas of its own, and caches the widths. */
+export function createMeasure(fonts: Fonts): (text: string, font: FontStyle) => number {
+  const context = document.createElement('canvas').getContext('2d');
+  const widths = new Map<string, number>();
+  return (text, font) => {
+    const key = `${font} ${text}`;
+    let width = widths.get(key);
+    if (width === undefined && context !== null) {
+      if (widths.size === MAX_MEASURED) widths.clear();
+      context.font = fonts[font];
+      width = context.measureText(text).width;
+      widths.set(key, width);
+    }
+    return width ?? 0;
+  };
+}

@@ -1,0 +1,40 @@
+/** Finds bursts of activity, such as an election or a write, between the idle stretches in which only heartbeats are sent. */
+import { SEQUENCE_KINDS, type SequenceFilter, type SequenceKind, type TimeRange } from './events.ts';
+import { adjacentSequenceId, firstIdAfter } from './readEvents.ts';
+import type { SequenceIndex } from './sequenceIndex.ts';
+
+export interface Activity extends TimeRange {
+  /** It goes on beyond this range, as under a steady load. */
+  readonly isTruncated: boolean;
+}
+
+const ACTIVE_KINDS: readonly SequenceKind[] = ['client', 'election', 'replication', 'read', 'snapshot', 'peer', 'role', 'fault'];
+/** A pause with no such message in flight ends a burst if it is longer than this, µs. It exceeds a usual fsync. */
+const MAX_PAUSE = 15_000;
+/** The events examined in each direction. */
+const MAX_EVENTS = 200;
+
+/** The burst that contains `time`, or else the latest one before it. Undefined if there is none. */
+export function activityAt(index: SequenceIndex, time: number, filter: SequenceFilter): Activity | undefined {
+  const active = { hidden: SEQUENCE_KINDS.filter((kind) => !ACTIVE_KINDS.includes(kind) || filter.hidden.includes(kind)) };
+  const { at, end } = index.columns;
+  const latest = adjacentSequenceId(index, firstIdAfter(index, time), -1, active);
+  if (latest === undefined) return undefined;
+  let from = at[latest] ?? 0;
+  let to = end[latest] ?? 0;
+  let isTruncated = false;
+  for (const direction of [-1, 1] as const) {
+    let id: number | undefined = latest;
+    for (let count = 0; ; count++) {
+      id = adjacentSequenceId(index, id, direction, active);
+      if (id === undefined) break;
+      const [begins, ends] = [at[id] ?? 0, end[id] ?? 0];
+      if (ends < from - MAX_PAUSE || begins > to + MAX_PAUSE) break;
+      isTruncated ||= count === MAX_EVENTS;
+      if (count === MAX_EVENTS) break;
+      from = Math.min(from, begins);
+      to = Math.max(to, ends);
+    }
+  }
+  return { from, to, isTruncated };
+}

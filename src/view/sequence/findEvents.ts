@@ -1,0 +1,52 @@
+/** Finds the events of a message, a call or a log entry. */
+import { type EventRef, eventRefOfRow, ROW_KIND } from '../../sim/index.ts';
+import { recordedRow } from '../traceRecording.ts';
+import type { LanePoint } from './causalCone.ts';
+import type { SequenceEvent } from './events.ts';
+import { firstIdAfter, firstIdFrom, sequenceEventAt } from './readEvents.ts';
+import { kindIndexOf, type SequenceIndex } from './sequenceIndex.ts';
+
+/** The first event of an instant that matches. */
+export function findEventAt(
+  index: SequenceIndex,
+  time: number,
+  matches: (event: SequenceEvent) => boolean,
+): SequenceEvent | undefined {
+  const end = firstIdAfter(index, time);
+  for (let id = firstIdFrom(index, time); id < end; id++) {
+    const event = sequenceEventAt(index, id);
+    if (matches(event)) return event;
+  }
+  return undefined;
+}
+
+/** The latest request of a call. */
+export function findRequest(index: SequenceIndex, call: number): SequenceEvent | undefined {
+  const id = index.requestOfCall.get(call);
+  return id === undefined ? undefined : sequenceEventAt(index, id);
+}
+
+/** The first append of an entry, which is its leader's. */
+export function findAppend(index: SequenceIndex, term: number, entry: number): SequenceEvent | undefined {
+  const id = kindIndexOf(index, 'log').ids.find((candidate) => {
+    const row = recordedRow(index.recording, index.columns.position[candidate] ?? 0);
+    return row.kind === ROW_KIND.append && row.term === term && row.index <= entry && entry < row.index + row.p;
+  });
+  return id === undefined ? undefined : sequenceEventAt(index, id);
+}
+
+/** The event that a causal event is drawn as. A message's arrival or loss is part of its arrow. */
+export function findEventOfRef(index: SequenceIndex, ref: EventRef): SequenceEvent | undefined {
+  const flight = /^(?:receive|loss):(\d+)$/.exec(ref.id)?.[1];
+  if (flight === undefined) return findEventAt(index, ref.at, ({ row }) => eventRefOfRow(row)?.id === ref.id);
+  const [id] = [...index.members.values()].flatMap(
+    ({ sent, lastFlight }) => sent[sent.length - 1 - (lastFlight - Number(flight))] ?? [],
+  );
+  return id === undefined ? undefined : sequenceEventAt(index, id);
+}
+
+/** Where a causal event that is not drawn, such as a timer, happened. Undefined if it is not at a member. */
+export function pointOfRef({ id, at }: EventRef): LanePoint | undefined {
+  const member = /^\w+:n(\d+):/.exec(id)?.[1];
+  return member === undefined ? undefined : { lane: Number(member), at };
+}
