@@ -16,7 +16,8 @@ export interface Layer {
 }
 
 const ENGINE = ['engine/server', 'engine/raft', 'engine/kv'];
-const WIRE = 'engine/server:api/index,api/errors,codec/descriptor,codec/messages,codec/encode,codec/decode,codec/messageSize';
+const WIRE =
+  'engine/server:api/index,api/errors,codec/descriptor,codec/messages,codec/encode,codec/decode,codec/messageSize,codec/annotate';
 
 /** From the top layer down. */
 export const LAYERS: readonly Layer[] = [

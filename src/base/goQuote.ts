@@ -41,6 +41,17 @@ export function quoteGoBytes(bytes: Bytes, quote: '"' | "'" = '"'): Bytes {
   return utf8Encode(quoteGo(bytes, quote));
 }
 
+/**
+ * Quotes bytes for display, so that binary data and whitespace stay visible. Long data is cut between two characters, and followed
+ * by its full size: `"abc"… (5000 B)`.
+ */
+export function readableBytes(bytes: Bytes, maxSize = 200): string {
+  if (bytes.length <= maxSize) return quoteGo(bytes);
+  let end = 0;
+  while (end < maxSize) end += decodeRune(bytes, end).size;
+  return end === bytes.length ? quoteGo(bytes) : `${quoteGo(bytes.slice(0, end))}… (${bytes.length} B)`;
+}
+
 function hex(value: number, width: number): string {
   return value.toString(16).padStart(width, '0');
 }

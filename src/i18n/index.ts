@@ -19,6 +19,7 @@ export { imageExportMessages } from './en/imageExport.ts';
 export { legendMessages } from './en/legend.ts';
 export { lessonMessages } from './en/lessons.ts';
 export { liveMessages } from './en/live.ts';
+export { requestInspectorMessages } from './en/requestInspector.ts';
 export { savedRunsMessages } from './en/savedRuns.ts';
 export { sequenceMessages } from './en/sequence.ts';
 export { shareMessages } from './en/share.ts';

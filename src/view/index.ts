@@ -73,6 +73,7 @@ export {
 export { type LeaseClock, leaseClock, type PastLease, type PastLeases } from './leasesPanelData.ts';
 export { followedRange, type IndexRange, relevantRange } from './logFocus.ts';
 export * from './quorumStatus/index.ts';
+export * from './requests/index.ts';
 export { appendBackfill, type Backfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
 export * from './sequence/index.ts';
 export {

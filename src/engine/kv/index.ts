@@ -22,7 +22,7 @@ export {
   type StoredVersion,
   storedSizes,
 } from './store.ts';
-export { compareHolds } from './txnCompare.ts';
+export { compareHolds, pairHolds } from './txnCompare.ts';
 export type * from './types.ts';
 export { storedSizeOf } from './versionLog.ts';
 export {

@@ -20,7 +20,8 @@ export function compareHolds(kv: Kv, compare: Compare): boolean {
   return pairs.length === 0 ? pairHolds(compare, undefined) : pairs.every((pair) => pairHolds(compare, pair));
 }
 
-function pairHolds(compare: Compare, pair: KeyValue | undefined): boolean {
+/** Whether one key satisfies the condition. @param pair undefined for an absent key */
+export function pairHolds(compare: Compare, pair: KeyValue | undefined): boolean {
   switch (compare.target) {
     case 'version':
       return isResult(compare.result, byNumber(pair?.version ?? 0, compare.version));

@@ -3,6 +3,8 @@ export * from './api/errors.ts';
 export type * from './api/index.ts';
 export { bootMember } from './boot.ts';
 export { isLeaderless } from './calls/watches.ts';
+export { annotateFields } from './codec/annotate.ts';
+export { InternalRaftRequest } from './codec/logMessages.ts';
 export {
   type ClusterCommand,
   type Command,
@@ -32,5 +34,5 @@ export { findInvalidPath } from './restore/validateSnapshot.ts';
 export { cloneMember, type Member, memberDigest } from './state/memberState.ts';
 export { type PutHeadroom, putHeadroom } from './state/quota.ts';
 export { type ClusterIdentity, identifyCluster, type MemberAddress } from './stateMachine/memberAndClusterIds.ts';
-export type { Membership } from './stateMachine/membership.ts';
+export { decodeMemberContext, type Membership } from './stateMachine/membership.ts';
 export { captureState, type StateSnapshot } from './stateMachine/stateSnapshot.ts';

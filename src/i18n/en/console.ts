@@ -52,6 +52,8 @@ export const console = {
   /** Another entry was committed at its index, but the member that holds it does not know yet. */
   doomed: 'can no longer commit',
   waiting: 'waiting',
+  inspect: 'Inspect',
+  why: 'Why?',
   of: (seconds: string, all: string) => `${seconds} of ${all} s`,
   since: (seconds: string) => `${seconds} s`,
   dots: (have: number, needed: number) =>

@@ -18,6 +18,7 @@ import type { en } from './index.ts';
 import type { legend } from './legend.ts';
 import type { lessons } from './lessons.ts';
 import type { live } from './live.ts';
+import type { requestInspector } from './requestInspector.ts';
 import type { runReadErrors } from './runReadErrors.ts';
 import type { savedRuns } from './savedRuns.ts';
 import type { sequence } from './sequence.ts';
@@ -43,6 +44,7 @@ export interface LazyMessages {
   readonly externalClientsBar: typeof externalClientsBar;
   readonly live: typeof live;
   readonly imageExport: typeof imageExport;
+  readonly requestInspector: typeof requestInspector;
   readonly runReadErrors: typeof runReadErrors;
   readonly sequence: typeof sequence;
   readonly share: typeof share;

@@ -46,6 +46,8 @@ export const console: typeof english = {
   overwritten: '已被覆盖，仍在等待',
   doomed: '已无法提交',
   waiting: '等待中',
+  inspect: '详情',
+  why: '为什么？',
   of: (seconds, all) => `${seconds} / ${all} 秒`,
   since: (seconds) => `${seconds} 秒`,
   dots: (have, needed) => `需要 ${needed} 个节点落盘，目前 ${have} 个`,

@@ -26,6 +26,7 @@ import { log } from './log.ts';
 import { panels } from './panels.ts';
 import { persistence } from './persistence.ts';
 import { quorum } from './quorum.ts';
+import { requestInspector } from './requestInspector.ts';
 import { runReadErrors } from './runReadErrors.ts';
 import { savedRuns } from './savedRuns.ts';
 import { sequence } from './sequence.ts';
@@ -54,6 +55,7 @@ export const zh: Messages = {
   headline,
   quorum,
   goCode,
+  requestInspector,
   diagnoses,
   help,
   legend,

@@ -18,6 +18,7 @@ import {
   watchesAt,
 } from '../../sim/index.ts';
 import {
+  entryReport,
   type LineFilter,
   type PastLeases,
   type PastLines,
@@ -26,6 +27,7 @@ import {
   type PastWatch,
   type PastWatches,
   passesFilter,
+  requestReport,
 } from '../../view/index.ts';
 import type { DigestTracker } from './digestTracker.ts';
 import { EVENT_QUERIES } from './eventQueries.ts';
@@ -129,6 +131,16 @@ const QUERIES = {
     const names = namesById(history);
     const passing = linesAt(isDebug ? debugHistory() : history, member, time).filter((line) => passesFilter(line, filter, names));
     return { lines: passing.slice(-MAX_LINES), earlier: Math.max(0, passing.length - MAX_LINES), names };
+  },
+  /** A log entry's content and result. `rivals`: terms that may have another entry at its index. */
+  async entry({ history, whenBackfilled }, time, term: number, index: number, rivals: readonly number[]) {
+    await whenBackfilled();
+    return entryReport(history, time, term, index, rivals);
+  },
+  /** A client request's outcome, and where its time went. */
+  async request({ history, whenBackfilled }, time, call: number) {
+    await whenBackfilled();
+    return requestReport(history, time, call);
   },
   /** Each member's state digest, by ordinal - 1; '' for a stopped one. */
   digests: ({ history }, time): readonly string[] => digestsAt(history, time),

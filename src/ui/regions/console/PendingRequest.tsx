@@ -8,6 +8,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePainter } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
 import { QuorumDots } from '../log/icons.tsx';
+import { InspectButton } from './InspectButton.tsx';
 import styles from './PendingRequest.module.css';
 
 /** Shorter waits show no clock; virtual µs. */
@@ -22,6 +23,8 @@ interface Wait {
   readonly isLost: boolean;
   /** Its entry will be overwritten as soon as its holder hears from the leader. */
   readonly isDoomed: boolean;
+  /** It has waited for longer than a healthy cluster needs. */
+  readonly isLong: boolean;
   readonly term: number;
   readonly begunAt: number;
   readonly deadline: number;
@@ -59,6 +62,7 @@ export function PendingRequest({ client, ownOnly = false }: PendingRequestProps)
         <QuorumDots small have={wait.have} needed={wait.needed} term={wait.term} label={messages.dots(wait.have, wait.needed)} />
       )}
       <span ref={clock} className={styles.clock} />
+      {wait.isLong && <InspectButton call={wait.call} command={wait.text} asksWhy />}
     </span>
   );
 }
@@ -91,6 +95,7 @@ function oldestWait(frame: Frame, client: number, ownOnly: boolean): Wait | unde
     needed: isEntry ? frame.quorum : 0,
     isLost,
     isDoomed: isGone,
+    isLong: frame.time - call.begunAt >= MIN_SHOWN_WAIT,
     term: call.term,
     begunAt: call.begunAt,
     deadline: call.deadline,

@@ -9,6 +9,7 @@ import { isOpenHint, type OpenHint, settledIndexOf, withSettledIndex } from '../
 import { isSameSelectable, type Selectable } from '../../core/stores/selection.ts';
 import { type Highlight, useHighlight } from '../log/highlight.ts';
 import { ContinuationLines } from './ContinuationLines.tsx';
+import { InspectButton } from './InspectButton.tsx';
 import styles from './Scrollback.module.css';
 import { hangingIndent, lineFormat, ScrollbackLine } from './ScrollbackLine.tsx';
 
@@ -29,7 +30,7 @@ interface ScrollbackProps {
 
 export function Scrollback({ tab, names, until, label, begunId }: ScrollbackProps) {
   const messages = useMessages();
-  const { selection } = useApp();
+  const { selection, inspect } = useApp();
   const log = useRef<HTMLDivElement>(null);
   const [pages, setPages] = useState(1);
   const atEnd = useRef(true);
@@ -49,6 +50,11 @@ export function Scrollback({ tab, names, until, label, begunId }: ScrollbackProp
   const inputLines = linesReadByCommands(known);
   const unknownOutcomes = shown.filter(isUnknownOutcome);
   const outcomes = useFrame((frame) => unknownOutcomes.map(({ hint }) => settledIndexOf(frame, hint)), shallow);
+  const waitingCalls = useFrame(
+    ({ calls }) =>
+      calls.filter((call) => call.client === tab.client && call.state === 'open' && call.kind !== 'watch').map(({ id }) => id),
+    shallow,
+  );
 
   const typed = shown.findLast((line) => line.kind === 'echo')?.number;
   // Entering a command resumes following, wherever the user had scrolled.
@@ -94,14 +100,14 @@ export function Scrollback({ tab, names, until, label, begunId }: ScrollbackProp
     if (target !== undefined) select(isSameSelectable(selected, target) ? undefined : target);
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key === 'Enter')
-      choose(
-        targetOf(
-          tab.session,
-          shown.find((line) => line.number === cursor),
-        ),
+    if (event.key === 'Enter' && event.target === event.currentTarget) {
+      const target = targetOf(
+        tab.session,
+        shown.find((line) => line.number === cursor),
       );
-    else if (event.key === 'Escape' && selected !== undefined) {
+      if (target?.type === 'call') inspect(target);
+      else choose(target);
+    } else if (event.key === 'Escape' && selected !== undefined) {
       // The first Esc clears the selection; only the next one closes the console.
       selection.getState().clear();
       event.stopPropagation();
@@ -181,6 +187,14 @@ export function Scrollback({ tab, names, until, label, begunId }: ScrollbackProp
               prompt={inputLines.has(line.number) ? '' : `${names[memberAtLine(tab, line.number) - 1] ?? ''} $ `}
               messages={messages}
             />
+            {line.kind === 'echo' && target?.type === 'call' && !inputLines.has(line.number) && (
+              <InspectButton
+                isInLine
+                call={target.call}
+                command={line.text}
+                asksWhy={waitingCalls.includes(target.call) || hasFailed(tab.session, line.command, until)}
+              />
+            )}
           </div>
         );
       })}
@@ -226,6 +240,12 @@ function targetOf(session: SessionState, line: SessionLine | undefined): Selecta
 function isLineHighlighted(lit: Highlight, session: SessionState, line: SessionLine): boolean {
   if (line.kind === 'stdout' && line.revision !== undefined && lit.revisions.includes(line.revision)) return true;
   return lit.calls.includes(callOf(session, line.command)); // no call has the id 0
+}
+
+/** Whether a command had ended with an error by `until`. Ctrl-C is not an error. */
+function hasFailed({ finished }: SessionState, command: number, until: number): boolean {
+  const found = finished.findLast((each) => each.command === command);
+  return found !== undefined && found.until <= until && found.exit.code !== 0 && found.exit.signal === undefined;
 }
 
 /** The trace id of a command's latest call; 0 = none. */

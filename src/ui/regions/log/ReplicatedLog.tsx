@@ -11,9 +11,11 @@ import {
   useState,
 } from 'react';
 import { deepEqual } from '../../../base/index.ts';
-import { followedRange, type IndexRange, type LogGrid, type LogRow, logGrid } from '../../../view/index.ts';
+import { committedTerm, followedRange, type IndexRange, type LogGrid, type LogRow, logGrid } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRun, useSelection } from '../../core/hooks.ts';
+import { useHasInspector } from '../../core/inspectorContext.ts';
+import { shownPanels } from '../../core/stores/panels.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { CommitLine } from './CommitLine.tsx';
 import { EntryTooltip, type TooltipAnchor, tooltipBoxOf } from './EntryTooltip.tsx';
@@ -33,7 +35,8 @@ const BEYOND_LABEL = 6;
 /** @param range shows exactly these indexes, without controls, as in an exported image */
 export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   const messages = useMessages();
-  const { selection } = useApp();
+  const { selection, panels, inspect } = useApp();
+  const hasInspector = useHasInspector();
   const run = useRun();
   const phone = useMedia(PHONE);
   const body = useRef<HTMLDivElement>(null);
@@ -90,7 +93,11 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
     const element = target instanceof Element ? target.closest('td[data-index]') : null;
     if (!(element instanceof HTMLElement)) return undefined;
     const place = { member: Number(element.dataset.member), index: Number(element.dataset.index) };
-    const term = Number(element.dataset.term ?? 0);
+    // A compacted cell stands for the committed entry at its index.
+    const term =
+      element.dataset.compacted === undefined
+        ? Number(element.dataset.term ?? 0)
+        : committedTerm(run.publishedFrame(), place.index);
     return { element, place, thing: term === 0 ? undefined : { type: 'entry', term, index: place.index } };
   };
 
@@ -121,7 +128,9 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
     const found = cellOf(target);
     if (found?.thing === undefined) return;
     const { selected: now, select } = selection.getState();
-    select(deepEqual(now, found.thing) ? undefined : found.thing);
+    const isShown = !hasInspector || (!phone && shownPanels(panels.getState()).includes('inspector'));
+    if (isShown) select(deepEqual(now, found.thing) ? undefined : found.thing);
+    else inspect(found.thing);
     setTip({ ...found.place, box: tooltipBoxOf(found.element) });
   };
 

@@ -7,6 +7,7 @@ import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { CallLabel } from './canvas/CallLabel.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
 import { StageCanvas } from './canvas/StageCanvas.tsx';
+import { useCallClick } from './canvas/useCallClick.ts';
 import { hintOnLine, hintOnLink } from './geometry/hintPositions.ts';
 import type { StageLayout } from './geometry/layout.ts';
 import type { Box, Segment } from './geometry/primitives.ts';
@@ -55,6 +56,7 @@ function Cluster({ box }: { readonly box: Box }) {
   const menus = useMenus(layout);
   const wall = useWallDrag(layout, partitions.walls);
   const tip = useFlightTooltip(layout);
+  const calls = useCallClick(layout);
   const offered = useSuggestedWall(layout, wall.draft !== undefined);
   const draft = wall.draft ?? offered;
   const showsTooltip = tip.flight !== undefined || tip.clicked !== undefined;
@@ -71,6 +73,7 @@ function Cluster({ box }: { readonly box: Box }) {
       onPointerDown={(event) => {
         wall.start(event);
         tip.press(event);
+        calls.press(event);
       }}
       onPointerMove={(event) => {
         wall.move(event);
@@ -81,7 +84,7 @@ function Cluster({ box }: { readonly box: Box }) {
       onPointerCancel={wall.cancel}
       onClickCapture={(event) => {
         // While a tool is active, a click targets the link and not a message on it.
-        if (!wall.swallowClick(event) && mode === 'none' && tip.click()) event.stopPropagation();
+        if (!wall.swallowClick(event) && mode === 'none' && (calls.click() || tip.click())) event.stopPropagation();
       }}
       onClick={(event) => {
         if (event.target instanceof Element && event.target.closest('[role=button],button,[role=menu],[role=toolbar]') === null) {

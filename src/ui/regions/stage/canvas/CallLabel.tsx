@@ -1,10 +1,11 @@
-/** Labels the newest client call with its command and status, beside the call's dotted path. */
+/** Labels the newest client call with its command and status, beside the call's dotted path. The command opens the inspector. */
 import { useMemo } from 'react';
 import type { Messages } from '../../../../i18n/index.ts';
 import { type CallFrame, cutState, type Frame, formatCallFrame, labelledCall, linkDelayOf } from '../../../../view/index.ts';
 import { estimateTextWidth } from '../../../components/format/estimateTextWidth.ts';
-import { useMessages } from '../../../core/appContext.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useRun } from '../../../core/hooks.ts';
+import { useHasInspector } from '../../../core/inspectorContext.ts';
 import { latencyLabelRect } from '../geometry/latencyLabel.ts';
 import { isPlaced, linkSegment, memberPairs, placedOrdinals, type StageLayout } from '../geometry/layout.ts';
 import type { Point, Rect, Segment } from '../geometry/primitives.ts';
@@ -21,7 +22,9 @@ interface CallLabelProps {
 }
 
 export function CallLabel({ frame, layout, captions, walls }: CallLabelProps) {
-  const messages = useMessages().stage;
+  const { stage: messages, console: labels } = useMessages();
+  const { inspect } = useApp();
+  const hasInspector = useHasInspector();
   const { exampleCalls } = useRun();
   const call = labelledCall(frame);
   const slow = memberPairs(placedOrdinals(layout))
@@ -36,9 +39,15 @@ export function CallLabel({ frame, layout, captions, walls }: CallLabelProps) {
   const at = places(call.member, width, others.filter((other) => other !== call.member && isPlaced(layout, other)).toSorted());
   if (at === undefined) return undefined;
   return (
-    <p className={styles.call} style={{ left: at.x, top: at.y }} data-state={call.state} aria-hidden="true">
-      <b>{text}</b>
-      <span>{state}</span>
+    <p className={styles.call} style={{ left: at.x, top: at.y }} data-state={call.state}>
+      {hasInspector ? (
+        <button type="button" aria-label={`${labels.inspect} ${text}`} onClick={() => inspect({ type: 'call', call: call.id })}>
+          <b>{text}</b>
+        </button>
+      ) : (
+        <b aria-hidden="true">{text}</b>
+      )}
+      <span aria-hidden="true">{state}</span>
     </p>
   );
 }

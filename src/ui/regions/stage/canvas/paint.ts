@@ -263,7 +263,7 @@ export function callPosition(call: CanvasCall, time: number, layout: StageLayout
  * count.
  */
 const MAX_CALL_BUBBLES = 8;
-const MAX_WAITING_BUBBLES = 2;
+export const MAX_WAITING_BUBBLES = 2;
 
 /** Paints client requests and responses, with a dotted path back to the prompt. */
 function paintCalls(pen: StagePen, scene: StageScene): void {

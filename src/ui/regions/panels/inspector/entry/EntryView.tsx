@@ -1,6 +1,132 @@
-/** The inspector's view of one log entry. */
-import type { ReactNode } from 'react';
+/** The inspector's view of a log entry: its content, its result, who holds it, and the other entries at its index. */
+import { deepEqual } from '../../../../../base/index.ts';
+import { describeApiError } from '../../../../../console/index.ts';
+import { requestInspectorMessages } from '../../../../../i18n/index.ts';
+import { type EntryContent, type EntryReport, entryText } from '../../../../../view/index.ts';
+import { formatSize } from '../../../../components/format/formatSize.ts';
+import { useMessages } from '../../../../core/appContext.tsx';
+import { useFrame, useRun } from '../../../../core/hooks.ts';
+import { Why } from '../../../../features/why/Why.tsx';
+import { describeEntry } from '../../../log/LogCell.tsx';
+import { useHistoryQuery } from '../../shared/useHistoryQuery.ts';
+import { Code, Field, Fields, InspectLink, Note, Section, ViewHeader } from '../parts/parts.tsx';
+import { TxnSection } from '../txn/TxnSection.tsx';
+import { type EntryId, type EntryStatus, entryStatus, rivalTerms } from './entryStatus.ts';
+import { Holders } from './Holders.tsx';
 
-export function EntryView({ term, index }: { readonly term: number; readonly index: number }): ReactNode {
-  return <p>{`${term}:${index}`}</p>;
+type EntryMessages = ReturnType<typeof requestInspectorMessages>['entry'];
+
+/** Characters of a command that a link shows. */
+const MAX_LINK_LENGTH = 80;
+
+export function EntryView({ term, index }: EntryId) {
+  // The key discards the previous entry's report.
+  return <Entry key={`${term}/${index}`} term={term} index={index} />;
+}
+
+function Entry({ term, index }: EntryId) {
+  const messages = requestInspectorMessages(useMessages());
+  const status = useFrame((frame) => entryStatus(frame, { term, index }), deepEqual);
+  const rivals = useFrame((frame) => rivalTerms(frame, { term, index }), deepEqual);
+  const result = useHistoryQuery(JSON.stringify([status, rivals]), async (run, time) => ({
+    report: await run.query('entry', time, term, index, rivals),
+  }));
+  const report = result?.report;
+  const title = messages.entry.title(index, term);
+  if (report === undefined) return <ViewHeader title={title}>{result && messages.entry.notYet}</ViewHeader>;
+  const isCommitted = status.state === 'committed';
+  const others = report.otherTerms.length > 0 && (
+    <Section title={messages.entry.others(index)}>
+      <Fields>
+        {report.otherTerms.map((other) => (
+          <OtherEntry key={other} term={other} index={index} />
+        ))}
+      </Fields>
+    </Section>
+  );
+  return (
+    <>
+      <ViewHeader title={title}>
+        <span data-entry-state={status.state}>{messages.entry.state[status.state]}</span>
+      </ViewHeader>
+      {!isCommitted && <Why subject={{ type: 'entry', term, index }} />}
+      {others}
+      {report.txn !== undefined && <TxnSection txn={report.txn} />}
+      <Content report={report} status={status} messages={messages.entry} />
+      <Holders holders={status.holders} index={index} />
+      {isCommitted && <Why subject={{ type: 'entry', term, index }} />}
+    </>
+  );
+}
+
+function Content({
+  report,
+  status,
+  messages,
+}: {
+  readonly report: EntryReport;
+  readonly status: EntryStatus;
+  readonly messages: EntryMessages;
+}) {
+  const { content, fields, error } = report;
+  const { call, revision, isApplied } = status;
+  const action = useRun()
+    .journal()
+    .findLast((entry) => entry.action.type === 'call' && entry.action.call === call)?.action;
+  const explanation = explain(content, messages);
+  return (
+    <Section title={messages.content}>
+      {explanation !== '' && <Note>{explanation}</Note>}
+      <Fields>
+        <Field name={messages.type}>
+          <Code>{content.type === 'command' ? `${content.message} (${report.type})` : report.type}</Code>
+        </Field>
+        {fields.map(({ name, value }, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: an entry never changes, and a repeated field has one name
+          <Field key={at} name={<Code>{name}</Code>}>
+            {value === undefined ? messages.secret : <Code>{value}</Code>}
+          </Field>
+        ))}
+        <Field name={messages.size}>{formatSize(report.size)}</Field>
+        <Field name={messages.revision}>
+          {revision > 0 ? <Code>{revision}</Code> : isApplied ? messages.noRevision : messages.notApplied}
+        </Field>
+        {error !== undefined && <Field name={messages.error}>{describeApiError(error).text}</Field>}
+        {action?.type === 'call' && (
+          <Field name={messages.proposedBy}>
+            <InspectLink item={{ type: 'call', call }}>
+              <Code>{shorten(action.text || action.request.type)}</Code>
+            </InspectLink>
+          </Field>
+        )}
+      </Fields>
+    </Section>
+  );
+}
+
+/** A sentence for the entries whose fields do not explain them; '' for the others. */
+function explain(content: EntryContent, { kinds, changes }: EntryMessages): string {
+  if (content.type === 'empty') return kinds.empty;
+  if (content.type === 'command') return Object.entries(kinds).find(([kind]) => kind === content.request)?.[1] ?? '';
+  if (content.changes.length === 0) return kinds.leaveJoint;
+  const sentences = content.changes.map(({ type, member }) => changes[type](member));
+  return [...sentences, ...(content.isBootstrap ? [kinds.bootstrap] : [])].join(' ');
+}
+
+function OtherEntry({ term, index }: EntryId) {
+  const messages = useMessages();
+  const { entry } = requestInspectorMessages(messages);
+  const state = useFrame((frame) => entryStatus(frame, { term, index }).state);
+  const text = useFrame((frame) => entryText(frame.texts, term, index));
+  return (
+    <Field name={entry.state[state]}>
+      <InspectLink item={{ type: 'entry', term, index }}>
+        {entry.other(term, text === undefined ? '' : shorten(describeEntry(messages, text)))}
+      </InspectLink>
+    </Field>
+  );
+}
+
+function shorten(text: string): string {
+  return text.length > MAX_LINK_LENGTH ? `${text.slice(0, MAX_LINK_LENGTH)}…` : text;
 }

@@ -1,6 +1,78 @@
-/** The inspector's view of one client request. */
-import type { ReactNode } from 'react';
+/** The inspector's view of a client request: its outcome, where its time went, and its forms on the wire. */
+import { useMemo, useRef } from 'react';
+import { describeApiError } from '../../../../../console/index.ts';
+import { requestInspectorMessages } from '../../../../../i18n/index.ts';
+import { useMessages } from '../../../../core/appContext.tsx';
+import { useFrame, useRun } from '../../../../core/hooks.ts';
+import { Why } from '../../../../features/why/Why.tsx';
+import { useHistoryQuery } from '../../shared/useHistoryQuery.ts';
+import { Code, Field, Fields, InspectLink, ViewHeader } from '../parts/parts.tsx';
+import { TxnSection } from '../txn/TxnSection.tsx';
+import { RequestFormSections } from './RequestFormSections.tsx';
+import { formatDuration, TimeSection } from './TimeSection.tsx';
 
-export function RequestView({ call }: { readonly call: number }): ReactNode {
-  return <p>{call}</p>;
+/** Characters of the command in the title. */
+const MAX_TITLE_LENGTH = 80;
+
+export function RequestView({ call }: { readonly call: number }) {
+  // The key discards the previous request's report.
+  return <Request key={call} call={call} />;
+}
+
+function Request({ call }: { readonly call: number }) {
+  const { request: messages, entry: entryMessages } = requestInspectorMessages(useMessages());
+  const run = useRun();
+  /** When the call ended, once that is known. Later, only its entry's fate can change the report. */
+  const endedAt = useRef(Number.POSITIVE_INFINITY);
+  const key = useFrame(({ time, flag }) => `${Math.min(time, endedAt.current)} ${flag}`);
+  const result = useHistoryQuery(key, async (history, time) => {
+    const report = await history.query('request', time, call);
+    const isSettled =
+      report !== undefined && report.state !== 'waiting' && (report.txn === undefined || report.txn.succeeded !== undefined);
+    endedAt.current = isSettled ? report.begunAt + report.total : Number.POSITIVE_INFINITY;
+    return { report };
+  });
+  const report = result?.report;
+  const isSent = report !== undefined;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a request moves from the pending actions to the journal when it is sent
+  const action = useMemo(
+    () =>
+      [...run.journal().map((entry) => entry.action), ...run.pendingActions()]
+        .filter((each) => each.type === 'call')
+        .findLast((each) => each.call === call),
+    [run, call, isSent],
+  );
+  const text = action === undefined ? '' : action.text || action.request.type;
+  const title =
+    text === '' ? messages.untitled : <Code>{text.length > MAX_TITLE_LENGTH ? `${text.slice(0, MAX_TITLE_LENGTH)}…` : text}</Code>;
+  return (
+    <>
+      <ViewHeader title={title}>
+        {report === undefined ? (
+          result && messages.notYet
+        ) : (
+          <span data-request-state={report.state}>
+            {messages.state[report.state](formatDuration(report.total))}
+            {report.error !== undefined && ` · ${describeApiError(report.error).text}`}
+          </span>
+        )}
+      </ViewHeader>
+      {report !== undefined && report.state !== 'ok' && report.state !== 'streaming' && <Why subject={{ type: 'call', call }} />}
+      {report?.txn !== undefined && <TxnSection txn={report.txn} />}
+      {report !== undefined && (
+        <TimeSection report={report}>
+          {report.entry !== undefined && (
+            <Fields>
+              <Field name={messages.entry}>
+                <InspectLink item={{ type: 'entry', ...report.entry }}>
+                  {entryMessages.title(report.entry.index, report.entry.term)}
+                </InspectLink>
+              </Field>
+            </Fields>
+          )}
+        </TimeSection>
+      )}
+      {action !== undefined && report !== undefined && <RequestFormSections action={action} urls={report.endpoints.join()} />}
+    </>
+  );
 }

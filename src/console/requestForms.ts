@@ -1,0 +1,78 @@
+/** Shows one request in the three forms that clients use: an etcdctl command, the JSON gateway's body, and a gRPC message. */
+import { type Bytes, utf8Decode } from '../base/index.ts';
+import type { ApiRequest } from '../engine/server/api/index.ts';
+import { type AnnotatedField, annotateFields } from '../engine/server/codec/annotate.ts';
+import type { Message } from '../engine/server/codec/descriptor.ts';
+import { REQUESTS, WatchRequest } from '../engine/server/codec/messages.ts';
+import { encodeProtoJson } from './gateway/protoJson.ts';
+import { UNARY_METHODS } from './gateway/requestRoutes.ts';
+import { encodeGrpcRequest } from './grpc/clientCodec.ts';
+import { quoteWord } from './parse/tokenize.ts';
+import { etcdctlCommand, shellWord } from './print/etcdctlCommand.ts';
+
+export interface RequestForms {
+  /** Undefined if etcdctl cannot send the request. */
+  readonly etcdctl: string | undefined;
+  /** Undefined, like `grpc`, for a request that is not a call of etcd's gRPC API. */
+  readonly json: { readonly path: string; readonly body: string; readonly curl: string } | undefined;
+  readonly grpc:
+    | {
+        readonly path: string;
+        /** The message after gRPC's five-byte prefix: a compression flag and a big-endian length. */
+        readonly framed: Bytes;
+        readonly fields: readonly AnnotatedField[];
+      }
+    | undefined;
+  /** The request has a password, which all forms replace with `PASSWORD`. */
+  readonly hidesPassword: boolean;
+}
+
+const STREAM_PATHS: Readonly<Record<string, string>> = {
+  watch: '/watch',
+  leaseKeepAlive: '/lease/keepalive',
+  snapshot: '/maintenance/snapshot',
+};
+
+/**
+ * @param endpoints client URLs; curl uses the first
+ * @param user the name with which the client logs in, if it does
+ */
+export function requestForms(original: ApiRequest, endpoints: readonly string[], user?: Bytes): RequestForms {
+  const hidesPassword = 'password' in original && original.password !== '';
+  const request = 'password' in original && hidesPassword ? { ...original, password: 'PASSWORD' } : original;
+  const etcdctl = etcdctlCommand(request, [
+    ...(endpoints.length === 0 ? [] : [`--endpoints=${quoteWord(endpoints.join())}`]),
+    ...(user === undefined ? [] : [`--user=${shellWord(user)}`]),
+  ]);
+  const grpc = encodeGrpcRequest(request);
+  const wire = wireMessageOf(request);
+  if (grpc === undefined || wire === undefined) return { etcdctl, json: undefined, grpc: undefined, hidesPassword };
+  const path = `/v3${STREAM_PATHS[request.type] ?? [...UNARY_METHODS].find(([, type]) => type === request.type)?.[0]}`;
+  const body = utf8Decode(encodeProtoJson(wire.descriptor, wire.value));
+  const header = user === undefined ? '' : ' -H "Authorization: $TOKEN"';
+  const size = grpc.message.length;
+  return {
+    etcdctl,
+    json: { path, body, curl: `curl ${endpoints[0] ?? 'http://127.0.0.1:2379'}${path}${header} -d ${quoteWord(body)}` },
+    grpc: {
+      path: grpc.path,
+      framed: String.fromCharCode(0, size >>> 24, (size >>> 16) & 0xff, (size >>> 8) & 0xff, size & 0xff) + grpc.message,
+      fields: annotateFields(wire.descriptor, grpc.message),
+    },
+    hidesPassword,
+  };
+}
+
+function wireMessageOf(request: ApiRequest): { readonly descriptor: Message; readonly value: unknown } | undefined {
+  switch (request.type) {
+    case 'watch':
+      return { descriptor: WatchRequest, value: { create: request } };
+    case 'watchProgress':
+    case 'memberReplace':
+    case 'inspect':
+    case 'health':
+      return undefined;
+    default:
+      return { descriptor: REQUESTS[request.type], value: request };
+  }
+}

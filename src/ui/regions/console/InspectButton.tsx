@@ -1,0 +1,34 @@
+/** Opens a request in the inspector. Its label is drawn by CSS, so that it is not part of copied console text. */
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useHasInspector } from '../../core/inspectorContext.ts';
+import styles from './InspectButton.module.css';
+
+interface InspectButtonProps {
+  readonly call: number;
+  readonly command: string;
+  /** The request is waiting or has failed. */
+  readonly asksWhy: boolean;
+  /** In the scrollback, whose lines are reached by the arrow keys and inspected by Enter. */
+  readonly isInLine?: boolean;
+}
+
+export function InspectButton({ call, command, asksWhy, isInLine = false }: InspectButtonProps) {
+  const messages = useMessages().console;
+  const { inspect } = useApp();
+  if (!useHasInspector()) return undefined;
+  const label = asksWhy ? messages.why : messages.inspect;
+  return (
+    <button
+      type="button"
+      className={styles.inspect}
+      tabIndex={isInLine ? -1 : undefined}
+      data-label={label}
+      data-why={asksWhy || undefined}
+      aria-label={`${label} ${command}`}
+      onClick={(event) => {
+        event.stopPropagation(); // a click on the line would toggle the selection
+        inspect({ type: 'call', call });
+      }}
+    />
+  );
+}

@@ -1,0 +1,44 @@
+/** Selects from the frame what the entry view shows without asking the historian. */
+import {
+  type EntryHolder,
+  entryHolders,
+  entryText,
+  type Frame,
+  finalFateOf,
+  highestTerm,
+  revisionOfEntry,
+} from '../../../../../view/index.ts';
+
+export interface EntryId {
+  readonly term: number;
+  readonly index: number;
+}
+
+export interface EntryStatus {
+  /** 'doomed': a member still holds it, but it can never be committed. 'gone': every copy was lost in a crash or truncated. */
+  readonly state: 'committed' | 'uncommitted' | 'doomed' | 'overwritten' | 'gone';
+  readonly holders: readonly EntryHolder[];
+  /** Some member has applied it. */
+  readonly isApplied: boolean;
+  /** The revision that it created; 0 = none. */
+  readonly revision: number;
+  /** The call that proposed it; 0 = none. */
+  readonly call: number;
+}
+
+export function entryStatus(frame: Frame, { term, index }: EntryId): EntryStatus {
+  const holders = entryHolders(frame, term, index);
+  const has = (type: EntryHolder['holding']['type']) => holders.some(({ holding }) => holding.type === type);
+  const fate = has('snapshot') ? 'committed' : finalFateOf(frame, term, index);
+  const whileHeld = fate === 'lost' ? 'doomed' : 'uncommitted';
+  const state = fate === 'committed' ? fate : has('log') ? whileHeld : has('other') ? 'overwritten' : 'gone';
+  const isApplied = fate === 'committed' && frame.members.some(({ appliedIndex }) => appliedIndex >= index);
+  const revision = isApplied ? revisionOfEntry(frame, term, index) : 0;
+  return { state, holders, isApplied, revision, call: entryText(frame.texts, term, index)?.call ?? 0 };
+}
+
+/** The other terms with an entry at this index. The texts reach up to live, so some may lie after the playhead. */
+export function rivalTerms(frame: Frame, { term, index }: EntryId): readonly number[] {
+  const terms = Array.from({ length: highestTerm(frame) }, (_, at) => at + 1);
+  return terms.filter((other) => other !== term && entryText(frame.texts, other, index) !== undefined);
+}

@@ -1,0 +1,65 @@
+/** A request's time as a bar and a table of the same numbered parts. Each row links to the event that ended its part. */
+import type { ReactNode } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
+import { requestInspectorMessages } from '../../../../../i18n/index.ts';
+import type { RequestReport } from '../../../../../view/index.ts';
+import { useMessages } from '../../../../core/appContext.tsx';
+import { useFrame } from '../../../../core/hooks.ts';
+import { useFollowCause } from '../../../../features/why/useFollowCause.ts';
+import { LinkButton, Note, Section, Table } from '../parts/parts.tsx';
+import styles from './Request.module.css';
+
+/** A part of the bar that has this share of the time also shows its name. */
+const NAMED_SHARE = 0.4;
+
+/** In ms and exact to the µs, so that the parts visibly add up. */
+export function formatDuration(time: number): string {
+  return `${time / 1000} ms`;
+}
+
+export function TimeSection({ report, children }: { readonly report: RequestReport; readonly children: ReactNode }) {
+  const messages = requestInspectorMessages(useMessages()).request;
+  const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
+  const follow = useFollowCause();
+  const { total, attempts } = report;
+  const parts = report.parts.map((part, at) => ({ ...part, number: at + 1 }));
+  const name = (member: number) => (member === 0 ? messages.client : (names[member - 1] ?? ''));
+  const acknowledged = parts.find(({ kind }) => kind === 'acknowledge');
+  const time = (duration: number) => <td className={styles.time}>{(duration / 1000).toFixed(3)}</td>;
+  return (
+    <Section title={messages.time}>
+      <div className={styles.bar} aria-hidden="true">
+        {parts
+          .filter(({ duration }) => duration > 0)
+          .map(({ number, kind, duration, isComplete }) => (
+            <span key={number} style={{ flexGrow: duration }} data-complete={isComplete} title={messages.parts[kind]}>
+              {duration >= NAMED_SHARE * total ? `${number} ${messages.parts[kind]}` : number}
+            </span>
+          ))}
+      </div>
+      <div className={styles.times}>
+        <Table columns={messages.columns}>
+          {parts.map(({ number, kind, from, to, duration, event, isComplete }) => (
+            <tr key={number} data-part={kind}>
+              <th scope="row">
+                <span className={styles.number}>{number}</span>
+                <LinkButton onClick={() => follow({ type: 'event', ref: event }, event.at)}>{messages.parts[kind]}</LinkButton>
+                {!isComplete && <small> {messages.incomplete}</small>}
+              </th>
+              <td>{from === to ? name(from) : `${name(from)} ${kind === 'readIndex' ? '⇄' : '→'} ${name(to)}`}</td>
+              {time(duration)}
+            </tr>
+          ))}
+          <tr className={styles.total}>
+            <th scope="row">{messages.total}</th>
+            <td>{attempts > 1 && messages.attempts(attempts)}</td>
+            {time(total)}
+          </tr>
+        </Table>
+      </div>
+      {acknowledged !== undefined && <Note>{messages.quorumNote(name(acknowledged.from))}</Note>}
+      {parts.some(({ kind }) => kind === 'readIndex') && <Note>{messages.readNote}</Note>}
+      {children}
+    </Section>
+  );
+}

@@ -1,0 +1,102 @@
+/** A transaction as if, then and else, with the result of each compare and the branch that it took. */
+import { readableBytes } from '../../../../../base/index.ts';
+import { COMPARE_OPERATORS, formatOperation } from '../../../../../console/index.ts';
+import { requestInspectorMessages } from '../../../../../i18n/index.ts';
+import type { CompareReport, TxnReport, TxnStep } from '../../../../../view/index.ts';
+import { useMessages } from '../../../../core/appContext.tsx';
+import { Code, Section } from '../parts/parts.tsx';
+import styles from './TxnSection.module.css';
+
+type TxnMessages = ReturnType<typeof requestInspectorMessages>['txn'];
+
+export function TxnSection({ txn }: { readonly txn: TxnReport }) {
+  const messages = requestInspectorMessages(useMessages()).txn;
+  return (
+    <Section title={messages.title}>
+      <p data-branch={txn.succeeded === undefined ? 'none' : txn.succeeded ? 'then' : 'else'}>{summarize(txn, messages)}</p>
+      <Txn txn={txn} messages={messages} />
+    </Section>
+  );
+}
+
+function summarize({ succeeded, compares }: TxnReport, messages: TxnMessages): string {
+  if (succeeded === undefined) return messages.notRun;
+  if (succeeded) return compares.length === 0 ? messages.unconditional : messages.succeeded;
+  return messages.failed(1 + compares.findIndex(({ result }) => result?.holds === false));
+}
+
+function Txn({ txn, messages }: { readonly txn: TxnReport; readonly messages: TxnMessages }) {
+  const { compares, succeeded } = txn;
+  return (
+    <dl className={styles.txn}>
+      <div>
+        <dt>if</dt>
+        <dd>
+          {compares.length === 0 && <small>{messages.always}</small>}
+          {compares.map((compare, at) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a transaction never changes
+            <CompareLine key={at} report={compare} hasRun={succeeded !== undefined} messages={messages} />
+          ))}
+        </dd>
+      </div>
+      <Branch name="then" steps={txn.success} isTaken={succeeded} messages={messages} />
+      <Branch name="else" steps={txn.failure} isTaken={succeeded === undefined ? undefined : !succeeded} messages={messages} />
+    </dl>
+  );
+}
+
+interface BranchProps {
+  readonly name: string;
+  readonly steps: readonly TxnStep[];
+  /** Undefined: the transaction has not run. */
+  readonly isTaken: boolean | undefined;
+  readonly messages: TxnMessages;
+}
+
+function Branch({ name, steps, isTaken, messages }: BranchProps) {
+  return (
+    <div data-taken={isTaken}>
+      <dt>{name}</dt>
+      <dd>
+        {isTaken !== undefined && <span className={styles.verdict}>{isTaken ? messages.taken : messages.notTaken}</span>}
+        {steps.length === 0 && <small>{messages.nothing}</small>}
+        {steps.map((step, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a transaction never changes
+          <div key={at}>{step.type === 'txn' ? <Txn txn={step} messages={messages} /> : <Code>{formatOperation(step)}</Code>}</div>
+        ))}
+      </dd>
+    </div>
+  );
+}
+
+function CompareLine({
+  report,
+  hasRun,
+  messages,
+}: {
+  readonly report: CompareReport;
+  readonly hasRun: boolean;
+  readonly messages: TxnMessages;
+}) {
+  const { compare, expected, result } = report;
+  const keys =
+    compare.rangeEnd === '' ? readableBytes(compare.key) : `[${readableBytes(compare.key)}, ${readableBytes(compare.rangeEnd)})`;
+  return (
+    <div data-holds={result?.holds}>
+      {result !== undefined && (
+        <span className={styles.verdict}>{result.holds ? `✓ ${messages.holds}` : `✗ ${messages.fails}`}</span>
+      )}
+      <Code>{`${compare.target}(${keys}) ${COMPARE_OPERATORS[compare.result]} ${expected}`}</Code>
+      {hasRun && <small>{describeActual(report, messages)}</small>}
+    </div>
+  );
+}
+
+function describeActual({ compare, result }: CompareReport, messages: TxnMessages): string {
+  if (result === undefined) return messages.skipped;
+  if (!result.exists) return compare.target === 'value' ? messages.noValue : messages.noKey;
+  if (result.witness === undefined) return messages.laterKey;
+  const { key, actual } = result.witness;
+  if (compare.rangeEnd === '') return messages.actual(actual);
+  return result.holds ? messages.everyKey(key, actual) : messages.actualOf(key, actual);
+}

@@ -1,0 +1,43 @@
+/** Merges a transaction with its outcome into if, then and else, with the values that decided each compare. */
+import { formatHex, readableBytes, ZERO_ID } from '../../base/index.ts';
+import { type KeyValue, pairHolds } from '../../engine/kv/index.ts';
+import type { Compare, TxnOperation, TxnRequest } from '../../engine/server/index.ts';
+import type { TxnOutcome } from '../../sim/index.ts';
+import type { CompareReport, TxnReport } from './types.ts';
+
+/**
+ * As in etcd, the compares after the first that fails have no result (etcd-io/etcd:server/etcdserver/txn/txn.go, applyCompares).
+ *
+ * @param outcome undefined if the transaction has not run
+ */
+export function txnReport(txn: TxnRequest, outcome: TxnOutcome | undefined): TxnReport {
+  const failedAt = outcome?.compares.findIndex(({ holds }) => !holds) ?? -1;
+  const compares = txn.compare.map((compare, at): CompareReport => {
+    const evaluated = failedAt < 0 || at <= failedAt ? outcome?.compares[at] : undefined;
+    return { compare, expected: formatOperand(compare.target, compare), result: evaluated && resultOf(evaluated) };
+  });
+  const nested = [...(outcome?.nested ?? [])];
+  const steps = (operations: readonly TxnOperation[], isTaken: boolean) =>
+    operations.map((each) => (each.type === 'txn' ? txnReport(each, isTaken ? nested.shift() : undefined) : each));
+  const succeeded = outcome?.succeeded;
+  return {
+    type: 'txn',
+    compares,
+    succeeded,
+    success: steps(txn.success, succeeded === true),
+    failure: steps(txn.failure, succeeded === false),
+  };
+}
+
+function resultOf({ compare, holds, pairs }: TxnOutcome['compares'][number]): CompareReport['result'] {
+  const pair = pairs.find((each) => pairHolds(compare, each) === holds);
+  const witness = pair && { key: readableBytes(pair.key), actual: formatOperand(compare.target, pair) };
+  return { holds, exists: pairs.length > 0, witness };
+}
+
+function formatOperand(target: Compare['target'], fields: Partial<KeyValue>): string {
+  const { value = '', lease = ZERO_ID, version = 0, createRevision = 0, modRevision = 0 } = fields;
+  if (target === 'value') return readableBytes(value);
+  if (target === 'lease') return formatHex(lease);
+  return String(target === 'version' ? version : target === 'create' ? createRevision : modRevision);
+}
