@@ -16,7 +16,7 @@ import type { KeyValue, ServerLine } from '../engine/server/index.ts';
 import { watchesOf } from './environment/client/state.ts';
 import { type Host, type HostLine, hostDigest, hostLines } from './host/index.ts';
 import { digestsInline } from './inlineDriver.ts';
-import { type EndedWatch, type History, runAt, type WatchOrigin } from './replayHistory.ts';
+import { type EndedWatch, type History, type ReceivedEvent, runAt, type WatchOrigin } from './replayHistory.ts';
 import { addressOf, type SimTime } from './run/scenario.ts';
 
 /** Limit when counting a watcher's missed changes. */
@@ -152,6 +152,18 @@ export function watchesAt(
   return { open, away, ended };
 }
 
+/** The latest `limit` events that a watch's client received before `time`, oldest first, and the number of all of them. */
+export function watchEventsAt(
+  history: History,
+  call: number,
+  time: SimTime,
+  limit: number,
+): { readonly events: readonly ReceivedEvent[]; readonly count: number } {
+  const all = history.watchEvents.get(call) ?? [];
+  const count = all.findLastIndex((received) => received.time < time) + 1;
+  return { events: all.slice(Math.max(0, count - limit), count), count };
+}
+
 /**
  * The leases just before `time`, sorted by id. They come from the leader, whose clock expires them, or without a leader from the
  * running member with the highest applied index.
@@ -237,7 +249,7 @@ function toServerLine(line: HostLine['line']): ServerLine {
 const RAFT_LEVELS = { DEBUG: 'debug', INFO: 'info', WARN: 'warn', ERROR: 'error', FATAL: 'error', NONE: 'error' } as const;
 
 /** The first key after all keys with `prefix`; '\0' = no end. etcd-io/etcd:client/v3/op.go, `getPrefix`. */
-function prefixEnd(prefix: Bytes): Bytes {
+export function prefixEnd(prefix: Bytes): Bytes {
   for (let i = prefix.length - 1; i >= 0; i--) {
     const byte = prefix.charCodeAt(i);
     if (byte < 0xff) return prefix.slice(0, i) + String.fromCharCode(byte + 1);

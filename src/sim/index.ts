@@ -59,6 +59,7 @@ export {
   type Work,
   withdrawCalls,
 } from './kernel/index.ts';
+export { lockQueuesAt } from './lockQueues.ts';
 export {
   copyAt,
   createHistory,

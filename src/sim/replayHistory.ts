@@ -4,7 +4,7 @@
  * digest with the live run's verifies determinism.
  */
 import { assert } from '../base/index.ts';
-import { describeApiError, type WatchRequest } from '../engine/server/index.ts';
+import { describeApiError, type WatchEvent, type WatchRequest } from '../engine/server/index.ts';
 import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun } from './inlineDriver.ts';
 import { type ClientNotification, loadJournal, type ReleasedOutput } from './kernel/index.ts';
 import type { JournalEntry } from './run/action.ts';
@@ -24,6 +24,8 @@ export interface History {
   readonly watchCalls: Map<number, WatchCall>;
   /** Ended watches, in the order in which their clients were notified. */
   readonly endedWatches: EndedWatch[];
+  /** The events that each watch's client has received since the history's start, by call number. */
+  readonly watchEvents: Map<number, ReceivedEvent[]>;
   readonly observer: HistoryObserver | undefined;
 }
 
@@ -32,6 +34,11 @@ export interface HistoryObserver {
   onRelease(released: ReleasedOutput): void;
   /** Called when the history takes a checkpoint. */
   onCheckpoint(at: SimTime): void;
+}
+
+export interface ReceivedEvent {
+  readonly time: SimTime;
+  readonly event: WatchEvent;
 }
 
 interface WatchCall {
@@ -64,7 +71,7 @@ export function historyFrom(
   observer?: HistoryObserver,
 ): History {
   observer?.onCheckpoint(run.kernel.now);
-  return { run, checkpoints: [cloneInlineRun(run)], watchCalls, endedWatches, observer };
+  return { run, checkpoints: [cloneInlineRun(run)], watchCalls, endedWatches, watchEvents: new Map(), observer };
 }
 
 /**
@@ -72,10 +79,11 @@ export function historyFrom(
  *
  * @param earlier a history that has been replayed up to that start
  */
-export function prependHistory({ run, checkpoints }: History, earlier: History): void {
+export function prependHistory({ run, checkpoints, watchEvents }: History, earlier: History): void {
   const { now, done, journal } = earlier.run.kernel;
   assert(checkpoints[0]?.kernel.now === now, 'the prepended history ends at the first checkpoint', { end: now });
   checkpoints.unshift(...earlier.checkpoints);
+  for (const [call, events] of earlier.watchEvents) watchEvents.set(call, events.concat(watchEvents.get(call) ?? []));
   for (let order = 0; order < done; order++) run.kernel.journal[order] = journal[order] as JournalEntry; // order < done
 }
 
@@ -96,7 +104,7 @@ export function replayHistory(history: History, entries: readonly JournalEntry[]
   while (run.kernel.now < until) {
     const last = checkpoints.at(-1)?.kernel.now ?? 0;
     const released = advanceInline(run, Math.min(until, last + CHECKPOINT_INTERVAL));
-    for (const item of released.news) recordWatchEnd(history, item);
+    for (const item of released.news) recordWatchNotification(history, item);
     history.observer?.onRelease(released);
     if (run.kernel.now < last + CHECKPOINT_INTERVAL) continue;
     checkpoints.push(cloneInlineRun(run));
@@ -119,13 +127,17 @@ export function debugLevelHistory({ run: { kernel } }: History, before: History 
   return detailed;
 }
 
-function recordWatchEnd(history: History, news: ClientNotification): void {
+function recordWatchNotification(history: History, news: ClientNotification): void {
   const origin = history.watchCalls.get(news.call);
   if (origin === undefined) return;
   const { time, call } = news;
   if (news.type === 'message') {
     const { response } = news;
-    if (response.type !== 'watch' || !response.canceled) return;
+    if (response.type !== 'watch') return;
+    const received = history.watchEvents.get(call) ?? [];
+    for (const event of response.events) received.push({ time, event });
+    history.watchEvents.set(call, received);
+    if (!response.canceled) return;
     addEndedWatch(history, { ...origin, call, time, compactRevision: response.compactRevision, reason: response.cancelReason });
   } else if (news.type === 'end' && history.endedWatches.findLast((watch) => watch.call === call) === undefined) {
     const reason = news.outcome.type === 'error' ? describeApiError(news.outcome.error).text : '';

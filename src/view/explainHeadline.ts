@@ -3,7 +3,7 @@
  * (`explain/explanation.ts`), which each language formats.
  */
 
-import { explainClientRequest, explainFirstEntry, waitingActivity } from './explain/clientRequests.ts';
+import { explainClientRequest, explainFirstEntry, explainRecentWrite, waitingActivity } from './explain/clientRequests.ts';
 import { explainElection } from './explain/election.ts';
 import type { Explanation, Finding, LeaderStatus, Rationale } from './explain/explanation.ts';
 import { explainTolerance } from './explain/faultTolerance.ts';
@@ -21,13 +21,14 @@ export type {
   ClientOperation,
   ClusterActivity,
   Explanation,
+  KeyChanges,
   LeaderStatus,
   Rationale,
   VoteRejection,
 } from './explain/explanation.ts';
 
-/** After this long without hearing a majority, a leader is about to step down, µs (thesis §6.2; etcd checks once a second). */
-const STEP_DOWN_WARNING = 700_000;
+/** After this share of an election timeout without hearing a majority, a leader is about to step down. Thesis §6.2. */
+const STEP_DOWN_WARNING = 0.7;
 
 /** The headline for a frame. Silence durations are rounded down to 100 ms. */
 export function explain(current: Frame): Explanation {
@@ -77,7 +78,7 @@ function explainTwoLeaders(frame: Frame, current: MemberFrame, old: MemberFrame,
     return { said, note: undefined, why: { type: 'learns', old: old.name, from: from.name, term: from.term } };
   }
   const silence = quorumSilence(frame, old);
-  const soon = silence >= STEP_DOWN_WARNING;
+  const soon = silence >= STEP_DOWN_WARNING * frame.timing.electionTimeout;
   return { said, note: undefined, why: { type: 'resigns', old: old.name, silence, soon, current: current.name } };
 }
 
@@ -111,6 +112,7 @@ function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, '
     explainTransfer(frame, leader) ??
     explainAlarm(frame, leader) ??
     explainClientRequest(frame, leader) ??
+    explainRecentWrite(frame, leader) ??
     election ??
     explainFirstEntry(frame, leader) ??
     explainJoint(frame) ??

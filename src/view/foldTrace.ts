@@ -3,6 +3,7 @@ import { isFault, isLinked, linkIndex, MESSAGE_CODE, PEER_TIMEOUT, pairIndex, RO
 import { foldFault } from './faults.ts';
 import { beginCall, callState, settleCalls, updateCall } from './fold/calls.ts';
 import { foldSend, settleFlights } from './fold/flights.ts';
+import { foldRejection } from './fold/logRepair.ts';
 import { foldMember, foldRefusal, resetVote } from './fold/members.ts';
 import type { Fold, FoldContext } from './fold/state.ts';
 
@@ -19,6 +20,7 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       break;
     case ROW_KIND.send:
       foldSend(fold, row);
+      if (row.p === MESSAGE_CODE.reject) foldRejection(fold, row);
       if (row.p === MESSAGE_CODE.preVote || row.p === MESSAGE_CODE.vote) resetVote(fold, row.a, row.b);
       return;
     case ROW_KIND.lost: {

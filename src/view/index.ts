@@ -18,7 +18,7 @@ export { type Alarm, alarmAt, nextSpaceRecoveryStep, type SpaceRecoveryStep } fr
 export { betterEndpoint, type RequestNeed, reconfigAllowedAt } from './frame/chooseEndpoint.ts';
 export { diagnoseMember, type MemberDiagnosis, unreachableVoters } from './frame/diagnoseMember.ts';
 export { committedTerm, type EntryFate, fateOf, finalFateOf, forwardingStateOf, isDoomed } from './frame/entryFate.ts';
-export { entryText } from './frame/entryTexts.ts';
+export { entryText, isLeaseExpiry } from './frame/entryTexts.ts';
 export { isPaused, linkDelayOf } from './frame/faultSelectors.ts';
 export { type ActionDescription, type ActiveFaults, NO_FAULTS } from './frame/faultTypes.ts';
 export type * from './frame/frame.ts';
@@ -70,8 +70,17 @@ export {
   revisionOfEntry,
   versionAt,
 } from './keysPanelData.ts';
-export { type LeaseClock, leaseClock, type PastLease, type PastLeases } from './leasesPanelData.ts';
-export { followedRange, type IndexRange, relevantRange } from './logFocus.ts';
+export {
+  type ExpiredLease,
+  expiredLeases,
+  type LeaseClock,
+  leaseClock,
+  type PastContender,
+  type PastLease,
+  type PastLeases,
+  type PastLock,
+} from './leasesPanelData.ts';
+export { followedRange, type IndexRange, latestRepair, markedLeader, relevantRange } from './logFocus.ts';
 export * from './quorumStatus/index.ts';
 export * from './requests/index.ts';
 export { appendBackfill, type Backfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
@@ -104,6 +113,8 @@ export {
   type OpenWatch,
   type PastEndedWatch,
   type PastWatch,
+  type PastWatchEvent,
+  type PastWatchEvents,
   type PastWatches,
   type WatchPosition,
   watchCoversKey,

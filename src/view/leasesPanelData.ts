@@ -1,4 +1,57 @@
-/** Data for the leases panel: each lease's remaining time, the member whose clock expires it, and its keys. */
+/** Data for the leases panel: each lease's remaining time, the member whose clock expires it and its keys; expired leases; and locks. */
+import { isLeaseExpiry } from './frame/entryTexts.ts';
+import type { Frame } from './frame/frame.ts';
+
+/** How long an expired lease stays listed, virtual µs. */
+const EXPIRED_LINGER_TIME = 60_000_000;
+const MAX_DELETED_KEYS = 20;
+
+/** A lease whose expiry has been committed and applied. */
+export interface ExpiredLease {
+  readonly id: string;
+  /** The entry that revoked it, and when that was committed. */
+  readonly term: number;
+  readonly index: number;
+  readonly at: number;
+  /** The first few keys that were deleted with it, and the number of all of them. */
+  readonly keys: readonly string[];
+  readonly keyCount: number;
+}
+
+/** A lock or an election, as the keys below its name. */
+export interface PastLock {
+  readonly name: string;
+  readonly kind: 'lock' | 'election';
+  /** The first few by create revision: the holder, and then the waiters in the order in which they will get it. */
+  readonly contenders: readonly PastContender[];
+  readonly count: number;
+}
+
+export interface PastContender {
+  readonly key: string;
+  readonly value: string;
+  readonly createRevision: number;
+  /** '' = none. */
+  readonly lease: string;
+  /** 0 = no contender wrote this key, but it is below the name and so takes a place in the queue. */
+  readonly client: number;
+}
+
+/** The leases that have expired lately, newest first. */
+export function expiredLeases(frame: Frame): readonly ExpiredLease[] {
+  const applied = Math.max(...frame.members.map((member) => member.appliedIndex));
+  const byId = new Map<string, ExpiredLease>();
+  for (const { entry, at } of frame.internalWrites) {
+    const { key: id, term, index } = entry;
+    if (!isLeaseExpiry(entry) || index > applied || frame.time - at >= EXPIRED_LINGER_TIME) continue;
+    const changes = frame.changesAt.get(index) ?? [];
+    // The leader proposes a revocation again if the first is slow to commit.
+    if (changes.length === 0 && byId.has(id)) continue;
+    const keys = changes.slice(0, MAX_DELETED_KEYS).map(({ key }) => key);
+    byId.set(id, { id, term, index, at, keys, keyCount: changes.length });
+  }
+  return [...byId.values()].sort((a, b) => b.index - a.index);
+}
 
 export interface PastLease {
   /** Hex without leading zeroes, as etcdctl prints it. */

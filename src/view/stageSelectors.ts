@@ -2,6 +2,7 @@
  * Pure selectors for the stage: a member's label, votes, latest log cells, applied value, election timer and available membership
  * actions.
  */
+import { presetPut } from '../sim/index.ts';
 import { isResponseObsolete } from './frame/election.ts';
 import { entryText } from './frame/entryTexts.ts';
 import type { CallFrame, Fill, Frame, MemberFrame } from './frame/frame.ts';
@@ -10,9 +11,6 @@ import { logEnd, logTerm, topLeader } from './frame/lookup.ts';
 import { catchUp, freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
 import { reaches } from './frame/reachability.ts';
 import { refusalsOf } from './frame/recentVoteRefusals.ts';
-
-/** etcd's default election timeout, µs: a voter heard within it still counts for its leader. Raft §5.2, thesis §6.2. */
-export const ELECTION_TIMEOUT = 1_000_000;
 
 /** The label next to a member, as a message key. An ordinary follower has none. */
 export type RoleLabel =
@@ -109,7 +107,8 @@ const LOOK_BACK = 4_000;
 
 /**
  * The key whose value is shown under every member: that of the latest put in the most up-to-date log (Raft §5.4.1), applied or not,
- * so that a write is followed from the moment any member has it. Undefined if there is no put and the initial store is empty.
+ * so that a write is followed from the moment any member has it. The entries of a scenario's preset logs do not count. Undefined if there is
+ * no put and the initial store is empty.
  */
 export function followedKey(frame: Frame): string | undefined {
   let first: MemberFrame | undefined;
@@ -125,7 +124,7 @@ export function followedKey(frame: Frame): string | undefined {
   if (first === undefined) return undefined;
   for (let index = rank[1]; index >= Math.max(1, rank[1] - LOOK_BACK); index--) {
     const text = entryText(frame.texts, logTerm(first.log, index), index);
-    if (text?.kind === 'put') return text.key;
+    if (text?.kind === 'put' && (text.call > 0 || text.key !== presetPut(text.term, index).key)) return text.key;
   }
   return [...frame.begun.values.keys()].at(-1);
 }
@@ -160,17 +159,18 @@ export function timerLeft(member: Pick<MemberFrame, 'health' | 'timerFrom' | 'ti
   return Math.max(0, Math.min(1, (member.timerAt - time) / (member.timerAt - member.timerFrom)));
 }
 
-/** For each other voter, in ascending order: whether this leader has heard from it within an election timeout. */
+/** For each other voter, in ascending order: whether this leader has heard from it within an election timeout. Thesis §6.2. */
 export function recentlyHeard(
   member: Pick<MemberFrame, 'ordinal' | 'heardAt'>,
   voters: readonly number[],
   time: number,
+  electionTimeout: number,
 ): readonly boolean[] {
   return voters
     .filter((voter) => voter !== member.ordinal)
     .map((voter) => {
       const at = member.heardAt[voter - 1] ?? 0;
-      return at > 0 && time - at < ELECTION_TIMEOUT;
+      return at > 0 && time - at < electionTimeout;
     });
 }
 

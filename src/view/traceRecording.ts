@@ -1,8 +1,9 @@
 /** The main thread's append-only store of the trace: all row batches, user actions, entry texts and key changes. */
+import { electionTicks, type ServerOptions, tickIntervalOf } from '../engine/server/index.ts';
 import type { Action, ChangeNote, EntryRecord, InitialStore, JournalEntry, Row, RowBatch, StoreNote } from '../sim/index.ts';
 import { ROW_KIND, rowAt } from '../sim/index.ts';
 import { addEntryTexts } from './frame/entryTexts.ts';
-import type { EntryText } from './frame/frame.ts';
+import type { EntryText, RaftTiming } from './frame/frame.ts';
 
 /** The output of one advance. */
 export interface Increment {
@@ -15,6 +16,7 @@ export interface Increment {
 
 export interface Recording {
   readonly members: number;
+  readonly timing: RaftTiming;
   /** The members' initial store; set before the first row. */
   begun: InitialStore;
   readonly batches: RowBatch[];
@@ -35,15 +37,20 @@ export interface Recording {
   readonly revisionAt: Map<number, number>;
   /** The changes of each key, by ascending index. */
   readonly changes: Map<string, ChangeNote[]>;
+  /** The same changes by the index of their entry. */
+  readonly changesAt: Map<number, ChangeNote[]>;
   /** The members' store notes, in time order for each member. */
   readonly stores: StoreNote[];
   /** The latest log entry of each call. */
   readonly entryOfCall: Map<number, EntryText>;
 }
 
-export function createRecording(members: number): Recording {
+/** @param options the scenario's server flags */
+export function createRecording(members: number, options?: ServerOptions): Recording {
+  const heartbeat = tickIntervalOf(options);
   return {
     members,
+    timing: { heartbeat, electionTimeout: heartbeat * electionTicks(options) },
     begun: { index: 0, values: new Map() },
     batches: [],
     starts: [],
@@ -55,6 +62,7 @@ export function createRecording(members: number): Recording {
     revisions: new Map(),
     revisionAt: new Map(),
     changes: new Map(),
+    changesAt: new Map(),
     stores: [],
     entryOfCall: new Map(),
   };
@@ -66,9 +74,8 @@ export function record(recording: Recording, increment: Increment, live: number)
   addEntryTexts(recording.texts, increment.entries);
   for (const entry of increment.entries) if (entry.call > 0) recording.entryOfCall.set(entry.call, entry);
   for (const change of increment.changes) {
-    const ofKey = recording.changes.get(change.key);
-    if (ofKey === undefined) recording.changes.set(change.key, [change]);
-    else ofKey.push(change);
+    addChange(recording.changes, change.key, change);
+    addChange(recording.changesAt, change.index, change);
   }
   recording.stores.push(...increment.stores);
   if (increment.rows.count > 0) {
@@ -102,6 +109,12 @@ export function rowsUpTo(recording: Recording, time: number): number {
     else high = middle;
   }
   return low;
+}
+
+function addChange<Key>(changes: Map<Key, ChangeNote[]>, key: Key, change: ChangeNote): void {
+  const list = changes.get(key);
+  if (list === undefined) changes.set(key, [change]);
+  else list.push(change);
 }
 
 function recordRevisions({ revisions, revisionAt }: Recording, rows: RowBatch): void {

@@ -1,4 +1,4 @@
-/** Data for the watches panel: each watch's key range, its position, and the changes that it has yet to receive. */
+/** Data for the watches panel: each watch's key range, its position, its events, and the changes that it has yet to receive. */
 
 /** A watch's request, decoded for display. */
 export interface PastWatch {
@@ -51,6 +51,24 @@ export interface PastWatches {
   readonly away: readonly DetachedWatch[];
   /** The newest last. */
   readonly ended: readonly PastEndedWatch[];
+}
+
+/** An event as a watch's client received it. */
+export interface PastWatchEvent {
+  readonly type: 'put' | 'delete';
+  readonly key: string;
+  /** Truncated if long; '' for a delete. */
+  readonly value: string;
+  readonly revision: number;
+  readonly time: number;
+}
+
+export interface PastWatchEvents {
+  readonly call: number;
+  /** The latest ones, oldest first. */
+  readonly events: readonly PastWatchEvent[];
+  /** Events, those not listed included. */
+  readonly count: number;
 }
 
 /** The progress of an open watch. */

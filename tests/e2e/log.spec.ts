@@ -27,7 +27,7 @@ test('Figure 7 shows all its indexes with the console open, and on a phone', asy
     await page.setViewportSize({ width, height });
     await expectWholeLog();
   }
-  await expect(logCell(page, 7, 16)).toBeInViewport({ ratio: 0.99 });
+  await expect(logCell(page, 7, 13)).toBeInViewport({ ratio: 0.99 });
   await page.setViewportSize({ width: 390, height: 844 });
   await phoneTab(page, 'Log').click();
   await expectWholeLog();

@@ -2,9 +2,10 @@
  * The ground truth, read from the real members: their logs, terms and votes, the disks of stopped ones, and the links. It computes
  * everything by brute force, independently of the view's code.
  */
+import { formatHex } from '../../src/base/index.ts';
 import { DEFAULT_RANGE_OPTIONS, range } from '../../src/engine/kv/index.ts';
 import { type Message, raftFirstIndex, raftLastIndex, raftTermAt } from '../../src/engine/raft/index.ts';
-import { type InlineRun, TICK } from '../../src/sim/index.ts';
+import { type Action, type InlineRun, TICK } from '../../src/sim/index.ts';
 
 export interface Being {
   readonly ordinal: number;
@@ -52,6 +53,8 @@ export interface Truth {
   /** The Raft messages in flight. */
   readonly messages: readonly InFlight[];
   readonly life: Life;
+  /** The running members, for rules that read their stores and leases. */
+  readonly hosts: InlineRun['hosts'];
 }
 
 export interface InFlight {
@@ -81,6 +84,10 @@ export interface Life {
   readonly led: Map<number, number>;
   /** The leader of each term, as an ordinal. */
   readonly won: Map<number, number>;
+  /** Each lease by its id in hex: its last keys and its last deadline at a leader, µs. */
+  readonly leases: Map<string, { readonly keys: readonly string[]; readonly endsAt: number }>;
+  /** Every MsgAppResp with a rejection that was seen in flight, in order. */
+  readonly rejections: Map<Message, InFlight>;
   /** For each sentence that said something would never happen: a check whether it has. */
   readonly denied: Map<string, (life: Life) => boolean>;
 }
@@ -96,6 +103,8 @@ export function newLife(): Life {
     asked: new Map(),
     led: new Map(),
     won: new Map(),
+    leases: new Map(),
+    rejections: new Map(),
     denied: new Map(),
   };
 }
@@ -107,6 +116,7 @@ export function broken({ life }: Truth): readonly string[] {
 
 export interface Asked {
   readonly words: string;
+  readonly request: Extract<Action, { type: 'call' }>['request'];
   /** Ordinal of the member that it was sent to. */
   readonly at: number;
   /** undefined = it is open. */
@@ -213,6 +223,7 @@ export function truthOf({ kernel, hosts }: InlineRun, life: Life): Truth {
       inbox.flatMap(({ from, input }) => (input.type === 'message' ? { from, to, message: input.message } : [])),
     ),
     life,
+    hosts,
     isCut: (from, to) => severed.has(`${from}>${to}`),
     isWalled: (a, b) =>
       kernel.network.links.some(
@@ -312,8 +323,14 @@ export function mayFail(truth: Truth): number {
 /** Cached by situation, because thousands of moments are alike. */
 const KNOWN = new Map<string, number>();
 
-/** Records what the members know to be committed. */
-export function remember({ beings, life }: Truth): void {
+/** Records what the members know to be committed, the leader's leases, and the rejections in flight. */
+export function remember({ beings, life, hosts, messages }: Truth): void {
+  for (const sent of messages)
+    if (sent.message.type === 'MsgAppResp' && sent.message.reject) life.rejections.set(sent.message, sent);
+  for (const { leases, lessor } of [...hosts.values()].map(({ member }) => member)) {
+    for (const [id, endsAt] of lessor.endsAt)
+      life.leases.set(formatHex(id), { keys: [...(leases.byId.get(id)?.keys ?? [])], endsAt });
+  }
   for (const { ordinal, isUp, term, vote, committed, last, termAt } of beings) {
     if (vote !== 0) life.votes.set(term, (life.votes.get(term) ?? new Map()).set(ordinal, vote));
     const termOf = (index: number) => termAt(index) || (life.held.get(`${ordinal}/${index}`) ?? 0);

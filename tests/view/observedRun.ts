@@ -1,4 +1,5 @@
 /** A run together with the page's frame of the same instant, for comparing the page's text with the real state. */
+import type { ServerOptions } from '../../src/engine/server/index.ts';
 import {
   type Action,
   actInline,
@@ -27,7 +28,7 @@ export interface Moment {
 
 /** Returns a function that advances to a virtual time and returns the moment just before it. */
 export function observe(run: InlineRun, members: number): (until: number) => Moment {
-  const recording = createRecording(members);
+  const recording = createRecording(members, run.kernel.scenario.options);
   const frameBuilder = createFrameBuilder(
     recording,
     Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`),
@@ -41,6 +42,7 @@ export function observe(run: InlineRun, members: number): (until: number) => Mom
       if (action.type === 'call')
         life.calls.set(action.call, {
           words: wordsOf(action.request),
+          request: action.request,
           at: action.endpoints[0] ?? 0,
           endedAt: undefined,
           result: undefined,
@@ -94,11 +96,18 @@ export function actAndLook(
     deeds,
     until,
     stride = 3,
-  }: { readonly seed: number; readonly deeds: readonly Deed[]; readonly until: number; readonly stride?: number },
+    options,
+  }: {
+    readonly seed: number;
+    readonly deeds: readonly Deed[];
+    readonly until: number;
+    readonly stride?: number;
+    readonly options?: ServerOptions;
+  },
   look: (moment: Moment) => void,
 ): void {
   const { scenario, journal, openAt } = freshRunSetup(5, seed);
-  const run = createInlineRun(scenario, { journal });
+  const run = createInlineRun({ ...scenario, ...(options && { options }) }, { journal });
   const advance = observe(run, 5);
   const waiting = [...deeds];
   advance(openAt);
@@ -144,6 +153,6 @@ export function askAt(member: number, call: number, request: Extract<Action, { t
 
 function wordsOf(request: Extract<Action, { type: 'call' }>['request']): string {
   if (request.type === 'put') return `put ${request.key} ${request.value}`;
-  if (request.type === 'txn') return 'txn';
+  if (request.type === 'txn' || request.type === 'compaction') return request.type;
   return request.type === 'range' ? `get ${request.key}` : 'a call';
 }

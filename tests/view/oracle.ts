@@ -25,7 +25,9 @@ import {
 } from './oracleHelpers.ts';
 import { ABOUT_LOGS } from './oracleLogRules.ts';
 import { ABOUT_MEMBERS } from './oracleMemberRules.ts';
+import { ABOUT_REPAIR } from './oracleRepairRules.ts';
 import { ABOUT_WORK } from './oracleRequestRules.ts';
+import { ABOUT_STORE } from './oracleStoreRules.ts';
 
 /** Its messages arrive at a majority. */
 const isHeard = (truth: Truth, name: string) => {
@@ -62,7 +64,10 @@ const LEADING: readonly Rule[] = [
       Number(all) === allVoters(truth).length &&
       (most !== undefined ? Number(most) : noneRuns !== undefined ? 0 : 1) === best(truth),
   ),
-  rule('It sends a heartbeat every 100\u00a0ms\\.', (truth) => leaders(truth).length === 1),
+  rule(`It sends a heartbeat every ${I}\u00a0ms\\.`, (truth, ms) => {
+    const { heartbeatInterval = 100_000 } = truth.hosts.get(top(truth)?.ordinal ?? 0)?.config.member.options ?? {};
+    return leaders(truth).length === 1 && Number(ms) * 1000 === heartbeatInterval;
+  }),
   rule(
     `Any ${I} of ${V} may fail\\.`,
     (truth, spare, all) =>
@@ -332,6 +337,8 @@ export const RULES: readonly Rule[] = [
   ...ABOUT_WORK,
   ...ABOUT_LOGS,
   ...ABOUT_MEMBERS,
+  ...ABOUT_STORE,
+  ...ABOUT_REPAIR,
 ];
 
 /** undefined for an unknown sentence. */

@@ -200,20 +200,22 @@ const isOpen = ({ life }: Truth, words: string, name?: string) =>
       (name ?? `n${call.at}`) === `n${call.at}`,
   );
 
-/** The calls of one kind that are open or have just ended. */
-const recent = ({ life, now }: Truth, work: string) =>
+/** The calls of one kind that are open or have just ended. The result of a txn or compaction is reported for longer. */
+export const recent = ({ life, now }: Truth, work: string) =>
   [...life.calls.values()].filter(
-    ({ words, endedAt }) => words.startsWith(work === 'read' ? 'get' : work) && (endedAt ?? now) >= now - 2_000,
+    ({ words, endedAt }) =>
+      words.startsWith(work === 'read' ? 'get' : work) &&
+      (endedAt ?? now) >= now - (work === 'txn' || work === 'compaction' ? 402_000 : 2_000),
   );
 
 const RESULTS = { OK: 'ok', FAILURE: 'compareFailed', 'an error': 'error' };
 
 const CALLS: readonly Rule[] = [
   rule(
-    'A (put|read|delete|txn) (?:is in flight|is being replicated|waits for ReadIndex|is committed|is waiting)\\.',
+    'A (put|read|delete|txn|compaction) (?:is in flight|is being replicated|waits for ReadIndex|is committed|is waiting)\\.',
     (truth, work) => recent(truth, work).length > 0,
   ),
-  rule('A (put|read|delete|txn) (succeeded|returned an error)\\.', (truth, work, said) =>
+  rule('A (put|read|delete|txn|compaction) (succeeded|returned an error)\\.', (truth, work, said) =>
     recent(truth, work).some(({ result }) => result === (said === 'succeeded' ? 'ok' : 'error')),
   ),
   rule('A txn’s compare failed\\.', (truth) => recent(truth, 'txn').some(({ result }) => result === 'compareFailed')),

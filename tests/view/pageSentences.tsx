@@ -1,14 +1,15 @@
 /**
  * Collects every English sentence that the page would show for a frame: the headline, the quorum status, the accessibility tree
- * with its islands, member labels and menus, call labels, vote refusals, log cells and console hints.
+ * with its islands, member labels and menus, call labels, vote refusals, log cells, log repairs and console hints.
  */
 import { renderToStaticMarkup } from 'react-dom/server';
-import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
+import { ENGLISH, formatHint, progressMessages } from '../../src/i18n/index.ts';
 import { AppProvider, type AppServices } from '../../src/ui/core/appContext.tsx';
 import { diagnoseHint, type OpenHint, settledIndexOf, withSettledIndex } from '../../src/ui/core/stores/diagnoseHint.ts';
 import { createSelection } from '../../src/ui/core/stores/selection.ts';
 import { createSettings } from '../../src/ui/core/stores/settings.ts';
 import { describeCell } from '../../src/ui/regions/log/LogCell.tsx';
+import { describeRepair } from '../../src/ui/regions/log/progress/describeRepair.ts';
 import { FactCard } from '../../src/ui/regions/quorum/QuorumStatus.tsx';
 import { describeCallState } from '../../src/ui/regions/stage/canvas/CallLabel.tsx';
 import { memberView, roleLabel } from '../../src/ui/regions/stage/members/memberView.ts';
@@ -36,8 +37,20 @@ const app = { selection: createSelection(), settings: createSettings(undefined) 
 const PLACES = {
   statement(frame: Frame) {
     const explanation = explain(frame);
-    return sentencesOf(`${ENGLISH.headline.statement(explanation)} ${ENGLISH.headline.why(explanation.why)}`);
+    const { why } = explanation;
+    const sentences = sentencesOf(`${ENGLISH.headline.statement(explanation)} ${ENGLISH.headline.why(why)}`);
+    // The last sentence of these lists the keys that "it", the entry, changed.
+    return 'changes' in why && why.changes !== undefined
+      ? sentences.with(-1, `Entry ${why.index}: ${sentences.at(-1)}`)
+      : sentences;
   },
+  repair: (frame: Frame) =>
+    frame.members.flatMap(({ ordinal, name, progress }) =>
+      progress.flatMap((peer, at) => {
+        const said = peer?.repair && describeRepair(progressMessages(ENGLISH), frame, ordinal, at + 1);
+        return said === undefined ? [] : `At ${name}: ${said}`;
+      }),
+    ),
   needed(frame: Frame) {
     const fact = quorumStatusOf(frame);
     const key = JSON.stringify(fact);

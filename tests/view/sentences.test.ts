@@ -13,7 +13,7 @@ import { type Place, pageSentences } from './pageSentences.tsx';
 import { liveAndLook } from './randomRun.ts';
 
 /** Rendering the stage, its menus, the log and the hints dominates the time, so most moments check only these regions. */
-const CHEAP: readonly Place[] = ['statement', 'needed', 'call', 'refusal'];
+const CHEAP: readonly Place[] = ['statement', 'needed', 'call', 'refusal', 'repair'];
 
 /** The sentences of rare situations, each of which the runs must reach. */
 const REACHED: readonly RegExp[] = [
@@ -27,6 +27,10 @@ const REACHED: readonly RegExp[] = [
   /^A txn is being replicated/,
   /its compare was false/,
   /returns FAILURE/,
+  /the success branch ran/,
+  /etcd jumps by the hint/,
+  /resets nextIndex/,
+  /Decrementing by one would have taken/,
 ];
 
 const each = (change: (member: MemberFrame) => Partial<MemberFrame>) => (frame: Frame) => ({

@@ -19,6 +19,7 @@ export type { MemberConfig } from './process/memberConfig.ts';
 export { etcdServerRules, type ServerRules } from './process/safetyRules.ts';
 export {
   type AutoCompaction,
+  electionTicks,
   type FeatureGate,
   maxMessageBytes,
   optionsError,

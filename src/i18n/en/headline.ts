@@ -1,6 +1,13 @@
 /** Messages of the headline: a short statement in the terms of Raft and etcd, and a second line that explains it. */
 import { unreachable } from '../../base/index.ts';
-import type { ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from '../../view/explainHeadline.ts';
+import type {
+  ClusterActivity,
+  Explanation,
+  KeyChanges,
+  LeaderStatus,
+  Rationale,
+  VoteRejection,
+} from '../../view/explainHeadline.ts';
 import { list, listWithVerb } from './lists.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
@@ -67,6 +74,10 @@ function describeActivity(note: ClusterActivity): string {
       return `A ${note.work} ${note.result === 'ok' ? 'succeeded' : 'returned an error'}.`;
     case 'waits':
       return `A ${note.work} is waiting.`;
+    case 'leaseExpired':
+      return 'A lease expired.';
+    case 'autoCompacted':
+      return 'Automatic compaction ran.';
     case 'replaces':
       return `Log conflict on ${list(note.members)}.`;
     case 'catchesUp':
@@ -100,7 +111,7 @@ function describeActivity(note: ClusterActivity): string {
 function why(reason: Rationale): string {
   switch (reason.type) {
     case 'calm':
-      return `It sends a heartbeat every 100\u00a0ms. Any ${reason.spare} of ${voters(reason)} may fail.`;
+      return `It sends a heartbeat every ${reason.heartbeat / 1000}\u00a0ms. Any ${reason.spare} of ${voters(reason)} may fail.`;
     case 'alone':
       return 'With a single voter, an entry is committed once it is on that voter’s disk.';
     case 'spare':
@@ -138,7 +149,15 @@ function why(reason: Rationale): string {
     case 'onMajority':
       return onMajority(reason);
     case 'compareFailed':
-      return `Entry ${reason.index} is committed, but its compare was false, so the failure branch ran.`;
+      return `Entry ${reason.index} is committed, but its compare was false, so the failure branch ran. ${describeChanges(reason.changes)}`;
+    case 'compareHeld':
+      return `No compare in entry ${reason.index} was false, so the success branch ran. ${describeChanges(reason.changes)}`;
+    case 'revoked':
+      return reason.changes === undefined
+        ? `Entry ${reason.index} will revoke lease ${reason.lease}. Its keys stay until that entry is applied.`
+        : `Entry ${reason.index} revoked lease ${reason.lease}. ${describeChanges(reason.changes)}`;
+    case 'compacted':
+      return `Revisions before ${reason.revision} can no longer be read or watched. Current values are unaffected.`;
     case 'resigns': {
       if (reason.silence === 0) return `${reason.old} does not know that a majority elected ${reason.current}.`;
       const silent = `${reason.old} has not heard from a majority for ${seconds(reason.silence)}`;
@@ -180,6 +199,14 @@ function why(reason: Rationale): string {
     default:
       return unreachable(reason);
   }
+}
+
+function describeChanges(changes: KeyChanges): string {
+  const parts = (['put', 'deleted'] as const).flatMap((verb) => {
+    const { names, more } = changes[verb];
+    return names.length === 0 ? [] : `${verb} ${list(more === 0 ? names : [...names, `${more} more keys`])}`;
+  });
+  return `It ${parts.join(', and ') || 'changed no key'}.`;
 }
 
 function connected(reached: number): string {

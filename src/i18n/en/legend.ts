@@ -81,6 +81,14 @@ export const legend = {
     term: row('Term and index', 'The number in a cell is the entry’s term. Its index is above the column.'),
     absent: row('No entry', 'This member’s log ends before this index.'),
     commitLine: row('Commit index', 'The highest commit index that any member has known. Others may not know it yet.'),
+    nextIndex: row(
+      'nextIndex',
+      'The next entry that the leader sends to the member above. A dashed line shows its jump after a rejection.',
+    ),
+    matchIndex: row(
+      'matchIndex',
+      'The leader knows that the log above matches its own up to here. A button in the log’s header shows both markers.',
+    ),
     conflict: row('Conflict', 'The committed entry of the corner’s term will overwrite this one.'),
     compacted: row('Compacted', 'Hatched: the entry was discarded, and a snapshot contains its effect.'),
     snapshot: row('Snapshot', 'The hexagon marks the last compacted index.'),

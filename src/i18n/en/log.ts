@@ -7,6 +7,7 @@ export const log = {
   cellNumber: 'cell number = term',
   zoomIn: 'Zoom in: show keys and values',
   zoomOut: 'Zoom out: show more entries',
+  progress: 'nextIndex and matchIndex',
   member: 'Member',
   beyond: (more: number) => `+${more} more`,
   committedTo: (index: number) => `committed to ${index}`,

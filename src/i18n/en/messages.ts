@@ -18,11 +18,13 @@ import type { en } from './index.ts';
 import type { legend } from './legend.ts';
 import type { lessons } from './lessons.ts';
 import type { live } from './live.ts';
+import type { progress } from './progress.ts';
 import type { requestInspector } from './requestInspector.ts';
 import type { runReadErrors } from './runReadErrors.ts';
 import type { savedRuns } from './savedRuns.ts';
 import type { sequence } from './sequence.ts';
 import type { share } from './share.ts';
+import type { storeHistory } from './storeHistory.ts';
 import type { tutorial } from './tutorial.ts';
 
 /** Messages of lazy-loaded features. The English ones are absent from `en`: each is bundled with its feature, not with the page. */
@@ -38,6 +40,7 @@ export interface LazyMessages {
   readonly goCode: typeof goCode;
   readonly help: typeof help;
   readonly legend: typeof legend;
+  readonly progress: typeof progress;
   readonly lessons: typeof lessons;
   readonly savedRuns: typeof savedRuns;
   readonly externalClients: typeof externalClients;
@@ -48,6 +51,7 @@ export interface LazyMessages {
   readonly runReadErrors: typeof runReadErrors;
   readonly sequence: typeof sequence;
   readonly share: typeof share;
+  readonly storeHistory: typeof storeHistory;
   readonly annotations: typeof annotations;
   readonly tutorial: typeof tutorial;
 }

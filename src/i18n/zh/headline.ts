@@ -4,6 +4,7 @@ import type {
   ClientOperation,
   ClusterActivity,
   Explanation,
+  KeyChanges,
   LeaderStatus,
   Rationale,
   VoteRejection,
@@ -12,7 +13,13 @@ import type { headline as english } from '../en/headline.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
-const OPERATIONS: Readonly<Record<ClientOperation, string>> = { put: '写入', delete: '删除', read: '读取', txn: '事务' };
+const OPERATIONS: Readonly<Record<ClientOperation, string>> = {
+  put: '写入',
+  delete: '删除',
+  read: '读取',
+  txn: '事务',
+  compaction: '压缩',
+};
 
 export const headline: typeof english = {
   statement: ({ said: status, note }: Explanation) =>
@@ -61,7 +68,7 @@ function describeActivity(note: ClusterActivity): string {
     case 'asked':
       return `${OPERATIONS[note.work]}请求发送中`;
     case 'copied':
-      return `正在复制一条${OPERATIONS[note.work]}`;
+      return `正在复制一条${OPERATIONS[note.work]}${note.work === 'compaction' ? '请求' : ''}`;
     case 'checked':
       return '读请求在等 ReadIndex';
     case 'committed':
@@ -71,6 +78,10 @@ function describeActivity(note: ClusterActivity): string {
       return `${OPERATIONS[note.work]}${note.result === 'ok' ? '成功' : '返回错误'}`;
     case 'waits':
       return `${OPERATIONS[note.work]}请求等待中`;
+    case 'leaseExpired':
+      return '有租约过期';
+    case 'autoCompacted':
+      return '已自动压缩历史';
     case 'replaces':
       return `${list(note.members)} 有日志冲突`;
     case 'catchesUp':
@@ -104,7 +115,7 @@ function describeActivity(note: ClusterActivity): string {
 function why(reason: Rationale): string {
   switch (reason.type) {
     case 'calm':
-      return `Leader 每 100\u00a0ms 发一次心跳。${voters(reason)}可容忍任意 ${reason.spare} 个故障。`;
+      return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。${voters(reason)}可容忍任意 ${reason.spare} 个故障。`;
     case 'alone':
       return '只有一个投票节点，日志在本机落盘即提交。';
     case 'spare':
@@ -142,7 +153,15 @@ function why(reason: Rationale): string {
     case 'onMajority':
       return onMajority(reason);
     case 'compareFailed':
-      return `日志 ${reason.index} 照常提交，但 compare 为假，执行的是 failure 分支。`;
+      return `日志 ${reason.index} 照常提交，但 compare 为假，执行的是 failure 分支，${describeChanges(reason.changes)}。`;
+    case 'compareHeld':
+      return `日志 ${reason.index} 的 compare 全部成立，执行 success 分支，${describeChanges(reason.changes)}。`;
+    case 'revoked':
+      return reason.changes === undefined
+        ? `日志 ${reason.index} 将撤销租约 ${reason.lease}。这条日志应用之前，绑定的 key 仍然存在。`
+        : `日志 ${reason.index} 撤销了租约 ${reason.lease}，${describeChanges(reason.changes)}。`;
+    case 'compacted':
+      return `revision ${reason.revision} 之前的历史已无法读取或 watch，各 key 的当前值不受影响。`;
     case 'resigns': {
       if (reason.silence === 0) return `${reason.old} 还不知道多数派已选出 ${reason.current}。`;
       const silent = `${reason.old} 已有 ${seconds(reason.silence)}没收到多数派的响应`;
@@ -184,6 +203,12 @@ function why(reason: Rationale): string {
     default:
       return unreachable(reason);
   }
+}
+
+function describeChanges({ put, deleted }: KeyChanges): string {
+  const describe = (verb: string, { names, more }: KeyChanges['put']) =>
+    names.length === 0 ? [] : [`${verb} ${list(names)}${more === 0 ? '' : ` 等 ${names.length + more} 个 key`}`];
+  return [...describe('写入了', put), ...describe('删除了', deleted)].join('，') || '没有修改任何 key';
 }
 
 function connected(reached: number): string {

@@ -25,6 +25,7 @@ import { live } from './live.ts';
 import { log } from './log.ts';
 import { panels } from './panels.ts';
 import { persistence } from './persistence.ts';
+import { progress } from './progress.ts';
 import { quorum } from './quorum.ts';
 import { requestInspector } from './requestInspector.ts';
 import { runReadErrors } from './runReadErrors.ts';
@@ -33,6 +34,7 @@ import { sequence } from './sequence.ts';
 import { share } from './share.ts';
 import { snapshotRestore } from './snapshotRestore.ts';
 import { stage } from './stage.ts';
+import { storeHistory } from './storeHistory.ts';
 import { topbar } from './topbar.ts';
 import { tutorial } from './tutorial.ts';
 import { workbench } from './workbench.ts';
@@ -47,8 +49,10 @@ export const zh: Messages = {
   contentLinks,
   topbar,
   stage,
+  storeHistory,
   chrome,
   log,
+  progress,
   console,
   etcdctlHelp,
   events,

@@ -78,6 +78,8 @@ export const legend: typeof english = {
     term: ['任期与索引', '格内数字是条目的任期，索引标在每列上方。'],
     absent: ['没有条目', '该节点的日志还没到这个索引。'],
     commitLine: ['commit index', '所有节点曾经得知的最大 commit index，部分节点可能还不知道。'],
+    nextIndex: ['nextIndex', 'Leader 下一条要发给该节点的日志。虚线表示被拒绝后的回跳。'],
+    matchIndex: ['matchIndex', 'Leader 已确认该节点的日志到这里都与自己一致。两种标记可在日志标题栏中打开。'],
     conflict: ['冲突', '这条日志将被角标所示任期的已提交条目覆盖。'],
     compacted: ['已压缩', '斜线底纹：条目已丢弃，其结果保存在快照中。'],
     snapshot: ['快照', '六边形标出最后一个已压缩的索引。'],

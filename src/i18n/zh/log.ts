@@ -8,6 +8,7 @@ export const log: typeof english = {
   cellNumber: '格内数字为任期',
   zoomIn: '放大：显示 key 和 value',
   zoomOut: '缩小：显示更多条目',
+  progress: 'nextIndex 和 matchIndex',
   member: '节点',
   beyond: (more) => `还有 ${more} 条`,
   committedTo: (index) => `已提交到 ${index}`,

@@ -1,9 +1,11 @@
 title: {en: "Figure 7 of the Raft paper", zh: "Raft 论文图 7"}
 text:
-  en: "Predict which entries will be overwritten, then press Play: n1 is elected and makes every log match its own."
-  zh: "先预测哪些日志会被覆盖，再点“播放”：n1 当选后，各节点的日志都会与它一致。"
+  en: "Predict which entries n1 will overwrite once elected. Then press Play, or turn on nextIndex and step."
+  zh: "先预测 n1 当选后会覆盖哪些日志，再点“播放”；也可以打开日志上方的 nextIndex，单步观察。"
 scenario:
   members: 7
+  # The followers that reject get their AppendEntries 1 ms apart, so that each rejection and retry is a step of its own.
+  uneven: {'1>3': 0.011, '1>6': 0.012, '1>7': 0.013}
   electionTimeouts: {1: [10], 2: [19], 3: [18], 4: [17], 5: [16], 6: [15], 7: [14]}
   logs:
     1: {terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6], term: 7, commit: 3}

@@ -1,27 +1,26 @@
 /** Explains the progress of the latest client request, and of a new leader's no-op entry. */
 import { chunkAt } from '../../base/index.ts';
 import { fateOf, forwardingStateOf } from '../frame/entryFate.ts';
+import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumHalves } from '../frame/membership.ts';
 import { hears, reaches } from '../frame/reachability.ts';
 import type { ClientOperation, ClusterActivity, Finding, Rationale } from './explanation.ts';
 import { explainTolerance } from './faultTolerance.ts';
+import { explainEffect, explainInternalWrite } from './storeChanges.ts';
 
 export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const call = frame.calls.findLast((candidate) => operationOf(candidate) !== undefined && isInProgress(candidate, frame.time));
-  const work = call === undefined ? undefined : operationOf(call);
+  const call = frame.calls.findLast(
+    (candidate) => operationOf(frame, candidate) !== undefined && isInProgress(candidate, frame.time),
+  );
+  const work = call === undefined ? undefined : operationOf(frame, call);
   if (call === undefined || work === undefined) return undefined;
   const asked = frame.members[call.member - 1];
   const name = asked?.name ?? '';
   if (call.state === 'ok' || call.answer !== undefined) {
     const isCommitted = call.index > 0 && fateOf(frame, call.term, call.index) === 'committed';
-    const result = call.answer?.ok === false ? 'error' : call.answer?.isCompareFailed === true ? 'compareFailed' : 'ok';
-    const note: ClusterActivity = { type: 'answered', work, result };
-    if (!isCommitted) return { note, why: explainTolerance(frame, leader) };
-    return {
-      note,
-      why: result === 'compareFailed' ? { type: 'compareFailed', index: call.index } : onMajority(frame, leader, call),
-    };
+    const why = isCommitted ? (explainEffect(frame, call) ?? onMajority(frame, leader, call)) : explainTolerance(frame, leader);
+    return { note: answered(call, work), why };
   }
   if (frame.time < call.arrivesAt) return { note: { type: 'asked', work }, why: { type: 'sent', member: name } };
   if (call.index > 0 && call.index <= leader.commitIndex && fateOf(frame, call.term, call.index) === 'committed') {
@@ -53,6 +52,23 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
   return { note: { type: 'waits', work }, why: explainTolerance(frame, leader) };
 }
 
+/** The latest write, for a moment after it has completed, if it was a txn, a compaction or a lease expiry. */
+export function explainRecentWrite(frame: Frame, leader: MemberFrame): Finding | undefined {
+  const call = frame.calls.findLast(({ index, state }) => index > 0 && state === 'ok');
+  const internal = explainInternalWrite(frame, leader, call?.index ?? 0);
+  if (internal !== undefined || call === undefined) return internal;
+  const [work, why] = [operationOf(frame, call), explainEffect(frame, call)];
+  return work && why && { note: answered(call, work), why };
+}
+
+function answered({ answer }: CallFrame, work: ClientOperation): ClusterActivity {
+  return {
+    type: 'answered',
+    work,
+    result: answer?.ok === false ? 'error' : answer?.isCompareFailed === true ? 'compareFailed' : 'ok',
+  };
+}
+
 function onMajority(frame: Frame, leader: MemberFrame, { index, member: ordinal }: CallFrame): Rationale {
   const asked = frame.members[ordinal - 1];
   const spreads = frame.members.some((member) => member.commitIndex < index && reaches(frame, leader, member));
@@ -72,12 +88,12 @@ export function explainFirstEntry(frame: Frame, leader: MemberFrame): Finding | 
 
 /** Describes the latest open call, for when no leader can serve it. */
 export function waitingActivity(frame: Frame): ClusterActivity | undefined {
-  const call = frame.calls.findLast((candidate) => candidate.state === 'open' && operationOf(candidate) !== undefined);
-  const work = call === undefined ? undefined : operationOf(call);
+  const call = frame.calls.findLast((candidate) => candidate.state === 'open' && operationOf(frame, candidate) !== undefined);
+  const work = call === undefined ? undefined : operationOf(frame, call);
   return work === undefined ? undefined : { type: 'waits', work };
 }
 
-function operationOf(call: CallFrame): ClientOperation | undefined {
+function operationOf(frame: Frame, call: CallFrame): ClientOperation | undefined {
   switch (call.kind) {
     case 'put':
     case 'delete':
@@ -86,7 +102,7 @@ function operationOf(call: CallFrame): ClientOperation | undefined {
     case 'get':
       return 'read';
     default:
-      return undefined;
+      return entryText(frame.texts, call.term, call.index)?.kind === 'compact' ? 'compaction' : undefined;
   }
 }
 

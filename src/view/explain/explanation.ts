@@ -5,7 +5,10 @@
 
 import type { Alarm } from '../frame/alarms.ts';
 
-export type ClientOperation = 'put' | 'delete' | 'read' | 'txn';
+export type ClientOperation = 'put' | 'delete' | 'read' | 'txn' | 'compaction';
+
+/** The keys that an entry changed. Of many keys the first is named, and the rest counted in `more`. */
+export type KeyChanges = Readonly<Record<'put' | 'deleted', { readonly names: readonly string[]; readonly more: number }>>;
 
 /** Why a voter did not vote for a candidate. `ago`: virtual µs before the request arrived. */
 export type VoteRejection =
@@ -75,6 +78,8 @@ export type ClusterActivity =
   | { readonly type: 'committed'; readonly work: ClientOperation }
   | { readonly type: 'answered'; readonly work: ClientOperation; readonly result: 'ok' | 'error' | 'compareFailed' }
   | { readonly type: 'waits'; readonly work: ClientOperation }
+  | { readonly type: 'leaseExpired' }
+  | { readonly type: 'autoCompacted' }
   | { readonly type: 'replaces'; readonly members: readonly string[] }
   /** A lagging member or a new learner is catching up. */
   | { readonly type: 'catchesUp'; readonly member: string; readonly isLearner: boolean }
@@ -95,7 +100,13 @@ export type ClusterActivity =
 /** The line below the headline, which gives the reason. */
 export type Rationale =
   /** All members are running and hear the leader. Any `spare` of the `members` voters may fail; learners do not count. */
-  | { readonly type: 'calm'; readonly members: number; readonly learners: number; readonly spare: number }
+  | {
+      readonly type: 'calm';
+      readonly heartbeat: number;
+      readonly members: number;
+      readonly learners: number;
+      readonly spare: number;
+    }
   | { readonly type: 'alone' }
   /** Fault tolerance while there is a fault. `vital`: if `spare` is 0, the members whose loss would prevent any leader. */
   | {
@@ -173,8 +184,12 @@ export type Rationale =
       readonly needed: number;
       readonly silence: number;
     }
-  /** A txn was committed and applied, but took its failure branch. */
-  | { readonly type: 'compareFailed'; readonly index: number }
+  /** A txn was committed and applied, and took its success or its failure branch. */
+  | { readonly type: 'compareHeld' | 'compareFailed'; readonly index: number; readonly changes: KeyChanges }
+  /** The leader has appended the revocation of an expired lease. `changes`: undefined until it has applied it. */
+  | { readonly type: 'revoked'; readonly lease: string; readonly index: number; readonly changes: KeyChanges | undefined }
+  /** The key-value store is compacted. */
+  | { readonly type: 'compacted'; readonly revision: number }
   /** The members with conflicting entries, grouped by the first index that the leader overwrites, ascending. */
   | {
       readonly type: 'overwrites';

@@ -12,6 +12,6 @@ export function explainTolerance(frame: Frame, leader: MemberFrame): Rationale {
   const followers = [...voters, ...learners].filter((member) => member !== leader);
   const counts = { members: voters.length, learners: learners.length, spare };
   return spare > 0 && running === voters.length && followers.every((member) => hears(frame, member, leader))
-    ? { type: 'calm', ...counts }
+    ? { type: 'calm', heartbeat: frame.timing.heartbeat, ...counts }
     : { type: 'spare', ...counts, running, needed: frame.quorum, vital };
 }

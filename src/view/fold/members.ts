@@ -4,6 +4,8 @@ import { MAX_MEMBERS, REFUSAL_CODE, ROW_KIND, type Row } from '../../sim/index.t
 import { extendCommitted } from '../frame/entryFate.ts';
 import type { ConfigFrame, PeerProgress, PeerProgressState, Refusal, Role, Vote } from '../frame/frame.ts';
 import { linkCalls } from './calls.ts';
+import { foldInternalWrites } from './internalWrites.ts';
+import { withRepair } from './logRepair.ts';
 import { emptyLog, type Fold, type FoldContext, type FoldedMember } from './state.ts';
 
 export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: FoldContext): void {
@@ -52,15 +54,18 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       break;
     case ROW_KIND.commit:
       member.commitIndex = row.index;
-      fold.flag = Math.max(fold.flag, row.index);
       extendCommitted(fold.committed, member.log, row.index);
+      foldInternalWrites(fold, row, context);
+      fold.flag = Math.max(fold.flag, row.index);
       break;
     case ROW_KIND.apply:
       member.appliedIndex = row.index;
       break;
-    case ROW_KIND.progress:
-      member.progress[row.b - 1] = { match: row.index, next: row.p, state: PROGRESS_STATES[row.q] ?? 'probe' };
+    case ROW_KIND.progress: {
+      const progress = { match: row.index, next: row.p, state: PROGRESS_STATES[row.q] ?? 'probe' };
+      member.progress[row.b - 1] = withRepair(progress, member.progress[row.b - 1], row.time);
       break;
+    }
     case ROW_KIND.snapshot:
       member.log = createChunks<number>(row.index);
       chunkPush(member.log, row.term); // the term of the snapshot's last entry is known

@@ -8,6 +8,7 @@ import type {
   EntryText,
   Flight,
   Health,
+  InternalWrite,
   PeerProgress,
   Refusal,
   Role,
@@ -62,6 +63,7 @@ export interface Fold {
   flag: number;
   /** As in `Frame`; append-only. */
   readonly committed: Chunks<number>;
+  internalWrites: readonly InternalWrite[];
   /** The latest term that had a leader, and that leader (`lastLedTerm` and `lastLeader` in `Frame`). */
   led: { readonly term: number; readonly member: number };
   /** Counts visible changes, except heartbeats and timers. */
@@ -115,6 +117,7 @@ export function createFold(members: number): Fold {
     calls: new Map(),
     flag: 0,
     committed: emptyLog(),
+    internalWrites: [],
     led: { term: 0, member: 0 },
     revision: 0,
     topology: 0,

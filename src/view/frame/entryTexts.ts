@@ -11,6 +11,11 @@ export function entryText(texts: ReadonlyMap<string, EntryText>, term: number, i
   return texts.get(entryKey(term, index));
 }
 
+/** Whether the entry revokes a lease at the leader's own request. Its `key` is the lease's id. */
+export function isLeaseExpiry({ kind, value, call }: EntryText): boolean {
+  return kind === 'lease' && value === 'leaseRevoke' && call === 0;
+}
+
 /** Adds entries' texts. An entry has the same text on every member. */
 export function addEntryTexts(texts: Map<string, EntryText>, records: readonly EntryRecord[]): void {
   for (const record of records) texts.set(entryKey(record.term, record.index), record);

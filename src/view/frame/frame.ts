@@ -42,6 +42,30 @@ export interface PeerProgress {
   readonly match: number;
   readonly next: number;
   readonly state: PeerProgressState;
+  /** Present from the peer's rejection of an AppendEntries until the first write after the logs match again. */
+  readonly repair?: LogRepair | undefined;
+}
+
+/** The latest step in which a leader searches for the last entry that it shares with a follower. Raft §5.3. */
+export interface LogRepair {
+  /** 'rejected': the follower has responded; 'retried': the leader has lowered nextIndex; 'matched': it has got an ack since. */
+  readonly step: 'rejected' | 'retried' | 'matched';
+  readonly at: number;
+  /** The prevLogIndex that was rejected last, and the term of the follower's entry there; 0 = it had none. */
+  readonly rejected: number;
+  readonly followerTerm: number;
+  /** The rejection's hint: the follower's last index that may still match. */
+  readonly hint: number;
+  /** When the rejection reaches the leader; Infinity if it is sent over a cut link. */
+  readonly arrivesAt: number;
+  /** nextIndex before and after the leader's latest retry. */
+  readonly from: number;
+  readonly to: number;
+  /** The first prevLogIndex that was rejected, and the number of retries since. */
+  readonly firstRejected: number;
+  readonly retries: number;
+  /** The leader was pipelining entries at the first rejection, so it fell back to matchIndex + 1 and ignored the hint. */
+  readonly wasPipelining: boolean;
 }
 
 export interface MemberFrame {
@@ -174,6 +198,20 @@ export interface EntryText {
   readonly call: number;
 }
 
+/** A committed entry that etcd proposed by itself: the revocation of an expired lease, or an automatic compaction. */
+export interface InternalWrite {
+  readonly entry: EntryText;
+  /** When it was committed. */
+  readonly at: number;
+}
+
+/** The members' Raft timers, µs. */
+export interface RaftTiming {
+  readonly heartbeat: number;
+  /** The lower bound of the randomized timeout. */
+  readonly electionTimeout: number;
+}
+
 /** The latest configuration that any member has applied. Lists hold ordinals, ascending. Raft §6. */
 export interface ConfigFrame {
   /** Index of the entry that created it; 0 = the initial configuration. */
@@ -241,6 +279,9 @@ export interface Frame {
   /** Voters needed by every quorum: ⌊voters/2⌋ + 1, the higher of the two in a joint configuration. */
   readonly quorum: number;
   readonly config: ConfigFrame;
+  readonly timing: RaftTiming;
+  /** The latest few, oldest first. */
+  readonly internalWrites: readonly InternalWrite[];
   /** Entries by `${term}/${index}`: read with `entryText`. Grows; shared by all frames. */
   readonly texts: ReadonlyMap<string, EntryText>;
   /** Index of the entry that created each revision of the store. Grows; shared by all frames. */
@@ -249,6 +290,8 @@ export interface Frame {
   readonly revisionAt: ReadonlyMap<number, number>;
   /** The changes of each key that any member has applied, by ascending index. Grows; shared by all frames. */
   readonly changes: ReadonlyMap<string, readonly ChangeNote[]>;
+  /** The same changes by the index of their entry. Grows; shared by all frames. */
+  readonly changesAt: ReadonlyMap<number, readonly ChangeNote[]>;
   /** The members' store notes during alarms. Read with `alarmAt`. Grows; shared by all frames. */
   readonly stores: readonly StoreNote[];
   /** The latest log entry of each call. Grows; shared by all frames. */

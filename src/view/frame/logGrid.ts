@@ -122,7 +122,9 @@ export function logWindow(frame: Frame, window: LogWindow): { readonly first: nu
   const columns = Math.max(1, window.columns);
   const end = Math.max(newestIndex(frame), frame.flag + 1, columns);
   const defaultLast = Math.min(end, Math.max(columns, frame.flag + Math.max(1, columns - 2)));
-  const last = window.last === undefined ? defaultLast : Math.min(end, Math.max(columns, window.last));
+  // A leader's nextIndex may point at the index after the newest entry.
+  const last =
+    window.last === undefined ? defaultLast : Math.max(columns, Math.min(Math.max(end, newestIndex(frame) + 1), window.last));
   return { first: last - columns + 1, last };
 }
 

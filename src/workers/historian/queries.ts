@@ -29,6 +29,7 @@ import {
   passesFilter,
   requestReport,
 } from '../../view/index.ts';
+import { locksOf, watchEventsOf } from './coordinationQueries.ts';
 import type { DigestTracker } from './digestTracker.ts';
 import { EVENT_QUERIES } from './eventQueries.ts';
 
@@ -95,6 +96,16 @@ const QUERIES = {
   watches({ history }, time): PastWatches {
     const { open, away, ended } = watchesAt(history, time);
     return { open: open.map(displayWatch), away: away.map(displayWatch), ended: ended.map(displayWatch) };
+  },
+  /** The latest events that each of these watches has received. */
+  async watchEvents({ history, whenBackfilled }, time, calls: readonly number[]) {
+    await whenBackfilled();
+    return watchEventsOf(history, time, calls);
+  },
+  /** The holders and waiters of the locks and elections in a member's store. */
+  async locks({ history, whenBackfilled }, time, member: number) {
+    await whenBackfilled();
+    return locksOf(history, time, member);
   },
   /** The leases, by the leader's clock. */
   leases({ history }, time): PastLeases {

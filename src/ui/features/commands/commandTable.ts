@@ -113,8 +113,16 @@ const view: CommandGroup = (context) => {
   const { app, messages } = context;
   const { chrome } = messages;
   const { theme, hall, language, setTheme, setPresentationMode, setLanguage } = app.settings.getState();
+  const { showsProgress, setShowsProgress } = app.workbench.getState();
   return [
     !isPhone(app) && { id: 'hall', text: chrome.hall, chosen: hall, isToggle: true, run: () => setPresentationMode(!hall) },
+    {
+      id: 'progress',
+      text: messages.log.progress,
+      chosen: showsProgress,
+      isToggle: true,
+      run: () => setShowsProgress(!showsProgress),
+    },
     ...section(commandMessages(messages).layout, isPhone(app) ? [] : layout(context)),
     ...section(
       chrome.theme,

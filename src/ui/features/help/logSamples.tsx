@@ -1,5 +1,6 @@
 /** The legend's samples of the log, drawn with the log's own cells and commit line. */
 import { CommitLine } from '../../regions/log/CommitLine.tsx';
+import { ProgressIcon } from '../../regions/log/icons.tsx';
 import { type CellLook, CellSample } from '../../regions/log/LogCell.tsx';
 import styles from './LegendSections.module.css';
 import { TERM } from './stageSamples.tsx';
@@ -30,6 +31,8 @@ export const LOG_MARK_SAMPLES = {
       <CommitLine index={4} x={0} side="at" isLabelRight={false} />
     </span>
   ),
+  nextIndex: <ProgressIcon marker="next" />,
+  matchIndex: <ProgressIcon marker="match" />,
   conflict: <BothSizesSample replacedBy={2} />,
   compacted: <EntrySample {...NO_ENTRY} compacted="yes" />,
   snapshot: <EntrySample {...NO_ENTRY} compacted="last" />,

@@ -82,6 +82,7 @@ function ArcsSample({ leads }: { readonly leads: boolean }) {
       leads,
       voters: [1, 2, 3, 4, 5],
       heardAt: [0, 1, 1, 1, 0],
+      electionTimeout: Number.POSITIVE_INFINITY,
       ...timer,
     } as const;
     pen.translate(-x, -y);

@@ -5,10 +5,11 @@
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Language } from '../../../i18n/index.ts';
-import type { IndexRange } from '../../../view/index.ts';
+import { type IndexRange, markedLeader, topLeader } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import { AppProvider, type AppServices, createAppServices } from '../../core/appContext.tsx';
+import { AppProvider, type AppServices, createAppServices, useApp } from '../../core/appContext.tsx';
 import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
+import { isComponentLoading } from '../../core/lazy/lazyComponent.tsx';
 import { createSettings } from '../../core/stores/settings.ts';
 import { applyFontWidth, applyLanguage, applyTheme } from '../../core/theme/applyTheme.ts';
 import { type CanvasRecorder, createCanvasRecorder } from './canvasRecorder.ts';
@@ -35,11 +36,22 @@ interface PreparedFrame extends CaptureContext {
   readonly body: HTMLElement;
 }
 
-/** Animation frames to wait before capturing, so that components can measure their layout and redraw. */
+/** The image shows the same leader's markers as the page. An old leader's are shown only while it is selected. */
+function copyProgressMarkers(page: AppServices, image: AppServices, run: Run): void {
+  if (!page.workbench.getState().showsProgress) return;
+  image.workbench.getState().setShowsProgress(true);
+  const { selected } = page.selection.getState();
+  const frame = run.frame();
+  if (selected?.type === 'member' && markedLeader(frame, selected.member) !== topLeader(frame))
+    image.selection.getState().select(selected);
+}
+
+/** Animation frames to wait before capturing, after any lazy component has loaded, so that components can measure their layout and redraw. */
 const SETTLE_FRAMES = 4;
 
 /** Captures one image per mount. Change its React `key` to capture another. */
 export function OffscreenFrame({ run, part, range, theme, language, onTaken }: OffscreenFrameProps) {
+  const page = useApp();
   const frame = useRef<HTMLIFrameElement>(null);
   const [prepared, setPrepared] = useState<PreparedFrame>();
   const onCapture = useRef(onTaken);
@@ -63,6 +75,7 @@ export function OffscreenFrame({ run, part, range, theme, language, onTaken }: O
     await copyStyles(view);
     const settings = createSettings(undefined, { theme, language, visits: 9, chipsDone: ['cut', 'split'] });
     const app = createAppServices(root, settings, run, () => run);
+    copyProgressMarkers(page, app, run);
     applyLanguage(root, language);
     applyTheme(root, settings.getState(), app.tokens);
     applyFontWidth(root, app.tokens);
@@ -92,7 +105,8 @@ export function OffscreenFrame({ run, part, range, theme, language, onTaken }: O
 }
 
 async function settle(): Promise<void> {
-  for (let i = 0; i < SETTLE_FRAMES; i++) await new Promise((resolve) => requestAnimationFrame(resolve));
+  for (let i = 0; i < SETTLE_FRAMES; i = isComponentLoading() ? 0 : i + 1)
+    await new Promise((resolve) => requestAnimationFrame(resolve));
 }
 
 function capture({ body, ...context }: PreparedFrame): DisplayList {

@@ -1,4 +1,5 @@
 /** One member's row of the replicated log: its name, its role and its cells. */
+import type { ReactNode } from 'react';
 import type { LogRow } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { Selectable } from '../../core/stores/selection.ts';
@@ -9,7 +10,7 @@ import { LogCell } from './LogCell.tsx';
 import { type LogLayout, slotOf } from './layout.ts';
 import styles from './MemberRow.module.css';
 
-export function MemberRow({ row, layout, walled, phone, tabbable, lit, selected }: MemberRowProps) {
+export function MemberRow({ row, layout, walled, phone, tabbable, lit, selected, markers }: MemberRowProps) {
   const messages = useMessages();
   const { selection } = useApp();
   const isMemberLit = lit.member === row.member;
@@ -45,6 +46,7 @@ export function MemberRow({ row, layout, walled, phone, tabbable, lit, selected 
           {row.standing !== 'voter' && <span className="visually-hidden">{messages.log.standing[row.standing]}</span>}
           {phone && <small className={styles.role}>{roleOf(row, messages.log)}</small>}
         </button>
+        {markers}
       </th>
       {row.cells.map((cell) => (
         <LogCell
@@ -72,6 +74,8 @@ interface MemberRowProps {
   readonly tabbable: CellPosition | undefined;
   readonly lit: Highlight;
   readonly selected: Selectable | undefined;
+  /** Positioned from the row's left edge, and read with its header. */
+  readonly markers: ReactNode;
 }
 
 function roleOf(row: LogRow, messages: ReturnType<typeof useMessages>['log']): string {

@@ -11,17 +11,28 @@ import {
   useState,
 } from 'react';
 import { deepEqual } from '../../../base/index.ts';
-import { committedTerm, followedRange, type IndexRange, type LogGrid, type LogRow, logGrid } from '../../../view/index.ts';
+import {
+  committedTerm,
+  type Frame,
+  followedRange,
+  type IndexRange,
+  type LogGrid,
+  type LogRow,
+  logGrid,
+  markedLeader,
+} from '../../../view/index.ts';
+import { ChunkError } from '../../components/ChunkError.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { PHONE, useFrame, useMedia, useRun, useSelection } from '../../core/hooks.ts';
+import { PHONE, useFrame, useMedia, useRun, useSelection, useWorkbench } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
+import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { shownPanels } from '../../core/stores/panels.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { CommitLine } from './CommitLine.tsx';
 import { EntryTooltip, type TooltipAnchor, tooltipBoxOf } from './EntryTooltip.tsx';
 import { activeCell, type CellPosition, moveCell } from './gridNavigation.ts';
 import { useHighlight } from './highlight.ts';
-import { ZoomIcon } from './icons.tsx';
+import { ProgressIcon, ZoomIcon } from './icons.tsx';
 import { LogScrollbar } from './LogScrollbar.tsx';
 import { boundaryAfter, type LogLayout, labelStep, showsKeys, slotOf } from './layout.ts';
 import { MemberRow } from './MemberRow.tsx';
@@ -32,23 +43,36 @@ import { useLogLayout } from './useLogLayout.ts';
 const COMMIT_LABEL = 7.8;
 const BEYOND_LABEL = 6;
 
+const LazyProgressCaption = lazyComponent(() => import('./progress/index.ts').then((module) => module.ProgressCaption), ChunkError);
+const LazyProgressMarkers = lazyComponent(
+  () => import('./progress/index.ts').then((module) => module.ProgressMarkers),
+  () => undefined,
+);
+
 /** @param range shows exactly these indexes, without controls, as in an exported image */
 export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   const messages = useMessages();
-  const { selection, panels, inspect } = useApp();
+  const { selection, panels, inspect, workbench } = useApp();
   const hasInspector = useHasInspector();
   const run = useRun();
   const phone = useMedia(PHONE);
   const body = useRef<HTMLDivElement>(null);
   const [last, setLast] = useState<number | undefined>(undefined); // undefined: follows the commit line
-  const { layout, end, toggleZoom } = useLogLayout(body, phone, range);
+  const selected = useSelection((state) => state.selected);
+  const showsProgress = useWorkbench((state) => state.showsProgress);
+  const selectedMember = selected?.type === 'member' ? selected.member : 0;
+  const markedIn = useCallback(
+    (frame: Frame) => (showsProgress ? markedLeader(frame, selectedMember) : undefined),
+    [showsProgress, selectedMember],
+  );
+  const marked = useFrame((frame) => markedIn(frame)?.ordinal ?? 0);
+  const { layout, end, toggleZoom } = useLogLayout(body, phone, range, markedIn);
   const { columns } = layout;
   const grid = useFrame(
-    (frame) => logGrid(frame, { columns, last: range?.last ?? last ?? followedRange(frame, columns).last }),
+    (frame) => logGrid(frame, { columns, last: range?.last ?? last ?? followedRange(frame, columns, markedIn(frame)).last }),
     deepEqual,
   );
   const lit = useHighlight();
-  const selected = useSelection((state) => state.selected);
   const [active, setActive] = useState<CellPosition | undefined>(undefined);
   const [tip, setTip] = useState<TooltipAnchor | undefined>(undefined);
   const titleId = useId();
@@ -69,10 +93,11 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
     (to: number) => {
       setTip(undefined);
       // Scrolling to the end follows the log again, unless that would show earlier indexes.
-      const follows = to >= end && followedRange(run.publishedFrame(), columns).last >= end;
+      const frame = run.publishedFrame();
+      const follows = to >= end && followedRange(frame, columns, markedIn(frame)).last >= end;
       setLast(follows ? undefined : Math.max(columns, Math.min(end, to)));
     },
-    [columns, end, run],
+    [columns, end, run, markedIn],
   );
 
   useEffect(() => {
@@ -160,6 +185,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
       data-flag={grid.flag}
       data-phone={phone || undefined}
       data-compact={isCompact || undefined}
+      data-progress={showsProgress || undefined}
     >
       <header className={styles.header}>
         <h2 id={titleId} className={styles.title}>
@@ -175,6 +201,19 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
             onScroll={scrollTo}
             onFollow={last === undefined ? undefined : () => setLast(undefined)}
           />
+        )}
+        {range === undefined && (
+          <button
+            type="button"
+            className={styles.progress}
+            aria-label={messages.log.progress}
+            title={messages.log.progress}
+            aria-pressed={showsProgress}
+            onClick={() => workbench.getState().setShowsProgress(!showsProgress)}
+          >
+            <ProgressIcon marker="next" />
+            {scrollable ? <ProgressIcon marker="match" /> : 'nextIndex'}
+          </button>
         )}
         {range === undefined && (scrollable || isCompact) && (
           <button type="button" className={styles.zoom} aria-label={zoomLabel} title={zoomLabel} onClick={toggleZoom}>
@@ -231,6 +270,9 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
                   tabbable={tabbable}
                   lit={lit}
                   selected={selected}
+                  markers={
+                    marked > 0 && <LazyProgressMarkers leader={marked} member={row.member} first={grid.first} layout={layout} />
+                  }
                 />
               ))}
             </tbody>
@@ -244,6 +286,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
         />
         {grid.beyond > 0 && hasRoomForBeyond && <span className={styles.beyond}>{messages.log.beyond(grid.beyond)}</span>}
       </div>
+      {showsProgress && <LazyProgressCaption leader={marked} selected={selectedMember} />}
       {tip !== undefined && <CellTooltip tip={tip} rows={rows} />}
     </section>
   );
@@ -252,7 +295,6 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
 /** The header row of indexes. */
 function Axis({ grid, layout, end }: { readonly grid: LogGrid; readonly layout: LogLayout; readonly end: number }) {
   const messages = useMessages();
-  const step = labelStep(grid.last, layout);
   return (
     <thead>
       <tr className={styles.axis}>
@@ -269,7 +311,7 @@ function Axis({ grid, layout, end }: { readonly grid: LogGrid; readonly layout: 
             className={styles.index}
             data-next={(index === grid.flag + 1 && index < end) || undefined}
           >
-            {index % step === 0 && index}
+            {index % labelStep(index, layout) === 0 && index}
           </th>
         ))}
       </tr>

@@ -1,4 +1,4 @@
-/** Small icons of the log: entry kinds, crown, snapshot, learner, zoom and the dots that count towards a quorum. */
+/** Small icons of the log: entry kinds, crown, snapshot, learner, progress, zoom and the dots that count towards a quorum. */
 
 import type { Crown, EntryKind } from '../../../view/index.ts';
 import { termHue } from '../../core/theme/termHue.ts';
@@ -48,6 +48,15 @@ export function LearnerIcon() {
   return (
     <svg className={styles.learner} viewBox="-6 -6 12 12" aria-hidden="true">
       <circle r={4.4} pathLength={10} />
+    </svg>
+  );
+}
+
+/** A leader's marker for a follower: a triangle for nextIndex, a dot for matchIndex. */
+export function ProgressIcon({ marker }: { readonly marker: 'next' | 'match' }) {
+  return (
+    <svg className={styles.marker} viewBox="0 0 12 12" aria-hidden="true">
+      {marker === 'next' ? <path d="M6 1L11.5 11H0.5Z" /> : <circle cx={6} cy={6} r={4.4} />}
     </svg>
   );
 }

@@ -8,10 +8,14 @@ const PITCHES = [7.3, 4.25, 2.7] as const;
 /** The last step, em. It is narrower if that is needed to show `COMPACT_COLUMNS`. */
 const COMPACT_PITCH = 1.85;
 const COMPACT_COLUMNS = 16;
+/** A step before the last one, which keeps two-digit index labels apart in a narrow box. Figure 7 of the paper fits it. */
+const MEDIUM_COLUMNS = 13;
 const MIN_COLUMNS = 4;
 /** px between cells. */
 const GAP = 3;
 const COMPACT_GAP = 2;
+/** The least space between two index labels, em. */
+const LABEL_GAP = 0.4;
 /** A cell's borders, and its borders with padding, px. */
 const BORDERS = 2;
 const INSET = 8;
@@ -60,7 +64,7 @@ export function layoutLog(box: LogBox, wanted: number): LogLayout {
   const font = box.font * scale;
   const fitting = (pitch: number) => Math.max(1, Math.floor((box.width - box.label * font) / pitch));
   const most = Math.min(fitting(minPitch(font, box.term)), Math.max(COMPACT_COLUMNS, fitting(COMPACT_PITCH * font)));
-  const steps = PITCHES.map((pitch) => Math.max(MIN_COLUMNS, fitting(pitch * font)));
+  const steps = [...PITCHES.map((pitch) => Math.max(MIN_COLUMNS, fitting(pitch * font))), MEDIUM_COLUMNS];
   return layoutColumns(box, Math.min(most, steps.find((columns) => columns >= wanted) ?? most), scale);
 }
 
@@ -94,9 +98,9 @@ export function boundaryAfter(count: number, { cellsAt, pitch, gap }: LogLayout)
   return cellsAt + count * pitch - gap / 2;
 }
 
-/** Every how many indexes the axis has a label, so that labels up to `last` do not touch. */
+/** Every how many indexes the axis has a label, so that labels up to `last` stay `LABEL_GAP` apart. */
 export function labelStep(last: number, { font, pitch }: LogLayout): number {
-  const width = String(last).length * CHAR * font + 4;
+  const width = (String(last).length * CHAR + LABEL_GAP) * font;
   return [1, 2, 5].find((step) => step * pitch >= width) ?? 10;
 }
 

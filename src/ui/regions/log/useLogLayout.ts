@@ -1,7 +1,7 @@
 /** Chooses the log's layout from its measured width, the relevant range of indexes and the user's zoom. */
 import { type RefObject, useLayoutEffect, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { highestTerm, type IndexRange, relevantRange } from '../../../view/index.ts';
+import { type Frame, highestTerm, type IndexRange, type MemberFrame, relevantRange } from '../../../view/index.ts';
 import { useFrame, useRun } from '../../core/hooks.ts';
 import { type LogLayout, layoutColumns, layoutLog, showsKeys } from './layout.ts';
 
@@ -17,11 +17,22 @@ interface LogLayoutState {
   readonly toggleZoom: () => void;
 }
 
-/** @param range shows exactly these indexes */
-export function useLogLayout(body: RefObject<HTMLElement | null>, phone: boolean, range: IndexRange | undefined): LogLayoutState {
+/**
+ * @param range shows exactly these indexes
+ * @param markedIn finds the leader whose progress markers must fit
+ */
+export function useLogLayout(
+  body: RefObject<HTMLElement | null>,
+  phone: boolean,
+  range: IndexRange | undefined,
+  markedIn: (frame: Frame) => MemberFrame | undefined,
+): LogLayoutState {
   const size = useSize(body);
   const { exampleCalls } = useRun();
-  const { first, last, term } = useFrame((frame) => ({ ...relevantRange(frame, exampleCalls), term: highestTerm(frame) }), shallow);
+  const { first, last, term } = useFrame(
+    (frame) => ({ ...relevantRange(frame, exampleCalls, markedIn(frame)), term: highestTerm(frame) }),
+    shallow,
+  );
   const [zoom, setZoom] = useState<'auto' | 'in' | 'out'>('auto');
   const box = { ...size, label: phone ? ROW_LABEL_WITH_ROLE : ROW_LABEL, term };
   const wanted = { auto: last - first + 1, in: 1, out: Number.POSITIVE_INFINITY };

@@ -52,7 +52,7 @@ function Cluster({ box }: { readonly box: Box }) {
   const isOverLink = useSelection((state) => state.hovered?.type === 'link');
   const layout = useLayout(box);
   const partitions = usePartitionViews(layout);
-  const followedKey = useFollowedKey();
+  const { followedKey, shownKey } = useFollowedKey();
   const menus = useMenus(layout);
   const wall = useWallDrag(layout, partitions.walls);
   const tip = useFlightTooltip(layout);
@@ -119,7 +119,7 @@ function Cluster({ box }: { readonly box: Box }) {
             className={styles.members}
             layout={layout}
             menus={menus}
-            followedKey={followedKey}
+            followedKey={shownKey}
             sunk={partitions.sunkMembers}
           />
         </LinkLayer>
@@ -137,7 +137,7 @@ function Cluster({ box }: { readonly box: Box }) {
       )}
       <StageHint layout={layout} menus={menus} drawn={wall.draft} offered={offered} isHidden={showsTooltip} />
       {isReady && <StageMenus layout={layout} menus={menus} followedKey={followedKey} />}
-      <A11yDescription past={!atLive} followedKey={followedKey} />
+      <A11yDescription past={!atLive} followedKey={shownKey} />
     </div>
   );
 }
@@ -158,16 +158,21 @@ const A11yDescription = memo(function A11yDescription({
   return <StageA11y frame={frame} past={past} followedKey={followedKey} />;
 });
 
-/** The key whose value is shown beside every member: that of the newest put. The "Put a key" button writes it too. */
-function useFollowedKey(): string {
+/**
+ * The key of the newest put, which the "Put a key" button writes, and whose value is shown beside every member. A scenario with preset
+ * logs is about terms and indexes, so it shows no key until one is put.
+ */
+function useFollowedKey(): { readonly followedKey: string; readonly shownKey: string } {
   const { pageState } = useApp();
   const atLive = useRunState((state) => state.atLive);
   const storedKey = usePageState((state) => state.followedKey);
-  const key = useFrame(followedKeyOf) ?? storedKey;
+  const hasPresetLogs = useRun().scenario.logs !== undefined;
+  const putKey = useFrame(followedKeyOf);
+  const key = putKey ?? storedKey;
   useEffect(() => {
     if (atLive && key !== pageState.getState().followedKey) pageState.getState().followKey(key);
   }, [atLive, key, pageState]);
-  return key;
+  return { followedKey: key, shownKey: putKey === undefined && hasPresetLogs ? '' : key };
 }
 
 /** The wall that the Split button would build. Also registers the callback that plans it, since only the stage has the layout. */

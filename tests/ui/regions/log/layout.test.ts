@@ -12,6 +12,7 @@ describe('columns', () => {
       '4 value',
       '7 key',
       '11 kind',
+      '13 term',
       '16 term',
     ]);
     for (const [at, { columns }] of layouts.entries()) expect(columns).toBeGreaterThanOrEqual(Math.min(16, at + 1));
@@ -37,6 +38,11 @@ describe('columns', () => {
   it('have fewer index labels when the indexes are wider than the cells', () => {
     const compact = layoutLog(box(440), 16);
     expect([99, 100, 1_000_000].map((last) => labelStep(last, compact))).toEqual([1, 2, 5]);
+  });
+
+  it('label every index of Figure 7 in presentation mode, and every other one where two digits would run together', () => {
+    const presentation = box(463, { font: 16 });
+    expect([12, 16].map((last) => labelStep(last, layoutLog(presentation, last)))).toEqual([1, 2]);
   });
 });
 

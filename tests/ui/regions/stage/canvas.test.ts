@@ -91,7 +91,7 @@ describe('rings around members', () => {
     pen.arc = (_x: number, _y: number, _r: number, from: number, to: number) => arcs.push(((to - from) * 180) / Math.PI);
     pen.stroke = () => strokes.push(String(pen.strokeStyle));
     const ring = { ordinal: 1, term: 4, health: 'up' as const, timerFrom: 0, timerAt: 1_000_000, voters: [1, 2, 3], ...at };
-    paintRings(pen as unknown as Pen, [ring], time, layout, ink);
+    paintRings(pen as unknown as Pen, [{ ...ring, electionTimeout: 1_000_000 }], time, layout, ink);
     return { strokes, arcs };
   };
 

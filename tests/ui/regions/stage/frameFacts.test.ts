@@ -5,7 +5,6 @@ import { describe, expect, test } from 'vitest';
 import {
   appliedValue,
   cutState,
-  ELECTION_TIMEOUT,
   type EntryText,
   followedKey,
   isWalled,
@@ -168,8 +167,8 @@ test('an election timer runs down, and is absent where none is running', () => {
 
 test('a leader counts the members it has heard from within an election timeout', () => {
   const leader = three(2, { role: 'leader', heardAt: [500_000, 0, 0, 1_400_000] });
-  expect(recentlyHeard(leader, [1, 2, 3, 4], 500_000 + ELECTION_TIMEOUT)).toEqual([false, false, true]);
-  expect(recentlyHeard(leader, [1, 2, 3, 4], 499_999 + ELECTION_TIMEOUT)).toEqual([true, false, true]);
+  expect(recentlyHeard(leader, [1, 2, 3, 4], 2_500_000, 2_000_000)).toEqual([false, false, true]);
+  expect(recentlyHeard(leader, [1, 2, 3, 4], 2_499_999, 2_000_000)).toEqual([true, false, true]);
 });
 
 describe('membership', () => {

@@ -1,4 +1,5 @@
 /** The table of keys, values and revisions in a member's store at one revision. */
+import { storeHistoryMessages } from '../../../../i18n/index.ts';
 import type { KeyRow } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import shared from '../shared/List.module.css';
@@ -18,7 +19,8 @@ interface KeyTableProps {
 
 export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTableProps) {
   const messages = useMessages().panels.keys;
-  const { selection } = useApp();
+  const { showEntry, entryColumn } = storeHistoryMessages(useMessages());
+  const { selection, inspect } = useApp();
   const entries = useRevisionEntries(rows.map((row) => row.version.modRevision));
   const highlightOf = useRevisionHighlight();
   const hasLeases = rows.some((row) => row.version.lease !== '');
@@ -45,6 +47,9 @@ export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTa
                 {messages.columns.lease}
               </th>
             )}
+            <th scope="col" data-entry>
+              {entryColumn}
+            </th>
           </tr>
         </thead>
         <tbody>
@@ -84,6 +89,19 @@ export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTa
                     {version.lease === '' ? '' : `…${version.lease.slice(-4)}`}
                   </td>
                 )}
+                <td data-entry>
+                  {entry !== undefined && (
+                    <button
+                      type="button"
+                      className={shared.link}
+                      aria-label={showEntry(key, entry.index)}
+                      title={showEntry(key, entry.index)}
+                      onClick={() => inspect({ type: 'entry', term: entry.term, index: entry.index })}
+                    >
+                      {entry.index}
+                    </button>
+                  )}
+                </td>
               </tr>
             );
           })}

@@ -4,6 +4,7 @@ import { keyRows, oldestReadable, type PastLease, type PastStore } from '../../.
 import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
+import { LockQueues } from '../locks/LockQueues.tsx';
 import shared from '../shared/List.module.css';
 import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
 import { EmptyState, Panel } from '../shared/Panel.tsx';
@@ -52,6 +53,7 @@ export function KeysPanel() {
         )
       }
     >
+      {hasLeases && <LockQueues member={member} />}
       {showsFilter && (
         <input
           className={styles.find}

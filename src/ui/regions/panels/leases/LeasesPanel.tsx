@@ -1,15 +1,18 @@
 /**
- * The leases panel: each lease's remaining TTL by the leader's clock, and its attached keys. Countdowns are updated outside React.
+ * The leases panel: each lease's remaining TTL by the leader's clock, and its attached keys, between the locks that they back and
+ * the leases that have expired. Countdowns are updated outside React.
  */
 import { useRef } from 'react';
-import { leaseClock, type PastLease } from '../../../../view/index.ts';
+import { defaultStoreMember, leaseClock, type PastLease } from '../../../../view/index.ts';
 import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
 import { writeAttribute, writeText } from '../../../core/rendering/domWrites.ts';
+import { LockQueues } from '../locks/LockQueues.tsx';
 import shared from '../shared/List.module.css';
 import { EmptyState, Panel } from '../shared/Panel.tsx';
 import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
+import { ExpiredLeases, useExpiredLeases } from './ExpiredLeases.tsx';
 import { LeaseRing } from './LeaseRing.tsx';
 import styles from './Leases.module.css';
 
@@ -19,6 +22,8 @@ export function LeasesPanel() {
   const revision = useRunState((state) => state.revision);
   const leases = useHistoryQuery(`${revision}`, (run, time) => run.query('leases', time));
   const clockOf = useFrame((frame) => frame.members[(leases?.clock ?? 0) - 1]?.name ?? '');
+  const member = useFrame(defaultStoreMember);
+  const expired = useExpiredLeases();
   if (leases === undefined) {
     return (
       <Panel panel="leases">
@@ -29,7 +34,8 @@ export function LeasesPanel() {
   return (
     <Panel panel="leases" note={<span data-leases={leases.leases.length}>{messages.leases.note(leases.leases.length)}</span>}>
       <div className={shared.body}>
-        {leases.leases.length === 0 && (
+        {leases.leases.length > 0 && <LockQueues member={member} />}
+        {leases.leases.length + expired.length === 0 && (
           <EmptyState
             title={messages.leases.emptyTitle}
             why={messages.leases.emptyWhy}
@@ -45,6 +51,7 @@ export function LeasesPanel() {
             <Lease key={lease.id} lease={lease} clockOf={clockOf} />
           ))}
         </ul>
+        <ExpiredLeases leases={expired} />
       </div>
     </Panel>
   );
@@ -78,7 +85,7 @@ function Lease({ lease, clockOf }: { readonly lease: PastLease; readonly clockOf
   return (
     <li ref={item} className={shared.item} data-lease={lease.id} data-clock={leaseClock(lease, run.playhead()).type}>
       <LeaseRing lease={lease} />
-      <div className={shared.messages}>
+      <div className={shared.words}>
         <p className={shared.first}>
           <b className={shared.name}>{lease.id}</b>
           <span className={shared.note}>{messages.keys(lease.keyCount)}</span>

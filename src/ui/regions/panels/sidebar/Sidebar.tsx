@@ -4,7 +4,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { ResizeHandle } from '../../../components/ResizeHandle.tsx';
 import { useApp } from '../../../core/appContext.tsx';
-import { useFrame, useMedia, usePanels, useSettings } from '../../../core/hooks.ts';
+import { useFrame, useMedia, usePanels, useSettings, useWorkbench } from '../../../core/hooks.ts';
 import { useAfterFirstPaint } from '../../../core/lazy/afterFirstPaint.ts';
 import { shownPanels } from '../../../core/stores/panels.ts';
 import { Legend } from '../../log/Legend.tsx';
@@ -20,6 +20,7 @@ export function Sidebar() {
   useLayoutEffect(() => store.getState().setWide(isWide), [store, isWide]);
   const shown = usePanels(shownPanels, shallow);
   const rows = useFrame((frame) => frame.members.length);
+  const showsProgress = useWorkbench((state) => state.showsProgress);
   const isAfterFirstPaint = useAfterFirstPaint();
   const place = shown.length === 0 ? undefined : isWide ? 'beside' : 'below';
   const panels = (
@@ -36,7 +37,7 @@ export function Sidebar() {
         <ResizeHandle region={place === 'below' ? 'panels' : 'column'} side="left" />
         {isAfterFirstPaint && (
           <>
-            <div className={styles.log} data-maximizable="log">
+            <div className={styles.log} data-maximizable="log" data-tall={showsProgress || undefined}>
               <ReplicatedLog />
               <MaximizeButton region="log" />
             </div>

@@ -1,5 +1,6 @@
-/** The watches panel: each watch's key range, member and progress, including reconnecting and recently ended watches. */
+/** The watches panel: each watch's key range, member, progress and events, including reconnecting and recently ended watches. */
 
+import type { ReactNode } from 'react';
 import { deepEqual } from '../../../../base/index.ts';
 import type { Messages } from '../../../../i18n/index.ts';
 import {
@@ -20,6 +21,7 @@ import shared from '../shared/List.module.css';
 import { EmptyState, Panel } from '../shared/Panel.tsx';
 import { RevisionButton } from '../shared/RevisionButton.tsx';
 import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
+import { WatchEvents } from './WatchEvents.tsx';
 import styles from './Watches.module.css';
 
 /** Only the most recently ended watches are listed. */
@@ -41,8 +43,14 @@ export function WatchesPanel() {
     deepEqual,
   );
   const isLit = useIsWatchHighlighted();
+  const ended = watches?.ended.slice(-MAX_ENDED).reverse() ?? [];
+  const calls = [...(watches?.open ?? []), ...(watches?.away ?? []), ...ended].map(({ call }) => call);
+  const received = useHistoryQuery(`${revision} ${calls.join()}`, (run, time) => run.query('watchEvents', time, calls));
   if (watches === undefined) return <Panel panel="watches">{undefined}</Panel>;
-  const ended = watches.ended.slice(-MAX_ENDED).reverse();
+  const eventsOf = (watch: PastWatch, isEnded = false) => {
+    const found = received?.find(({ call }) => call === watch.call);
+    return found === undefined || (isEnded && found.count === 0) ? undefined : <WatchEvents received={found} />;
+  };
   const t = messages.panels.watches;
   return (
     <Panel panel="watches" note={<span data-open-watches={watches.open.length}>{t.note(watches.open.length)}</span>}>
@@ -66,18 +74,19 @@ export function WatchesPanel() {
               name={names[watch.member - 1] ?? ''}
               isReceiving={receiving.includes(watch.call)}
               lit={isLit(watch)}
+              events={eventsOf(watch)}
             />
           ))}
           {watches.away.map((watch) => (
-            <ReconnectingWatchItem key={watch.call} watch={watch} lit={isLit(watch)} />
+            <ReconnectingWatchItem key={watch.call} watch={watch} lit={isLit(watch)} events={eventsOf(watch)} />
           ))}
         </ul>
         {ended.length > 0 && (
           <>
-            <h3 className={styles.heading}>{t.over}</h3>
+            <h3 className={shared.heading}>{t.over}</h3>
             <ul>
               {ended.map((watch) => (
-                <EndedWatchItem key={watch.call} watch={watch} lit={isLit(watch)} />
+                <EndedWatchItem key={watch.call} watch={watch} lit={isLit(watch)} events={eventsOf(watch, true)} />
               ))}
             </ul>
           </>
@@ -93,14 +102,18 @@ function useIsWatchHighlighted(): (watch: PastWatch) => boolean {
   return (watch) => calls.includes(watch.call) || keys.some((key) => watchCoversKey(watch, key));
 }
 
-interface OpenWatchItemProps {
-  readonly watch: OpenWatch;
-  readonly name: string;
-  readonly isReceiving: boolean;
+interface WatchItemProps<Watch extends PastWatch> {
+  readonly watch: Watch;
   readonly lit: boolean;
+  readonly events: ReactNode;
 }
 
-function OpenWatchItem({ watch, name, isReceiving, lit }: OpenWatchItemProps) {
+interface OpenWatchItemProps extends WatchItemProps<OpenWatch> {
+  readonly name: string;
+  readonly isReceiving: boolean;
+}
+
+function OpenWatchItem({ watch, name, isReceiving, lit, events }: OpenWatchItemProps) {
   const messages = useMessages();
   const t = messages.panels.watches;
   const { selection } = useApp();
@@ -121,7 +134,7 @@ function OpenWatchItem({ watch, name, isReceiving, lit }: OpenWatchItemProps) {
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
       <WatchIcon state={watch.state === 'synced' ? 'synced' : 'behind'} />
-      <div className={shared.messages}>
+      <div className={shared.words}>
         <p className={shared.first}>
           <b className={shared.name}>{t.range(watch)}</b>
           <span className={shared.note}>{`${name} · ${t.tab(watch.client)}`}</span>
@@ -133,37 +146,36 @@ function OpenWatchItem({ watch, name, isReceiving, lit }: OpenWatchItemProps) {
         {isReceiving && <p className={styles.receiving}>{t.under}</p>}
       </div>
       {at > 1 && <RevisionButton revision={at} term={term} selected={selected} />}
+      {events}
     </li>
   );
 }
 
 /** A watch whose client is reconnecting. */
-function ReconnectingWatchItem({ watch, lit }: { readonly watch: DetachedWatch; readonly lit: boolean }) {
+function ReconnectingWatchItem({ watch, ...item }: WatchItemProps<DetachedWatch>) {
   const t = useMessages().panels.watches;
   return (
-    <DetachedWatchItem watch={watch} state="away" mark="behind" lit={lit} title={t.away} why={t.awayWhy(watch.nextRevision)} />
+    <DetachedWatchItem watch={watch} state="away" mark="behind" {...item} title={t.away} why={t.awayWhy(watch.nextRevision)} />
   );
 }
 
-function EndedWatchItem({ watch, lit }: { readonly watch: PastEndedWatch; readonly lit: boolean }) {
+function EndedWatchItem({ watch, ...item }: WatchItemProps<PastEndedWatch>) {
   const t = useMessages().panels.watches;
   const isByServer = watch.compactRevision > 0 || watch.reason !== '';
   const why = watch.compactRevision > 0 ? t.compactedWhy(watch.compactRevision) : watch.reason !== '' ? watch.reason : t.endedWhy;
   const [state, title] = isByServer ? (['cancelled', t.cancelled] as const) : (['ended', t.ended] as const);
-  return <DetachedWatchItem watch={watch} state={state} mark="cancelled" lit={lit} title={title} why={why} />;
+  return <DetachedWatchItem watch={watch} state={state} mark="cancelled" {...item} title={title} why={why} />;
 }
 
-interface DetachedWatchItemProps {
-  readonly watch: PastWatch;
+interface DetachedWatchItemProps extends WatchItemProps<PastWatch> {
   readonly state: 'away' | 'cancelled' | 'ended';
   readonly mark: 'behind' | 'cancelled';
-  readonly lit: boolean;
   readonly title: string;
   readonly why: string;
 }
 
 /** A watch that is not registered at any member. */
-function DetachedWatchItem({ watch, state, mark, lit, title, why }: DetachedWatchItemProps) {
+function DetachedWatchItem({ watch, state, mark, lit, title, why, events }: DetachedWatchItemProps) {
   const t = useMessages().panels.watches;
   const { selection } = useApp();
   return (
@@ -176,7 +188,7 @@ function DetachedWatchItem({ watch, state, mark, lit, title, why }: DetachedWatc
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
       <WatchIcon state={mark} />
-      <div className={shared.messages}>
+      <div className={shared.words}>
         <p className={shared.first}>
           <b className={shared.name}>{t.range(watch)}</b>
           <span className={shared.note}>{t.tab(watch.client)}</span>
@@ -185,6 +197,7 @@ function DetachedWatchItem({ watch, state, mark, lit, title, why }: DetachedWatc
           <b>{title}</b> <span className={shared.why}>{why}</span>
         </p>
       </div>
+      {events}
     </li>
   );
 }

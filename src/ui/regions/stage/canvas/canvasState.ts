@@ -20,6 +20,8 @@ export type CanvasCall = Pick<CallFrame, 'kind' | 'member' | 'sentAt' | 'arrives
 /** The ring around a member. A leader's shows which voters it has recently heard from; any other shows the election timer. */
 export interface Ring extends Pick<MemberFrame, 'ordinal' | 'term' | 'health' | 'timerFrom' | 'timerAt' | 'heardAt'> {
   readonly leads: boolean;
+  /** µs */
+  readonly electionTimeout: number;
   /** Ordinals of all voters. */
   readonly voters: readonly number[];
 }
@@ -119,6 +121,7 @@ function ringsOf(frame: Frame): readonly Ring[] {
       timerAt,
       heardAt,
       leads: role === 'leader',
+      electionTimeout: frame.timing.electionTimeout,
       voters,
     }));
 }

@@ -32,7 +32,7 @@ export function paintRings(pen: Pen, rings: readonly Ring[], time: number, layou
 
 /** One arc per other voter: solid if the leader has heard from it within an election timeout, otherwise dashed. */
 function paintVoterContact(pen: Pen, ring: Ring, time: number, outer: number, width: number, ink: RingInk): void {
-  const heard = recentlyHeard(ring, ring.voters, time);
+  const heard = recentlyHeard(ring, ring.voters, time, ring.electionTimeout);
   const span = (SPAN - GAP * (heard.length - 1)) / Math.max(1, heard.length);
   heard.forEach((isHeard, i) => {
     const from = FIRST + i * (span + GAP);

@@ -1,0 +1,38 @@
+/** Messages of the log's nextIndex and matchIndex markers. */
+import type { LogRepair, PeerProgress } from '../../view/index.ts';
+import { lazyGroup } from './lazyGroup.ts';
+
+interface Names {
+  readonly leader: string;
+  readonly follower: string;
+}
+
+export const progress = {
+  owner: (leader: string, term: number) => `at ${leader}, term ${term}`,
+  showOther: (leader: string, term: number) => `Show those of ${leader}, leader of term ${term}`,
+  markers: (leader: string, { next, match, state }: PeerProgress) =>
+    `At leader ${leader}: nextIndex ${next}, matchIndex ${match}, state ${state}`,
+  simultaneous: 'At the same instant:',
+  noLeader: 'Only a leader keeps these. A new leader starts with nextIndex just after its last entry, and matchIndex 0.',
+  definitions: 'nextIndex is the next entry to send to a follower. matchIndex is the last entry known to be replicated there.',
+  rejected: ({ leader, follower }: Names, { rejected, followerTerm, hint }: LogRepair, leaderTerm: number) => {
+    const reason = followerTerm === 0 ? 'it has no such entry' : `it has term ${followerTerm} there, ${leader} has ${leaderTerm}`;
+    return `${follower} rejected prevLogIndex ${rejected}: ${reason}. Its hint: nothing after index ${hint} can match.`;
+  },
+  jumped: ({ leader, follower }: Names, { from, to, hint }: LogRepair) => {
+    const step = `${leader} lowers ${follower}’s nextIndex from ${from} to ${to}`;
+    if (to === from - 1) return `${step} and retries. Here the hint saves nothing: the paper also decrements it by one.`;
+    const jump =
+      to <= hint ? `etcd jumps by the hint, ${hint}, and past ${leader}’s own later terms` : `etcd jumps by the hint, ${hint}`;
+    return `${step}: ${jump}. The paper would decrement it to ${from - 1}.`;
+  },
+  fellBack: ({ leader, follower }: Names, { from, to }: LogRepair) =>
+    `${leader} was sending to ${follower} without waiting for acks. It resets nextIndex from ${from} to matchIndex + 1 = ${to} and retries.`,
+  /** @param byPaper the retries that decrementing would have taken, if they can be compared */
+  matched: ({ follower }: Names, match: number, retries: number, byPaper: number | undefined) => {
+    const result = `${follower} accepted after ${retries} ${retries === 1 ? 'retry' : 'retries'}: its matchIndex is now ${match}.`;
+    return byPaper === undefined || byPaper === retries ? result : `${result} Decrementing by one would have taken ${byPaper}.`;
+  },
+};
+
+export const progressMessages = lazyGroup('progress', progress);

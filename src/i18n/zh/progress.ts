@@ -1,0 +1,26 @@
+/** Chinese messages of the log's nextIndex and matchIndex markers. */
+import type { progress as english } from '../en/progress.ts';
+
+export const progress: typeof english = {
+  owner: (leader, term) => `由 ${leader} 维护（任期 ${term}）`,
+  showOther: (leader, term) => `改看 ${leader}（任期 ${term} 的 Leader）`,
+  markers: (leader, { next, match, state }) => `Leader ${leader} 的记录：nextIndex ${next}，matchIndex ${match}，${state} 状态`,
+  simultaneous: '同一时刻还有：',
+  noLeader: '只有 Leader 才维护这两个值。新 Leader 把 nextIndex 初始化为自己最后一条日志的下一个索引，matchIndex 初始化为 0。',
+  definitions: 'nextIndex 是下一条要发给该 Follower 的日志；matchIndex 是已确认复制到该 Follower 的最后一条日志。',
+  rejected: ({ leader, follower }, { rejected, followerTerm, hint }, leaderTerm) => {
+    const reason = followerTerm === 0 ? '它没有这条日志' : `它在该位置的任期是 ${followerTerm}，${leader} 的是 ${leaderTerm}`;
+    return `${follower} 拒绝了 prevLogIndex ${rejected}：${reason}。它给出的 hint：索引 ${hint} 之后都不可能匹配。`;
+  },
+  jumped: ({ leader, follower }, { from, to, hint }) => {
+    const step = `${leader} 把 ${follower} 的 nextIndex 从 ${from} 退到 ${to} 后重试`;
+    if (to === from - 1) return `${step}。这一步 hint 没有节省，论文的做法同样是减 1。`;
+    return `${step}：etcd 按 hint（${hint}）直接回跳${to <= hint ? `，并跳过 ${leader} 自己任期更大的日志` : ''}；论文只减 1，退到 ${from - 1}。`;
+  },
+  fellBack: ({ leader, follower }, { from, to }) =>
+    `${leader} 此前不等确认就连续向 ${follower} 发送日志，现在把 nextIndex 从 ${from} 重置为 matchIndex + 1 = ${to} 后重试。`,
+  matched: ({ follower }, match, retries, byPaper) => {
+    const result = `重试 ${retries} 次后 ${follower} 接受了日志，matchIndex 更新为 ${match}。`;
+    return byPaper === undefined || byPaper === retries ? result : `${result}若每次只减 1，需要重试 ${byPaper} 次。`;
+  },
+};

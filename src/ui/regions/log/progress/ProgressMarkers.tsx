@@ -1,0 +1,65 @@
+/** A leader's nextIndex and matchIndex for one follower, drawn below that follower's row of the log. */
+import { deepEqual } from '../../../../base/index.ts';
+import { progressMessages } from '../../../../i18n/index.ts';
+import { useMessages } from '../../../core/appContext.tsx';
+import { useFrame } from '../../../core/hooks.ts';
+import { ProgressIcon } from '../icons.tsx';
+import { boundaryAfter, type LogLayout } from '../layout.ts';
+import styles from './Progress.module.css';
+
+interface ProgressMarkersProps {
+  /** Ordinals. */
+  readonly leader: number;
+  readonly member: number;
+  /** The first visible index. */
+  readonly first: number;
+  readonly layout: LogLayout;
+}
+
+const MARKERS = ['match', 'next'] as const;
+
+export function ProgressMarkers({ leader, member, first, layout }: ProgressMarkersProps) {
+  const text = progressMessages(useMessages());
+  const name = useFrame((frame) => frame.members[leader - 1]?.name ?? '');
+  const progress = useFrame((frame) => frame.members[leader - 1]?.progress[member - 1], deepEqual);
+  if (progress === undefined) return undefined;
+  const { match, next, state, repair } = progress;
+  const last = first + layout.columns - 1;
+  /** The centre of an index's column, or the edge beyond which it lies. */
+  const xOf = (index: number) => boundaryAfter(Math.max(0, Math.min(layout.columns, index - first + 0.5)), layout);
+  const span = (from: number, to: number) => ({ left: xOf(from), width: xOf(to) - xOf(from) });
+  /** Markers outside the visible range are listed at its edge, with their indexes. */
+  const outside = (markers: readonly (typeof MARKERS)[number][]) =>
+    markers.map((marker) => (
+      <span key={marker} className={styles.pair}>
+        <ProgressIcon marker={marker} />
+        {progress[marker]}
+      </span>
+    ));
+  const after = MARKERS.filter((marker) => progress[marker] > last);
+  return (
+    <>
+      <span className="visually-hidden">{text.markers(name, progress)}</span>
+      <span
+        className={styles.track}
+        style={{ width: xOf(last + 1) }}
+        aria-hidden="true"
+        data-match-index={match}
+        data-next-index={next}
+        data-progress-state={state}
+      >
+        <span className={styles.matched} style={span(first - 1, match)} />
+        {repair?.step === 'retried' && <span className={styles.jump} style={span(next, repair.from)} />}
+        {MARKERS.filter((marker) => progress[marker] >= first && progress[marker] <= last).map((marker) => (
+          <span key={marker} className={styles.marker} style={{ left: xOf(progress[marker]) }}>
+            <ProgressIcon marker={marker} />
+          </span>
+        ))}
+        <span className={styles.before} style={{ minWidth: xOf(first - 1) }}>
+          {outside(MARKERS.filter((marker) => progress[marker] < first))}
+        </span>
+        {after.length > 0 && <span className={styles.after}>{outside(after)} →</span>}
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,72 @@
+/** The leases that have expired lately, each with the keys that went with it, its log entry and the reason. */
+import { useState } from 'react';
+import { storeHistoryMessages } from '../../../../i18n/index.ts';
+import { type ExpiredLease, expiredLeases } from '../../../../view/index.ts';
+import { formatClock } from '../../../components/format/formatTime.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useFrameValue, useRun } from '../../../core/hooks.ts';
+import { Why } from '../../../features/why/Why.tsx';
+import shared from '../shared/List.module.css';
+import styles from './Leases.module.css';
+
+/** The list changes with time alone, so it cannot wait for the run to publish a frame. */
+export function useExpiredLeases(): readonly ExpiredLease[] {
+  useFrameValue((frame) =>
+    expiredLeases(frame)
+      .map(({ index }) => index)
+      .join(),
+  );
+  return expiredLeases(useRun().frame());
+}
+
+export function ExpiredLeases({ leases }: { readonly leases: readonly ExpiredLease[] }) {
+  const text = storeHistoryMessages(useMessages()).expired;
+  if (leases.length === 0) return undefined;
+  return (
+    <>
+      <h3 className={shared.heading}>{text.title}</h3>
+      <ul>
+        {leases.map((lease) => (
+          <ExpiredLeaseItem key={lease.index} lease={lease} />
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function ExpiredLeaseItem({ lease: { id, term, index, at, keys, keyCount } }: { readonly lease: ExpiredLease }) {
+  const text = storeHistoryMessages(useMessages()).expired;
+  const { inspect } = useApp();
+  const [isExplained, setExplained] = useState(false);
+  return (
+    <li className={shared.item} data-expired-lease={id}>
+      <div className={shared.words}>
+        <p className={shared.first}>
+          <b className={shared.name}>{id}</b>
+          <span className={shared.note}>{text.deleted(keyCount)}</span>
+        </p>
+        <p className={styles.keys}>
+          {keys.map((key) => (
+            <del key={key} className={styles.deletedKey}>
+              {key}
+            </del>
+          ))}
+        </p>
+        <p className={shared.first}>
+          <span className={shared.why}>{text.at(formatClock(at))}</span>
+          <button type="button" className={shared.link} onClick={() => inspect({ type: 'entry', term, index })}>
+            {text.entry(index)}
+          </button>
+          <button type="button" className={shared.link} aria-expanded={isExplained} onClick={() => setExplained(!isExplained)}>
+            {text.why}
+          </button>
+        </p>
+      </div>
+      {isExplained && (
+        <div className={shared.explanation}>
+          <Why subject={{ type: 'lease', id }} />
+        </div>
+      )}
+    </li>
+  );
+}

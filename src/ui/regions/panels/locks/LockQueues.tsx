@@ -1,0 +1,58 @@
+/** The locks and elections in a member's store: who holds each, and who waits in which order. The keys and leases panels show it. */
+import { replaceControlChars } from '../../../../base/index.ts';
+import { storeHistoryMessages } from '../../../../i18n/index.ts';
+import type { PastLock } from '../../../../view/index.ts';
+import { useMessages } from '../../../core/appContext.tsx';
+import { useFrame } from '../../../core/hooks.ts';
+import { useRevisionEntries, useRevisionHighlight } from '../keys/revisionHooks.ts';
+import shared from '../shared/List.module.css';
+import { RevisionButton } from '../shared/RevisionButton.tsx';
+import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
+import styles from './LockQueues.module.css';
+
+/** Renders nothing if there are none. */
+export function LockQueues({ member }: { readonly member: number }) {
+  const text = storeHistoryMessages(useMessages()).locks;
+  const applied = useFrame((frame) => frame.members[member - 1]?.appliedIndex);
+  const locks = useHistoryQuery(`${member} ${applied}`, (run, time) => run.query('locks', time, member));
+  if (locks === undefined || locks.length === 0) return undefined;
+  return (
+    <section className={styles.locks} aria-label={text.region}>
+      {locks.map((lock) => (
+        <LockQueue key={lock.name} lock={lock} />
+      ))}
+    </section>
+  );
+}
+
+function LockQueue({ lock: { name, kind, contenders, count } }: { readonly lock: PastLock }) {
+  const text = storeHistoryMessages(useMessages()).locks;
+  const entries = useRevisionEntries(contenders.map(({ createRevision }) => createRevision));
+  const highlightOf = useRevisionHighlight();
+  return (
+    <div className={styles.lock} data-lock={name}>
+      <h3 className={shared.first}>
+        <span className={styles.kind}>{text.kinds[kind]}</span> <b className={shared.name}>{replaceControlChars(name)}</b>{' '}
+        <span className={styles.order}>{text.order}</span>
+      </h3>
+      <ol>
+        {contenders.map(({ key, value, createRevision, lease, client }, position) => (
+          <li key={key} className={styles.contender} data-holds={position === 0 || undefined} title={key}>
+            <span className={styles.status}>{position === 0 ? text.holds(kind) : text.waits(position)}</span>
+            <span className={styles.who}>
+              {client === 0 ? text.otherKey(replaceControlChars(key)) : text.client(client)}{' '}
+              {value !== '' && <code>{replaceControlChars(value)}</code>}
+            </span>
+            {lease !== '' && <span className={shared.note}>{text.lease(`…${lease.slice(-4)}`)}</span>}
+            <RevisionButton
+              revision={createRevision}
+              term={entries.get(createRevision)?.term ?? 0}
+              selected={highlightOf(createRevision) === 'selected'}
+            />
+          </li>
+        ))}
+      </ol>
+      {count > contenders.length && <p className={shared.why}>{text.more(count - contenders.length)}</p>}
+    </div>
+  );
+}

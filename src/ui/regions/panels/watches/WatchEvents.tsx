@@ -1,0 +1,74 @@
+/** The events that one watch has received. Selecting one highlights its revision and explains why it was sent. */
+import { useState } from 'react';
+import { replaceControlChars } from '../../../../base/index.ts';
+import { storeHistoryMessages } from '../../../../i18n/index.ts';
+import type { PastWatchEvent, PastWatchEvents } from '../../../../view/index.ts';
+import { formatClock } from '../../../components/format/formatTime.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { Why } from '../../../features/why/Why.tsx';
+import { useRevisionHighlight } from '../keys/revisionHooks.ts';
+import shared from '../shared/List.module.css';
+import styles from './Watches.module.css';
+
+/** Events shown until the user asks for more. */
+const FOLDED_EVENTS = 4;
+
+/** A revision changes a key at most once. */
+const idOf = ({ revision, key }: PastWatchEvent) => `${revision} ${key}`;
+
+export function WatchEvents({ received: { call, events, count } }: { readonly received: PastWatchEvents }) {
+  const text = storeHistoryMessages(useMessages()).events;
+  const { selection } = useApp();
+  const highlightOf = useRevisionHighlight();
+  const [isUnfolded, setUnfolded] = useState(false);
+  const [explained, setExplained] = useState<string>();
+  // The explained event stays while newer ones arrive.
+  const shown = events
+    .filter((event, at) => isUnfolded || at >= events.length - FOLDED_EVENTS || idOf(event) === explained)
+    .reverse();
+  return (
+    <div className={styles.events} data-watch-events={count}>
+      <p className={shared.why}>{text.title(count)}</p>
+      <ol>
+        {shown.map((event) => {
+          const { type, key, value, revision, time } = event;
+          const isExplained = idOf(event) === explained;
+          const change = replaceControlChars(type === 'put' ? `${key} = ${value}` : key);
+          return (
+            <li key={idOf(event)}>
+              <button
+                type="button"
+                className={styles.event}
+                title={change}
+                aria-expanded={isExplained}
+                data-lit={highlightOf(revision)}
+                onClick={() => {
+                  setExplained(isExplained ? undefined : idOf(event));
+                  selection.getState().select(isExplained ? undefined : { type: 'revision', revision });
+                }}
+                onPointerOver={(over) => {
+                  over.stopPropagation(); // hovers the revision instead of the watch
+                  selection.getState().hover({ type: 'revision', revision });
+                }}
+              >
+                <b>{type.toUpperCase()}</b> <span className={styles.change}>{change}</span> <span>{text.revision(revision)}</span>{' '}
+                <span className={shared.why}>{formatClock(time)}</span>
+              </button>
+              {isExplained && (
+                <div className={shared.explanation}>
+                  <Why subject={{ type: 'watchEvent', call, revision }} />
+                </div>
+              )}
+            </li>
+          );
+        })}
+      </ol>
+      {isUnfolded && count > events.length && <p className={shared.why}>{text.omitted(count - events.length)}</p>}
+      {(isUnfolded || shown.length < events.length) && (
+        <button type="button" className={shared.link} onClick={() => setUnfolded(!isUnfolded)}>
+          {isUnfolded ? text.fewer : text.more(events.length - shown.length)}
+        </button>
+      )}
+    </div>
+  );
+}
