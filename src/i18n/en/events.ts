@@ -124,7 +124,7 @@ export const events = {
 
   list: {
     title: 'Events',
-    help: 'The arrow keys select an event. Enter moves the playhead to it and opens it in the inspector.',
+    help: 'The arrow keys select an event. Enter inspects it; Shift+Enter or a double click moves the playhead to it.',
     member: (shown: string) => `Member: ${shown}`,
     allMembers: 'All members',
     find: 'Find in the events',

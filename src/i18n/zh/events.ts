@@ -95,7 +95,7 @@ export const events: typeof english = {
 
   list: {
     title: '事件',
-    help: '按方向键选择事件；按 Enter 跳到该时刻并查看详情。',
+    help: '按方向键选择事件，按 Enter 查看详情，按 Shift+Enter 或双击跳到该时刻。',
     member: (shown) => `节点：${shown}`,
     allMembers: '全部节点',
     find: '在事件中查找',

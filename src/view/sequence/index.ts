@@ -13,6 +13,7 @@ export {
   faultBandsIn,
   firstIdAfter,
   firstIdFrom,
+  firstWhere,
   sequenceEventAt,
   sequenceEvents,
   sequenceIds,

@@ -6,4 +6,5 @@ import type { DockView } from '../../core/stores/settings.ts';
 export const DOCK_TABLE: Readonly<Record<DockView, () => Promise<ComponentType>>> = {
   timeline: async () => (await import('./TimelineLanes.tsx')).TimelineLanes,
   sequence: async () => (await import('../sequence/SequenceDiagram.tsx')).SequenceDiagram,
+  events: async () => (await import('../events/EventList.tsx')).EventList,
 };

@@ -1,0 +1,86 @@
+/** The Events tab: the sequence diagram's events as sentences, with filters and a copy button. */
+import { eventMessages } from '../../../i18n/index.ts';
+import controls from '../../components/controls.module.css';
+import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { Menu } from '../../components/Menu.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useFrame, useSequenceView } from '../../core/hooks.ts';
+import { KindFilter } from '../sequence/KindFilter.tsx';
+import styles from './EventList.module.css';
+import { EventRows } from './EventRows.tsx';
+import { isComplete, matchesAsText } from './eventSearch.ts';
+import { useEventSearch } from './useEventSearch.ts';
+
+export function EventList() {
+  const texts = eventMessages(useMessages()).list;
+  const { sequence, toasts } = useApp();
+  const filter = useSequenceView((view) => view.filter);
+  const { member, text } = useSequenceView((view) => view.listFilter);
+  const memberCount = useFrame((frame) => frame.members.length);
+  const { search, current } = useEventSearch({ filter, member, text });
+  const count = search.ids.length;
+  const isSearching = text !== '' && !isComplete(search);
+  const nameOf = (ordinal: number) => (ordinal === 0 ? texts.allMembers : `n${ordinal}`);
+
+  async function copy(): Promise<void> {
+    const isCopied = await copyTextToClipboard(matchesAsText(search));
+    toasts.getState().show({
+      text: (messages) => (isCopied ? eventMessages(messages).list.copied(count) : eventMessages(messages).list.notCopied),
+      undo: undefined,
+      tone: isCopied ? 'done' : 'refused',
+    });
+  }
+
+  return (
+    <section className={styles.events} data-region="events" aria-label={texts.title}>
+      <div className={styles.tools}>
+        <KindFilter />
+        <Menu
+          name="eventMember"
+          label={texts.member(nameOf(member))}
+          kind="plain"
+          button={
+            <>
+              {nameOf(member)}
+              <Icon name="down" />
+            </>
+          }
+          choices={Array.from({ length: memberCount + 1 }, (_, ordinal) => ({
+            id: String(ordinal),
+            text: nameOf(ordinal),
+            chosen: ordinal === member,
+            choose: () => sequence.getState().setListFilter({ member: ordinal, text }),
+          }))}
+        />
+        <input
+          className={styles.find}
+          type="search"
+          value={text}
+          placeholder={texts.findShort}
+          aria-label={texts.find}
+          spellCheck={false}
+          autoComplete="off"
+          onChange={(event) => sequence.getState().setListFilter({ member, text: event.target.value })}
+        />
+        <span className={styles.count}>{isSearching ? texts.searching : texts.count(count)}</span>
+        <button
+          type="button"
+          className={controls.button}
+          title={texts.copyAll}
+          disabled={count === 0 || isSearching}
+          onClick={() => void copy()}
+        >
+          {texts.copy}
+        </button>
+      </div>
+      {count > 0 ? (
+        <EventRows search={search} current={current} />
+      ) : (
+        <p className={styles.empty} role="status">
+          {!isSearching && texts.none}
+        </p>
+      )}
+    </section>
+  );
+}

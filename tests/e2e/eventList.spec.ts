@@ -1,0 +1,26 @@
+import { expect, test } from '@playwright/test';
+import { advanceBy, inPage, openPage, SECOND } from './helpers.ts';
+import { dockTab } from './navigation.ts';
+
+test('the event list follows the playhead, filters, and inspects by keyboard', async ({ page }) => {
+  await openPage(page);
+  await advanceBy(page, SECOND);
+  await dockTab(page, 'events').click();
+  const list = page.getByRole('listbox', { name: 'Events' });
+  const current = list.locator('[aria-current]');
+  await expect(current).toBeInViewport();
+  await expect(current).toContainText('00:04.');
+
+  await list.press('Home');
+  await expect(list.getByRole('option', { selected: true })).toHaveAttribute('aria-posinset', '1');
+  await expect(list.getByRole('option', { selected: true })).toBeInViewport();
+  await page.getByRole('button', { name: 'Back to the playhead' }).click();
+  await expect(current).toBeInViewport();
+
+  await page.getByRole('searchbox', { name: 'Find in the events' }).fill('becomes the leader');
+  await expect(list.getByRole('option')).toHaveText([/n\d becomes the leader in term 2\./]);
+  await list.press('Shift+Enter');
+  expect(await inPage(page, (run) => run.playhead())).toBeLessThan(3 * SECOND);
+  await list.press('Enter');
+  await expect(page.getByRole('region', { name: 'Inspector', exact: true })).toContainText(/leader/i);
+});
