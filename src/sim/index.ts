@@ -27,6 +27,7 @@ export {
   type HostResult,
   hostDigest,
   hostLines,
+  noteOf,
   runHost,
   type StoreNote,
 } from './host/index.ts';

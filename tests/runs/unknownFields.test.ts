@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
-import { readRun } from '../../src/cli/serve/initialRun.ts';
+import { readRun } from '../../src/cli/shared/readRunFile.ts';
 import { readRunFile } from '../../src/runs/index.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'etcdscope-fields-'));
@@ -23,7 +23,7 @@ it.each([
   ['"place": {"ta": 4}', 'place.ta', 'at'],
 ])('opens %s on the page with a suggestion, and rejects it in serve', (fields, path, suggestion) => {
   expect(readRunFile(textOf(fields))).toMatchObject({ ok: true, value: { ignored: [`${path} (${suggestion}?)`] } });
-  expect(() => readRun(fileOf(fields))).toThrow(`Line 2, ${path}: Unknown field. Did you mean “${suggestion}”?`);
+  expect(() => readRun(fileOf(fields), 'serve')).toThrow(`Line 2, ${path}: Unknown field. Did you mean “${suggestion}”?`);
 });
 
 it.each([
@@ -37,7 +37,7 @@ it.each([
 
 it('serve warns about other unknown fields and opens the file', () => {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  const run = readRun(fileOf('"comment": "mine", "title": "t", "titles": []'));
+  const run = readRun(fileOf('"comment": "mine", "title": "t", "titles": []'), 'serve');
   const written = write.mock.calls.map(([text]) => text);
   write.mockRestore();
   expect(run.title).toBe('t');

@@ -1,10 +1,8 @@
 /** Creates the run that a served cluster starts from: a new cluster, a restored store, or a run file. */
-import { readFileSync } from 'node:fs';
-import { type Bytes, chunkPush, chunkSlice, chunkTruncate } from '../../base/index.ts';
+import { chunkPush, chunkSlice, chunkTruncate } from '../../base/index.ts';
 import { createKv, snapshotKv } from '../../engine/kv/index.ts';
 import { encodeSnapshotFile, type ServerOptions as MemberOptions, type StateSnapshot } from '../../engine/server/index.ts';
-import { ENGLISH, formatRunReadError } from '../../i18n/index.ts';
-import { type RunReadError, readRunFile, type SavedRun } from '../../runs/index.ts';
+import type { SavedRun } from '../../runs/index.ts';
 import {
   advanceInline,
   createInlineRun,
@@ -15,7 +13,6 @@ import {
   SECOND,
   TICK,
 } from '../../sim/index.ts';
-import { UsageError } from '../shared/parseArguments.ts';
 import { exceedsRunFile } from './encodeRunFile.ts';
 import type { ClusterSettings } from './memberFlags.ts';
 
@@ -68,31 +65,9 @@ function createRestoredRun(scenario: Scenario, state: StateSnapshot): InlineRun 
   return run;
 }
 
-/** Reads a run file. Throws {@link UsageError} if it is invalid. */
-export function readRun(path: string): SavedRun {
-  const read = readRunFile(readBytes(path));
-  const refuse = (refusal: RunReadError): never => {
-    const { why, where } = formatRunReadError(ENGLISH, refusal);
-    throw new UsageError([path, where, why].filter((part) => part !== '').join(': '));
-  };
-  if (!read.ok) return refuse(read.error);
-  const { run, ignored, misspelling } = read.value;
-  if (misspelling !== undefined) return refuse(misspelling);
-  if (ignored.length > 0) process.stderr.write(`serve: ${path}: ignoring unknown fields: ${ignored.join(', ')}\n`);
-  return run;
-}
-
 /** Replays a run up to the moment at which it opens. */
 export function replayRun({ scenario, journal, place }: SavedRun, clientPorts: readonly number[]): InlineRun {
   const run = createInlineRun({ ...scenario, clientPorts }, { journal: journal.filter(({ at }) => at <= place.at) });
   advanceInline(run, place.at + 1);
   return run;
-}
-
-function readBytes(path: string): Bytes {
-  try {
-    return readFileSync(path, 'latin1');
-  } catch (error) {
-    throw new UsageError(`${path}: ${(error as Error).message}`); // readFileSync throws nothing else
-  }
 }

@@ -2,12 +2,13 @@
 import type { ServerOptions as MemberOptions, StateSnapshot } from '../../engine/server/index.ts';
 import { type InlineRun, MAX_MEMBERS, SECOND } from '../../sim/index.ts';
 import { UsageError } from '../shared/parseArguments.ts';
+import { readRun } from '../shared/readRunFile.ts';
 import { controlContextOf } from './controlContext.ts';
 import { parseControlLine } from './controlLines.ts';
 import { type ControlResponse, openControl } from './controlPort.ts';
 import { encodeRun, exceedsRunFile } from './encodeRunFile.ts';
 import { acquireFileLock } from './fileLock.ts';
-import { createServedRun, readRun, replayRun, type ServedRunOptions } from './initialRun.ts';
+import { createServedRun, replayRun, type ServedRunOptions } from './initialRun.ts';
 import { readKeepFile } from './keepReader.ts';
 import { createKeepWriter, type KeepWriter, newestMember } from './keepWriter.ts';
 import { endpointAt, openPorts, portsFrom } from './memberPortManager.ts';
@@ -84,7 +85,7 @@ async function openServer(options: ServerOptions): Promise<Server> {
   const restoredState = keep === undefined ? undefined : readKeepFile(keep, options.warn ?? print);
   if (restoredState !== undefined && path !== undefined)
     throw new UsageError(`${keep} already holds a store: --run needs a new --keep file`);
-  const savedRun = path === undefined ? undefined : readRun(path);
+  const savedRun = path === undefined ? undefined : readRun(path, 'serve');
   const members = savedRun?.scenario.members ?? wanted;
   const ports = await openPorts(portsFrom(port, members), members, MAX_MEMBERS, print);
   if (options.isPortRequired === true && port !== 0 && ports.numbers[0] !== port) {

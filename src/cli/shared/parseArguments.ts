@@ -91,15 +91,18 @@ export function toInteger(text: string, what: string, min: number, max: number):
 
 /** Reads a text file in UTF-8 or UTF-16, with any line ends. Throws {@link UsageError}, which names the file and the problem. */
 export function readTextFile(path: string): string {
-  let file: Bytes;
+  return decodeText(readFileBytes(path), path);
+}
+
+/** Throws {@link UsageError}, which names the file and the problem. */
+export function readFileBytes(path: string): Bytes {
   try {
-    file = readFileSync(path, 'latin1');
+    return readFileSync(path, 'latin1');
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException; // readFileSync throws nothing else for a string path
     const why = code === 'ENOENT' ? 'no such file' : code === 'EISDIR' ? 'is a folder' : (error as Error).message;
     throw new UsageError(`${path}: ${why}`);
   }
-  return decodeText(file, path);
 }
 
 /** Decodes user-supplied bytes as text. Throws {@link UsageError}, which calls the input `name`. */

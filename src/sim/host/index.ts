@@ -1,4 +1,5 @@
 /** Public API of the host, which runs one member. */
+export { noteOf } from './displayNotes.ts';
 export { ordinalOf } from './emitRows.ts';
 export { bootHost, cloneHost, hostDigest, hostLines, runHost } from './runHost.ts';
 export type {

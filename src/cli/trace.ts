@@ -1,0 +1,29 @@
+/** Replays a run file and prints its events: `npm run trace -- FILE`. The formats are described in docs/trace.md. */
+import { invocationOf } from './shared/installation.ts';
+import { runCommand } from './shared/parseArguments.ts';
+import { TRACE_OPTIONS, traceLines } from './trace/traceLines.ts';
+import { writeLines } from './trace/writeLines.ts';
+
+const HELP = `usage: ${invocationOf('trace')} RUN.etcdscope.json [--from S] [--to S] [--format json|mermaid|shiviz]
+
+Replays a run file in virtual time and prints its events in time order (reference: docs/trace.md).
+
+  --from S     first moment to print, in seconds; also 500ms, or 01:05.250 as on the page (default 0)
+  --to S       last moment to print (default: the end of the run)
+  --format F   json     one object a line, with id, at, kind and cause (default)
+               mermaid  a Mermaid sequenceDiagram
+               shiviz   a log with vector clocks, to upload to ShiViz
+  --help       print this help
+
+Exit code: 0 success, 1 the output could not be written, 2 invalid arguments or a malformed file.
+`;
+
+process.exitCode = runCommand({ name: 'trace', help: HELP, known: TRACE_OPTIONS }, process.argv.slice(2), (args) => {
+  const warn = (text: string) => void process.stderr.write(`trace: ${text}\n`);
+  void writeLines(traceLines(args, warn), process.stdout).then((error) => {
+    if (error === undefined) return;
+    warn(`cannot write the output: ${error.message}`);
+    process.exitCode = 1;
+  });
+  return 0;
+});
