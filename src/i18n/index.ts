@@ -31,6 +31,7 @@ export { formatCurrentDiagnosis } from './formatDiagnosis.ts';
 export { formatEvent, mermaidLabels } from './formatEvent.ts';
 export { formatHint } from './formatHint.ts';
 export { type FormattedRunReadError, formatRunReadError } from './formatRunReadError.ts';
+export { formatWhy, type WhyTexts } from './formatWhy.ts';
 export type { Messages };
 
 /** Available synchronously. */

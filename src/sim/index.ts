@@ -14,6 +14,7 @@ export {
 } from './environment/client/state.ts';
 export { beginCall, cancelCall, handleClientEvent } from './environment/client.ts';
 export { connectedComponents, isCut, isLinked, linkIndex, linkTable, PEER_TIMEOUT, pairIndex } from './environment/linkTable.ts';
+export { isLinkCut, linkOf } from './environment/network.ts';
 export * from './historyQueries.ts';
 export {
   bootHost,
@@ -71,6 +72,7 @@ export {
   historyFrom,
   prependHistory,
   replayHistory,
+  runAt,
 } from './replayHistory.ts';
 export * from './run/action.ts';
 export { callText } from './run/callText.ts';

@@ -120,4 +120,6 @@ export {
   watchCoversKey,
   watchPosition,
 } from './watchesPanelData.ts';
-export type { WhySubject } from './why/subject.ts';
+export { answerWhy } from './why/answerWhy.ts';
+export type { EventReason, QuorumCount, Reason, ReasonOf, StateReason } from './why/reasons.ts';
+export type { Rule, WhyAnswer, WhyQuestion, WhyStatement, WhyStep, WhySubject } from './why/subject.ts';

@@ -26,6 +26,7 @@ import type { sequence } from './sequence.ts';
 import type { share } from './share.ts';
 import type { storeHistory } from './storeHistory.ts';
 import type { tutorial } from './tutorial.ts';
+import type { why } from './why.ts';
 
 /** Messages of lazy-loaded features. The English ones are absent from `en`: each is bundled with its feature, not with the page. */
 export interface LazyMessages {
@@ -54,6 +55,7 @@ export interface LazyMessages {
   readonly storeHistory: typeof storeHistory;
   readonly annotations: typeof annotations;
   readonly tutorial: typeof tutorial;
+  readonly why: typeof why;
 }
 
 export type Messages = typeof en & Partial<LazyMessages>;

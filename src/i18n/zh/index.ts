@@ -37,6 +37,7 @@ import { stage } from './stage.ts';
 import { storeHistory } from './storeHistory.ts';
 import { topbar } from './topbar.ts';
 import { tutorial } from './tutorial.ts';
+import { why } from './why.ts';
 import { workbench } from './workbench.ts';
 
 export const zh: Messages = {
@@ -78,4 +79,5 @@ export const zh: Messages = {
   share,
   annotations,
   tutorial,
+  why,
 };

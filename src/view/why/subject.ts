@@ -1,4 +1,7 @@
-/** The questions that can be asked about a run. Each is answered as of the playhead. */
+/** The questions that can be asked about a run, and the form of their answers. Each is answered as of the playhead. */
+import type { RaftRole } from '../../engine/raft/index.ts';
+import type { EventRef } from '../../sim/index.ts';
+import type { Reason } from './reasons.ts';
 
 /** Members are ordinals, and times are virtual µs. */
 export type WhySubject =
@@ -7,7 +10,7 @@ export type WhySubject =
   /** Why the member is in its term. */
   | { readonly type: 'term'; readonly member: number }
   /** Why the event happened. This covers votes, watch events and lease expiries. */
-  | { readonly type: 'event'; readonly ref: { readonly at: number } }
+  | { readonly type: 'event'; readonly ref: EventRef }
   /** Why a message between members was sent or, once it is lost, why it was lost. */
   | { readonly type: 'flight'; readonly flight: number; readonly sentAt: number }
   /** Why the entry is committed, uncommitted or overwritten. */
@@ -20,3 +23,50 @@ export type WhySubject =
   | { readonly type: 'lease'; readonly id: string }
   /** Why the leader of `term` won it, and `other` did not. */
   | { readonly type: 'election'; readonly term: number; readonly other: number };
+
+/** The question that an answer is headed with. It depends on the subject's state. */
+export type WhyQuestion =
+  | { readonly type: 'role'; readonly member: number; readonly role: MemberStanding }
+  | { readonly type: 'term'; readonly member: number; readonly term: number }
+  | { readonly type: 'election'; readonly term: number; readonly winner: number; readonly other: number }
+  | { readonly type: 'entry'; readonly state: 'committed' | 'uncommitted' | 'overwritten' }
+  | { readonly type: 'call'; readonly state: 'waiting' | 'open' | 'ok' | 'error' | 'timeout' | 'canceled' }
+  | { readonly type: 'vote'; readonly outcome: 'granted' | 'rejected' | 'ignored'; readonly isPreVote: boolean }
+  | { readonly type: 'sent' | 'lost' | 'watchEvent' | 'lease' | 'event' };
+
+export type MemberStanding = RaftRole | 'learner' | 'paused' | 'down';
+
+/** Where a rule is stated: in the Raft paper, in Ongaro's dissertation, or only in etcd. */
+export type Rule = { readonly source: 'paper' | 'thesis'; readonly section: string } | { readonly source: 'etcd' };
+
+export interface WhyStatement {
+  readonly reason: Reason;
+  /** Undefined where no rule is involved, as for a user's action. */
+  readonly rule: Rule | undefined;
+  /** Set if the reason describes the state just before this earlier time. */
+  readonly asOf: number | undefined;
+}
+
+export interface WhyStep {
+  readonly ref: EventRef;
+  readonly reason: Reason;
+}
+
+export interface WhyAnswer {
+  readonly question: WhyQuestion;
+  readonly statements: readonly WhyStatement[];
+  /** The cause; if the whole chain was requested, also its causes, back to a user's action, a timer or the start. */
+  readonly chain: readonly WhyStep[];
+  /** The first step has a cause too. */
+  readonly hasEarlierCauses: boolean;
+  /** The election that can be asked about next, with the members that did not win it. */
+  readonly election: { readonly term: number; readonly winner: number; readonly others: readonly number[] } | undefined;
+}
+
+/** An answer before its rules and its chain have been looked up. */
+export interface Finding {
+  readonly question: WhyQuestion;
+  readonly reasons: readonly (Reason & { readonly asOf?: number })[];
+  readonly cause: EventRef | null;
+  readonly election?: WhyAnswer['election'];
+}

@@ -28,6 +28,8 @@ import {
   type PastWatches,
   passesFilter,
   requestReport,
+  type WhyAnswer,
+  type WhySubject,
 } from '../../view/index.ts';
 import { locksOf, watchEventsOf } from './coordinationQueries.ts';
 import type { DigestTracker } from './digestTracker.ts';
@@ -159,6 +161,11 @@ const QUERIES = {
   async resultDigest({ history, digests, whenBackfilled }, time): Promise<string> {
     await whenBackfilled();
     return digests.at(history, time);
+  },
+  /** The answer to a question about the run; undefined if its subject does not exist yet. The code is lazy-loaded. */
+  async why({ history, whenBackfilled }, time, subject: WhySubject, wholeChain: boolean): Promise<WhyAnswer | undefined> {
+    const [{ answerWhy }] = await Promise.all([import('./whyChunk.ts'), whenBackfilled()]);
+    return answerWhy(history, time, subject, wholeChain);
   },
 } satisfies Record<string, Query>;
 

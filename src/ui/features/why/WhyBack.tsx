@@ -1,7 +1,28 @@
 /** The button that returns to where the last link to a cause was followed. */
-import type { ReactNode } from 'react';
+import { type MouseEvent, type ReactNode, useSyncExternalStore } from 'react';
+import controls from '../../components/controls.module.css';
+import { formatClock } from '../../components/format/formatTime.ts';
+import { useApp } from '../../core/appContext.tsx';
+import { useRun } from '../../core/hooks.ts';
+import { backStackOf, goBack, keepFocusInPanel } from './backStack.ts';
+import { useWhyTexts } from './useWhyTexts.ts';
 
 /** Renders nothing until a link has been followed. */
 export function WhyBack(): ReactNode {
-  return null;
+  const app = useApp();
+  const { labels } = useWhyTexts();
+  const stack = backStackOf(useRun());
+  const places = useSyncExternalStore(stack.subscribe, stack.getState, stack.getState);
+  const place = places.at(-1);
+  if (place === undefined) return null;
+  const onClick = (event: MouseEvent<HTMLElement>) => {
+    if (places.length === 1) keepFocusInPanel(event.currentTarget);
+    goBack(app);
+  };
+  return (
+    <button type="button" className={controls.button} title={labels.backTo(formatClock(place.time))} onClick={onClick}>
+      <span aria-hidden="true">←</span>
+      {labels.back}
+    </button>
+  );
 }

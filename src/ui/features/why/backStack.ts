@@ -40,3 +40,8 @@ export function goBack(app: Navigator): void {
   run.seek(place.time);
   app.selection.getState().select(place.selected);
 }
+
+/** Moves the focus from a button that is about to be unmounted to its panel, so that keyboard users keep their place. */
+export function keepFocusInPanel(button: Element | null): void {
+  button?.closest<HTMLElement>('section[tabindex]')?.focus({ preventScroll: true });
+}

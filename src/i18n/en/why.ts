@@ -1,0 +1,88 @@
+/** Messages of the explanations: their questions, labels and citations. The sentences are in the other `why` files. */
+import { unreachable } from '../../base/index.ts';
+import type { Reason, Rule, WhyQuestion } from '../../view/index.ts';
+import { lazyGroup } from './lazyGroup.ts';
+import { whyEvents } from './whyEvents.ts';
+import { whyStates } from './whyStates.ts';
+import { type SentenceTable, voteNoun, type Wording } from './whyWording.ts';
+
+const reasons: SentenceTable<Reason> = { ...whyEvents, ...whyStates };
+
+export const why = {
+  labels: {
+    chain: 'Causes, latest first',
+    showChain: 'Show all causes',
+    hideChain: 'Show only the direct cause',
+    follow: 'Go to this cause',
+    back: 'Back',
+    backTo: (time: string) => `Back to ${time}`,
+  },
+  unknownMember: 'a new member',
+  sentenceSeparator: ' ',
+  asOf: (time: string, text: string) => `At ${time}: ${text}`,
+  whyNot: (winner: string) => `Why did ${winner} win and not`,
+  question,
+  rule(rule: Rule): { readonly label: string; readonly title: string } {
+    if (rule.source === 'etcd') return { label: 'etcd', title: 'This rule is etcd’s own, not part of Raft' };
+    return rule.source === 'paper'
+      ? { label: `Raft §${rule.section}`, title: 'In Search of an Understandable Consensus Algorithm (Extended Version)' }
+      : { label: `Dissertation §${rule.section}`, title: 'Diego Ongaro, Consensus: Bridging Theory and Practice' };
+  },
+  reasons,
+};
+
+export const whyMessages = lazyGroup('why', why);
+
+const STANDINGS = {
+  StateLeader: 'the leader',
+  StateCandidate: 'a candidate',
+  StatePreCandidate: 'a pre-candidate',
+  StateFollower: 'a follower',
+  learner: 'a learner',
+  paused: 'not responding',
+  down: 'down',
+};
+
+const ENTRY_QUESTIONS = {
+  committed: 'Why is this entry committed?',
+  uncommitted: 'Why is this entry not committed?',
+  overwritten: 'Why was this entry overwritten?',
+};
+
+const CALL_QUESTIONS = {
+  waiting: 'Why is this request waiting?',
+  open: 'Why is this request still open?',
+  ok: 'Why did this request succeed?',
+  error: 'Why did this request fail?',
+  timeout: 'Why did this request time out?',
+  canceled: 'Why did this request end?',
+};
+
+function question(asked: WhyQuestion, { name }: Wording): string {
+  switch (asked.type) {
+    case 'role':
+      return `Why is ${name(asked.member)} ${STANDINGS[asked.role]}?`;
+    case 'term':
+      return `Why is ${name(asked.member)} in term ${asked.term}?`;
+    case 'election':
+      return `Why did ${name(asked.winner)} win term ${asked.term} and not ${name(asked.other)}?`;
+    case 'entry':
+      return ENTRY_QUESTIONS[asked.state];
+    case 'call':
+      return CALL_QUESTIONS[asked.state];
+    case 'vote':
+      return `Why was this ${voteNoun(asked.isPreVote)} ${asked.outcome === 'granted' ? '' : 'request '}${asked.outcome}?`;
+    case 'sent':
+      return 'Why was this message sent?';
+    case 'lost':
+      return 'Why was this message lost?';
+    case 'watchEvent':
+      return 'Why was this watch event sent?';
+    case 'lease':
+      return 'Why did this lease expire?';
+    case 'event':
+      return 'Why did this happen?';
+    default:
+      return unreachable(asked);
+  }
+}

@@ -1,0 +1,109 @@
+/** The sentences for each state that keeps a member from leading, an entry from committing, or a request from completing. */
+import type { StateReason } from '../../view/index.ts';
+import { counted, duration, position, quorum, type SentenceTable, voteNoun } from './whyWording.ts';
+
+export const whyStates: SentenceTable<StateReason> = {
+  notRunning: ({ member }, { name }) => [`${name(member)} is not running.`],
+  paused: ({ member }, { name }) => [`${name(member)} is paused: its timers stand still, and its messages queue up.`],
+  learner: ({ member }, { name }) => [
+    `${name(member)} is a learner.`,
+    'It receives the log, but neither campaigns nor counts towards a quorum until it is promoted.',
+  ],
+  notVoter: ({ member }, { name }) => [`${name(member)} is not a voter in its own configuration, so it does not campaign.`],
+  campaigning: ({ member, isPreVote, granted }, w) => [
+    `${w.name(member)} has ${counted(granted, voteNoun(isPreVote), w)} so far, and ${quorum(granted)}.`,
+  ],
+  noQuorum({ member, reached }, w) {
+    const isAlone = reached.members.every((voter) => voter === member);
+    const reach = isAlone ? 'no other voter' : `only ${counted(reached, 'voter', w)}`;
+    return [`${w.name(member)} reaches ${reach}, but ${quorum(reached)}.`];
+  },
+  leaderUnreachable: ({ member, leader, isRunning }, { name }) => [
+    isRunning
+      ? `The link between ${name(member)} and its leader ${name(leader)} is cut.`
+      : `${name(member)} takes ${name(leader)} for the leader, but ${name(leader)} is not running.`,
+  ],
+
+  timedOutLater: ({ winner, other, at, timeout, otherTimeout, left }, { name, clock }) => [
+    timeout === 0
+      ? `The user triggered ${name(winner)}’s election timeout at ${clock(at)}.`
+      : `${name(winner)} timed out before ${name(other)}: its randomized election timer of ${duration(timeout)} expired at ${clock(at)}.`,
+    `${name(other)}’s timer of ${duration(otherTimeout)} still had ${duration(left)} to run.`,
+  ],
+  outvoted({ winner, other, lag, isPreVote, granted }, w) {
+    const when = lag === 0 ? 'at the same instant as' : `${duration(Math.abs(lag))} ${lag > 0 ? 'after' : 'before'}`;
+    return [
+      `${w.name(other)} timed out ${when} ${w.name(winner)} and campaigned too.`,
+      `It collected ${counted(granted, voteNoun(isPreVote), w)}, but ${quorum(granted)}.`,
+    ];
+  },
+  logBehind: ({ other, last, voter, voterLast, supporters }, w) => [
+    `${w.name(other)}’s log ends at ${position(last)}, behind ${w.name(voter)}’s at ${position(voterLast)}.`,
+    `Voters reject a log that is behind their own, so it can get only ${counted(supporters, 'vote', w)}, and ${quorum(supporters)}.`,
+  ],
+  stillLeader: ({ member, term }, { name }) => [
+    `${name(member)} still acts as the leader of term ${term}, and a leader does not campaign.`,
+  ],
+
+  awaitsAcks: ({ leader, index, stored }, w) => [
+    `Leader ${w.name(leader)} commits entry ${index} once a quorum has it on disk.`,
+    `It has ${counted(stored, 'ack', w)} so far, and ${quorum(stored)}.`,
+  ],
+  olderTerm: ({ leader, leaderTerm, index, term, ownIndex }, { name }) => [
+    `Entry ${index} is of term ${term}, and ${name(leader)} leads term ${leaderTerm}.`,
+    `A leader never commits an older term’s entry by counting replicas, even on a majority; it commits with the leader’s own entry ${ownIndex}.`,
+  ],
+  committedWithLater: ({ index, term, by }) => [
+    `Committing entry ${by.index} commits every entry before it, including entry ${index}.`,
+    term < by.term ? `An entry of the older term ${term} can be committed only in this way.` : '',
+  ],
+  notOnLeader: ({ leader, leaderTerm, index, term }, { name }) => [
+    `${name(leader)}, the leader of term ${leaderTerm}, does not have entry ${index} of term ${term}.`,
+    'Entries flow only from the leader, which overwrites those that conflict with its log.',
+  ],
+  superseded: ({ index, term, byTerm }) => [
+    `${byTerm === 0 ? 'Another entry' : `An entry of term ${byTerm}`} is committed at index ${index}, so the entry of term ${term} never will be.`,
+  ],
+  noLeaderForEntry: ({ index, term }) => [
+    `Only a leader commits entries, and no running member leads term ${term} or a later one.`,
+    `Entry ${index} can be committed only if a member that has it is elected.`,
+  ],
+
+  knowsNoLeader: ({ member }, { name }) => [`${name(member)} knows no leader, so the request waits there.`],
+  held: ({ member }, { name }) => [
+    `${name(member)} is not ready for this request yet.`,
+    'It must first publish its own attributes through the log, and apply the login of the request’s token, if there is one.',
+  ],
+  forwarding: ({ member, leader }, { name }) => [
+    `${name(member)} is not the leader, and has forwarded the write to ${name(leader)}.`,
+  ],
+  notResent: ({ member }, { name }) => [`${name(member)} does not send a proposal again, so the request waits until it times out.`],
+  awaitsCommitIndex: ({ member, index, commit }, { name }) => [
+    `Entry ${index} is committed, but ${name(member)}’s commit index is still ${commit}.`,
+    `It responds once it has learned of the commit from the leader and applied the entry.`,
+  ],
+  awaitsApply: ({ member, index, applied }, { name }) => [
+    `${name(member)} responds once it has applied entry ${index}, and has applied up to ${applied}.`,
+  ],
+  confirmingRead: ({ member, leader }, { name }) => [
+    member === leader
+      ? `${name(leader)} must confirm with a quorum that it is still the leader.`
+      : `${name(member)} waits for a read index from ${name(leader)}, which must confirm with a quorum that it is still the leader.`,
+    'Otherwise the read could be stale.',
+  ],
+  readPostponed: ({ leader, term }, { name }) => [
+    `Leader ${name(leader)} has not committed an entry of its term ${term} yet.`,
+    'Until then it does not know the latest commit index, so it postpones reads.',
+  ],
+  watching: ({ member }, { name }) => [
+    `A watch stays open until it is canceled. ${name(member)} sends an event whenever it applies a change to a watched key.`,
+  ],
+  inProgress: ({ member }, { name }) => [`${name(member)} has received the request and has not finished it yet.`],
+  reconnecting: () => ['The client has no connection to a member for this request.'],
+  mayStillCommit: () => [
+    'This does not mean that the write failed: its entry was appended and is not committed yet, but a leader that has it would commit it.',
+  ],
+  committedAnyway: ({ index, at }, { clock }) => [
+    `The write took effect all the same: entry ${index} was committed at ${clock(at)}.`,
+  ],
+};

@@ -1,0 +1,61 @@
+/** The types of the explanations' sentence tables, and the English phrases that they share. */
+import type { ActionDescription, QuorumCount, Reason, ReasonOf } from '../../view/index.ts';
+import { list } from './lists.ts';
+
+export interface Wording {
+  name(member: number): string;
+  clock(time: number): string;
+  action(action: ActionDescription): string;
+}
+
+/** The first sentence must be complete in itself, because a chain shows only that one. */
+export type Sentences = readonly [summary: string, detail?: string];
+
+export type SentenceTable<Of extends Reason> = {
+  readonly [Type in Of['type']]: (reason: ReasonOf<Type>, wording: Wording) => Sentences;
+};
+
+/** "0.3 ms", "12 ms" or "1.25 s"; the same in every language. */
+export function duration(time: number): string {
+  if (time >= 999_500) return `${Number((time / 1_000_000).toFixed(2))}\u00a0s`;
+  return `${time >= 10_000 ? Math.round(time / 1000) : Number((time / 1000).toPrecision(2))}\u00a0ms`;
+}
+
+export function names(members: readonly number[], { name }: Wording): string {
+  return list(members.map(name));
+}
+
+/** "a quorum is 3 of 5" */
+export function quorum({ needed, voters, outgoing }: QuorumCount): string {
+  return outgoing === undefined
+    ? `a quorum is ${needed} of ${voters}`
+    : `a joint quorum is ${outgoing.needed} of the ${outgoing.voters} old voters and ${needed} of the ${voters} new ones`;
+}
+
+/** "2 votes (n1 and n3)" or "no votes" */
+export function counted({ members }: QuorumCount, noun: string, wording: Wording): string {
+  return members.length === 0
+    ? `no ${noun}s`
+    : `${members.length} ${noun}${members.length === 1 ? '' : 's'} (${names(members, wording)})`;
+}
+
+/** "entry 4" or "entries 4–6" */
+export function entries(first: number, last: number): string {
+  return first === last ? `entry ${first}` : `entries ${first}–${last}`;
+}
+
+/** "index 7 (term 2)" */
+export function position({ term, index }: { readonly term: number; readonly index: number }): string {
+  return `index ${index} (term ${term})`;
+}
+
+export function voteNoun(isPreVote: boolean): string {
+  return isPreVote ? 'pre-vote' : 'vote';
+}
+
+export const ROLE_NAMES = {
+  StateFollower: 'follower',
+  StatePreCandidate: 'pre-candidate',
+  StateCandidate: 'candidate',
+  StateLeader: 'leader',
+} as const;

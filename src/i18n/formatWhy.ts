@@ -1,0 +1,44 @@
+/** Words the facts of `view/why` as questions and sentences. */
+import type { Reason, Rule, WhyQuestion, WhyStatement } from '../view/index.ts';
+import type { Messages } from './en/messages.ts';
+import { type why, whyMessages } from './en/why.ts';
+import type { Sentences, Wording } from './en/whyWording.ts';
+import { formatAction } from './formatAction.ts';
+
+export interface WhyTexts {
+  readonly labels: (typeof why)['labels'];
+  name(member: number): string;
+  question(question: WhyQuestion): string;
+  /** The start of "Why did n3 win and not …", which a member's name completes. */
+  whyNot(winner: number): string;
+  /** One sentence, for a step of a chain. */
+  summary(reason: Reason): string;
+  /** One or two sentences. */
+  explanation(statement: WhyStatement): string;
+  /** A short citation, and the source's full title. */
+  rule(rule: Rule): { readonly label: string; readonly title: string };
+}
+
+/** @param clock formats a virtual time */
+export function formatWhy(messages: Messages, nameOf: (member: number) => string, clock: (time: number) => string): WhyTexts {
+  const texts = whyMessages(messages);
+  const name = (member: number) => (member === 0 ? texts.unknownMember : nameOf(member));
+  const wording: Wording = { name, clock, action: (action) => formatAction(messages, action, name).done };
+  const sentencesOf = (reason: Reason): Sentences => {
+    // The table has a function for each type, which the type checker cannot correlate with the reason's own type.
+    const word = texts.reasons[reason.type] as (reason: Reason, wording: Wording) => Sentences;
+    return word(reason, wording);
+  };
+  return {
+    labels: texts.labels,
+    name,
+    question: (question) => texts.question(question, wording),
+    whyNot: (winner) => texts.whyNot(name(winner)),
+    summary: (reason) => sentencesOf(reason)[0],
+    explanation({ reason, asOf }) {
+      const text = sentencesOf(reason).filter(Boolean).join(texts.sentenceSeparator);
+      return asOf === undefined ? text : texts.asOf(clock(asOf), text);
+    },
+    rule: texts.rule,
+  };
+}

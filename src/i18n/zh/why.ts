@@ -1,0 +1,80 @@
+/** Chinese messages of the explanations: their questions, labels and citations. The sentences are in the other `why` files. */
+import { unreachable } from '../../base/index.ts';
+import type { WhyQuestion } from '../../view/index.ts';
+import type { why as english } from '../en/why.ts';
+import type { Wording } from '../en/whyWording.ts';
+import { whyEvents } from './whyEvents.ts';
+import { whyStates } from './whyStates.ts';
+import { ROLE_NAMES } from './whyWording.ts';
+
+export const why: typeof english = {
+  labels: {
+    chain: '因果链，由近到远',
+    showChain: '展开完整因果链',
+    hideChain: '只看直接原因',
+    follow: '跳到这个事件',
+    back: '返回',
+    backTo: (time) => `返回 ${time}`,
+  },
+  unknownMember: '新节点',
+  sentenceSeparator: '',
+  asOf: (time, text) => `${time} 时，${text}`,
+  whyNot: (winner) => `为什么当选的是 ${winner}，而不是`,
+  question,
+  rule(rule) {
+    if (rule.source === 'etcd') return { label: 'etcd', title: '这是 etcd 自己的规则，不属于 Raft' };
+    return rule.source === 'paper'
+      ? { label: `Raft 论文 §${rule.section}`, title: 'In Search of an Understandable Consensus Algorithm (Extended Version)' }
+      : { label: `博士论文 §${rule.section}`, title: 'Diego Ongaro, Consensus: Bridging Theory and Practice' };
+  },
+  reasons: { ...whyEvents, ...whyStates },
+};
+
+const ENTRY_QUESTIONS = {
+  committed: '这条日志为什么能提交？',
+  uncommitted: '这条日志为什么没有提交？',
+  overwritten: '这条日志为什么被覆盖？',
+};
+
+const CALL_QUESTIONS = {
+  waiting: '这个请求在等什么？',
+  open: '这个请求为什么还没结束？',
+  ok: '这个请求为什么成功？',
+  error: '这个请求为什么失败？',
+  timeout: '这个请求为什么超时？',
+  canceled: '这个请求为什么结束？',
+};
+
+const VOTE_OUTCOMES = { granted: '得到同意', rejected: '被拒绝', ignored: '被忽略' };
+
+function question(asked: WhyQuestion, { name }: Wording): string {
+  switch (asked.type) {
+    case 'role': {
+      const { member, role } = asked;
+      if (role === 'down' || role === 'paused') return `${name(member)} 为什么没有响应？`;
+      return `${name(member)} 为什么是 ${role === 'learner' ? 'Learner' : ROLE_NAMES[role]}？`;
+    }
+    case 'term':
+      return `${name(asked.member)} 的任期为什么是 ${asked.term}？`;
+    case 'election':
+      return `任期 ${asked.term} 为什么是 ${name(asked.winner)} 当选，而不是 ${name(asked.other)}？`;
+    case 'entry':
+      return ENTRY_QUESTIONS[asked.state];
+    case 'call':
+      return CALL_QUESTIONS[asked.state];
+    case 'vote':
+      return `这个${asked.isPreVote ? '预' : ''}投票请求为什么${VOTE_OUTCOMES[asked.outcome]}？`;
+    case 'sent':
+      return '为什么发送这条消息？';
+    case 'lost':
+      return '这条消息为什么丢失？';
+    case 'watchEvent':
+      return '为什么有这个 watch 事件？';
+    case 'lease':
+      return '这个租约为什么过期？';
+    case 'event':
+      return '为什么会发生？';
+    default:
+      return unreachable(asked);
+  }
+}

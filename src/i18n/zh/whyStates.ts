@@ -1,0 +1,94 @@
+/** The Chinese sentences for each state that keeps a member from leading, an entry from committing, or a request from completing. */
+import type { StateReason } from '../../view/index.ts';
+import { duration, type SentenceTable } from '../en/whyWording.ts';
+import { counted, position, quorum, voteNoun } from './whyWording.ts';
+
+export const whyStates: SentenceTable<StateReason> = {
+  notRunning: ({ member }, { name }) => [`${name(member)} 没在运行。`],
+  paused: ({ member }, { name }) => [`${name(member)} 的进程已暂停：计时器不走，收到的消息都在排队。`],
+  learner: ({ member }, { name }) => [`${name(member)} 是 Learner。`, '它只接收日志，提升为投票节点之前既不参选，也不计入多数派。'],
+  notVoter: ({ member }, { name }) => [`${name(member)} 在自己的配置里不是投票节点，所以不参选。`],
+  campaigning: ({ member, isPreVote, granted }, w) => [
+    `${w.name(member)} 目前有 ${counted(granted, `张${voteNoun(isPreVote)}`, w)}，${quorum(granted)}。`,
+  ],
+  noQuorum({ member, reached }, w) {
+    const isAlone = reached.members.every((voter) => voter === member);
+    const reach = isAlone ? '连不上其他任何投票节点' : `只能连通 ${counted(reached, '个投票节点', w)}`;
+    return [`${w.name(member)} ${reach}，而${quorum(reached)}。`];
+  },
+  leaderUnreachable: ({ member, leader, isRunning }, { name }) => [
+    isRunning
+      ? `${name(member)} 与它的 Leader ${name(leader)} 之间的链路已断开。`
+      : `${name(member)} 以为 Leader 还是 ${name(leader)}，但 ${name(leader)} 没在运行。`,
+  ],
+
+  timedOutLater: ({ winner, other, at, timeout, otherTimeout, left }, { name, clock }) => [
+    timeout === 0
+      ? `用户在 ${clock(at)} 触发了 ${name(winner)} 的选举超时。`
+      : `${name(winner)} 比 ${name(other)} 先超时：它随机选到的选举超时是 ${duration(timeout)}，在 ${clock(at)} 到期。`,
+    `${name(other)} 的选举超时是 ${duration(otherTimeout)}，当时还剩 ${duration(left)}。`,
+  ],
+  outvoted({ winner, other, lag, isPreVote, granted }, w) {
+    const when =
+      lag === 0 ? `与 ${w.name(winner)} 同时` : `比 ${w.name(winner)} ${lag > 0 ? '晚' : '早'} ${duration(Math.abs(lag))} `;
+    return [
+      `${w.name(other)} ${when}超时，也参加了竞选。`,
+      `它只得到 ${counted(granted, `张${voteNoun(isPreVote)}`, w)}，而${quorum(granted)}。`,
+    ];
+  },
+  logBehind: ({ other, last, voter, voterLast, supporters }, w) => [
+    `${w.name(other)} 的最后一条日志是${position(last)}，落后于 ${w.name(voter)} 的${position(voterLast)}。`,
+    `节点不会投给日志比自己旧的候选人，所以它最多得到 ${counted(supporters, '票', w)}，而${quorum(supporters)}。`,
+  ],
+  stillLeader: ({ member, term }, { name }) => [`${name(member)} 仍以任期 ${term} 的 Leader 身份运行，而 Leader 不会发起选举。`],
+
+  awaitsAcks: ({ leader, index, stored }, w) => [
+    `日志 ${index} 在多数派落盘后，Leader ${w.name(leader)} 才能提交。`,
+    `目前有 ${counted(stored, '个节点确认', w)}，${quorum(stored)}。`,
+  ],
+  olderTerm: ({ leader, leaderTerm, index, term, ownIndex }, { name }) => [
+    `日志 ${index} 属于任期 ${term}，而 ${name(leader)} 是任期 ${leaderTerm} 的 Leader。`,
+    `旧任期的日志即使已复制到多数派，也不能靠数副本提交，只能随 Leader 本任期的日志 ${ownIndex} 一起提交。`,
+  ],
+  committedWithLater: ({ index, term, by }) => [
+    `提交日志 ${by.index} 时，它之前的日志一并提交，其中包括日志 ${index}。`,
+    term < by.term ? `旧任期 ${term} 的日志只能这样间接提交。` : '',
+  ],
+  notOnLeader: ({ leader, leaderTerm, index, term }, { name }) => [
+    `任期 ${leaderTerm} 的 Leader ${name(leader)} 没有这条日志（索引 ${index}，任期 ${term}）。`,
+    '日志只从 Leader 流向 Follower，与 Leader 冲突的日志会被覆盖。',
+  ],
+  superseded: ({ index, term, byTerm }) => [
+    `索引 ${index} 处已提交了${byTerm === 0 ? '另一条' : `任期 ${byTerm} 的`}日志，任期 ${term} 的这一条再也不会提交。`,
+  ],
+  noLeaderForEntry: ({ index, term }) => [
+    `只有 Leader 能提交日志，而运行中的节点里没有任期 ${term} 或更高任期的 Leader。`,
+    `只有持有日志 ${index} 的节点当选，它才可能提交。`,
+  ],
+
+  knowsNoLeader: ({ member }, { name }) => [`${name(member)} 不知道谁是 Leader，请求只能先等着。`],
+  held: ({ member }, { name }) => [
+    `${name(member)} 还不能处理这个请求。`,
+    '它要先通过日志发布自己的节点信息；请求带 token 时，还要先应用对应的登录。',
+  ],
+  forwarding: ({ member, leader }, { name }) => [`${name(member)} 不是 Leader，已把写入转发给 ${name(leader)}。`],
+  notResent: ({ member }, { name }) => [`${name(member)} 不会重发提案，请求只能等到超时。`],
+  awaitsCommitIndex: ({ member, index, commit }, { name }) => [
+    `日志 ${index} 已提交，但 ${name(member)} 的 commit index 还是 ${commit}。`,
+    '它要从 Leader 得知提交并应用这条日志后，才能响应。',
+  ],
+  awaitsApply: ({ member, index, applied }, { name }) => [`${name(member)} 应用日志 ${index} 后才能响应，目前应用到 ${applied}。`],
+  confirmingRead: ({ member, leader }, { name }) => [
+    `${member === leader ? '' : `${name(member)} 在等 ${name(leader)} 返回 read index，`}${name(leader)} 要先向多数派确认自己仍是 Leader。`,
+    '否则可能读到旧数据。',
+  ],
+  readPostponed: ({ leader, term }, { name }) => [
+    `Leader ${name(leader)} 还没有提交过本任期（${term}）的日志。`,
+    '在此之前它不知道最新的 commit index，只能推迟读请求。',
+  ],
+  watching: ({ member }, { name }) => [`watch 在取消之前一直保持。${name(member)} 每应用一次对相关 key 的修改，就推送一个事件。`],
+  inProgress: ({ member }, { name }) => [`${name(member)} 已收到请求，还没处理完。`],
+  reconnecting: () => ['客户端还没有为这个请求连上任何节点。'],
+  mayStillCommit: () => ['这不代表写入失败：对应的日志已追加、尚未提交，持有它的 Leader 仍会把它提交。'],
+  committedAnyway: ({ index, at }, { clock }) => [`不过写入其实已经生效：日志 ${index} 在 ${clock(at)} 提交。`],
+};

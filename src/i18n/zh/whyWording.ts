@@ -1,0 +1,37 @@
+/** The Chinese phrases that the explanations' sentence tables share. */
+import type { QuorumCount } from '../../view/index.ts';
+import type { Wording } from '../en/whyWording.ts';
+
+export function names(members: readonly number[], { name }: Wording): string {
+  return members.map(name).join('、');
+}
+
+export function quorum({ needed, voters, outgoing }: QuorumCount): string {
+  return outgoing === undefined
+    ? `多数派需要 ${voters} 个中的 ${needed} 个`
+    : `联合共识需要旧配置 ${outgoing.voters} 个中的 ${outgoing.needed} 个、新配置 ${voters} 个中的 ${needed} 个`;
+}
+
+/** @param noun includes its measure word */
+export function counted({ members }: QuorumCount, noun: string, wording: Wording): string {
+  return `${members.length} ${noun}${members.length === 0 ? '' : `（${names(members, wording)}）`}`;
+}
+
+export function entries(first: number, last: number): string {
+  return first === last ? `日志 ${first}` : `日志 ${first}–${last}`;
+}
+
+export function position({ term, index }: { readonly term: number; readonly index: number }): string {
+  return `索引 ${index}（任期 ${term}）`;
+}
+
+export function voteNoun(isPreVote: boolean): string {
+  return isPreVote ? '预投票' : '选票';
+}
+
+export const ROLE_NAMES = {
+  StateFollower: 'Follower',
+  StatePreCandidate: 'PreCandidate',
+  StateCandidate: 'Candidate',
+  StateLeader: 'Leader',
+} as const;

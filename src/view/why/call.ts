@@ -1,0 +1,156 @@
+/** Explains why a client's request is waiting, or how it ended. */
+import type { CausalEvent, EventLog, EventOf, MemberRaftState } from '../../sim/index.ts';
+import {
+  type ClusterState,
+  clusterStateAt,
+  inactivity,
+  missingQuorum,
+  type Status,
+  termAt,
+  unreachableLeader,
+  type WhyContext,
+} from './clusterState.ts';
+import { firstCommit, uncommittedStatus } from './entry.ts';
+import { causeOf, reasonOf } from './eventReasons.ts';
+import type { Reason } from './reasons.ts';
+import type { Finding } from './subject.ts';
+
+/** Undefined if the call has not begun yet. */
+export function explainCall(context: WhyContext, call: number): Finding | undefined {
+  const { history, log, time } = context;
+  const events = log.eventsOfCall(call, time);
+  const [begin] = events;
+  if (begin === undefined) return undefined;
+  const end = events.find((event) => event.kind === 'end');
+  if (end === undefined) {
+    const status = waitingStatus(log, clusterStateAt(history, time), call, events);
+    return { question: { type: 'call', state: status.reasons[0]?.type === 'watching' ? 'open' : 'waiting' }, ...status };
+  }
+  const question = { type: 'call', state: end.outcome.type } as const;
+  const decisive = decisiveEvent(log, end);
+  const reasons: Finding['reasons'][number][] = [reasonOf(log, decisive)];
+  if (end.outcome.type === 'ok') return { question, reasons, cause: decisive.cause };
+  const trigger = decisive.kind === 'response' ? causeOf(log, decisive) : decisive;
+  let cause = decisive.cause ?? begin;
+  if (trigger?.kind === 'timer') {
+    const earlier = events.filter(({ at }) => at < trigger.at);
+    const status = waitingStatus(log, clusterStateAt(history, trigger.at), call, earlier);
+    reasons.push(...status.reasons.map((reason) => ({ ...reason, asOf: trigger.at })));
+    cause = status.cause ?? cause;
+  }
+  return { question, reasons: [...reasons, ...laterFate(context, events, decisive)], cause };
+}
+
+/** The response, failure, deadline or cancellation that ended a call. */
+function decisiveEvent(log: EventLog, end: EventOf<'end'>): CausalEvent {
+  const cause = causeOf(log, end) ?? end;
+  const before = cause.kind === 'failure' || cause.kind === 'delivery' ? causeOf(log, cause) : undefined;
+  return before?.kind === 'response' || before?.kind === 'timer' ? before : cause;
+}
+
+/** A write that failed at the client may take effect all the same. Raft §8. */
+function laterFate({ history, log, time }: WhyContext, events: readonly CausalEvent[], decisive: CausalEvent): Reason[] {
+  const entry = entryOf(events);
+  if (entry === undefined || causeOf(log, decisive)?.kind === 'apply') return [];
+  const commit = firstCommit(log.eventsOfEntry(entry.term, entry.index, time));
+  if (commit !== undefined) return [{ type: 'committedAnyway', index: entry.index, at: commit.at }];
+  const isSuperseded = [...clusterStateAt(history, time).members.values()].some((member) => member.commit >= entry.index);
+  return isSuperseded ? [] : [{ type: 'mayStillCommit' }];
+}
+
+/** The leader's append of a write. */
+function entryOf(events: readonly CausalEvent[]): EventOf<'append'> | undefined {
+  return events.filter((event) => event.kind === 'append').findLast((append) => append.isLeader);
+}
+
+/** @param events those of the call, before the cluster's time */
+function waitingStatus(log: EventLog, cluster: ClusterState, call: number, events: readonly CausalEvent[]): Status {
+  const attempt = events.slice(
+    Math.max(
+      0,
+      events.findLastIndex(({ kind }) => kind === 'request'),
+    ),
+  );
+  const [request] = attempt;
+  if (request?.kind !== 'request') return { reasons: [{ type: 'reconnecting' }], cause: events.at(-1) ?? null };
+  const { member } = request;
+  const find = (...kinds: CausalEvent['kind'][]) => attempt.findLast(({ kind }) => kinds.includes(kind));
+  const [arrival, response, failure] = [find('arrival'), find('response'), find('failure', 'requestLoss')];
+  if (failure !== undefined) return { reasons: [reasonOf(log, failure), { type: 'reconnecting' }], cause: failure };
+  const isWatch = request.request.type === 'watch';
+  if (response !== undefined && !isWatch) return { reasons: [reasonOf(log, response)], cause: response.cause };
+  const inactive = inactivity(cluster, member);
+  const state = cluster.members.get(member);
+  const server = cluster.run.hosts.get(member)?.member;
+  if (inactive !== undefined || state === undefined || server === undefined)
+    return { reasons: inactive?.reasons ?? [], cause: inactive?.cause ?? request };
+  if (server.calls.watches.has(call)) return { reasons: [{ type: 'watching', member }], cause: arrival ?? request };
+  if (arrival === undefined) return { reasons: [reasonOf(log, request)], cause: request.cause };
+
+  const orObstacle = (reason: Reason, obstacle: Status | undefined, cause: CausalEvent = arrival): Status => ({
+    reasons: [reason, ...(obstacle?.reasons ?? [])],
+    cause: obstacle?.cause ?? cause,
+  });
+  const isOwn = (pending: { readonly call: number }) => pending.call === call;
+  if (server.calls.held.some(isOwn)) return orObstacle({ type: 'held', member }, missingQuorum(cluster, state));
+  const confirmed = server.reads.confirmed.find(({ reads }) => reads.some(isOwn));
+  const lagging = (index: number, cause: CausalEvent | undefined): Status =>
+    state.commit < index
+      ? orObstacle({ type: 'awaitsCommitIndex', member, index, commit: state.commit }, leaderObstacle(cluster, state), cause)
+      : orObstacle(
+          state.applied < index ? { type: 'awaitsApply', member, index, applied: state.applied } : { type: 'inProgress', member },
+          undefined,
+          cause,
+        );
+  if (confirmed !== undefined) return lagging(confirmed.index, find('readConfirmed'));
+
+  const entry = entryOf(attempt);
+  if (entry !== undefined) {
+    const history = log.eventsOfEntry(entry.term, entry.index, cluster.time);
+    const commit = firstCommit(history);
+    if (commit !== undefined) return lagging(entry.index, commit);
+    const { reasons, cause } = uncommittedStatus(log, cluster, entry, history);
+    return { reasons, cause };
+  }
+  const proposal = attempt.findLast((event) => event.kind === 'proposal');
+  if (proposal !== undefined) return forwardStatus(log, cluster, proposal, attempt);
+  if (state.lead === 0) {
+    const lostLeader = log.lastRoleChange(member, cluster.time, 'any');
+    return orObstacle({ type: 'knowsNoLeader', member }, missingQuorum(cluster, state), lostLeader);
+  }
+  const isRead = [...server.reads.waiting, ...(server.reads.round?.reads ?? [])].some(isOwn);
+  if (!isRead) return orObstacle({ type: 'inProgress', member }, leaderObstacle(cluster, state));
+  const leader = cluster.members.get(state.lead);
+  const isPostponed = leader?.role === 'StateLeader' && termAt(cluster, leader.member, leader.commit) !== leader.term;
+  const reason: Reason = isPostponed
+    ? { type: 'readPostponed', leader: leader.member, term: leader.term }
+    : { type: 'confirmingRead', member, leader: state.lead };
+  return orObstacle(reason, leaderObstacle(cluster, state), find('readIndex'));
+}
+
+/** Why the member's leader cannot serve it; undefined if it can. */
+function leaderObstacle(cluster: ClusterState, state: MemberRaftState): Status | undefined {
+  if (state.lead === 0) return missingQuorum(cluster, state);
+  const leader = cluster.members.get(state.lead);
+  return unreachableLeader(cluster, state.member, state.lead) ?? (leader && missingQuorum(cluster, leader));
+}
+
+/** A write that was handed to Raft, and that no leader has appended. */
+function forwardStatus(
+  log: EventLog,
+  cluster: ClusterState,
+  proposal: EventOf<'proposal'>,
+  events: readonly CausalEvent[],
+): Status {
+  const { member } = proposal;
+  const forward = events.filter((event) => event.kind === 'message').findLast(({ message }) => message.type === 'MsgProp');
+  if (forward === undefined) return { reasons: [reasonOf(log, proposal)], cause: proposal.cause };
+  const { loss, receive } = log.flightOf(forward.flight, forward.at) ?? {};
+  const isDropped = receive?.kind === 'receive' && receive.check.type !== 'forwarded';
+  const ending = loss ?? (isDropped ? receive : undefined);
+  if (ending !== undefined && ending.at < cluster.time)
+    return { reasons: [reasonOf(log, ending), { type: 'notResent', member }], cause: ending };
+  const inactive = inactivity(cluster, forward.to);
+  const forwarding: Reason = { type: 'forwarding', member: forward.from, leader: forward.to };
+  return { reasons: [forwarding, ...(inactive?.reasons ?? [])], cause: inactive?.cause ?? forward };
+}

@@ -1,0 +1,187 @@
+/** Explains a member's role and term, and why one member won an election and another did not. */
+import type { CausalEvent, EventOf, MemberRaftState, VoteCheck } from '../../sim/index.ts';
+import {
+  type ClusterState,
+  clusterStateAt,
+  countQuorum,
+  inactivity,
+  missingQuorum,
+  reachedBy,
+  type WhyContext,
+} from './clusterState.ts';
+import { reasonOf } from './eventReasons.ts';
+import type { Reason } from './reasons.ts';
+import type { Finding, MemberStanding } from './subject.ts';
+
+type ElectionTimer = Extract<EventOf<'timer'>, { timer: 'election' }>;
+type Outcome = Pick<Finding, 'reasons' | 'cause'>;
+
+/** Most informative first, as in the headline. */
+const REFUSALS: readonly VoteCheck['type'][] = ['logBehind', 'alreadyVoted', 'staleTerm', 'leaderAlive'];
+
+export function explainRole(context: WhyContext, member: number): Finding | undefined {
+  const { history, log, time } = context;
+  const cluster = clusterStateAt(history, time);
+  const state = cluster.members.get(member);
+  const election = latestElection(context, cluster, state);
+  const finding = (role: MemberStanding, outcome: Outcome): Finding => ({
+    question: { type: 'role', member, role },
+    ...outcome,
+    election,
+  });
+  const inactive = inactivity(cluster, member);
+  if (inactive !== undefined) return finding(state === undefined ? 'down' : 'paused', inactive);
+  const latest = log.lastRoleChange(member, time, 'any');
+  const change = latest?.reason === 'voted' ? log.lastRoleChange(member, time, 'role') : latest;
+  if (state === undefined || change === undefined) return undefined;
+  if (state.isLearner) return finding('learner', { reasons: [{ type: 'learner', member }], cause: change });
+  const reasons: Reason[] = [reasonOf(log, change)];
+  if (state.role === 'StateCandidate' || state.role === 'StatePreCandidate') {
+    const granted = countQuorum(state.config, state.tally.granted);
+    const waiting: Reason = { type: 'campaigning', member, isPreVote: state.role === 'StatePreCandidate', granted };
+    reasons.push(...(missingQuorum(cluster, state)?.reasons ?? [waiting]));
+  }
+  return finding(state.role, { reasons, cause: change.cause });
+}
+
+export function explainTerm({ log, time }: WhyContext, member: number): Finding | undefined {
+  const change = log.lastRoleChange(member, time, 'term');
+  if (change === undefined) return undefined;
+  return { question: { type: 'term', member, term: change.after.term }, reasons: [reasonOf(log, change)], cause: change.cause };
+}
+
+/** The election that a leader won; for any other member, the latest one that a running member knows the winner of. */
+function latestElection({ log, time }: WhyContext, cluster: ClusterState, own: MemberRaftState | undefined): Finding['election'] {
+  const led = [...cluster.members.values()].filter(({ lead }) => lead !== 0);
+  const known = own?.role === 'StateLeader' ? own : led.sort((a, b) => b.term - a.term)[0];
+  const won = known && log.eventsOfTerm(known.term, time).find((event) => isWin(event, known.term));
+  return won && electionOf(won);
+}
+
+function isWin(event: CausalEvent, term: number): event is EventOf<'role'> {
+  return event.kind === 'role' && event.reason === 'elected' && event.after.term === term;
+}
+
+export function electionOf({ member: winner, after: { term }, config }: EventOf<'role'>): Finding['election'] {
+  const members = new Set([...config.voters, ...config.votersOutgoing, ...config.learners]);
+  const others = [...members].filter((member) => member !== winner && member !== 0).sort((a, b) => a - b);
+  return others.length === 0 ? undefined : { term, winner, others };
+}
+
+/** Undefined if the term has no leader yet, or if `other` is that leader. */
+export function explainElection(context: WhyContext, term: number, other: number): Finding | undefined {
+  const { history, log, time } = context;
+  const events = log.eventsOfTerm(term, time);
+  const won = events.find((event) => isWin(event, term));
+  if (won === undefined || won.member === other) return undefined;
+  const question = { type: 'election', term, winner: won.member, other } as const;
+  const candidacy = candidacyOf(events, won.member, term);
+  if (candidacy?.reason === 'transfer') return { question, reasons: [reasonOf(log, candidacy)], cause: candidacy.cause };
+  const timer = lastTimer(events, won.member, term, won.at);
+  if (timer === undefined) return { question, reasons: [reasonOf(log, won)], cause: won.cause };
+  const cluster = clusterStateAt(history, timer.at);
+  const attempt = lastTimer(events, other, term, won.at);
+  // A campaign from before the member last heard from a leader was not part of this election.
+  const isRival = attempt !== undefined && attempt.at >= (cluster.members.get(other)?.leaderHeardAt ?? timer.at);
+  return { question, ...(isRival ? lostCampaign(context, events, won, timer, attempt) : noCampaign(cluster, timer, other)) };
+}
+
+function candidacyOf(events: readonly CausalEvent[], member: number, term: number): EventOf<'role'> | undefined {
+  return roleChanges(events, member).find(({ after }) => after.role === 'StateCandidate' && after.term === term);
+}
+
+function roleChanges(events: readonly CausalEvent[], member: number): EventOf<'role'>[] {
+  return events.filter((event) => event.kind === 'role').filter((event) => event.member === member);
+}
+
+/** The timeout with which a member last began to campaign for `term`. */
+function lastTimer(events: readonly CausalEvent[], member: number, term: number, until: number): ElectionTimer | undefined {
+  return events
+    .filter((event): event is ElectionTimer => event.kind === 'timer' && event.timer === 'election')
+    .findLast((timer) => timer.member === member && timer.term === term - 1 && timer.at <= until);
+}
+
+function lostCampaign(
+  { history, log }: WhyContext,
+  events: readonly CausalEvent[],
+  won: EventOf<'role'>,
+  timer: ElectionTimer,
+  attempt: ElectionTimer,
+): Outcome {
+  const other = attempt.member;
+  const isPreVote = (candidacyOf(events, other, won.after.term)?.at ?? Number.POSITIVE_INFINITY) > won.at;
+  const ending = roleChanges(events, other).find(
+    ({ at, before, after }) =>
+      at >= attempt.at && at <= won.at && before.role !== 'StateFollower' && after.role === 'StateFollower',
+  );
+  const cluster = clusterStateAt(history, ending?.at ?? won.at);
+  const state = cluster.members.get(other);
+  const obstacle = state === undefined ? inactivity(cluster, other) : missingQuorum(cluster, state);
+  const granted = state && countQuorum(state.config, (ending ?? state).tally.granted);
+  const counted: Reason[] =
+    granted === undefined ? [] : [{ type: 'outvoted', winner: won.member, other, lag: attempt.at - timer.at, isPreVote, granted }];
+  if (obstacle !== undefined)
+    return { reasons: [...counted, ...asOf(cluster, obstacle.reasons)], cause: obstacle.cause ?? attempt };
+  const [refusal] = events
+    .filter((event) => event.kind === 'vote')
+    .filter(
+      (vote) => vote.candidate === other && vote.at >= attempt.at && vote.isPreVote === isPreVote && vote.outcome !== 'granted',
+    )
+    .sort((a, b) => REFUSALS.indexOf(a.check.type) - REFUSALS.indexOf(b.check.type) || isOwnVote(a) - isOwnVote(b));
+  if (refusal !== undefined) return { reasons: [...counted, reasonOf(log, refusal)], cause: refusal };
+  return ending === undefined
+    ? { reasons: counted, cause: attempt }
+    : { reasons: [...counted, reasonOf(log, ending)], cause: ending };
+}
+
+/** A rival's vote for itself explains less than a vote that either could have got. */
+function isOwnVote({ member, check }: EventOf<'vote'>): number {
+  return check.type === 'alreadyVoted' && check.vote === member ? 1 : 0;
+}
+
+/** @param cluster the state when the winner's timer expired */
+function noCampaign(cluster: ClusterState, timer: ElectionTimer, other: number): Outcome {
+  const state = cluster.members.get(other);
+  const inactive = inactivity(cluster, other);
+  if (state === undefined || inactive !== undefined)
+    return { reasons: asOf(cluster, inactive?.reasons ?? []), cause: inactive?.cause ?? timer };
+  const { voters, votersOutgoing } = state.config;
+  if (![...voters, ...votersOutgoing].includes(other))
+    return { reasons: asOf(cluster, [{ type: state.isLearner ? 'learner' : 'notVoter', member: other }]), cause: timer };
+  const obstacle = missingQuorum(cluster, state);
+  const obstacles = asOf(cluster, obstacle?.reasons ?? logBehind(cluster, state, timer.member));
+  const cause = obstacle?.cause ?? timer;
+  if (state.role === 'StateLeader')
+    return { reasons: [...asOf(cluster, [{ type: 'stillLeader', member: other, term: state.term }]), ...obstacles], cause };
+  const later: Reason = {
+    type: 'timedOutLater',
+    winner: timer.member,
+    other,
+    at: timer.at,
+    timeout: timer.isForced ? 0 : timer.timeout,
+    otherTimeout: state.electionTimeout * state.tick,
+    left: Math.max(0, state.electionAt - timer.at),
+  };
+  return { reasons: [later, ...obstacles], cause };
+}
+
+/** A reason if the voters that the member reaches would not have given it a quorum, because of their logs. Raft §5.4.1. */
+function logBehind(cluster: ClusterState, own: MemberRaftState, winner: number): Reason[] {
+  const isNewer = ({ lastTerm, lastIndex }: MemberRaftState) => (lastTerm - own.lastTerm || lastIndex - own.lastIndex) > 0;
+  const reached = countQuorum(own.config, reachedBy(cluster, own.member)).members.flatMap(
+    (member) => cluster.members.get(member) ?? [],
+  );
+  const supporters = countQuorum(
+    own.config,
+    reached.filter((voter) => !isNewer(voter)).map(({ member }) => member),
+  );
+  const newer = reached.filter(isNewer);
+  const voter = newer.find(({ member }) => member === winner) ?? newer[0];
+  if (supporters.isMet || voter === undefined) return [];
+  const lastOf = ({ lastTerm, lastIndex }: MemberRaftState) => ({ term: lastTerm, index: lastIndex });
+  return [{ type: 'logBehind', other: own.member, last: lastOf(own), voter: voter.member, voterLast: lastOf(voter), supporters }];
+}
+
+function asOf({ time }: ClusterState, reasons: readonly Reason[]): Finding['reasons'] {
+  return reasons.map((reason) => ({ ...reason, asOf: time }));
+}

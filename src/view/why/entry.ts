@@ -1,0 +1,76 @@
+/** Explains why an entry is committed, is not committed yet, or was overwritten. Raft §5.3, §5.4.2. */
+import type { CausalEvent, EventLog, EventOf, LogPosition, MemberRaftState } from '../../sim/index.ts';
+import {
+  type ClusterState,
+  clusterStateAt,
+  countQuorum,
+  missingQuorum,
+  type Status,
+  termAt,
+  type WhyContext,
+} from './clusterState.ts';
+import { reasonOf } from './eventReasons.ts';
+import type { Reason } from './reasons.ts';
+import type { Finding } from './subject.ts';
+
+/** Undefined if no member has appended the entry yet. */
+export function explainEntry({ history, log, time }: WhyContext, entry: LogPosition): Finding | undefined {
+  const events = log.eventsOfEntry(entry.term, entry.index, time);
+  if (events.length === 0) return undefined;
+  const commit = firstCommit(events);
+  if (commit !== undefined) {
+    const by = { term: commit.term, index: commit.index };
+    const indirect: Reason[] = commit.index > entry.index && commit.isLeader ? [{ type: 'committedWithLater', ...entry, by }] : [];
+    return { question: { type: 'entry', state: 'committed' }, reasons: [reasonOf(log, commit), ...indirect], cause: commit };
+  }
+  const { isOverwritten, ...status } = uncommittedStatus(log, clusterStateAt(history, time), entry, events);
+  return { question: { type: 'entry', state: isOverwritten ? 'overwritten' : 'uncommitted' }, ...status };
+}
+
+export function firstCommit(events: readonly CausalEvent[]): EventOf<'commit'> | undefined {
+  return events.find((event) => event.kind === 'commit');
+}
+
+/** @param events those of the entry, before the cluster's time */
+export function uncommittedStatus(
+  log: EventLog,
+  cluster: ClusterState,
+  { term, index }: LogPosition,
+  events: readonly CausalEvent[],
+): Status & { readonly isOverwritten: boolean } {
+  const appended = events[0] ?? null;
+  const members = [...cluster.members.values()];
+  const leaders = members.filter((member) => member.role === 'StateLeader' && member.term >= term).sort((a, b) => b.term - a.term);
+  const holder = leaders.find(({ member }) => termAt(cluster, member, index) === term);
+  const [top] = leaders;
+  const truncation = events.findLast((event) => event.kind === 'truncate');
+  if (truncation !== undefined && (holder === undefined || holder !== top))
+    return { reasons: [reasonOf(log, truncation)], cause: truncation, isOverwritten: true };
+
+  const obstacle = holder && missingQuorum(cluster, holder);
+  const status = (...reasons: Reason[]) => ({
+    reasons: [...reasons, ...(obstacle?.reasons ?? [])],
+    cause: obstacle?.cause ?? appended,
+    isOverwritten: false,
+  });
+  const committers = members.filter(({ commit }) => commit >= index);
+  if (committers.length > 0)
+    return status({
+      type: 'superseded',
+      index,
+      term,
+      byTerm: Math.max(...committers.map(({ member }) => termAt(cluster, member, index))),
+    });
+  if (top === undefined) return status({ type: 'noLeaderForEntry', index, term });
+  if (top !== holder) return status({ type: 'notOnLeader', leader: top.member, leaderTerm: top.term, index, term });
+  if (top.term === term) return status(awaitsAcks(top, index));
+  let ownIndex = index;
+  while (ownIndex < top.lastIndex && termAt(cluster, top.member, ownIndex) < top.term) ownIndex++;
+  const older: Reason = { type: 'olderTerm', leader: top.member, leaderTerm: top.term, index, term, ownIndex };
+  return obstacle === undefined ? status(older, awaitsAcks(top, ownIndex)) : status(older);
+}
+
+function awaitsAcks({ member, progress, config }: MemberRaftState, index: number): Reason {
+  const holders = progress.filter((peer) => peer.matchIndex >= index).map((peer) => peer.member);
+  return { type: 'awaitsAcks', leader: member, index, stored: countQuorum(config, holders) };
+}

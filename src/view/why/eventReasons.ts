@@ -1,0 +1,254 @@
+/** Derives the reason of any causal event from the event and its direct cause. */
+import { formatHex, readableKey, unreachable, utf8Decode } from '../../base/index.ts';
+import type { Message } from '../../engine/raft/index.ts';
+import { type ApiError, describeApiError } from '../../engine/server/index.ts';
+import { type CausalEvent, type Check, callText, type EventLog, type EventOf, type VoteCheck } from '../../sim/index.ts';
+import { describeAction } from '../faults.ts';
+import { countQuorum } from './clusterState.ts';
+import type { EventReason, MessageNote } from './reasons.ts';
+
+export function causeOf(log: EventLog, { cause }: CausalEvent): CausalEvent | undefined {
+  return cause === null ? undefined : log.get(cause);
+}
+
+export function reasonOf(log: EventLog, event: CausalEvent): EventReason {
+  const cause = causeOf(log, event);
+  switch (event.kind) {
+    case 'start':
+      return { type: 'start' };
+    case 'action': {
+      const { action } = event;
+      const described = describeAction(
+        action.type === 'call' ? { ...action, text: action.text || callText(action.request) } : action,
+      );
+      return described === undefined ? { type: 'cancelAction' } : { type: 'action', action: described };
+    }
+    case 'boot': {
+      const isRestart = cause?.kind === 'action' && !event.isJoining;
+      return { type: 'boot', member: event.member, term: event.state.term, lastIndex: event.state.lastIndex, isRestart };
+    }
+    case 'stop':
+      return { type: 'stop', member: event.member, how: event.reason };
+    case 'timer':
+      return timerReason(event, cause);
+    case 'message':
+      return { type: 'sent', from: event.from, to: event.to, message: noteOf(event.message) };
+    case 'peerMessage':
+      return { type: 'peerSent', from: event.from, to: event.to };
+    case 'receive': {
+      const { from, to, message, check } = event;
+      return { type: 'received', from, to, message: message.type, check: isVoteCheck(check) ? undefined : check };
+    }
+    case 'peerReceive':
+      return { type: 'peerReceived', from: event.from, to: event.to };
+    case 'loss': {
+      const sent = log.get(event.sent);
+      const since = event.cause?.at ?? event.at;
+      const how = event.reason === 'cut' && event.at > event.sent.at ? 'cutInFlight' : event.reason;
+      const message = sent?.kind === 'message' ? sent.message.type : undefined;
+      return { type: 'lost', from: event.from, to: event.to, message, how, since };
+    }
+    case 'notice':
+      return { type: 'notice', member: event.member, peer: event.peer, notice: event.notice };
+    case 'role':
+      return roleReason(event, cause?.kind === 'vote' ? causeOf(log, cause) : cause);
+    case 'vote': {
+      const { member, candidate, term, isPreVote, outcome, check } = event;
+      const votedAt = check.type === 'alreadyVoted' ? voteTime(log, event, check.term) : undefined;
+      return { type: 'vote', member, candidate, term, isPreVote, outcome, check, votedAt };
+    }
+    case 'append': {
+      const { member, term, index, last } = event;
+      const own = cause?.kind === 'role' ? 'noOp' : 'proposal';
+      const origin = cause?.kind === 'boot' ? 'boot' : event.isLeader ? own : 'leader';
+      return { type: 'appended', member, term, index, last, origin };
+    }
+    case 'truncate': {
+      const { member, index, removed, leader, by } = event;
+      return { type: 'overwritten', member, index, last: index + removed.length - 1, term: removed[0]?.term ?? 0, leader, by };
+    }
+    case 'fsync': {
+      const last = event.entries.at(-1)?.last ?? event.snapshot;
+      return { type: 'fsync', member: event.member, took: event.at - event.startedAt, last, hasBallot: event.ballot !== undefined };
+    }
+    case 'commit': {
+      const { member, index, term, progress, config } = event;
+      if (!event.isLeader) return { type: 'commitLearned', member, index, from: cause?.kind === 'receive' ? cause.from : 0 };
+      const holders = progress.filter((peer) => peer.matchIndex >= index).map((peer) => peer.member);
+      return { type: 'committed', member, index, term, stored: countQuorum(config, holders) };
+    }
+    case 'apply':
+      return { type: 'applied', member: event.member, index: event.index, revision: event.changes.length > 0 ? event.revision : 0 };
+    case 'snapshot':
+      return { type: 'snapshot', member: event.member, index: event.index, isFromLeader: event.isFromLeader };
+    case 'compact':
+      return { type: 'compacted', member: event.member, index: event.index };
+    case 'config':
+      return { type: 'config', member: event.member, voters: event.config.voters, isJoint: event.config.votersOutgoing.length > 0 };
+    case 'leaseExpiry': {
+      const { member, ttl, expiredAt } = event;
+      const startedAt = event.cause?.at ?? event.at;
+      // A new leader restarts every lease's timer when it applies its no-op entry.
+      const isExtended = cause?.kind === 'apply' && !cause.entry?.data;
+      return {
+        type: 'leaseExpired',
+        member,
+        lease: formatHex(event.lease),
+        ttl,
+        startedAt,
+        expiredAt,
+        isExtended,
+        keys: event.keys.length,
+      };
+    }
+    case 'request':
+      return { type: 'request', member: event.member, text: callText(event.request), attempt: event.attempt };
+    case 'requestLoss':
+      return { type: 'requestLost', member: event.member };
+    case 'arrival':
+      return { type: 'arrival', member: event.member };
+    case 'cancel':
+      return { type: 'cancelArrived', member: event.member };
+    case 'proposal':
+      return {
+        type: 'proposal',
+        member: event.member,
+        leader: event.lead,
+        isDropped: event.isDropped,
+        isInternal: event.call === 0,
+      };
+    case 'readIndex':
+      return { type: 'readIndex', member: event.member, isRetry: event.isRetry };
+    case 'readConfirmed':
+      return { type: 'readConfirmed', member: event.member, index: event.index };
+    case 'response':
+      return responseReason(event, cause);
+    case 'delivery':
+      return { type: 'delivery', member: event.member };
+    case 'failure':
+      return { type: 'attemptFailed', member: event.member, ...errorFacts(event.error) };
+    case 'end':
+      return { type: 'callEnded', outcome: event.outcome.type };
+    default:
+      return unreachable(event);
+  }
+}
+
+function timerReason(event: EventOf<'timer'>, cause: CausalEvent | undefined): EventReason {
+  const waited = event.at - (cause?.at ?? event.at);
+  switch (event.timer) {
+    case 'election': {
+      const { member, timeout, isForced, lead } = event;
+      return { type: 'electionTimer', member, timeout, isForced, leader: lead, silence: event.at - event.leaderHeardAt };
+    }
+    case 'heartbeat':
+      return { type: 'heartbeatTimer', member: event.member };
+    case 'tick':
+      return { type: 'tick', member: event.member };
+    case 'checkQuorum':
+      return {
+        type: 'quorumCheck',
+        member: event.member,
+        interval: event.interval,
+        active: countQuorum(event.config, event.active),
+      };
+    case 'request':
+      return { type: 'requestTimer', member: event.member, waited };
+    case 'deadline':
+      return { type: 'deadline', waited };
+    case 'backoff':
+      return { type: 'backoff' };
+    default:
+      return unreachable(event);
+  }
+}
+
+/** @param trigger the timer or the message that the member was handling */
+function roleReason(event: EventOf<'role'>, trigger: CausalEvent | undefined): EventReason {
+  const { member, before, after, tally, config } = event;
+  const { term } = after;
+  const timer = trigger?.kind === 'timer' ? trigger : undefined;
+  const receipt = trigger?.kind === 'receive' ? trigger : undefined;
+  const from = receipt?.from ?? 0;
+  switch (event.reason) {
+    case 'boot':
+      return { type: 'startsAsFollower', member, term };
+    case 'timeout': {
+      const timeout = timer?.timer === 'election' && !timer.isForced ? timer.timeout : 0;
+      return { type: after.role === 'StatePreCandidate' ? 'preCandidate' : 'candidateByTimeout', member, term, timeout };
+    }
+    case 'preVoteWon':
+      return { type: 'candidateByPreVote', member, term, granted: countQuorum(config, tally.granted) };
+    case 'transfer':
+      return { type: 'candidateByTransfer', member, term, from };
+    case 'elected':
+      return { type: 'elected', member, term, granted: countQuorum(config, tally.granted) };
+    case 'campaignLost':
+      return {
+        type: 'campaignLost',
+        member,
+        isPreVote: before.role === 'StatePreCandidate',
+        rejected: countQuorum(config, tally.rejected),
+      };
+    case 'higherTerm':
+      return { type: 'higherTerm', member, term, previous: before.term, was: before.role, from, message: receipt?.message.type };
+    case 'leaderHeard':
+      return { type: 'follows', member, term, leader: after.lead || from, was: before.role };
+    case 'voted':
+      return { type: 'voteRecorded', member, term, candidate: after.vote };
+    case 'quorumLost': {
+      const check = timer?.timer === 'checkQuorum' ? timer : undefined;
+      return { type: 'quorumLost', member, term, interval: check?.interval ?? 0, active: countQuorum(config, check?.active ?? []) };
+    }
+    case 'removed':
+      return { type: 'leaderRemoved', member, term };
+    default:
+      return unreachable(event.reason);
+  }
+}
+
+/** @param revision of several watch events in the response, the one to describe; by default the first */
+export function responseReason(event: EventOf<'response'>, cause: CausalEvent | undefined, revision = 0): EventReason {
+  const { member, response, error } = event;
+  if (error !== undefined) return { type: 'errorResponse', member, ...errorFacts(error) };
+  const events = response?.type === 'watch' ? response.events : [];
+  const first = events.find(({ kv }) => kv.modRevision >= revision);
+  if (first !== undefined) {
+    const { key, version, modRevision } = first.kv;
+    const index = cause?.kind === 'apply' && cause.revision === modRevision && cause.changes.length > 0 ? cause.index : 0;
+    const facts = { key: readableKey(key), isDelete: version === 0, revision: modRevision, count: events.length };
+    return { type: 'watchEvent', member, ...facts, index };
+  }
+  if (cause?.kind === 'apply') return { type: 'response', member, after: 'apply', index: cause.index };
+  if (cause?.kind === 'readConfirmed') return { type: 'response', member, after: 'readIndex', index: cause.index };
+  return { type: 'response', member, after: 'local', index: 0 };
+}
+
+/** When the voter cast its vote of `term`. */
+function voteTime(log: EventLog, { member, at }: EventOf<'vote'>, term: number): number | undefined {
+  return log
+    .eventsOfTerm(term, at + 1)
+    .find((event) => event.kind === 'role' && event.member === member && event.after.term === term && event.after.vote !== 0)?.at;
+}
+
+function errorFacts(error: ApiError): Pick<ApiError, 'code'> & { readonly text: string } {
+  return { code: error.code, text: utf8Decode(describeApiError(error).text) };
+}
+
+function noteOf({ type, term, index, logTerm, commit, entries, reject, context, snapshot }: Message): MessageNote {
+  return {
+    type,
+    term,
+    index: snapshot?.index ?? index,
+    logTerm,
+    commit,
+    entries: entries.length,
+    reject,
+    hasContext: Boolean(context),
+  };
+}
+
+/** A vote request's check belongs to the vote event. A stale term is checked for every type of message. */
+function isVoteCheck(check: Check): check is Exclude<VoteCheck, { type: 'staleTerm' }> {
+  return ['voteGranted', 'logBehind', 'alreadyVoted', 'leaderAlive'].includes(check.type);
+}

@@ -1,0 +1,173 @@
+/** The facts that explanations are worded from. Members are ordinals (0 = none), and times and durations are virtual µs. */
+import type { MessageType, RaftRole } from '../../engine/raft/index.ts';
+import type { ApiErrorCode } from '../../engine/server/index.ts';
+import type { Check, LogPosition, VoteCheck } from '../../sim/index.ts';
+import type { ActionDescription } from '../frame/faultTypes.ts';
+
+/** Some voters, and the majority that they are compared with. */
+export interface QuorumCount {
+  readonly members: readonly number[];
+  readonly needed: number;
+  readonly voters: number;
+  /** The second majority of a joint configuration. */
+  readonly outgoing: { readonly needed: number; readonly voters: number } | undefined;
+  readonly isMet: boolean;
+}
+
+/** The fields of a Raft message that its sentence cites. */
+export interface MessageNote {
+  readonly type: MessageType;
+  readonly term: number;
+  readonly index: number;
+  readonly logTerm: number;
+  readonly commit: number;
+  readonly entries: number;
+  readonly reject: boolean;
+  readonly hasContext: boolean;
+}
+
+/** The checks of a received message, except those that a vote's reason reports. */
+export type MessageCheck = Exclude<Check, Exclude<VoteCheck, { type: 'staleTerm' }>>;
+
+/** The fields of each type of reason that describes an event. */
+interface EventFacts {
+  start: unknown;
+  action: { action: ActionDescription };
+  cancelAction: unknown;
+  boot: { member: number; term: number; lastIndex: number; isRestart: boolean };
+  stop: { member: number; how: 'crash' | 'removed' | 'threw' };
+
+  /** `silence`: the time since it last heard from `leader`. */
+  electionTimer: { member: number; timeout: number; isForced: boolean; leader: number; silence: number };
+  heartbeatTimer: { member: number };
+  tick: { member: number };
+  quorumCheck: { member: number; interval: number; active: QuorumCount };
+  requestTimer: { member: number; waited: number };
+  deadline: { waited: number };
+  backoff: unknown;
+
+  sent: { from: number; to: number; message: MessageNote };
+  peerSent: { from: number; to: number };
+  received: { from: number; to: number; message: MessageType; check: MessageCheck | undefined };
+  peerReceived: { from: number; to: number };
+  /** `since`: when the link was cut or the receiver stopped. */
+  lost: {
+    from: number;
+    to: number;
+    message: MessageType | undefined;
+    how: 'cut' | 'cutInFlight' | 'stopped' | 'absent';
+    since: number;
+  };
+  notice: { member: number; peer: number; notice: 'unreachable' | 'snapshotLost' | 'connected' | 'disconnected' };
+
+  /** `term` is its current term, which a pre-vote does not change. `timeout` is 0 if a user made the timer expire. */
+  preCandidate: { member: number; term: number; timeout: number };
+  candidateByTimeout: { member: number; term: number; timeout: number };
+  candidateByPreVote: { member: number; term: number; granted: QuorumCount };
+  candidateByTransfer: { member: number; term: number; from: number };
+  elected: { member: number; term: number; granted: QuorumCount };
+  campaignLost: { member: number; isPreVote: boolean; rejected: QuorumCount };
+  higherTerm: { member: number; term: number; previous: number; was: RaftRole; from: number; message: MessageType | undefined };
+  follows: { member: number; term: number; leader: number; was: RaftRole };
+  voteRecorded: { member: number; term: number; candidate: number };
+  quorumLost: { member: number; term: number; interval: number; active: QuorumCount };
+  leaderRemoved: { member: number; term: number };
+  startsAsFollower: { member: number; term: number };
+  /** `votedAt`: when the voter cast its vote of that term, if that decided. */
+  vote: {
+    member: number;
+    candidate: number;
+    term: number;
+    isPreVote: boolean;
+    outcome: 'granted' | 'rejected' | 'ignored';
+    check: VoteCheck;
+    votedAt: number | undefined;
+  };
+
+  appended: { member: number; term: number; index: number; last: number; origin: 'proposal' | 'noOp' | 'leader' | 'boot' };
+  overwritten: { member: number; index: number; last: number; term: number; leader: number; by: LogPosition };
+  /** `last`: the last entry that it made durable; 0 = none. */
+  fsync: { member: number; took: number; last: number; hasBallot: boolean };
+  committed: { member: number; index: number; term: number; stored: QuorumCount };
+  commitLearned: { member: number; index: number; from: number };
+  /** `revision` is 0 if the entry changed no key. */
+  applied: { member: number; index: number; revision: number };
+  snapshot: { member: number; index: number; isFromLeader: boolean };
+  compacted: { member: number; index: number };
+  config: { member: number; voters: readonly number[]; isJoint: boolean };
+  /** `ttl` is in seconds. `startedAt`: when the leader last restarted the lease's timer. */
+  leaseExpired: {
+    member: number;
+    lease: string;
+    ttl: number;
+    startedAt: number;
+    expiredAt: number;
+    isExtended: boolean;
+    keys: number;
+  };
+
+  request: { member: number; text: string; attempt: number };
+  requestLost: { member: number };
+  arrival: { member: number };
+  cancelArrived: { member: number };
+  proposal: { member: number; leader: number; isDropped: boolean; isInternal: boolean };
+  readIndex: { member: number; isRetry: boolean };
+  readConfirmed: { member: number; index: number };
+  /** `index`: the entry that was applied, or the read index; 0 for a response from local state. */
+  response: { member: number; after: 'apply' | 'readIndex' | 'local'; index: number };
+  errorResponse: { member: number; code: ApiErrorCode; text: string };
+  /** The first of `count` events in one message. `index` is 0 if the watch is catching up on earlier revisions. */
+  watchEvent: { member: number; key: string; isDelete: boolean; revision: number; count: number; index: number };
+  delivery: { member: number };
+  attemptFailed: { member: number; code: ApiErrorCode; text: string };
+  callEnded: { outcome: 'ok' | 'error' | 'timeout' | 'canceled' };
+}
+
+/** The fields of each type of reason that describes a state. */
+interface StateFacts {
+  notRunning: { member: number };
+  paused: { member: number };
+  learner: { member: number };
+  notVoter: { member: number };
+  campaigning: { member: number; isPreVote: boolean; granted: QuorumCount };
+  /** `reached`: the running voters that it can exchange messages with. */
+  noQuorum: { member: number; reached: QuorumCount };
+  leaderUnreachable: { member: number; leader: number; isRunning: boolean };
+
+  /** The winner's timer expired at `at`, when the other's had `left` to run. `timeout` is 0 if a user made it expire. */
+  timedOutLater: { winner: number; other: number; at: number; timeout: number; otherTimeout: number; left: number };
+  /** `lag`: how long after the winner's the other's timer expired; negative if earlier. */
+  outvoted: { winner: number; other: number; lag: number; isPreVote: boolean; granted: QuorumCount };
+  logBehind: { other: number; last: LogPosition; voter: number; voterLast: LogPosition; supporters: QuorumCount };
+  stillLeader: { member: number; term: number };
+
+  awaitsAcks: { leader: number; index: number; stored: QuorumCount };
+  /** `ownIndex`: the leader's first entry of its own term. */
+  olderTerm: { leader: number; leaderTerm: number; index: number; term: number; ownIndex: number };
+  committedWithLater: { index: number; term: number; by: LogPosition };
+  notOnLeader: { leader: number; leaderTerm: number; index: number; term: number };
+  /** `byTerm` is 0 if the committed entry has been compacted. */
+  superseded: { index: number; term: number; byTerm: number };
+  noLeaderForEntry: { index: number; term: number };
+
+  knowsNoLeader: { member: number };
+  held: { member: number };
+  forwarding: { member: number; leader: number };
+  notResent: { member: number };
+  awaitsCommitIndex: { member: number; index: number; commit: number };
+  awaitsApply: { member: number; index: number; applied: number };
+  confirmingRead: { member: number; leader: number };
+  readPostponed: { leader: number; term: number };
+  watching: { member: number };
+  inProgress: { member: number };
+  reconnecting: unknown;
+  mayStillCommit: unknown;
+  committedAnyway: { index: number; at: number };
+}
+
+type Tagged<Facts> = { [Type in keyof Facts]: { readonly type: Type } & Readonly<Facts[Type] & object> }[keyof Facts];
+
+export type EventReason = Tagged<EventFacts>;
+export type StateReason = Tagged<StateFacts>;
+export type Reason = EventReason | StateReason;
+export type ReasonOf<Type extends Reason['type']> = Extract<Reason, { readonly type: Type }>;

@@ -1,0 +1,2 @@
+/** The entry of the explanations' lazy chunk. */
+export { answerWhy } from '../../view/index.ts';
