@@ -19,24 +19,28 @@ const rejectionsOf = (truth: Truth, leader: string, follower: string) =>
 
 export const ABOUT_REPAIR: readonly Rule[] = [
   rule(
-    `At ${N}: ${N} rejected prevLogIndex ${I}: it has (?:no such entry|term ${I} there, n\\d has ${I})\\. Its hint: nothing after index ${I} can match\\.`,
-    (truth, leader, follower, index, own, term, hint) => {
+    `At ${N}: ${N} rejected prevLogIndex ${I}: it has (?:no such entry|term ${I} there, n\\d has ${I})\\. Its hint is its last entry that could match: index ${I}, term ${I}\\.`,
+    (truth, leader, follower, index, own, term, hint, hintTerm) => {
       if (term !== undefined && (own === term || ![0, Number(term)].includes(member(truth, leader).termAt(Number(index)))))
         return false;
       // A rejection that was lost, or has arrived between two samples, was never seen.
       const seen = rejectionsOf(truth, leader, follower).findLast((message) => message.index === Number(index));
-      return seen === undefined ? Number(hint) < Number(index) : seen.rejectHint === Number(hint);
+      return seen === undefined
+        ? Number(hint) < Number(index)
+        : seen.rejectHint === Number(hint) && seen.logTerm === Number(hintTerm);
     },
   ),
   rule(
-    `At ${N}: n\\d lowers ${N}’s nextIndex from ${I} to ${I}(?: and retries\\. Here the hint saves nothing.*|: etcd jumps by the hint, ${I}(, and past .*)?\\. The paper would decrement it to ${I}\\.)`,
-    (truth, leader, follower, from, to, hint, further, paper) => {
+    `At ${N}: n\\d lowers ${N}’s nextIndex from ${I} to ${I}(?: and retries\\. Here the hint saves nothing.*|: etcd jumps (?:to just after the hint’s index, ${I}|over all entries newer than the hint’s term, ${I})\\. The paper would decrement it to ${I}\\.)`,
+    (truth, leader, follower, from, to, hint, hintTerm, paper) => {
       if (progressOf(truth, leader, follower)?.nextIndex !== Number(to) || Number(paper ?? to) !== Number(from) - 1) return false;
       const seen = rejectionsOf(truth, leader, follower).findLast((message) => message.index === Number(from) - 1);
-      return (
-        hint === undefined ||
-        ((seen?.rejectHint ?? Number(hint)) === Number(hint) && (further === undefined) === (Number(to) === Number(hint) + 1))
-      );
+      if (hint !== undefined) return Number(to) === Number(hint) + 1 && (seen?.rejectHint ?? Number(hint)) === Number(hint);
+      if (hintTerm === undefined) return true;
+      const { termAt } = member(truth, leader);
+      const isBoundary =
+        termAt(Number(to) - 1) <= Number(hintTerm) && (termAt(Number(to)) || Number.POSITIVE_INFINITY) > Number(hintTerm);
+      return isBoundary && (seen?.logTerm ?? Number(hintTerm)) === Number(hintTerm);
     },
   ),
   rule(

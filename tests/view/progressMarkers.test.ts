@@ -37,16 +37,16 @@ it('Step stops at every rejection and retry of Figure 7, and the caption compare
   }
   const about = (name: string) => [...captions].filter((caption) => caption?.includes(name));
   expect(about('n2').slice(0, 2)).toEqual([
-    'n2 rejected prevLogIndex 10: it has no such entry. Its hint: nothing after index 9 can match.',
+    'n2 rejected prevLogIndex 10: it has no such entry. Its hint is its last entry that could match: index 9, term 6.',
     'n1 lowers n2’s nextIndex from 11 to 10 and retries. Here the hint saves nothing: the paper also decrements it by one.',
   ]);
   expect(about('n3')[1]).toBe(
-    'n1 lowers n3’s nextIndex from 11 to 5: etcd jumps by the hint, 4. The paper would decrement it to 10.',
+    'n1 lowers n3’s nextIndex from 11 to 5: etcd jumps to just after the hint’s index, 4. The paper would decrement it to 10.',
   );
-  expect(about('n6')[1]).toContain('from 11 to 6: etcd jumps by the hint, 7, and past n1’s own later terms.');
+  expect(about('n6')[1]).toContain('from 11 to 6: etcd jumps over all entries newer than the hint’s term, 4.');
   expect(about('n7')).toEqual([
-    'n7 rejected prevLogIndex 10: it has term 3 there, n1 has 6. Its hint: nothing after index 10 can match.',
-    'n1 lowers n7’s nextIndex from 11 to 4: etcd jumps by the hint, 10, and past n1’s own later terms. The paper would decrement it to 10.',
+    'n7 rejected prevLogIndex 10: it has term 3 there, n1 has 6. Its hint is its last entry that could match: index 10, term 3.',
+    'n1 lowers n7’s nextIndex from 11 to 4: etcd jumps over all entries newer than the hint’s term, 3. The paper would decrement it to 10.',
     'n7 accepted after 1 retry: its matchIndex is now 11. Decrementing by one would have taken 7.',
   ]);
   expect([...about('n4'), ...about('n5')]).toEqual([]);
@@ -64,7 +64,7 @@ it('the visible range includes the markers, except a matchIndex that is still 0'
 });
 
 it('if the markers do not fit, the range goes to the repair', () => {
-  const step = { step: 'retried', at: 5, rejected: 60, followerTerm: 0, hint: 19, arrivesAt: 5 } as const;
+  const step = { step: 'retried', at: 5, rejected: 60, followerTerm: 0, hint: 19, hintTerm: 1, arrivesAt: 5 } as const;
   const repair = { ...step, from: 61, to: 20, firstRejected: 60, retries: 1, wasPipelining: false };
   const leader = leaderWith(current, { match: 0, next: 20, state: 'probe', repair });
   expect(followedRange(frameOf([leader, ...followers]), 16, leader)).toEqual({ first: 19, last: 34 });

@@ -28,7 +28,7 @@ const REACHED: readonly RegExp[] = [
   /its compare was false/,
   /returns FAILURE/,
   /the success branch ran/,
-  /etcd jumps by the hint/,
+  /etcd jumps to just after the hint/,
   /resets nextIndex/,
   /Decrementing by one would have taken/,
 ];

@@ -15,16 +15,16 @@ export const progress = {
   simultaneous: 'At the same instant:',
   noLeader: 'Only a leader keeps these. A new leader starts with nextIndex just after its last entry, and matchIndex 0.',
   definitions: 'nextIndex is the next entry to send to a follower. matchIndex is the last entry known to be replicated there.',
-  rejected: ({ leader, follower }: Names, { rejected, followerTerm, hint }: LogRepair, leaderTerm: number) => {
+  rejected: ({ leader, follower }: Names, { rejected, followerTerm, hint, hintTerm }: LogRepair, leaderTerm: number) => {
     const reason = followerTerm === 0 ? 'it has no such entry' : `it has term ${followerTerm} there, ${leader} has ${leaderTerm}`;
-    return `${follower} rejected prevLogIndex ${rejected}: ${reason}. Its hint: nothing after index ${hint} can match.`;
+    return `${follower} rejected prevLogIndex ${rejected}: ${reason}. Its hint is its last entry that could match: index ${hint}, term ${hintTerm}.`;
   },
-  jumped: ({ leader, follower }: Names, { from, to, hint }: LogRepair) => {
+  jumped: ({ leader, follower }: Names, { from, to, hint, hintTerm }: LogRepair) => {
     const step = `${leader} lowers ${follower}’s nextIndex from ${from} to ${to}`;
     if (to === from - 1) return `${step} and retries. Here the hint saves nothing: the paper also decrements it by one.`;
     const jump =
-      to <= hint ? `etcd jumps by the hint, ${hint}, and past ${leader}’s own later terms` : `etcd jumps by the hint, ${hint}`;
-    return `${step}: ${jump}. The paper would decrement it to ${from - 1}.`;
+      to <= hint ? `over all entries newer than the hint’s term, ${hintTerm}` : `to just after the hint’s index, ${hint}`;
+    return `${step}: etcd jumps ${jump}. The paper would decrement it to ${from - 1}.`;
   },
   fellBack: ({ leader, follower }: Names, { from, to }: LogRepair) =>
     `${leader} was sending to ${follower} without waiting for acks. It resets nextIndex from ${from} to matchIndex + 1 = ${to} and retries.`,

@@ -8,14 +8,15 @@ export const progress: typeof english = {
   simultaneous: '同一时刻还有：',
   noLeader: '只有 Leader 才维护这两个值。新 Leader 把 nextIndex 初始化为自己最后一条日志的下一个索引，matchIndex 初始化为 0。',
   definitions: 'nextIndex 是下一条要发给该 Follower 的日志；matchIndex 是已确认复制到该 Follower 的最后一条日志。',
-  rejected: ({ leader, follower }, { rejected, followerTerm, hint }, leaderTerm) => {
+  rejected: ({ leader, follower }, { rejected, followerTerm, hint, hintTerm }, leaderTerm) => {
     const reason = followerTerm === 0 ? '它没有这条日志' : `它在该位置的任期是 ${followerTerm}，${leader} 的是 ${leaderTerm}`;
-    return `${follower} 拒绝了 prevLogIndex ${rejected}：${reason}。它给出的 hint：索引 ${hint} 之后都不可能匹配。`;
+    return `${follower} 拒绝了 prevLogIndex ${rejected}：${reason}。它在 hint 中给出最后一条可能匹配的日志：索引 ${hint}，任期 ${hintTerm}。`;
   },
-  jumped: ({ leader, follower }, { from, to, hint }) => {
+  jumped: ({ leader, follower }, { from, to, hint, hintTerm }) => {
     const step = `${leader} 把 ${follower} 的 nextIndex 从 ${from} 退到 ${to} 后重试`;
     if (to === from - 1) return `${step}。这一步 hint 没有节省，论文的做法同样是减 1。`;
-    return `${step}：etcd 按 hint（${hint}）直接回跳${to <= hint ? `，并跳过 ${leader} 自己任期更大的日志` : ''}；论文只减 1，退到 ${from - 1}。`;
+    const jump = to <= hint ? `按 hint 跳过所有任期大于 ${hintTerm} 的日志` : `直接跳到 hint 的索引 ${hint} 之后`;
+    return `${step}：etcd ${jump}；论文只减 1，退到 ${from - 1}。`;
   },
   fellBack: ({ leader, follower }, { from, to }) =>
     `${leader} 此前不等确认就连续向 ${follower} 发送日志，现在把 nextIndex 从 ${from} 重置为 matchIndex + 1 = ${to} 后重试。`,

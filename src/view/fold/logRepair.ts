@@ -27,6 +27,7 @@ export function foldRejection(fold: Fold, { a, b, term, index: rejected, time, r
       rejected,
       followerTerm: logTerm(follower.log, rejected),
       hint,
+      hintTerm: logTerm(follower.log, hint),
       arrivesAt: r < 0 ? Number.POSITIVE_INFINITY : time + r,
     },
   };

@@ -54,8 +54,9 @@ export interface LogRepair {
   /** The prevLogIndex that was rejected last, and the term of the follower's entry there; 0 = it had none. */
   readonly rejected: number;
   readonly followerTerm: number;
-  /** The rejection's hint: the follower's last index that may still match. */
+  /** The rejection's hint: the index and term of the follower's last entry that may still match. */
   readonly hint: number;
+  readonly hintTerm: number;
   /** When the rejection reaches the leader; Infinity if it is sent over a cut link. */
   readonly arrivesAt: number;
   /** nextIndex before and after the leader's latest retry. */

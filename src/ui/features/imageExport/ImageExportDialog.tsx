@@ -6,7 +6,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useRun, useSettings } from '../../core/hooks.ts';
+import { useRun, useSettings, useWorkbench } from '../../core/hooks.ts';
 import { downloadBlob } from '../../core/stores/downloadFile.ts';
 import type { DisplayList } from './displayList.ts';
 import { IMAGE_LAYOUTS, type ImageLayout } from './ExportLayout.tsx';
@@ -39,8 +39,9 @@ export function ImageExportDialog() {
   const picture = taken?.picture;
   const [typedRange, setTypedRange] = useState<RangeText>();
   const hasLog = part === 'whole' || part === 'log';
-  const newest = lastExportable(frozenRun.frame());
-  const usual = defaultRange(frozenRun.frame(), part === 'log' ? 'log' : 'whole');
+  const showsProgress = useWorkbench((state) => state.showsProgress);
+  const newest = lastExportable(frozenRun.frame(), showsProgress);
+  const usual = defaultRange(frozenRun.frame(), part === 'log' ? 'log' : 'whole', showsProgress);
   const range = hasLog && typedRange !== undefined ? parseRange(typedRange.from, typedRange.to, newest) : usual;
   const rangeErrors = {
     outside: messages.range.outside(newest),

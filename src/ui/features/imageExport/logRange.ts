@@ -1,5 +1,5 @@
 /** The range of log indexes in an exported image: its default, its validation, and the width that it needs. */
-import { type Frame, followedRange, highestTerm, type IndexRange, newestIndex } from '../../../view/index.ts';
+import { type Frame, followedRange, highestTerm, type IndexRange, newestIndex, topLeader } from '../../../view/index.ts';
 import { minPitch } from '../../regions/log/layout.ts';
 import { ROW_LABEL } from '../../regions/log/useLogLayout.ts';
 
@@ -20,14 +20,15 @@ const FONT = 12;
 const PADDING = 32;
 const KEY_PITCH = 58;
 
-/** The last index that can be exported. */
-export function lastExportable(frame: Frame): number {
-  return Math.max(1, newestIndex(frame));
+/** The last index that can be exported. A nextIndex marker may point at the one after the newest entry. */
+export function lastExportable(frame: Frame, showsProgress = false): number {
+  return Math.max(1, newestIndex(frame) + (showsProgress ? 1 : 0));
 }
 
 /** The whole log if it is legible; otherwise as many indexes as are, around those that the page shows. */
-export function defaultRange(frame: Frame, part: LayoutWithLog): IndexRange {
-  const last = Math.min(lastExportable(frame), followedRange(frame, DEFAULT_INDEXES[part]).last);
+export function defaultRange(frame: Frame, part: LayoutWithLog, showsProgress = false): IndexRange {
+  const marked = showsProgress ? topLeader(frame) : undefined;
+  const last = Math.min(lastExportable(frame, showsProgress), followedRange(frame, DEFAULT_INDEXES[part], marked).last);
   return { first: Math.max(1, last - DEFAULT_INDEXES[part] + 1), last };
 }
 

@@ -10,6 +10,7 @@ it('is the whole log by default, or its end if that is too long to read', () => 
   expect(defaultRange(frameWith(19), 'whole')).toEqual({ first: 1, last: 19 });
   expect(logWidth(frameWith(19), 'whole', { first: 1, last: 19 })).toBe(440);
   expect(defaultRange(frameWith(100), 'log')).toEqual({ first: 53, last: 100 });
+  expect(defaultRange(frameWith(11), 'log', true)).toEqual({ first: 1, last: 12 }); // with nextIndex markers
   expect(defaultRange(frameWith(0), 'log')).toEqual({ first: 1, last: 1 });
 });
 

@@ -2,7 +2,7 @@
 /** The replicated log rendered in a DOM: cell attributes, arrow-key navigation and linked highlighting. */
 import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
@@ -95,4 +95,19 @@ it('zooms between cells with keys and compact cells', { tags: 'long' }, async ()
   expect(page.querySelectorAll('td[data-member="1"]')).toHaveLength(16);
   await zoom();
   expect(cell(1, flag).textContent).toContain('color');
+});
+
+it('marks nextIndex and matchIndex on demand, and says which of two leaders keeps them', { tags: 'long' }, async () => {
+  const click = (selector: string) => act(async () => page.querySelector<HTMLElement>(selector)?.click());
+  const headerOf = (member: number) => page.querySelector(`[data-member-row="${member}"] th`)?.textContent;
+  const caption = () => page.querySelector('[data-region="progress"]')?.textContent;
+  const { flag } = app.runs.getState().run.frame();
+  expect(headerOf(5)).not.toContain('nextIndex');
+  await click('[aria-label="nextIndex and matchIndex"]');
+  await vi.waitFor(() => act(async () => expect(headerOf(5)).toContain('nextIndex')), { timeout: 20_000 });
+  expect(headerOf(5)).toContain(`At leader n4: nextIndex ${flag + 1}, matchIndex ${flag}, state replicate`);
+  expect(caption()).toContain('at n4, term 3');
+  await click('[data-action="otherLeader"]');
+  expect(caption()).toContain('at n1, term 2');
+  expect(headerOf(5)).toContain(`At leader n1: nextIndex ${flag + 1}, matchIndex ${flag - 1}`);
 });

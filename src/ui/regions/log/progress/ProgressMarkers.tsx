@@ -36,7 +36,8 @@ export function ProgressMarkers({ leader, member, first, layout }: ProgressMarke
         {progress[marker]}
       </span>
     ));
-  const after = MARKERS.filter((marker) => progress[marker] > last);
+  // The label at the right edge would cover a dot in the last columns, so it lists that marker too.
+  const after = next > last ? MARKERS.filter((marker) => progress[marker] >= last - 1) : [];
   return (
     <>
       <span className="visually-hidden">{text.markers(name, progress)}</span>
@@ -50,7 +51,7 @@ export function ProgressMarkers({ leader, member, first, layout }: ProgressMarke
       >
         <span className={styles.matched} style={span(first - 1, match)} />
         {repair?.step === 'retried' && <span className={styles.jump} style={span(next, repair.from)} />}
-        {MARKERS.filter((marker) => progress[marker] >= first && progress[marker] <= last).map((marker) => (
+        {MARKERS.filter((marker) => progress[marker] >= first && !after.includes(marker)).map((marker) => (
           <span key={marker} className={styles.marker} style={{ left: xOf(progress[marker]) }}>
             <ProgressIcon marker={marker} />
           </span>
