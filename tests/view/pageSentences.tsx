@@ -8,8 +8,8 @@ import { AppProvider, type AppServices } from '../../src/ui/core/appContext.tsx'
 import { diagnoseHint, type OpenHint, settledIndexOf, withSettledIndex } from '../../src/ui/core/stores/diagnoseHint.ts';
 import { createSelection } from '../../src/ui/core/stores/selection.ts';
 import { createSettings } from '../../src/ui/core/stores/settings.ts';
+import { describeRepair } from '../../src/ui/regions/log/describeRepair.ts';
 import { describeCell } from '../../src/ui/regions/log/LogCell.tsx';
-import { describeRepair } from '../../src/ui/regions/log/progress/describeRepair.ts';
 import { FactCard } from '../../src/ui/regions/quorum/QuorumStatus.tsx';
 import { describeCallState } from '../../src/ui/regions/stage/canvas/CallLabel.tsx';
 import { memberView, roleLabel } from '../../src/ui/regions/stage/members/memberView.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { ENGLISH, progressMessages } from '../../src/i18n/index.ts';
 import { loadScene } from '../../src/lessons/index.ts';
 import { advanceInline, createInlineRun, packRows } from '../../src/sim/index.ts';
-import { describeRepair } from '../../src/ui/regions/log/progress/describeRepair.ts';
+import { describeRepair } from '../../src/ui/regions/log/describeRepair.ts';
 import {
   createFrameBuilder,
   createRecording,

@@ -43,9 +43,9 @@ import { useLogLayout } from './useLogLayout.ts';
 const COMMIT_LABEL = 7.8;
 const BEYOND_LABEL = 6;
 
-const LazyProgressCaption = lazyComponent(() => import('./progress/index.ts').then((module) => module.ProgressCaption), ChunkError);
+const LazyProgressCaption = lazyComponent(() => import('./progressChunk.ts').then((module) => module.ProgressCaption), ChunkError);
 const LazyProgressMarkers = lazyComponent(
-  () => import('./progress/index.ts').then((module) => module.ProgressMarkers),
+  () => import('./progressChunk.ts').then((module) => module.ProgressMarkers),
   () => undefined,
 );
 

@@ -4,6 +4,7 @@ import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { AppProvider, type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import { afterFirstPaint } from '../../../../src/ui/core/lazy/afterFirstPaint.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
 import { createSceneRun } from '../../inlineRun.ts';
@@ -104,7 +105,11 @@ it('marks nextIndex and matchIndex on demand, and says which of two leaders keep
   const { flag } = app.runs.getState().run.frame();
   expect(headerOf(5)).not.toContain('nextIndex');
   await click('[aria-label="nextIndex and matchIndex"]');
-  await vi.waitFor(() => act(async () => expect(headerOf(5)).toContain('nextIndex')), { timeout: 20_000 });
+  // Waits for the lazy chunk.
+  await act(async () => {
+    await Promise.all([afterFirstPaint(), import('../../../../src/ui/regions/log/progressChunk.ts')]);
+    await vi.dynamicImportSettled();
+  });
   expect(headerOf(5)).toContain(`At leader n4: nextIndex ${flag + 1}, matchIndex ${flag}, state replicate`);
   expect(caption()).toContain('at n4, term 3');
   await click('[data-action="otherLeader"]');

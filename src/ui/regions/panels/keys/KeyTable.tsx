@@ -4,8 +4,8 @@ import type { KeyRow } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import shared from '../shared/List.module.css';
 import { RevisionButton } from '../shared/RevisionButton.tsx';
+import { useRevisionEntries, useRevisionHighlight } from '../shared/revisionHooks.ts';
 import styles from './Keys.module.css';
-import { useRevisionEntries, useRevisionHighlight } from './revisionHooks.ts';
 
 interface KeyTableProps {
   /** In byte order. */

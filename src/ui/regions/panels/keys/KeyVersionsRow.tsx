@@ -5,8 +5,8 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
 import { keyTail } from '../../log/layout.ts';
 import { LeaseRing } from '../leases/LeaseRing.tsx';
+import { useRevisionHighlight } from '../shared/revisionHooks.ts';
 import styles from './Keys.module.css';
-import { useRevisionHighlight } from './revisionHooks.ts';
 import { KEY_COLUMN, type RevisionScale, slotAt } from './revisionScale.ts';
 
 /** Minimum width of a bar for each of its texts, px. */

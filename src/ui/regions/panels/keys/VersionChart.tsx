@@ -3,10 +3,10 @@ import { useLayoutEffect, useRef, useState } from 'react';
 import { keyRibbon, type PastLease, type PastStore } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../../core/hooks.ts';
+import { useRevisionEntries } from '../shared/revisionHooks.ts';
 import styles from './Keys.module.css';
 import { KeyVersionsRow, moveBarFocus } from './KeyVersionsRow.tsx';
 import { RevisionRuler } from './RevisionRuler.tsx';
-import { useRevisionEntries } from './revisionHooks.ts';
 import { KEY_COLUMN, revisionScale, slotAt } from './revisionScale.ts';
 
 /** Heights of a row, px. */

@@ -6,8 +6,8 @@ import type { PastWatchEvent, PastWatchEvents } from '../../../../view/index.ts'
 import { formatClock } from '../../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { Why } from '../../../features/why/Why.tsx';
-import { useRevisionHighlight } from '../keys/revisionHooks.ts';
 import shared from '../shared/List.module.css';
+import { useRevisionHighlight } from '../shared/revisionHooks.ts';
 import styles from './Watches.module.css';
 
 /** Events shown until the user asks for more. */

@@ -1,6 +1,6 @@
 /** Describes the latest step of a log repair, and compares etcd's jump with the paper's decrement. Raft §5.3. */
-import type { progressMessages } from '../../../../i18n/index.ts';
-import { committedTerm, type Frame, latestRepair, logTerm, type MemberFrame } from '../../../../view/index.ts';
+import type { progressMessages } from '../../../i18n/index.ts';
+import { committedTerm, type Frame, latestRepair, logTerm, type MemberFrame } from '../../../view/index.ts';
 
 /** The follower that the caption describes: the selected one if its log is under repair, or else the one with the latest step. */
 function describedFollower(leader: MemberFrame, selected: number): number {

@@ -1,10 +1,10 @@
 /** A leader's nextIndex and matchIndex for one follower, drawn below that follower's row of the log. */
-import { deepEqual } from '../../../../base/index.ts';
-import { progressMessages } from '../../../../i18n/index.ts';
-import { useMessages } from '../../../core/appContext.tsx';
-import { useFrame } from '../../../core/hooks.ts';
-import { ProgressIcon } from '../icons.tsx';
-import { boundaryAfter, type LogLayout } from '../layout.ts';
+import { deepEqual } from '../../../base/index.ts';
+import { progressMessages } from '../../../i18n/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { useFrame } from '../../core/hooks.ts';
+import { ProgressIcon } from './icons.tsx';
+import { boundaryAfter, type LogLayout } from './layout.ts';
 import styles from './Progress.module.css';
 
 interface ProgressMarkersProps {

@@ -1,10 +1,10 @@
 /** The legend of the log's progress markers, the choice between several leaders, and the latest step of a log repair. */
-import { deepEqual } from '../../../../base/index.ts';
-import { progressMessages } from '../../../../i18n/index.ts';
-import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useFrame, useRunState } from '../../../core/hooks.ts';
-import { ProgressIcon } from '../icons.tsx';
+import { deepEqual } from '../../../base/index.ts';
+import { progressMessages } from '../../../i18n/index.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useFrame, useRunState } from '../../core/hooks.ts';
 import { describeRepair, simultaneousRepairs } from './describeRepair.ts';
+import { ProgressIcon } from './icons.tsx';
 import styles from './Progress.module.css';
 
 interface ProgressCaptionProps {
