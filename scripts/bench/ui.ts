@@ -2,7 +2,9 @@
  * Benchmarks the built page in headless Chromium without a GPU, and prints `{"figures": […]}`. Run by `npm run bench -- ui`;
  * results are in docs/performance.md. Each function describes its method.
  *
- *     tsx scripts/bench/ui.ts
+ *     tsx scripts/bench/ui.ts [inspection]
+ *
+ * With `inspection`, it measures only the sequence diagram and the inspector.
  */
 import { loadavg } from 'node:os';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright';
@@ -12,6 +14,7 @@ import { measureBundle } from '../checks/checkSize.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
 import { measureInputLatency } from './inputLatency.ts';
+import { measureDiagram, measureInspector } from './inspection.ts';
 import { ETCDSCOPE, measureStartup } from './startupTime.ts';
 
 interface Figure {
@@ -68,17 +71,21 @@ async function main(): Promise<void> {
   const browser = await chromium.launch({ executablePath: obtainChromium().path, args: [...CHROMIUM_ARGS] });
   log(`${browser.version()}, load ${load()}`);
   try {
-    const figures = [
-      ...firstView(),
-      ...(await alive()),
-      ...[...(await measureInputLatency(browser, server.url))].map(([name, value]) => ({
-        id: `ui/answer/${name}`,
-        value,
-        unit: 'ms',
-      })),
-      ...(await frames(browser, server.url)),
-      ...(await tenMinutes(browser, server.url)),
-    ];
+    const figures =
+      process.argv[2] === 'inspection'
+        ? await inspection(browser, server.url)
+        : [
+            ...firstView(),
+            ...(await alive()),
+            ...[...(await measureInputLatency(browser, server.url))].map(([name, value]) => ({
+              id: `ui/answer/${name}`,
+              value,
+              unit: 'ms',
+            })),
+            ...(await frames(browser, server.url)),
+            ...(await tenMinutes(browser, server.url)),
+            ...(await inspection(browser, server.url)),
+          ];
     log(`load ${load()}`);
     process.stdout.write(`${JSON.stringify({ figures })}\n`);
   } finally {
@@ -256,6 +263,28 @@ async function tenMinutes(browser: Browser, url: string): Promise<Figure[]> {
     { id: 'ui/members=5/minutes=10/heap-page', value: (heaps.get('page') ?? Number.NaN) / 1e6, unit: 'MB' },
     { id: 'ui/members=5/minutes=10/heap-historian', value: (heaps.get('historian') ?? Number.NaN) / 1e6, unit: 'MB' },
     { id: 'ui/members=5/minutes=10/heap-bus', value: (heaps.get('bus') ?? Number.NaN) / 1e6, unit: 'MB' },
+  ];
+}
+
+/** The sequence diagram and the inspector after ten virtual minutes at 5 puts a second, which send over 100,000 messages. */
+async function inspection(browser: Browser, url: string): Promise<Figure[]> {
+  const page = await open(browser, url);
+  const end = 600 * SECOND;
+  await openPlannedRun(page, {}, workload(2 * SECOND, end, 5), end);
+  await page.evaluate(() => (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run().prove());
+  const { messages, open: opening, pans } = await measureDiagram(page);
+  const inspections = await measureInspector(page, end);
+  log(`inspector: ${inspections.map((ms) => ms.toFixed(0)).join(' ')} ms, load ${load()}`);
+  await page.context().close();
+  return [
+    { id: 'ui/diagram/messages', value: messages, unit: 'count' },
+    { id: 'ui/diagram/open', value: opening, unit: 'ms' },
+    ...pans.flatMap(({ zoom, intervals }) => [
+      { id: `ui/diagram/pan/zoom=${zoom}/interval-p50`, value: quantile(intervals, 0.5), unit: 'ms' },
+      { id: `ui/diagram/pan/zoom=${zoom}/interval-p99`, value: quantile(intervals, 0.99), unit: 'ms' },
+    ]),
+    { id: 'ui/inspector/minutes=10/open-p50', value: quantile(inspections, 0.5), unit: 'ms' },
+    { id: 'ui/inspector/minutes=10/open-max', value: Math.max(...inspections), unit: 'ms' },
   ];
 }
 

@@ -50,7 +50,7 @@ interface Resolved {
 }
 
 /** A burst gets at least this many link latencies of width, which is enough for a forwarded write. */
-const MIN_ROUND_TRIPS = 5;
+const MIN_SPAN_IN_LATENCIES = 5;
 
 export function createController({ runs, selection, sequence, scheduler, tokens }: AppServices): DiagramController {
   let painted: ReturnType<DiagramController['painted']>;
@@ -64,7 +64,7 @@ export function createController({ runs, selection, sequence, scheduler, tokens 
 
   const run = () => runs.getState().run;
   const rangeNow = () => sequence.getState().range ?? wholeRun(run().live());
-  const minSpan = () => MIN_ROUND_TRIPS * Math.max(2_000, run().scenario.latency);
+  const minSpan = () => MIN_SPAN_IN_LATENCIES * Math.max(2_000, run().scenario.latency);
 
   function setRange(range: TimeRange, follow: FollowMode): void {
     const state = sequence.getState();

@@ -5,7 +5,7 @@ const MIN_SPAN = 1;
 const HOUR = 3_600_000_000;
 /** While it follows the playhead, the playhead stays between these shares of the width. */
 const PLAYHEAD_BOUNDS = [0.05, 0.9] as const;
-const SPAN_STEPS = [1, 1.25, 1.6, 2, 2.5, 3.2, 4, 5, 6.4, 8, 10];
+const SPAN_STEPS = [1, 1.2, 1.4, 1.7, 2, 2.5, 3, 3.5, 4, 5, 6, 7, 8.5, 10];
 
 export function spanOf({ from, to }: TimeRange): number {
   return to - from;
@@ -59,7 +59,7 @@ export function fitActivity(
     const from = current !== undefined && Math.abs(spanOf(current) - span) < 1 ? current.from : 0;
     return followPlayhead({ from, to: from + span }, Math.min(time, activity?.to ?? time));
   }
-  const span = roundSpan(Math.max(minSpan, 1.16 * spanOf(activity)));
+  const span = roundSpan(Math.max(minSpan, 1.12 * spanOf(activity)));
   const from = Math.max(0, activity.from - 0.06 * span);
   return { from, to: from + span };
 }

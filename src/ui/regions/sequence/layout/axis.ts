@@ -25,7 +25,7 @@ export function layoutAxis(sheet: Sheet): void {
     const x = sheet.xOf(time);
     const text = formatTick(time, step);
     const right = x + 4 + measure(text, 'mono');
-    xs.push(x);
+    if (x < takenFrom || x > takenTo) xs.push(x);
     if (right > sheet.width || (right > takenFrom && x < takenTo)) continue;
     frame.push({ type: 'text', x: x + 4, y, text, font: 'mono', colour: palette.muted });
   }

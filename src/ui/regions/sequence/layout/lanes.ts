@@ -1,7 +1,7 @@
 /** Lays out the lanes: their names, and a line whose colour is the member's term and whose style is its role. */
 import { type LaneSegment, type SequenceKind, sampleEvents } from '../../../../view/index.ts';
 import type { Primitive } from './primitives.ts';
-import { clampedX, FADED, type LaneRow, RANK, type Sheet } from './sheet.ts';
+import { clampedX, FADED, type LaneRow, RANK, type Sheet, sidesOf } from './sheet.ts';
 
 /** The distance between two ticks of folded events, px. */
 const TICK_PITCH = 3;
@@ -42,36 +42,40 @@ export function layoutLanes(sheet: Sheet): void {
 function layoutSegments(sheet: Sheet, { y, name }: LaneRow, segments: readonly LaneSegment[]): void {
   const { palette, labels, fontSize, plot, scale } = sheet;
   let drawnUntil = Number.NEGATIVE_INFINITY;
-  let previous: LaneSegment | undefined;
+  /** A term that begins with a short segment is labelled at a later one. */
+  let labelledTerm: number | undefined;
   for (const segment of segments) {
     const [from, to] = [clampedX(sheet, segment.from), clampedX(sheet, segment.to)];
     if (to < drawnUntil + 1) continue;
     const { role, term } = segment;
     const colour = role === 'stopped' ? palette.muted : palette.term(term);
     sheet.layers.lanes.push(...roleLine(role, from, to, y, colour, scale));
-    const termText = role === 'stopped' || term === 0 ? '' : labels.term(term);
-    if (previous === undefined && from <= plot.x + 1) {
-      const text = sheet.isNarrow && termText !== '' ? String(term) : termText;
-      sheet.frame.push({ type: 'text', x: 14 + sheet.measure(name, 'bold'), y, text, font: 'plain', colour });
-    } else {
-      const isNewTerm = termText !== '' && term !== previous?.term;
-      const roleText = labels.role(role);
-      const texts = isNewTerm
-        ? [...(role === 'follower' ? [] : [`${roleText} · ${termText}`]), termText, String(term)]
-        : [roleText];
-      sheet.labelRequests.push({
-        // A label must not reach beyond its segment, where it would be untrue.
-        texts: texts.filter((text) => segment === segments.at(-1) || sheet.measure(text, 'bold') < to - from + fontSize),
-        anchors: [4, 2 * fontSize].flatMap((dx) =>
-          [-1, 1].map((side) => ({ x: from + dx, y: y + side * 0.95 * fontSize, side: 'right' }) as const),
-        ),
-        colour,
-        font: 'bold',
-        rank: isNewTerm || role === 'leader' ? RANK.term : RANK.message,
-      });
-    }
+    const termTexts = role === 'stopped' || term === 0 || term === labelledTerm ? [] : [labels.term(term), String(term)];
+    const roleText = labels.role(role);
+    const isFirst = drawnUntil < 0 && from <= plot.x + 1;
     drawnUntil = to;
-    previous = segment;
+    if (isFirst) {
+      const text = termTexts.at(sheet.isNarrow ? -1 : 0) ?? '';
+      sheet.frame.push({ type: 'text', x: 14 + sheet.measure(name, 'bold'), y, text, font: 'plain', colour });
+      labelledTerm = term;
+      continue;
+    }
+    const wanted =
+      termTexts.length === 0 ? [roleText] : role === 'follower' ? termTexts : [`${roleText} · ${termTexts[0]}`, ...termTexts];
+    // A label must not reach beyond its segment, where it would be untrue.
+    const texts = wanted.filter((text) => segment === segments.at(-1) || sheet.measure(text, 'bold') + 4 < to - from);
+    if (texts.length === 0) continue;
+    labelledTerm = term;
+    const offsets = [4, 2 * fontSize, 5 * fontSize].filter((dx) => dx === 4 || dx < (to - from) / 3);
+    sheet.labelRequests.push({
+      texts,
+      anchors: offsets.flatMap((dx) =>
+        sidesOf(sheet, y).map((side) => ({ x: from + dx, y: y + side * 0.95 * fontSize, side: 'right' }) as const),
+      ),
+      colour,
+      font: 'bold',
+      rank: termTexts.length > 0 || role === 'leader' ? RANK.term : RANK.message,
+    });
   }
 }
 

@@ -3,7 +3,7 @@ import { faultBandsIn, firstIdAfter, type Lane, type SequenceEvent } from '../..
 import type { Transfer } from './messages.ts';
 import { boxAround } from './occupancy.ts';
 import type { MarkShape } from './primitives.ts';
-import { clampedX, emphasisOf, FADED, type LabelAnchor, RANK, type Sheet } from './sheet.ts';
+import { clampedX, emphasisOf, FADED, type LabelAnchor, RANK, type Sheet, sidesOf } from './sheet.ts';
 
 type LaneEvent = Exclude<SequenceEvent, Transfer>;
 
@@ -30,25 +30,39 @@ const LABEL_RANKS: Partial<Record<LaneEvent['type'], number>> = {
   commit: RANK.commit,
 };
 
-/** Marks of one instant stand side by side. Of other marks that would hide each other, only the first is drawn. */
+/** Below this scale, px per µs, the marks of one write would merge, and only those in `OVERVIEW_MARKS` are drawn. */
+const MIN_SCALE_FOR_ALL_MARKS = 1.2 / 1_000;
+const OVERVIEW_MARKS: readonly LaneEvent['type'][] = ['commit', 'truncate', 'snapshot', 'stop', 'boot', 'abort'];
+
+/** A member that only learns who leads needs no mark: the arrow that tells it is there. */
+function isOnlyNewLeader(event: LaneEvent): boolean {
+  if (event.type !== 'role') return false;
+  const { role, term, vote, leader, previous } = event;
+  return leader !== 0 && role === previous?.role && term === previous.term && vote === previous.vote;
+}
+
+/** A mark that would cover its predecessor on the lane stands beside it, unless that moves it too far from its time. */
 export function layoutMarks(sheet: Sheet, events: readonly LaneEvent[]): void {
   const { index, layers, palette, scale, pitch, fontSize, highlight } = sheet;
   const size = Math.min(0.45 * pitch, (pitch > 50 && !sheet.isNarrow ? 12 : 10) * scale);
   const termAt = createTermLookup(sheet);
-  const latest = new Map<number, { readonly at: number; readonly x: number; readonly count: number }>();
+  const isOverview = sheet.plot.width / (sheet.range.to - sheet.range.from) < MIN_SCALE_FOR_ALL_MARKS;
+  const maxShift = isOverview ? 0.5 * size : 3.5 * size;
+  const latestX = new Map<number, number>();
   for (const event of events) {
     const lane = index.columns.from[event.id] ?? 0;
     const y = sheet.yOf(lane);
     if (event.type === 'fault' || y === undefined) continue;
     const emphasis = emphasisOf(sheet, event);
     const isSelected = emphasis === 'selected';
-    const before = latest.get(y);
-    const isSameInstant = before?.at === event.at;
+    const isMinor = isOverview ? !OVERVIEW_MARKS.includes(event.type) : isOnlyNewLeader(event);
+    const trueX = sheet.xOf(event.at);
+    const besideX = Math.max(trueX, (latestX.get(y) ?? Number.NEGATIVE_INFINITY) + size + 1.5);
+    const isCrowded = besideX - trueX > maxShift;
+    if ((isMinor || (isCrowded && event.type !== 'stop')) && !isSelected) continue;
+    const x = isCrowded ? trueX : besideX;
+    latestX.set(y, x);
     const shape = SHAPES[event.type];
-    const x = isSameInstant ? before.x + size + 1.5 : sheet.xOf(event.at);
-    const isHidden = before !== undefined && (isSameInstant ? before.count >= 4 : x < before.x + 0.5 * size);
-    if (isHidden && !isSelected && event.type !== 'stop') continue;
-    latest.set(y, { at: event.at, x, count: isSameInstant ? before.count + 1 : 1 });
     const term = 'term' in event ? event.term : termAt(lane, event.at);
     const colour =
       event.type === 'stop' && event.reason !== 'removed' ? palette.fault : lane < 0 ? palette.ink : palette.term(term);
@@ -59,9 +73,12 @@ export function layoutMarks(sheet: Sheet, events: readonly LaneEvent[]): void {
     if (emphasis === 'faded') continue;
     sheet.occupancy.addBox(boxAround(point, size, 0.5 * size));
     const distance = (isSelected ? size : size / 2) + 0.55 * fontSize;
+    const texts = isOverview && !isSelected && event.type === 'commit' ? [] : sheet.labels.event(event);
     sheet.labelRequests.push({
-      texts: sheet.labels.event(event),
-      anchors: [1, -1].flatMap((side): LabelAnchor[] => [
+      texts,
+      // Where the lanes are close, a label that would repeat on each of them is shown once.
+      group: pitch > 3.2 * fontSize || isSelected || event.type === 'truncate' ? undefined : texts[0],
+      anchors: sidesOf(sheet, y).flatMap((side): LabelAnchor[] => [
         { x: x - size / 2, y: y + side * distance, side: 'right' },
         { x: x + size / 2, y: y + side * distance, side: 'left' },
       ]),

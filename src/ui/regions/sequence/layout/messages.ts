@@ -128,9 +128,15 @@ function addGlyph(sheet: Sheet, arrow: Arrow): void {
     colour: emphasis === 'selected' ? palette.ink : colour,
     font: emphasis === 'selected' ? 'bold' : 'plain',
     rank: emphasis === 'selected' ? RANK.selected : isDetail ? RANK.detail : isClient ? RANK.client : RANK.message,
-    group: event.type === 'message' ? `${event.from} ${event.at} ${kind} ${event.index} ${event.count}` : undefined,
+    group: event.type === 'message' && emphasis !== 'selected' ? groupOf(event) : undefined,
     id: event.id,
   });
+}
+
+/** The messages of a broadcast share a label, and so do equal acknowledgements and votes. */
+function groupOf({ message, from, to, at, term, index, count }: Extract<Transfer, { readonly type: 'message' }>): string {
+  const isReply = message === 'ack' || message === 'voteGranted' || message === 'preVoteGranted';
+  return `${message} ${index} ${count} ${isReply ? `${to} ${term}` : `${from} ${at}`}`;
 }
 
 /** The points of an arrow midway between two lanes, the nearest to the receiver first, and then some others. */

@@ -115,27 +115,38 @@ export function clampedX({ xOf, plot }: Sheet, time: number): number {
   return Math.max(plot.x - 2, Math.min(plot.x + plot.width + 2, xOf(time)));
 }
 
-/** Gives each label its longest text that fits, at the anchor where it crosses the fewest lines. Omits those that do not fit. */
-export function placeLabels({ labelRequests, occupancy, layers, targets, measure, fontSize }: Sheet): void {
-  const placedGroups = new Set<string | undefined>();
-  for (const { texts, anchors, colour, font, rank, group, id } of labelRequests.sort((a, b) => b.rank - a.rank)) {
-    if (group !== undefined && placedGroups.has(group)) continue;
-    const maxCost = rank > RANK.message ? 1 : rank === RANK.message ? 0.09 : 0;
-    for (const text of texts) {
-      const width = measure(text, font);
-      const height = 0.7 * fontSize;
-      const options = anchors.map(({ x, y, side }) => {
-        const box = { x: side === 'right' ? x : x - width, y: y - height / 2, width, height };
-        return { box, y, cost: occupancy.costOf(box) };
-      });
-      const best = options.sort((a, b) => (a.cost === b.cost ? 0 : a.cost - b.cost))[0];
-      if (best === undefined || best.cost > maxCost) continue;
-      const { box, y } = best;
-      occupancy.addBox({ x: box.x - 3, y: box.y - 1.5, width: width + 6, height: height + 3 });
-      layers.labels.push({ type: 'text', x: box.x, y, text, colour, font, hasHalo: true });
-      if (id !== undefined) targets.push({ id, from: { x: box.x, y }, to: { x: box.x + width, y } });
-      placedGroups.add(group);
-      break;
-    }
+/**
+ * Whether a lane's label may stand above (-1) or below (1) it. Where the lanes are close it stands above only, because a text between
+ * two lanes could belong to either.
+ */
+export function sidesOf({ pitch, fontSize, rows }: Sheet, y: number): readonly (1 | -1)[] {
+  return pitch > 3.2 * fontSize || y === rows.at(-1)?.y ? [-1, 1] : [-1];
+}
+
+/** Places the labels by rank, and within a rank the long texts first, each where it crosses the fewest lines. Omits what does not fit. */
+export function placeLabels(sheet: Sheet): void {
+  const attempts = sheet.labelRequests.flatMap((request) => request.texts.map((text, choice) => ({ request, text, choice })));
+  const placed = new Set<LabelRequest | string>();
+  for (const { request, text } of attempts.sort((a, b) => b.request.rank - a.request.rank || a.choice - b.choice)) {
+    const key = request.group ?? request;
+    if (!placed.has(key) && placeLabel(sheet, request, text)) placed.add(key);
   }
+}
+
+function placeLabel({ occupancy, layers, targets, measure, fontSize }: Sheet, request: LabelRequest, text: string): boolean {
+  const { anchors, colour, font, rank, id } = request;
+  const width = measure(text, font);
+  const height = 0.7 * fontSize;
+  const options = anchors.map(({ x, y, side }) => {
+    const box = { x: side === 'right' ? x : x - width, y: y - height / 2, width, height };
+    return { box, y, cost: occupancy.costOf(box) };
+  });
+  const maxCost = rank > RANK.message ? 1 : rank === RANK.message ? 0.12 : 0;
+  const [best] = options.filter(({ cost }) => cost <= maxCost).sort((a, b) => a.cost - b.cost);
+  if (best === undefined) return false;
+  const { box, y } = best;
+  occupancy.addBox({ x: box.x - 3, y: box.y - 1.5, width: width + 6, height: height + 3 });
+  layers.labels.push({ type: 'text', x: box.x, y, text, colour, font, hasHalo: true });
+  if (id !== undefined) targets.push({ id, from: { x: box.x, y }, to: { x: box.x + width, y } });
+  return true;
 }

@@ -1,0 +1,100 @@
+/** Measures the sequence diagram and the inspector on a page with a long, paused run. Times run to the end of the frame with the result. */
+import type { Page } from 'playwright';
+import { ROW_KIND } from '../../src/sim/index.ts';
+
+const SURFACE = '[data-region="sequence"] [role="application"]';
+const PAN_FRAMES = 120;
+const INSPECTIONS = 20;
+
+/** Key presses that zoom out from one write: to the densest view that still has arrows, and to a fifth of the run. */
+const ZOOMS = [
+  ['write', 0],
+  ['arrows', 5],
+  ['ticks', 6],
+] as const;
+
+/** Runs in the page. `frameWhen` resolves after the first frame in which the condition holds. */
+const HELPERS = `
+  globalThis.frameWhen = async (holds) => {
+    const deadline = performance.now() + 30000;
+    for (let isDone = false; !isDone; ) {
+      if (performance.now() > deadline) throw new Error('timed out: ' + holds);
+      await new Promise(requestAnimationFrame);
+      const { port1, port2 } = new MessageChannel();
+      port2.postMessage(0);
+      await new Promise((resolve) => (port1.onmessage = resolve));
+      isDone = holds();
+    }
+  };
+  globalThis.press = (key) =>
+    document.querySelector('${SURFACE}').dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+`;
+
+export interface DiagramTimes {
+  readonly messages: number;
+  /** From the click on its tab, with loading its code and indexing the whole run, ms. */
+  readonly open: number;
+  /** The times between frames while it is panned in every frame, ms. */
+  readonly pans: readonly { readonly zoom: string; readonly intervals: readonly number[] }[];
+}
+
+export async function measureDiagram(page: Page): Promise<DiagramTimes> {
+  await page.evaluate(`${HELPERS} etcdscope.whenIdle()`);
+  const open = await page.evaluate<number>(`(async () => {
+    const start = performance.now();
+    document.querySelector('[data-dock-tab="sequence"]').click();
+    await frameWhen(() => document.querySelector('${SURFACE} canvas[width]') !== null);
+    return performance.now() - start;
+  })()`);
+  const messages = await page.evaluate<number>(
+    `etcdscope.run().recording().batches.reduce((sum, { kind }) => sum + kind.filter((code) => code === ${ROW_KIND.send}).length, 0)`,
+  );
+  const pans = [];
+  for (const [zoom, presses] of ZOOMS) {
+    const stamps = await page.evaluate<number[]>(`(async () => {
+      for (let i = 0; i < ${presses}; i++) press('-');
+      const stamps = [];
+      while (stamps.length <= ${PAN_FRAMES}) {
+        document.querySelector('${SURFACE}').dispatchEvent(new WheelEvent('wheel', { deltaX: -20, cancelable: true }));
+        stamps.push(await new Promise(requestAnimationFrame));
+      }
+      return stamps;
+    })()`);
+    pans.push({ zoom, intervals: stamps.slice(1).map((stamp, i) => stamp - (stamps[i] ?? stamp)) });
+  }
+  return { messages, open, pans };
+}
+
+/**
+ * Selects an AppendEntries in the open diagram at times all over the run, and measures from Enter until the inspector shows its fields.
+ * The first sample includes loading the inspector's code.
+ */
+export async function measureInspector(page: Page, end: number): Promise<number[]> {
+  const times: number[] = [];
+  for (let i = 1; i <= INSPECTIONS; i++) {
+    // Multiples of the golden ratio spread evenly, and never stay near the previous time.
+    const time = Math.round((0.01 + 0.98 * ((i * 0.618_034) % 1)) * end);
+    times.push(
+      await page.evaluate<number>(`(async () => {
+        const textOf = (selector) => document.querySelector(selector)?.textContent ?? '';
+        etcdscope.run().seek(${time});
+        press('End');
+        await etcdscope.whenIdle();
+        for (let presses = 0; !textOf('[data-region="sequence"] [role="status"]').includes('(MsgApp,'); presses++) {
+          if (presses === 50) throw new Error('found no AppendEntries');
+          press('ArrowRight');
+          await etcdscope.whenIdle();
+        }
+        const start = performance.now();
+        press('Enter');
+        await frameWhen(() => textOf('[data-panel="inspector"]').includes('prevLogIndex'));
+        const elapsed = performance.now() - start;
+        press('Escape');
+        press('i');
+        await frameWhen(() => document.querySelector('[data-panel="inspector"]') === null);
+        return elapsed;
+      })()`),
+    );
+  }
+  return times;
+}
