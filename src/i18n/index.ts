@@ -16,6 +16,7 @@ export { externalClientsBarMessages } from './en/externalClientsBar.ts';
 export { goCodeMessages } from './en/goCode.ts';
 export { helpMessages } from './en/help.ts';
 export { imageExportMessages } from './en/imageExport.ts';
+export { inspectorMessages } from './en/inspector.ts';
 export { legendMessages } from './en/legend.ts';
 export { lessonMessages } from './en/lessons.ts';
 export { liveMessages } from './en/live.ts';

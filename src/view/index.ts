@@ -54,6 +54,7 @@ export { hasQuorum, initialConfig } from './frame/quorum.ts';
 export { hears, reaches, reachesQuorum, votersReached } from './frame/reachability.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
 export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';
+export * from './inspect/index.ts';
 export {
   defaultStoreMember,
   entryOfRevision,

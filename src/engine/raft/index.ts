@@ -65,6 +65,7 @@ export {
   tick,
   transferLeader,
 } from './raft.ts';
+export { decodePosition } from './readTracker.ts';
 export { advance, hasReady, ready } from './ready.ts';
 export { etcdRules, type RaftRules, type VoteResult } from './rules.ts';
 export { isEmptyHardState, type Raft } from './state.ts';

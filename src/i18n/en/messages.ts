@@ -15,6 +15,7 @@ import type { goCode } from './goCode.ts';
 import type { help } from './help.ts';
 import type { imageExport } from './imageExport.ts';
 import type { en } from './index.ts';
+import type { inspector } from './inspector.ts';
 import type { legend } from './legend.ts';
 import type { lessons } from './lessons.ts';
 import type { live } from './live.ts';
@@ -40,6 +41,7 @@ export interface LazyMessages {
   readonly events: typeof events;
   readonly goCode: typeof goCode;
   readonly help: typeof help;
+  readonly inspector: typeof inspector;
   readonly legend: typeof legend;
   readonly progress: typeof progress;
   readonly lessons: typeof lessons;

@@ -19,6 +19,7 @@ import { goCode } from './goCode.ts';
 import { headline } from './headline.ts';
 import { help } from './help.ts';
 import { imageExport } from './imageExport.ts';
+import { inspector } from './inspector.ts';
 import { legend } from './legend.ts';
 import { lessons } from './lessons.ts';
 import { live } from './live.ts';
@@ -63,6 +64,7 @@ export const zh: Messages = {
   requestInspector,
   diagnoses,
   help,
+  inspector,
   legend,
   panels,
   snapshotRestore,

@@ -34,6 +34,7 @@ import {
 import { locksOf, watchEventsOf } from './coordinationQueries.ts';
 import type { DigestTracker } from './digestTracker.ts';
 import { EVENT_QUERIES } from './eventQueries.ts';
+import { queryMessage } from './messageQuery.ts';
 
 /** Limit on the keys in a response; the user finds others by prefix. */
 const MAX_KEYS = 400;
@@ -60,6 +61,7 @@ type Query = (context: QueryContext, time: SimTime, ...args: never[]) => unknown
 
 const QUERIES = {
   ...EVENT_QUERIES,
+  message: queryMessage,
   /** A member's keys and its state digest. */
   member({ history }, time, member: number): PastMember {
     const { isUp, revision, pairs, digest } = memberAt(history, member, time);
@@ -172,7 +174,7 @@ const QUERIES = {
 type Queries = typeof QUERIES;
 export type QueryName = keyof Queries;
 /** A query's arguments after the time. */
-export type QueryArgs<N extends QueryName> = Parameters<Queries[N]> extends [QueryContext, SimTime, ...infer Args] ? Args : never;
+export type QueryArgs<N extends QueryName> = Parameters<Queries[N]> extends [unknown, SimTime, ...infer Args] ? Args : never;
 export type QueryResult<N extends QueryName> = Awaited<ReturnType<Queries[N]>>;
 
 /** Throws if there is no such query. */

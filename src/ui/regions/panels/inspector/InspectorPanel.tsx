@@ -1,15 +1,94 @@
-/** The inspector: shows the selected item. */
+/** The inspector: shows the view for the selected item, or an overview while nothing is selected. */
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import { unreachable } from '../../../../base/index.ts';
+import controls from '../../../components/controls.module.css';
+import { useApp } from '../../../core/appContext.tsx';
 import { useSelection } from '../../../core/hooks.ts';
+import type { Selectable } from '../../../core/stores/selection.ts';
+import { WhyBack } from '../../../features/why/WhyBack.tsx';
 import { Panel } from '../shared/Panel.tsx';
 import { EntryView } from './entry/EntryView.tsx';
+import { EventView } from './event/EventView.tsx';
+import styles from './InspectorPanel.module.css';
+import { MemberView } from './member/MemberView.tsx';
+import { MessageView } from './message/MessageView.tsx';
+import { LinkView, RevisionView, WallView } from './overview/briefViews.tsx';
+import { Overview } from './overview/Overview.tsx';
 import { RequestView } from './request/RequestView.tsx';
+import { useInspectorTexts } from './useInspectorTexts.ts';
 
 export function InspectorPanel() {
+  const texts = useInspectorTexts();
+  const { selection } = useApp();
   const selected = useSelection((state) => state.selected);
+  const tools = (
+    <>
+      <WhyBack />
+      {selected !== undefined && (
+        <button
+          type="button"
+          className={controls.button}
+          data-kind="quiet"
+          onClick={({ currentTarget }) => {
+            focusPanel(currentTarget);
+            selection.getState().select(undefined);
+          }}
+        >
+          {texts.overview.button}
+        </button>
+      )}
+    </>
+  );
   return (
-    <Panel panel="inspector">
-      {selected?.type === 'entry' && <EntryView term={selected.term} index={selected.index} />}
-      {selected?.type === 'call' && <RequestView call={selected.call} />}
+    <Panel panel="inspector" tools={tools}>
+      {/* The key discards the previous item's query results and scroll position. */}
+      <Body key={JSON.stringify(selected)} type={selected?.type}>
+        {viewOf(selected)}
+      </Body>
     </Panel>
   );
+}
+
+function viewOf(item: Selectable | undefined): ReactNode {
+  if (item === undefined) return <Overview />;
+  switch (item.type) {
+    case 'flight':
+      return <MessageView flight={item.flight} sentAt={item.sentAt} />;
+    case 'member':
+      return <MemberView member={item.member} />;
+    case 'entry':
+      return <EntryView term={item.term} index={item.index} />;
+    case 'call':
+      return <RequestView call={item.call} />;
+    case 'event':
+      return <EventView eventRef={item.ref} />;
+    case 'revision':
+      return <RevisionView revision={item.revision} />;
+    case 'link':
+      return <LinkView a={item.a} b={item.b} />;
+    case 'wall':
+      return <WallView wall={item.wall} />;
+    default:
+      return unreachable(item);
+  }
+}
+
+/** The scrolling part. A link in it replaces it, so the panel takes over the focus. */
+function Body({ type, children }: { readonly type: Selectable['type'] | undefined; readonly children: ReactNode }) {
+  const body = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const element = body.current;
+    return () => {
+      if (element?.contains(document.activeElement)) focusPanel(element);
+    };
+  }, []);
+  return (
+    <div ref={body} className={styles.body} data-inspected={type ?? 'nothing'}>
+      <div className={styles.view}>{children}</div>
+    </div>
+  );
+}
+
+function focusPanel(inside: Element): void {
+  inside.closest<HTMLElement>('[data-panel]')?.focus({ preventScroll: true });
 }

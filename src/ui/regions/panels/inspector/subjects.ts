@@ -1,11 +1,12 @@
 /** Chooses what the inspector shows for a click on the headline's "Why?" or on a vote. Lazy-loaded with the first such click. */
-import { explain, type Frame, isPresent, quorumStatusOf, topLeader } from '../../../../view/index.ts';
+import { type Explanation, explain, type Frame, isPresent, quorumStatusOf, topLeader } from '../../../../view/index.ts';
 import type { RunHistory } from '../../../../workers/index.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
 
 /** The request, entry or member that the headline speaks of. */
 export function headlineSubject(frame: Frame): Selectable | undefined {
-  const { said, note, why } = explain(frame);
+  const explanation = explain(frame);
+  const { note, why } = explanation;
   if (note !== undefined && 'work' in note) {
     const requests = frame.calls.filter(({ kind }) => REQUEST_KINDS.includes(kind));
     const call = requests.findLast(({ state }) => state === 'open') ?? requests.at(-1);
@@ -16,19 +17,20 @@ export function headlineSubject(frame: Frame): Selectable | undefined {
     const claim = status.type === 'twice' ? status.claims.find(({ holders }) => !holders.includes(why.leader)) : undefined;
     if (claim !== undefined) return { type: 'entry', term: claim.entry.term, index: claim.entry.index };
   }
-  const name =
-    note !== undefined && 'candidate' in note
-      ? note.candidate
-      : note !== undefined && 'candidates' in note
-        ? note.candidates[0]
-        : 'old' in why
-          ? why.old
-          : said.type === 'nobody'
-            ? said.stopped
-            : undefined;
   const member =
-    memberNamed(frame, name) ?? topLeader(frame) ?? frame.members[frame.lastLeader - 1] ?? frame.members.find(isPresent);
+    memberNamed(frame, nameIn(explanation)) ??
+    topLeader(frame) ??
+    frame.members[frame.lastLeader - 1] ??
+    frame.members.find(isPresent);
   return member && { type: 'member', member: member.ordinal };
+}
+
+/** The candidate, the stale leader or the crashed leader, if the headline names one. */
+function nameIn({ said, note, why }: Explanation): string | undefined {
+  if (note !== undefined && 'candidate' in note) return note.candidate;
+  if (note !== undefined && 'candidates' in note) return note.candidates[0];
+  if (why.type === 'resigns' || why.type === 'learns') return why.old;
+  return said.type === 'nobody' ? said.stopped : undefined;
 }
 
 const REQUEST_KINDS: readonly string[] = ['put', 'get', 'delete', 'txn'];

@@ -1,0 +1,104 @@
+/** The inspector's view of a causal event: what happened, why, and what it caused. A message's events show the message. */
+import { formatAction } from '../../../../../i18n/index.ts';
+import { type CausalEvent, describeAction, type EventRef, eventFields } from '../../../../../view/index.ts';
+import { formatClock } from '../../../../components/format/formatTime.ts';
+import { useMessages } from '../../../../core/appContext.tsx';
+import { useFrameValue, useRun } from '../../../../core/hooks.ts';
+import { useFollowCause } from '../../../../features/why/useFollowCause.ts';
+import { Why } from '../../../../features/why/Why.tsx';
+import { useHistoryQuery } from '../../shared/useHistoryQuery.ts';
+import { messageNameOf } from '../message/MessageOutcome.tsx';
+import { MessageView } from '../message/MessageView.tsx';
+import { Pending } from '../parts/Pending.tsx';
+import { Code, Fields, LinkButton, Note, Section, ViewHeader } from '../parts/parts.tsx';
+import { MemberLink, ValueField } from '../parts/Value.tsx';
+import { useInspectorTexts, useMemberName } from '../useInspectorTexts.ts';
+
+const MAX_EFFECTS = 10;
+/** The event log looks for direct effects this long after an event, virtual µs. */
+const EFFECT_WINDOW = 2_500_000;
+
+export function EventView({ eventRef }: { readonly eventRef: EventRef }) {
+  const answer = useHistoryQuery(eventRef.id, async (run, time) => ({ event: await run.query('event', time, eventRef) }));
+  const event = answer?.event;
+  if (event === undefined) return <Pending isMissing={answer !== undefined} />;
+  if (!('flight' in event)) return <EventDetails event={event} />;
+  const sent = event.kind === 'loss' ? event.sent : 'arrivesAt' in event ? event : (event.cause ?? event);
+  return <MessageView flight={event.flight} sentAt={sent.at} />;
+}
+
+function EventDetails({ event }: { readonly event: CausalEvent }) {
+  const texts = useInspectorTexts();
+  const titleOf = useEventTitle();
+  const follow = useFollowCause();
+  const ref = { id: event.id, at: event.at };
+  const isAtPlayhead = useFrameValue((frame) => Number(frame.time === event.at)) === 1;
+  const fields = eventFields(event);
+  return (
+    <>
+      <ViewHeader title={titleOf(event)}>
+        {'member' in event && event.member !== 0 && (
+          <>
+            <MemberLink member={event.member} /> ·{' '}
+          </>
+        )}
+        {formatClock(event.at)}{' '}
+        {!isAtPlayhead && <LinkButton onClick={() => follow({ type: 'event', ref }, event.at)}>{texts.event.goTo}</LinkButton>}
+      </ViewHeader>
+      <Why subject={{ type: 'event', ref }} />
+      {fields.length > 0 && (
+        <Section title={texts.event.details}>
+          <Fields>
+            {fields.map(({ name, value, before }) => (
+              <ValueField key={name} name={texts.fields[name]} value={value} before={before} />
+            ))}
+          </Fields>
+        </Section>
+      )}
+      <Effects eventRef={ref} />
+    </>
+  );
+}
+
+/** The events that this one caused directly, as links that move the playhead forward. */
+function Effects({ eventRef }: { readonly eventRef: EventRef }) {
+  const texts = useInspectorTexts();
+  const titleOf = useEventTitle();
+  const nameOf = useMemberName();
+  const follow = useFollowCause();
+  const run = useRun();
+  const knownUntil = useFrameValue(() => Math.min(run.live(), eventRef.at + EFFECT_WINDOW));
+  const effects = useHistoryQuery(String(knownUntil), (history) => history.query('eventEffects', knownUntil + 1, eventRef));
+  if (effects === undefined || effects.length === 0) return undefined;
+  return (
+    <Section title={texts.event.effects}>
+      <ul>
+        {effects.slice(0, MAX_EFFECTS).map((effect) => (
+          <li key={effect.id}>
+            <LinkButton onClick={() => follow({ type: 'event', ref: { id: effect.id, at: effect.at } }, effect.at)}>
+              <Code>{formatClock(effect.at)}</Code> {'flight' in effect && `${nameOf(effect.from)} → ${nameOf(effect.to)} · `}
+              {'member' in effect && effect.member !== 0 && `${nameOf(effect.member)} · `}
+              {titleOf(effect)}
+            </LinkButton>
+          </li>
+        ))}
+      </ul>
+      {effects.length > MAX_EFFECTS && <Note>{texts.overview.more(effects.length - MAX_EFFECTS)}</Note>}
+    </Section>
+  );
+}
+
+function useEventTitle(): (event: CausalEvent) => string {
+  const messages = useMessages();
+  const { event: texts, message } = useInspectorTexts();
+  const nameOf = useMemberName();
+  return (event) => {
+    if (event.kind === 'timer') return texts.timers[event.timer];
+    if (event.kind === 'vote') return texts.vote(event.isPreVote, event.outcome);
+    if (event.kind === 'message') return messageNameOf(message, event.message.type);
+    const action = event.kind === 'action' ? describeAction(event.action) : undefined;
+    return action === undefined
+      ? texts.kinds[event.kind]
+      : `${texts.kinds.action} · ${formatAction(messages, action, nameOf).pending}`;
+  };
+}

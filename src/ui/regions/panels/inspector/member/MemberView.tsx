@@ -1,0 +1,103 @@
+/** The inspector's view of a member: why it has its role, its replication progress if it leads, its Raft state and its timers. */
+import {
+  idleState,
+  logEnd,
+  type MemberRaftState,
+  membersValue,
+  numberValue,
+  ROLE_OF,
+  termValue,
+} from '../../../../../view/index.ts';
+import { useMessages } from '../../../../core/appContext.tsx';
+import { useFrame } from '../../../../core/hooks.ts';
+import { Why } from '../../../../features/why/Why.tsx';
+import styles from '../InspectorPanel.module.css';
+import { Pending } from '../parts/Pending.tsx';
+import { Field, Fields, Note, Section, ViewHeader } from '../parts/parts.tsx';
+import { ValueField } from '../parts/Value.tsx';
+import { formatMs, useInspectorTexts } from '../useInspectorTexts.ts';
+import { useQueryAtPlayhead } from '../useQueryAtPlayhead.ts';
+import { ProgressTable } from './ProgressTable.tsx';
+
+export function MemberView({ member }: { readonly member: number }) {
+  const texts = useInspectorTexts().member;
+  const { stage } = useMessages();
+  const shown = useFrame((frame) => frame.members[member - 1]);
+  const answer = useQueryAtPlayhead((run, time) => run.query('raftState', time, member));
+  if (shown === undefined || answer === undefined) return <Pending isMissing={shown === undefined} />;
+  const state = answer.result;
+  const summary =
+    state === undefined
+      ? stage[shown.health === 'threw' ? 'threw' : idleState(shown)]
+      : texts.summary(state.isLearner ? stage.learner : stage.role[ROLE_OF[state.role]], state.term);
+  return (
+    <>
+      <ViewHeader title={`${shown.name} · ${summary}`} />
+      {state === undefined && <p className={styles.aside}>{texts.down(logEnd(shown.log))}</p>}
+      <Why subject={{ type: 'role', member }} />
+      {state !== undefined && (
+        <>
+          {state.role === 'StateLeader' && <ProgressTable progress={state.progress.filter((peer) => peer.member !== member)} />}
+          <RaftStateFields state={state} />
+          <Timers state={state} playhead={answer.playhead} />
+          <Why subject={{ type: 'term', member }} />
+        </>
+      )}
+    </>
+  );
+}
+
+function RaftStateFields({ state }: { readonly state: MemberRaftState }) {
+  const { fields, member: texts } = useInspectorTexts();
+  const isCampaigning = state.role === 'StateCandidate' || state.role === 'StatePreCandidate';
+  return (
+    <Section title={texts.state}>
+      <Fields>
+        <ValueField name={fields.term} value={termValue(state.term)} />
+        <ValueField name={fields.vote} value={membersValue(state.vote)} />
+        {isCampaigning ? (
+          <>
+            <ValueField name={fields.granted} value={membersValue(...state.tally.granted)} />
+            <ValueField name={fields.rejected} value={membersValue(...state.tally.rejected)} />
+          </>
+        ) : (
+          <ValueField name={fields.leader} value={membersValue(state.lead)} />
+        )}
+        {state.transferee !== 0 && <ValueField name={texts.transferee} value={membersValue(state.transferee)} />}
+        <ValueField name={fields.lastIndex} value={numberValue(state.lastIndex)} />
+        <ValueField name={fields.lastTerm} value={termValue(state.lastTerm)} />
+        <ValueField name={fields.durable} value={numberValue(state.durable)} />
+        <ValueField name={fields.commit} value={numberValue(state.commit)} />
+        <ValueField name={fields.applied} value={numberValue(state.applied)} />
+        {state.firstIndex > 1 && <ValueField name={fields.firstIndex} value={numberValue(state.firstIndex - 1)} />}
+      </Fields>
+    </Section>
+  );
+}
+
+function Timers({ state, playhead }: { readonly state: MemberRaftState; readonly playhead: number }) {
+  const texts = useInspectorTexts().member;
+  const until = (time: number) => formatMs(Math.max(0, time - playhead));
+  const isLeader = state.role === 'StateLeader';
+  return (
+    <Section title={texts.timers}>
+      {state.isPaused ? (
+        <Note>{texts.paused}</Note>
+      ) : (
+        <Fields>
+          {isLeader && <Field name={texts.heartbeat}>{texts.inMs(until(state.nextTickAt))}</Field>}
+          {state.checkQuorumAt > 0 && <Field name={texts.checkQuorum}>{texts.inMs(until(state.checkQuorumAt))}</Field>}
+          {state.electionAt > 0 && (
+            <Field name={texts.electionTimer}>
+              {texts.expiresIn(until(state.electionAt), formatMs(state.electionTimeout * state.tick))}
+            </Field>
+          )}
+          {!isLeader && state.lead !== 0 && (
+            <Field name={texts.lastHeard}>{texts.ago(formatMs(playhead - state.leaderHeardAt))}</Field>
+          )}
+          {state.syncEndsAt > 0 && <Field name={texts.fsync}>{texts.inMs(until(state.syncEndsAt))}</Field>}
+        </Fields>
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,162 @@
+/** What has become of a message at the playhead: unsent, in flight, lost, or handled, with the deciding check and the replies. */
+import type { inspectorMessages } from '../../../../../i18n/index.ts';
+import { type Check, isPaused, type MessageDetails, type MessageFate, type MessageName } from '../../../../../view/index.ts';
+import { formatClock } from '../../../../components/format/formatTime.ts';
+import { useApp } from '../../../../core/appContext.tsx';
+import { useFrame, usePageState, useRun } from '../../../../core/hooks.ts';
+import { useFollowCause } from '../../../../features/why/useFollowCause.ts';
+import styles from '../InspectorPanel.module.css';
+import { InspectLink, LinkButton, Note, Section } from '../parts/parts.tsx';
+import { useInspectorTexts, useMemberName } from '../useInspectorTexts.ts';
+
+type MessageTexts = ReturnType<typeof inspectorMessages>['message'];
+
+interface OutcomeProps {
+  readonly message: MessageDetails;
+  readonly playhead: number;
+}
+
+/** The section of the Raft paper, or of Ongaro's thesis, that has each check's rule. */
+const RULES: Partial<Record<Check['type'], string>> = {
+  voteGranted: 'Raft §5.2, §5.4.1',
+  logBehind: 'Raft §5.4.1',
+  alreadyVoted: 'Raft §5.2',
+  voteCounted: 'Raft §5.2',
+  leaderAlive: 'Raft §6',
+  staleTerm: 'Raft §5.1',
+  higherTerm: 'Raft §5.1',
+  appendAccepted: 'Raft §5.3',
+  prevMissing: 'Raft §5.3',
+  prevMismatch: 'Raft §5.3',
+  backedOff: 'Raft §5.3',
+  ackCounted: 'Raft §5.3, §5.4.2',
+  heartbeatAccepted: 'Raft §5.2',
+  snapshotInstalled: 'Raft §7',
+  snapshotIgnored: 'Raft §7',
+  readAccepted: 'Raft §8',
+  readPostponed: 'Raft §8',
+};
+
+export function MessageOutcome({ message, playhead }: OutcomeProps) {
+  const texts = useInspectorTexts().message;
+  const nameOf = useMemberName();
+  const follow = useFollowCause();
+  const { flight, sentAt, from, to, fate } = message;
+  return (
+    <Section title={texts.outcome(nameOf(to))}>
+      {fate.type === 'unsent' && (
+        <p>
+          {texts.unsent}{' '}
+          <LinkButton onClick={() => follow({ type: 'flight', flight, sentAt }, sentAt)}>{texts.goToSending}</LinkButton>
+        </p>
+      )}
+      {fate.type === 'inFlight' && <InFlight message={message} playhead={playhead} arrivesAt={fate.arrivesAt} />}
+      {fate.type === 'lost' && <p>{texts.lost[fate.reason](nameOf(from), nameOf(to))}</p>}
+      {fate.type === 'received' && <Handling message={message} playhead={playhead} fate={fate} />}
+    </Section>
+  );
+}
+
+function InFlight({ message: { flight, sentAt, to }, playhead, arrivesAt }: OutcomeProps & { readonly arrivesAt: number }) {
+  const texts = useInspectorTexts().message;
+  const name = useMemberName()(to);
+  const run = useRun();
+  const { scheduler } = useApp();
+  const follow = useFollowCause();
+  const isWaiting = useFrame((frame) => isPaused(frame, to)) && playhead >= arrivesAt;
+  // A lesson simulates its run only as far as the current step.
+  const canAdvance = usePageState(({ guide }) => guide?.isReadOnly(run) !== true);
+  if (isWaiting) return <p>{texts.waits(name)}</p>;
+  const isRecorded = arrivesAt < run.live();
+  const goToArrival = () => {
+    follow({ type: 'flight', flight, sentAt }, Math.min(arrivesAt, run.live()));
+    if (arrivesAt >= run.live()) void run.advanceTo(arrivesAt + 1).then(() => scheduler.wake());
+  };
+  return (
+    <p>
+      {texts.inFlight(name, formatClock(arrivesAt))}{' '}
+      {(isRecorded || canAdvance) && <LinkButton onClick={goToArrival}>{texts.goToArrival}</LinkButton>}
+    </p>
+  );
+}
+
+function Handling({
+  message,
+  playhead,
+  fate,
+}: OutcomeProps & { readonly fate: Extract<MessageFate, { readonly type: 'received' }> }) {
+  const texts = useInspectorTexts().message;
+  const nameOf = useMemberName();
+  const { handling, replies, unsentReplies } = fate;
+  const names = { self: nameOf(message.to), peer: nameOf(message.from), nameOf, isPreVote: message.type.startsWith('MsgPreVote') };
+  // A won pre-vote also raises the term, but not because of the message's own.
+  const hasNewTerm =
+    handling !== undefined && handling.after.term > handling.before.term && handling.after.role === 'StateFollower';
+  return (
+    <>
+      {handling !== undefined && (
+        <p data-check={handling.check.type}>
+          {hasNewTerm &&
+            handling.check.type !== 'higherTerm' &&
+            `${texts.newTerm(names.self, handling.before.term, handling.after.term)} `}
+          {describeCheck(texts, handling.check.type, handling.check, names)}{' '}
+          <span className={styles.secondary}>{RULES[handling.check.type]}</span>
+        </p>
+      )}
+      {replies.length > 0 && (
+        <ul aria-label={texts.replies}>
+          {replies.map((reply) => (
+            <Reply key={reply.flight} reply={reply} isSent={reply.sentAt <= playhead} />
+          ))}
+        </ul>
+      )}
+      {unsentReplies > 0 && <Note>{texts.unsentReply}</Note>}
+      {handling !== undefined && replies.length + unsentReplies === 0 && <Note>{texts.noReply}</Note>}
+    </>
+  );
+}
+
+function Reply({
+  reply: { flight, sentAt, to, type, isRejection },
+  isSent,
+}: {
+  readonly reply: MessageName;
+  readonly isSent: boolean;
+}) {
+  const texts = useInspectorTexts().message;
+  const nameOf = useMemberName();
+  const follow = useFollowCause();
+  const item = { type: 'flight', flight, sentAt } as const;
+  const label = texts.reply(messageNameOf(texts, type), nameOf(to));
+  const notes = [
+    isRejection !== undefined && (isRejection ? texts.rejected : texts.accepted),
+    !isSent && texts.sentLater(formatClock(sentAt)),
+  ];
+  return (
+    <li>
+      <span aria-hidden="true">↳ </span>
+      {isSent ? (
+        <InspectLink item={item}>{label}</InspectLink>
+      ) : (
+        <LinkButton onClick={() => follow(item, sentAt)}>{label}</LinkButton>
+      )}{' '}
+      <span className={styles.secondary}>{notes.filter(Boolean).join(' · ')}</span>
+    </li>
+  );
+}
+
+/** Generic in the type, so that the check is known to fit its sentence. */
+function describeCheck<Type extends Check['type']>(
+  { checks }: MessageTexts,
+  type: Type,
+  check: Check & { readonly type: Type },
+  names: Parameters<MessageTexts['checks']['threw']>[1],
+): string {
+  return checks[type](check, names);
+}
+
+/** The paper's name of a message type. */
+export function messageNameOf(texts: MessageTexts, type: MessageName['type']): string {
+  const names: Partial<Record<MessageName['type'], string>> = texts.names;
+  return names[type] ?? texts.otherName;
+}

@@ -1,0 +1,103 @@
+/** The inspector's view of a message between members: its fields, what became of it, and why it was sent. */
+import {
+  type MessageDetails,
+  type MessageField,
+  membersValue,
+  numberValue,
+  type RaftState,
+  ROLE_OF,
+  termValue,
+} from '../../../../../view/index.ts';
+import { formatClock } from '../../../../components/format/formatTime.ts';
+import { Why } from '../../../../features/why/Why.tsx';
+import styles from '../InspectorPanel.module.css';
+import { Pending } from '../parts/Pending.tsx';
+import { Code, Fields, Note, Section, Table, ViewHeader } from '../parts/parts.tsx';
+import { MemberLink, Value, ValueField } from '../parts/Value.tsx';
+import { formatMs, useInspectorTexts, useMemberName } from '../useInspectorTexts.ts';
+import { useQueryAtPlayhead } from '../useQueryAtPlayhead.ts';
+import { MessageOutcome, messageNameOf } from './MessageOutcome.tsx';
+
+export function MessageView({ flight, sentAt }: { readonly flight: number; readonly sentAt: number }) {
+  const texts = useInspectorTexts().message;
+  const nameOf = useMemberName();
+  const answer = useQueryAtPlayhead((run, time) => run.query('message', time, flight, sentAt));
+  if (answer?.result === undefined) return <Pending isMissing={answer !== undefined} />;
+  const message = answer.result;
+  const { type, from, to, fate } = message;
+  return (
+    <>
+      <ViewHeader title={texts.title(messageNameOf(texts, type), type)}>
+        <MemberLink member={from} /> → <MemberLink member={to} /> · {texts.sent(formatClock(sentAt))} ·{' '}
+        <b data-fate={fate.type}>
+          {fate.type === 'received' ? texts.receivedAfter(formatMs(fate.at - sentAt)) : texts.status[fate.type]}
+        </b>
+      </ViewHeader>
+      <MessageFields message={message} />
+      <MessageOutcome message={message} playhead={answer.playhead} />
+      {fate.type === 'received' && fate.handling !== undefined && (
+        <Section title={texts.state(nameOf(to))}>
+          <StateChange before={fate.handling.before} after={fate.handling.after} />
+        </Section>
+      )}
+      <Why subject={{ type: 'flight', flight, sentAt }} />
+    </>
+  );
+}
+
+function MessageFields({ message: { fields, unusedFields } }: { readonly message: MessageDetails }) {
+  const texts = useInspectorTexts().message;
+  if (fields.length === 0) return <p className={styles.aside}>{texts.peerCall}</p>;
+  return (
+    <Section title={texts.fields}>
+      <Table columns={texts.columns}>
+        {fields.map((field) => (
+          <FieldRow key={field.etcd} field={field} />
+        ))}
+      </Table>
+      <Note>{texts.unused(unusedFields)}</Note>
+    </Section>
+  );
+}
+
+function FieldRow({ field: { paper, etcd, value, meaning } }: { readonly field: MessageField }) {
+  const texts = useInspectorTexts().message;
+  return (
+    <tr data-field={etcd}>
+      <th scope="row">
+        {paper === '' ? (
+          <span role="img" aria-label={texts.notInPaper}>
+            –
+          </span>
+        ) : (
+          paper
+        )}
+      </th>
+      <td>{etcd}</td>
+      <td>
+        {/* The paper's flag is the negation of etcd's. */}
+        {value.type === 'boolean' ? <Code>{`${paper}=${!value.value} ${etcd}=${value.value}`}</Code> : <Value value={value} />}
+        {meaning !== undefined && <span className={styles.secondary}> {texts.meanings[meaning]}</span>}
+      </td>
+    </tr>
+  );
+}
+
+function StateChange({ before, after }: { readonly before: RaftState; readonly after: RaftState }) {
+  const { fields } = useInspectorTexts();
+  return (
+    <Fields>
+      <ValueField
+        name={fields.role}
+        before={{ type: 'role', value: ROLE_OF[before.role] }}
+        value={{ type: 'role', value: ROLE_OF[after.role] }}
+      />
+      <ValueField name={fields.term} before={termValue(before.term)} value={termValue(after.term)} />
+      <ValueField name={fields.vote} before={membersValue(before.vote)} value={membersValue(after.vote)} />
+      <ValueField name={fields.leader} before={membersValue(before.lead)} value={membersValue(after.lead)} />
+      <ValueField name={fields.lastIndex} before={numberValue(before.lastIndex)} value={numberValue(after.lastIndex)} />
+      <ValueField name={fields.lastTerm} before={termValue(before.lastTerm)} value={termValue(after.lastTerm)} />
+      <ValueField name={fields.commit} before={numberValue(before.commit)} value={numberValue(after.commit)} />
+    </Fields>
+  );
+}

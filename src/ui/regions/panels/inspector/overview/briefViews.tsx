@@ -1,0 +1,107 @@
+/** The inspector's views of a link, a partition and a revision, which need only the frame. */
+import { entriesValue, entryOfRevision, isCut, islandPower, isWalled } from '../../../../../view/index.ts';
+import { formatClock } from '../../../../components/format/formatTime.ts';
+import { useMessages } from '../../../../core/appContext.tsx';
+import { useFrame } from '../../../../core/hooks.ts';
+import styles from '../InspectorPanel.module.css';
+import { Field, Fields, InspectLink, Note, Section, ViewHeader } from '../parts/parts.tsx';
+import { ValueField } from '../parts/Value.tsx';
+import { formatMs, useInspectorTexts, useMemberName } from '../useInspectorTexts.ts';
+import { FlightList } from './Overview.tsx';
+
+export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
+  const texts = useInspectorTexts();
+  const { stage } = useMessages();
+  const nameOf = useMemberName();
+  const frame = useFrame((current) => current);
+  const direction = (from: number, to: number) => {
+    const latency = frame.faults.latencies[`${from}>${to}`];
+    const state = isCut(frame, from, to)
+      ? texts.link.cut
+      : latency === undefined
+        ? texts.link.open
+        : texts.link.slow(formatMs(latency));
+    return <Field name={`${nameOf(from)} → ${nameOf(to)}`}>{state}</Field>;
+  };
+  const walls = frame.walls.filter((wall) => isWalled({ walls: [wall] }, a, b));
+  return (
+    <>
+      <ViewHeader title={stage.linkMenu(nameOf(a), nameOf(b))} />
+      <Section title={texts.link.directions}>
+        <Fields>
+          {direction(a, b)}
+          {direction(b, a)}
+          {walls.map(({ id, since }) => (
+            <Field key={id} name={texts.link.cutBy}>
+              <InspectLink item={{ type: 'wall', wall: id }}>{texts.wall.title(formatClock(since))}</InspectLink>
+            </Field>
+          ))}
+        </Fields>
+      </Section>
+      <Section title={texts.overview.messages}>
+        <FlightList flights={frame.flights.filter(({ from, to }) => Math.min(from, to) === a && Math.max(from, to) === b)} />
+      </Section>
+    </>
+  );
+}
+
+export function WallView({ wall: id }: { readonly wall: number }) {
+  const texts = useInspectorTexts().wall;
+  const { stage } = useMessages();
+  const nameOf = useMemberName();
+  const frame = useFrame((current) => current);
+  const wall = frame.walls.find((each) => each.id === id);
+  if (wall === undefined) return <p className={styles.aside}>{texts.gone}</p>;
+  return (
+    <>
+      <ViewHeader title={texts.title(formatClock(wall.since))} />
+      <Section title={texts.groups}>
+        {frame.islands.map((island) => (
+          <p key={island.label}>
+            {stage.island(
+              island.label,
+              island.members.map(nameOf).join(', '),
+              island.reached,
+              island.needed,
+              islandPower(frame, island),
+            )}
+          </p>
+        ))}
+      </Section>
+      <Section title={texts.links}>
+        <div className={styles.links}>
+          {wall.links
+            .filter(([a, b]) => a < b)
+            .map(([a, b]) => (
+              <InspectLink key={`${a}-${b}`} item={{ type: 'link', a, b }}>
+                {nameOf(a)}–{nameOf(b)}
+              </InspectLink>
+            ))}
+        </div>
+      </Section>
+    </>
+  );
+}
+
+export function RevisionView({ revision }: { readonly revision: number }) {
+  const { revision: texts, fields } = useInspectorTexts();
+  const origin = entryOfRevision(
+    useFrame((frame) => frame),
+    revision,
+  );
+  return (
+    <>
+      <ViewHeader title={texts.title(revision)}>{texts.what}</ViewHeader>
+      <Section title={texts.origin}>
+        {origin === undefined ? (
+          <Note>{texts.unknown}</Note>
+        ) : (
+          <Fields>
+            <ValueField name={fields.entries} value={entriesValue([origin])} />
+            {origin.call !== 0 && <ValueField name={fields.request} value={{ type: 'call', value: origin.call }} />}
+          </Fields>
+        )}
+      </Section>
+    </>
+  );
+}

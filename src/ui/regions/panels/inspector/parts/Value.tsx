@@ -1,0 +1,113 @@
+/** Renders a field's value by its type. Members, entries, requests and revisions are links. */
+import type { ReactNode } from 'react';
+import { deepEqual, unreachable } from '../../../../../base/index.ts';
+import { entryText, type FieldValue } from '../../../../../view/index.ts';
+import { formatClock } from '../../../../components/format/formatTime.ts';
+import { useMessages } from '../../../../core/appContext.tsx';
+import { useFrame } from '../../../../core/hooks.ts';
+import { termHue } from '../../../../core/theme/termHue.ts';
+import { describeEntry } from '../../../log/LogCell.tsx';
+import { formatMs, useInspectorTexts, useMemberName } from '../useInspectorTexts.ts';
+import { Code, Field, InspectLink, TermBadge } from './parts.tsx';
+import styles from './Value.module.css';
+
+export function Value({ value }: { readonly value: FieldValue }): ReactNode {
+  const texts = useInspectorTexts();
+  const roles = useMessages().stage.role;
+  switch (value.type) {
+    case 'number':
+    case 'boolean':
+    case 'text':
+      return <Code>{String(value.value)}</Code>;
+    case 'term':
+      return <TermBadge term={value.value} />;
+    case 'time':
+      return <Code>{formatClock(value.value)}</Code>;
+    case 'duration':
+      return texts.ms(formatMs(value.value));
+    case 'role':
+      return roles[value.value];
+    case 'call':
+      return <InspectLink item={{ type: 'call', call: value.value }}>{texts.showRequest}</InspectLink>;
+    case 'revision':
+      return <InspectLink item={{ type: 'revision', revision: value.value }}>{value.value}</InspectLink>;
+    case 'members':
+      if (value.value.length === 0) return texts.none;
+      return (
+        <span className={styles.members}>
+          {value.value.map((member) => (
+            <MemberLink key={member} member={member} />
+          ))}
+        </span>
+      );
+    case 'entries':
+      if (value.count === 0) return texts.none;
+      return (
+        <ul className={styles.entries} data-many={value.count > 3 || undefined}>
+          {value.value.map((entry) => (
+            <EntryLink key={entry.index} term={entry.term} index={entry.index} showsCommand={value.count <= 3} />
+          ))}
+          {value.count > value.value.length && <li>{texts.moreEntries(value.count - value.value.length)}</li>}
+        </ul>
+      );
+    default:
+      return unreachable(value);
+  }
+}
+
+/** A labelled value. If it differs from `before`, both are shown. */
+export function ValueField({
+  name,
+  value,
+  before,
+}: {
+  readonly name: string;
+  readonly value: FieldValue;
+  readonly before?: FieldValue | undefined;
+}) {
+  const texts = useInspectorTexts();
+  return (
+    <Field name={name}>
+      {before !== undefined && !deepEqual(before, value) && (
+        <>
+          <Value value={before} />{' '}
+          <b role="img" aria-label={texts.becomes}>
+            →
+          </b>{' '}
+        </>
+      )}
+      <Value value={value} />
+    </Field>
+  );
+}
+
+export function MemberLink({ member }: { readonly member: number }) {
+  const nameOf = useMemberName();
+  return <InspectLink item={{ type: 'member', member }}>{nameOf(member)}</InspectLink>;
+}
+
+function EntryLink({
+  term,
+  index,
+  showsCommand,
+}: {
+  readonly term: number;
+  readonly index: number;
+  readonly showsCommand: boolean;
+}) {
+  const texts = useInspectorTexts();
+  const messages = useMessages();
+  const text = useFrame((frame) => entryText(frame.texts, term, index));
+  const command = text && describeEntry(messages, text);
+  return (
+    <li title={command}>
+      <InspectLink item={{ type: 'entry', term, index }}>
+        <span className="visually-hidden">{texts.entry(index, term)} </span>
+        <span className={styles.entry} data-hue={termHue(term)} aria-hidden="true">
+          {messages.log.place(term, index)}
+        </span>
+        {showsCommand && <span className={styles.command}>{command}</span>}
+      </InspectLink>
+    </li>
+  );
+}

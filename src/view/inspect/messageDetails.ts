@@ -1,0 +1,65 @@
+/** Reduces a message and its fate to what the inspector shows at a given time. Later events are not revealed. */
+import type { MemberId, MessageType } from '../../engine/raft/index.ts';
+import type { Check, EventOf, Flight, RaftState, SimTime } from '../../sim/index.ts';
+import { isTermNotice, type MessageField, messageFields, unusedFields } from './messageFields.ts';
+
+/** Enough to name a message and to select it. */
+export interface MessageName {
+  readonly flight: number;
+  readonly sentAt: SimTime;
+  readonly from: number;
+  readonly to: number;
+  /** A Raft message's type, or that of a peer call outside Raft. */
+  readonly type: MessageType | EventOf<'peerMessage'>['message']['type'];
+  /** Of a response that accepts or rejects; otherwise undefined. */
+  readonly isRejection: boolean | undefined;
+}
+
+export type MessageFate =
+  | { readonly type: 'unsent' }
+  /** It may also have arrived at a paused member, which has not read it. */
+  | { readonly type: 'inFlight'; readonly arrivesAt: SimTime }
+  | { readonly type: 'lost'; readonly at: SimTime; readonly reason: EventOf<'loss'>['reason'] }
+  | {
+      readonly type: 'received';
+      readonly at: SimTime;
+      /** Undefined for a peer call. */
+      readonly handling: { readonly check: Check; readonly before: RaftState; readonly after: RaftState } | undefined;
+      /** Includes those that are sent after the given time: they were decided on arrival, and only wait for an fsync. */
+      readonly replies: readonly MessageName[];
+      /** Replies that Raft has produced, but that the run has not sent so far. */
+      readonly unsentReplies: number;
+    };
+
+export interface MessageDetails extends MessageName {
+  readonly fields: readonly MessageField[];
+  readonly unusedFields: readonly string[];
+  readonly fate: MessageFate;
+}
+
+/** The message as it is known just before `time`. */
+export function messageDetails(flight: Flight, time: SimTime, ordinalOf: (id: MemberId) => number): MessageDetails {
+  const sent = flight.message;
+  const fields = sent.kind === 'message' ? messageFields(sent.message, ordinalOf) : [];
+  return { ...nameOf(sent), fields, unusedFields: sent.kind === 'message' ? unusedFields(fields) : [], fate: fateOf(flight, time) };
+}
+
+function fateOf({ message, receive, loss, replies }: Flight, time: SimTime): MessageFate {
+  if (time <= message.at) return { type: 'unsent' };
+  if (loss !== undefined && loss.at < time) return { type: 'lost', at: loss.at, reason: loss.reason };
+  if (receive === undefined || time <= receive.at) return { type: 'inFlight', arrivesAt: message.arrivesAt };
+  const isRaft = receive.kind === 'receive';
+  return {
+    type: 'received',
+    at: receive.at,
+    handling: isRaft ? { check: receive.check, before: receive.before, after: receive.after } : undefined,
+    replies: replies.map(nameOf),
+    unsentReplies: isRaft ? Math.max(0, receive.replies.length - replies.length) : 0,
+  };
+}
+
+function nameOf({ flight, at, from, to, message }: Flight['message']): MessageName {
+  const isVerdict = 'reject' in message && /^Msg(App|Vote|PreVote)Resp$/.test(message.type) && !isTermNotice(message);
+  const isRejection = isVerdict ? message.reject : undefined;
+  return { flight, sentAt: at, from, to, type: message.type, isRejection };
+}
