@@ -99,12 +99,8 @@ export const putHereButton = (page: Page) => page.locator('[role="menuitem"][dat
 
 /** The scrubber, or the phone's timeline. */
 export const timeline = (page: Page) => page.getByRole('slider', { name: 'Timeline' });
-<<<<<<< HEAD
 export const dockTab = (page: Page, tab: 'console' | 'timeline' | 'sequence' | 'events') =>
   page.locator(`[data-dock-tab="${tab}"]`);
-=======
-export const dockTab = (page: Page, tab: 'console' | 'timeline' | 'sequence') => page.locator(`[data-dock-tab="${tab}"]`);
->>>>>>> bc6a6d45 (wip)
 
 /** Opens the dock's Timeline tab, which has the lanes, the branch tracks and the annotations' texts. */
 export async function openTimeline(page: Page): Promise<void> {
