@@ -1,6 +1,6 @@
 /** Builds the timeline (member lanes, term bands and user actions) incrementally from the recorded rows. */
 import { type Action, type Fault, ROW_KIND, type Row } from '../sim/index.ts';
-import { describeAction, isHarmful, membersOf } from './faults.ts';
+import { describeAction, isHarmful, membersOf } from './fold/faults.ts';
 import type { LaneSegment, Role, TermBand, Timeline, TimelineEvent } from './frame/frame.ts';
 import { type Recording, recordedRow } from './traceRecording.ts';
 

@@ -1,6 +1,6 @@
 /**
  * The table of faults. Run file entries and their JSON Schema (`shapes.ts`), the validation of actions (`shapes.ts`), and the text
- * lines and their help (`text.ts`) derive from it. Descriptions and undo depend on the frame, and are in `view/faults.ts`.
+ * lines and their help (`text.ts`) derive from it. Descriptions and undo depend on the frame, and are in `view/fold/faults.ts`.
  */
 import type { CutCause, Fault, FaultOf, Links, WallLine } from '../../sim/index.ts';
 import {

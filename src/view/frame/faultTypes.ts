@@ -1,4 +1,4 @@
-/** The types for faults in frames and on the timeline. `../faults.ts` computes them. */
+/** The types for faults in frames and on the timeline. `../fold/faults.ts` computes them. */
 
 /** Immutable: frames, keyframes and checkpoints share it. */
 export interface ActiveFaults {

@@ -1,7 +1,7 @@
 /** Derives the intervals in which faults were active from the journal's faults and repairs. */
 import { unreachable } from '../../base/index.ts';
 import type { Fault, Links } from '../../sim/index.ts';
-import { describeFault, membersOf } from '../faults.ts';
+import { describeFault, membersOf } from '../fold/faults.ts';
 import type { FaultBand } from './events.ts';
 
 export interface FaultBands {

@@ -2,11 +2,11 @@
  * The view of each fault: its description, its effect on `Frame.faults`, and the actions that undo it. The trace has no rows for
  * pauses, latencies and walls, so they are folded from the journal.
  */
-import { type Action, type Fault, type FaultOf, isFault, type Links } from '../sim/index.ts';
-import type { Fold } from './fold/state.ts';
-import type { ActionDescription } from './frame/faultTypes.ts';
-import type { Frame } from './frame/frame.ts';
-import { isCut } from './frame/links.ts';
+import { type Action, type Fault, type FaultOf, isFault, type Links } from '../../sim/index.ts';
+import type { ActionDescription } from '../frame/faultTypes.ts';
+import type { Frame } from '../frame/frame.ts';
+import { isCut } from '../frame/links.ts';
+import type { Fold } from './state.ts';
 
 interface FaultView<F extends Fault> {
   describe(fault: F): Omit<ActionDescription, 'text'> & { readonly text?: string };
