@@ -1,11 +1,11 @@
 /** Computes the `Frame` at any playhead by folding the recording forward from the nearest keyframe. */
 import { assert, cloneChunks } from '../base/index.ts';
 import { cloneFold, createFold, type Fold, type FoldedMember } from './fold/state.ts';
+import { type Recording, recordedRow, recordedTime } from './fold/traceRecording.ts';
 import { foldRow, settleFold } from './foldTrace.ts';
 import type { ConfigFrame, Frame, Island, MemberFrame } from './frame/frame.ts';
 import { islandsOf } from './frame/islands.ts';
 import { initialConfig, quorumOf } from './frame/quorum.ts';
-import { type Recording, recordedRow, recordedTime } from './traceRecording.ts';
 
 /** Rows between two keyframes. */
 const KEYFRAME_INTERVAL = 2_048;

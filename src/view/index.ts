@@ -13,6 +13,7 @@ export { mainVoteRejection, toVoteRejection } from './explain/voteRejections.ts'
 export type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from './explainHeadline.ts';
 export { explain } from './explainHeadline.ts';
 export { describeAction, describeFault, undoFault } from './fold/faults.ts';
+export { createRecording, type Increment, type Recording, record, recordedRow, rowsUpTo } from './fold/traceRecording.ts';
 export { formatCallFrame } from './formatCall.ts';
 export { type Alarm, alarmAt, nextSpaceRecoveryStep, type SpaceRecoveryStep } from './frame/alarms.ts';
 export { betterEndpoint, type RequestNeed, reconfigAllowedAt } from './frame/chooseEndpoint.ts';
@@ -100,7 +101,6 @@ export {
 } from './serverLogPanelData.ts';
 export * from './stageSelectors.ts';
 export { createTimelineBuilder, type TimelineBuilder, updateTimeline } from './timelineBuilder.ts';
-export { createRecording, type Increment, type Recording, record, recordedRow, rowsUpTo } from './traceRecording.ts';
 export {
   cloneViewCheckpoint,
   createViewCheckpoint,

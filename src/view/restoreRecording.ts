@@ -2,10 +2,10 @@
 import { assert, chunkAt, chunkSlice } from '../base/index.ts';
 import { type JournalEntry, type RowBatch, rowAt } from '../sim/index.ts';
 import { createFold, type Fold } from './fold/state.ts';
+import { record } from './fold/traceRecording.ts';
 import { foldRow, settleFold } from './foldTrace.ts';
 import { addKeyframeIfDue, type FrameBuilder, resetFrameBuilder, SETTLE_INTERVAL } from './frameBuilder.ts';
 import { restoreTimeline, type TimelineBuilder } from './timelineBuilder.ts';
-import { record } from './traceRecording.ts';
 import { timelineRows, type ViewCheckpoint } from './viewCheckpoint.ts';
 
 const NO_ROWS = { count: 0 } as RowBatch; // no column is read when `count` is 0

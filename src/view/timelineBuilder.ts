@@ -1,8 +1,8 @@
 /** Builds the timeline (member lanes, term bands and user actions) incrementally from the recorded rows. */
 import { type Action, type Fault, ROW_KIND, type Row } from '../sim/index.ts';
 import { describeAction, isHarmful, membersOf } from './fold/faults.ts';
+import { type Recording, recordedRow } from './fold/traceRecording.ts';
 import type { LaneSegment, Role, TermBand, Timeline, TimelineEvent } from './frame/frame.ts';
-import { type Recording, recordedRow } from './traceRecording.ts';
 
 export interface TimelineBuilder {
   position: number;

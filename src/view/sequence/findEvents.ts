@@ -1,6 +1,6 @@
 /** Finds the events of a message, a call or a log entry. */
 import { type EventRef, eventRefOfRow, ROW_KIND } from '../../sim/index.ts';
-import { recordedRow } from '../traceRecording.ts';
+import { recordedRow } from '../fold/traceRecording.ts';
 import type { LanePoint } from './causalCone.ts';
 import type { SequenceEvent } from './events.ts';
 import { firstIdAfter, firstIdFrom, sequenceEventAt } from './readEvents.ts';

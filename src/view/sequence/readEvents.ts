@@ -4,7 +4,7 @@ import { callText, isFault, OUTCOME_CODE, ROW_KIND, type Row } from '../../sim/i
 import { describeFault, isHarmful } from '../fold/faults.ts';
 import { flightOf } from '../fold/flights.ts';
 import { ROLES, refusalOf } from '../fold/members.ts';
-import { recordedRow } from '../traceRecording.ts';
+import { recordedRow } from '../fold/traceRecording.ts';
 import {
   type FaultBand,
   type Loss,

@@ -3,7 +3,7 @@
  * sorted id lists by kind and lane, so that any range is found by binary search. `readEvents.ts` makes records from it.
  */
 import { isFault, MESSAGE_CODE, OUTCOME_CODE, REPEATED_ROW, ROW_KIND, type RowBatch } from '../../sim/index.ts';
-import type { Recording } from '../traceRecording.ts';
+import type { Recording } from '../fold/traceRecording.ts';
 import { type Lane, SEQUENCE_KINDS, type SequenceKind } from './events.ts';
 import { addFault, type FaultBands } from './faultBands.ts';
 

@@ -1,9 +1,9 @@
 /** The main thread's append-only store of the trace: all row batches, user actions, entry texts and key changes. */
-import { electionTicks, type ServerOptions, tickIntervalOf } from '../engine/server/index.ts';
-import type { Action, ChangeNote, EntryRecord, InitialStore, JournalEntry, Row, RowBatch, StoreNote } from '../sim/index.ts';
-import { ROW_KIND, rowAt } from '../sim/index.ts';
-import { addEntryTexts } from './frame/entryTexts.ts';
-import type { EntryText, RaftTiming } from './frame/frame.ts';
+import { electionTicks, type ServerOptions, tickIntervalOf } from '../../engine/server/index.ts';
+import type { Action, ChangeNote, EntryRecord, InitialStore, JournalEntry, Row, RowBatch, StoreNote } from '../../sim/index.ts';
+import { ROW_KIND, rowAt } from '../../sim/index.ts';
+import { addEntryTexts } from '../frame/entryTexts.ts';
+import type { EntryText, RaftTiming } from '../frame/frame.ts';
 
 /** The output of one advance. */
 export interface Increment {
