@@ -1,0 +1,84 @@
+/** Each form of a request reads back as that request. */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { readableBytes, utf8Encode } from '../../src/base/index.ts';
+import { decodeProtoJson } from '../../src/console/gateway/protoJson.ts';
+import { UNARY_METHODS } from '../../src/console/gateway/requestRoutes.ts';
+import { requestForms, tokenize, type UnaryRequest } from '../../src/console/index.ts';
+import { decode } from '../../src/engine/server/codec/decode.ts';
+import type { Message } from '../../src/engine/server/codec/descriptor.ts';
+import { REQUESTS } from '../../src/engine/server/codec/messages.ts';
+import { scaled } from '../scale.ts';
+import { put } from '../sim/support.ts';
+import { anyMessage } from './anyMessage.ts';
+import { answering, run } from './support.ts';
+
+/** The first request that a command sends. A here-document is its standard input. */
+function requestOf(command: string): UnaryRequest {
+  const [line = '', stdin = ''] = command.replace(/EOF$/, '').split(" <<'EOF'\n");
+  const tokens = tokenize(line);
+  const target = answering(() => ({ ok: false, error: { code: 'permissionDenied' } }));
+  if (tokens.ok) run(tokens.value.words.slice(1), target, { stdin });
+  const [request] = target.asked;
+  if (request === undefined) throw new Error(`no request from ${command}`);
+  return request;
+}
+
+it.each([
+  'etcdctl put name etcd',
+  "etcdctl put '颜色 1' 'it'\\''s \"$HOME\" \\' --lease=1f --prev-kv",
+  'etcdctl put --prev-kv -- -k -1',
+  "etcdctl put k ''",
+  'etcdctl put k --ignore-value --ignore-lease',
+  'etcdctl get /jobs/ --prefix --consistency=s --rev=3 --limit=2 --order=DESCEND --sort-by=MODIFY --keys-only',
+  "etcdctl get '' --prefix --min-mod-rev=1 --max-mod-rev=2 --min-create-rev=3 --max-create-rev=4",
+  'etcdctl get a --from-key',
+  'etcdctl del a c --range --prev-kv',
+  'etcdctl compaction 7 --physical',
+  'etcdctl lease grant 60',
+  'etcdctl lease revoke 1f',
+  'etcdctl lease timetolive 1f --keys',
+  'etcdctl member list --consistency=s',
+  'etcdctl member promote abc',
+  'etcdctl member update abc --peer-urls=http://n6:2380',
+  'etcdctl user grant-role alice dev',
+  'etcdctl role grant-permission dev readwrite /app/ --prefix',
+  'etcdctl role revoke-permission dev a c',
+  'etcdctl txn <<\'EOF\'\nvalue("a b") != "\\xff\\n"\nmod("k") > "0"\n\nput "a b" "\\x00"\ndel k --prefix\n\n\nEOF',
+])('regenerates %s from its request', (command) => {
+  expect(requestForms(requestOf(command), []).etcdctl).toBe(command);
+});
+
+it('decodes the gRPC bytes and the JSON of any request to that request', { tags: 'long' }, () => {
+  const anyRequest = fc.oneof(...[...new Set(UNARY_METHODS.values())].map((type) => anyMessage<UnaryRequest>(REQUESTS[type], 3)));
+  fc.assert(
+    fc.property(anyRequest, (request) => {
+      const { json, grpc, hidesPassword } = requestForms(request, ['http://n2:2379']);
+      const type = UNARY_METHODS.get(json?.path.slice('/v3'.length) ?? '');
+      if (json === undefined || grpc === undefined || type === undefined) throw new Error(`no forms of ${request.type}`);
+      const descriptor: Message = REQUESTS[type];
+      const expected = { ok: true, value: hidesPassword ? { ...request, password: 'PASSWORD' } : request };
+      const message = grpc.framed.slice(5);
+      expect(Buffer.from(grpc.framed, 'latin1').readUIntBE(0, 5)).toBe(message.length);
+      expect(decode(descriptor, message)).toEqual(expected);
+      expect(grpc.fields.map(({ prefix, payload }) => prefix + payload).join('')).toBe(message);
+      expect(decodeProtoJson(descriptor, utf8Encode(json.body))).toEqual(expected);
+      expect(tokenize(json.curl)).toMatchObject({ value: { words: ['curl', `http://n2:2379${json.path}`, '-d', json.body] } });
+    }),
+    { numRuns: scaled(60) },
+  );
+});
+
+it('writes binary keys and values as text that a shell turns back into those bytes', () => {
+  expect(requestForms(put("\xff'", 'a\nb'), []).etcdctl).toBe("etcdctl put $'\\xff\\x27' $'a\\x0ab'");
+  expect(requestForms(put('k', '\0%'), []).etcdctl).toBe("printf '\\x00\\x25' | etcdctl put k");
+  expect(requestForms(put('\0k', 'v'), []).etcdctl).toBeUndefined();
+  expect(requestForms(put('\xff', 'v'), []).grpc?.fields[0]).toMatchObject({ name: 'key', value: '"\\xff"' });
+  expect(readableBytes(utf8Encode('颜色'.repeat(100)), 4)).toBe('"颜色"… (600 B)');
+});
+
+it('shows no password', () => {
+  const forms = requestForms({ type: 'authUserAdd', name: 'alice', password: 'hunter2', noPassword: false }, [], 'root');
+  expect(forms.etcdctl).toBe('etcdctl --user=root user add alice');
+  expect(JSON.stringify(forms)).not.toContain('hunter2');
+});

@@ -1,0 +1,67 @@
+// @vitest-environment happy-dom
+/** The entry and request views over a real run, and the hit test of requests on the stage. */
+import { act, type ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import { HasInspector } from '../../../../src/ui/core/inspectorContext.ts';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { ReplicatedLog } from '../../../../src/ui/regions/log/ReplicatedLog.tsx';
+import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/InspectorPanel.tsx';
+import { callPath } from '../../../../src/ui/regions/stage/canvas/paint.ts';
+import { callAt } from '../../../../src/ui/regions/stage/canvas/useCallClick.ts';
+import { layoutStage } from '../../../../src/ui/regions/stage/geometry/layout.ts';
+import { createSceneRun } from '../../inlineRun.ts';
+
+async function render(children: ReactNode) {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  const run = createSceneRun('healed');
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
+  const page = document.createElement('div');
+  const root = createRoot(page);
+  onTestFinished(async () => {
+    await act(async () => root.unmount());
+    run.dispose();
+  });
+  await act(async () =>
+    root.render(
+      <AppProvider app={app}>
+        <HasInspector value>{children}</HasInspector>
+      </AppProvider>,
+    ),
+  );
+  /** Clicks the element once the historian's report has rendered it. */
+  const click = async (selector: string, text = '') => {
+    const find = () => [...page.querySelectorAll<HTMLElement>(selector)].find((each) => each.textContent.includes(text));
+    await vi.waitUntil(() => act(async () => find()), { timeout: 20_000 });
+    await act(async () => find()?.click());
+  };
+  return { app, run, page, click };
+}
+
+it('leads from a cell to the entry that it replaced, its request and the event of a step', { tags: 'long' }, async () => {
+  const { app, run, page, click } = await render(
+    <>
+      <ReplicatedLog />
+      <InspectorPanel />
+    </>,
+  );
+  await click('td[data-member="1"][data-term="3"][data-kind="noop"]');
+  expect(app.panels.getState().open).toEqual(['inspector']);
+  await click('dd button', 'Term 2: put color = red');
+  await click('[data-entry-state="overwritten"]');
+  expect(page.querySelectorAll('[data-holding="other"]')).toHaveLength(5);
+  await click('dd button', 'put color red');
+  await click('[data-request-state="waiting"]');
+  expect(page.querySelector('[data-form="etcdctl"]')?.textContent).toBe('etcdctl --endpoints=http://n1:2379 put color red');
+  await click('[data-part="client"] button');
+  expect(run.playhead()).toBe(2_301_000);
+});
+
+it('finds the request that waits at a member on the stage', { tags: 'long' }, () => {
+  const run = createSceneRun('partition');
+  const layout = layoutStage(5, { width: 832, height: 424 });
+  const hit = (member: number) => callAt(run.frame(), run.playhead(), layout, callPath(layout, member).to);
+  expect([1, 2, 4].map(hit)).toEqual([2, undefined, 3]);
+  run.dispose();
+});
