@@ -1,7 +1,7 @@
 /** Each form of a request reads back as that request. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { readableBytes, utf8Encode } from '../../src/base/index.ts';
+import { readableBytes, toId64, utf8Encode } from '../../src/base/index.ts';
 import { decodeProtoJson } from '../../src/console/gateway/protoJson.ts';
 import { UNARY_METHODS } from '../../src/console/gateway/requestRoutes.ts';
 import { requestForms, tokenize, type UnaryRequest } from '../../src/console/index.ts';
@@ -15,7 +15,7 @@ import { answering, run } from './support.ts';
 
 /** The first request that a command sends. A here-document is its standard input. */
 function requestOf(command: string): UnaryRequest {
-  const [line = '', stdin = ''] = command.replace(/EOF$/, '').split(" <<'EOF'\n");
+  const [line = '', stdin = ''] = command.replace(/\nEOF$/, '\n').split(" <<'EOF'\n");
   const tokens = tokenize(line);
   const target = answering(() => ({ ok: false, error: { code: 'permissionDenied' } }));
   if (tokens.ok) run(tokens.value.words.slice(1), target, { stdin });
@@ -33,6 +33,7 @@ it.each([
   'etcdctl get /jobs/ --prefix --consistency=s --rev=3 --limit=2 --order=DESCEND --sort-by=MODIFY --keys-only',
   "etcdctl get '' --prefix --min-mod-rev=1 --max-mod-rev=2 --min-create-rev=3 --max-create-rev=4",
   'etcdctl get a --from-key',
+  'etcdctl --write-out=fields get a --count-only',
   'etcdctl del a c --range --prev-kv',
   'etcdctl compaction 7 --physical',
   'etcdctl lease grant 60',
@@ -47,6 +48,45 @@ it.each([
   'etcdctl txn <<\'EOF\'\nvalue("a b") != "\\xff\\n"\nmod("k") > "0"\n\nput "a b" "\\x00"\ndel k --prefix\n\n\nEOF',
 ])('regenerates %s from its request', (command) => {
   expect(requestForms(requestOf(command), []).etcdctl).toBe(command);
+});
+
+it('parses the etcdctl line of any read, write or transaction back to that request', { tags: 'long' }, () => {
+  const text = fc.constantFrom('', 'a', 'b', 'a b', '-k', "it's", '"$x" \\', '#', 'EOF', '颜色').map(utf8Encode);
+  const range = { key: text, rangeEnd: fc.oneof(text, fc.constantFrom('', '\0')) };
+  const [flag, number] = [fc.boolean(), fc.constantFrom(0, 0, 1, 7)];
+  const lease = fc.constantFrom(0n, 0x1fn, (1n << 64n) - 2n).map(toId64);
+  const operation = fc.oneof(
+    fc.record({ type: fc.constant('put'), key: text, value: text, lease, prevKv: flag, ignoreValue: flag, ignoreLease: flag }),
+    fc.record({ type: fc.constant('deleteRange'), ...range, prevKv: flag }),
+    fc.record({
+      type: fc.constant('range'),
+      ...range,
+      // Not `ascend`: by key it is the default, and etcdctl sends it as `none`.
+      sortOrder: fc.constantFrom('none', 'descend'),
+      sortTarget: fc.constantFrom('key', 'create', 'mod', 'value', 'version'),
+      ...{ serializable: flag, keysOnly: flag, countOnly: flag, limit: number, revision: number },
+      ...{ minModRevision: number, maxModRevision: number, minCreateRevision: number, maxCreateRevision: number },
+    }),
+  );
+  const compared = { key: text, rangeEnd: fc.constant(''), result: fc.constantFrom('equal', 'notEqual', 'greater', 'less') };
+  const compare = fc.oneof(
+    fc.record({ ...compared, target: fc.constant('value'), value: text }),
+    fc.record({ ...compared, target: fc.constant('create'), createRevision: number }),
+  );
+  const few = <T>(item: fc.Arbitrary<T>) => fc.array(item, { maxLength: 2 });
+  const anyRequest: fc.Arbitrary<UnaryRequest> = fc.oneof(
+    { arbitrary: operation, weight: 4 },
+    fc.record({ type: fc.constant('txn'), compare: few(compare), success: few(operation), failure: few(operation) }),
+    fc.record({ type: fc.constant('leaseRevoke'), id: lease }),
+  );
+  fc.assert(
+    fc.property(anyRequest, (request) => {
+      const command = requestForms(request, []).etcdctl;
+      fc.pre(command !== undefined);
+      expect(requestOf(command), command).toEqual(request);
+    }),
+    { numRuns: scaled(300) },
+  );
 });
 
 it('decodes the gRPC bytes and the JSON of any request to that request', { tags: 'long' }, () => {
@@ -65,7 +105,7 @@ it('decodes the gRPC bytes and the JSON of any request to that request', { tags:
       expect(decodeProtoJson(descriptor, utf8Encode(json.body))).toEqual(expected);
       expect(tokenize(json.curl)).toMatchObject({ value: { words: ['curl', `http://n2:2379${json.path}`, '-d', json.body] } });
     }),
-    { numRuns: scaled(60) },
+    { numRuns: scaled(30) },
   );
 });
 

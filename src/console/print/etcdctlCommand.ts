@@ -1,5 +1,5 @@
 /** Generates the etcdctl command that sends a request: the inverse of the commands' argument parsing. */
-import { type Bytes, formatHex, quoteGo, readableBytes, utf8Encode, ZERO_ID } from '../../base/index.ts';
+import { type Bytes, formatHex, type Id64, quoteGo, readableBytes, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import type { ApiRequest, Compare, RangeRequest, TxnOperation, TxnRequest } from '../../engine/server/api/index.ts';
 import { quoteWord } from '../parse/tokenize.ts';
 import { prefixEnd } from '../program/keyRange.ts';
@@ -20,7 +20,10 @@ const SORT_TARGETS = { key: 'KEY', create: 'CREATE', mod: 'MODIFY', value: 'VALU
  * @param globalFlags quoted already
  */
 export function etcdctlCommand(request: ApiRequest, globalFlags: readonly string[]): string | undefined {
-  const program = ['etcdctl', ...globalFlags].join(' ');
+  if (!isExpressible(request)) return undefined;
+  // etcdctl prints a count in this format only.
+  const format = request.type === 'range' && request.countOnly ? ['--write-out=fields'] : [];
+  const program = ['etcdctl', ...globalFlags, ...format].join(' ');
   if (request.type === 'txn') {
     const input = txnInput(request);
     return input === undefined ? undefined : `${program} txn <<'EOF'\n${input}EOF`;
@@ -32,6 +35,27 @@ export function etcdctlCommand(request: ApiRequest, globalFlags: readonly string
   if (request.type !== 'put' || request.key.includes('\0')) return undefined;
   const command = joinWords({ ...invocation, args: [request.key] }, shellWord);
   return `printf '${request.value.replace(/[^A-Za-z0-9 _.,:/]/g, hexEscape)}' | ${program} ${command}`;
+}
+
+/** False for combinations of fields that other clients can send, but that etcdctl refuses or changes. */
+function isExpressible(request: ApiRequest | TxnOperation): boolean {
+  if ('rangeEnd' in request && request.key === '' && request.rangeEnd === '\0') return false;
+  switch (request.type) {
+    case 'txn':
+      return [...request.success, ...request.failure].every(isExpressible);
+    case 'put':
+      return !request.ignoreValue || request.value === '';
+    case 'range': {
+      const isOrdered = (min: number, max: number) => max <= 0 || min <= max;
+      return (
+        !(request.keysOnly && request.countOnly) &&
+        isOrdered(request.minModRevision, request.maxModRevision) &&
+        isOrdered(request.minCreateRevision, request.maxCreateRevision)
+      );
+    }
+    default:
+      return true;
+  }
 }
 
 /** A read, put or delete as a line of `etcdctl txn`, for display: long keys and values are cut. */
@@ -89,6 +113,11 @@ function hexEscape(byte: Bytes): string {
   return `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
 }
 
+/** A lease id is a signed number. */
+function leaseHex(id: Id64): string {
+  return BigInt.asIntN(64, BigInt(`0x${id}`)).toString(16);
+}
+
 type Flags = Readonly<Record<string, string | number | boolean>>;
 
 /** Omits the flags that are false, 0 or ''. */
@@ -136,7 +165,7 @@ function invocationOf(request: Exclude<ApiRequest, TxnRequest>): Invocation | un
       return getInvocation(request);
     case 'put':
       return invoke('put', request.ignoreValue ? [request.key] : [request.key, request.value], {
-        lease: request.lease !== ZERO_ID && formatHex(request.lease),
+        lease: request.lease !== ZERO_ID && leaseHex(request.lease),
         'prev-kv': request.prevKv,
         'ignore-value': request.ignoreValue,
         'ignore-lease': request.ignoreLease,
@@ -157,11 +186,11 @@ function invocationOf(request: Exclude<ApiRequest, TxnRequest>): Invocation | un
     case 'leaseGrant':
       return request.id === ZERO_ID ? invoke('lease grant', [request.ttl]) : undefined;
     case 'leaseRevoke':
-      return invoke('lease revoke', [formatHex(request.id)]);
+      return invoke('lease revoke', [leaseHex(request.id)]);
     case 'leaseKeepAlive':
-      return invoke('lease keep-alive', [formatHex(request.id)], { once: true });
+      return invoke('lease keep-alive', [leaseHex(request.id)], { once: true });
     case 'leaseTimeToLive':
-      return invoke('lease timetolive', [formatHex(request.id)], { keys: request.keys });
+      return invoke('lease timetolive', [leaseHex(request.id)], { keys: request.keys });
     case 'leaseLeases':
       return invoke('lease list');
     case 'memberList':
