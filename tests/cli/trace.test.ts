@@ -135,7 +135,10 @@ describe('mermaid', { tags: 'long' }, () => {
       '  participant n3',
       expect.stringMatching(/^ {2}c1->>n1: put k a#59;b #35;1#59; #37;#37;\{x\}#37;#37; #34;q#34; #60;br#62; wrap#58; #36;#36;x/),
     ]);
-    expect(lines).toContain('  n1-->>c1: OK');
+    const order = [/n1: append/, /n1->>n2: MsgApp/, /n2: fsync/, /n2-->>n1: MsgAppResp/, /n1: apply/, /n1-->>c1: OK/].map((step) =>
+      lines.findIndex((line) => step.test(line)),
+    );
+    expect([0, ...order]).toEqual([0, ...order].toSorted((a, b) => a - b));
     expect(lines).toContain('  Note over n1,n3: Cut links (n1 | n2, n3)');
     expect(lines).toContainEqual(expect.stringMatching(/^ {2}n1-xn2: MsgApp \(term \d, entry \d+, lost\)$/));
     expect(lines.join('').replace(/#\d+;/g, '')).not.toMatch(/[#;%"<\n\u2028]/);

@@ -37,8 +37,12 @@ export function* mermaidLines(
   labels: MermaidLabels,
 ): Generator<string> {
   const ids = sequenceIds(index, range, filter);
+  // Within an instant, the trace has a member's messages first. That would draw an acknowledgement above its fsync.
+  const { at, from: senders, to: receivers } = index.columns;
+  const rank = (id: number) => ((senders[id] ?? 0) > 0 && receivers[id] !== 0 ? 1 : 0);
+  ids.sort((a, b) => (at[a] ?? 0) - (at[b] ?? 0) || rank(a) - rank(b));
   const lanes = new Set<Lane>(Array.from({ length: index.recording.members }, (_, i) => i + 1));
-  for (const id of ids) lanes.add(index.columns.from[id] ?? 0).add(index.columns.to[id] ?? 0);
+  for (const id of ids) lanes.add(senders[id] ?? 0).add(receivers[id] ?? 0);
   const clients = [...lanes].filter((lane) => lane < 0).sort((a, b) => b - a);
   const members = [...lanes].filter((lane) => lane > 0).sort((a, b) => a - b);
   const allMembers = `n${members[0]},n${members.at(-1)}`;
@@ -47,8 +51,8 @@ export function* mermaidLines(
   for (const lane of members) yield `  participant ${participantOf(lane)}`;
   for (const id of ids) {
     const event = sequenceEventAt(index, id);
-    const from = index.columns.from[id] ?? 0;
-    const to = index.columns.to[id] ?? 0;
+    const from = senders[id] ?? 0;
+    const to = receivers[id] ?? 0;
     const statement =
       to === 0
         ? `Note over ${from === 0 ? allMembers : participantOf(from)}`
