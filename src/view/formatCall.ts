@@ -20,6 +20,7 @@ export function formatCallFrame(call: CallFrame, maxLength = 18): string {
     case 'memberList':
       return 'member list';
     case 'txn':
+    case 'compaction':
     case 'other':
       return truncate(call.key);
   }

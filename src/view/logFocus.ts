@@ -27,7 +27,8 @@ const CLIENT_KINDS: readonly EntryKind[] = ['put', 'delete', 'txn', 'lease', 'co
  */
 export function relevantRange(frame: Frame, exampleCalls = 0, marked?: MemberFrame): IndexRange {
   const { first, last } = unsettledRange(frame, exampleCalls);
-  const indexes = markedIndexes(marked);
+  // The index after the leader's last entry is where every nextIndex ends up, so the cells keep their size during a repair.
+  const indexes = marked === undefined ? [] : [...markedIndexes(marked), logEnd(marked.log) + 1];
   return { first: Math.min(first, ...indexes), last: Math.max(last, ...indexes) };
 }
 

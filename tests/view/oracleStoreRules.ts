@@ -31,19 +31,22 @@ function changedBy(truth: Truth, index: string): Readonly<Record<'put' | 'delete
   };
 }
 
-/** Checks "a and b" or "a and 2 more keys". */
+/** Checks "a and b" or "a and 2 more". */
 function names(words: string | undefined, keys: readonly string[]): boolean {
-  const [, listed = '', more = '0'] = /^(.*?)(?: and (\d+) more keys)?$/.exec(words ?? '') ?? [];
+  const [, listed = '', more = '0'] = /^(.*?)(?: and (\d+) more)?$/.exec(words ?? '') ?? [];
   const named = new Set(listed === '' ? [] : listed.split(' and '));
   return [...named].every((key) => keys.includes(key)) && named.size + Number(more) === keys.length;
 }
 
 export const ABOUT_STORE: readonly Rule[] = [
   rule(`No compare in entry ${I} was false, so the success branch ran\\.`, (truth, index) => txnAt(truth, index)?.result === 'ok'),
-  rule(`Entry ${I}: It (?:changed no key|(?:put (.*?))?(?:(?:, and )?deleted (.*))?)\\.`, (truth, index, put, deleted) => {
-    const changed = changedBy(truth, index);
-    return names(put, changed.put) && names(deleted, changed.deleted);
-  }),
+  rule(
+    `Entry ${I}: It (?:changed no key|(?:put keys? (.*?))?(?:(?:, and )?deleted keys? (.*))?)\\.`,
+    (truth, index, put, deleted) => {
+      const changed = changedBy(truth, index);
+      return names(put, changed.put) && names(deleted, changed.deleted);
+    },
+  ),
   rule('A lease expired\\.', (truth) => [...truth.life.leases.keys()].some((id) => hasExpired(truth, id))),
   rule(
     `Entry ${I} (will revoke|revoked) lease (\\w+)\\.`,

@@ -43,11 +43,11 @@ it('names a txn’s branch and its keys, for long enough to be read', () => {
   ]);
   const [from = 0, to = 0] =
     headlines.get(
-      'A txn succeeded. No compare in entry 16 was false, so the success branch ran. Entry 16: It put a and b, and deleted color.',
+      'A txn succeeded. No compare in entry 16 was false, so the success branch ran. Entry 16: It put keys a and b, and deleted key color.',
     ) ?? [];
   expect(to - from).toBeGreaterThan(300);
   expect(said).toContain(
-    'A txn’s compare failed. Entry 17 is committed, but its compare was false, so the failure branch ran. Entry 17: It deleted b.',
+    'A txn’s compare failed. Entry 17 is committed, but its compare was false, so the failure branch ran. Entry 17: It deleted key b.',
   );
 });
 
@@ -60,18 +60,19 @@ it('follows an expiry from its proposal to the deleted keys, but not a client’
   ]);
   expect(said.filter((headline) => headline.includes('lease'))).toEqual([
     'A lease expired. Entry 22 will revoke lease abc. Its keys stay until that entry is applied.',
-    'A lease expired. Entry 22 revoked lease abc. Entry 22: It deleted x and 2 more keys.',
+    'A lease expired. Entry 22 revoked lease abc. Entry 22: It deleted key x and 2 more.',
   ]);
   expect(expiredLeases(frame)).toMatchObject([{ id: 'abc', index: 22, keys: ['x', 'y', 'z'] }]);
   expect(expiredLeases({ ...frame, time: frame.time + 60_000_000 })).toEqual([]);
 });
 
-it('reports a compaction only if it succeeds', () => {
+it('follows a compaction from its request, and reports its effect only if it succeeds', () => {
   const compact = (call: number, revision: number) => askAt(1, call, { type: 'compaction', revision, physical: false });
   const { said } = play(5_600, [
     [4_300, compact(4, 3)],
     [5_000, compact(5, 99)],
   ]);
+  expect(said.join()).toContain('A compaction is in flight.');
   expect(said.filter((headline) => headline.includes('Revisions before'))).toEqual([
     'A compaction succeeded. Revisions before 3 can no longer be read or watched. Current values are unaffected.',
   ]);

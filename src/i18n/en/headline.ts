@@ -204,7 +204,8 @@ function why(reason: Rationale): string {
 function describeChanges(changes: KeyChanges): string {
   const parts = (['put', 'deleted'] as const).flatMap((verb) => {
     const { names, more } = changes[verb];
-    return names.length === 0 ? [] : `${verb} ${list(more === 0 ? names : [...names, `${more} more keys`])}`;
+    const noun = names.length === 1 ? 'key' : 'keys';
+    return names.length === 0 ? [] : `${verb} ${noun} ${list(more === 0 ? names : [...names, `${more} more`])}`;
   });
   return `It ${parts.join(', and ') || 'changed no key'}.`;
 }

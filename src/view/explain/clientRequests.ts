@@ -1,7 +1,6 @@
 /** Explains the progress of the latest client request, and of a new leader's no-op entry. */
 import { chunkAt } from '../../base/index.ts';
 import { fateOf, forwardingStateOf } from '../frame/entryFate.ts';
-import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumHalves } from '../frame/membership.ts';
 import { hears, reaches } from '../frame/reachability.ts';
@@ -10,10 +9,8 @@ import { explainTolerance } from './faultTolerance.ts';
 import { explainEffect, explainInternalWrite } from './storeChanges.ts';
 
 export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const call = frame.calls.findLast(
-    (candidate) => operationOf(frame, candidate) !== undefined && isInProgress(candidate, frame.time),
-  );
-  const work = call === undefined ? undefined : operationOf(frame, call);
+  const call = frame.calls.findLast((candidate) => operationOf(candidate) !== undefined && isInProgress(candidate, frame.time));
+  const work = call === undefined ? undefined : operationOf(call);
   if (call === undefined || work === undefined) return undefined;
   const asked = frame.members[call.member - 1];
   const name = asked?.name ?? '';
@@ -57,7 +54,7 @@ export function explainRecentWrite(frame: Frame, leader: MemberFrame): Finding |
   const call = frame.calls.findLast(({ index, state }) => index > 0 && state === 'ok');
   const internal = explainInternalWrite(frame, leader, call?.index ?? 0);
   if (internal !== undefined || call === undefined) return internal;
-  const [work, why] = [operationOf(frame, call), explainEffect(frame, call)];
+  const [work, why] = [operationOf(call), explainEffect(frame, call)];
   return work && why && { note: answered(call, work), why };
 }
 
@@ -88,21 +85,22 @@ export function explainFirstEntry(frame: Frame, leader: MemberFrame): Finding | 
 
 /** Describes the latest open call, for when no leader can serve it. */
 export function waitingActivity(frame: Frame): ClusterActivity | undefined {
-  const call = frame.calls.findLast((candidate) => candidate.state === 'open' && operationOf(frame, candidate) !== undefined);
-  const work = call === undefined ? undefined : operationOf(frame, call);
+  const call = frame.calls.findLast((candidate) => candidate.state === 'open' && operationOf(candidate) !== undefined);
+  const work = call === undefined ? undefined : operationOf(call);
   return work === undefined ? undefined : { type: 'waits', work };
 }
 
-function operationOf(frame: Frame, call: CallFrame): ClientOperation | undefined {
+function operationOf(call: CallFrame): ClientOperation | undefined {
   switch (call.kind) {
     case 'put':
     case 'delete':
     case 'txn':
+    case 'compaction':
       return call.kind;
     case 'get':
       return 'read';
     default:
-      return entryText(frame.texts, call.term, call.index)?.kind === 'compact' ? 'compaction' : undefined;
+      return undefined;
   }
 }
 

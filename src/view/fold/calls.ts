@@ -19,7 +19,7 @@ export function beginCall(
     client,
     member: 0,
     kind,
-    key: kind === 'other' || kind === 'txn' ? text : 'key' in request ? readableKey(request.key) : '',
+    key: kind === 'other' || kind === 'txn' || kind === 'compaction' ? text : 'key' in request ? readableKey(request.key) : '',
     value,
     begunAt: time,
     sentAt: time,
@@ -71,10 +71,10 @@ function kindAndValueOf(request: Extract<Action, { type: 'call' }>['request']): 
       return ['delete', ''];
     case 'txn':
       return [[...request.success, ...request.failure].every(({ type }) => type === 'range') ? 'other' : 'txn', ''];
+    case 'compaction':
     case 'watch':
-      return ['watch', ''];
     case 'memberList':
-      return ['memberList', ''];
+      return [request.type, ''];
     default:
       return ['other', ''];
   }

@@ -163,8 +163,8 @@ export interface CallFrame {
   /** Ordinal of the member that it was sent to. */
   readonly member: number;
   /** 'txn' is a transaction that goes through the log; a read-only one is 'other'. */
-  readonly kind: 'put' | 'get' | 'delete' | 'txn' | 'watch' | 'memberList' | 'other';
-  /** For kinds 'txn' and 'other': the command's text. */
+  readonly kind: 'put' | 'get' | 'delete' | 'txn' | 'compaction' | 'watch' | 'memberList' | 'other';
+  /** For kinds 'txn', 'compaction' and 'other': the command's text. */
   readonly key: string;
   readonly value: string;
   /** When the client started the call; `sentAt` is that of the latest attempt. */

@@ -5,7 +5,7 @@ import { type ExpiredLease, expiredLeases } from '../../../../view/index.ts';
 import { formatClock } from '../../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrameValue, useRun } from '../../../core/hooks.ts';
-import { Why } from '../../../features/why/Why.tsx';
+import { ExpandedWhy } from '../shared/ExpandedWhy.tsx';
 import shared from '../shared/List.module.css';
 import styles from './Leases.module.css';
 
@@ -62,11 +62,7 @@ function ExpiredLeaseItem({ lease: { id, term, index, at, keys, keyCount } }: { 
           </button>
         </p>
       </div>
-      {isExplained && (
-        <div className={shared.explanation}>
-          <Why subject={{ type: 'lease', id }} />
-        </div>
-      )}
+      {isExplained && <ExpandedWhy subject={{ type: 'lease', id }} />}
     </li>
   );
 }

@@ -5,7 +5,7 @@ import { storeHistoryMessages } from '../../../../i18n/index.ts';
 import type { PastWatchEvent, PastWatchEvents } from '../../../../view/index.ts';
 import { formatClock } from '../../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { Why } from '../../../features/why/Why.tsx';
+import { ExpandedWhy } from '../shared/ExpandedWhy.tsx';
 import shared from '../shared/List.module.css';
 import { useRevisionHighlight } from '../shared/revisionHooks.ts';
 import styles from './Watches.module.css';
@@ -54,11 +54,7 @@ export function WatchEvents({ received: { call, events, count } }: { readonly re
                 <b>{type.toUpperCase()}</b> <span className={styles.change}>{change}</span> <span>{text.revision(revision)}</span>{' '}
                 <span className={shared.why}>{formatClock(time)}</span>
               </button>
-              {isExplained && (
-                <div className={shared.explanation}>
-                  <Why subject={{ type: 'watchEvent', call, revision }} />
-                </div>
-              )}
+              {isExplained && <ExpandedWhy subject={{ type: 'watchEvent', call, revision }} />}
             </li>
           );
         })}

@@ -1,0 +1,25 @@
+/** The explanation that a list item expands to. */
+import { useEffect, useRef } from 'react';
+import type { WhySubject } from '../../../../view/index.ts';
+import { Why } from '../../../features/why/Why.tsx';
+import styles from './List.module.css';
+
+/** Scrolls into view once, when the historian's answer has arrived, since the item may be at the bottom of its panel. */
+export function ExpandedWhy({ subject }: { readonly subject: WhySubject }) {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const element = box.current;
+    if (element === null) return;
+    const observer = new MutationObserver(() => {
+      observer.disconnect();
+      element.scrollIntoView({ block: 'nearest' });
+    });
+    observer.observe(element, { childList: true });
+    return () => observer.disconnect();
+  }, []);
+  return (
+    <div ref={box} className={styles.explanation} aria-live="polite">
+      <Why subject={subject} />
+    </div>
+  );
+}
