@@ -1,16 +1,19 @@
 /** A leader's nextIndex and matchIndex for one follower, drawn below that follower's row of the log. */
+import { useEffect, useRef } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { progressMessages } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
+import { describedFollower } from './describeRepair.ts';
 import { ProgressIcon } from './icons.tsx';
 import { boundaryAfter, type LogLayout } from './layout.ts';
 import styles from './Progress.module.css';
 
 interface ProgressMarkersProps {
-  /** Ordinals. */
+  /** Ordinals; `selected` is 0 if no member is. */
   readonly leader: number;
   readonly member: number;
+  readonly selected: number;
   /** The first visible index. */
   readonly first: number;
   readonly layout: LogLayout;
@@ -18,10 +21,18 @@ interface ProgressMarkersProps {
 
 const MARKERS = ['match', 'next'] as const;
 
-export function ProgressMarkers({ leader, member, first, layout }: ProgressMarkersProps) {
+export function ProgressMarkers({ leader, member, selected, first, layout }: ProgressMarkersProps) {
   const text = progressMessages(useMessages());
   const name = useFrame((frame) => frame.members[leader - 1]?.name ?? '');
   const progress = useFrame((frame) => frame.members[leader - 1]?.progress[member - 1], deepEqual);
+  const isDescribed = useFrame(({ members }) => {
+    const owner = members[leader - 1];
+    return owner !== undefined && describedFollower(owner, selected) === member;
+  });
+  const track = useRef<HTMLSpanElement>(null);
+  useEffect(() => {
+    if (isDescribed && track.current !== null) revealRow(track.current);
+  }, [isDescribed]);
   if (progress === undefined) return undefined;
   const { match, next, state, repair } = progress;
   const last = first + layout.columns - 1;
@@ -42,6 +53,7 @@ export function ProgressMarkers({ leader, member, first, layout }: ProgressMarke
     <>
       <span className="visually-hidden">{text.markers(name, progress)}</span>
       <span
+        ref={track}
         className={styles.track}
         style={{ width: xOf(last + 1) }}
         aria-hidden="true"
@@ -63,4 +75,12 @@ export function ProgressMarkers({ leader, member, first, layout }: ProgressMarke
       </span>
     </>
   );
+}
+
+/** Scrolls a log that is too low for its rows to the row of these markers. `scrollIntoView` would also scroll an embedding page. */
+function revealRow(track: HTMLElement): void {
+  const [row, body] = [track.closest('tr'), track.closest('table')?.parentElement];
+  if (row === null || body == null) return;
+  const { top, bottom } = body.getBoundingClientRect();
+  body.scrollTop += Math.max(0, track.getBoundingClientRect().bottom - bottom) + Math.min(0, row.getBoundingClientRect().top - top);
 }

@@ -271,7 +271,15 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
                   lit={lit}
                   selected={selected}
                   markers={
-                    marked > 0 && <LazyProgressMarkers leader={marked} member={row.member} first={grid.first} layout={layout} />
+                    marked > 0 && (
+                      <LazyProgressMarkers
+                        leader={marked}
+                        member={row.member}
+                        selected={selectedMember}
+                        first={grid.first}
+                        layout={layout}
+                      />
+                    )
                   }
                 />
               ))}

@@ -3,7 +3,7 @@ import type { progressMessages } from '../../../i18n/index.ts';
 import { committedTerm, type Frame, latestRepair, logTerm, type MemberFrame } from '../../../view/index.ts';
 
 /** The follower that the caption describes: the selected one if its log is under repair, or else the one with the latest step. */
-function describedFollower(leader: MemberFrame, selected: number): number {
+export function describedFollower(leader: MemberFrame, selected: number): number {
   return leader.progress[selected - 1]?.repair === undefined ? latestRepair(leader) : selected;
 }
 
