@@ -155,11 +155,6 @@ export const inspector = {
       `It is due at ${clock}, unless it is lost first. What ${name} does with it depends on its state at that time.`,
     waits: (name: string) => `It has arrived, but ${name} is paused, and reads it only when it resumes.`,
     goToArrival: 'Go to its arrival',
-    lost: {
-      cut: (from: string, to: string) => `It was lost on the way, because the link from ${from} to ${to} was cut.`,
-      stopped: (_from: string, to: string) => `It was lost, because ${to} was not running.`,
-      absent: (_from: string, to: string) => `It was lost, because ${to} had not been started.`,
-    },
     checks: messageChecks,
     newTerm: (name: string, from: number, to: number) => `The higher term first moves ${name} from term ${from} to term ${to}.`,
     replies: 'Sent in response:',
@@ -216,12 +211,14 @@ export const inspector = {
     open: 'connected',
     slow: (ms: string) => `connected, latency set to ${ms} ms`,
     cutBy: 'Cut by',
+    why: (isCut: boolean): string => `Why is this link ${isCut ? 'cut' : 'slow'}?`,
   },
   wall: {
     title: (clock: string) => `Partition of ${clock}`,
     gone: 'This partition is not in place at the playhead.',
     links: 'Links that it cuts',
     groups: 'Groups',
+    why: 'Why is the network partitioned?',
   },
   revision: {
     title: (revision: number) => `Revision ${revision}`,

@@ -111,11 +111,6 @@ export const inspector: typeof english = {
     inFlight: (name, clock) => `如果途中不丢失，将在 ${clock} 到达。${name} 如何处理，取决于它那时的状态。`,
     waits: (name) => `消息已到达，但 ${name} 处于暂停状态，恢复后才会读取。`,
     goToArrival: '跳到到达时',
-    lost: {
-      cut: (from, to) => `${from} 到 ${to} 的链路已断开，消息在途中丢失。`,
-      stopped: (_from, to) => `${to} 没有运行，消息丢失。`,
-      absent: (_from, to) => `${to} 还没有启动，消息丢失。`,
-    },
     checks: messageChecks,
     newTerm: (name, from, to) => `消息的任期更大，${name} 先把任期从 ${from} 更新为 ${to}。`,
     replies: '随后发出：',
@@ -203,13 +198,15 @@ export const inspector: typeof english = {
     cut: '已断开，消息会丢失',
     open: '连通',
     slow: (ms) => `连通，延迟设为 ${ms} ms`,
-    cutBy: '断开原因',
+    cutBy: '所属分区',
+    why: (isCut) => `这条链路为什么${isCut ? '断开' : '变慢'}？`,
   },
   wall: {
     title: (clock) => `${clock} 产生的网络分区`,
     gone: '当前时刻不存在这个分区。',
     links: '被切断的链路',
     groups: '各分组',
+    why: '为什么出现网络分区？',
   },
   revision: {
     title: (revision) => `revision ${revision}`,

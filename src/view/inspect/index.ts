@@ -2,5 +2,6 @@
 export type { CausalEvent, Check, MemberRaftState, PeerProgress as ReplicationProgress, RaftState } from '../../sim/index.ts';
 export { type EventFieldName, eventFields } from './eventFields.ts';
 export { entriesValue, type FieldValue, membersValue, numberValue, ROLE_OF, termValue } from './fieldValue.ts';
+export { type LinkFault, linkFaultsAt } from './linkFaults.ts';
 export { type MessageDetails, type MessageFate, type MessageName, messageDetails } from './messageDetails.ts';
 export type { FieldMeaning, MessageField } from './messageFields.ts';

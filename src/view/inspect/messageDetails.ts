@@ -19,7 +19,7 @@ export type MessageFate =
   | { readonly type: 'unsent' }
   /** It may also have arrived at a paused member, which has not read it. */
   | { readonly type: 'inFlight'; readonly arrivesAt: SimTime }
-  | { readonly type: 'lost'; readonly at: SimTime; readonly reason: EventOf<'loss'>['reason'] }
+  | { readonly type: 'lost' }
   | {
       readonly type: 'received';
       readonly at: SimTime;
@@ -46,7 +46,7 @@ export function messageDetails(flight: Flight, time: SimTime, ordinalOf: (id: Me
 
 function fateOf({ message, receive, loss, replies }: Flight, time: SimTime): MessageFate {
   if (time <= message.at) return { type: 'unsent' };
-  if (loss !== undefined && loss.at < time) return { type: 'lost', at: loss.at, reason: loss.reason };
+  if (loss !== undefined && loss.at < time) return { type: 'lost' };
   if (receive === undefined || time <= receive.at) return { type: 'inFlight', arrivesAt: message.arrivesAt };
   const isRaft = receive.kind === 'receive';
   return {

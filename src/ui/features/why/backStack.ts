@@ -21,12 +21,12 @@ export function backStackOf(run: Run): StoreApi<readonly Place[]> {
   return stack;
 }
 
-/** Pauses at `time` and inspects `item`. */
-export function followCause(app: Navigator, item: Selectable, time: number): void {
+/** Pauses at `time`, if one is given, and inspects `item`. */
+export function followCause(app: Navigator, item: Selectable, time?: number): void {
   const { run } = app.runs.getState();
   const place = { time: run.playhead(), selected: app.selection.getState().selected };
   backStackOf(run).setState((places) => [...places, place], true);
-  run.seek(time);
+  if (time !== undefined) run.seek(time);
   app.inspect(item);
 }
 

@@ -3,8 +3,8 @@ import { useApp } from '../../core/appContext.tsx';
 import type { Selectable } from '../../core/stores/selection.ts';
 import { followCause, keepFocusInPanel } from './backStack.ts';
 
-/** Returns a callback that pauses at `time`, inspects `item`, and lets `WhyBack` return. */
-export function useFollowCause(): (item: Selectable, time: number) => void {
+/** Returns a callback that pauses at `time` if one is given, inspects `item`, and lets `WhyBack` return. */
+export function useFollowCause(): (item: Selectable, time?: number) => void {
   const app = useApp();
   return (item, time) => {
     keepFocusInPanel(document.activeElement);

@@ -1,4 +1,4 @@
-/** What has become of a message at the playhead: unsent, in flight, lost, or handled, with the deciding check and the replies. */
+/** What has become of a message at the playhead: unsent, in flight, or handled, with the deciding check and the replies. `Why` explains a loss. */
 import type { inspectorMessages } from '../../../../../i18n/index.ts';
 import { type Check, isPaused, type MessageDetails, type MessageFate, type MessageName } from '../../../../../view/index.ts';
 import { formatClock } from '../../../../components/format/formatTime.ts';
@@ -41,7 +41,8 @@ export function MessageOutcome({ message, playhead }: OutcomeProps) {
   const texts = useInspectorTexts().message;
   const nameOf = useMemberName();
   const follow = useFollowCause();
-  const { flight, sentAt, from, to, fate } = message;
+  const { flight, sentAt, to, fate } = message;
+  if (fate.type === 'lost') return undefined;
   return (
     <Section title={texts.outcome(nameOf(to))}>
       {fate.type === 'unsent' && (
@@ -51,7 +52,6 @@ export function MessageOutcome({ message, playhead }: OutcomeProps) {
         </p>
       )}
       {fate.type === 'inFlight' && <InFlight message={message} playhead={playhead} arrivesAt={fate.arrivesAt} />}
-      {fate.type === 'lost' && <p>{texts.lost[fate.reason](nameOf(from), nameOf(to))}</p>}
       {fate.type === 'received' && <Handling message={message} playhead={playhead} fate={fate} />}
     </Section>
   );

@@ -25,6 +25,9 @@ export function MessageView({ flight, sentAt }: { readonly flight: number; reado
   if (answer?.result === undefined) return <Pending isMissing={answer !== undefined} />;
   const message = answer.result;
   const { type, from, to, fate } = message;
+  // For a lost message or a voter's response, the reason matters more than the fields.
+  const isWhyFirst = fate.type === 'lost' || type === 'MsgVoteResp' || type === 'MsgPreVoteResp';
+  const why = <Why subject={{ type: 'flight', flight, sentAt }} />;
   return (
     <>
       <ViewHeader title={texts.title(messageNameOf(texts, type), type)}>
@@ -33,6 +36,7 @@ export function MessageView({ flight, sentAt }: { readonly flight: number; reado
           {fate.type === 'received' ? texts.receivedAfter(formatMs(fate.at - sentAt)) : texts.status[fate.type]}
         </b>
       </ViewHeader>
+      {isWhyFirst && why}
       <MessageFields message={message} />
       <MessageOutcome message={message} playhead={answer.playhead} />
       {fate.type === 'received' && fate.handling !== undefined && (
@@ -40,7 +44,7 @@ export function MessageView({ flight, sentAt }: { readonly flight: number; reado
           <StateChange before={fate.handling.before} after={fate.handling.after} />
         </Section>
       )}
-      <Why subject={{ type: 'flight', flight, sentAt }} />
+      {!isWhyFirst && why}
     </>
   );
 }

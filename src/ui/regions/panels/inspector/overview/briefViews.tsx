@@ -1,10 +1,22 @@
-/** The inspector's views of a link, a partition and a revision, which need only the frame. */
-import { entriesValue, entryOfRevision, isCut, islandPower, isWalled } from '../../../../../view/index.ts';
+/** The inspector's views of a link, a partition and a revision, which need only the frame and the journal. */
+import { formatAction } from '../../../../../i18n/index.ts';
+import {
+  describeAction,
+  entriesValue,
+  entryOfRevision,
+  isCut,
+  islandPower,
+  isWalled,
+  type LinkFault,
+  linkFaultsAt,
+} from '../../../../../view/index.ts';
 import { formatClock } from '../../../../components/format/formatTime.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
-import { useFrame } from '../../../../core/hooks.ts';
+import { useFrame, useRun } from '../../../../core/hooks.ts';
+import { useFollowCause } from '../../../../features/why/useFollowCause.ts';
+import { Why } from '../../../../features/why/Why.tsx';
 import styles from '../InspectorPanel.module.css';
-import { Field, Fields, InspectLink, Note, Section, ViewHeader } from '../parts/parts.tsx';
+import { Code, Field, Fields, InspectLink, LinkButton, Note, Section, ViewHeader } from '../parts/parts.tsx';
 import { ValueField } from '../parts/Value.tsx';
 import { formatMs, useInspectorTexts, useMemberName } from '../useInspectorTexts.ts';
 import { FlightList } from './Overview.tsx';
@@ -14,6 +26,7 @@ export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
   const { stage } = useMessages();
   const nameOf = useMemberName();
   const frame = useFrame((current) => current);
+  const faults = linkFaultsAt(useRun().journal(), frame.time, [[a, b]]);
   const direction = (from: number, to: number) => {
     const latency = frame.faults.latencies[`${from}>${to}`];
     const state = isCut(frame, from, to)
@@ -38,6 +51,7 @@ export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
           ))}
         </Fields>
       </Section>
+      <Causes question={texts.link.why(faults.some(({ action }) => action.type === 'cut'))} faults={faults} />
       <Section title={texts.overview.messages}>
         <FlightList flights={frame.flights.filter(({ from, to }) => Math.min(from, to) === a && Math.max(from, to) === b)} />
       </Section>
@@ -50,8 +64,12 @@ export function WallView({ wall: id }: { readonly wall: number }) {
   const { stage } = useMessages();
   const nameOf = useMemberName();
   const frame = useFrame((current) => current);
+  const journal = useRun().journal();
   const wall = frame.walls.find((each) => each.id === id);
   if (wall === undefined) return <p className={styles.aside}>{texts.gone}</p>;
+  const faults = linkFaultsAt(journal, frame.time, wall.links).filter(
+    ({ action }) => action.type === 'cut' && action.cause === `wall:${id}`,
+  );
   return (
     <>
       <ViewHeader title={texts.title(formatClock(wall.since))} />
@@ -68,6 +86,7 @@ export function WallView({ wall: id }: { readonly wall: number }) {
           </p>
         ))}
       </Section>
+      <Causes question={texts.why} faults={faults} />
       <Section title={texts.links}>
         <div className={styles.links}>
           {wall.links
@@ -80,6 +99,32 @@ export function WallView({ wall: id }: { readonly wall: number }) {
         </div>
       </Section>
     </>
+  );
+}
+
+/** The user's actions behind a network fault, as links that move the playhead to them. */
+function Causes({ question, faults }: { readonly question: string; readonly faults: readonly LinkFault[] }) {
+  const messages = useMessages();
+  const texts = useInspectorTexts().event;
+  const nameOf = useMemberName();
+  const follow = useFollowCause();
+  if (faults.length === 0) return undefined;
+  return (
+    <Section title={question}>
+      <ul>
+        {faults.map(({ ref, action }) => {
+          const described = describeAction(action);
+          return (
+            <li key={ref.id}>
+              <LinkButton onClick={() => follow({ type: 'event', ref }, ref.at)}>
+                <Code>{formatClock(ref.at)}</Code> {texts.kinds.action} ·{' '}
+                {described && formatAction(messages, described, nameOf).pending}
+              </LinkButton>
+            </li>
+          );
+        })}
+      </ul>
+    </Section>
   );
 }
 
@@ -102,6 +147,7 @@ export function RevisionView({ revision }: { readonly revision: number }) {
           </Fields>
         )}
       </Section>
+      {origin !== undefined && <Why subject={{ type: 'entry', term: origin.term, index: origin.index }} />}
     </>
   );
 }

@@ -1,8 +1,8 @@
 /** The presentational parts that all views of the inspector are built from. */
 import { type ReactNode, useId } from 'react';
-import { useApp } from '../../../../core/appContext.tsx';
 import type { Selectable } from '../../../../core/stores/selection.ts';
 import { termHue } from '../../../../core/theme/termHue.ts';
+import { useFollowCause } from '../../../../features/why/useFollowCause.ts';
 import styles from './parts.module.css';
 
 /** The first lines of a view: what is inspected, and its state in a few words. */
@@ -77,10 +77,10 @@ export function TermBadge({ term }: { readonly term: number }) {
   );
 }
 
-/** A link that shows another item in the inspector. The playhead stays. */
+/** A link that shows another item in the inspector. The playhead stays, and Back returns. */
 export function InspectLink({ item, children }: { readonly item: Selectable; readonly children: ReactNode }) {
-  const { inspect } = useApp();
-  return <LinkButton onClick={() => inspect(item)}>{children}</LinkButton>;
+  const follow = useFollowCause();
+  return <LinkButton onClick={() => follow(item)}>{children}</LinkButton>;
 }
 
 /** A button that looks like a link. */
