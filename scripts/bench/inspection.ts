@@ -30,6 +30,30 @@ const HELPERS = `
     document.querySelector('${SURFACE}').dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
 `;
 
+/** The URLs of the scripts that the page has loaded. */
+export function loadedScripts(page: Page): Promise<string[]> {
+  return page.evaluate<string[]>(`performance.getEntriesByType('resource').map(({ name }) => name).filter((url) => url.endsWith('.js'))`);
+}
+
+/** Plays a second of the run, and counts the calls of functions in the given scripts with V8's precise coverage. */
+export async function countCalls(page: Page, scripts: readonly string[]): Promise<number> {
+  await page.evaluate('etcdscope.run().seek(60_000_000); etcdscope.wake(); etcdscope.whenIdle()');
+  const session = await page.context().newCDPSession(page);
+  await session.send('Profiler.enable');
+  await session.send('Profiler.startPreciseCoverage', { callCount: true });
+  await page.evaluate(`(async () => {
+    const run = etcdscope.run();
+    run.setPace(1);
+    run.play();
+    await frameWhen(() => run.playhead() > 61_000_000);
+    run.pause();
+  })()`);
+  const { result } = await session.send('Profiler.takePreciseCoverage');
+  await session.detach();
+  const functions = result.flatMap(({ url, functions }) => (scripts.includes(url) ? functions : []));
+  return functions.reduce((sum, { ranges }) => sum + (ranges[0]?.count ?? 0), 0);
+}
+
 export interface DiagramTimes {
   readonly messages: number;
   /** From the click on its tab, with loading its code and indexing the whole run, ms. */

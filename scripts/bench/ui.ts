@@ -14,7 +14,7 @@ import { measureBundle } from '../checks/checkSize.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
 import { measureInputLatency } from './inputLatency.ts';
-import { measureDiagram, measureInspector } from './inspection.ts';
+import { countCalls, loadedScripts, measureDiagram, measureInspector } from './inspection.ts';
 import { ETCDSCOPE, measureStartup } from './startupTime.ts';
 
 interface Figure {
@@ -272,9 +272,15 @@ async function inspection(browser: Browser, url: string): Promise<Figure[]> {
   const end = 600 * SECOND;
   await openPlannedRun(page, {}, workload(2 * SECOND, end, 5), end);
   await page.evaluate(() => (window as unknown as { etcdscope: ScriptingApi }).etcdscope.run().prove());
+  const scriptsBefore = await loadedScripts(page);
   const { messages, open: opening, pans } = await measureDiagram(page);
   const inspections = await measureInspector(page, end);
   log(`inspector: ${inspections.map((ms) => ms.toFixed(0)).join(' ')} ms, load ${load()}`);
+  // The diagram's and the inspector's code is what opening them has loaded.
+  const scripts = (await loadedScripts(page)).filter((url) => !scriptsBefore.includes(url));
+  const openCalls = await countCalls(page, scripts);
+  await page.click('[data-dock-tab="sequence"]');
+  const closedCalls = await countCalls(page, scripts);
   await page.context().close();
   return [
     { id: 'ui/diagram/messages', value: messages, unit: 'count' },
@@ -285,6 +291,8 @@ async function inspection(browser: Browser, url: string): Promise<Figure[]> {
     ]),
     { id: 'ui/inspector/minutes=10/open-p50', value: quantile(inspections, 0.5), unit: 'ms' },
     { id: 'ui/inspector/minutes=10/open-max', value: Math.max(...inspections), unit: 'ms' },
+    { id: 'ui/diagram/open/calls', value: openCalls, unit: 'count' },
+    { id: 'ui/diagram+inspector/closed/calls', value: closedCalls, unit: 'count' },
   ];
 }
 

@@ -53,6 +53,8 @@ export const sequence = {
   },
 
   playhead: 'playhead',
+  causalPast: 'causal past',
+  causalFuture: 'causal future',
   client: (client: number) => `client ${client}`,
   clients: (count: number) => `${count} clients`,
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', preCandidate: 'pre-candidate', stopped: 'stopped' },
@@ -60,6 +62,7 @@ export const sequence = {
     accepted: (index: number) => `accepted ${index}`,
     rejectedAt: (index: number) => `rejected at ${index}`,
     heartbeat: 'heartbeat',
+    lost: (name: string) => (name === '' ? 'lost' : `${name} (lost)`),
   },
   marks: {
     append: (indexes: string) => `append ${indexes}`,

@@ -52,6 +52,8 @@ export const sequence: typeof english = {
   },
 
   playhead: '播放位置',
+  causalPast: '因果上在先',
+  causalFuture: '因果上在后',
   client: (client) => `客户端 ${client}`,
   clients: (count) => `${count} 个客户端`,
   roles: { leader: 'Leader', follower: 'Follower', candidate: 'Candidate', preCandidate: 'PreCandidate', stopped: '已停止' },
@@ -59,6 +61,7 @@ export const sequence: typeof english = {
     accepted: (index) => `确认到 ${index}`,
     rejectedAt: (index) => `拒绝（${index} 不匹配）`,
     heartbeat: '心跳',
+    lost: (name) => (name === '' ? '丢失' : `${name}（丢失）`),
   },
   marks: {
     append: (indexes) => `追加 ${indexes}`,

@@ -6,6 +6,8 @@ import type { SequenceIndex } from './sequenceIndex.ts';
 export interface Activity extends TimeRange {
   /** It goes on beyond this range, as under a steady load. */
   readonly isTruncated: boolean;
+  /** It has no message: it is only a fault, or a change of role such as a leader stepping down. */
+  readonly isSilent: boolean;
 }
 
 const ACTIVE_KINDS: readonly SequenceKind[] = ['client', 'election', 'replication', 'read', 'snapshot', 'peer', 'role', 'fault'];
@@ -23,6 +25,7 @@ export function activityAt(index: SequenceIndex, time: number, filter: SequenceF
   let from = at[latest] ?? 0;
   let to = end[latest] ?? 0;
   let isTruncated = false;
+  let isSilent = to === from;
   for (const direction of [-1, 1] as const) {
     let id: number | undefined = latest;
     for (let count = 0; ; count++) {
@@ -32,9 +35,10 @@ export function activityAt(index: SequenceIndex, time: number, filter: SequenceF
       if (ends < from - MAX_PAUSE || begins > to + MAX_PAUSE) break;
       isTruncated ||= count === MAX_EVENTS;
       if (count === MAX_EVENTS) break;
+      isSilent &&= ends === begins;
       from = Math.min(from, begins);
       to = Math.max(to, ends);
     }
   }
-  return { from, to, isTruncated };
+  return { from, to, isTruncated, isSilent };
 }

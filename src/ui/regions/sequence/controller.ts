@@ -52,6 +52,11 @@ interface Resolved {
 /** A burst gets at least this many link latencies of width, which is enough for a forwarded write. */
 const MIN_SPAN_IN_LATENCIES = 5;
 
+/** Text, and everything with it, grows by up to half where there is room, as in a maximized dock on a projector. */
+function fontSizeOf(least: number, width: number, rowHeight: number): number {
+  return Math.round(Math.max(least, Math.min(1.5 * least, width / 80, rowHeight / 4)));
+}
+
 export function createController({ runs, selection, sequence, scheduler, tokens }: AppServices): DiagramController {
   let painted: ReturnType<DiagramController['painted']>;
   let paintedKey: readonly unknown[] = [];
@@ -60,7 +65,7 @@ export function createController({ runs, selection, sequence, scheduler, tokens 
   let chosen: Pick<Resolved, 'item' | 'index' | 'id'> | undefined;
   /** Following is suspended for a selected event until the journal grows beyond this length. */
   let pinnedAt: number | undefined;
-  let measure: { readonly version: number; readonly of: DiagramInput['measure'] } | undefined;
+  let measure: { readonly key: string; readonly of: DiagramInput['measure'] } | undefined;
 
   const run = () => runs.getState().run;
   const rangeNow = () => sequence.getState().range ?? wholeRun(run().live());
@@ -86,7 +91,7 @@ export function createController({ runs, selection, sequence, scheduler, tokens 
     const id = knownId ?? (item && idOfSelectable(index, item));
     const hasChanged = !isSame || id !== resolved?.id;
     resolved = { item, index, count: index.count, id, highlight: item && highlightOf(index, item, id) };
-    if (hasChanged) reveal(index, id === undefined ? resolved.highlight?.at : index.columns.at[id], isChosen);
+    if (hasChanged) reveal(index, resolved.highlight?.at, isChosen);
     return resolved;
   }
 
@@ -163,9 +168,10 @@ export function createController({ runs, selection, sequence, scheduler, tokens 
       if (key.every((value, i) => value === paintedKey[i])) return;
       paintedKey = key;
 
-      const fontSize = tokens.px('--fs-0');
+      const fontSize = fontSizeOf(tokens.px('--fs-0'), width, height / (members + 1));
       const [fonts, palette] = [fontsOf(tokens, fontSize), paletteOf(tokens)];
-      if (measure?.version !== tokens.version()) measure = { version: tokens.version(), of: createMeasure(fonts) };
+      const fontKey = `${tokens.version()} ${fontSize} ${document.fonts.status}`;
+      if (measure?.key !== fontKey) measure = { key: fontKey, of: createMeasure(fonts) };
       const { segments } = run().timeline();
       const input: DiagramInput = {
         ...{ index, segments, range, filter, live, playhead, highlight, width, height, fontSize, palette, labels },

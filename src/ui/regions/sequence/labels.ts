@@ -24,7 +24,10 @@ export function diagramLabels(messages: Messages, names: readonly string[]): Dia
     role: (role) => texts.roles[role],
     action: (description) => formatAction(messages, description, nameOf).label,
     event: (event) => eventLabels(messages, event, nameOf),
+    lost: texts.arrows.lost,
     playhead: texts.playhead,
+    causalPast: texts.causalPast,
+    causalFuture: texts.causalFuture,
   };
 }
 

@@ -45,9 +45,12 @@ export function highlightOf(index: SequenceIndex, item: Selectable, id: number |
     const point = item.type === 'event' ? pointOfRef(item.ref) : undefined;
     return point && { isSelected: () => false, cone: causalCone(index, point, point), ...point };
   }
+  const event = sequenceEventAt(index, id);
   return {
-    isSelected: (event) => event.id === id || isPartOf(event, item),
-    cone: sequenceEventAt(index, id).type === 'fault' ? undefined : coneOfEvent(index, id),
+    isSelected: (other) => other.id === id || isPartOf(other, item),
+    // A fault acts through messages that are never sent, which happens-before does not cover.
+    cone: event.type === 'fault' ? undefined : coneOfEvent(index, id),
+    at: event.at,
   };
 }
 

@@ -5,6 +5,8 @@ const MIN_SPAN = 1;
 const HOUR = 3_600_000_000;
 /** While it follows the playhead, the playhead stays between these shares of the width. */
 const PLAYHEAD_BOUNDS = [0.05, 0.9] as const;
+/** Covers an election timeout on either side of an event. */
+const SILENT_SPAN = 4_000_000;
 const SPAN_STEPS = [1, 1.2, 1.4, 1.7, 2, 2.5, 3, 3.5, 4, 5, 6, 7, 8.5, 10];
 
 export function spanOf({ from, to }: TimeRange): number {
@@ -44,7 +46,7 @@ export function followPlayhead(range: TimeRange, playhead: number): TimeRange {
 
 /**
  * Shows a burst of activity whole. The span grows in steps, so that the diagram stands still while a burst unfolds. Under a steady
- * load, and before the first event, it follows `time` instead.
+ * load, and before the first event, it follows `time` instead. A burst without messages is shown with the seconds around it.
  *
  * @param minSpan leaves room for a burst that has only begun
  */
@@ -58,6 +60,10 @@ export function fitActivity(
     const span = roundSpan(2 * minSpan);
     const from = current !== undefined && Math.abs(spanOf(current) - span) < 1 ? current.from : 0;
     return followPlayhead({ from, to: from + span }, Math.min(time, activity?.to ?? time));
+  }
+  if (activity.isSilent) {
+    const from = Math.max(0, activity.from - SILENT_SPAN / 2);
+    return { from, to: from + SILENT_SPAN };
   }
   const span = roundSpan(Math.max(minSpan, 1.12 * spanOf(activity)));
   const from = Math.max(0, activity.from - 0.06 * span);

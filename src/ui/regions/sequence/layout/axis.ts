@@ -1,10 +1,15 @@
-/** Lays out the time axis and the playhead. */
+/** Lays out the time axis, the playhead, and the captions of the causal past and future. */
 import { formatClock } from '../../../components/format/formatTime.ts';
 import { clampedX, type Sheet } from './sheet.ts';
 
 const SECOND = 1_000_000;
 const LONG_STEPS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600].map((seconds) => seconds * SECOND);
 const STEPS = [...[1, 10, 100, 1_000, 10_000, 100_000].flatMap((power) => [power, 2 * power, 5 * power]), ...LONG_STEPS];
+
+/** A part of the axis, px. */
+type Extent = readonly [left: number, right: number];
+
+const overlaps = (a: Extent, b: Extent) => a[0] < b[1] && b[0] < a[1];
 
 /** Formats a time like the page's clock, with the precision that `step` needs: 01:05, 01:05.250 or 01:05.250125. */
 export function formatTick(time: number, step: number): string {
@@ -19,14 +24,15 @@ export function layoutAxis(sheet: Sheet): void {
   const fits = (step: number) => step / timePerPx >= measure(formatTick(Math.ceil(range.to), step), 'mono') + 2.5 * fontSize;
   const step = STEPS.find(fits) ?? Math.ceil((120 * timePerPx) / (3600 * SECOND)) * 3600 * SECOND;
   const y = plot.y / 2;
-  const [takenFrom, takenTo] = layoutPlayhead(sheet, y);
+  const playhead = layoutPlayhead(sheet, y);
+  const taken = [playhead, ...layoutConeCaptions(sheet, y, playhead)];
   const xs: number[] = [];
   for (let time = Math.ceil(range.from / step) * step; time <= range.to; time += step) {
     const x = sheet.xOf(time);
     const text = formatTick(time, step);
     const right = x + 4 + measure(text, 'mono');
-    if (x < takenFrom || x > takenTo) xs.push(x);
-    if (right > sheet.width || (right > takenFrom && x < takenTo)) continue;
+    if (!taken.some((part) => overlaps(part, [x, x]))) xs.push(x);
+    if (right > sheet.width || taken.some((part) => overlaps(part, [x, right]))) continue;
     frame.push({ type: 'text', x: x + 4, y, text, font: 'mono', colour: palette.muted });
   }
   frame.push({ type: 'ticks', xs, y: y - 0.4 * fontSize, height: y + 0.4 * fontSize, slant: 0, colour: palette.rule });
@@ -39,8 +45,26 @@ export function layoutAxis(sheet: Sheet): void {
   });
 }
 
+/** Names the two parts that are not faded, on either side of the selected event. @returns the parts of the axis that they cover */
+function layoutConeCaptions(sheet: Sheet, y: number, playhead: Extent): Extent[] {
+  const { highlight, labels, frame, palette, scale, plot } = sheet;
+  if (highlight?.cone === undefined || highlight.at === undefined) return [];
+  const x = sheet.xOf(highlight.at);
+  return ([-1, 1] as const).flatMap((direction) => {
+    const text = direction === 1 ? labels.causalFuture : labels.causalPast;
+    const width = sheet.measure(text, 'bold');
+    const tail = x + direction * (width + 14 * scale);
+    const tip = tail + direction * 16 * scale;
+    const extent: Extent = direction === 1 ? [x + 8 * scale, tip + 4] : [tip - 4, x - 8 * scale];
+    if (extent[0] < plot.x || extent[1] > plot.x + plot.width || overlaps(extent, playhead)) return [];
+    frame.push({ type: 'text', x: x + direction * (10 * scale + width / 2) - width / 2, y, text, font: 'bold', colour: palette.ink });
+    frame.push({ type: 'line', from: { x: tail, y }, to: { x: tip, y }, width: scale, head: 7 * scale, colour: palette.ink });
+    return [extent];
+  });
+}
+
 /** A line, or a pointer at the edge if it is outside the range. @returns the part of the axis that it covers */
-function layoutPlayhead(sheet: Sheet, y: number): readonly [number, number] {
+function layoutPlayhead(sheet: Sheet, y: number): Extent {
   const { playhead, range, plot, palette, frame, scale, labels, live } = sheet;
   if (playhead === undefined) return [0, 0];
   const x = clampedX(sheet, playhead);

@@ -1,7 +1,7 @@
 /** Lays out the lanes: their names, and a line whose colour is the member's term and whose style is its role. */
 import { type LaneSegment, type SequenceKind, sampleEvents } from '../../../../view/index.ts';
 import type { Primitive } from './primitives.ts';
-import { clampedX, FADED, type LaneRow, RANK, type Sheet, sidesOf } from './sheet.ts';
+import { anchorsOnLane, clampedX, FADED, type LaneRow, RANK, type Sheet } from './sheet.ts';
 
 /** The distance between two ticks of folded events, px. */
 const TICK_PITCH = 3;
@@ -20,7 +20,7 @@ export function layoutLanes(sheet: Sheet): void {
       layers.bands.push({ type: 'box', ...plot, y: y - 0.6 * fontSize, height: 1.2 * fontSize, colour: palette.ink, alpha: 0.09 });
     }
     frame.push({ type: 'text', x: 8, y, text: name, font: 'bold', colour: lane > 0 ? palette.ink : palette.muted });
-    sheet.occupancy.addLine({ x: plot.x, y }, { x: plot.x + plot.width, y });
+    sheet.occupancy.addLane(y);
     if (lane < 0) layers.lanes.push({ ...line(plot.x, liveX), width: scale, colour: palette.muted });
     else
       layoutSegments(
@@ -39,42 +39,35 @@ export function layoutLanes(sheet: Sheet): void {
   }
 }
 
+/** The term at the left edge stands beside the lane's name. Every other term, and each role, is written on the lane. */
 function layoutSegments(sheet: Sheet, { y, name }: LaneRow, segments: readonly LaneSegment[]): void {
-  const { palette, labels, fontSize, plot, scale } = sheet;
+  const { palette, labels, plot, scale } = sheet;
   let drawnUntil = Number.NEGATIVE_INFINITY;
-  /** A term that begins with a short segment is labelled at a later one. */
-  let labelledTerm: number | undefined;
+  let firstTerm = 0;
   for (const segment of segments) {
     const [from, to] = [clampedX(sheet, segment.from), clampedX(sheet, segment.to)];
     if (to < drawnUntil + 1) continue;
     const { role, term } = segment;
     const colour = role === 'stopped' ? palette.muted : palette.term(term);
     sheet.layers.lanes.push(...roleLine(role, from, to, y, colour, scale));
-    const termTexts = role === 'stopped' || term === 0 || term === labelledTerm ? [] : [labels.term(term), String(term)];
-    const roleText = labels.role(role);
-    const isFirst = drawnUntil < 0 && from <= plot.x + 1;
+    const isFirst = drawnUntil === Number.NEGATIVE_INFINITY && from <= plot.x + 1;
     drawnUntil = to;
-    if (isFirst) {
-      const text = termTexts.at(sheet.isNarrow ? -1 : 0) ?? '';
+    const hasTerm = role !== 'stopped' && term > 0;
+    if (isFirst && hasTerm) {
+      const text = sheet.isNarrow ? String(term) : labels.term(term);
       sheet.frame.push({ type: 'text', x: 14 + sheet.measure(name, 'bold'), y, text, font: 'plain', colour });
-      labelledTerm = term;
-      continue;
+      firstTerm = term;
     }
-    const wanted =
-      termTexts.length === 0 ? [roleText] : role === 'follower' ? termTexts : [`${roleText} · ${termTexts[0]}`, ...termTexts];
-    // A label must not reach beyond its segment, where it would be untrue.
-    const texts = wanted.filter((text) => segment === segments.at(-1) || sheet.measure(text, 'bold') + 4 < to - from);
-    if (texts.length === 0) continue;
-    labelledTerm = term;
-    const offsets = [4, 2 * fontSize, 5 * fontSize].filter((dx) => dx === 4 || dx < (to - from) / 3);
+    if (isFirst && role === 'follower') continue;
+    const [roleText, termText] = [labels.role(role), labels.term(term)];
+    const withTerm = role === 'follower' ? [termText, String(term)] : [`${roleText} · ${termText}`, roleText, String(term)];
     sheet.labelRequests.push({
-      texts,
-      anchors: offsets.flatMap((dx) =>
-        sidesOf(sheet, y).map((side) => ({ x: from + dx, y: y + side * 0.95 * fontSize, side: 'right' }) as const),
-      ),
+      texts: hasTerm && term !== firstTerm ? withTerm : [roleText],
+      // A label must not reach beyond its segment, where it would be untrue.
+      anchors: anchorsOnLane(sheet, y, from, to >= clampedX(sheet, sheet.live) ? plot.x + plot.width : to),
       colour,
       font: 'bold',
-      rank: termTexts.length > 0 || role === 'leader' ? RANK.term : RANK.message,
+      rank: role === 'stopped' ? RANK.detail : RANK.term,
     });
   }
 }
@@ -120,7 +113,7 @@ export function layoutTicks(sheet: Sheet, folded: readonly SequenceKind[]): void
     const xOf = (id: number) => sheet.xOf(index.columns.at[id] ?? 0);
     const style = {
       type: 'ticks',
-      y: y + (isLost && !isHeartbeat ? 9 : 3) * scale,
+      y: y + (isLost && !isHeartbeat ? 10 : 4) * scale,
       height: (isLost || isHeartbeat ? 4 : 6) * scale,
       slant: isLost ? 3 * scale : 0,
       colour: isLost ? palette.fault : palette.muted,

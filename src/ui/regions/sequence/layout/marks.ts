@@ -1,9 +1,9 @@
 /** Lays out the events that happen on one lane, such as an fsync or a commit, and the faults. */
-import { faultBandsIn, firstIdAfter, type Lane, type SequenceEvent } from '../../../../view/index.ts';
+import { faultBandsIn, firstIdAfter, type Lane, type LaneSegment, type SequenceEvent } from '../../../../view/index.ts';
 import type { Transfer } from './messages.ts';
 import { boxAround } from './occupancy.ts';
-import type { MarkShape } from './primitives.ts';
-import { clampedX, emphasisOf, FADED, type LabelAnchor, RANK, type Sheet, sidesOf } from './sheet.ts';
+import type { MarkShape, Point } from './primitives.ts';
+import { anchorsOnLane, clampedX, type Emphasis, emphasisOf, FADED, type LabelAnchor, RANK, type Sheet, sidesOf } from './sheet.ts';
 
 type LaneEvent = Exclude<SequenceEvent, Transfer>;
 
@@ -23,9 +23,9 @@ const SHAPES: Readonly<Record<Exclude<LaneEvent['type'], 'fault'>, MarkShape>> =
 };
 
 const LABEL_RANKS: Partial<Record<LaneEvent['type'], number>> = {
-  truncate: RANK.client,
-  snapshot: RANK.client,
-  abort: RANK.client,
+  truncate: RANK.major,
+  snapshot: RANK.major,
+  abort: RANK.major,
   refusal: RANK.message,
   commit: RANK.commit,
 };
@@ -41,15 +41,39 @@ function isOnlyNewLeader(event: LaneEvent): boolean {
   return leader !== 0 && role === previous?.role && term === previous.term && vote === previous.vote;
 }
 
+interface Mark extends Point {
+  readonly event: LaneEvent;
+  readonly emphasis: Emphasis;
+  readonly isAtLeader: boolean;
+}
+
+/** The appends of one instant on a lane, one for each term, become one event. So do its applies. A selected event stays apart. */
+function mergeBatches(sheet: Sheet, events: readonly LaneEvent[]): LaneEvent[] {
+  const merged: LaneEvent[] = [];
+  for (const event of events) {
+    const last = merged.at(-1);
+    const isJoined =
+      last?.at === event.at &&
+      sheet.index.columns.from[last.id] === sheet.index.columns.from[event.id] &&
+      [last, event].every((each) => emphasisOf(sheet, each) !== 'selected');
+    if (isJoined && last.type === 'append' && event.type === 'append' && event.index === last.index + last.count)
+      merged.splice(-1, 1, { ...event, index: last.index, count: last.count + event.count });
+    else if (isJoined && last.type === 'apply' && event.type === 'apply') merged.splice(-1, 1, event);
+    else merged.push(event);
+  }
+  return merged;
+}
+
 /** A mark that would cover its predecessor on the lane stands beside it, unless that moves it too far from its time. */
 export function layoutMarks(sheet: Sheet, events: readonly LaneEvent[]): void {
-  const { index, layers, palette, scale, pitch, fontSize, highlight } = sheet;
+  const { index, layers, palette, scale, pitch, highlight } = sheet;
   const size = Math.min(0.45 * pitch, (pitch > 50 && !sheet.isNarrow ? 12 : 10) * scale);
-  const termAt = createTermLookup(sheet);
+  const segmentAt = createSegmentLookup(sheet);
   const isOverview = sheet.plot.width / (sheet.range.to - sheet.range.from) < MIN_SCALE_FOR_ALL_MARKS;
   const maxShift = isOverview ? 0.5 * size : 3.5 * size;
+  const marks: Mark[] = [];
   const latestX = new Map<number, number>();
-  for (const event of events) {
+  for (const event of mergeBatches(sheet, events)) {
     const lane = index.columns.from[event.id] ?? 0;
     const y = sheet.yOf(lane);
     if (event.type === 'fault' || y === undefined) continue;
@@ -63,39 +87,56 @@ export function layoutMarks(sheet: Sheet, events: readonly LaneEvent[]): void {
     const x = isCrowded ? trueX : besideX;
     latestX.set(y, x);
     const shape = SHAPES[event.type];
-    const term = 'term' in event ? event.term : termAt(lane, event.at);
+    const segment = segmentAt(lane, event.at);
+    const term = 'term' in event ? event.term : (segment?.term ?? 0);
     const colour =
       event.type === 'stop' && event.reason !== 'removed' ? palette.fault : lane < 0 ? palette.ink : palette.term(term);
     const point = { x, y };
     layers.marks.push({ type: 'mark', ...point, shape, size, colour, alpha: emphasis === 'faded' ? FADED : 1 });
     if (isSelected) layers.labels.push({ type: 'mark', ...point, shape: 'ring', size: 2 * size, colour: palette.ink });
     sheet.targets.push({ id: event.id, from: point, to: point });
-    if (emphasis === 'faded') continue;
     sheet.occupancy.addBox(boxAround(point, size, 0.5 * size));
-    const distance = (isSelected ? size : size / 2) + 0.55 * fontSize;
-    const texts = isOverview && !isSelected && event.type === 'commit' ? [] : sheet.labels.event(event);
-    sheet.labelRequests.push({
-      texts,
-      // Where the lanes are close, a label that would repeat on each of them is shown once.
-      group: pitch > 3.2 * fontSize || isSelected || event.type === 'truncate' ? undefined : texts[0],
-      anchors: sidesOf(sheet, y).flatMap((side): LabelAnchor[] => [
-        { x: x - size / 2, y: y + side * distance, side: 'right' },
-        { x: x + size / 2, y: y + side * distance, side: 'left' },
-      ]),
-      colour: isSelected ? palette.ink : palette.muted,
-      font: isSelected ? 'bold' : 'plain',
-      rank: isSelected ? RANK.selected : (LABEL_RANKS[event.type] ?? RANK.detail),
-      id: event.id,
-    });
+    marks.push({ ...point, event, emphasis, isAtLeader: segment?.role === 'leader' });
+  }
+  for (const mark of marks) {
+    const isLabelled = mark.emphasis === 'normal' ? !isOverview || mark.event.type !== 'commit' : mark.emphasis === 'selected';
+    if (isLabelled) requestLabel(sheet, mark, marks, size);
   }
   const y = sheet.yOf(highlight?.lane ?? 0);
   if (highlight?.at === undefined || y === undefined || highlight.at < sheet.range.from || highlight.at > sheet.range.to) return;
   layers.labels.push({ type: 'mark', x: sheet.xOf(highlight.at), y, shape: 'ring', size: 2 * size, colour: palette.ink });
 }
 
-function createTermLookup({ segments, range }: Sheet): (lane: Lane, time: number) => number {
+/** A label runs away from the neighbouring marks, because it would seem to name one that it stands above. */
+function requestLabel(sheet: Sheet, { x, y, event, emphasis, isAtLeader }: Mark, marks: readonly Mark[], size: number): void {
+  const { palette, pitch, fontSize } = sheet;
+  const isSelected = emphasis === 'selected';
+  const texts = sheet.labels.event(event);
+  const width = sheet.measure(texts[0] ?? '', 'plain');
+  const isFree = (direction: number) =>
+    isSelected || !marks.some((other) => other.y === y && direction * (other.x - x) > 0 && direction * (other.x - x) < width);
+  const sides = (['right', 'left'] as const).filter((side) => isFree(side === 'right' ? 1 : -1));
+  const xOf = (side: LabelAnchor['side'], offset: number) => x + (side === 'right' ? offset : -offset);
+  const distance = (isSelected ? size : size / 2) + 0.55 * fontSize;
+  const isDecision = event.type === 'commit' && isAtLeader;
+  sheet.labelRequests.push({
+    texts,
+    // Where the lanes are close, a label that would repeat on each of them is shown once.
+    group: pitch > 3.2 * fontSize || isSelected || event.type === 'truncate' ? undefined : texts[0],
+    anchors: [
+      ...sidesOf(sheet, y).flatMap((dy) => sides.map((side) => ({ x: xOf(side, -size / 2), y: y + dy * distance, side }))),
+      ...sides.map((side) => ({ x: xOf(side, size + 2), y, side, onLaneUntil: Number.POSITIVE_INFINITY })),
+    ],
+    colour: isSelected || isDecision ? palette.ink : palette.muted,
+    font: isSelected || isDecision ? 'bold' : 'plain',
+    rank: isSelected ? RANK.selected : isDecision ? RANK.major : (LABEL_RANKS[event.type] ?? RANK.detail),
+    id: event.id,
+  });
+}
+
+function createSegmentLookup({ segments, range }: Sheet): (lane: Lane, time: number) => LaneSegment | undefined {
   const visible = segments.filter(({ from, to }) => from <= range.to && to >= range.from);
-  return (lane, time) => visible.findLast(({ member, from }) => member === lane && from <= time)?.term ?? 0;
+  return (lane, time) => visible.findLast(({ member, from }) => member === lane && from <= time);
 }
 
 /** A lasting fault is a band over the lanes that it affects. Its start, and every other fault or repair, is a vertical line. */
@@ -120,10 +161,9 @@ export function layoutFaults(sheet: Sheet, events: readonly LaneEvent[]): void {
     bandIds.add(id);
     const ys = members.flatMap((member) => sheet.yOf(member) ?? []);
     for (const y of ys)
-      layers.bands.push({ type: 'box', x, y: y - pitch / 2, width, height: pitch, colour: palette.fault, alpha: 0.09 });
-    const offset = Math.max(0.8 * fontSize, pitch / 2 - 0.7 * fontSize);
-    const labelYs = ys.flatMap((y) => [y - offset, y + offset]);
-    const anchors = labelYs.map((y): LabelAnchor => ({ x: Math.max(x, plot.x) + 8, y, side: 'right' }));
+      layers.bands.push({ type: 'box', x, y: y - pitch / 2, width, height: pitch, colour: palette.fault, alpha: 0.12 });
+    const end = to > sheet.live ? plot.x + plot.width : x + width;
+    const anchors = [...ys.slice(0, 2).flatMap((y) => anchorsOnLane(sheet, y, x, end)), ...anchorsAt(x, gaps)];
     sheet.labelRequests.push({
       texts: sheet.labels.action(description),
       anchors,

@@ -49,8 +49,8 @@ function arrowOf(sheet: Sheet, event: Transfer): Arrow | undefined {
   const loss = event.type === 'response' ? undefined : event.loss;
   const endsAt = loss?.at ?? event.arrivesAt;
   let endY = toY;
-  if (loss !== undefined) {
-    // It ends between two lanes, so that it does not seem to reach a member on its way.
+  if (loss?.by === 'cut') {
+    // It ends between two lanes, so that it does not seem to reach a member. One to a stopped member ends on that lane.
     const gaps = Math.round(Math.abs(toY - fromY) / pitch);
     const passed = Math.min(gaps - 1, Math.floor((gaps * (endsAt - event.at)) / (event.arrivesAt - event.at)));
     endY = fromY + Math.sign(toY - fromY) * (passed + 0.5) * pitch;
@@ -77,6 +77,7 @@ function addLine(
 ): void {
   const isSelected = emphasis === 'selected';
   const isLost = event.type !== 'response' && event.loss !== undefined;
+  const isMinor = !isSelected && RESPONSES.includes(glyphOf(event));
   // The head stops short of the lane's middle, where a mark or a leader's thick line would hide it.
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const share = ending === 'arrived' && length > 12 * scale ? 1 - (5 * scale) / length : 1;
@@ -85,11 +86,11 @@ function addLine(
     from,
     to: { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) },
     colour: isSelected ? palette.ink : colour,
-    width: (isSelected ? 2.5 : RESPONSES.includes(glyphOf(event)) ? 0.9 : 1.3) * scale,
+    width: (isSelected ? 2.5 : isMinor ? 0.9 : 1.4) * scale,
     dash: isLost ? [4 * scale, 3 * scale] : undefined,
     head:
       ending === 'arrived' && (run >= MIN_RUN_FOR_GLYPH || event.type !== 'message') ? (isSelected ? 10 : 7) * scale : undefined,
-    alpha: emphasis === 'faded' ? FADED : 1,
+    alpha: emphasis === 'faded' ? FADED : isMinor ? 0.7 : 1,
   });
   if (emphasis !== 'faded') occupancy.addLine(from, to);
   targets.push({ id: event.id, from, to });
@@ -119,16 +120,21 @@ function addGlyph(sheet: Sheet, arrow: Arrow): void {
   const gap = 0.45 * size + 4;
   const offsets = pitch > 3.5 * fontSize ? [0, -0.9 * fontSize, 0.9 * fontSize] : [0];
   const isDetail = RESPONSES.includes(kind) || event.type === 'response';
+  const texts = sheet.labels.event(event);
   sheet.labelRequests.push({
-    texts: sheet.labels.event(event),
-    anchors: offsets.flatMap((dy) => [
-      { x: beside.x + gap, y: beside.y + dy, side: 'right' } as const,
-      { x: beside.x - gap, y: beside.y + dy, side: 'left' } as const,
-    ]),
-    colour: emphasis === 'selected' ? palette.ink : colour,
+    texts: ending === 'lost' ? [...texts.map(sheet.labels.lost), sheet.labels.lost('')] : texts,
+    anchors: offsets.flatMap((dy) => {
+      const y = beside.y + dy;
+      const lane = sheet.rows.some((row) => row.y === y) && { onLaneUntil: Number.POSITIVE_INFINITY };
+      return [
+        { x: beside.x + gap, y, side: 'right', ...lane } as const,
+        { x: beside.x - gap, y, side: 'left', ...lane } as const,
+      ];
+    }),
+    colour: ending === 'lost' ? palette.fault : isDetail && emphasis !== 'selected' ? palette.muted : palette.ink,
     font: emphasis === 'selected' ? 'bold' : 'plain',
-    rank: emphasis === 'selected' ? RANK.selected : isDetail ? RANK.detail : isClient ? RANK.client : RANK.message,
-    group: event.type === 'message' && emphasis !== 'selected' ? groupOf(event) : undefined,
+    rank: emphasis === 'selected' ? RANK.selected : isDetail ? RANK.detail : isClient ? RANK.major : RANK.message,
+    group: event.type === 'message' && emphasis !== 'selected' ? `${groupOf(event)} ${ending === 'lost'}` : undefined,
     id: event.id,
   });
 }

@@ -5,13 +5,15 @@ export interface Occupancy {
   /** Reserves the box of a glyph, a mark or a label. */
   addBox(box: Box): void;
   addLine(from: Point, to: Point): void;
-  /** The share of a box that lines cross; Infinity if it overlaps a reserved box or leaves the bounds. */
-  costOf(box: Box): number;
+  addLane(y: number): void;
+  /** The share of a box that lines and lanes cross; Infinity if it overlaps a reserved box or leaves the bounds. */
+  costOf(box: Box, ignoresLanes?: boolean): number;
 }
 
 const CELL = 3;
 const LINE = 1;
-const RESERVED = 2;
+const LANE = 2;
+const RESERVED = 3;
 
 export function createOccupancy(bounds: Box): Occupancy {
   const columns = Math.max(0, Math.ceil(bounds.width / CELL));
@@ -29,10 +31,14 @@ export function createOccupancy(bounds: Box): Occupancy {
       const steps = Math.max(1, Math.ceil(Math.max(Math.abs(to.x - from.x), Math.abs(to.y - from.y)) / CELL));
       for (let step = 0; step <= steps; step++) {
         const share = step / steps;
-        cells[rowOf(from.y + share * (to.y - from.y)) * columns + columnOf(from.x + share * (to.x - from.x))] ||= LINE;
+        const cell = rowOf(from.y + share * (to.y - from.y)) * columns + columnOf(from.x + share * (to.x - from.x));
+        if (cells[cell] !== RESERVED) cells[cell] = LINE;
       }
     },
-    costOf({ x, y, width, height }) {
+    addLane(y) {
+      cells.fill(LANE, rowOf(y) * columns, (rowOf(y) + 1) * columns);
+    },
+    costOf({ x, y, width, height }, ignoresLanes = false) {
       const isInside =
         x >= bounds.x && y >= bounds.y && x + width <= bounds.x + bounds.width && y + height <= bounds.y + bounds.height;
       if (!isInside) return Number.POSITIVE_INFINITY;
@@ -42,7 +48,7 @@ export function createOccupancy(bounds: Box): Occupancy {
         for (let column = first; column <= last; column++) {
           const cell = cells[row * columns + column];
           if (cell === RESERVED) return Number.POSITIVE_INFINITY;
-          if (cell === LINE) crossed++;
+          if (cell === LINE || (cell === LANE && !ignoresLanes)) crossed++;
         }
       }
       return crossed / ((last - first + 1) * (bottom - top + 1));

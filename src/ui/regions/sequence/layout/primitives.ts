@@ -29,7 +29,11 @@ export interface DiagramLabels {
   role(role: LaneSegment['role']): string;
   action(description: ActionDescription): readonly string[];
   event(event: SequenceEvent): readonly string[];
+  /** @param name of a message; may be empty */
+  lost(name: string): string;
   readonly playhead: string;
+  readonly causalPast: string;
+  readonly causalFuture: string;
 }
 
 export interface Highlight {
@@ -39,6 +43,7 @@ export interface Highlight {
   readonly cone: CausalCone | undefined;
   /** The selected member, or the lane of a selected instant that is no event of the diagram. */
   readonly lane?: Lane;
+  /** When the selected event happened, or the message was sent. */
   readonly at?: number;
 }
 

@@ -13,6 +13,8 @@ export interface LaneRow {
 /** A text's left end, or its right end, and its middle. */
 export interface LabelAnchor extends Point {
   readonly side: 'left' | 'right';
+  /** The text stands in a gap of its lane's line, and ends before this x. */
+  readonly onLaneUntil?: number;
 }
 
 export interface LabelRequest {
@@ -28,8 +30,12 @@ export interface LabelRequest {
   readonly id?: number;
 }
 
-/** Labels are placed in this order. Those below `message` must not cross any line. */
-export const RANK = { selected: 6, fault: 5, term: 4, client: 3, message: 2, commit: 1, detail: 0 } as const;
+/** Labels are placed in this order. */
+export const RANK = { selected: 6, fault: 5, term: 4, major: 3, message: 2, commit: 1, detail: 0 } as const;
+/** By rank: the share of a label's box that lines may cross. */
+const MAX_COSTS = [0, 0.04, 0.12, 0.3, 0.3, 1, 1];
+/** The cost of each step down a label's list of anchors. */
+const ANCHOR_COST = 0.004;
 
 export interface Sheet extends DiagramInput {
   readonly plot: Box;
@@ -123,6 +129,12 @@ export function sidesOf({ pitch, fontSize, rows }: Sheet, y: number): readonly (
   return pitch > 3.2 * fontSize || y === rows.at(-1)?.y ? [-1, 1] : [-1];
 }
 
+/** Positions on a lane between two x, from left to right. A label there cannot be mistaken for another lane's. */
+export function anchorsOnLane({ fontSize }: Sheet, y: number, from: number, to: number): LabelAnchor[] {
+  const count = Math.min(40, Math.floor((to - from) / fontSize));
+  return Array.from({ length: count }, (_, i) => ({ x: from + (i + 0.8) * fontSize, y, side: 'right', onLaneUntil: to }));
+}
+
 /** Places the labels by rank, and within a rank the long texts first, each where it crosses the fewest lines. Omits what does not fit. */
 export function placeLabels(sheet: Sheet): void {
   const attempts = sheet.labelRequests.flatMap((request) => request.texts.map((text, choice) => ({ request, text, choice })));
@@ -133,18 +145,21 @@ export function placeLabels(sheet: Sheet): void {
   }
 }
 
-function placeLabel({ occupancy, layers, targets, measure, fontSize }: Sheet, request: LabelRequest, text: string): boolean {
+function placeLabel({ occupancy, layers, targets, measure, fontSize, palette }: Sheet, request: LabelRequest, text: string): boolean {
   const { anchors, colour, font, rank, id } = request;
   const width = measure(text, font);
   const height = 0.7 * fontSize;
-  const options = anchors.map(({ x, y, side }) => {
+  const options = anchors.flatMap(({ x, y, side, onLaneUntil }, i) => {
     const box = { x: side === 'right' ? x : x - width, y: y - height / 2, width, height };
-    return { box, y, cost: occupancy.costOf(box) };
+    const isOnLane = onLaneUntil !== undefined;
+    if (isOnLane && box.x + width + 3 > onLaneUntil) return [];
+    const cost = occupancy.costOf(box, isOnLane);
+    return cost <= (MAX_COSTS[rank] ?? 0) ? { box, y, isOnLane, cost: cost + i * ANCHOR_COST } : [];
   });
-  const maxCost = rank > RANK.message ? 1 : rank === RANK.message ? 0.12 : 0;
-  const [best] = options.filter(({ cost }) => cost <= maxCost).sort((a, b) => a.cost - b.cost);
+  const [best] = options.sort((a, b) => a.cost - b.cost);
   if (best === undefined) return false;
-  const { box, y } = best;
+  const { box, y, isOnLane } = best;
+  if (isOnLane) layers.lanes.push({ type: 'box', ...box, x: box.x - 3, width: width + 6, colour: palette.paper });
   occupancy.addBox({ x: box.x - 3, y: box.y - 1.5, width: width + 6, height: height + 3 });
   layers.labels.push({ type: 'text', x: box.x, y, text, colour, font, hasHalo: true });
   if (id !== undefined) targets.push({ id, from: { x: box.x, y }, to: { x: box.x + width, y } });
