@@ -15,6 +15,7 @@ export {
 export { beginCall, cancelCall, handleClientEvent } from './environment/client.ts';
 export { connectedComponents, isCut, isLinked, linkIndex, linkTable, PEER_TIMEOUT, pairIndex } from './environment/linkTable.ts';
 export { isLinkCut, linkOf } from './environment/network.ts';
+export { eventLogOf } from './historyEventLog.ts';
 export * from './historyQueries.ts';
 export {
   bootHost,

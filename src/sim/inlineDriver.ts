@@ -82,16 +82,22 @@ export function cloneInlineRun(run: InlineRun): InlineRun {
 }
 
 function execute(run: InlineRun, work: Work): HostResult | undefined {
+  const { observer } = run.kernel;
   switch (work.type) {
     case 'boot': {
       const { host, result } = bootHost(work.config, work.records, work.at);
-      if (host !== undefined) run.hosts.set(work.config.ordinal, host);
+      if (host === undefined) return result;
+      run.hosts.set(work.config.ordinal, host);
+      observer?.onBoot(host, work.at);
+      observer?.onResult(work.config.ordinal, result);
       return result;
     }
     case 'run': {
       const host = run.hosts.get(work.member);
       assert(host !== undefined, 'the member is running', { member: work.member });
-      return runHost(host, work.until, work.deliveries);
+      const result = runHost(host, work.until, work.deliveries, observer);
+      observer?.onResult(work.member, result);
+      return result;
     }
     case 'stop':
       run.hosts.delete(work.member);

@@ -68,7 +68,7 @@ export {
 export { decodePosition } from './readTracker.ts';
 export { advance, hasReady, ready } from './ready.ts';
 export { etcdRules, type RaftRules, type VoteResult } from './rules.ts';
-export { isEmptyHardState, type Raft } from './state.ts';
+export { isEmptyHardState, type Raft, type StepObserver } from './state.ts';
 export { basicStatus, confStateOf, progressViews, status, statusJson } from './status.ts';
 export {
   appendToStorage,
@@ -85,6 +85,6 @@ export {
   storageSnapshot,
   storageTerm,
 } from './storage.ts';
-export { EMPTY_CONFIG } from './tracker.ts';
+export { EMPTY_CONFIG, isQuorumActive, trackerQuorumIndex } from './tracker.ts';
 export * from './types.ts';
 export { takeVoteRefusals } from './voteRefusals.ts';

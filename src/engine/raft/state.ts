@@ -7,7 +7,18 @@ import type { ReadTracker } from './readTracker.ts';
 import type { RaftRules } from './rules.ts';
 import type { MemoryStorage } from './storage.ts';
 import type { Tracker } from './tracker.ts';
-import type { HardState, LogIndex, MemberId, Message, RaftRole, ReadState, SoftState, Term, VoteRefusal } from './types.ts';
+import type {
+  HardState,
+  LogIndex,
+  MemberId,
+  Message,
+  RaftRole,
+  ReadState,
+  SoftState,
+  StepError,
+  Term,
+  VoteRefusal,
+} from './types.ts';
 
 /**
  * One member's consensus state (etcd: raft and RawNode). Plain data except for `rules`, which clones share. Other layers may read
@@ -62,6 +73,14 @@ export interface Raft {
   lines: LineSink;
   /** Vote refusals not yet collected by `takeVoteRefusals`. */
   refusals: VoteRefusal[];
+  /** Not copied by `cloneRaft`. */
+  observer?: StepObserver | undefined;
+}
+
+/** Is called around every message that a node steps, including local ones. It may read the node, but must not change it. */
+export interface StepObserver {
+  beforeStep(message: Message): void;
+  afterStep(message: Message, error: StepError | undefined): void;
 }
 
 export function hardStateOf(raft: Raft): HardState {

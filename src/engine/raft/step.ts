@@ -22,8 +22,10 @@ import { recordVoteRefusal } from './voteRefusals.ts';
 /** Steps a message without validating its sender. */
 export function stepCore(raft: Raft, message: Message): StepError | undefined {
   let error: StepError | undefined;
+  raft.observer?.beforeStep(message);
   if (settleTerms(raft, message)) error = dispatch(raft, message);
   assertRaftInvariants(raft);
+  raft.observer?.afterStep(message, error);
   return error;
 }
 

@@ -38,6 +38,7 @@ export function applyEntries(member: Member, entries: readonly Entry[]): void {
     });
     const before = currentRevision(member.kv);
     if (isDebug) logEntry(member, entry);
+    member.observer?.({ type: 'applying', entry });
     applyEntry(member, entry);
     member.appliedIndex = entry.index;
     member.appliedTerm = entry.term;
@@ -45,6 +46,7 @@ export function applyEntries(member: Member, entries: readonly Entry[]): void {
     const revision = currentRevision(member.kv);
     if (revision !== before)
       member.outputs.push({ type: 'applied', index: entry.index, revision, changes: newestChanges(member.kv) });
+    member.observer?.({ type: 'applied', entry });
   }
   releaseReads(member);
   resumeLeaderCalls(member);
@@ -104,6 +106,7 @@ function applyCommand(member: Member, command: Command, index: LogIndex): void {
   // During replay, execute it as if its client were still waiting.
   const isAwaited = pending !== undefined || (!isNew && isLocalRequestId(member, requestId));
   const result = executeCommand(member, isAwaited ? request : withoutReads(request), auth);
+  if (!result.ok) member.observer?.({ type: 'refused', error: result.error });
   const isOverQuota = result.ok && isFull && isNew;
   if (isNew) logApplied(member, command, result, isOverQuota);
   // Counted during replay too, like other cluster commands.

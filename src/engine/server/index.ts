@@ -2,6 +2,7 @@
 export * from './api/errors.ts';
 export type * from './api/index.ts';
 export { bootMember } from './boot.ts';
+export { isReadOnly } from './calls/txn.ts';
 export { isLeaderless } from './calls/watches.ts';
 export { annotateFields } from './codec/annotate.ts';
 export { InternalRaftRequest } from './codec/logMessages.ts';
@@ -32,7 +33,7 @@ export { type RestoreOptions, readRestoreOptions } from './restore/restoreOption
 export { decodeSnapshotFile, encodeSnapshotFile, type SnapshotFileError, snapshotFileId } from './restore/snapshotFile.ts';
 export { countKeys, snapshotStatus } from './restore/snapshotStatus.ts';
 export { findInvalidPath } from './restore/validateSnapshot.ts';
-export { cloneMember, type Member, memberDigest } from './state/memberState.ts';
+export { cloneMember, type Member, memberDigest, type ServerStep } from './state/memberState.ts';
 export { type PutHeadroom, putHeadroom } from './state/quota.ts';
 export { type ClusterIdentity, identifyCluster, type MemberAddress } from './stateMachine/memberAndClusterIds.ts';
 export { decodeMemberContext, type Membership } from './stateMachine/membership.ts';

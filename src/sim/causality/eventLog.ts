@@ -1,8 +1,94 @@
-/** The causal event log of a history. */
-import type { History } from '../replayHistory.ts';
+/** Implements the queries of the causal event log on traced windows. */
+import { SECOND, type SimTime } from '../run/scenario.ts';
+import { eventsOfCall } from './callEvents.ts';
+import { eventsOfEntry } from './entryEvents.ts';
 import type { EventLog } from './eventLogInterface.ts';
+import type { EventRef } from './eventRef.ts';
+import type { CausalEvent } from './events.ts';
+import { hasLink } from './faultCauses.ts';
+import { flightOf } from './flights.ts';
+import { memberRaftStateOf } from './raftState.ts';
+import type { RunState } from './recording.ts';
+import { eventsOfTerm, lastRoleChange } from './termEvents.ts';
+import { createWindows, type ReplaySource, resolved, stateBefore, type Window, windowAt, windowsBetween } from './windows.ts';
 
-/** The log of a history. It is created on first use, and follows the history as that grows. */
-export function eventLogOf(history: History): EventLog {
-  throw new Error(`the event log is not implemented yet (${history.run.kernel.now})`);
+/** How far ahead effects are sought. It covers an election timeout. */
+const LOOKAHEAD = 2.5 * SECOND;
+const MAX_CHAIN = 1_000;
+
+/** @param windowLength affects only the cost of queries */
+export function createEventLog<Run extends RunState>(source: ReplaySource<Run>, windowLength: SimTime = SECOND): EventLog {
+  const windows = createWindows(source, windowLength);
+
+  function get(ref: EventRef): CausalEvent | undefined {
+    const window = windowAt(windows, ref.at);
+    const event = window && (window.recording.byId.get(ref.id) ?? enclosingEvent(window, ref));
+    return window && event && resolved(windows, window, event);
+  }
+
+  function* between(from: SimTime, to: SimTime): Generator<CausalEvent> {
+    for (const window of windowsBetween(windows, from, to)) {
+      for (const event of window.events) if (event.at >= from && event.at < to) yield resolved(windows, window, event);
+    }
+  }
+
+  return {
+    get,
+    between,
+    chainOf(ref, limit = MAX_CHAIN) {
+      const chain: CausalEvent[] = [];
+      for (let next: EventRef | null = ref; next !== null && chain.length < limit; ) {
+        const event = get(next);
+        if (event !== undefined) chain.push(event);
+        next = event?.cause ?? null;
+      }
+      return chain;
+    },
+    effectsOf(ref, until = ref.at + LOOKAHEAD) {
+      const id = get(ref)?.id;
+      const effects: CausalEvent[] = [];
+      if (id !== undefined) for (const event of between(ref.at, until)) if (event.cause?.id === id) effects.push(event);
+      return effects;
+    },
+    futureOf(ref, until, limit = Number.POSITIVE_INFINITY) {
+      const ids = new Set([get(ref)?.id]);
+      const future: CausalEvent[] = [];
+      for (const event of between(ref.at, until)) {
+        if (future.length >= limit || event.at > (future.at(-1) ?? ref).at + LOOKAHEAD) break;
+        if (event.cause === null || !ids.has(event.cause.id)) continue;
+        ids.add(event.id);
+        future.push(event);
+      }
+      return future;
+    },
+    flightOf: (flight, sentAt) => flightOf(windows, flight, sentAt),
+    eventsOfCall: (call, until = Number.POSITIVE_INFINITY) => eventsOfCall(windows, call, until),
+    eventsOfEntry: (term, index, until = Number.POSITIVE_INFINITY) => eventsOfEntry(windows, { term, index }, until),
+    lastRoleChange: (member, time, of) => lastRoleChange(windows, member, time, of),
+    eventsOfTerm: (term, until = Number.POSITIVE_INFINITY) => eventsOfTerm(windows, term, until),
+    stateAt(member, time) {
+      const { hosts, kernel } = stateBefore(windows, time);
+      const host = hosts.get(member);
+      return host && memberRaftStateOf(host, kernel.members[member - 1]?.isPaused ?? false);
+    },
+  };
+}
+
+/** For the reference of a row that is no event of its own, the event that it is part of. */
+function enclosingEvent({ events }: Window, { id, at }: EventRef): CausalEvent | undefined {
+  const [, kind, ordinal, detail] =
+    /^(cut|heal|progress|tally|append|truncate|fsync|commit|snapshot|compact|config):n(\d+):\d+(?::(\d+))?$/.exec(id) ?? [];
+  if (kind === undefined) return undefined;
+  const [member, peer] = [Number(ordinal), Number(detail)];
+  const instant = events.filter((event) => event.at === at);
+  if (kind === 'cut' || kind === 'heal') {
+    return instant.find(
+      (event) => event.kind === 'action' && event.action.type === kind && hasLink(event.action.links, member, peer),
+    );
+  }
+  const own = instant.filter((event) =>
+    event.kind === 'receive' || event.kind === 'peerReceive' ? event.to === member : 'member' in event && event.member === member,
+  );
+  const isAboutPeer = kind === 'progress' || kind === 'tally';
+  return own.find((event) => (isAboutPeer ? event.kind === 'receive' && event.from === peer : event.kind === kind)) ?? own[0];
 }

@@ -10,6 +10,7 @@ export type {
   HostConfig,
   HostLine,
   HostResult,
+  InputObserver,
   StoreNote,
   TimedOutput,
 } from './state.ts';

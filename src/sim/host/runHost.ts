@@ -9,6 +9,7 @@ import {
   type DiskRecord,
   handleInput,
   type MemberInfo,
+  type MemberInput,
   type MemberOutput,
   memberDigest,
   takeOutputs,
@@ -18,7 +19,16 @@ import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND } from '../run/trace.ts';
 import { bootstrapEntries, noteChanges, noteOf, noteStore } from './displayNotes.ts';
 import { emitRestoredLog, emitRow, emitStateRows } from './emitRows.ts';
-import { createEffects, type Delivery, type Effects, type Host, type HostConfig, type HostLine, type HostResult } from './state.ts';
+import {
+  createEffects,
+  type Delivery,
+  type Effects,
+  type Host,
+  type HostConfig,
+  type HostLine,
+  type HostResult,
+  type InputObserver,
+} from './state.ts';
 
 /** Number of server log lines retained per member. */
 const MAX_LINES = 2_000;
@@ -90,8 +100,14 @@ export function bootHost(
  *
  * @param deliveries in order, all before `until`
  */
-export function runHost(host: Host, until: SimTime, deliveries: readonly Delivery[]): HostResult {
+export function runHost(host: Host, until: SimTime, deliveries: readonly Delivery[], observer?: InputObserver): HostResult {
   const effects = createEffects();
+  const handle = (input: MemberInput, time: SimTime, delivery?: Delivery) => {
+    observer?.beforeInput(host, input, time, delivery);
+    const outputs = handleInput(host.member, input, time);
+    observer?.afterInput(host, outputs);
+    handleOutputs(host, effects, outputs, time);
+  };
   const self = host.config.ordinal;
   let handled = 0;
   for (;;) {
@@ -109,15 +125,15 @@ export function runHost(host: Host, until: SimTime, deliveries: readonly Deliver
       if (!isLocal) {
         handled++;
         const { input } = delivery;
-        handleOutputs(host, effects, handleInput(host.member, input, time), time);
+        handle(input, time, delivery);
         if (input.type === 'message' && input.message.from === host.member.raft.lead) host.leaderHeardAt = time;
       } else if (host.sync !== undefined && host.sync.doneAt === time) {
         const position = endSync(host, time);
         effects.outputs.push({ time, sequence: host.sequence++, output: { type: 'safe', position } });
-        handleOutputs(host, effects, handleInput(host.member, { type: 'synced', position }, time), time);
+        handle({ type: 'synced', position }, time);
       } else {
         host.nextTick += tickIntervalOf(host.config.member.options);
-        handleOutputs(host, effects, handleInput(host.member, { type: 'tick' }, time), time);
+        handle({ type: 'tick' }, time);
       }
       emitStateRows(host, effects, time);
       noteStore(host, time, effects.stores);

@@ -32,6 +32,13 @@ export interface Resumption {
   readonly type: 'resume';
 }
 
+/** Is called around every input that a member handles. `afterInput` is not called if the member throws. */
+export interface InputObserver {
+  /** @param delivery undefined for a tick and for the end of a sync */
+  beforeInput(host: Host, input: MemberInput, time: SimTime, delivery: Delivery | undefined): void;
+  afterInput(host: Host, outputs: readonly MemberOutput[]): void;
+}
+
 /** An output with its sequence number. Outputs and rows share one sequence per member. */
 export interface TimedOutput {
   readonly time: SimTime;

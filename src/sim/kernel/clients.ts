@@ -19,6 +19,7 @@ import {
 export function runClient(kernel: Kernel, client: KernelClient, until: SimTime): void {
   for (let head = client.inbox[0]; head !== undefined && head.time < until; head = client.inbox[0]) {
     client.inbox.shift();
+    kernel.observer?.onClientEvent(client.client, head);
     applyClientEffects(kernel, client, head.time, handleClientEvent(client.client, head.event));
   }
 }
@@ -27,6 +28,7 @@ export function applyClientEffects(kernel: Kernel, client: KernelClient, time: S
   const { ordinal } = client.client;
   const source = CLIENT_SOURCE + ordinal;
   const arrival = time + kernel.scenario.clientLatency;
+  kernel.observer?.onClientEffects(client.client, time, effects);
   for (const effect of effects) {
     const sequence = client.sequence++;
     switch (effect.type) {

@@ -2,7 +2,10 @@
 export { advance, type Pacing } from './advance.ts';
 export { nextEvent } from './horizons.ts';
 export { act, loadJournal, trimJournal, withdrawCalls } from './journal.ts';
+export { MESSAGE_IDS_PER_MEMBER } from './messageTransport.ts';
 export {
+  ADDRESS_SOURCE,
+  CLIENT_SOURCE,
   type ClientNotification,
   cloneKernel,
   createKernel,
@@ -12,7 +15,10 @@ export {
   type KernelRules,
   type MemberException,
   memberCount,
+  type Queued,
+  type QueuedEvent,
   type ReleasedOutput,
+  type RunObserver,
   takeReleased,
 } from './state.ts';
 export type { Work } from './workItems.ts';

@@ -11,7 +11,7 @@ import { notifyClient } from './clients.ts';
 import { addRow } from './releaseRows.ts';
 import { ADDRESS_SOURCE, enqueue, type Kernel, type KernelMember, memberOf, notifyMember, type Queued } from './state.ts';
 
-const MESSAGE_IDS_PER_MEMBER = 1_000_000_000;
+export const MESSAGE_IDS_PER_MEMBER = 1_000_000_000;
 /** Matches no process, so that a message for a member that no longer occupies its slot is refused. */
 const NO_INCARNATION = -1;
 

@@ -5,6 +5,7 @@ import { type ClientNotification, compareOrder, type Kernel, type PendingRow } f
 
 export function addRow(kernel: Kernel, source: number, sequence: number, row: Row, news?: ClientNotification): void {
   kernel.pendingRows.push({ source, sequence, time: row.time, row, news });
+  kernel.observer?.onRow(row, source, sequence);
 }
 
 /** Releases the rows before `bound`. The caller guarantees that no earlier row can still appear. */

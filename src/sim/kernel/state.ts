@@ -13,7 +13,7 @@ import {
 import { cloneDisk, createDisk, type Disk, diskSynced, diskWrite } from '../environment/disk.ts';
 import { linkTable } from '../environment/linkTable.ts';
 import { cloneNetwork, createNetwork, type Network } from '../environment/network.ts';
-import type { ChangeNote, Delivery, EntryNote, StoreNote } from '../host/index.ts';
+import type { ChangeNote, Delivery, EntryNote, Host, HostResult, InputObserver, StoreNote } from '../host/index.ts';
 import type { JournalEntry } from '../run/action.ts';
 import { clusterOf, initialDiskRecords } from '../run/initialCluster.ts';
 import { MAX_MEMBERS, type Scenario, type SimTime } from '../run/scenario.ts';
@@ -119,7 +119,7 @@ export interface KernelClient {
   sequence: number;
 }
 
-interface QueuedEvent {
+export interface QueuedEvent {
   readonly time: SimTime;
   readonly source: number;
   readonly sequence: number;
@@ -172,6 +172,20 @@ export interface Kernel {
   actionSequence: number;
   readonly hash: TraceHash;
   hasStarted: boolean;
+  /** Remove it before the kernel is cloned or serialized. */
+  observer?: RunObserver | undefined;
+}
+
+/** Watches an inline run without affecting it. Each node's calls are in time order, but nodes run ahead of each other. */
+export interface RunObserver extends InputObserver {
+  onBoot(host: Host, time: SimTime): void;
+  /** A member has booted or run. The rows of its result follow. */
+  onResult(member: number, result: HostResult): void;
+  onRow(row: Row, source: number, sequence: number): void;
+  /** Called before the client handles the event. */
+  onClientEvent(client: Client, queued: QueuedEvent): void;
+  /** The effects of the client's last event, or of the action that is being executed. */
+  onClientEffects(client: Client, time: SimTime, effects: readonly ClientEffect[]): void;
 }
 
 /** Source numbers break ties within an instant: user actions (0), members by ordinal, clients, then addresses without a process. */

@@ -46,6 +46,7 @@ export function promoteLessor(member: Member): void {
   lessor.checkpoints.length = 0;
   for (const lease of listLeases(member.leases)) {
     lessor.endsAt.set(lease.id, member.now + electionTimeout(member) + remainingOf(member, lease) * SECOND);
+    member.observer?.({ type: 'leaseTimerStarted', lease: lease.id });
     if (remainingOf(member, lease) === lease.ttl) lessor.extended.add(lease.id);
     scheduleCheckpoint(member, lease);
   }
@@ -99,7 +100,9 @@ export function startLease(member: Member, lease: Lease): void {
 /** Restarts a lease's timer. */
 export function renewLease(member: Member, lease: Lease): void {
   member.lessor.extended.delete(lease.id);
-  if (member.lessor.isPrimary) member.lessor.endsAt.set(lease.id, member.now + remainingOf(member, lease) * SECOND);
+  if (!member.lessor.isPrimary) return;
+  member.lessor.endsAt.set(lease.id, member.now + remainingOf(member, lease) * SECOND);
+  member.observer?.({ type: 'leaseTimerStarted', lease: lease.id });
 }
 
 /** Removes a revoked lease from the lessor. */

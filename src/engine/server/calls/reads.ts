@@ -128,6 +128,7 @@ export function onReadState(member: Member, state: ReadState): void {
     logStaleResponse(member, state.context);
     return;
   }
+  member.observer?.({ type: 'readConfirmed', index: state.index, reads: round.reads });
   member.reads.round = undefined;
   member.reads.confirmed = [
     ...member.reads.confirmed,

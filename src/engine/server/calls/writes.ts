@@ -97,6 +97,7 @@ export function proposeWaiting(member: Member): void {
   const waiting = member.writes.waitingProposals;
   member.writes.waitingProposals = [];
   for (const proposal of waiting) {
+    member.observer?.({ type: 'proposing', call: proposal.call, requestId: proposal.requestId });
     if (proposal.change !== undefined) {
       // A dropped conf change is not reported, so its client waits until its own deadline.
       proposeConfChange(member.raft, proposal.change);

@@ -3,7 +3,7 @@
  * (`../localState/`). Add a new field to its group and to that group's `create…` function. Clones and digests then include it: mutable
  * state that a clone would share does not compile, and the digest omits only what it names.
  */
-import { digestOf } from '../../../base/index.ts';
+import { digestOf, type Id64 } from '../../../base/index.ts';
 import { cloneKv } from '../../kv/index.ts';
 import {
   cloneRaft,
@@ -18,6 +18,7 @@ import {
   storageLastIndex,
   type Term,
 } from '../../raft/index.ts';
+import type { ApiErrorCode } from '../api/errors.ts';
 import type { Calls } from '../localState/callState.ts';
 import { copyFlat, copyWith } from '../localState/clone.ts';
 import type { ClusterChanges } from '../localState/clusterChangeState.ts';
@@ -28,10 +29,10 @@ import type { Lessor } from '../localState/lessorState.ts';
 import type { Logins } from '../localState/loginState.ts';
 import type { Counters } from '../localState/metricCounters.ts';
 import type { Links } from '../localState/peerConnections.ts';
-import type { Reads } from '../localState/readState.ts';
+import type { PendingRead, Reads } from '../localState/readState.ts';
 import type { Clock } from '../localState/tickState.ts';
 import type { Writes } from '../localState/writeState.ts';
-import type { MemberOutput } from '../process/inputsAndOutputs.ts';
+import type { CallId, MemberOutput } from '../process/inputsAndOutputs.ts';
 import type { MemberConfig } from '../process/memberConfig.ts';
 import { cloneLeases } from '../stateMachine/leases.ts';
 import { type StateMachine, stateView } from '../stateMachine/stateMachine.ts';
@@ -61,7 +62,18 @@ export interface Member extends StateMachine {
   readonly compaction: Compaction;
   counters: Counters;
   readonly meters: Meters;
+  /** May read the member, but must not change it. Remove it before the member is cloned or serialized. */
+  observer?: ((step: ServerStep) => void) | undefined;
 }
+
+/** A step within the handling of one input, which the input's outputs do not show. */
+export type ServerStep =
+  | { readonly type: 'proposing'; readonly call: CallId; readonly requestId: Id64 }
+  | { readonly type: 'applying' | 'applied'; readonly entry: Entry }
+  /** The state machine refused the entry that is being applied. */
+  | { readonly type: 'refused'; readonly error: ApiErrorCode }
+  | { readonly type: 'readConfirmed'; readonly index: LogIndex; readonly reads: readonly PendingRead[] }
+  | { readonly type: 'leaseTimerStarted'; readonly lease: Id64 };
 
 /** Returns an independent copy that behaves exactly like the original. Immutable data is shared. */
 export function cloneMember(member: Member): Member {

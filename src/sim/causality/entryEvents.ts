@@ -1,0 +1,70 @@
+/** Finds the events of a log entry on all members. */
+import { raftLastIndex, raftTermAt } from '../../engine/raft/index.ts';
+import type { SimTime } from '../run/scenario.ts';
+import type { LogPosition } from './checks.ts';
+import type { CausalEvent } from './events.ts';
+import type { RunState, SpanFilter } from './recording.ts';
+import { resolved, type Windows, windowsWhere } from './windows.ts';
+
+/** Returns a predicate for an entry's events. It must be given all events in order, because it tracks who holds the entry. */
+export function entryMatcher({ term, index }: LogPosition): (event: CausalEvent) => boolean {
+  const holders = new Set<number>();
+  const covers = (run: { readonly index: number; readonly last: number }) => run.index <= index && index <= run.last;
+  return (event) => {
+    switch (event.kind) {
+      case 'append':
+        if (!covers(event)) return false;
+        holders[event.term === term ? 'add' : 'delete'](event.member);
+        return event.term === term;
+      case 'truncate':
+        if (event.index <= index) holders.delete(event.member);
+        return event.removed.some((entry) => entry.term === term && entry.index === index);
+      case 'snapshot':
+        if (event.isFromLeader) holders.delete(event.member);
+        return false;
+      case 'fsync':
+        return event.entries.some((run) => run.term === term && covers(run));
+      case 'commit':
+        return event.previous < index && index <= event.index && holders.has(event.member);
+      case 'apply':
+        return event.entry?.term === term && event.index === index;
+      default:
+        return false;
+    }
+  };
+}
+
+export function eventsOfEntry(windows: Windows, entry: LogPosition, until: SimTime): CausalEvent[] {
+  const matches = entryMatcher(entry);
+  const events: CausalEvent[] = [];
+  for (const window of windowsWhere(windows, 0, until, entryFilter(entry))) {
+    for (const event of window.events) if (event.at < until && matches(event)) events.push(resolved(windows, window, event));
+  }
+  return events;
+}
+
+/** For a forward search. A member is ignored once it has applied the index, so its later restarts cost nothing. */
+function entryFilter({ term, index }: LogPosition): SpanFilter {
+  const finished = new Set<number>();
+  const standing = ({ kernel, hosts }: RunState, ordinal: number) => {
+    const host = hosts.get(ordinal);
+    const incarnation = kernel.members[ordinal - 1]?.incarnation;
+    if (host === undefined) return `down ${incarnation}`;
+    const { raft, appliedIndex } = host.member;
+    const reached = [host.told.durable, raft.log.committed, appliedIndex].map((position) => position >= index);
+    return `${incarnation} ${raft.term} ${raftTermAt(raft, index)} ${reached}`;
+  };
+  const isStillToCome = ({ hosts }: RunState) => {
+    const rafts = [...hosts.values()].map(({ member }) => member.raft);
+    // The entry's leader has not appended it, or the latest leader is of an earlier term.
+    const leader = rafts.find((raft) => raft.role === 'StateLeader' && rafts.every((other) => other.term <= raft.term));
+    return leader !== undefined && (leader.term < term || (leader.term === term && raftLastIndex(leader) < index));
+  };
+  return (before, after) => {
+    for (const [ordinal, { member }] of before.hosts) if (member.appliedIndex >= index) finished.add(ordinal);
+    if (before.kernel.hasStarted && isStillToCome(after)) return false;
+    return after.kernel.members.some(
+      ({ ordinal }) => !finished.has(ordinal) && standing(before, ordinal) !== standing(after, ordinal),
+    );
+  };
+}

@@ -1,0 +1,52 @@
+/** Finds the user's action, or the end of a process, that explains an event. */
+import { linkOf } from '../environment/network.ts';
+import type { Kernel } from '../kernel/index.ts';
+import type { Action, Links } from '../run/action.ts';
+import { actionRef, type EventRef, START_REF } from './eventRef.ts';
+import { changeOf, type Recording, recall } from './recording.ts';
+
+/** The last executed action that matches; the start if there is none. */
+export function lastAction({ journal, done }: Kernel, matches: (action: Action) => boolean): EventRef {
+  for (let order = done - 1; order >= 0; order--) {
+    const entry = journal[order];
+    if (entry !== undefined && matches(entry.action)) return actionRef(entry);
+  }
+  return START_REF;
+}
+
+export function callAction(kernel: Kernel, call: number): EventRef {
+  return lastAction(kernel, (action) => action.type === 'call' && action.call === call);
+}
+
+export function hasLink(links: Links, from: number, to: number): boolean {
+  return links.some((link) => link[0] === from && link[1] === to);
+}
+
+/** The action behind the oldest cut that still stands on a link. */
+export function cutAction(kernel: Kernel, from: number, to: number): EventRef {
+  const [cause] = linkOf(kernel.network, from, to).causes;
+  return lastAction(kernel, (action) => action.type === 'cut' && action.cause === cause && hasLink(action.links, from, to));
+}
+
+/** The last action that could have connected two members, or disconnected them. */
+export function connectionAction(kernel: Kernel, a: number, b: number, isConnected: boolean): EventRef {
+  const [processType, linkType] = isConnected ? ['restart', 'heal'] : ['crash', 'cut'];
+  return lastAction(kernel, (action) =>
+    'links' in action
+      ? action.type === linkType && (hasLink(action.links, a, b) || hasLink(action.links, b, a))
+      : action.type === processType && 'member' in action && (action.member === a || action.member === b),
+  );
+}
+
+export function stopKey(member: number): string {
+  return `stop ${member}`;
+}
+
+/** The last end of a process in this slot. */
+export function lastStop(recording: Recording, member: number): EventRef {
+  const stops = changeOf(({ kernel }) => {
+    const slot = kernel.members[member - 1];
+    return slot === undefined ? 0 : slot.incarnation - (slot.isUp ? 1 : 0);
+  });
+  return recall(recording, [stopKey(member)], stops);
+}

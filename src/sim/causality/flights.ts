@@ -1,0 +1,66 @@
+/** Finds a message, its fate and the replies to it. */
+import type { SimTime } from '../run/scenario.ts';
+import { type EventRef, lossRef, messageRef, receiveRef } from './eventRef.ts';
+import type { CausalEvent, Flight } from './events.ts';
+import { unsentMessages } from './memberTrace.ts';
+import { type RunState, sendingOf } from './recording.ts';
+import { endOf, resolved, stateBefore, type Window, type Windows, windowAt, windowsWhere } from './windows.ts';
+
+export function flightOf(windows: Windows, flight: number, sentAt: SimTime | undefined): Flight | undefined {
+  const end = endOf(windows);
+  const find = (window: Window | undefined, { id }: EventRef) => {
+    const event = window?.recording.byId.get(id);
+    return window && event && resolved(windows, window, event);
+  };
+  const sending = messageRef(flight, 0);
+  let window = sentAt === undefined ? undefined : windowAt(windows, sentAt);
+  if (find(window, sending) === undefined) [window] = windowsWhere(windows, 0, end, sendingOf(flight));
+  const message = find(window, sending);
+  if (window === undefined || (message?.kind !== 'message' && message?.kind !== 'peerMessage')) return undefined;
+
+  const fateIn = (within: Window | undefined) => find(within, receiveRef(flight, 0)) ?? find(within, lossRef(flight, 0));
+  const isQueued = ({ kernel }: RunState) =>
+    kernel.members[message.to - 1]?.inbox.some(({ from, ref }) => from > 0 && ref === flight) === true;
+  if (fateIn(window) === undefined)
+    [window] = windowsWhere(windows, window.end, end, (before, after) => isQueued(before) && !isQueued(after));
+  const fate = fateIn(window);
+  const receive = fate?.kind === 'receive' || fate?.kind === 'peerReceive' ? fate : undefined;
+  const replies = window === undefined || receive === undefined ? [] : repliesTo(windows, window, receive);
+  return { message, receive, loss: fate?.kind === 'loss' ? fate : undefined, replies };
+}
+
+/** The messages that came out of the receipt's step, or of the events of that step. */
+function repliesTo(windows: Windows, first: Window, receive: NonNullable<Flight['receive']>): Flight['replies'] {
+  const origins = new Set([receive.id]);
+  const replies: Flight['replies'][number][] = [];
+  const collect = (window: Window) => {
+    for (const event of window.events) {
+      if (event.at === receive.at && isPartOfStep(event) && origins.has(event.cause?.id ?? '')) origins.add(event.id);
+      if ((event.kind !== 'message' && event.kind !== 'peerMessage') || event.from !== receive.to || event.at < receive.at)
+        continue;
+      if (origins.has(resolved(windows, window, event).origin.id)) replies.push(event);
+    }
+  };
+  collect(first);
+  // A reply that waits for the disk is sent in a later window.
+  const memberIn = ({ hosts }: RunState) => hosts.get(receive.to)?.member;
+  const isWaiting = (time: SimTime) => {
+    const member = memberIn(stateBefore(windows, time));
+    return member !== undefined && unsentMessages(member).length > 0;
+  };
+  const expected = receive.kind === 'receive' ? receive.replies.length : 0;
+  let window: Window | undefined = first;
+  for (let count = 0; count < MAX_REPLY_WINDOWS && replies.length < expected && isWaiting(window.end); count++) {
+    [window] = windowsWhere(windows, window.end, endOf(windows), (before, after) => memberIn(before)?.now !== memberIn(after)?.now);
+    if (window === undefined) break;
+    collect(window);
+  }
+  return replies;
+}
+
+/** etcd sends only the last MsgAppResp of a batch, so the search for a reply needs a limit. */
+const MAX_REPLY_WINDOWS = 16;
+
+function isPartOfStep({ kind }: CausalEvent): boolean {
+  return kind === 'vote' || kind === 'role' || kind === 'append' || kind === 'commit';
+}

@@ -1,0 +1,67 @@
+/** Finds changes of role, and the events of a term's election. */
+import { SECOND, type SimTime } from '../run/scenario.ts';
+import type { CausalEvent, EventOf } from './events.ts';
+import { roleVersionOf } from './memberTrace.ts';
+import { changeOf, type RunState, type SpanFilter } from './recording.ts';
+import { resolved, type Windows, windowsBetween, windowsWhere } from './windows.ts';
+
+/** A repeated PreVote round changes no state, so it is found only this long before a change. It covers an election timeout. */
+const LOOKBACK = 2 * SECOND;
+
+function versionOf({ kernel, hosts }: RunState, member: number): string {
+  const host = hosts.get(member);
+  return `${kernel.members[member - 1]?.incarnation ?? 0} ${host && roleVersionOf(host.member)}`;
+}
+
+export function lastRoleChange(
+  windows: Windows,
+  member: number,
+  time: SimTime,
+  of: 'role' | 'term' | 'any',
+): EventOf<'role'> | undefined {
+  const matches = (event: CausalEvent): event is EventOf<'role'> => {
+    if (event.kind !== 'role' || event.member !== member || event.at >= time) return false;
+    const { reason, before, after } = event;
+    return of === 'any' || reason === 'boot' || after.term !== before.term || (of === 'role' && after.role !== before.role);
+  };
+  const read = (run: RunState) => {
+    const host = run.hosts.get(member);
+    return of === 'term' && host !== undefined ? `${host.config.incarnation} ${host.member.raft.term}` : versionOf(run, member);
+  };
+  for (const window of windowsWhere(windows, 0, time, changeOf(read), 'backward')) {
+    const event = window.events.findLast(matches);
+    if (event !== undefined) return resolved(windows, window, event);
+  }
+  return undefined;
+}
+
+export function eventsOfTerm(windows: Windows, term: number, until: SimTime): CausalEvent[] {
+  const matches = (event: CausalEvent) => {
+    if (event.kind === 'vote') return event.term === term;
+    if (event.kind === 'timer') return event.timer === 'election' && event.term === term - 1;
+    if (event.kind !== 'role') return false;
+    const { before, after } = event;
+    const isPreCampaign = before.term === term - 1 && (before.role === 'StatePreCandidate' || after.role === 'StatePreCandidate');
+    return before.term === term || after.term === term || isPreCampaign;
+  };
+  const events: CausalEvent[] = [];
+  let searched = 0;
+  for (const { number, end } of windowsWhere(windows, 0, until, termFilter(term))) {
+    for (const window of windowsBetween(windows, Math.max(searched, number * windows.length - LOOKBACK), end)) {
+      for (const event of window.events) if (event.at < until && matches(event)) events.push(resolved(windows, window, event));
+    }
+    searched = end;
+  }
+  return events;
+}
+
+/** The spans in which a member that is in the term, or enters or passes it, changes its role. */
+function termFilter(term: number): SpanFilter {
+  const termsIn = ({ hosts }: RunState) => [...hosts.values()].map(({ member }) => member.raft.term);
+  return (before, after) => {
+    const [earlier, later] = [termsIn(before), termsIn(after)];
+    if (later.length > 0 && Math.max(...later) < term - 1) return false;
+    if (earlier.length > 0 && Math.min(...earlier) > term) return false;
+    return after.kernel.members.some(({ ordinal }) => versionOf(before, ordinal) !== versionOf(after, ordinal));
+  };
+}

@@ -1,0 +1,151 @@
+/** Records a member's boot, and the event of each input that it handles. */
+
+import { ZERO_ID } from '../../base/index.ts';
+import { currentRevision } from '../../engine/kv/index.ts';
+import type { MemberInput } from '../../engine/server/index.ts';
+import { type Delivery, ordinalOf } from '../host/index.ts';
+import { ADDRESS_SOURCE, type Queued } from '../kernel/index.ts';
+import { type EventRef, receiveRef } from './eventRef.ts';
+import type { EventOf } from './events.ts';
+import { callAction, connectionAction, lastAction, lastStop } from './faultCauses.ts';
+import { emit, type Handling, type MemberTrace, mark, marked } from './memberTrace.ts';
+import { raftStateOf } from './raftState.ts';
+import { changeOf, type Recording, recall, record, sendingOf } from './recording.ts';
+import { entriesOf, termRuns, traceCommit, traceConfig, traceCopiedEntries } from './traceChanges.ts';
+import { roleStateOf, traceRole } from './traceSteps.ts';
+
+/** A boot is not observed step by step, so its events are derived from the state after it. */
+export function traceBoot(trace: MemberTrace, cause: EventRef): EventRef {
+  const { host, seen, ordinal: member } = trace;
+  const state = raftStateOf(host);
+  const isNew = host.config.incarnation === 1 || host.member.replayTo === 0;
+  const isJoining = host.config.member.isJoining && state.lastIndex === 0 && state.term === 0;
+  const boot = emit(trace, cause, { kind: 'boot', member, isJoining, state });
+  mark(trace, 'boot', boot);
+  traceRole(trace, boot, 'boot', roleStateOf(state), roleStateOf(state));
+  if (host.config.incarnation === 1) traceCopiedEntries(trace, entriesOf(trace, state.firstIndex, state.lastIndex), boot);
+  traceConfig(trace, boot);
+  if (isNew) seen.commit = 0;
+  const commit = traceCommit(trace, () => boot);
+  if (state.applied > 0) {
+    const result = { entry: undefined, revision: currentRevision(host.member.kv), changes: [], txn: undefined, error: undefined };
+    emit(trace, commit ?? boot, { kind: 'apply', member, index: state.applied, ...result }, state.applied);
+  }
+  return boot;
+}
+
+export function sentKey(flight: number): string {
+  return `message ${flight}`;
+}
+
+export function sentRef(recording: Recording, flight: number): EventRef {
+  return recall(recording, [sentKey(flight)], sendingOf(flight));
+}
+
+export function requestKey(call: number, member: number): string {
+  return `request ${call} ${member}`;
+}
+
+/** The last request of a call to a member. */
+export function requestRef(recording: Recording, client: number, call: number, member: number): EventRef {
+  return recall(
+    recording,
+    [requestKey(call, member)],
+    changeOf(({ kernel }) => kernel.clients.get(client)?.sequence),
+  );
+}
+
+/** The key of an event that an address without a process has caused, by the sequence number of its row. */
+export function refusalKey(member: number, sequence: number): string {
+  return `refusal ${member} ${sequence}`;
+}
+
+/** The lost message or request that a notification reports. The kernel queues the notification right after the loss's row. */
+export function refusalRef(recording: Recording, { source, sequence }: Pick<Delivery, 'source' | 'sequence'>): EventRef {
+  const member = source - ADDRESS_SOURCE;
+  const filter = changeOf(({ kernel }) => (kernel.members[member - 1]?.addressSequence ?? 0) >= sequence);
+  return recall(recording, [refusalKey(member, sequence - 1)], filter);
+}
+
+/** Records an input's event, or returns a function that records it. */
+export function traceInput(trace: MemberTrace, input: MemberInput, delivery: Delivery | undefined): Handling['trigger'] {
+  const { host, kernel, recording, ordinal: member } = trace;
+  const { time } = trace.handling;
+  const { from = 0, ref: flight = 0, client = 0 }: Partial<Queued> = delivery ?? {};
+  const notice = (what: EventOf<'notice'>['notice'], peer: number, cause: () => EventRef) => () =>
+    emit(trace, cause(), { kind: 'notice', member, notice: what, peer }, `${what}.${peer}`);
+  switch (input.type) {
+    case 'tick':
+      return () => emit(trace, null, { kind: 'timer', timer: 'tick', member }, 'tick');
+    case 'electionTimeout': {
+      const action = lastAction(kernel, (other) => other.type === 'electionTimeout' && other.members.includes(member));
+      mark(trace, 'reset', action);
+      return action;
+    }
+    case 'message': {
+      const { message } = input;
+      const before = raftStateOf(host);
+      // This check stands unless the message reaches Raft.
+      const check = { type: 'unknownSender', isRemoved: host.member.membership.removed.includes(message.from) } as const;
+      const body = { kind: 'receive', flight, from, to: member, message, before, after: before, check, replies: [] } as const;
+      return record(recording, member, receiveRef(flight, time), sentRef(recording, flight), body);
+    }
+    case 'peerMessage': {
+      const body = { kind: 'peerReceive', flight, from, to: member, message: input.message } as const;
+      return record(recording, member, receiveRef(flight, time), sentRef(recording, flight), body);
+    }
+    case 'request': {
+      const { call } = input;
+      const body = { kind: 'arrival', member, client, call, state: raftStateOf(host) } as const;
+      const arrival = emit(trace, requestRef(recording, client, call, member), body, call);
+      mark(trace, `arrival ${call}`, arrival);
+      return arrival;
+    }
+    case 'cancel':
+      return () => emit(trace, callAction(kernel, input.call), { kind: 'cancel', member, client, call: input.call }, input.call);
+    case 'synced':
+      return traceFsync(trace, input.position);
+    case 'unreachable': {
+      // A peer without a slot is reported by the member's own address, and no message is sent to it.
+      const isRefusal = delivery !== undefined && delivery.source !== ADDRESS_SOURCE + member;
+      return notice('unreachable', ordinalOf(host, input.peer), () =>
+        isRefusal ? refusalRef(recording, delivery) : marked(trace, 'boot', () => 0),
+      );
+    }
+    case 'snapshotLost': {
+      const peer = ordinalOf(host, input.peer);
+      return notice('snapshotLost', peer, () => connectionAction(kernel, member, peer, false));
+    }
+    case 'peer': {
+      const peer = ordinalOf(host, input.peer) || (delivery?.source ?? 0) - ADDRESS_SOURCE;
+      const { isConnected } = input;
+      const isCut = (delivery as Partial<Queued> | undefined)?.connection !== undefined; // every delivery comes from an inbox
+      const cause = () => (isConnected || isCut ? connectionAction(kernel, member, peer, isConnected) : lastStop(recording, peer));
+      return notice(isConnected ? 'connected' : 'disconnected', peer, cause);
+    }
+  }
+}
+
+function traceFsync(trace: MemberTrace, position: number): EventRef {
+  const { host, ordinal: member } = trace;
+  const { disk, raft } = host.member;
+  const writes = disk.writing.filter((write) => write.position <= position);
+  const readys = writes.flatMap(({ ready }) => ready ?? []);
+  const entries = termRuns(readys.flatMap((ready) => ready.entries)).map(({ term, index, last }) => ({ term, index, last }));
+  const hardState = readys.findLast((ready) => ready.hardState !== undefined)?.hardState;
+  const stored = raft.storage.hardState;
+  const isNewBallot = hardState !== undefined && (hardState.term !== stored.term || hardState.vote !== stored.vote);
+  const ballot = isNewBallot ? { term: hardState.term, vote: ordinalOf(host, hardState.vote) } : undefined;
+  const received = readys.findLast((ready) => ready.snapshot !== undefined)?.snapshot?.index;
+  const saved = writes.findLast(({ ready }) => ready === undefined);
+  const last = entries.at(-1);
+  let key = 'boot';
+  if (last !== undefined) key = `append ${last.term}.${last.last}`;
+  else if (received !== undefined) key = `snapshot ${received}`;
+  else if (isNewBallot) key = `ballot ${hardState.term} ${hardState.vote !== ZERO_ID}`;
+  else if (saved !== undefined) key = `write ${saved.position}`;
+  const { time } = trace.handling;
+  const startedAt = Math.max(writes[0]?.startedAt ?? 0, time - host.config.diskSync);
+  const snapshot = received ?? (saved === undefined ? 0 : disk.snapshotIndex);
+  return emit(trace, marked(trace, key), { kind: 'fsync', member, startedAt, entries, ballot, snapshot });
+}
