@@ -50,17 +50,6 @@ export function createEventLog<Run extends RunState>(source: ReplaySource<Run>, 
       if (id !== undefined) for (const event of between(ref.at, until)) if (event.cause?.id === id) effects.push(event);
       return effects;
     },
-    futureOf(ref, until, limit = Number.POSITIVE_INFINITY) {
-      const ids = new Set([get(ref)?.id]);
-      const future: CausalEvent[] = [];
-      for (const event of between(ref.at, until)) {
-        if (future.length >= limit || event.at > (future.at(-1) ?? ref).at + LOOKAHEAD) break;
-        if (event.cause === null || !ids.has(event.cause.id)) continue;
-        ids.add(event.id);
-        future.push(event);
-      }
-      return future;
-    },
     flightOf: (flight, sentAt) => flightOf(windows, flight, sentAt),
     eventsOfCall: (call, until = Number.POSITIVE_INFINITY) => eventsOfCall(windows, call, until),
     eventsOfEntry: (term, index, until = Number.POSITIVE_INFINITY) => eventsOfEntry(windows, { term, index }, until),
@@ -77,7 +66,7 @@ export function createEventLog<Run extends RunState>(source: ReplaySource<Run>, 
 /** For the reference of a row that is no event of its own, the event that it is part of. */
 function enclosingEvent({ events }: Window, { id, at }: EventRef): CausalEvent | undefined {
   const [, kind, ordinal, detail] =
-    /^(cut|heal|progress|tally|append|truncate|fsync|commit|snapshot|compact|config):n(\d+):\d+(?::(\d+))?$/.exec(id) ?? [];
+    /^(cut|heal|progress|tally|apply|append|truncate|fsync|commit|snapshot|compact|config):n(\d+):\d+(?::(\d+))?$/.exec(id) ?? [];
   if (kind === undefined) return undefined;
   const [member, peer] = [Number(ordinal), Number(detail)];
   const instant = events.filter((event) => event.at === at);

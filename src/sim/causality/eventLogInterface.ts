@@ -12,8 +12,6 @@ export interface EventLog {
   chainOf(ref: EventRef, limit?: number): CausalEvent[];
   /** The events before `until` that this one caused directly. By default it looks 2.5 s ahead, which covers an election timeout. */
   effectsOf(ref: EventRef, until?: SimTime): CausalEvent[];
-  /** The events before `until` whose chain leads through this one; at most `limit`. */
-  futureOf(ref: EventRef, until: SimTime, limit?: number): CausalEvent[];
   /** A message by its id (`ref` of its send row). @param sentAt saves a search if the caller knows it */
   flightOf(flight: number, sentAt?: SimTime): Flight | undefined;
   /**

@@ -23,12 +23,6 @@ export const EVENT_QUERIES = {
   eventEffects: async (context: LogContext, _time: SimTime, ref: EventRef) => (await loadEventLog(context)).effectsOf(ref),
   flight: async (context: LogContext, _time: SimTime, flight: number, sentAt?: SimTime) =>
     (await loadEventLog(context)).flightOf(flight, sentAt),
-  /** The event with its causes, and its direct and indirect effects before `time`, as references. */
-  async eventCone(context: LogContext, time: SimTime, ref: EventRef): Promise<{ past: EventRef[]; future: EventRef[] }> {
-    const log = await loadEventLog(context);
-    const refOf = ({ id, at }: EventRef) => ({ id, at });
-    return { past: log.chainOf(ref).map(refOf), future: log.futureOf(ref, time, MAX_EVENTS).map(refOf) };
-  },
   /** The first events from `from` on. */
   async eventsSince(context: LogContext, time: SimTime, from: SimTime): Promise<CausalEvent[]> {
     const events: CausalEvent[] = [];
