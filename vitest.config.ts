@@ -1,31 +1,56 @@
+import { readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { scaled } from './tests/scale.ts';
 
 const COMMON = { environment: 'node', setupFiles: ['tests/setup.ts'] };
 
+/** Tests run much code for a short time each, so the optimizing compiler takes a third of the CPU unless it inlines less. */
+const V8_FLAGS = ['--max-inlined-bytecode-size-cumulative=100', '--max-semi-space-size=64'];
+
+/** Node imports the modules itself, so that they run as fast as in the product. `vi.mock` has no effect there. */
+const NATIVE = {
+  ...COMMON,
+  execArgv: [...V8_FLAGS, '--import', './scripts/test/nativeLoader.js'],
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+};
+
+/** The files that use `vi.mock`, and so need Vite's module runner. */
+const WITH_MOCKS = ['tests/released/figures.test.ts'];
+
+/**
+ * Runs the files that need a DOM last. Vitest replaces a worker whenever the next file has another environment, and the new worker
+ * loads and optimizes every module again.
+ */
+class ByEnvironment extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const sorted = await super.sort(files);
+    const needDom = sorted.filter(({ moduleId }) => readFileSync(moduleId, 'utf8').includes('@vitest-environment'));
+    return [...sorted.filter((file) => !needDom.includes(file)), ...needDom];
+  }
+}
+
 export default defineConfig({
   test: {
     maxWorkers: '100%', // by default one core stays idle
+    sequence: { sequencer: ByEnvironment },
     tags: [{ name: 'long', description: 'takes over 50 ms on an idle machine; excluded from `npm run test:quick`' }],
     projects: [
       {
         test: {
-          ...COMMON,
+          ...NATIVE,
           name: 'unit',
           include: ['tests/**/*.test.{ts,tsx}'],
-          exclude: ['tests/sim/**', 'tests/e2e/**'],
+          exclude: ['tests/sim/**', 'tests/e2e/**', ...WITH_MOCKS],
           testTimeout: scaled(120_000),
         },
       },
+      { test: { ...COMMON, name: 'mocks', include: WITH_MOCKS, testTimeout: scaled(120_000) } },
       {
         test: {
-          ...COMMON,
+          ...NATIVE,
           name: 'sim',
           include: ['tests/sim/**/*.test.ts'],
-          // Node imports the modules itself: Vite's module runner turns every use of an import into a property lookup, which slows the
-          // simulation's hot loops.
-          execArgv: ['--import', 'tsx'],
-          experimental: { viteModuleRunner: false, nodeLoader: false },
           // Tests that run many seeds are slow on two shared cores.
           testTimeout: scaled(300_000),
         },

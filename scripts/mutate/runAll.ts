@@ -28,6 +28,7 @@ const COPIED_PATHS = [
   'tests/scale.ts',
   'tests/engine/raft',
   'tests/recorded/raft',
+  'scripts/test/nativeLoader.js',
   'vitest.config.ts',
   'package.json',
 ];

@@ -31,10 +31,10 @@ const TSX = ['node_modules/tsx/dist/cli.mjs'];
 const VITEST = ['node_modules/vitest/vitest.mjs', 'run'];
 
 /**
- * Loads each module once for all test files, and caches its compiled form. Uses processes, because a thread whose tests opened
+ * Loads each module once for all test files. Uses processes, because a thread whose tests opened
  * sockets may never exit (Node 20 waits for a handle that is already closed).
  */
-const SHARED_MODULES = ['--no-isolate', '--pool', 'forks', '--experimental.fsModuleCache'];
+const SHARED_MODULES = ['--no-isolate', '--pool', 'forks'];
 
 function staticChecks(...lintOptions: readonly string[]): readonly Step[] {
   return [
