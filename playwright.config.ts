@@ -7,9 +7,12 @@ if (process.env.CHROME !== chromium.path) console.error(`Chromium: ${chromium.pa
 // Playwright loads this file again in each worker; the variable saves them the search.
 process.env.CHROME = chromium.path;
 
+/** A page lives for a few seconds, in which V8's optimizing compilers cost more than they save. */
+const NO_OPTIMIZER = '--js-flags=--no-maglev --no-turbofan';
+
 const launchOptions = {
   executablePath: chromium.path,
-  args: [...CHROMIUM_ARGS],
+  args: [...CHROMIUM_ARGS, NO_OPTIMIZER],
   // Outside `outputDir`, which Playwright empties at startup.
   env: { ...withoutUndefined(process.env), ...writeTestFontConfig('test-results/fonts') },
 };
@@ -18,9 +21,9 @@ function withoutUndefined(env: NodeJS.ProcessEnv): Record<string, string> {
   return Object.fromEntries(Object.entries(env).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])));
 }
 
-/** Specs that use browser storage or open further tabs, and so need a fresh browser context. */
-const STORAGE_SPECS =
-  /(annotations|branches|embed|externalClients|offline|recent|released|savedRuns|shareAndAutosave|tabCrash)\.spec\.ts$/;
+/** Specs that leave behind what a reset does not clear (a service worker, a quota, storage of frames), and so need a fresh context. */
+const FRESH_CONTEXT_SPECS = /(embed|offline|tabCrash)\.spec\.ts$/;
+const DETERMINISM_SPEC = /determinism\.spec\.ts$/;
 
 export default defineConfig({
   testDir: 'tests/e2e',
@@ -55,9 +58,10 @@ export default defineConfig({
     screenshot: 'off',
   },
   projects: [
-    { name: 'page', testIgnore: STORAGE_SPECS },
-    // Storage left by another test would affect these.
-    { name: 'storage', testMatch: STORAGE_SPECS, use: { reuseContext: false } },
+    // Optimized code must give the same results. It comes first, because it has the longest test.
+    { name: 'optimized', testMatch: DETERMINISM_SPEC, use: { launchOptions: { ...launchOptions, args: [...CHROMIUM_ARGS] } } },
+    { name: 'page', testIgnore: [FRESH_CONTEXT_SPECS, DETERMINISM_SPEC] },
+    { name: 'fresh context', testMatch: FRESH_CONTEXT_SPECS, use: { reuseContext: false } },
     {
       // The layout must also fit the wider system font that is used when the bundled fonts fail to load.
       name: 'fallback font',

@@ -2,8 +2,9 @@
  * axe finds no violations in the first visit of each theme, a partition with a menu, the split console, the timeline's lanes, the
  * command palette, the help, the share dialog, the dialogs for a rejected file and link, and the views of a phone.
  */
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
+import { test } from './fixtures.ts';
 import { advanceBy, openPage, prompt, runLine, stageMember } from './helpers.ts';
 import {
   actionButton,

@@ -1,6 +1,7 @@
 /** Notes and questions on a run: added by keyboard, shared in a link and kept after a reload. Playback pauses at each of them. */
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, ready, SECOND } from './helpers.ts';
 import { linkField, openShare, toastUndoButton } from './navigation.ts';
 

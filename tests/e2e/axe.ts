@@ -1,6 +1,7 @@
 /** Accessibility checks with axe-core. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
+import { whileVisible } from './fixtures.ts';
 
 interface AxeScope {
   /** A selector; omitted: the whole page. */
@@ -22,7 +23,7 @@ export async function expectAccessible(page: Page, { within, rules }: AxeScope =
     .options({ resultTypes: ['violations'] });
   if (within !== undefined) axe.include(within);
   if (rules !== undefined) axe.withRules([...rules]);
-  const { violations, passes } = await axe.analyze();
+  const { violations, passes } = await whileVisible(page, () => axe.analyze());
   expect(
     violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')}: ${node.failureSummary}`)),
   ).toEqual([]);

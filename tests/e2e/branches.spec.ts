@@ -2,7 +2,8 @@
  * An action in the past starts a new branch, and the old branch is kept. Branches are compared by digests of every member's whole
  * state.
  */
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, blockStoreWrites, inPage, openPage, pause, pauseWhenReady, runLine, SECOND, storedKeys } from './helpers.ts';
 import {
   actionButton,

@@ -3,8 +3,9 @@
  * discussion; both windows are reloaded, and the notes are closed.
  */
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
+import { test } from './fixtures.ts';
 import { inPage, openUnseeded } from './helpers.ts';
 import { menuButton, openClassSetup } from './navigation.ts';
 

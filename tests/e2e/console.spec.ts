@@ -1,5 +1,6 @@
 // The console's input, completion, scrollback and layout. etcdctl's exact output is checked without a browser.
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, consoleLines, inPage, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
 import { actionButton } from './navigation.ts';
 

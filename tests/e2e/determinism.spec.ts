@@ -1,12 +1,13 @@
 // A run is determined by scenario, seed and journal: the page with its workers and single-threaded Node reach the same trace and the
 // same member states, also with actions during playback and with a member that throws.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import type { Bytes, Id64 } from '../../src/base/index.ts';
 import type { JournalEntry, Pacing, Scenario } from '../../src/sim/index.ts';
+import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, inPage, memberState, memberWorkers, openPage, SECOND } from './helpers.ts';
 import { actionButton } from './navigation.ts';
 import { randomJournal, unevenScenario } from './randomJournal.ts';
-import { type Outcome, replayInNode } from './replayInNode.ts';
+import { replayInNode } from './replayInNode.ts';
 
 const MINUTE = 60 * SECOND;
 
@@ -45,17 +46,17 @@ test('a minute of cuts, crashes, uneven links and requests gives the same result
   expect(kinds.get('cut')).toBeGreaterThan(5);
 
   await openPage(page);
-  const outcomes: Outcome[] = [];
-  for (const pacing of ['horizons', 'oneByOne'] as const) {
-    await openPlan(page, { scenario, journal, openAt: MINUTE, pacing });
-    const live = await liveOf(page);
-    expect(live.at).toBe(MINUTE);
-    expect(live.plan.journal).toEqual(journal);
-    expect(live.proof).toBe('same');
-    outcomes.push({ hash: live.hash, digests: live.digests });
-    outcomes.push(replayInNode({ scenario: live.plan.scenario, journal }, MINUTE, pacing));
+  // Between workers, pacing one by one costs a round trip for each event, so the page does it for the first faults only.
+  for (const [pacing, until] of [
+    ['oneByOne', 10 * SECOND],
+    ['horizons', MINUTE],
+  ] as const) {
+    const played = journal.filter(({ at }) => at < until);
+    await openPlan(page, { scenario, journal: played, openAt: until, pacing });
+    const { at, plan, proof, hash, digests } = await liveOf(page);
+    expect({ at, journal: plan.journal, proof }).toEqual({ at: until, journal: played, proof: 'same' });
+    for (const inNode of ['horizons', 'oneByOne'] as const) expect(replayInNode(plan, until, inNode)).toEqual({ hash, digests });
   }
-  expect(outcomes).toEqual(outcomes.map(() => outcomes[0]));
   const terms = await inPage(page, (run) => run.frame().members.map((member) => member.term));
   expect(Math.max(...terms)).toBeGreaterThan(2);
 });

@@ -1,10 +1,11 @@
 // Real clients connected to the cluster in the tab. The page is served as by `etcdscope`, on ports that the system chooses, and the
 // tests' gRPC client uses the addresses that the page shows.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { TAB } from '../../src/channel/index.ts';
 import { type Server, serve } from '../../src/cli/page/staticServer.ts';
 import { tabPorts } from '../../src/cli/serve/tabClusterPorts.ts';
 import { dial, type GrpcClient } from '../cli/serve/grpcClient.ts';
+import { test } from './fixtures.ts';
 import { inPage, openUnseeded } from './helpers.ts';
 import { connectRealClients, playButton } from './navigation.ts';
 

@@ -5,9 +5,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { expectAccessible } from './axe.ts';
+import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, pause, pauseWhenReady, prompt, ready, SECOND, typeLine } from './helpers.ts';
 import { chooseMenuItem } from './navigation.ts';
 

@@ -1,5 +1,6 @@
 // The first visit's banner, and links that name a lesson or scene.
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { inPage, pauseWhenReady } from './helpers.ts';
 
 test('a first visit offers a start, and links open a scene or lesson that a reload continues', async ({ page }) => {

@@ -1,5 +1,6 @@
 // The partition scenario by keyboard only, without pointer events or programmatic focus.
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,

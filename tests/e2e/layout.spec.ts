@@ -1,6 +1,7 @@
 // Nothing overlaps, is clipped or is too small to read, and the ring keeps its room, at common window sizes and whatever is open.
 // Tests resize one page rather than load another. The project `fallback font` repeats those that are not tagged @bundled-fonts.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,

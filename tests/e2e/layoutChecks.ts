@@ -1,5 +1,6 @@
 /** Layout checks on the rendered page: overlaps, clipping, minimum font sizes and covered controls. */
 import { expect, type Page } from '@playwright/test';
+import { whileVisible } from './fixtures.ts';
 
 /** Allowed overlap, px: a line of text has space above and below its glyphs. */
 const TOLERANCE = 4;
@@ -68,7 +69,8 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
       const boxOf = (what: string, { x, y, width, height }: DOMRect) => ({ what, x, y, width, height });
       const isVisible = (element: Element) => {
         if (element.closest('.visually-hidden, dialog:not([open])') !== null) return false;
-        for (let each: Element | null = element; each !== null; each = each.parentElement) {
+        // Not the root element, which fixtures.ts makes transparent.
+        for (let each = element; each.parentElement !== null; each = each.parentElement) {
           const style = getComputedStyle(each);
           if (style.opacity === '0' || style.visibility === 'hidden' || style.display === 'none') return false;
         }
@@ -271,6 +273,10 @@ export async function expectUnscrolled(page: Page, regions: readonly string[]): 
  * enough.
  */
 export function coveredControls(page: Page): Promise<string[]> {
+  return whileVisible(page, () => findCoveredControls(page));
+}
+
+function findCoveredControls(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const covered: string[] = [];
     const isHit = (element: Element, x: number, y: number) => {

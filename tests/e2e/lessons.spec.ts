@@ -2,7 +2,8 @@
  * The lesson player by pointer, by keyboard with a reload, on a phone, and through the accessibility tree. The lessons' content is
  * tested without a browser.
  */
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, inPage, openUnseeded, pauseWhenReady, ready, SECOND } from './helpers.ts';
 import {
   actionButton,

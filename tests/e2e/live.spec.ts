@@ -1,7 +1,8 @@
 /** The live page, connected to our own server in place of a real cluster: members, console, the write switch and bulk deletes. */
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { startLive } from '../../src/cli/live/server.ts';
 import { startServer } from '../../src/cli/serve/server.ts';
+import { test } from './fixtures.ts';
 
 test('the live page shows a cluster, and writes to it only when allowed', async ({ page }) => {
   const server = await startServer({ members: 3, port: 0, seed: 1 });

@@ -1,6 +1,7 @@
 /** The Raft log shows all of Figure 7, on the page and in an exported image. */
 import { readFile } from 'node:fs/promises';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { logCell, ready, setInitialSettings } from './helpers.ts';
 import { openConsole, openShare, phoneTab } from './navigation.ts';
 

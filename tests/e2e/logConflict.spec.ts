@@ -1,5 +1,6 @@
 // The explanation of a log conflict (two entries at one index) is shown in full, in both languages.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, inPage, openPage } from './helpers.ts';
 import { putHereButton, switchLanguage } from './navigation.ts';
 

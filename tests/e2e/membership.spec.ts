@@ -1,5 +1,6 @@
 // Membership changes through the member menus and through etcdctl, as shown on the stage and in the log.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,

@@ -1,7 +1,8 @@
 // A classroom on plain http: links made in the teacher's own tab carry an address that other machines can reach.
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { networkAddresses } from '../../src/cli/page/networkAddresses.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
+import { test } from './fixtures.ts';
 import { openUnseeded } from './helpers.ts';
 import { linkField, openShare } from './navigation.ts';
 

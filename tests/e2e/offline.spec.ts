@@ -6,8 +6,9 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { serve } from '../../src/cli/page/staticServer.ts';
+import { test } from './fixtures.ts';
 import { pauseWhenReady } from './helpers.ts';
 import { openShare, switchLanguage } from './navigation.ts';
 

@@ -1,5 +1,6 @@
 // Help for first-time users: glossary tooltips, the label on example data, hint chips, and a first step in the help dialog.
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,

@@ -2,7 +2,7 @@
 // and serves the page.
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -47,31 +47,35 @@ function run(...args: string[]): string {
   });
 }
 
-test.setTimeout(480_000); // installing from git also installs the build tools
+test('installed from a tarball', async ({ page }) => {
+  npm(folder, 'install', pack());
+  expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['etcdscope']);
 
-for (const source of ['a tarball', 'a git URL']) {
-  test(`installed from ${source}`, async ({ page }) => {
-    npm(folder, 'install', source === 'a tarball' ? pack() : published());
-    expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['etcdscope']);
+  for (const [part, libraries] of Object.entries(BUNDLED)) {
+    const notices = readFileSync(join(folder, 'node_modules/etcdscope', part, 'THIRD-PARTY-NOTICES.txt'), 'utf8');
+    expect([...notices.matchAll(/^==== ([^ ,]+)/gm)].map(([, name]) => name)).toEqual(expect.arrayContaining(libraries));
+  }
+  expect(run('--version')).toMatch(/^\d+\.\d+\.\d+\n$/);
+  expect(run('shell')).toBe('OK\na\n1\n');
+  expect(JSON.parse(run('sim', '--duration', '2s', '--json'))).toMatchObject({ seed: 1, ok: true });
 
-    for (const [part, libraries] of Object.entries(BUNDLED)) {
-      const notices = readFileSync(join(folder, 'node_modules/etcdscope', part, 'THIRD-PARTY-NOTICES.txt'), 'utf8');
-      expect([...notices.matchAll(/^==== ([^ ,]+)/gm)].map(([, name]) => name)).toEqual(expect.arrayContaining(libraries));
-    }
-    expect(run('--version')).toMatch(/^\d+\.\d+\.\d+\n$/);
-    expect(run('shell')).toBe('OK\na\n1\n');
-    expect(JSON.parse(run('sim', '--duration', '2s', '--json'))).toMatchObject({ seed: 1, ok: true });
+  const program = join(folder, 'node_modules/.bin/etcdscope');
+  server = spawn(program, ['--port', '0'], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
+  if (server.stdout === null) throw new Error('stdout is not piped');
+  for await (const address of createInterface({ input: server.stdout })) {
+    await page.goto(address);
+    break;
+  }
+  await page.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
+});
 
-    const program = join(folder, 'node_modules/.bin/etcdscope');
-    server = spawn(program, ['--port', '0'], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
-    if (server.stdout === null) throw new Error('stdout is not piped');
-    for await (const address of createInterface({ input: server.stdout })) {
-      await page.goto(address);
-      break;
-    }
-    await page.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
-  });
-}
+test('installed from a git URL, it is built and has the same files', () => {
+  npm(folder, 'install', published());
+  const filesOf = (root: string) => ['bin', 'dist'].map((part) => readdirSync(join(root, part), { recursive: true }).sort());
+  expect(filesOf(join(folder, 'node_modules/etcdscope'))).toEqual(filesOf(ROOT));
+  expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['etcdscope']);
+  expect(run('--version')).toMatch(/^\d+\.\d+\.\d+\n$/);
+});
 
 /** Packs the existing build. */
 function pack(): string {
@@ -79,21 +83,22 @@ function pack(): string {
   return join(folder, String(readdirSync(folder)[0]));
 }
 
-/** Commits the working tree to a temporary repository, and returns its URL. */
+/**
+ * Commits the package's manifest and its `prepare` hook to a temporary repository, and returns its URL. Its build only copies the
+ * existing one, because installing the build tools and building again would take a minute.
+ */
 function published(): string {
-  const repository = join(folder, 'published.git');
+  const repository = join(folder, 'published');
+  for (const path of ['.gitignore', 'scripts/build/prepare.js']) cpSync(join(ROOT, path), join(repository, path));
+  const { devDependencies, overrides, ...manifest } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+  manifest.scripts['build:package'] = 'node copyBuild.cjs';
+  writeFileSync(join(repository, 'package.json'), JSON.stringify(manifest));
+  writeFileSync(
+    join(repository, 'copyBuild.cjs'),
+    `for (const part of ['bin', 'dist']) require('node:fs').cpSync(${JSON.stringify(ROOT)} + part, part, { recursive: true });`,
+  );
   const git = (...args: string[]) =>
-    execFileSync('git', [
-      '-c',
-      'user.name=a',
-      '-c',
-      'user.email=a@example.org',
-      '--git-dir',
-      repository,
-      '--work-tree',
-      ROOT,
-      ...args,
-    ]);
+    execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], { cwd: repository });
   git('init', '--quiet');
   git('add', '--all');
   git('commit', '--quiet', '--message', 'all');

@@ -1,5 +1,6 @@
 // The command palette: opened from the console, searched in both languages and with an input method, and used by keyboard.
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, openPage, prompt, stageMember } from './helpers.ts';
 
 test('Ctrl+K finds a term and an action in either language, and returns the focus', async ({ page, context }) => {

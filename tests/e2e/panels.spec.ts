@@ -1,7 +1,8 @@
 // The panels for keys, watches, leases and a member's log: their shortcuts, their past states, highlighting linked with the log, the
 // stage and the console, and accessibility in each layout.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
+import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, advanceUntilAnswered, inPage, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
 import { openPanel, panel, panelButton, phoneTab, pressShortcut } from './navigation.ts';
 

@@ -1,6 +1,7 @@
 // The main scenario, by pointer and console: a partition, a stale leader, healing, a crash, a restart and a look at the past. Finally
 // the same journal, replayed in Node, must give identical members.
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,

@@ -1,5 +1,6 @@
 // The phone layout: one view at a time, operated by touch.
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, inPage, memberState, openPage, prompt, sessionTab, typeLine } from './helpers.ts';
 import { coveredMenuItems } from './layoutChecks.ts';
 import { actionButton, backToLiveButton, endpointButton, newSessionButton, timeline } from './navigation.ts';

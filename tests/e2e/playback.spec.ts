@@ -1,5 +1,6 @@
 // Playback: pausing, stepping and seeking. In the past, later console lines are hidden.
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, consoleLines, inPage, openPage, prompt, runLine, SECOND } from './helpers.ts';
 import { backToLiveButton, timeline } from './navigation.ts';
 

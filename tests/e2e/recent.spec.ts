@@ -4,9 +4,10 @@
  * of saved runs and the eviction notice.
  */
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { below, createPrng } from '../../src/base/index.ts';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
+import { test } from './fixtures.ts';
 import {
   advanceBy,
   closeToast,

@@ -4,7 +4,8 @@
  * the console's tabs, interactive input, Ctrl-C, Ctrl-D and curl. Exit codes are read with `echo $?`.
  */
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, consoleLines, openPage, prompt, SECOND, typeLine } from './helpers.ts';
 import { openCluster, type TypedRecord, type TypedSession, typeSession } from './typedSession.ts';
 

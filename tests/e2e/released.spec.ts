@@ -6,7 +6,8 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import { type Browser, expect, type Page, test } from '@playwright/test';
+import { type Browser, expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, consoleLines, drop, inPage, openPage, pause, ready, SECOND } from './helpers.ts';
 import { leaveLessonButton, openMyRuns, openTimeline } from './navigation.ts';
 
@@ -144,7 +145,7 @@ test('npm start -- --port builds the page and serves it there', async ({ request
 
 /**
  * Copies the sources to a temporary folder, so that a build does not rewrite the dist/ that other tests are using. The page there is
- * only a title, because the global set-up and package.spec.ts already build the real one.
+ * only a title, because the global set-up already builds the real one.
  */
 function copyOfCheckout(): string {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-start-'));

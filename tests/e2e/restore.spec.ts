@@ -2,8 +2,9 @@
 // ids and a history from its first instant, and Undo returns to the previous cluster. The revision can be bumped. An invalid file
 // changes nothing.
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
+import { test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,

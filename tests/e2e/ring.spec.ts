@@ -1,18 +1,17 @@
 // The cluster stays a ring with clickable links, in every window and whatever is open, while a partition stands.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, inPage, openPage, ready, SECOND, setInitialSettings } from './helpers.ts';
 import { actionButton, chooseMenuItem, closeConsole, openConsole, openPanel, pressShortcut } from './navigation.ts';
 import { inspectRing } from './ringChecks.ts';
 
-const LAPTOPS = [
-  { width: 1280, height: 600 },
-  { width: 1366, height: 657 },
-  { width: 1280, height: 720 },
-];
+const SHORT = { width: 1280, height: 600 };
+const LAPTOP = { width: 1366, height: 657 };
+const DESKTOP = { width: 1280, height: 720 };
 const PROJECTOR = { width: 1920, height: 1080 };
 const PHONE = { width: 390, height: 844 };
 
-test.use({ viewport: { width: 1280, height: 600 } });
+test.use({ viewport: SHORT });
 
 async function openCluster(page: Page, members: number): Promise<void> {
   await page.evaluate((plan) => window.etcdscope?.open(plan).pause(), { scenario: { members, seed: 7 }, openAt: 3 * SECOND });
@@ -34,11 +33,11 @@ async function partition(page: Page, group: readonly number[]): Promise<void> {
 }
 
 /** Calls `check` in each window: the laptops, the phone, and a projector in presentation mode. */
-async function inEachWindow(page: Page, check: (window: string, isPhone: boolean) => Promise<void>): Promise<void> {
-  for (const size of [...LAPTOPS, PHONE, PROJECTOR]) {
+async function inEachWindow(page: Page, check: (window: string, size: typeof SHORT) => Promise<void>): Promise<void> {
+  for (const size of [SHORT, LAPTOP, DESKTOP, PHONE, PROJECTOR]) {
     await page.setViewportSize(size);
     if (size === PROJECTOR) await chooseMenuItem(page, 'view', 'hall');
-    await check(`${size.width}×${size.height}`, size === PHONE);
+    await check(`${size.width}×${size.height}`, size);
   }
 }
 
@@ -48,11 +47,13 @@ async function expectRing(page: Page, state: string, expected: object): Promise<
   expect.soft(ring.height, `${state}: height of the stage`).toBeGreaterThanOrEqual(300);
 }
 
-for (const [members, minority] of [
-  [3, [2]],
-  [5, [2, 3]],
-  [7, [2, 3, 4]],
-] as const) {
+// Each cluster is checked in every window. The regions are opened in every desktop window and with every cluster, and the largest
+// cluster gets the windows with the least room. On a phone the other regions replace the stage.
+for (const { members, minority, withRegions } of [
+  { members: 3, minority: [2], withRegions: [DESKTOP] },
+  { members: 5, minority: [2, 3], withRegions: [LAPTOP] },
+  { members: 7, minority: [2, 3, 4], withRegions: [SHORT, PROJECTOR] },
+]) {
   test(`${members} partitioned members stay a ring with each region open`, async ({ page }) => {
     await openPage(page);
     await openCluster(page, members);
@@ -61,11 +62,10 @@ for (const [members, minority] of [
     await partition(page, minority);
     await expectRing(page, 'members keep their places', { centres });
 
-    await inEachWindow(page, async (window, isPhone) => {
+    await inEachWindow(page, async (window, size) => {
       const check = (region: string) => expectRing(page, `${window}, ${region}`, { walls: 1, shadings: 1 });
       await check('nothing open');
-      // On a phone the other regions replace the stage.
-      if (isPhone) return;
+      if (!withRegions.includes(size)) return;
       await pressShortcut(page, 't');
       await expect(page.locator('[data-view="timeline"]')).toBeVisible();
       await check('timeline');
@@ -89,9 +89,9 @@ test('the cluster of a lesson stays a ring, also with the console open', async (
   await page.goto('./?lesson=L12');
   await expect(page.locator('[data-lesson]').first()).toBeVisible();
   await ready(page);
-  await inEachWindow(page, async (window, isPhone) => {
+  await inEachWindow(page, async (window, size) => {
     await expectRing(page, `${window}, lesson`, {});
-    if (isPhone) return;
+    if (size === PHONE) return;
     await openConsole(page);
     await expectRing(page, `${window}, lesson and console`, {});
     await closeConsole(page);

@@ -3,7 +3,8 @@
  * self-contained.
  */
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, consoleLines, inPage, openPage, ready, runLine, SECOND } from './helpers.ts';
 import { openMyRuns, openShare, runNameField, savedRunList } from './navigation.ts';
 

@@ -3,8 +3,9 @@
  * their consoles. Over 400 lines, because these tests share their scenes and comparisons.
  */
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
+import { test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,

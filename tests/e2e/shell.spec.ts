@@ -1,6 +1,7 @@
 // Shell scripts pasted into the built page, under its Content-Security-Policy. Their output is checked in detail without a browser.
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, consoleLines, openPage, prompt, SECOND, typeLine } from './helpers.ts';
 import { playButton } from './navigation.ts';
 

@@ -1,5 +1,6 @@
 // Two consoles side by side: a watch beside its writer during a partition, on a laptop.
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openUnseeded, ready, runLine, SECOND, typeLine } from './helpers.ts';
 import { actionButton, chooseEndpoint } from './navigation.ts';
 

@@ -1,5 +1,6 @@
 // Causing a split vote at the first try, by pointer, keyboard and touch.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, leaderOf, openPage, stageMember } from './helpers.ts';
 
 const confirmButton = (page: Page) => page.getByRole('button', { name: /^Crash n\d and trigger timeouts$/ });

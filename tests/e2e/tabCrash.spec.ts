@@ -1,5 +1,6 @@
 // Autosave when the tab's process crashes, and when the storage quota is exhausted.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, pauseWhenReady, ready, runLine, SECOND } from './helpers.ts';
 import { recoverButton } from './navigation.ts';
 

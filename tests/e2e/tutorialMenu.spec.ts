@@ -2,7 +2,8 @@
  * The tutorial menu: every row is reached by keyboard, and one row of each kind is opened. That every row's target exists is checked
  * without a browser (tests/ui/features/tutorial).
  */
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, openPage, ready, SECOND } from './helpers.ts';
 import { nextTutorialRow, openTutorial } from './navigation.ts';
 

@@ -1,6 +1,7 @@
 // The tutorial's etcdctl session, typed into the console, gives etcdctl's exact output, also with seeded random keys and values.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { below, createPrng } from '../../src/base/index.ts';
+import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, advanceUntilAnswered, consoleLines, openPage, runLine, sessionTab, typeLine } from './helpers.ts';
 
 interface Session {

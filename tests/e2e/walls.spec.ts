@@ -1,5 +1,6 @@
 // Moving a partition's wall by its label: it then separates other members, Undo moves it back, and dragging it away removes it.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openPage } from './helpers.ts';
 import { actionButton, putHereButton } from './navigation.ts';
 
@@ -41,8 +42,8 @@ const islands = (page: Page) =>
 
 test('a wall is dragged elsewhere, back by Undo, and away', async ({ page }) => {
   await openSplit(page);
+  await expect.poll(() => islands(page)).toHaveLength(2);
   const before = await islands(page);
-  expect(before).toHaveLength(2);
   const original = await inPage(page, (run) => run.frame().walls.map(({ id, line }) => ({ id, line })));
 
   // Drag it across a third of the stage, so that it separates other members.
@@ -52,19 +53,18 @@ test('a wall is dragged elsewhere, back by Undo, and away', async ({ page }) => 
   const towards = (x?.x ?? 0) > width / 2 ? -1 : 1;
   await dragLabel(page, { x: towards * width * 0.36, y: 0 });
   await expect(page.locator('[data-wall]')).toHaveCount(1);
-  const after = await islands(page);
-  expect(after).toHaveLength(2);
-  expect(after).not.toEqual(before);
+  await expect.poll(() => islands(page)).not.toEqual(before);
+  expect(await islands(page)).toHaveLength(2);
   await expect(page.getByText('Partition moved')).toBeVisible();
 
   await page.getByRole('button', { name: 'Undo' }).click();
   await advanceBy(page, 1_000);
-  expect(await islands(page)).toEqual(before);
+  await expect.poll(() => islands(page)).toEqual(before);
   expect(await inPage(page, (run) => run.frame().walls.map(({ id, line }) => ({ id, line })))).toEqual(original);
 
   await dragLabel(page, { x: -towards * width, y: 0 });
   await expect(page.locator('[data-wall]')).toHaveCount(0);
-  expect(await islands(page)).toHaveLength(0); // islands are listed only during a partition
+  await expect.poll(() => islands(page)).toHaveLength(0); // islands are listed only during a partition
 
   // A click on the label still removes the wall.
   await splitOnce(page);
