@@ -48,12 +48,16 @@ describe('query throttle', () => {
       await new Promise((resolve) => setTimeout(resolve, 30));
       return () => used.push(now);
     });
-    for (let at = 0; at < 1000; at += 10) {
-      reason = at;
-      inquirer.request();
-      await vi.advanceTimersByTimeAsync(10);
+    // Only microtasks run between the steps, so that a page opened by another test cannot set timers meanwhile.
+    vi.clearAllTimers();
+    for (let at = 0; at < 2000; at += 10) {
+      if (at < 1000) {
+        reason = at;
+        inquirer.request();
+      }
+      vi.advanceTimersByTime(10);
+      for (let turn = 0; turn < 5; turn++) await Promise.resolve();
     }
-    await vi.advanceTimersByTimeAsync(1000);
     expect(asked.length).toBeLessThanOrEqual(6);
     expect(used).toEqual(asked);
     expect(asked.at(-1)).toBe(990);
