@@ -2,9 +2,9 @@
  * An action in the past starts a new branch, and the old branch is kept. Branches are compared by digests of every member's whole
  * state.
  */
-import { expect, type Page } from '@playwright/test';
+import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, blockStoreWrites, inPage, openPage, pause, pauseWhenReady, runLine, SECOND, storedKeys } from './helpers.ts';
+import { advanceBy, blockStoreWrites, inPage, openPage, pause, pauseWhenReady, runLine, SECOND, storedValue } from './helpers.ts';
 import {
   actionButton,
   branchList,
@@ -36,6 +36,21 @@ async function stopInPast(page: Page): Promise<void> {
 /** The tab's id, under which its run is autosaved. */
 const tabId = (page: Page) => page.evaluate(() => sessionStorage.getItem('etcdscope.tab') ?? '');
 
+/** Waits until the run and its branch tree are committed. A tab that closes may lose a write in progress. @param present the active branch */
+async function waitUntilStored(page: Page, present: number): Promise<void> {
+  const [tab, live] = [await tabId(page), await inPage(page, (run) => run.live())];
+  await expect.poll(() => storedValue(page, 'etcdscope', 'places', tab)).toMatchObject({ live });
+  await expect.poll(() => storedValue(page, 'etcdscope.branches', 'trees', tab)).toMatchObject({ tree: { present } });
+}
+
+/** A tab counts as open until the browser has released its Web Lock, which happens some time after `close()`. */
+async function waitUntilTabsClosed(context: BrowserContext): Promise<void> {
+  const page = await context.newPage();
+  await page.goto('./THIRD-PARTY-NOTICES.txt');
+  await expect.poll(() => page.evaluate(async () => (await navigator.locks.query()).held)).toEqual([]);
+  await page.close();
+}
+
 /** Opens an autosaved run and starts a second branch. @returns the digests of the first branch, and the branch list */
 async function openTwoBranches(page: Page, seconds = 2) {
   await page.goto('./');
@@ -43,11 +58,7 @@ async function openTwoBranches(page: Page, seconds = 2) {
   await advanceBy(page, seconds * SECOND);
   const old = await digests(page);
   await stopInPast(page);
-  for (const [database, store] of [
-    ['etcdscope', 'places'],
-    ['etcdscope.branches', 'trees'],
-  ] as const)
-    await expect.poll(async () => (await storedKeys(page, database, store)).includes(await tabId(page))).toBe(true);
+  await waitUntilStored(page, 2);
   const tree = branchList(page);
   return { old, tree };
 }
@@ -142,11 +153,16 @@ test('closed tabs are recovered with all their branches, the latest first', asyn
   const first = { ...(await openTwoBranches(page)), stopped: await digests(page) };
   const second = { ...(await openTwoBranches(other, 3)), stopped: await digests(other) };
   await page.close();
-  // A change just before the tab closes is kept too.
+  // A switch of branches is stored too.
   await second.tree.getByRole('button', { name: 'n4 not crashed', exact: true }).click();
   await expect(second.tree.locator('[aria-current]')).toHaveAccessibleName(/n4 not crashed/);
+  await waitUntilStored(other, 1);
   await other.close();
-  for (const { old, stopped } of [second, first]) {
+  await waitUntilTabsClosed(context);
+  for (const { active, inactive, name } of [
+    { active: second.old, inactive: second.stopped, name: /^n4 crashed at/ },
+    { active: first.stopped, inactive: first.old, name: /^n4 not crashed/ },
+  ]) {
     const next = await context.newPage();
     await next.goto('./');
     await recoverButton(next).click();
@@ -154,10 +170,10 @@ test('closed tabs are recovered with all their branches, the latest first', asyn
     await openTimeline(next);
     const tree = branchList(next);
     await expect(tree.getByRole('listitem')).toHaveCount(2);
-    await tree.getByRole('button', { name: /^n4 crashed at/ }).click();
-    await expect.poll(() => digests(next)).toEqual(stopped);
-    await tree.getByRole('button', { name: /^n4 not crashed/ }).click();
-    await expect.poll(() => digests(next)).toEqual(old);
+    // The branches are listed while the run is still replaying.
+    await expect.poll(() => digests(next)).toEqual(active);
+    await tree.getByRole('button', { name }).click();
+    await expect.poll(() => digests(next)).toEqual(inactive);
   }
 });
 

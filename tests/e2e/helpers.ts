@@ -244,21 +244,32 @@ export async function leaderOf(page: Page): Promise<{ readonly leader: number; r
   });
 }
 
-/** The keys of an IndexedDB object store; empty if the page has not created the database yet. */
-export function storedKeys(page: Page, database: string, store: string): Promise<readonly IDBValidKey[]> {
+/** Reads the keys of an IndexedDB object store or, given `key`, the values with that key. */
+function readStore(page: Page, database: string, store: string, key?: string): Promise<readonly unknown[]> {
   return page.evaluate(
-    async ([name, part]) => {
+    async ([name, part, only]) => {
       // Opening a missing database would create it, without the page's object stores.
       if ((await indexedDB.databases()).every((each) => each.name !== name)) return [];
       const done = <T>(request: IDBRequest<T>) =>
         new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)));
       const db = await done(indexedDB.open(name));
-      const keys = await done(db.transaction(part).objectStore(part).getAllKeys());
+      const records = db.transaction(part).objectStore(part);
+      const found = await done<unknown[]>(only === undefined ? (records.getAllKeys() as IDBRequest) : records.getAll(only));
       db.close();
-      return keys;
+      return found;
     },
-    [database, store] as const,
+    [database, store, key] as const,
   );
+}
+
+/** The keys of an IndexedDB object store; empty if the page has not created the database yet. */
+export function storedKeys(page: Page, database: string, store: string): Promise<readonly IDBValidKey[]> {
+  return readStore(page, database, store) as Promise<readonly IDBValidKey[]>;
+}
+
+/** A record of an IndexedDB object store; undefined if there is none yet. */
+export async function storedValue(page: Page, database: string, store: string, key: string): Promise<unknown> {
+  return (await readStore(page, database, store, key))[0];
 }
 
 /** Keeps a transaction open on an IndexedDB object store, so that the page's writes to it are lost when the page unloads. */
