@@ -29,9 +29,9 @@ export default defineConfig({
   testDir: 'tests/e2e',
   outputDir: 'test-results/browser',
   globalSetup: './scripts/test/globalSetup.ts',
-  // A test spends much of its time waiting for frames and replies, so one worker cannot keep two cores busy. Tests must therefore
+  // A test spends much of its time waiting for frames and replies, so two workers cannot keep two cores busy. Tests must therefore
   // leave dist/ unchanged and let the system choose their ports.
-  workers: 2,
+  workers: 3,
   fullyParallel: true,
   forbidOnly: true,
   retries: 0,
