@@ -62,6 +62,7 @@ export const sequence = {
     accepted: (index: number) => `accepted ${index}`,
     rejectedAt: (index: number) => `rejected at ${index}`,
     heartbeat: 'heartbeat',
+    other: 'peer message',
     lost: (name: string) => (name === '' ? 'lost' : `${name} (lost)`),
   },
   marks: {

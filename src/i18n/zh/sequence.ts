@@ -61,6 +61,7 @@ export const sequence: typeof english = {
     accepted: (index) => `确认到 ${index}`,
     rejectedAt: (index) => `拒绝（${index} 不匹配）`,
     heartbeat: '心跳',
+    other: '节点间消息',
     lost: (name) => (name === '' ? '丢失' : `${name}（丢失）`),
   },
   marks: {

@@ -37,10 +37,7 @@ export function* mermaidLines(
   labels: MermaidLabels,
 ): Generator<string> {
   const ids = sequenceIds(index, range, filter);
-  // Within an instant, the trace has a member's messages first. That would draw an acknowledgement above its fsync.
-  const { at, from: senders, to: receivers } = index.columns;
-  const rank = (id: number) => ((senders[id] ?? 0) > 0 && receivers[id] !== 0 ? 1 : 0);
-  ids.sort((a, b) => (at[a] ?? 0) - (at[b] ?? 0) || rank(a) - rank(b));
+  const { from: senders, to: receivers } = index.columns;
   const lanes = new Set<Lane>(Array.from({ length: index.recording.members }, (_, i) => i + 1));
   for (const id of ids) lanes.add(senders[id] ?? 0).add(receivers[id] ?? 0);
   const clients = [...lanes].filter((lane) => lane < 0).sort((a, b) => b - a);

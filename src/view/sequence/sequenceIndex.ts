@@ -77,7 +77,7 @@ export function sequenceOf(recording: Recording): SequenceIndex {
   }
   for (const batch of recording.batches.slice(index.batch)) {
     reserve(index, batch.count);
-    for (let i = 0; i < batch.count; i++, index.position++) addRow(index, batch, i);
+    addBatch(index, batch);
     index.batch++;
   }
   return index;
@@ -161,6 +161,44 @@ function messageKindCode(code: number): number {
     .sort(([, a], [, b]) => a - b)
     .map(([name]) => kindCode(MESSAGE_KINDS[name as keyof typeof MESSAGE_CODE])); // the names are the keys of MESSAGE_CODE
   return kindsByMessageCode[code] ?? kindCode('peer');
+}
+
+/**
+ * Within an instant, the trace has a member's messages first and its role last, which reads as an acknowledgement before its fsync and
+ * an append before the election. The events are in causal order instead: actions and roles (0), the log (1), messages (2).
+ */
+function phaseOf(rows: RowBatch, i: number): number {
+  switch (rows.kind[i]) {
+    case ROW_KIND.action:
+    case ROW_KIND.boot:
+    case ROW_KIND.role:
+      return 0;
+    case ROW_KIND.stop:
+      return rows.p[i] === 0 ? 0 : 2; // a crash precedes a restart; a removal follows its apply
+    case ROW_KIND.send:
+    case ROW_KIND.answer:
+    case ROW_KIND.link:
+    case ROW_KIND.lost:
+      return 2;
+    default:
+      return 1;
+  }
+}
+
+function addBatch(index: SequenceIndex, rows: RowBatch): void {
+  const start = index.position;
+  for (let first = 0, end = 0; first < rows.count; first = end) {
+    let phases = 0;
+    for (; end < rows.count && rows.time[end] === rows.time[first]; end++) phases |= 1 << phaseOf(rows, end);
+    for (let phase = 0; phases >> phase !== 0; phase++) {
+      if ((phases & (1 << phase)) === 0) continue;
+      for (let i = first; i < end; i++) {
+        index.position = start + i;
+        if (phaseOf(rows, i) === phase) addRow(index, rows, i);
+      }
+    }
+  }
+  index.position = start + rows.count;
 }
 
 /** Reads the columns directly, because a `Row` object for each of several hundred thousand rows would delay opening. */

@@ -64,6 +64,16 @@ describe('the sequence model', { tags: 'long' }, () => {
     expect(JSON.stringify(sequenceEvents(sequenceOf(growing), WHOLE, ALL))).toBe(JSON.stringify(sequenceEvents(index, WHOLE, ALL)));
   });
 
+  it('orders an instant causally: the role, then the log, then the messages', async () => {
+    const { index } = await load();
+    const events = sequenceEvents(index, WHOLE, ALL);
+    const typesAt = (at: number | undefined) => [...new Set(events.filter((event) => event.at === at).map(({ type }) => type))];
+    const elected = events.find((event) => event.type === 'role' && event.role === 'leader');
+    expect(typesAt(elected?.at)).toEqual(['role', 'append', 'message']);
+    const synced = events.find((event) => event.type === 'fsync' && event.member === 2 && event.at > 1_500_000);
+    expect(typesAt(synced?.at)).toEqual(['fsync', 'message']);
+  });
+
   it('has a band for each fault, from its start to its repair', async () => {
     const { index } = await load();
     expect(faultBandsIn(index, WHOLE)).toMatchObject([
@@ -79,6 +89,8 @@ describe('the sequence model', { tags: 'long' }, () => {
     const write = activityAt(index, 1_500_001, ALL);
     expect(write).toEqual({ from: 1_500_000, to: expect.closeTo(1_543_000, -4), isTruncated: false });
     expect(activityAt(index, 2_100_000, ALL)).toEqual(write);
+    expect(write?.isSilent).toBe(false);
+    expect(activityAt(index, 2_200_000, ALL)).toMatchObject({ from: 2_150_000, isSilent: true });
   });
 
   it('lists the messages in flight at an instant, and folds the most numerous kinds', async () => {

@@ -80,6 +80,8 @@ function messageLabels(messages: Messages, event: Extract<SequenceEvent, { reado
       return index === 0 ? [] : [arrows.accepted(index)];
     case 'reject':
       return [arrows.rejectedAt(index), label.rejected];
+    case 'other':
+      return [arrows.other];
     case 'heartbeat':
       return [arrows.heartbeat];
     case 'preVoteGranted':

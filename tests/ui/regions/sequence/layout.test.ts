@@ -72,6 +72,13 @@ describe('the sequence diagram', { tags: 'long' }, () => {
     for (const { y } of slashes) expect(Math.min(...laneYs.map((laneY) => Math.abs(laneY - y)))).toBeGreaterThan(30);
   });
 
+  it('writes a new term and role on the member’s own lane, also in a low dock', () => {
+    const { clipped, frame } = layoutDiagram(inputOf({ range: { from: 2_900_000, to: 3_500_000 } }));
+    const laneAt = (y: number) => frame.flatMap((each) => (each.type === 'text' && each.y === y ? each.text : []))[0];
+    const terms = clipped.flatMap((each) => (each.type === 'text' && /term 3/.test(each.text) ? `${laneAt(each.y)} ${each.text}` : []));
+    expect(terms.sort()).toEqual(['n3 term 3', 'n4 leader · term 3', 'n5 term 3']);
+  });
+
   it('finds the event under each glyph and mark, and finds it again from the selection', () => {
     const input = inputOf({ height: 500 });
     const diagram = layoutDiagram(input);
@@ -89,7 +96,8 @@ describe('the sequence diagram', { tags: 'long' }, () => {
     const { index, filter } = inputOf({});
     const fsync = sequenceEvents(index, WRITE, filter).find((event) => event.type === 'fsync' && event.member === 2);
     const item = fsync && selectableOf(fsync);
-    const { clipped } = layoutDiagram(inputOf({ highlight: item && highlightOf(index, item, fsync?.id) }));
+    const { clipped, frame } = layoutDiagram(inputOf({ highlight: item && highlightOf(index, item, fsync?.id) }));
+    expect(frame.flatMap((each) => (each.type === 'text' && /causal/.test(each.text) ? each.text : []))).toHaveLength(2);
     const opaque = clipped.flatMap((each) => (each.type === 'mark' && each.alpha === 1 ? each.shape : []));
     // The leader's append precedes it and every commit follows it; the other followers' writes are concurrent.
     expect(opaque.filter((shape) => shape === 'append')).toHaveLength(2);

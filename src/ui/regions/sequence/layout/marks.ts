@@ -129,7 +129,7 @@ function requestLabel(sheet: Sheet, { x, y, event, emphasis, isAtLeader }: Mark,
     ],
     colour: isSelected || isDecision ? palette.ink : palette.muted,
     font: isSelected || isDecision ? 'bold' : 'plain',
-    rank: isSelected ? RANK.selected : isDecision ? RANK.major : (LABEL_RANKS[event.type] ?? RANK.detail),
+    rank: isSelected ? RANK.selected : isDecision ? RANK.term : (LABEL_RANKS[event.type] ?? RANK.detail),
     id: event.id,
   });
 }

@@ -39,7 +39,8 @@ export function layoutMessages(sheet: Sheet, events: readonly Transfer[]): void 
     return arrow;
   });
   const priority = ({ emphasis, ending }: Arrow) => (emphasis === 'selected' ? 2 : ending === 'lost' ? 1 : 0);
-  for (const arrow of arrows.sort((a, b) => priority(b) - priority(a))) addGlyph(sheet, arrow);
+  const named = new Set(arrows.flatMap(({ event, ending }) => (event.type === 'message' && ending !== 'lost' ? groupOf(event) : [])));
+  for (const arrow of arrows.sort((a, b) => priority(b) - priority(a))) addGlyph(sheet, arrow, named);
 }
 
 function arrowOf(sheet: Sheet, event: Transfer): Arrow | undefined {
@@ -96,7 +97,8 @@ function addLine(
   targets.push({ id: event.id, from, to });
 }
 
-function addGlyph(sheet: Sheet, arrow: Arrow): void {
+/** @param named the groups that have a delivered message, whose label names the lost ones too */
+function addGlyph(sheet: Sheet, arrow: Arrow, named: ReadonlySet<string>): void {
   const { event, emphasis, colour, ending, to, run } = arrow;
   const { layers, occupancy, palette, pitch, scale, fontSize } = sheet;
   // Under 24 px, where the stage's glyphs have no text.
@@ -120,7 +122,8 @@ function addGlyph(sheet: Sheet, arrow: Arrow): void {
   const gap = 0.45 * size + 4;
   const offsets = pitch > 3.5 * fontSize ? [0, -0.9 * fontSize, 0.9 * fontSize] : [0];
   const isDetail = RESPONSES.includes(kind) || event.type === 'response';
-  const texts = sheet.labels.event(event);
+  const isNamed = ending === 'lost' && emphasis !== 'selected' && event.type === 'message' && named.has(groupOf(event));
+  const texts = isNamed ? [] : sheet.labels.event(event);
   sheet.labelRequests.push({
     texts: ending === 'lost' ? [...texts.map(sheet.labels.lost), sheet.labels.lost('')] : texts,
     anchors: offsets.flatMap((dy) => {
@@ -133,7 +136,7 @@ function addGlyph(sheet: Sheet, arrow: Arrow): void {
     }),
     colour: ending === 'lost' ? palette.fault : isDetail && emphasis !== 'selected' ? palette.muted : palette.ink,
     font: emphasis === 'selected' ? 'bold' : 'plain',
-    rank: emphasis === 'selected' ? RANK.selected : isDetail ? RANK.detail : isClient ? RANK.major : RANK.message,
+    rank: emphasis === 'selected' ? RANK.selected : isDetail ? RANK.detail : isNamed ? RANK.commit : isClient ? RANK.major : RANK.message,
     group: event.type === 'message' && emphasis !== 'selected' ? `${groupOf(event)} ${ending === 'lost'}` : undefined,
     id: event.id,
   });

@@ -33,7 +33,7 @@ export interface LabelRequest {
 /** Labels are placed in this order. */
 export const RANK = { selected: 6, fault: 5, term: 4, major: 3, message: 2, commit: 1, detail: 0 } as const;
 /** By rank: the share of a label's box that lines may cross. */
-const MAX_COSTS = [0, 0.04, 0.12, 0.3, 0.3, 1, 1];
+const MAX_COSTS = [0, 0.04, 0.22, 0.3, 0.5, 1, 1];
 /** The cost of each step down a label's list of anchors. */
 const ANCHOR_COST = 0.004;
 
@@ -56,6 +56,8 @@ export interface Sheet extends DiagramInput {
 }
 
 const MAX_CLIENT_ROWS = 8;
+/** This many clients keep their rows while they are idle. */
+const MAX_IDLE_ROWS = 3;
 const NARROW = 600;
 /** The opacity of what is outside the selected event's causal cone. */
 export const FADED = 0.2;
@@ -97,15 +99,16 @@ export function createSheet(input: DiagramInput): Sheet {
   };
 }
 
-/** The clients above the members. If not all clients fit, those that are active in the range come first and the rest share a row. */
+/** The clients above the members. Of many clients, those that are active in the range have rows, and the rest share one. */
 function laneGroups({ index, range, members, filter }: DiagramInput, room: number): readonly (readonly Lane[])[] {
   const memberRows = Array.from({ length: members }, (_, i) => [i + 1]);
   const clients = filter.hidden.includes('client') ? [] : sequenceClients(index).map((client) => -client);
   const capacity = Math.max(1, Math.min(MAX_CLIENT_ROWS, room));
-  if (clients.length <= capacity) return [...clients.map((lane) => [lane]), ...memberRows];
+  if (clients.length <= Math.min(capacity, MAX_IDLE_ROWS)) return [...clients.map((lane) => [lane]), ...memberRows];
   const isActive = (lane: Lane) => sampleEvents(index, range, 1, { kinds: ['client'], lanes: [lane], isLost: false })[0] !== -1;
-  const own = clients.filter(isActive).slice(0, capacity - 1);
-  return [...own.map((lane) => [lane]), clients.filter((lane) => !own.includes(lane)), ...memberRows];
+  const own = clients.filter(isActive).slice(0, clients.length <= capacity ? capacity : capacity - 1);
+  const rest = clients.filter((lane) => !own.includes(lane));
+  return [...own.map((lane) => [lane]), ...(rest.length > 0 ? [rest] : []), ...memberRows];
 }
 
 export type Emphasis = 'selected' | 'normal' | 'faded';
@@ -137,28 +140,45 @@ export function anchorsOnLane({ fontSize }: Sheet, y: number, from: number, to: 
 
 /** Places the labels by rank, and within a rank the long texts first, each where it crosses the fewest lines. Omits what does not fit. */
 export function placeLabels(sheet: Sheet): void {
-  const attempts = sheet.labelRequests.flatMap((request) => request.texts.map((text, choice) => ({ request, text, choice })));
-  const placed = new Set<LabelRequest | string>();
-  for (const { request, text } of attempts.sort((a, b) => b.request.rank - a.request.rank || a.choice - b.choice)) {
+  const groups = new Map<LabelRequest | string, LabelRequest[]>();
+  for (const request of sheet.labelRequests) {
     const key = request.group ?? request;
-    if (!placed.has(key) && placeLabel(sheet, request, text)) placed.add(key);
+    groups.set(key, [...(groups.get(key) ?? []), request]);
+  }
+  const attempts = [...groups.values()].flatMap((group) =>
+    group.flatMap(({ rank, texts }, i) =>
+      group.findIndex((other) => other.rank === rank) === i ? texts.map((text, choice) => ({ group, rank, text, choice })) : [],
+    ),
+  );
+  const placed = new Set<readonly LabelRequest[]>();
+  for (const { group, rank, text } of attempts.sort((a, b) => b.rank - a.rank || a.choice - b.choice)) {
+    const requests = group.filter((request) => request.rank === rank);
+    if (!placed.has(group) && placeLabel(sheet, requests, text)) placed.add(group);
   }
 }
 
-function placeLabel({ occupancy, layers, targets, measure, fontSize, palette }: Sheet, request: LabelRequest, text: string): boolean {
-  const { anchors, colour, font, rank, id } = request;
-  const width = measure(text, font);
+/** Places the text at the best anchor of any of the requests. */
+function placeLabel(sheet: Sheet, requests: readonly LabelRequest[], text: string): boolean {
+  const { occupancy, layers, targets, measure, fontSize, palette } = sheet;
   const height = 0.7 * fontSize;
-  const options = anchors.flatMap(({ x, y, side, onLaneUntil }, i) => {
-    const box = { x: side === 'right' ? x : x - width, y: y - height / 2, width, height };
-    const isOnLane = onLaneUntil !== undefined;
-    if (isOnLane && box.x + width + 3 > onLaneUntil) return [];
-    const cost = occupancy.costOf(box, isOnLane);
-    return cost <= (MAX_COSTS[rank] ?? 0) ? { box, y, isOnLane, cost: cost + i * ANCHOR_COST } : [];
+  const options = requests.flatMap((request) => {
+    const width = measure(text, request.font);
+    return request.anchors.flatMap(({ x, y, side, onLaneUntil }, i) => {
+      const box = { x: side === 'right' ? x : x - width, y: y - height / 2, width, height };
+      const isOnLane = onLaneUntil !== undefined;
+      if (isOnLane && box.x + width + 3 > onLaneUntil) return [];
+      const cost = occupancy.costOf(box, isOnLane);
+      if (cost > (MAX_COSTS[request.rank] ?? 0)) return [];
+      // The gap in the lane should not take in the end of an arrow.
+      const marginCost = isOnLane ? Math.min(0.1, occupancy.costOf({ ...box, x: box.x - 6, width: width + 12 }, true)) : 0;
+      return { request, box, y, isOnLane, cost: cost + marginCost + i * ANCHOR_COST };
+    });
   });
   const [best] = options.sort((a, b) => a.cost - b.cost);
   if (best === undefined) return false;
-  const { box, y, isOnLane } = best;
+  const { request, box, y, isOnLane } = best;
+  const { colour, font, id } = request;
+  const { width } = box;
   if (isOnLane) layers.lanes.push({ type: 'box', ...box, x: box.x - 3, width: width + 6, colour: palette.paper });
   occupancy.addBox({ x: box.x - 3, y: box.y - 1.5, width: width + 6, height: height + 3 });
   layers.labels.push({ type: 'text', x: box.x, y, text, colour, font, hasHalo: true });
