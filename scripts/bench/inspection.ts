@@ -32,7 +32,9 @@ const HELPERS = `
 
 /** The URLs of the scripts that the page has loaded. */
 export function loadedScripts(page: Page): Promise<string[]> {
-  return page.evaluate<string[]>(`performance.getEntriesByType('resource').map(({ name }) => name).filter((url) => url.endsWith('.js'))`);
+  return page.evaluate<string[]>(
+    `performance.getEntriesByType('resource').map(({ name }) => name).filter((url) => url.endsWith('.js'))`,
+  );
 }
 
 /** Plays a second of the run, and counts the calls of functions in the given scripts with V8's precise coverage. */

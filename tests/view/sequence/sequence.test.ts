@@ -87,9 +87,8 @@ describe('the sequence model', { tags: 'long' }, () => {
   it('finds a write whole, also during the idle time after it', async () => {
     const { index } = await load();
     const write = activityAt(index, 1_500_001, ALL);
-    expect(write).toEqual({ from: 1_500_000, to: expect.closeTo(1_543_000, -4), isTruncated: false });
+    expect(write).toEqual({ from: 1_500_000, to: expect.closeTo(1_543_000, -4), isTruncated: false, isSilent: false });
     expect(activityAt(index, 2_100_000, ALL)).toEqual(write);
-    expect(write?.isSilent).toBe(false);
     expect(activityAt(index, 2_200_000, ALL)).toMatchObject({ from: 2_150_000, isSilent: true });
   });
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { toSvg } from '../../../../src/ui/features/imageExport/svg.ts';
-import { toDisplayList } from '../../../../src/ui/regions/sequence/exportDiagram.ts';
+import { toDisplayList } from '../../../../src/ui/regions/sequence/toDisplayList.ts';
 import { diagramLabels } from '../../../../src/ui/regions/sequence/labels.ts';
 import { eventAtPoint, layoutDiagram } from '../../../../src/ui/regions/sequence/layout/layoutDiagram.ts';
 import type { DiagramInput } from '../../../../src/ui/regions/sequence/layout/primitives.ts';
@@ -75,7 +75,9 @@ describe('the sequence diagram', { tags: 'long' }, () => {
   it('writes a new term and role on the member’s own lane, also in a low dock', () => {
     const { clipped, frame } = layoutDiagram(inputOf({ range: { from: 2_900_000, to: 3_500_000 } }));
     const laneAt = (y: number) => frame.flatMap((each) => (each.type === 'text' && each.y === y ? each.text : []))[0];
-    const terms = clipped.flatMap((each) => (each.type === 'text' && /term 3/.test(each.text) ? `${laneAt(each.y)} ${each.text}` : []));
+    const terms = clipped.flatMap((each) =>
+      each.type === 'text' && /term 3/.test(each.text) ? `${laneAt(each.y)} ${each.text}` : [],
+    );
     expect(terms.sort()).toEqual(['n3 term 3', 'n4 leader · term 3', 'n5 term 3']);
   });
 

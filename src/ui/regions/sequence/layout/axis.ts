@@ -57,7 +57,14 @@ function layoutConeCaptions(sheet: Sheet, y: number, playhead: Extent): Extent[]
     const tip = tail + direction * 16 * scale;
     const extent: Extent = direction === 1 ? [x + 8 * scale, tip + 4] : [tip - 4, x - 8 * scale];
     if (extent[0] < plot.x || extent[1] > plot.x + plot.width || overlaps(extent, playhead)) return [];
-    frame.push({ type: 'text', x: x + direction * (10 * scale + width / 2) - width / 2, y, text, font: 'bold', colour: palette.ink });
+    frame.push({
+      type: 'text',
+      x: x + direction * (10 * scale + width / 2) - width / 2,
+      y,
+      text,
+      font: 'bold',
+      colour: palette.ink,
+    });
     frame.push({ type: 'line', from: { x: tail, y }, to: { x: tip, y }, width: scale, head: 7 * scale, colour: palette.ink });
     return [extent];
   });

@@ -39,7 +39,9 @@ export function layoutMessages(sheet: Sheet, events: readonly Transfer[]): void 
     return arrow;
   });
   const priority = ({ emphasis, ending }: Arrow) => (emphasis === 'selected' ? 2 : ending === 'lost' ? 1 : 0);
-  const named = new Set(arrows.flatMap(({ event, ending }) => (event.type === 'message' && ending !== 'lost' ? groupOf(event) : [])));
+  const named = new Set(
+    arrows.flatMap(({ event, ending }) => (event.type === 'message' && ending !== 'lost' ? groupOf(event) : [])),
+  );
   for (const arrow of arrows.sort((a, b) => priority(b) - priority(a))) addGlyph(sheet, arrow, named);
 }
 
@@ -129,14 +131,20 @@ function addGlyph(sheet: Sheet, arrow: Arrow, named: ReadonlySet<string>): void 
     anchors: offsets.flatMap((dy) => {
       const y = beside.y + dy;
       const lane = sheet.rows.some((row) => row.y === y) && { onLaneUntil: Number.POSITIVE_INFINITY };
-      return [
-        { x: beside.x + gap, y, side: 'right', ...lane } as const,
-        { x: beside.x - gap, y, side: 'left', ...lane } as const,
-      ];
+      return [{ x: beside.x + gap, y, side: 'right', ...lane } as const, { x: beside.x - gap, y, side: 'left', ...lane } as const];
     }),
     colour: ending === 'lost' ? palette.fault : isDetail && emphasis !== 'selected' ? palette.muted : palette.ink,
     font: emphasis === 'selected' ? 'bold' : 'plain',
-    rank: emphasis === 'selected' ? RANK.selected : isDetail ? RANK.detail : isNamed ? RANK.commit : isClient ? RANK.major : RANK.message,
+    rank:
+      emphasis === 'selected'
+        ? RANK.selected
+        : isDetail
+          ? RANK.detail
+          : isNamed
+            ? RANK.commit
+            : isClient
+              ? RANK.major
+              : RANK.message,
     group: event.type === 'message' && emphasis !== 'selected' ? `${groupOf(event)} ${ending === 'lost'}` : undefined,
     id: event.id,
   });

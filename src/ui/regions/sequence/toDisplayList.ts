@@ -1,0 +1,26 @@
+/** Lays the diagram out again at a size for slides, without the playhead, and records it for the image export. It needs no DOM. */
+import { sequenceClients } from '../../../view/index.ts';
+import { createCanvasRecorder } from '../../features/imageExport/canvasRecorder.ts';
+import { type DisplayList, parseColour } from '../../features/imageExport/displayList.ts';
+import { layoutDiagram } from './layout/layoutDiagram.ts';
+import type { DiagramInput } from './layout/primitives.ts';
+import { type Fonts, paintDiagram } from './paint.ts';
+
+export const WIDTH = 1280;
+export const FONT_SIZE = 14;
+const ROW_HEIGHT = 76;
+const MARGIN = 12;
+/** Further clients share a row. */
+const MAX_CLIENT_ROWS = 4;
+
+/** @param fonts at `FONT_SIZE`, like `shown.measure` */
+export function toDisplayList(shown: DiagramInput, fonts: Fonts, title: string): DisplayList {
+  const rows = shown.members + Math.min(MAX_CLIENT_ROWS, sequenceClients(shown.index).length);
+  const height = (rows + 0.6) * ROW_HEIGHT;
+  const diagram = layoutDiagram({ ...shown, playhead: undefined, width: WIDTH - 2 * MARGIN, height, fontSize: FONT_SIZE });
+  const { context, parts } = createCanvasRecorder();
+  context.translate(MARGIN, MARGIN);
+  paintDiagram(context, diagram, shown.palette, fonts);
+  const background = parseColour(shown.palette.paper) ?? { hex: '#ffffff', alpha: 1 };
+  return { width: WIDTH, height: Math.round(height) + 2 * MARGIN, background, parts: parts(), title };
+}
