@@ -20,11 +20,6 @@ type EntryMessages = ReturnType<typeof requestInspectorMessages>['entry'];
 const MAX_LINK_LENGTH = 80;
 
 export function EntryView({ term, index }: EntryId) {
-  // The key discards the previous entry's report.
-  return <Entry key={`${term}/${index}`} term={term} index={index} />;
-}
-
-function Entry({ term, index }: EntryId) {
   const messages = requestInspectorMessages(useMessages());
   const status = useFrame((frame) => entryStatus(frame, { term, index }), deepEqual);
   const rivals = useFrame((frame) => rivalTerms(frame, { term, index }), deepEqual);

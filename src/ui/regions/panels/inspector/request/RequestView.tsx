@@ -15,11 +15,6 @@ import { formatDuration, TimeSection } from './TimeSection.tsx';
 const MAX_TITLE_LENGTH = 80;
 
 export function RequestView({ call }: { readonly call: number }) {
-  // The key discards the previous request's report.
-  return <Request key={call} call={call} />;
-}
-
-function Request({ call }: { readonly call: number }) {
   const { request: messages, entry: entryMessages } = requestInspectorMessages(useMessages());
   const run = useRun();
   /** When the call ended, once that is known. Later, only its entry's fate can change the report. */
