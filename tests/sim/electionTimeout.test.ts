@@ -27,6 +27,20 @@ const roles = (rows: readonly Row[], role: number, term: number) =>
   rows.filter((row) => row.kind === ROW_KIND.role && row.p === role && row.term === term).map((row) => row.a);
 
 describe('one timer', () => {
+  test('that is triggered during a pause expires when the member resumes', () => {
+    const cluster = createLedCluster(3);
+    const [member = 0] = followersOf(cluster);
+    act(cluster, { type: 'pause', member });
+    act(cluster, { type: 'electionTimeout', members: [member] });
+    pass(cluster, 2 * SECOND);
+    const resumedAt = cluster.run.kernel.now;
+    const before = cluster.rows.length;
+    act(cluster, { type: 'resume', member });
+    pass(cluster, SECOND);
+    expect(cluster.rows.slice(before).filter(({ time }) => time < resumedAt)).toEqual([]);
+    expect(cluster.thrown).toEqual([]);
+  });
+
   test('is ignored while a leader is heard: the member campaigns and becomes a follower again', () => {
     const cluster = createLedCluster(5);
     const leader = leaderOf(cluster);

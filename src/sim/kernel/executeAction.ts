@@ -49,8 +49,8 @@ export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerat
       const member = memberOf(kernel, action.member);
       if (!member.isPaused) return;
       resumeProcess(kernel, member, at);
-      // Source 0, that of user actions, orders it before everything else at this instant.
-      notifyMember(member, { time: at, source: 0, sequence: kernel.actionSequence++, input: { type: 'resume' } });
+      // It must precede all other input at this instant, including an election timeout that was triggered during the pause.
+      notifyMember(member, { time: at, source: 0, sequence: -1, input: { type: 'resume' } });
       return;
     }
     case 'electionTimeout': {
