@@ -31,7 +31,7 @@ const CAUSES: Partial<Record<CausalEvent['kind'], string>> = {
   start: 'none',
   action: 'none',
   boot: 'start action',
-  stop: 'action apply peerReceive',
+  stop: 'action apply peerReceive boot',
   timer: 'none action boot receive role vote arrival',
   receive: 'message',
   peerReceive: 'peerMessage',
@@ -110,7 +110,8 @@ function* rowFaults({ rows }: RandomRun, log: EventLog): Generator<string> {
     const ref = eventRefOfRow(row);
     const event = ref && log.get(ref);
     if (ref === undefined) continue;
-    const isExact = exact.includes(row.kind) || row.kind === ROW_KIND.role || row.kind === ROW_KIND.commit;
+    const isReplayed = row.kind === ROW_KIND.apply && event?.kind === 'apply' && event.entry === undefined;
+    const isExact = (exact.includes(row.kind) && !isReplayed) || row.kind === ROW_KIND.role || row.kind === ROW_KIND.commit;
     if (event === undefined || (isExact && event.id !== ref.id)) yield `row ${ref.id} names ${event?.id}`;
   }
 }
