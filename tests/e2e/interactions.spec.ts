@@ -12,7 +12,7 @@ import {
   SECOND,
   stageMember,
 } from './helpers.ts';
-import { actionButton, endpointButton, helpButton, memberMenu, menuButton, timeline } from './navigation.ts';
+import { actionButton, endpointButton, helpButton, memberMenu, menuButton, panel, phoneTab, timeline } from './navigation.ts';
 
 /** Opens the page paused, with a leader and no open requests. */
 async function openQuiet(page: Page): Promise<void> {
@@ -172,22 +172,22 @@ async function messageHalfWay(page: Page): Promise<{ readonly link: Locator; rea
     return first;
   });
   const link = page.locator(`[data-link="${Math.min(from, to)}-${Math.max(from, to)}"]`);
-  return { link, says: `n${from} → n${to}, term` };
+  return { link, says: `n${from} → n${to}` };
 }
 
-test('clicking a message shows its tooltip and does not cut its link', async ({ page }) => {
+test('clicking a message inspects it and does not cut its link', async ({ page }) => {
   await openQuiet(page);
   const { link, says } = await messageHalfWay(page);
   await link.click();
-  await page.mouse.move(2, 2);
-  const tip = page.getByRole('tooltip').filter({ hasText: says });
-  await expect(tip).toContainText('Heartbeat');
+  const inspector = panel(page, 'inspector');
+  await expect(inspector).toContainText('Heartbeat');
   expect(await pendingActions(page)).toEqual([]);
-  // The tooltip stays after the message has arrived.
+  // It stays selected after it has arrived.
   await advanceBy(page, 50_000);
-  await expect(tip).toBeVisible();
+  await expect(inspector.locator('[data-fate="received"]')).toBeVisible();
+  await expect(inspector).toContainText(says);
   await page.keyboard.press('Escape');
-  await expect(tip).toHaveCount(0);
+  await expect(inspector).toHaveCount(0);
   await link.click();
   expect(await pendingActions(page)).toEqual(['cut']);
   await page.keyboard.press('Control+z');
@@ -279,7 +279,7 @@ test('clicking a timeline marker or its label seeks to just before the event, an
 test.describe('by touch', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('a message shows its tooltip, a tap outside a menu only closes it, and a link is cut one way', async ({ page }) => {
+  test('a tap inspects a message, a tap outside a menu only closes it, and a link is cut one way', async ({ page }) => {
     await openQuiet(page);
     const middleOf = (link: Locator) =>
       link.evaluate((element) => {
@@ -292,8 +292,9 @@ test.describe('by touch', () => {
     };
     const { link, says } = await messageHalfWay(page);
     await tap(link);
-    await expect(page.getByRole('tooltip')).toContainText(says);
+    await expect(panel(page, 'inspector')).toContainText(says);
     expect(await pendingActions(page)).toEqual([]);
+    await phoneTab(page, 'Cluster').tap();
 
     await advanceBy(page, 50_000);
     await stageMember(page, 1).getByText('n1', { exact: true }).tap();

@@ -1,5 +1,5 @@
 // The partition scenario by keyboard only, without pointer events or programmatic focus.
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import {
   advanceBy,
@@ -14,21 +14,7 @@ import {
   prompt,
   SECOND,
 } from './helpers.ts';
-import { actionButton, endpointButton, timeline } from './navigation.ts';
-
-/** Presses Tab until the element has the focus, and checks that it is in the viewport. */
-async function tabTo(page: Page, target: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {
-  // Resolved once, because a role query after each press is slow.
-  const handle = await target.elementHandle();
-  for (let presses = 0; presses < 80; presses++) {
-    if (await handle?.evaluate((element) => element === document.activeElement)) {
-      await expect(target).toBeInViewport();
-      return;
-    }
-    await page.keyboard.press(key);
-  }
-  throw new Error(`the keyboard does not reach ${target}`);
-}
+import { actionButton, endpointButton, tabTo, timeline } from './navigation.ts';
 
 /** Types into whatever has the focus. */
 async function enter(page: Page, line: string): Promise<void> {

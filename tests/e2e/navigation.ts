@@ -2,7 +2,7 @@
  * The menus, buttons and regions that many specs use, each with its label in one place. Nouns return locators, so that a spec can
  * click, tap or focus them; verbs act by pointer.
  */
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { ACTIVE_PANE, prompt } from './helpers.ts';
 
 type Language = 'en' | 'zh';
@@ -116,6 +116,7 @@ export const backToLiveButton = (page: Page) => button(page, 'Back to live').fir
 // Panels
 
 const PANELS = {
+  inspector: { name: 'Inspector', shortcut: 'i' },
   keys: { name: 'Keys', shortcut: '1' },
   watches: { name: 'Watches', shortcut: '2' },
   leases: { name: 'Leases', shortcut: '3' },
@@ -132,6 +133,20 @@ export const phoneTab = (page: Page, name: string) => page.getByRole('tab', { na
 export async function pressShortcut(page: Page, key: string): Promise<void> {
   await page.evaluate(() => document.activeElement instanceof HTMLElement && document.activeElement.blur());
   await page.keyboard.press(key);
+}
+
+/** Presses Tab until the element has the focus, and checks that it is in the viewport. */
+export async function tabTo(page: Page, target: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {
+  // Resolved once, because a role query after each press is slow.
+  const handle = await target.elementHandle();
+  for (let presses = 0; presses < 80; presses++) {
+    if (await handle?.evaluate((element) => element === document.activeElement)) {
+      await expect(target).toBeInViewport();
+      return;
+    }
+    await page.keyboard.press(key);
+  }
+  throw new Error(`the keyboard does not reach ${target}`);
 }
 
 // The console

@@ -66,7 +66,7 @@ describe('layers', () => {
     [
       'console',
       '../engine/server/member.ts',
-      'from engine/server, console may import only api/index, api/errors, codec/descriptor, codec/messages, codec/encode, codec/decode, codec/messageSize',
+      'from engine/server, console may import only api/index, api/errors, codec/descriptor, codec/messages, codec/encode, codec/decode, codec/messageSize, codec/annotate',
     ],
     ['i18n', '../engine/server/api/index.ts', 'from engine/server, i18n may import only api/errors'],
     ['i18n', '../view/inner.ts', 'from view, i18n may import only explainHeadline'],

@@ -1,0 +1,116 @@
+// @vitest-environment happy-dom
+/** The inspector's views over real runs, and the subjects of its entry points. */
+import { act } from 'react';
+import { createRoot, type Root } from 'react-dom/client';
+import { afterEach, expect, it, vi } from 'vitest';
+import type { Action } from '../../../../src/sim/index.ts';
+import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import type { Selectable } from '../../../../src/ui/core/stores/selection.ts';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/InspectorPanel.tsx';
+import { headlineSubject, voteSubject } from '../../../../src/ui/regions/panels/inspector/subjects.ts';
+import { type Flight, linkFaultsAt } from '../../../../src/view/index.ts';
+import type { Run } from '../../../../src/workers/index.ts';
+import { createSceneRun, type Scene } from '../../inlineRun.ts';
+
+let opened: { readonly run: Run; readonly root: Root } | undefined;
+
+async function open(scene: Scene) {
+  // Query results arrive outside `act`.
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: false });
+  const run = createSceneRun(scene);
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => createSceneRun(scene));
+  const page = document.createElement('div');
+  opened = { run, root: createRoot(page) };
+  opened.root.render(
+    <AppProvider app={app}>
+      <InspectorPanel />
+    </AppProvider>,
+  );
+  const shows = (text: string) => vi.waitFor(() => expect(page.textContent).toContain(text), { timeout: 20_000, interval: 20 });
+  return {
+    run,
+    shows,
+    select: (item: Selectable | undefined) => app.selection.getState().select(item),
+    cells: (row: string) => [...page.querySelectorAll(`${row} > *`)].map((cell) => cell.textContent),
+    async click(text: string) {
+      await shows(text);
+      [...page.querySelectorAll('button')].find((button) => button.textContent?.includes(text))?.click();
+    },
+    text: () => page.textContent,
+  };
+}
+
+afterEach(async () => {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  await act(async () => opened?.root.unmount());
+  opened?.run.dispose();
+  opened = undefined;
+});
+
+function flightItem(run: Run, matches: (flight: Flight) => boolean): Selectable {
+  const flight = run.frame().flights.find(matches);
+  if (flight === undefined) throw new Error('no such message is in flight');
+  return { type: 'flight', flight: flight.id, sentAt: flight.sentAt };
+}
+
+it('shows a message by both sets of names, and its handling only once the playhead has reached it', async () => {
+  const { run, select, shows, cells, click, text } = await open('open');
+  const { flag, time } = run.frame();
+  select(flightItem(run, ({ kind, to }) => kind === 'append' && to === 2));
+  await shows('AppendEntries (MsgApp)');
+  expect(cells('[data-field="index"]')).toEqual(['prevLogIndex', 'index', `${flag} the entry before the new ones`]);
+  await click('Go to its arrival');
+  await shows(`n2 accepts it: its entry ${flag} has term 2`);
+  expect(text()).toContain(`Last index${flag} → ${flag + 1}`);
+  await run.advanceTo(time + 100_000);
+  await click('AppendEntries response to n1');
+  await shows('AppendEntries response (MsgAppResp)');
+  await click('Back');
+  await shows('AppendEntries (MsgApp)');
+  run.seek(time);
+  await shows('in flight');
+  expect(text()).not.toContain('accepts');
+});
+
+it('shows a stale leader’s progress, and the action behind a cut link and a partition', async () => {
+  const { run, select, shows, cells, click } = await open('partition');
+  const { flag } = run.frame();
+  select({ type: 'member', member: 1 });
+  await shows('Replication to each follower');
+  expect(cells('[data-peer="2"]')).toEqual(['n2', `${flag + 1}`, `${flag}`, 'replicate', '0']);
+  expect(cells('[data-peer="3"]')).toEqual(['n3', `${flag + 1}`, `${flag - 1}`, 'replicate', '1']);
+  select({ type: 'link', a: 1, b: 3 });
+  await shows('Why is this link cut?');
+  await click('Partition of');
+  await shows('Why is the network partitioned?');
+  await click('User action');
+  expect(run.playhead()).toBe(2_150_000);
+  await shows('Direct effects');
+});
+
+it('opens a vote on the quorum card as its request, and the headline as the candidate', async () => {
+  const { run, select, shows, click } = await open('election');
+  expect(headlineSubject(run.frame())).toEqual({ type: 'member', member: 4 });
+  select(await voteSubject(run, run.frame(), 2));
+  await shows('n4 → n2');
+  await shows('lastLogIndex');
+  if (run.frame().members[1]?.term === 2) await click('Go to its arrival');
+  await shows('n2 grants its');
+});
+
+it('blames a link’s fault only on the actions that are still in effect', () => {
+  const links = [[1, 2]] as const;
+  const actions: readonly Action[] = [
+    { type: 'cut', cause: 'hand', links },
+    { type: 'slow', links: [[2, 1]], latency: 200_000 },
+    { type: 'cut', cause: 'isolate:1', links },
+    { type: 'cut', cause: 'hand', links: [[1, 3]] },
+    { type: 'heal', cause: 'hand', links },
+    { type: 'heal', cause: 'all', links },
+    { type: 'slow', links: [[2, 1]] },
+  ];
+  const journal = actions.map((action, order) => ({ action, order, at: order }));
+  const standing = journal.map(({ at }) => linkFaultsAt(journal, at, links).map(({ ref }) => ref.at));
+  expect(standing).toEqual([[0], [0, 1], [0, 1, 2], [0, 1, 2], [1, 2], [1], []]);
+});
