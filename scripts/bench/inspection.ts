@@ -39,7 +39,7 @@ export function loadedScripts(page: Page): Promise<string[]> {
 
 /** Plays a second of the run, and counts the calls of functions in the given scripts with V8's precise coverage. */
 export async function countCalls(page: Page, scripts: readonly string[]): Promise<number> {
-  await page.evaluate('etcdscope.run().seek(60_000_000); etcdscope.wake(); etcdscope.whenIdle()');
+  await page.evaluate('etcdscope.run().seek(5_000_000); etcdscope.wake(); etcdscope.whenIdle()');
   const session = await page.context().newCDPSession(page);
   await session.send('Profiler.enable');
   await session.send('Profiler.startPreciseCoverage', { callCount: true });
@@ -47,7 +47,7 @@ export async function countCalls(page: Page, scripts: readonly string[]): Promis
     const run = etcdscope.run();
     run.setPace(1);
     run.play();
-    await frameWhen(() => run.playhead() > 61_000_000);
+    await frameWhen(() => run.playhead() > 6_000_000);
     run.pause();
   })()`);
   const { result } = await session.send('Profiler.takePreciseCoverage');

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, inPage, openPage, SECOND } from './helpers.ts';
 import { dockTab } from './navigation.ts';
 

@@ -1,6 +1,7 @@
 /** The sequence diagram in the dock: opening, selecting by keyboard, panning and exporting. */
 import { readFile } from 'node:fs/promises';
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { advanceBy, openPage, SECOND } from './helpers.ts';
 import { dockTab } from './navigation.ts';
 

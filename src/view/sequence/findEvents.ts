@@ -35,8 +35,10 @@ export function findAppend(index: SequenceIndex, term: number, entry: number): S
   return id === undefined ? undefined : sequenceEventAt(index, id);
 }
 
-/** The event that a causal event is drawn as. A message's arrival or loss is part of its arrow. */
+/** The event that a causal event is drawn as. A message's arrival or loss is part of its arrow, and a call's action is its request. */
 export function findEventOfRef(index: SequenceIndex, ref: EventRef): SequenceEvent | undefined {
+  const action = index.recording.actions.get(Number(/^action:(\d+)$/.exec(ref.id)?.[1]));
+  if (action?.type === 'call') return findRequest(index, action.call);
   const flight = /^(?:receive|loss):(\d+)$/.exec(ref.id)?.[1];
   if (flight === undefined) return findEventAt(index, ref.at, ({ row }) => eventRefOfRow(row)?.id === ref.id);
   const [id] = [...index.members.values()].flatMap(
@@ -45,8 +47,10 @@ export function findEventOfRef(index: SequenceIndex, ref: EventRef): SequenceEve
   return id === undefined ? undefined : sequenceEventAt(index, id);
 }
 
-/** Where a causal event that is not drawn, such as a timer, happened. Undefined if it is not at a member. */
-export function pointOfRef({ id, at }: EventRef): LanePoint | undefined {
+/** Where a causal event that is not drawn, such as a timer, happened. Undefined if it is on no lane. */
+export function pointOfRef(index: SequenceIndex, { id, at }: EventRef): LanePoint | undefined {
   const member = /^\w+:n(\d+):/.exec(id)?.[1];
-  return member === undefined ? undefined : { lane: Number(member), at };
+  if (member !== undefined) return { lane: Number(member), at };
+  const request = index.requestOfCall.get(Number(/^\w+:call(\d+):/.exec(id)?.[1]));
+  return request === undefined ? undefined : { lane: index.columns.from[request] ?? 0, at };
 }

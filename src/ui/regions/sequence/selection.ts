@@ -42,7 +42,7 @@ export function idOfSelectable(index: SequenceIndex, item: Selectable): number |
 export function highlightOf(index: SequenceIndex, item: Selectable, id: number | undefined): Highlight | undefined {
   if (item.type === 'member') return { isSelected: () => false, cone: undefined, lane: item.member };
   if (id === undefined) {
-    const point = item.type === 'event' ? pointOfRef(item.ref) : undefined;
+    const point = item.type === 'event' ? pointOfRef(index, item.ref) : undefined;
     return point && { isSelected: () => false, cone: causalCone(index, point, point), ...point };
   }
   const event = sequenceEventAt(index, id);
