@@ -8,10 +8,13 @@ const COMMON = { environment: 'node', setupFiles: ['tests/setup.ts'] };
 /** Tests run much code for a short time each, so the optimizing compiler takes a third of the CPU unless it inlines less. */
 const V8_FLAGS = ['--max-inlined-bytecode-size-cumulative=100', '--max-semi-space-size=64'];
 
+/** Mutation testing runs in worker threads, which reject V8's flags. */
+const usesThreads = process.argv.includes('threads');
+
 /** Node imports the modules itself, so that they run as fast as in the product. `vi.mock` has no effect there. */
 const NATIVE = {
   ...COMMON,
-  execArgv: [...V8_FLAGS, '--import', './scripts/test/nativeLoader.js'],
+  execArgv: [...(usesThreads ? [] : V8_FLAGS), '--import', './scripts/test/nativeLoader.js'],
   experimental: { viteModuleRunner: false, nodeLoader: false },
 };
 
