@@ -28,6 +28,8 @@ const RUN = JSON.stringify({
   scenario: { members: 3 },
   journal: [
     { at: 0.1, electionTimeout: [1] },
+    { at: 7, get: 'k', to: 2 },
+    { at: 7.5, put: ['forwarded', '1'], to: 3 },
     { at: 8, put: ['k', AWKWARD] },
     { at: 8.5, cut: '1-2,3' },
     { at: 8.6, put: ['k', 'lost'] },
@@ -86,6 +88,7 @@ describe('json', { tags: 'long' }, () => {
       reject: false,
       entries: [{ request: 'put', key: 'k', value: AWKWARD }],
     });
+    expect(messages.find(({ type }) => type === 'MsgReadIndex')).toMatchObject({ entries: [{ request: 'readIndex' }] });
     expect(wholeRun().join('')).not.toMatch(/[\n\u2028]/);
   });
 

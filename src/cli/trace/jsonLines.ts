@@ -123,7 +123,12 @@ function detailsOf(event: CausalEvent): EventFields {
 
 function messageFields({ from, to, message }: EventOf<'message'>): EventFields {
   const { type, term, logTerm, index, commit, entries, reject, rejectHint, snapshot } = message;
-  const fields = { type, from, to, term, logTerm, index, commit, entries: entries.map(entryFields), reject, rejectHint };
+  // These two carry the read's id as an entry, which is not a command.
+  const isRead = type === 'MsgReadIndex' || type === 'MsgReadIndexResp';
+  const carried = entries.map((entry) =>
+    isRead ? { term: entry.term, index: entry.index, type: entry.type, request: 'readIndex' } : entryFields(entry),
+  );
+  const fields = { type, from, to, term, logTerm, index, commit, entries: carried, reject, rejectHint };
   return { ...fields, snapshot: snapshot && { index: snapshot.index, term: snapshot.term } };
 }
 
