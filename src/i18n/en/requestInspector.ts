@@ -77,7 +77,7 @@ export const requestInspector = {
     state: {
       waiting: (time: string) => `Waiting for ${time}`,
       streaming: (time: string) => `Stream opened in ${time}`,
-      ok: (time: string) => `Succeeded in ${time}`,
+      ok: (time: string) => `Completed in ${time}`,
       error: (time: string) => `Failed after ${time}`,
       timeout: (time: string) => `Timed out after ${time}`,
       canceled: (time: string) => `Canceled after ${time}`,

@@ -76,7 +76,7 @@ export const requestInspector: typeof english = {
     state: {
       waiting: (time) => `已等待 ${time}`,
       streaming: (time) => `流已建立，耗时 ${time}`,
-      ok: (time) => `成功，耗时 ${time}`,
+      ok: (time) => `已完成，耗时 ${time}`,
       error: (time) => `${time} 后失败`,
       timeout: (time) => `${time} 后超时`,
       canceled: (time) => `${time} 后被取消`,
