@@ -9,8 +9,8 @@ export interface WhyTexts {
   readonly labels: (typeof why)['labels'];
   name(member: number): string;
   question(question: WhyQuestion): string;
-  /** The start of "Why did n3 win and not …", which a member's name completes. */
-  whyNot(winner: number): string;
+  /** The start of "Why did n3 win term 2 and not …", which a member's name completes. */
+  whyNot(winner: number, term: number): string;
   /** One sentence, for a step of a chain. */
   summary(reason: Reason): string;
   /** One or two sentences. */
@@ -33,7 +33,7 @@ export function formatWhy(messages: Messages, nameOf: (member: number) => string
     labels: texts.labels,
     name,
     question: (question) => texts.question(question, wording),
-    whyNot: (winner) => texts.whyNot(name(winner)),
+    whyNot: (winner, term) => texts.whyNot(name(winner), term),
     summary: (reason) => sentencesOf(reason)[0],
     explanation({ reason, asOf }) {
       const text = sentencesOf(reason).filter(Boolean).join(texts.sentenceSeparator);

@@ -29,6 +29,7 @@ export const help = {
     focusConsole: 'focus the console',
     otherConsole: 'in the console: open a second console, or switch between the two',
     togglePanel: 'open or close a side panel',
+    backFromCause: 'in the inspector: return from a cause',
     backToLive: 'back to live',
     undo: 'undo the last action',
     toggleInspector: 'open or close the inspector',

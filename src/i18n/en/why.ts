@@ -15,12 +15,12 @@ export const why = {
     hideChain: 'Show only the direct cause',
     follow: 'Go to this cause',
     back: 'Back',
-    backTo: (time: string) => `Back to ${time}`,
+    backTo: (time: string) => `Back to ${time} (Backspace)`,
   },
   unknownMember: 'a new member',
   sentenceSeparator: ' ',
   asOf: (time: string, text: string) => `At ${time}: ${text}`,
-  whyNot: (winner: string) => `Why did ${winner} win and not`,
+  whyNot: (winner: string, term: number) => `Why did ${winner} win term ${term} and not`,
   question,
   rule(rule: Rule): { readonly label: string; readonly title: string } {
     if (rule.source === 'etcd') return { label: 'etcd', title: 'This rule is etcd’s own, not part of Raft' };

@@ -3,7 +3,11 @@ import type { StateReason } from '../../view/index.ts';
 import { counted, duration, position, quorum, type SentenceTable, voteNoun } from './whyWording.ts';
 
 export const whyStates: SentenceTable<StateReason> = {
-  notRunning: ({ member }, { name }) => [`${name(member)} is not running.`],
+  termFromDisk: ({ member, term }, { name }) => [
+    `${name(member)} started in term ${term} and has seen no higher term since.`,
+    'A member keeps its term on disk, so that it survives a restart.',
+  ],
+  notRunning: ({ member, isRemoved }, { name }) => [`${name(member)} is not running${isRemoved ? ', and has been removed from the cluster' : ''}.`],
   paused: ({ member }, { name }) => [`${name(member)} is paused: its timers stand still, and its messages queue up.`],
   learner: ({ member }, { name }) => [
     `${name(member)} is a learner.`,

@@ -28,6 +28,7 @@ export const help: typeof english = {
     focusConsole: '聚焦控制台',
     otherConsole: '在控制台中：打开第二个控制台，或在两个控制台之间切换',
     togglePanel: '打开、关闭侧边面板',
+    backFromCause: '在检查器中：从跳转到的原因返回',
     backToLive: '回到最新',
     undo: '撤销上一个操作',
     toggleInspector: '打开、关闭检查器',

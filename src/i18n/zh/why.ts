@@ -14,12 +14,12 @@ export const why: typeof english = {
     hideChain: '只看直接原因',
     follow: '跳到这个事件',
     back: '返回',
-    backTo: (time) => `返回 ${time}`,
+    backTo: (time) => `返回 ${time}（Backspace）`,
   },
   unknownMember: '新节点',
   sentenceSeparator: '',
   asOf: (time, text) => `${time} 时，${text}`,
-  whyNot: (winner) => `为什么当选的是 ${winner}，而不是`,
+  whyNot: (winner, term) => `任期 ${term} 为什么是 ${winner} 当选，而不是`,
   question,
   rule(rule) {
     if (rule.source === 'etcd') return { label: 'etcd', title: '这是 etcd 自己的规则，不属于 Raft' };

@@ -14,7 +14,7 @@ export interface KeyPress {
 }
 
 /** The shortcuts whose handler a component supplies, with `useShortcut`. */
-export type ComponentShortcut = 'chooseAnswer' | 'notesNext' | 'notesBack' | 'notesReveal';
+export type ComponentShortcut = 'backFromCause' | 'chooseAnswer' | 'notesNext' | 'notesBack' | 'notesReveal';
 
 export interface Shortcut {
   /** Matches `KeyboardEvent.key`. Omitted: a widget handles the keys itself, and the row is only listed in the help. */
@@ -57,6 +57,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: /^z$/i, ctrl: true, when: isUndoFree, help: ['Ctrl Z', 'undo'], run: (app) => app.actions.undo() },
   { key: /^[a-z]$/i, when: (press) => !isTyping(press), run: 'chooseAnswer' },
   { key: /^i$/i, help: ['I', 'toggleInspector'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
+  { key: /^Backspace$/, help: ['Backspace', 'backFromCause'], run: 'backFromCause' },
   { key: /^t$/i, help: ['T', 'toggleTimeline'], run: (app) => app.workbench.getState().toggleDockTab('timeline') },
   { key: /^f$/i, help: ['F', 'maximize'], run: toggleMaximized },
 

@@ -1,13 +1,16 @@
 /** Answers a `WhySubject` from a history's causal event log: the reasons, their rules, and the chain of causes. */
-import { formatHex, type Id64, unreachable } from '../../base/index.ts';
-import { type CausalEvent, type EventLog, eventLogOf, type History, type InlineRun } from '../../sim/index.ts';
+import { unreachable } from '../../base/index.ts';
+import { type CausalEvent, type EventLog, eventLogOf, type History } from '../../sim/index.ts';
 import { explainCall } from './call.ts';
 import type { WhyContext } from './clusterState.ts';
 import { electionOf, explainElection, explainRole, explainTerm } from './election.ts';
 import { explainEntry } from './entry.ts';
-import { causeOf, reasonOf, responseReason } from './eventReasons.ts';
+import { causeOf, earlierVote, reasonOf, responseReason } from './eventReasons.ts';
 import { ruleOf } from './rules.ts';
 import type { Finding, WhyAnswer, WhyQuestion, WhySubject } from './subject.ts';
+
+/** Allows for a proposal that a deposed leader has forwarded. */
+const MAX_STEPS_TO_EXPIRY = 8;
 
 /**
  * Undefined if the subject does not exist before `time`.
@@ -49,7 +52,7 @@ function find(context: WhyContext, subject: WhySubject): Finding | undefined {
     case 'watchEvent':
       return explainWatchEvent(context, subject.call, subject.revision);
     case 'lease':
-      return explainEvent(log, findExpiry(context, subject.id));
+      return explainEvent(log, findExpiry(context, subject.term, subject.index));
     default:
       return unreachable(subject);
   }
@@ -58,9 +61,7 @@ function find(context: WhyContext, subject: WhySubject): Finding | undefined {
 function explainEvent(log: EventLog, event: CausalEvent | undefined): Finding | undefined {
   if (event === undefined) return undefined;
   // The receipt of a vote request is explained by the vote, and a stream message by the response that it delivers.
-  const isVoteRequest = event.kind === 'receive' && ['MsgVote', 'MsgPreVote'].includes(event.message.type);
-  const vote = isVoteRequest ? log.effectsOf(event, event.at + 1).find(({ kind }) => kind === 'vote') : undefined;
-  const explained = vote ?? (event.kind === 'delivery' ? causeOf(log, event) : undefined) ?? event;
+  const explained = voteOn(log, event) ?? (event.kind === 'delivery' ? causeOf(log, event) : undefined) ?? event;
   const reason = reasonOf(log, explained);
   const questions: Partial<Record<typeof reason.type, WhyQuestion>> = {
     sent: { type: 'sent' },
@@ -74,51 +75,44 @@ function explainEvent(log: EventLog, event: CausalEvent | undefined): Finding | 
         ? { type: 'vote', outcome: reason.outcome, isPreVote: reason.isPreVote }
         : (questions[reason.type] ?? { type: 'event' }),
     reasons: [reason],
-    cause: event.cause,
+    cause: (explained.kind === 'vote' ? earlierVote(log, explained) : undefined) ?? event.cause,
     election: event.kind === 'role' && event.reason === 'elected' ? electionOf(event) : undefined,
   };
+}
+
+/** The decision on a vote request, if `event` is the receipt of one. */
+function voteOn(log: EventLog, event: CausalEvent): CausalEvent | undefined {
+  const isVoteRequest = event.kind === 'receive' && ['MsgVote', 'MsgPreVote'].includes(event.message.type);
+  return isVoteRequest ? log.effectsOf(event, event.at + 1).find(({ kind }) => kind === 'vote') : undefined;
 }
 
 function explainFlight({ log, time }: WhyContext, id: number, sentAt: number): Finding | undefined {
   const flight = log.flightOf(id, sentAt);
   if (flight === undefined) return undefined;
-  const { message, loss } = flight;
+  const { message, loss, receive } = flight;
   if (loss !== undefined && loss.at < time) return explainEvent(log, loss);
+  if (receive !== undefined && receive.at < time && voteOn(log, receive) !== undefined) return explainEvent(log, receive);
   // A response to a vote request is explained by the voter's decision.
   const origin = log.get(message.origin);
   const isVoteResponse = message.kind === 'message' && ['MsgVoteResp', 'MsgPreVoteResp'].includes(message.message.type);
   return explainEvent(log, isVoteResponse && origin !== undefined ? origin : message);
 }
 
-function explainWatchEvent({ log, time }: WhyContext, call: number, revision: number): Finding | undefined {
-  const carries = (event: CausalEvent) =>
-    event.kind === 'response' &&
-    event.call === call &&
-    event.response?.type === 'watch' &&
-    event.response.events.some(({ kv }) => kv.modRevision === revision);
-  const events = log.eventsOfCall(call, time);
-  // Of a long stream, only the first and the latest events are listed.
-  const response = events.findLast(carries) ?? firstOf(log.between(events[0]?.at ?? time, time), carries);
-  if (response?.kind !== 'response') return undefined;
-  return {
-    question: { type: 'watchEvent' },
-    reasons: [responseReason(response, causeOf(log, response), revision)],
-    cause: response.cause,
-  };
-}
-
-/** The expiry of a lease. The search begins at the last checkpoint in which no member had found it expired. */
-function findExpiry({ history, log, time }: WhyContext, id: string): CausalEvent | undefined {
-  const isLive = ({ hosts }: InlineRun) => {
-    const members = [...hosts.values()].map(({ member }) => member);
-    const has = (ids: Iterable<Id64>) => [...ids].some((lease) => formatHex(lease) === id);
-    return members.some(({ lessor }) => has(lessor.endsAt.keys())) && !members.some(({ lessor }) => has(lessor.revoking.keys()));
-  };
-  const from = history.checkpoints.findLast((run) => run.kernel.now < time && isLive(run))?.kernel.now ?? 0;
-  return firstOf(log.between(from, time), (event) => event.kind === 'leaseExpiry' && formatHex(event.lease) === id);
-}
-
-function firstOf(events: Iterable<CausalEvent>, matches: (event: CausalEvent) => boolean): CausalEvent | undefined {
-  for (const event of events) if (matches(event)) return event;
+function explainWatchEvent({ history, log, time }: WhyContext, call: number, revision: number): Finding | undefined {
+  const received = history.watchEvents.get(call)?.find(({ event }) => event.kv.modRevision === revision);
+  if (received === undefined || received.time >= time) return undefined;
+  const sentAt = received.time - history.run.kernel.scenario.clientLatency;
+  for (const event of log.between(sentAt, received.time)) {
+    if (event.kind !== 'response' || event.call !== call || event.response?.type !== 'watch') continue;
+    if (!event.response.events.some(({ kv }) => kv.modRevision === revision)) continue;
+    const reason = { ...responseReason(event, causeOf(log, event), revision), occurredAt: event.at };
+    return { question: { type: 'watchEvent' }, reasons: [reason], cause: event.cause };
+  }
   return undefined;
+}
+
+/** The expiry that led to an entry. It precedes the leader's append and its proposal. */
+function findExpiry({ log, time }: WhyContext, term: number, index: number): CausalEvent | undefined {
+  const [append] = log.eventsOfEntry(term, index, time);
+  return append && log.chainOf(append, MAX_STEPS_TO_EXPIRY).find(({ kind }) => kind === 'leaseExpiry');
 }

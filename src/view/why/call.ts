@@ -10,7 +10,7 @@ import {
   unreachableLeader,
   type WhyContext,
 } from './clusterState.ts';
-import { firstCommit, uncommittedStatus } from './entry.ts';
+import { firstCommit, superseded, uncommittedStatus } from './entry.ts';
 import { causeOf, reasonOf } from './eventReasons.ts';
 import type { Reason } from './reasons.ts';
 import type { Finding } from './subject.ts';
@@ -54,8 +54,7 @@ function laterFate({ history, log, time }: WhyContext, events: readonly CausalEv
   if (entry === undefined || causeOf(log, decisive)?.kind === 'apply') return [];
   const commit = firstCommit(log.eventsOfEntry(entry.term, entry.index, time));
   if (commit !== undefined) return [{ type: 'committedAnyway', index: entry.index, at: commit.at }];
-  const isSuperseded = [...clusterStateAt(history, time).members.values()].some((member) => member.commit >= entry.index);
-  return isSuperseded ? [] : [{ type: 'mayStillCommit' }];
+  return [superseded(clusterStateAt(history, time), entry) ?? { type: 'mayStillCommit' }];
 }
 
 /** The leader's append of a write. */

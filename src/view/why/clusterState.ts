@@ -78,11 +78,16 @@ export function reachedBy(cluster: ClusterState, member: number): number[] {
   return [...cluster.members.keys()].filter((other) => canReach(cluster, member, other));
 }
 
+function isRemoved({ run: { kernel } }: ClusterState, member: number): boolean {
+  const slot = kernel.members[member - 1];
+  return slot !== undefined && slot.incarnation > 0 && !kernel.roster.members.some(({ id }) => id === slot.id);
+}
+
 /** Why a member does nothing; undefined if it is running. */
 export function inactivity(cluster: ClusterState, member: number): Status | undefined {
   if (isActive(cluster, member)) return undefined;
-  const type = cluster.members.has(member) ? 'paused' : 'notRunning';
-  return { reasons: [{ type, member }], cause: lastFault(cluster, member, [member]) };
+  const reason: Reason = cluster.members.has(member) ? { type: 'paused', member } : { type: 'notRunning', member, isRemoved: isRemoved(cluster, member) };
+  return { reasons: [reason], cause: lastFault(cluster, member, [member]) };
 }
 
 /** Why a member can neither commit nor be elected; undefined if it reaches a quorum. */
@@ -102,12 +107,17 @@ export function unreachableLeader(cluster: ClusterState, member: number, leader:
   return { reasons: [reason], cause: lastFault(cluster, member, [leader]) };
 }
 
-/** The latest action that stopped one of `others` or cut it off from `member`, and that is still in effect. */
+/** The latest action that stopped or removed one of `others`, or cut it off from `member`, and that is still in effect. */
 function lastFault(cluster: ClusterState, member: number, others: readonly number[]): EventRef | null {
   const { network, members } = cluster.run.kernel;
   const separates = (action: Action): boolean => {
     if (action.type === 'crash') return others.includes(action.member) && members[action.member - 1]?.isUp === false;
     if (action.type === 'pause') return others.includes(action.member) && members[action.member - 1]?.isPaused === true;
+    if (action.type === 'call') {
+      const { request } = action;
+      const isRemoval = request.type === 'memberRemove' || request.type === 'memberReplace';
+      return isRemoval && others.some((other) => members[other - 1]?.id === request.id && isRemoved(cluster, other));
+    }
     if (action.type !== 'cut') return false;
     return action.links.some(
       ([from, to]) =>

@@ -40,14 +40,16 @@ export function explainRole(context: WhyContext, member: number): Finding | unde
     const granted = countQuorum(state.config, state.tally.granted);
     const waiting: Reason = { type: 'campaigning', member, isPreVote: state.role === 'StatePreCandidate', granted };
     reasons.push(...(missingQuorum(cluster, state)?.reasons ?? [waiting]));
-  }
+  } else if (state.role === 'StateLeader') reasons.push(...(missingQuorum(cluster, state)?.reasons ?? []));
   return finding(state.role, { reasons, cause: change.cause });
 }
 
 export function explainTerm({ log, time }: WhyContext, member: number): Finding | undefined {
   const change = log.lastRoleChange(member, time, 'term');
   if (change === undefined) return undefined;
-  return { question: { type: 'term', member, term: change.after.term }, reasons: [reasonOf(log, change)], cause: change.cause };
+  const { term } = change.after;
+  const reason: Reason = change.reason === 'boot' ? { type: 'termFromDisk', member, term } : reasonOf(log, change);
+  return { question: { type: 'term', member, term }, reasons: [reason], cause: change.cause };
 }
 
 /** The election that a leader won; for any other member, the latest one that a running member knows the winner of. */
@@ -117,9 +119,9 @@ function lostCampaign(
   const cluster = clusterStateAt(history, ending?.at ?? won.at);
   const state = cluster.members.get(other);
   const obstacle = state === undefined ? inactivity(cluster, other) : missingQuorum(cluster, state);
-  const granted = state && countQuorum(state.config, (ending ?? state).tally.granted);
+  const granted = state && countQuorum(state.config, state.tally.granted);
   const counted: Reason[] =
-    granted === undefined ? [] : [{ type: 'outvoted', winner: won.member, other, lag: attempt.at - timer.at, isPreVote, granted }];
+    granted === undefined ? [] : [{ type: 'outvoted', winner: won.member, other, occurredAt: cluster.time, lag: attempt.at - timer.at, isPreVote, granted }];
   if (obstacle !== undefined)
     return { reasons: [...counted, ...asOf(cluster, obstacle.reasons)], cause: obstacle.cause ?? attempt };
   const [refusal] = events

@@ -21,7 +21,7 @@ export function explainEntry({ history, log, time }: WhyContext, entry: LogPosit
   if (commit !== undefined) {
     const by = { term: commit.term, index: commit.index };
     const indirect: Reason[] = commit.index > entry.index && commit.isLeader ? [{ type: 'committedWithLater', ...entry, by }] : [];
-    return { question: { type: 'entry', state: 'committed' }, reasons: [reasonOf(log, commit), ...indirect], cause: commit };
+    return { question: { type: 'entry', state: 'committed' }, reasons: [reasonOf(log, commit), ...indirect], cause: commit.cause };
   }
   const { isOverwritten, ...status } = uncommittedStatus(log, clusterStateAt(history, time), entry, events);
   return { question: { type: 'entry', state: isOverwritten ? 'overwritten' : 'uncommitted' }, ...status };
@@ -45,7 +45,7 @@ export function uncommittedStatus(
   const [top] = leaders;
   const truncation = events.findLast((event) => event.kind === 'truncate');
   if (truncation !== undefined && (holder === undefined || holder !== top))
-    return { reasons: [reasonOf(log, truncation)], cause: truncation, isOverwritten: true };
+    return { reasons: [reasonOf(log, truncation)], cause: truncation.cause, isOverwritten: true };
 
   const obstacle = holder && missingQuorum(cluster, holder);
   const status = (...reasons: Reason[]) => ({
@@ -53,14 +53,8 @@ export function uncommittedStatus(
     cause: obstacle?.cause ?? appended,
     isOverwritten: false,
   });
-  const committers = members.filter(({ commit }) => commit >= index);
-  if (committers.length > 0)
-    return status({
-      type: 'superseded',
-      index,
-      term,
-      byTerm: Math.max(...committers.map(({ member }) => termAt(cluster, member, index))),
-    });
+  const replaced = superseded(cluster, { term, index });
+  if (replaced !== undefined) return status(replaced);
   if (top === undefined) return status({ type: 'noLeaderForEntry', index, term });
   if (top !== holder) return status({ type: 'notOnLeader', leader: top.member, leaderTerm: top.term, index, term });
   if (top.term === term) return status(awaitsAcks(top, index));
@@ -68,6 +62,12 @@ export function uncommittedStatus(
   while (ownIndex < top.lastIndex && termAt(cluster, top.member, ownIndex) < top.term) ownIndex++;
   const older: Reason = { type: 'olderTerm', leader: top.member, leaderTerm: top.term, index, term, ownIndex };
   return obstacle === undefined ? status(older, awaitsAcks(top, ownIndex)) : status(older);
+}
+
+/** A reason if a running member has committed the index of this uncommitted entry, and so another entry. */
+export function superseded(cluster: ClusterState, { term, index }: LogPosition): Reason | undefined {
+  const terms = [...cluster.members.values()].filter(({ commit }) => commit >= index).map(({ member }) => termAt(cluster, member, index));
+  return terms.length === 0 ? undefined : { type: 'superseded', index, term, byTerm: Math.max(...terms) };
 }
 
 function awaitsAcks({ member, progress, config }: MemberRaftState, index: number): Reason {

@@ -5,13 +5,17 @@ import { type ApiError, describeApiError } from '../../engine/server/index.ts';
 import { type CausalEvent, type Check, callText, type EventLog, type EventOf, type VoteCheck } from '../../sim/index.ts';
 import { describeAction } from '../fold/faults.ts';
 import { countQuorum } from './clusterState.ts';
-import type { EventReason, MessageNote } from './reasons.ts';
+import type { EventReason, MessageNote, UndatedEventReason } from './reasons.ts';
 
 export function causeOf(log: EventLog, { cause }: CausalEvent): CausalEvent | undefined {
   return cause === null ? undefined : log.get(cause);
 }
 
 export function reasonOf(log: EventLog, event: CausalEvent): EventReason {
+  return { ...undatedReasonOf(log, event), occurredAt: event.at };
+}
+
+function undatedReasonOf(log: EventLog, event: CausalEvent): UndatedEventReason {
   const cause = causeOf(log, event);
   switch (event.kind) {
     case 'start':
@@ -54,8 +58,7 @@ export function reasonOf(log: EventLog, event: CausalEvent): EventReason {
       return roleReason(event, cause?.kind === 'vote' ? causeOf(log, cause) : cause);
     case 'vote': {
       const { member, candidate, term, isPreVote, outcome, check } = event;
-      const votedAt = check.type === 'alreadyVoted' ? voteTime(log, event, check.term) : undefined;
-      return { type: 'vote', member, candidate, term, isPreVote, outcome, check, votedAt };
+      return { type: 'vote', member, candidate, term, isPreVote, outcome, check, votedAt: earlierVote(log, event)?.at };
     }
     case 'append': {
       const { member, term, index, last } = event;
@@ -134,7 +137,7 @@ export function reasonOf(log: EventLog, event: CausalEvent): EventReason {
   }
 }
 
-function timerReason(event: EventOf<'timer'>, cause: CausalEvent | undefined): EventReason {
+function timerReason(event: EventOf<'timer'>, cause: CausalEvent | undefined): UndatedEventReason {
   const waited = event.at - (cause?.at ?? event.at);
   switch (event.timer) {
     case 'election': {
@@ -164,7 +167,7 @@ function timerReason(event: EventOf<'timer'>, cause: CausalEvent | undefined): E
 }
 
 /** @param trigger the timer or the message that the member was handling */
-function roleReason(event: EventOf<'role'>, trigger: CausalEvent | undefined): EventReason {
+function roleReason(event: EventOf<'role'>, trigger: CausalEvent | undefined): UndatedEventReason {
   const { member, before, after, tally, config } = event;
   const { term } = after;
   const timer = trigger?.kind === 'timer' ? trigger : undefined;
@@ -208,7 +211,7 @@ function roleReason(event: EventOf<'role'>, trigger: CausalEvent | undefined): E
 }
 
 /** @param revision of several watch events in the response, the one to describe; by default the first */
-export function responseReason(event: EventOf<'response'>, cause: CausalEvent | undefined, revision = 0): EventReason {
+export function responseReason(event: EventOf<'response'>, cause: CausalEvent | undefined, revision = 0): UndatedEventReason {
   const { member, response, error } = event;
   if (error !== undefined) return { type: 'errorResponse', member, ...errorFacts(error) };
   const events = response?.type === 'watch' ? response.events : [];
@@ -224,11 +227,13 @@ export function responseReason(event: EventOf<'response'>, cause: CausalEvent | 
   return { type: 'response', member, after: 'local', index: 0 };
 }
 
-/** When the voter cast its vote of `term`. */
-function voteTime(log: EventLog, { member, at }: EventOf<'vote'>, term: number): number | undefined {
+/** The vote that the voter had already cast, if that decided. */
+export function earlierVote(log: EventLog, { member, at, check }: EventOf<'vote'>): CausalEvent | undefined {
+  if (check.type !== 'alreadyVoted') return undefined;
   return log
-    .eventsOfTerm(term, at + 1)
-    .find((event) => event.kind === 'role' && event.member === member && event.after.term === term && event.after.vote !== 0)?.at;
+    .eventsOfTerm(check.term, at + 1)
+    .filter((event) => event.kind === 'role')
+    .find((event) => event.member === member && event.after.term === check.term && event.after.vote !== 0 && event.reason !== 'boot');
 }
 
 function errorFacts(error: ApiError): Pick<ApiError, 'code'> & { readonly text: string } {

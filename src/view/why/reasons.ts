@@ -125,7 +125,9 @@ interface EventFacts {
 
 /** The fields of each type of reason that describes a state. */
 interface StateFacts {
-  notRunning: { member: number };
+  /** A member that has not changed its term since it started. */
+  termFromDisk: { member: number; term: number };
+  notRunning: { member: number; isRemoved: boolean };
   paused: { member: number };
   learner: { member: number };
   notVoter: { member: number };
@@ -136,8 +138,8 @@ interface StateFacts {
 
   /** The winner's timer expired at `at`, when the other's had `left` to run. `timeout` is 0 if a user made it expire. */
   timedOutLater: { winner: number; other: number; at: number; timeout: number; otherTimeout: number; left: number };
-  /** `lag`: how long after the winner's the other's timer expired; negative if earlier. */
-  outvoted: { winner: number; other: number; lag: number; isPreVote: boolean; granted: QuorumCount };
+  /** `lag`: how long after the winner's the other's timer expired; negative if earlier. It had `granted` at `occurredAt`. */
+  outvoted: { winner: number; other: number; occurredAt: number; lag: number; isPreVote: boolean; granted: QuorumCount };
   logBehind: { other: number; last: LogPosition; voter: number; voterLast: LogPosition; supporters: QuorumCount };
   stillLeader: { member: number; term: number };
 
@@ -167,7 +169,8 @@ interface StateFacts {
 
 type Tagged<Facts> = { [Type in keyof Facts]: { readonly type: Type } & Readonly<Facts[Type] & object> }[keyof Facts];
 
-export type EventReason = Tagged<EventFacts>;
+export type UndatedEventReason = Tagged<EventFacts>;
+export type EventReason = UndatedEventReason & { readonly occurredAt: number };
 export type StateReason = Tagged<StateFacts>;
 export type Reason = EventReason | StateReason;
 export type ReasonOf<Type extends Reason['type']> = Extract<Reason, { readonly type: Type }>;

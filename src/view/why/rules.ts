@@ -96,6 +96,7 @@ const RULES: Readonly<Partial<Record<Reason['type'], Rule>>> = {
   errorResponse: ETCD,
   watchEvent: ETCD,
   attemptFailed: ETCD,
+  termFromDisk: PERSISTENCE,
   learner: thesis('4.2.1'),
   notVoter: MEMBERSHIP,
   noQuorum: paper('2'),

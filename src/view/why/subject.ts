@@ -11,7 +11,7 @@ export type WhySubject =
   | { readonly type: 'term'; readonly member: number }
   /** Why the event happened. This covers votes, watch events and lease expiries. */
   | { readonly type: 'event'; readonly ref: EventRef }
-  /** Why a message between members was sent or, once it is lost, why it was lost. */
+  /** Why a message between members was sent; later, why it was lost or how its vote request was decided. */
   | { readonly type: 'flight'; readonly flight: number; readonly sentAt: number }
   /** Why the entry is committed, uncommitted or overwritten. */
   | { readonly type: 'entry'; readonly term: number; readonly index: number }
@@ -19,8 +19,8 @@ export type WhySubject =
   | { readonly type: 'call'; readonly call: number }
   /** Why the watch with this call number received the event of this revision. */
   | { readonly type: 'watchEvent'; readonly call: number; readonly revision: number }
-  /** Why the lease expired. `id` is in hex. */
-  | { readonly type: 'lease'; readonly id: string }
+  /** Why the lease that this entry revokes expired. */
+  | { readonly type: 'lease'; readonly term: number; readonly index: number }
   /** Why the leader of `term` won it, and `other` did not. */
   | { readonly type: 'election'; readonly term: number; readonly other: number };
 

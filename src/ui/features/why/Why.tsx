@@ -50,24 +50,24 @@ function Explanation({ subject, isNested = false }: { readonly subject: WhySubje
 
 /** Queries again when the answer can have changed. The previous answer stays until the next one has arrived. */
 function useAnswer(subject: WhySubject, wholeChain: boolean): WhyAnswer | undefined {
-  const isFixed = subject.type === 'event' || subject.type === 'election';
+  const isFixed = ['event', 'election', 'lease', 'watchEvent'].includes(subject.type);
   const revision = useRunState((state) => (isFixed ? 0 : state.revision));
-  // Messages arrive and leases expire without a discrete change of the frame.
+  // Messages arrive without a discrete change of the frame.
   const time = useFrameValue((frame) => (subject.type === 'flight' || subject.type === 'call' ? frame.time : 0));
   return useHistoryQuery(`${revision} ${time} ${wholeChain}`, (run, now) => run.query('why', now, subject, wholeChain));
 }
 
 function Statement({ statement }: { readonly statement: WhyStatement }) {
   const texts = useWhyTexts();
+  const { reason } = statement;
   const rule = statement.rule && texts.rule(statement.rule);
   return (
     <p>
       {texts.explanation(statement)}{' '}
-      {rule !== undefined && (
-        <cite className={styles.rule} title={rule.title}>
-          {rule.label}
-        </cite>
-      )}
+      <span className={styles.rule}>
+        {'occurredAt' in reason && <time>{formatClock(reason.occurredAt)}</time>}
+        {rule !== undefined && <cite title={rule.title}>{rule.label}</cite>}
+      </span>
     </p>
   );
 }
@@ -97,7 +97,7 @@ function Rivals({ election: { term, winner, others } }: { readonly election: Non
   return (
     <>
       <div className={styles.rivals}>
-        <span aria-hidden="true">{texts.whyNot(winner)}</span>
+        <span aria-hidden="true">{texts.whyNot(winner, term)}</span>
         {others.map((other) => (
           <button
             key={other}

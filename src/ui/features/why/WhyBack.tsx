@@ -1,9 +1,10 @@
 /** The button that returns to where the last link to a cause was followed. */
-import { type MouseEvent, type ReactNode, useSyncExternalStore } from 'react';
+import { type ReactNode, useRef, useSyncExternalStore } from 'react';
 import controls from '../../components/controls.module.css';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { useApp } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { useShortcut } from '../../core/keyboardShortcuts.ts';
 import { backStackOf, goBack, keepFocusInPanel } from './backStack.ts';
 import { useWhyTexts } from './useWhyTexts.ts';
 
@@ -14,13 +15,15 @@ export function WhyBack(): ReactNode {
   const stack = backStackOf(useRun());
   const places = useSyncExternalStore(stack.subscribe, stack.getState, stack.getState);
   const place = places.at(-1);
-  if (place === undefined) return null;
-  const onClick = (event: MouseEvent<HTMLElement>) => {
-    if (places.length === 1) keepFocusInPanel(event.currentTarget);
+  const button = useRef<HTMLButtonElement>(null);
+  const back = () => {
+    if (places.length === 1 && document.activeElement === button.current) keepFocusInPanel(button.current);
     goBack(app);
   };
+  useShortcut('backFromCause', back, place !== undefined);
+  if (place === undefined) return null;
   return (
-    <button type="button" className={controls.button} title={labels.backTo(formatClock(place.time))} onClick={onClick}>
+    <button ref={button} type="button" className={controls.button} title={labels.backTo(formatClock(place.time))} aria-keyshortcuts="Backspace" onClick={back}>
       <span aria-hidden="true">←</span>
       {labels.back}
     </button>

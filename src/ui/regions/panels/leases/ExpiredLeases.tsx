@@ -62,7 +62,7 @@ function ExpiredLeaseItem({ lease: { id, term, index, at, keys, keyCount } }: { 
           </button>
         </p>
       </div>
-      {isExplained && <ExpandedWhy subject={{ type: 'lease', id }} />}
+      {isExplained && <ExpandedWhy subject={{ type: 'lease', term, index }} />}
     </li>
   );
 }

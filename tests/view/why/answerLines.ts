@@ -1,0 +1,23 @@
+/** Asks a question at the end of a run, and returns the answer as lines of text. */
+import { createHistory, type History, replayHistory } from '../../../src/sim/index.ts';
+import { answerWhy, type WhySubject } from '../../../src/view/index.ts';
+import type { Cluster } from '../../sim/support.ts';
+import { TEXTS } from './texts.ts';
+
+function historyOf({ run: { kernel } }: Cluster): History {
+  const history = createHistory(kernel.scenario);
+  replayHistory(history, kernel.journal, kernel.now);
+  return history;
+}
+
+/** The question, each statement with its rule, and the root of the chain of causes. */
+export function why(cluster: Cluster, subject: WhySubject, language: keyof typeof TEXTS = 'en'): string[] {
+  const texts = TEXTS[language];
+  const answer = answerWhy(historyOf(cluster), cluster.run.kernel.now, subject, true);
+  if (answer === undefined) return [];
+  return [
+    texts.question(answer.question),
+    ...answer.statements.map((each) => `${texts.explanation(each)}${each.rule ? ` [${texts.rule(each.rule).label}]` : ''}`),
+    ...answer.chain.slice(-1).map(({ reason }) => `← ${texts.summary(reason)}`),
+  ].map((line) => line.replaceAll('\u00a0', ' '));
+}

@@ -1,0 +1,142 @@
+/**
+ * Asks about every kind of subject in seeded random runs. Each gets an answer in both languages, its chain ends at a root, and what
+ * it cites is true of the members' own state (`claims.ts`). For 200 runs:
+ *
+ *     TEST_SCALE=100 npm run test:unit -- tests/view/why/oracle.test.ts
+ */
+import { expect, it } from 'vitest';
+import { assert, below, createPrng } from '../../../src/base/index.ts';
+import { type CausalEvent, eventLogOf, type History, type InlineRun, SECOND } from '../../../src/sim/index.ts';
+import { answerWhy, type Reason, type WhyAnswer, type WhySubject } from '../../../src/view/index.ts';
+import { scaled } from '../../scale.ts';
+import { randomRun } from '../../sim/causality/randomRun.ts';
+import { CLAIMS, type Instant } from './claims.ts';
+import { simulate, stateOf } from './memberStates.ts';
+import { TEXTS } from './texts.ts';
+
+const DURATION = 14 * SECOND;
+/** Questions per run about each kind of event. */
+const SAMPLES = 2;
+const ROOTS: readonly Reason['type'][] = ['start', 'action', 'cancelAction', 'electionTimer', 'heartbeatTimer', 'tick', 'quorumCheck'];
+
+type Question = readonly [time: number, subject: WhySubject];
+
+/** The questions that an event suggests, and its kind for sampling. */
+function questionsAbout(event: CausalEvent, later: number): readonly [kind: string, ...Question[]] {
+  const own: Question = [event.at + 1, { type: 'event', ref: event }];
+  switch (event.kind) {
+    case 'role': {
+      const { member, reason, after, config } = event;
+      const rivals = reason === 'elected' ? config.voters.filter((other) => other !== member && other !== 0) : [];
+      const elections = rivals.map((other): Question => [later, { type: 'election', term: after.term, other }]);
+      return [reason, own, [event.at + 1, { type: 'role', member }], [later, { type: 'term', member }], ...elections];
+    }
+    case 'stop':
+      return [event.reason, own, [later, { type: 'role', member: event.member }]];
+    case 'vote':
+      return [`${event.outcome} ${event.check.type}`, own];
+    case 'receive':
+      return [event.check.type, own];
+    case 'loss':
+      return [`loss ${event.reason}`, [later, { type: 'flight', flight: event.flight, sentAt: event.sent.at }]];
+    case 'append':
+      return [`append ${event.isLeader}`, own, [later, { type: 'entry', term: event.term, index: event.index }]];
+    case 'truncate': {
+      const entry: WhySubject = { type: 'entry', term: event.removed[0]?.term ?? 0, index: event.index };
+      return ['truncate', own, [event.at, entry], [later, entry]];
+    }
+    case 'request':
+      return [`request ${event.request.type}`, [later, { type: 'call', call: event.call }]];
+    case 'end': {
+      const call: WhySubject = { type: 'call', call: event.call };
+      return event.outcome.type === 'timeout' ? ['timeout', [event.at, call], [later, call]] : [event.outcome.type, [later, call]];
+    }
+    case 'delivery': {
+      const [first] = event.response.type === 'watch' ? event.response.events : [];
+      return first ? ['watch', [later, { type: 'watchEvent', call: event.call, revision: first.kv.modRevision }]] : ['delivery', own];
+    }
+    default:
+      return [event.kind === 'timer' ? event.timer : event.kind, own];
+  }
+}
+
+function drawQuestions(history: History, seed: number): Question[] {
+  const prng = createPrng(seed, 'questions');
+  const end = history.run.kernel.now;
+  const byKind = new Map<string, Question[][]>();
+  for (const event of eventLogOf(history).between(0, end)) {
+    const later = Math.min(end, event.at + 1 + below(prng, 10 ** (4 + below(prng, 3))));
+    const [kind, ...questions] = questionsAbout(event, later);
+    byKind.set(kind, byKind.get(kind) ?? []).get(kind)?.push(questions);
+  }
+  const drawn = [...byKind.values()].flatMap((all) => Array.from({ length: SAMPLES }, () => all.splice(below(prng, all.length || 1), 1)));
+  return drawn.flat(2).sort(([a], [b]) => a - b);
+}
+
+/** A description of what is false; undefined if all is true. */
+function refute(reason: Reason, asOf: number, runAt: (time: number) => InlineRun): string | undefined {
+  const time = 'occurredAt' in reason ? reason.occurredAt : asOf;
+  const stateAt = (at: number) => (member: number) => {
+    const state = stateOf(runAt(at), member);
+    assert(state !== undefined, 'the cited member has a process', { member, at });
+    return state;
+  };
+  const instant: Instant = { time, run: runAt(time), runAt, before: stateAt(time), after: stateAt(time + 1) };
+  // The table has a function for each type, which the type checker cannot correlate with the reason's own type.
+  const claimsOf = CLAIMS[reason.type] as ((reason: Reason, instant: Instant) => readonly boolean[]) | undefined;
+  try {
+    const claims = claimsOf?.(reason, instant) ?? [];
+    return claims.includes(false) ? `claim ${claims.indexOf(false)} of ${JSON.stringify(reason)} at ${time}` : undefined;
+  } catch (error) {
+    return `${error} in ${JSON.stringify(reason)}`;
+  }
+}
+
+/** A member that resumes handles its queued input in one instant, and one that exits has no state afterwards. */
+function isObservable(reason: Reason, history: History, runAt: (time: number) => InlineRun): boolean {
+  if (!('occurredAt' in reason)) return true;
+  const member = 'member' in reason ? reason.member : reason.type === 'received' ? reason.to : 0;
+  const time = reason.occurredAt;
+  const resumes = history.run.kernel.journal.some(({ at, action }) => at === time && action.type === 'resume' && action.member === member);
+  const wasPaused = runAt(time).kernel.members[member - 1]?.isPaused === true;
+  return !(resumes && wasPaused) && (reason.type === 'stop' || member === 0 || runAt(time + 1).hosts.has(member));
+}
+
+function wordingProblems({ question, statements, chain }: WhyAnswer): string[] {
+  return Object.entries(TEXTS).flatMap(([language, texts]) =>
+    [texts.question(question), ...statements.map(texts.explanation), ...chain.map(({ reason }) => texts.summary(reason))].filter(
+      (text) => /undefined|NaN|\[object|\bn0\b| {2}/.test(text) || !(language === 'zh' ? /[。？]$/ : /[.?]$/).test(text),
+    ),
+  );
+}
+
+function problemsOf(seed: number, checked: Set<string>): string[] {
+  const { history } = randomRun(seed, DURATION);
+  const runAt = simulate(history);
+  const seen = new Set<string>();
+  return drawQuestions(history, seed).flatMap(([time, subject]) => {
+    const answer = answerWhy(history, time, subject, true);
+    const asked = `seed ${seed}, ${JSON.stringify(subject.type === 'event' ? subject.ref.id : subject)} at ${time}`;
+    if (answer === undefined || answer.statements.length === 0) return [`${asked}: no answer`];
+    const problems = wordingProblems(answer);
+    const root = (answer.chain.at(-1) ?? answer.statements[0])?.reason.type;
+    if (root === undefined || !ROOTS.includes(root)) problems.push(`the chain ends at ${root}`);
+    const cited = [...answer.statements, ...answer.chain.slice(0, 3).map(({ reason }) => ({ reason, asOf: undefined }))];
+    for (const { reason, asOf = time } of cited) {
+      const key = JSON.stringify([reason, 'occurredAt' in reason || asOf]);
+      if (seen.has(key) || !(reason.type in CLAIMS) || !isObservable(reason, history, runAt)) continue;
+      seen.add(key);
+      checked.add(reason.type);
+      const problem = refute(reason, asOf, runAt);
+      if (problem !== undefined) problems.push(problem);
+    }
+    return problems.map((problem) => `${asked}: ${problem}`);
+  });
+}
+
+it('answers every question in both languages, and cites only what is true', { timeout: scaled(60_000) }, () => {
+  const checked = new Set<string>();
+  const problems = Array.from({ length: scaled(2) }, (_, i) => problemsOf(i + 1, checked)).flat();
+  expect(problems).toEqual([]);
+  expect([...checked]).toEqual(expect.arrayContaining(['elected', 'vote', 'lost', 'committed', 'awaitsAcks', 'noQuorum']));
+});
