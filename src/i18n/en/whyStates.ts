@@ -50,8 +50,7 @@ export const whyStates: SentenceTable<StateReason> = {
   ],
 
   awaitsAcks: ({ leader, index, stored }, w) => [
-    `Leader ${w.name(leader)} commits entry ${index} once a quorum has it on disk.`,
-    `It has ${counted(stored, 'ack', w)} so far, and ${quorum(stored)}.`,
+    `Entry ${index} is not committed yet: leader ${w.name(leader)} has ${counted(stored, 'ack', w)} for it, and ${quorum(stored)}.`,
   ],
   olderTerm: ({ leader, leaderTerm, index, term, ownIndex }, { name }) => [
     `Entry ${index} is of term ${term}, and ${name(leader)} leads term ${leaderTerm}.`,
@@ -65,8 +64,8 @@ export const whyStates: SentenceTable<StateReason> = {
     `${name(leader)}, the leader of term ${leaderTerm}, does not have entry ${index} of term ${term}.`,
     'Entries flow only from the leader, which overwrites those that conflict with its log.',
   ],
-  superseded: ({ index, term, byTerm }) => [
-    `${byTerm === 0 ? 'Another entry' : `An entry of term ${byTerm}`} is committed at index ${index}, so the entry of term ${term} never will be.`,
+  superseded: ({ index, term, byTerm, isOfCall }) => [
+    `${isOfCall ? 'The write is lost: its entry' : 'Entry'} ${index} of term ${term} will never be committed, because ${byTerm === 0 ? 'another entry' : `an entry of term ${byTerm}`} is committed at that index.`,
   ],
   noLeaderForEntry: ({ index, term }) => [
     `Only a leader commits entries, and no running member leads term ${term} or a later one.`,

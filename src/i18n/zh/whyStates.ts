@@ -44,8 +44,7 @@ export const whyStates: SentenceTable<StateReason> = {
   stillLeader: ({ member, term }, { name }) => [`${name(member)} 仍以任期 ${term} 的 Leader 身份运行，而 Leader 不会发起选举。`],
 
   awaitsAcks: ({ leader, index, stored }, w) => [
-    `日志 ${index} 在多数派落盘后，Leader ${w.name(leader)} 才能提交。`,
-    `目前有 ${counted(stored, '个节点确认', w)}，${quorum(stored)}。`,
+    `日志 ${index} 还没提交：Leader ${w.name(leader)} 目前只有 ${counted(stored, '个节点的落盘确认', w)}，${quorum(stored)}。`,
   ],
   olderTerm: ({ leader, leaderTerm, index, term, ownIndex }, { name }) => [
     `日志 ${index} 属于任期 ${term}，而 ${name(leader)} 是任期 ${leaderTerm} 的 Leader。`,
@@ -59,8 +58,8 @@ export const whyStates: SentenceTable<StateReason> = {
     `任期 ${leaderTerm} 的 Leader ${name(leader)} 没有这条日志（索引 ${index}，任期 ${term}）。`,
     '日志只从 Leader 流向 Follower，与 Leader 冲突的日志会被覆盖。',
   ],
-  superseded: ({ index, term, byTerm }) => [
-    `索引 ${index} 处已提交了${byTerm === 0 ? '另一条' : `任期 ${byTerm} 的`}日志，任期 ${term} 的这一条再也不会提交。`,
+  superseded: ({ index, term, byTerm, isOfCall }) => [
+    `${isOfCall ? '这次写入已丢失：它对应的' : ''}日志 ${index}（任期 ${term}）再也不会提交，因为同一索引处已提交了${byTerm === 0 ? '另一条' : `任期 ${byTerm} 的`}日志。`,
   ],
   noLeaderForEntry: ({ index, term }) => [
     `只有 Leader 能提交日志，而运行中的节点里没有任期 ${term} 或更高任期的 Leader。`,

@@ -2,6 +2,7 @@
 import { unreachable } from '../../base/index.ts';
 import { type CausalEvent, type EventLog, eventLogOf, type History } from '../../sim/index.ts';
 import { explainCall } from './call.ts';
+import { causeChain, directCause } from './causes.ts';
 import type { WhyContext } from './clusterState.ts';
 import { electionOf, explainElection, explainRole, explainTerm } from './election.ts';
 import { explainEntry } from './entry.ts';
@@ -19,15 +20,16 @@ const MAX_STEPS_TO_EXPIRY = 8;
  */
 export function answerWhy(history: History, time: number, subject: WhySubject, wholeChain: boolean): WhyAnswer | undefined {
   const log = eventLogOf(history);
-  const finding = find({ history, log, time }, subject);
+  const context: WhyContext = { history, log, time };
+  const finding = find(context, subject);
   if (finding === undefined) return undefined;
   const { question, reasons, cause, election } = finding;
-  const causes = cause === null ? [] : wholeChain ? log.chainOf(cause) : log.chainOf(cause, 1);
+  const causes = cause === null ? [] : wholeChain ? causeChain(context, cause) : log.chainOf(cause, 1);
   return {
     question,
     statements: reasons.map(({ asOf, ...reason }) => ({ reason, rule: ruleOf(reason), asOf })),
     chain: causes.map((event) => ({ ref: { id: event.id, at: event.at }, reason: reasonOf(log, event) })),
-    hasEarlierCauses: (causes[0]?.cause ?? null) !== null,
+    hasEarlierCauses: causes[0] !== undefined && (causes[0].cause ?? directCause(context, causes[0])) !== null,
     election,
   };
 }
@@ -46,19 +48,20 @@ function find(context: WhyContext, subject: WhySubject): Finding | undefined {
     case 'call':
       return explainCall(context, subject.call);
     case 'event':
-      return explainEvent(log, log.get(subject.ref));
+      return explainEvent(context, log.get(subject.ref));
     case 'flight':
       return explainFlight(context, subject.flight, subject.sentAt);
     case 'watchEvent':
       return explainWatchEvent(context, subject.call, subject.revision);
     case 'lease':
-      return explainEvent(log, findExpiry(context, subject.term, subject.index));
+      return explainEvent(context, findExpiry(context, subject.term, subject.index));
     default:
       return unreachable(subject);
   }
 }
 
-function explainEvent(log: EventLog, event: CausalEvent | undefined): Finding | undefined {
+function explainEvent(context: WhyContext, event: CausalEvent | undefined): Finding | undefined {
+  const { log } = context;
   if (event === undefined) return undefined;
   // The receipt of a vote request is explained by the vote, and a stream message by the response that it delivers.
   const explained = voteOn(log, event) ?? (event.kind === 'delivery' ? causeOf(log, event) : undefined) ?? event;
@@ -75,7 +78,7 @@ function explainEvent(log: EventLog, event: CausalEvent | undefined): Finding | 
         ? { type: 'vote', outcome: reason.outcome, isPreVote: reason.isPreVote }
         : (questions[reason.type] ?? { type: 'event' }),
     reasons: [reason],
-    cause: (explained.kind === 'vote' ? earlierVote(log, explained) : undefined) ?? event.cause,
+    cause: (explained.kind === 'vote' ? earlierVote(log, explained) : undefined) ?? directCause(context, event),
     election: event.kind === 'role' && event.reason === 'elected' ? electionOf(event) : undefined,
   };
 }
@@ -86,16 +89,17 @@ function voteOn(log: EventLog, event: CausalEvent): CausalEvent | undefined {
   return isVoteRequest ? log.effectsOf(event, event.at + 1).find(({ kind }) => kind === 'vote') : undefined;
 }
 
-function explainFlight({ log, time }: WhyContext, id: number, sentAt: number): Finding | undefined {
+function explainFlight(context: WhyContext, id: number, sentAt: number): Finding | undefined {
+  const { log, time } = context;
   const flight = log.flightOf(id, sentAt);
   if (flight === undefined) return undefined;
   const { message, loss, receive } = flight;
-  if (loss !== undefined && loss.at < time) return explainEvent(log, loss);
-  if (receive !== undefined && receive.at < time && voteOn(log, receive) !== undefined) return explainEvent(log, receive);
+  if (loss !== undefined && loss.at < time) return explainEvent(context, loss);
+  if (receive !== undefined && receive.at < time && voteOn(log, receive) !== undefined) return explainEvent(context, receive);
   // A response to a vote request is explained by the voter's decision.
   const origin = log.get(message.origin);
   const isVoteResponse = message.kind === 'message' && ['MsgVoteResp', 'MsgPreVoteResp'].includes(message.message.type);
-  return explainEvent(log, isVoteResponse && origin !== undefined ? origin : message);
+  return explainEvent(context, isVoteResponse && origin !== undefined ? origin : message);
 }
 
 function explainWatchEvent({ history, log, time }: WhyContext, call: number, revision: number): Finding | undefined {

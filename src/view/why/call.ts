@@ -35,7 +35,9 @@ export function explainCall(context: WhyContext, call: number): Finding | undefi
   if (trigger?.kind === 'timer') {
     const earlier = events.filter(({ at }) => at < trigger.at);
     const status = waitingStatus(log, clusterStateAt(history, trigger.at), call, earlier);
-    reasons.push(...status.reasons.map((reason) => ({ ...reason, asOf: trigger.at })));
+    // That the write is lost remains true, and is said once, as its later fate.
+    const past = status.reasons.filter(({ type }) => type !== 'superseded');
+    reasons.push(...past.map((reason) => ('occurredAt' in reason ? reason : { ...reason, asOf: trigger.at })));
     cause = status.cause ?? cause;
   }
   return { question, reasons: [...reasons, ...laterFate(context, events, decisive)], cause };
@@ -54,7 +56,12 @@ function laterFate({ history, log, time }: WhyContext, events: readonly CausalEv
   if (entry === undefined || causeOf(log, decisive)?.kind === 'apply') return [];
   const commit = firstCommit(log.eventsOfEntry(entry.term, entry.index, time));
   if (commit !== undefined) return [{ type: 'committedAnyway', index: entry.index, at: commit.at }];
-  return [superseded(clusterStateAt(history, time), entry) ?? { type: 'mayStillCommit' }];
+  return [lostWrite(clusterStateAt(history, time), entry) ?? { type: 'mayStillCommit' }];
+}
+
+function lostWrite(cluster: ClusterState, entry: EventOf<'append'>): Reason | undefined {
+  const reason = superseded(cluster, entry);
+  return reason && { ...reason, isOfCall: true };
 }
 
 /** The leader's append of a write. */
@@ -109,7 +116,8 @@ function waitingStatus(log: EventLog, cluster: ClusterState, call: number, event
     const commit = firstCommit(history);
     if (commit !== undefined) return lagging(entry.index, commit);
     const { reasons, cause } = uncommittedStatus(log, cluster, entry, history);
-    return { reasons, cause };
+    const lost = lostWrite(cluster, entry);
+    return { reasons: lost === undefined ? reasons : [lost], cause };
   }
   const proposal = attempt.findLast((event) => event.kind === 'proposal');
   if (proposal !== undefined) return forwardStatus(log, cluster, proposal, attempt);

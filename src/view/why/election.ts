@@ -19,6 +19,9 @@ type Outcome = Pick<Finding, 'reasons' | 'cause'>;
 /** Most informative first, as in the headline. */
 const REFUSALS: readonly VoteCheck['type'][] = ['logBehind', 'alreadyVoted', 'staleTerm', 'leaderAlive'];
 
+/** From the end of a campaign, by way of the response and the voter's fsync. */
+const MAX_STEPS_TO_VOTE = 6;
+
 export function explainRole(context: WhyContext, member: number): Finding | undefined {
   const { history, log, time } = context;
   const cluster = clusterStateAt(history, time);
@@ -36,7 +39,10 @@ export function explainRole(context: WhyContext, member: number): Finding | unde
   if (state === undefined || change === undefined) return undefined;
   if (state.isLearner) return finding('learner', { reasons: [{ type: 'learner', member }], cause: change });
   const reasons: Reason[] = [reasonOf(log, change)];
-  if (state.role === 'StateCandidate' || state.role === 'StatePreCandidate') {
+  if (change.reason === 'campaignLost') {
+    const rejection = log.chainOf(change, MAX_STEPS_TO_VOTE).find(({ kind }) => kind === 'vote');
+    if (rejection !== undefined) reasons.push(reasonOf(log, rejection));
+  } else if (state.role === 'StateCandidate' || state.role === 'StatePreCandidate') {
     const granted = countQuorum(state.config, state.tally.granted);
     const waiting: Reason = { type: 'campaigning', member, isPreVote: state.role === 'StatePreCandidate', granted };
     reasons.push(...(missingQuorum(cluster, state)?.reasons ?? [waiting]));

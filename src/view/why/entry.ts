@@ -10,7 +10,7 @@ import {
   type WhyContext,
 } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
-import type { Reason } from './reasons.ts';
+import type { Reason, ReasonOf } from './reasons.ts';
 import type { Finding } from './subject.ts';
 
 /** Undefined if no member has appended the entry yet. */
@@ -65,9 +65,9 @@ export function uncommittedStatus(
 }
 
 /** A reason if a running member has committed the index of this uncommitted entry, and so another entry. */
-export function superseded(cluster: ClusterState, { term, index }: LogPosition): Reason | undefined {
+export function superseded(cluster: ClusterState, { term, index }: LogPosition): ReasonOf<'superseded'> | undefined {
   const terms = [...cluster.members.values()].filter(({ commit }) => commit >= index).map(({ member }) => termAt(cluster, member, index));
-  return terms.length === 0 ? undefined : { type: 'superseded', index, term, byTerm: Math.max(...terms) };
+  return terms.length === 0 ? undefined : { type: 'superseded', index, term, byTerm: Math.max(...terms), isOfCall: false };
 }
 
 function awaitsAcks({ member, progress, config }: MemberRaftState, index: number): Reason {

@@ -149,7 +149,7 @@ interface StateFacts {
   committedWithLater: { index: number; term: number; by: LogPosition };
   notOnLeader: { leader: number; leaderTerm: number; index: number; term: number };
   /** `byTerm` is 0 if the committed entry has been compacted. */
-  superseded: { index: number; term: number; byTerm: number };
+  superseded: { index: number; term: number; byTerm: number; isOfCall: boolean };
   noLeaderForEntry: { index: number; term: number };
 
   knowsNoLeader: { member: number };

@@ -4,9 +4,14 @@ import { answerWhy, type WhySubject } from '../../../src/view/index.ts';
 import type { Cluster } from '../../sim/support.ts';
 import { TEXTS } from './texts.ts';
 
-function historyOf({ run: { kernel } }: Cluster): History {
-  const history = createHistory(kernel.scenario);
-  replayHistory(history, kernel.journal, kernel.now);
+const histories = new WeakMap<Cluster, History>();
+
+/** The cluster's history, which grows between questions as the historian's does. */
+function historyOf(cluster: Cluster): History {
+  const { scenario, journal, now } = cluster.run.kernel;
+  const history = histories.get(cluster) ?? createHistory(scenario);
+  histories.set(cluster, history);
+  replayHistory(history, journal.slice(history.run.kernel.journal.length), now);
   return history;
 }
 

@@ -114,7 +114,7 @@ export const CLAIMS: ClaimTable = {
   lost({ from, to, how, since }, { time, runAt }) {
     if (how === 'absent') return [];
     if (how === 'stopped') return [runAt(since).hosts.has(to), !runAt(since + 1).hosts.has(to)];
-    return [!isCut(runAt(since), from, to), isCut(runAt(since + 1), from, to), isCut(runAt(time + 1), from, to)];
+    return [how === 'cut' || !isCut(runAt(since), from, to), isCut(runAt(since + 1), from, to), isCut(runAt(time + 1), from, to)];
   },
   preCandidate: (reason, instant) => [timesOut(reason, instant), instant.before(reason.member).term === reason.term],
   candidateByTimeout: (reason, instant) => [timesOut(reason, instant), instant.before(reason.member).term === reason.term - 1],

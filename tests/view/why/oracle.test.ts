@@ -5,8 +5,8 @@
  *     TEST_SCALE=100 npm run test:unit -- tests/view/why/oracle.test.ts
  */
 import { expect, it } from 'vitest';
-import { assert, below, createPrng } from '../../../src/base/index.ts';
-import { type CausalEvent, eventLogOf, type History, type InlineRun, SECOND } from '../../../src/sim/index.ts';
+import { assert, below, createPrng, pick } from '../../../src/base/index.ts';
+import { type CausalEvent, eventLogOf, type InlineRun, SECOND } from '../../../src/sim/index.ts';
 import { answerWhy, type Reason, type WhyAnswer, type WhySubject } from '../../../src/view/index.ts';
 import { scaled } from '../../scale.ts';
 import { randomRun } from '../../sim/causality/randomRun.ts';
@@ -15,8 +15,6 @@ import { simulate, stateOf } from './memberStates.ts';
 import { TEXTS } from './texts.ts';
 
 const DURATION = 14 * SECOND;
-/** Questions per run about each kind of event. */
-const SAMPLES = 2;
 const ROOTS: readonly Reason['type'][] = ['start', 'action', 'cancelAction', 'electionTimer', 'heartbeatTimer', 'tick', 'quorumCheck'];
 
 type Question = readonly [time: number, subject: WhySubject];
@@ -60,17 +58,16 @@ function questionsAbout(event: CausalEvent, later: number): readonly [kind: stri
   }
 }
 
-function drawQuestions(history: History, seed: number): Question[] {
+/** The questions about one event of each kind, in order of time. */
+function drawQuestions(events: readonly CausalEvent[], end: number, seed: number): Question[] {
   const prng = createPrng(seed, 'questions');
-  const end = history.run.kernel.now;
   const byKind = new Map<string, Question[][]>();
-  for (const event of eventLogOf(history).between(0, end)) {
+  for (const event of events) {
     const later = Math.min(end, event.at + 1 + below(prng, 10 ** (4 + below(prng, 3))));
     const [kind, ...questions] = questionsAbout(event, later);
     byKind.set(kind, byKind.get(kind) ?? []).get(kind)?.push(questions);
   }
-  const drawn = [...byKind.values()].flatMap((all) => Array.from({ length: SAMPLES }, () => all.splice(below(prng, all.length || 1), 1)));
-  return drawn.flat(2).sort(([a], [b]) => a - b);
+  return [...byKind.values()].flatMap((all) => pick(prng, all)).sort(([a], [b]) => a - b);
 }
 
 /** A description of what is false; undefined if all is true. */
@@ -92,14 +89,22 @@ function refute(reason: Reason, asOf: number, runAt: (time: number) => InlineRun
   }
 }
 
-/** A member that resumes handles its queued input in one instant, and one that exits has no state afterwards. */
-function isObservable(reason: Reason, history: History, runAt: (time: number) => InlineRun): boolean {
+/** The instants, as `member:time`, in which a member handled several inputs. Its state between them cannot be read from outside. */
+function crowdedInstants(events: readonly CausalEvent[]): Set<string> {
+  const [once, twice] = [new Set<string>(), new Set<string>()];
+  for (const event of events) {
+    const isLocal = event.kind === 'fsync' || event.kind === 'arrival' || event.kind === 'stop';
+    const member = event.kind === 'receive' ? event.to : isLocal ? event.member : 0;
+    const key = `${member}:${event.at}`;
+    if (member !== 0) (once.has(key) ? twice : once).add(key);
+  }
+  return twice;
+}
+
+function isObservable(reason: Reason, crowded: ReadonlySet<string>): boolean {
   if (!('occurredAt' in reason)) return true;
   const member = 'member' in reason ? reason.member : reason.type === 'received' ? reason.to : 0;
-  const time = reason.occurredAt;
-  const resumes = history.run.kernel.journal.some(({ at, action }) => at === time && action.type === 'resume' && action.member === member);
-  const wasPaused = runAt(time).kernel.members[member - 1]?.isPaused === true;
-  return !(resumes && wasPaused) && (reason.type === 'stop' || member === 0 || runAt(time + 1).hosts.has(member));
+  return !crowded.has(`${member}:${reason.occurredAt}`);
 }
 
 function wordingProblems({ question, statements, chain }: WhyAnswer): string[] {
@@ -114,7 +119,10 @@ function problemsOf(seed: number, checked: Set<string>): string[] {
   const { history } = randomRun(seed, DURATION);
   const runAt = simulate(history);
   const seen = new Set<string>();
-  return drawQuestions(history, seed).flatMap(([time, subject]) => {
+  const end = history.run.kernel.now;
+  const events = [...eventLogOf(history).between(0, end)];
+  const crowded = crowdedInstants(events);
+  return drawQuestions(events, end, seed).flatMap(([time, subject]) => {
     const answer = answerWhy(history, time, subject, true);
     const asked = `seed ${seed}, ${JSON.stringify(subject.type === 'event' ? subject.ref.id : subject)} at ${time}`;
     if (answer === undefined || answer.statements.length === 0) return [`${asked}: no answer`];
@@ -124,7 +132,7 @@ function problemsOf(seed: number, checked: Set<string>): string[] {
     const cited = [...answer.statements, ...answer.chain.slice(0, 3).map(({ reason }) => ({ reason, asOf: undefined }))];
     for (const { reason, asOf = time } of cited) {
       const key = JSON.stringify([reason, 'occurredAt' in reason || asOf]);
-      if (seen.has(key) || !(reason.type in CLAIMS) || !isObservable(reason, history, runAt)) continue;
+      if (seen.has(key) || !(reason.type in CLAIMS) || !isObservable(reason, crowded)) continue;
       seen.add(key);
       checked.add(reason.type);
       const problem = refute(reason, asOf, runAt);

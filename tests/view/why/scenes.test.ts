@@ -30,7 +30,35 @@ it('an election after the leader has crashed', () => {
     why(cluster, { type: 'election', term: 2, other: 2 }),
     why(cluster, { type: 'election', term: 2, other: 2 }, 'zh'),
     why(cluster, { type: 'election', term: 2, other: 1 }),
-  ]).toMatchInlineSnapshot();
+  ]).toMatchInlineSnapshot(`
+    [
+      [
+        "Why is n3 the leader?",
+        "n3 won the election for term 2. It had 3 votes (n2, n3 and n5), and a quorum is 3 of 5. [Raft §5.2]",
+        "← n1’s heartbeat timer fired.",
+      ],
+      [
+        "Why is n2 in term 2?",
+        "n2 moved from term 1 to term 2. The RequestVote from n3 carried that term, and a member adopts any higher term. [Raft §5.1]",
+        "← n1’s heartbeat timer fired.",
+      ],
+      [
+        "Why did n3 win term 2 and not n2?",
+        "n3 timed out before n2: its randomized election timer of 1.2 s expired at 00:05.054. n2’s timer of 1.4 s still had 218 ms to run. [Raft §5.2]",
+        "← n1’s heartbeat timer fired.",
+      ],
+      [
+        "任期 2 为什么是 n3 当选，而不是 n2？",
+        "n3 比 n2 先超时：它随机选到的选举超时是 1.2 s，在 00:05.054 到期。n2 的选举超时是 1.4 s，当时还剩 218 ms。 [Raft 论文 §5.2]",
+        "← n1 的心跳计时器触发。",
+      ],
+      [
+        "Why did n3 win term 2 and not n1?",
+        "At 00:05.054: n1 is not running.",
+        "← User action: n1 crashed.",
+      ],
+    ]
+  `);
 });
 
 it('two candidates in one term', () => {
@@ -40,7 +68,20 @@ it('two candidates in one term', () => {
   pass(cluster, 200 * MILLISECOND);
   const split = why(cluster, { type: 'role', member: 2 });
   pass(cluster, 3 * SECOND);
-  expect([split, why(cluster, { type: 'election', term: 3, other: 2 })]).toMatchInlineSnapshot();
+  expect([split, why(cluster, { type: 'election', term: 3, other: 2 })]).toMatchInlineSnapshot(`
+    [
+      [
+        "Why is n2 a follower?",
+        "n2 lost its election and became a follower again. After 3 rejections (n3, n4 and n5) it could no longer win: a quorum is 3 of 5. [etcd]",
+        "← User action: 4 members timed out together.",
+      ],
+      [
+        "Why did n3 win term 3 and not n2?",
+        "n3 timed out before n2: its randomized election timer of 1.2 s expired at 00:05.154. n2’s timer of 1.4 s still had 218 ms to run. [Raft §5.2]",
+        "← User action: 4 members timed out together.",
+      ],
+    ]
+  `);
 });
 
 it('a put in the minority waits, times out and is overwritten', () => {
@@ -53,7 +94,40 @@ it('a put in the minority waits, times out and is overwritten', () => {
   const failed = [why(cluster, { type: 'call', call }), why(cluster, { type: 'role', member: 1 })];
   healAll(cluster);
   pass(cluster, SECOND);
-  expect([...waiting, ...failed, why(cluster, { type: 'entry', term: 1, index: 2 })]).toMatchInlineSnapshot();
+  expect([...waiting, ...failed, why(cluster, { type: 'entry', term: 1, index: 2 })]).toMatchInlineSnapshot(`
+    [
+      [
+        "Why is this request waiting?",
+        "Leader n1 commits entry 2 once a quorum has it on disk. It has 2 acks (n1 and n2) so far, and a quorum is 3 of 5. [Raft §5.3]",
+        "n1 reaches only 2 voters (n1 and n2), but a quorum is 3 of 5. [Raft §2]",
+        "← User action: Cut links.",
+      ],
+      [
+        "这个请求在等什么？",
+        "日志 2 在多数派落盘后，Leader n1 才能提交。目前有 2 个节点确认（n1、n2），多数派需要 5 个中的 3 个。 [Raft 论文 §5.3]",
+        "n1 只能连通 2 个投票节点（n1、n2），而多数派需要 5 个中的 3 个。 [Raft 论文 §2]",
+        "← 用户操作：已切断链路。",
+      ],
+      [
+        "Why did this request time out?",
+        "The client had no response after 5 s and gave up. [etcd]",
+        "At 00:09.000: An entry of term 2 is committed at index 2, so the entry of term 1 never will be. [Raft §5.4.3]",
+        "An entry of term 2 is committed at index 2, so the entry of term 1 never will be. [Raft §5.4.3]",
+        "← A client ran “put color blue”.",
+      ],
+      [
+        "Why is n1 a pre-candidate?",
+        "n1 became a pre-candidate when its election timer of 1 s expired. It stays in term 1 until a quorum says that it would vote for it. [Dissertation §9.6]",
+        "n1 reaches only 2 voters (n1 and n2), but a quorum is 3 of 5. [Raft §2]",
+        "← n1’s CheckQuorum timer fired.",
+      ],
+      [
+        "Why was this entry overwritten?",
+        "n2 removed its uncommitted entry 2. At index 2 it had term 1 and leader n3 had term 2; a follower deletes a conflicting entry and all that follow it. [Raft §5.3]",
+        "← n3’s heartbeat timer fired.",
+      ],
+    ]
+  `);
 });
 
 it('Figure 7: a longer log does not win', () => {
@@ -64,7 +138,21 @@ it('Figure 7: a longer log does not win', () => {
       logs: Object.fromEntries(logs.map((terms, i) => [i + 1, logOf(terms, 7)])),
     },
   });
-  expect([why(cluster, { type: 'election', term: 8, other: 7 }), why(cluster, { type: 'entry', term: 2, index: 5 })]).toMatchInlineSnapshot();
+  expect([why(cluster, { type: 'election', term: 8, other: 7 }), why(cluster, { type: 'entry', term: 2, index: 5 })]).toMatchInlineSnapshot(`
+    [
+      [
+        "Why did n1 win term 8 and not n7?",
+        "n1 timed out before n7: its randomized election timer of 1 s expired at 00:00.925. n7’s timer of 1.9 s still had 908 ms to run. [Raft §5.2]",
+        "At 00:00.925: n7’s log ends at index 11 (term 3), behind n1’s at index 10 (term 6). Voters reject a log that is behind their own, so it can get only 1 vote (n7), and a quorum is 4 of 7. [Raft §5.4.1]",
+        "← The cluster started.",
+      ],
+      [
+        "Why was this entry overwritten?",
+        "n7 removed its uncommitted entries 4–11. At index 4 it had term 2 and leader n1 had term 4; a follower deletes a conflicting entry and all that follow it. [Raft §5.3]",
+        "← The cluster started.",
+      ],
+    ]
+  `);
 });
 
 it('Figure 8: an entry on a majority is not committed', () => {
@@ -76,7 +164,28 @@ it('Figure 8: an entry on a majority is not committed', () => {
   const entry = { type: 'entry', term: 2, index: 2 } as const;
   const onMajority = [why(cluster, entry), why(cluster, entry, 'zh')];
   pass(cluster, SECOND);
-  expect([...onMajority, why(cluster, entry)]).toMatchInlineSnapshot();
+  expect([...onMajority, why(cluster, entry)]).toMatchInlineSnapshot(`
+    [
+      [
+        "Why is this entry not committed?",
+        "Entry 2 is of term 2, and n1 leads term 4. A leader never commits an older term’s entry by counting replicas, even on a majority; it commits with the leader’s own entry 3. [Raft §5.4.2]",
+        "Leader n1 commits entry 3 once a quorum has it on disk. It has 2 acks (n1 and n2) so far, and a quorum is 3 of 5. [Raft §5.3]",
+        "← The cluster started.",
+      ],
+      [
+        "这条日志为什么没有提交？",
+        "日志 2 属于任期 2，而 n1 是任期 4 的 Leader。旧任期的日志即使已复制到多数派，也不能靠数副本提交，只能随 Leader 本任期的日志 3 一起提交。 [Raft 论文 §5.4.2]",
+        "日志 3 在多数派落盘后，Leader n1 才能提交。目前有 2 个节点确认（n1、n2），多数派需要 5 个中的 3 个。 [Raft 论文 §5.3]",
+        "← 集群启动。",
+      ],
+      [
+        "Why is this entry committed?",
+        "n1 committed entry 3. The entry is of its own term, 4, and on the disks of 3 voters (n1, n2 and n3); a quorum is 3 of 5. [Raft §5.3]",
+        "Committing entry 3 commits every entry before it, including entry 2. An entry of the older term 2 can be committed only in this way. [Raft §5.4.2]",
+        "← The cluster started.",
+      ],
+    ]
+  `);
 });
 
 it('a lease expires, and a watch reports the deletion', () => {
@@ -87,5 +196,18 @@ it('a lease expires, and a watch reports the deletion', () => {
   pass(cluster, 100 * MILLISECOND);
   ask(cluster, { type: 'put', key: 'job', value: 'x', lease, prevKv: false, ignoreValue: false, ignoreLease: false }, [1]);
   pass(cluster, 3 * SECOND);
-  expect([why(cluster, { type: 'lease', term: 1, index: 4 }), why(cluster, { type: 'watchEvent', call, revision: 3 })]).toMatchInlineSnapshot();
+  expect([why(cluster, { type: 'lease', term: 1, index: 4 }), why(cluster, { type: 'watchEvent', call, revision: 3 })]).toMatchInlineSnapshot(`
+    [
+      [
+        "Why did this lease expire?",
+        "Lease 7, with a TTL of 2 s, ran out at 00:06.022: it was granted or last renewed at 00:04.022. Leader n1 noticed this at its next scan and proposed to revoke it, which deletes its key. [etcd]",
+        "← A client ran “lease grant”.",
+      ],
+      [
+        "Why was this watch event sent?",
+        "n2 sent the watcher a DELETE event for job at revision 3. It had just applied entry 4, which changed a key in the watched range. [etcd]",
+        "← A client ran “lease grant”.",
+      ],
+    ]
+  `);
 });
