@@ -7,7 +7,9 @@ export const whyStates: SentenceTable<StateReason> = {
     `${name(member)} started in term ${term} and has seen no higher term since.`,
     'A member keeps its term on disk, so that it survives a restart.',
   ],
-  notRunning: ({ member, isRemoved }, { name }) => [`${name(member)} is not running${isRemoved ? ', and has been removed from the cluster' : ''}.`],
+  notRunning: ({ member, isRemoved }, { name }) => [
+    `${name(member)} is not running${isRemoved ? ', and has been removed from the cluster' : ''}.`,
+  ],
   paused: ({ member }, { name }) => [`${name(member)} is paused: its timers stand still, and its messages queue up.`],
   learner: ({ member }, { name }) => [
     `${name(member)} is a learner.`,

@@ -4,7 +4,10 @@ import { duration, type SentenceTable } from '../en/whyWording.ts';
 import { counted, position, quorum, voteNoun } from './whyWording.ts';
 
 export const whyStates: SentenceTable<StateReason> = {
-  termFromDisk: ({ member, term }, { name }) => [`${name(member)} 启动时的任期是 ${term}，此后没见过更高的任期。`, '任期保存在磁盘上，重启后不会丢失。'],
+  termFromDisk: ({ member, term }, { name }) => [
+    `${name(member)} 启动时的任期是 ${term}，此后没见过更高的任期。`,
+    '任期保存在磁盘上，重启后不会丢失。',
+  ],
   notRunning: ({ member, isRemoved }, { name }) => [`${name(member)} ${isRemoved ? '已被移出集群，' : ''}没在运行。`],
   paused: ({ member }, { name }) => [`${name(member)} 的进程已暂停：计时器不走，收到的消息都在排队。`],
   learner: ({ member }, { name }) => [`${name(member)} 是 Learner。`, '它只接收日志，提升为投票节点之前既不参选，也不计入多数派。'],

@@ -86,7 +86,9 @@ function isRemoved({ run: { kernel } }: ClusterState, member: number): boolean {
 /** Why a member does nothing; undefined if it is running. */
 export function inactivity(cluster: ClusterState, member: number): Status | undefined {
   if (isActive(cluster, member)) return undefined;
-  const reason: Reason = cluster.members.has(member) ? { type: 'paused', member } : { type: 'notRunning', member, isRemoved: isRemoved(cluster, member) };
+  const reason: Reason = cluster.members.has(member)
+    ? { type: 'paused', member }
+    : { type: 'notRunning', member, isRemoved: isRemoved(cluster, member) };
   return { reasons: [reason], cause: lastFault(cluster, member, [member]) };
 }
 

@@ -127,7 +127,9 @@ function lostCampaign(
   const obstacle = state === undefined ? inactivity(cluster, other) : missingQuorum(cluster, state);
   const granted = state && countQuorum(state.config, state.tally.granted);
   const counted: Reason[] =
-    granted === undefined ? [] : [{ type: 'outvoted', winner: won.member, other, occurredAt: cluster.time, lag: attempt.at - timer.at, isPreVote, granted }];
+    granted === undefined
+      ? []
+      : [{ type: 'outvoted', winner: won.member, other, occurredAt: cluster.time, lag: attempt.at - timer.at, isPreVote, granted }];
   if (obstacle !== undefined)
     return { reasons: [...counted, ...asOf(cluster, obstacle.reasons)], cause: obstacle.cause ?? attempt };
   const [refusal] = events

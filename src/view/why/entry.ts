@@ -66,7 +66,9 @@ export function uncommittedStatus(
 
 /** A reason if a running member has committed the index of this uncommitted entry, and so another entry. */
 export function superseded(cluster: ClusterState, { term, index }: LogPosition): ReasonOf<'superseded'> | undefined {
-  const terms = [...cluster.members.values()].filter(({ commit }) => commit >= index).map(({ member }) => termAt(cluster, member, index));
+  const terms = [...cluster.members.values()]
+    .filter(({ commit }) => commit >= index)
+    .map(({ member }) => termAt(cluster, member, index));
   return terms.length === 0 ? undefined : { type: 'superseded', index, term, byTerm: Math.max(...terms), isOfCall: false };
 }
 

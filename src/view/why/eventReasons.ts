@@ -233,7 +233,9 @@ export function earlierVote(log: EventLog, { member, at, check }: EventOf<'vote'
   return log
     .eventsOfTerm(check.term, at + 1)
     .filter((event) => event.kind === 'role')
-    .find((event) => event.member === member && event.after.term === check.term && event.after.vote !== 0 && event.reason !== 'boot');
+    .find(
+      (event) => event.member === member && event.after.term === check.term && event.after.vote !== 0 && event.reason !== 'boot',
+    );
 }
 
 function errorFacts(error: ApiError): Pick<ApiError, 'code'> & { readonly text: string } {

@@ -25,7 +25,8 @@ const isNewer = (a: LogPosition, b: LogPosition) => a.term > b.term || (a.term =
 
 /** The count is of the voters among `members`, in the configuration of `state`. */
 function counts(count: QuorumCount, { voters, outgoing }: MemberState, members: readonly number[], isMet?: boolean): boolean {
-  const has = (half: readonly number[]) => half.length === 0 || half.filter((voter) => members.includes(voter)).length >= majority(half);
+  const has = (half: readonly number[]) =>
+    half.length === 0 || half.filter((voter) => members.includes(voter)).length >= majority(half);
   const expected: QuorumCount = {
     members: members.filter((member) => voters.includes(member) || outgoing.includes(member)).sort((a, b) => a - b),
     needed: majority(voters),
@@ -56,7 +57,8 @@ function voteClaims(reason: ReasonOf<'vote'>, { time, before, after, runAt }: In
       return [deepEqual(check.ownLast, voter.last), isNewer(voter.last, check.candidateLast)];
     case 'alreadyVoted': {
       const hasVoted = (state: MemberState | undefined) => state?.term === check.term && state.vote === check.vote;
-      const isDated = votedAt === undefined || (!hasVoted(stateOf(runAt(votedAt), member)) && hasVoted(stateOf(runAt(votedAt + 1), member)));
+      const isDated =
+        votedAt === undefined || (!hasVoted(stateOf(runAt(votedAt), member)) && hasVoted(stateOf(runAt(votedAt + 1), member)));
       return [hasVoted(voter), check.vote !== candidate, isDated];
     }
     case 'leaderAlive':
@@ -85,7 +87,10 @@ function receiptClaims({ from, to, check }: ReasonOf<'received'>, { before, afte
     case 'staleAck':
       return [state.progressOf(from)?.matchIndex === check.matchIndex];
     case 'backedOff':
-      return [state.progressOf(from)?.nextIndex === check.before.nextIndex, after(to).progressOf(from)?.nextIndex === check.after.nextIndex];
+      return [
+        state.progressOf(from)?.nextIndex === check.before.nextIndex,
+        after(to).progressOf(from)?.nextIndex === check.after.nextIndex,
+      ];
     case 'proposalAppended':
       return [state.role === 'StateLeader', state.last.index + 1 === check.index];
     case 'readAccepted':
@@ -145,22 +150,33 @@ export const CLAIMS: ClaimTable = {
   ],
   startsAsFollower: ({ member, term }, { after }) => [after(member).term === term],
   vote: voteClaims,
-  appended: ({ member, term, last }, { after }) => [[term, 0].includes(after(member).termAt(last)), after(member).last.index >= last],
+  appended: ({ member, term, last }, { after }) => [
+    [term, 0].includes(after(member).termAt(last)),
+    after(member).last.index >= last,
+  ],
   overwritten: ({ member, index, last, term, by }, { before, after }) => [
     before(member).termAt(index) === term && before(member).commit < index,
     before(member).last.index === last,
     after(member).termAt(by.index) === by.term,
   ],
-  fsync: ({ member, last }, { time, before }) => [(before(member).host.sync?.doneAt ?? Number.NaN) <= time, before(member).last.index >= last],
+  fsync: ({ member, last }, { time, before }) => [
+    (before(member).host.sync?.doneAt ?? Number.NaN) <= time,
+    before(member).last.index >= last,
+  ],
   committed: ({ member, index, term, stored }, { run, before }) => [
     before(member).commit < index && before(member).term === term && before(member).termAt(index) === term,
     // A commit also follows from a configuration change, which alters the quorum in the same instant.
     stored.isMet && stored.members.length >= stored.needed,
     statesOf(run).every((holder) => !stored.members.includes(holder.member) || holder.last.index >= index),
-    before(member).holders(index).filter((holder) => !stored.members.includes(holder) && before(member).voters.includes(holder)).length <= 1,
+    before(member)
+      .holders(index)
+      .filter((holder) => !stored.members.includes(holder) && before(member).voters.includes(holder)).length <= 1,
   ],
   commitLearned: ({ member, index }, { after }) => [after(member).commit === index],
-  applied: ({ member, index, revision }, { after }) => [after(member).applied >= index, after(member).server.kv.revision >= revision],
+  applied: ({ member, index, revision }, { after }) => [
+    after(member).applied >= index,
+    after(member).server.kv.revision >= revision,
+  ],
   leaseExpired({ member, lease, ttl, startedAt, expiredAt, isExtended, keys }, { time, before, runAt }) {
     const { leases, lessor } = before(member).server;
     const found = [...leases.byId.values()].find(({ id }) => formatHex(id) === lease);
@@ -181,7 +197,8 @@ export const CLAIMS: ClaimTable = {
     return [
       key === readableKey(key) && kv.revision >= revision,
       isDelete || pair === undefined || pair.modRevision >= revision,
-      index === 0 || (before(member).applied < index && after(member).applied >= index && before(member).server.kv.revision < revision),
+      index === 0 ||
+        (before(member).applied < index && after(member).applied >= index && before(member).server.kv.revision < revision),
     ];
   },
 
@@ -231,7 +248,10 @@ export const CLAIMS: ClaimTable = {
     ];
   },
   committedWithLater: ({ index, term, by }, { run }) =>
-    statesOf(run).map((state) => state.commit < by.index || ([term, 0].includes(state.termAt(index)) && [by.term, 0].includes(state.termAt(by.index)))),
+    statesOf(run).map(
+      (state) =>
+        state.commit < by.index || ([term, 0].includes(state.termAt(index)) && [by.term, 0].includes(state.termAt(by.index))),
+    ),
   notOnLeader: ({ leader, leaderTerm, index, term }, { before }) => [
     before(leader).role === 'StateLeader' && before(leader).term === leaderTerm,
     before(leader).termAt(index) !== term,
@@ -245,7 +265,10 @@ export const CLAIMS: ClaimTable = {
   awaitsCommitIndex: ({ member, index, commit }, { before }) => [before(member).commit === commit, commit < index],
   awaitsApply: ({ member, index, applied }, { before }) => [before(member).applied === applied, applied < index],
   confirmingRead: ({ member, leader }, { before }) => [before(member).lead === leader],
-  readPostponed: ({ leader, term }, { before }) => [before(leader).term === term, before(leader).termAt(before(leader).commit) !== term],
+  readPostponed: ({ leader, term }, { before }) => [
+    before(leader).term === term,
+    before(leader).termAt(before(leader).commit) !== term,
+  ],
   watching: ({ member }, { before }) => [before(member).server.calls.watches.size > 0],
   committedAnyway({ index, at }, { runAt }) {
     const isCommitted = (time: number) => statesOf(runAt(time)).some(({ commit }) => commit >= index);

@@ -15,7 +15,15 @@ import { simulate, stateOf } from './memberStates.ts';
 import { TEXTS } from './texts.ts';
 
 const DURATION = 14 * SECOND;
-const ROOTS: readonly Reason['type'][] = ['start', 'action', 'cancelAction', 'electionTimer', 'heartbeatTimer', 'tick', 'quorumCheck'];
+const ROOTS: readonly Reason['type'][] = [
+  'start',
+  'action',
+  'cancelAction',
+  'electionTimer',
+  'heartbeatTimer',
+  'tick',
+  'quorumCheck',
+];
 
 type Question = readonly [time: number, subject: WhySubject];
 
@@ -51,7 +59,9 @@ function questionsAbout(event: CausalEvent, later: number): readonly [kind: stri
     }
     case 'delivery': {
       const [first] = event.response.type === 'watch' ? event.response.events : [];
-      return first ? ['watch', [later, { type: 'watchEvent', call: event.call, revision: first.kv.modRevision }]] : ['delivery', own];
+      return first
+        ? ['watch', [later, { type: 'watchEvent', call: event.call, revision: first.kv.modRevision }]]
+        : ['delivery', own];
     }
     default:
       return [event.kind === 'timer' ? event.timer : event.kind, own];
@@ -65,7 +75,10 @@ function drawQuestions(events: readonly CausalEvent[], end: number, seed: number
   for (const event of events) {
     const later = Math.min(end, event.at + 1 + below(prng, 10 ** (4 + below(prng, 3))));
     const [kind, ...questions] = questionsAbout(event, later);
-    byKind.set(kind, byKind.get(kind) ?? []).get(kind)?.push(questions);
+    byKind
+      .set(kind, byKind.get(kind) ?? [])
+      .get(kind)
+      ?.push(questions);
   }
   return [...byKind.values()].flatMap((all) => pick(prng, all)).sort(([a], [b]) => a - b);
 }

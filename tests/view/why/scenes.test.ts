@@ -2,7 +2,19 @@
 import { expect, it } from 'vitest';
 import { toId64 } from '../../../src/base/index.ts';
 import { MILLISECOND, type PresetLog, SECOND } from '../../../src/sim/index.ts';
-import { act, ask, type Cluster, createCluster, createLedCluster, healAll, isolate, leaderOf, pass, put, watch } from '../../sim/support.ts';
+import {
+  act,
+  ask,
+  type Cluster,
+  createCluster,
+  createLedCluster,
+  healAll,
+  isolate,
+  leaderOf,
+  pass,
+  put,
+  watch,
+} from '../../sim/support.ts';
 import { why } from './answerLines.ts';
 import { stateOf } from './memberStates.ts';
 
@@ -35,22 +47,22 @@ it('an election after the leader has crashed', () => {
       [
         "Why is n3 the leader?",
         "n3 won the election for term 2. It had 3 votes (n2, n3 and n5), and a quorum is 3 of 5. [Raft §5.2]",
-        "← n1’s heartbeat timer fired.",
+        "← User action: n1 crashed.",
       ],
       [
         "Why is n2 in term 2?",
         "n2 moved from term 1 to term 2. The RequestVote from n3 carried that term, and a member adopts any higher term. [Raft §5.1]",
-        "← n1’s heartbeat timer fired.",
+        "← User action: n1 crashed.",
       ],
       [
         "Why did n3 win term 2 and not n2?",
         "n3 timed out before n2: its randomized election timer of 1.2 s expired at 00:05.054. n2’s timer of 1.4 s still had 218 ms to run. [Raft §5.2]",
-        "← n1’s heartbeat timer fired.",
+        "← User action: n1 crashed.",
       ],
       [
         "任期 2 为什么是 n3 当选，而不是 n2？",
         "n3 比 n2 先超时：它随机选到的选举超时是 1.2 s，在 00:05.054 到期。n2 的选举超时是 1.4 s，当时还剩 218 ms。 [Raft 论文 §5.2]",
-        "← n1 的心跳计时器触发。",
+        "← 用户操作：n1 已宕机。",
       ],
       [
         "Why did n3 win term 2 and not n1?",
@@ -73,6 +85,7 @@ it('two candidates in one term', () => {
       [
         "Why is n2 a follower?",
         "n2 lost its election and became a follower again. After 3 rejections (n3, n4 and n5) it could no longer win: a quorum is 3 of 5. [etcd]",
+        "n5 rejected n2’s vote request for term 2. It has one vote in term 2, and had given it to itself at 00:04.019. [Raft §5.2]",
         "← User action: 4 members timed out together.",
       ],
       [
@@ -98,28 +111,27 @@ it('a put in the minority waits, times out and is overwritten', () => {
     [
       [
         "Why is this request waiting?",
-        "Leader n1 commits entry 2 once a quorum has it on disk. It has 2 acks (n1 and n2) so far, and a quorum is 3 of 5. [Raft §5.3]",
+        "Entry 2 is not committed yet: leader n1 has 2 acks (n1 and n2) for it, and a quorum is 3 of 5. [Raft §5.3]",
         "n1 reaches only 2 voters (n1 and n2), but a quorum is 3 of 5. [Raft §2]",
         "← User action: Cut links.",
       ],
       [
         "这个请求在等什么？",
-        "日志 2 在多数派落盘后，Leader n1 才能提交。目前有 2 个节点确认（n1、n2），多数派需要 5 个中的 3 个。 [Raft 论文 §5.3]",
+        "日志 2 还没提交：Leader n1 目前只有 2 个节点的落盘确认（n1、n2），多数派需要 5 个中的 3 个。 [Raft 论文 §5.3]",
         "n1 只能连通 2 个投票节点（n1、n2），而多数派需要 5 个中的 3 个。 [Raft 论文 §2]",
         "← 用户操作：已切断链路。",
       ],
       [
         "Why did this request time out?",
         "The client had no response after 5 s and gave up. [etcd]",
-        "At 00:09.000: An entry of term 2 is committed at index 2, so the entry of term 1 never will be. [Raft §5.4.3]",
-        "An entry of term 2 is committed at index 2, so the entry of term 1 never will be. [Raft §5.4.3]",
+        "The write is lost: its entry 2 of term 1 will never be committed, because an entry of term 2 is committed at that index. [Raft §5.4.3]",
         "← A client ran “put color blue”.",
       ],
       [
         "Why is n1 a pre-candidate?",
         "n1 became a pre-candidate when its election timer of 1 s expired. It stays in term 1 until a quorum says that it would vote for it. [Dissertation §9.6]",
         "n1 reaches only 2 voters (n1 and n2), but a quorum is 3 of 5. [Raft §2]",
-        "← n1’s CheckQuorum timer fired.",
+        "← User action: Cut links.",
       ],
       [
         "Why was this entry overwritten?",
@@ -138,7 +150,10 @@ it('Figure 7: a longer log does not win', () => {
       logs: Object.fromEntries(logs.map((terms, i) => [i + 1, logOf(terms, 7)])),
     },
   });
-  expect([why(cluster, { type: 'election', term: 8, other: 7 }), why(cluster, { type: 'entry', term: 2, index: 5 })]).toMatchInlineSnapshot(`
+  expect([
+    why(cluster, { type: 'election', term: 8, other: 7 }),
+    why(cluster, { type: 'entry', term: 2, index: 5 }),
+  ]).toMatchInlineSnapshot(`
     [
       [
         "Why did n1 win term 8 and not n7?",
@@ -169,13 +184,13 @@ it('Figure 8: an entry on a majority is not committed', () => {
       [
         "Why is this entry not committed?",
         "Entry 2 is of term 2, and n1 leads term 4. A leader never commits an older term’s entry by counting replicas, even on a majority; it commits with the leader’s own entry 3. [Raft §5.4.2]",
-        "Leader n1 commits entry 3 once a quorum has it on disk. It has 2 acks (n1 and n2) so far, and a quorum is 3 of 5. [Raft §5.3]",
+        "Entry 3 is not committed yet: leader n1 has 2 acks (n1 and n2) for it, and a quorum is 3 of 5. [Raft §5.3]",
         "← The cluster started.",
       ],
       [
         "这条日志为什么没有提交？",
         "日志 2 属于任期 2，而 n1 是任期 4 的 Leader。旧任期的日志即使已复制到多数派，也不能靠数副本提交，只能随 Leader 本任期的日志 3 一起提交。 [Raft 论文 §5.4.2]",
-        "日志 3 在多数派落盘后，Leader n1 才能提交。目前有 2 个节点确认（n1、n2），多数派需要 5 个中的 3 个。 [Raft 论文 §5.3]",
+        "日志 3 还没提交：Leader n1 目前只有 2 个节点的落盘确认（n1、n2），多数派需要 5 个中的 3 个。 [Raft 论文 §5.3]",
         "← 集群启动。",
       ],
       [
@@ -196,7 +211,10 @@ it('a lease expires, and a watch reports the deletion', () => {
   pass(cluster, 100 * MILLISECOND);
   ask(cluster, { type: 'put', key: 'job', value: 'x', lease, prevKv: false, ignoreValue: false, ignoreLease: false }, [1]);
   pass(cluster, 3 * SECOND);
-  expect([why(cluster, { type: 'lease', term: 1, index: 4 }), why(cluster, { type: 'watchEvent', call, revision: 3 })]).toMatchInlineSnapshot(`
+  expect([
+    why(cluster, { type: 'lease', term: 1, index: 4 }),
+    why(cluster, { type: 'watchEvent', call, revision: 3 }),
+  ]).toMatchInlineSnapshot(`
     [
       [
         "Why did this lease expire?",

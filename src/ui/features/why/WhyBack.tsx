@@ -23,7 +23,14 @@ export function WhyBack(): ReactNode {
   useShortcut('backFromCause', back, place !== undefined);
   if (place === undefined) return null;
   return (
-    <button ref={button} type="button" className={controls.button} title={labels.backTo(formatClock(place.time))} aria-keyshortcuts="Backspace" onClick={back}>
+    <button
+      ref={button}
+      type="button"
+      className={controls.button}
+      title={labels.backTo(formatClock(place.time))}
+      aria-keyshortcuts="Backspace"
+      onClick={back}
+    >
       <span aria-hidden="true">←</span>
       {labels.back}
     </button>
