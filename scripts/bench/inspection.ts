@@ -3,6 +3,7 @@ import type { Page } from 'playwright';
 import { ROW_KIND } from '../../src/sim/index.ts';
 
 const SURFACE = '[data-region="sequence"] [role="application"]';
+const INSPECTOR = 'section[data-panel="inspector"]';
 const PAN_FRAMES = 120;
 const INSPECTIONS = 20;
 
@@ -26,8 +27,8 @@ const HELPERS = `
       isDone = holds();
     }
   };
-  globalThis.press = (key) =>
-    document.querySelector('${SURFACE}').dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+  globalThis.press = (key, selector = '${SURFACE}') =>
+    document.querySelector(selector).dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
 `;
 
 /** The URLs of the scripts that the page has loaded. */
@@ -113,11 +114,11 @@ export async function measureInspector(page: Page, end: number): Promise<number[
         }
         const start = performance.now();
         press('Enter');
-        await frameWhen(() => textOf('[data-panel="inspector"]').includes('prevLogIndex'));
+        await frameWhen(() => textOf('${INSPECTOR}').includes('prevLogIndex'));
         const elapsed = performance.now() - start;
+        press('Escape', '${INSPECTOR}');
         press('Escape');
-        press('i');
-        await frameWhen(() => document.querySelector('[data-panel="inspector"]') === null);
+        await frameWhen(() => document.querySelector('${INSPECTOR}') === null);
         return elapsed;
       })()`),
     );

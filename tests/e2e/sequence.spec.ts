@@ -16,7 +16,7 @@ test('opens on the latest write, inspects an event by keyboard, and exports the 
   await surface.press('ArrowRight');
   await expect(region.getByRole('status')).toContainText('Client 1 sends “put color green”');
   await surface.press('Enter');
-  await expect(page.locator('[data-panel="inspector"]')).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Inspector', exact: true })).toContainText('put color green');
 
   await surface.hover();
   await page.mouse.wheel(-20, 0);
