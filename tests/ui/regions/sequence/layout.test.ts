@@ -2,12 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { toSvg } from '../../../../src/ui/features/imageExport/svg.ts';
-import { toDisplayList } from '../../../../src/ui/regions/sequence/toDisplayList.ts';
 import { diagramLabels } from '../../../../src/ui/regions/sequence/labels.ts';
 import { eventAtPoint, layoutDiagram } from '../../../../src/ui/regions/sequence/layout/layoutDiagram.ts';
 import type { DiagramInput } from '../../../../src/ui/regions/sequence/layout/primitives.ts';
 import { PRINT_PALETTE } from '../../../../src/ui/regions/sequence/paint.ts';
 import { highlightOf, idOfSelectable, selectableOf } from '../../../../src/ui/regions/sequence/selection.ts';
+import { toDisplayList } from '../../../../src/ui/regions/sequence/toDisplayList.ts';
 import { followPlayhead, panRange, spanOf, zoomRange } from '../../../../src/ui/regions/sequence/viewport.ts';
 import { sequenceEventAt, sequenceEvents, sequenceOf } from '../../../../src/view/index.ts';
 import { createSceneRun } from '../../inlineRun.ts';
