@@ -28,7 +28,7 @@ export const halves = ({ voters, outgoing }: Truth) =>
 /** The writes and reads that wait at this member without a log entry, in order. */
 export const pending = ({ life }: Truth, name: string) =>
   [...life.calls].flatMap(([call, { words, at, endedAt, entry }]) =>
-    /^(?:put |get |txn)/.test(words) && `n${at}` === name && endedAt === undefined && entry === undefined ? [call] : [],
+    /^(?:put |get |txn|compaction)/.test(words) && `n${at}` === name && endedAt === undefined && entry === undefined ? [call] : [],
   );
 export const isPending = (truth: Truth, name: string) => pending(truth, name).length > 0;
 

@@ -110,7 +110,8 @@ it('marks nextIndex and matchIndex on demand, and says which of two leaders keep
     await Promise.all([afterFirstPaint(), import('../../../../src/ui/regions/log/progressChunk.ts')]);
     await vi.dynamicImportSettled();
   });
-  expect(headerOf(5)).toContain(`At leader n4: nextIndex ${flag + 1}, matchIndex ${flag}, state replicate`);
+  // The entry after the commit index is in flight.
+  expect(headerOf(5)).toContain(`At leader n4: nextIndex ${flag + 2}, matchIndex ${flag}, state replicate`);
   expect(caption()).toContain('at n4, term 3');
   await click('[data-action="otherLeader"]');
   expect(caption()).toContain('at n1, term 2');
