@@ -62,6 +62,9 @@ function termFilter(term: number): SpanFilter {
     const [earlier, later] = [termsIn(before), termsIn(after)];
     if (later.length > 0 && Math.max(...later) < term - 1) return false;
     if (earlier.length > 0 && Math.min(...earlier) > term) return false;
-    return after.kernel.members.some(({ ordinal }) => versionOf(before, ordinal) !== versionOf(after, ordinal));
+    return after.kernel.members.some(({ ordinal }) => {
+      const [from = 0, to = term] = [before, after].map(({ hosts }) => hosts.get(ordinal)?.member.raft.term);
+      return from <= term && to >= term - 1 && versionOf(before, ordinal) !== versionOf(after, ordinal);
+    });
   };
 }

@@ -167,10 +167,12 @@ export function* windowsWhere(
         ? Math.max(number + 1, Math.floor(far.kernel.now / length))
         : Math.min(number, Math.ceil(far.kernel.now / length)) - 1;
     const mayMatch = step > 0 ? filter(stateOf(windows, near), far) : filter(far, stateOf(windows, near));
-    for (; mayMatch && number !== stop && number >= first && number <= last; number += step) {
-      if (filter(stateOf(windows, number), stateOf(windows, number + 1))) yield windowOf(windows, number);
+    if (!mayMatch) {
+      number = stop;
+      continue;
     }
-    number = stop;
+    if (filter(stateOf(windows, number), stateOf(windows, number + 1))) yield windowOf(windows, number);
+    number += step;
   }
 }
 

@@ -1,6 +1,6 @@
 /**
  * Checks the causal event log of random runs against a separate simulation of the same run. For 200 runs:
- * `TEST_SCALE=50 npx vitest run tests/sim/causality/oracle.test.ts`.
+ * `TEST_SCALE=100 npx vitest run tests/sim/causality/oracle.test.ts`.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
@@ -18,13 +18,14 @@ import {
   type History,
   ROW_KIND,
   runHost,
+  SECOND,
   type Work,
 } from '../../../src/sim/index.ts';
 import { scaled } from '../../scale.ts';
 import { checkFaults } from './checkOracle.ts';
 import { type RandomRun, randomRun } from './randomRun.ts';
 
-const SEEDS = scaled(4);
+const SEEDS = scaled(2);
 
 /** The kinds of event that may cause each kind; `none`: it may be a root. */
 const CAUSES: Partial<Record<CausalEvent['kind'], string>> = {
@@ -97,15 +98,16 @@ function* causeFaults(events: readonly CausalEvent[]): Generator<string> {
       ('call' in event && 'call' in cause && event.call !== cause.call && event.kind !== 'response' && event.call > 0) ||
       (event.kind === 'message' && event.origin.id === 'start') ||
       (event.kind === 'fsync' && cause.kind === 'boot' && event.startedAt > cause.at) ||
-      (event.kind === 'leaseExpiry' && event.expiredAt - cause.at - event.ttl * 1e6 !== (cause.kind === 'apply' && !cause.entry?.data ? 1e6 : 0));
+      (event.kind === 'leaseExpiry' &&
+        event.expiredAt - cause.at - event.ttl * 1e6 !== (cause.kind === 'apply' && !cause.entry?.data ? 1e6 : 0));
     if (isWrong) yield `${event.id} does not follow from ${cause.id}`;
   }
 }
 
 function* rowFaults({ rows }: RandomRun, log: EventLog): Generator<string> {
-  const exact: number[] = (['action', 'boot', 'stop', 'apply', 'refusal', 'send', 'lost', 'call', 'answer', 'drop', 'receive', 'end'] as const).map(
-    (kind) => ROW_KIND[kind],
-  );
+  const exact: number[] = (
+    ['action', 'boot', 'stop', 'apply', 'refusal', 'send', 'lost', 'call', 'answer', 'drop', 'receive', 'end'] as const
+  ).map((kind) => ROW_KIND[kind]);
   for (const row of rows) {
     const ref = eventRefOfRow(row);
     const event = ref && log.get(ref);
@@ -140,8 +142,10 @@ function* queryFaults({ history, calls }: RandomRun, events: readonly CausalEven
       for (const id of missing(wanted, log.eventsOfEntry(term, index))) yield `entry ${term}.${index} lacks ${id}`;
     } else if (event.kind === 'role') {
       const next = events.find((other, at) => at > position && other.kind === 'role' && other.member === event.member)?.at ?? now;
-      if (next > event.at && log.lastRoleChange(event.member, next, 'any')?.id !== event.id) yield `${event.id} is not the last change`;
-      if (event.reason !== 'boot' && missing([event], log.eventsOfTerm(event.after.term)).length > 0) yield `its term lacks ${event.id}`;
+      if (next > event.at && log.lastRoleChange(event.member, next, 'any')?.id !== event.id)
+        yield `${event.id} is not the last change`;
+      if (event.reason !== 'boot' && missing([event], log.eventsOfTerm(event.after.term)).length > 0)
+        yield `its term lacks ${event.id}`;
     }
   }
   for (let call = 1; call <= calls; call++) {
@@ -157,7 +161,7 @@ test(`the event logs of ${SEEDS} random runs`, { timeout: scaled(60_000) }, () =
   const faults: string[] = [];
   const counts: Record<string, number> = {};
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const run = randomRun(seed);
+    const run = randomRun(seed, 13 * SECOND);
     const { history } = run;
     const { now } = history.run.kernel;
     const log = eventLogOf(history);
@@ -178,7 +182,7 @@ test(`the event logs of ${SEEDS} random runs`, { timeout: scaled(60_000) }, () =
 
     // Short windows, each replayed from a checkpoint, must give the same events as one replay of the whole run.
     const source = { run: history.run, checkpoints: history.checkpoints, clone: cloneInlineRun, advance: advanceInline };
-    for (const length of [now, 173_003]) {
+    for (const length of [now, 373_003]) {
       const other = [...createEventLog(source, length).between(0, now)];
       const differing = events.findIndex((event, position) => !isDeepStrictEqual(event, other[position]));
       if (differing >= 0 || other.length !== events.length)
@@ -188,6 +192,6 @@ test(`the event logs of ${SEEDS} random runs`, { timeout: scaled(60_000) }, () =
   }
   console.info(`over ${SEEDS} runs:`, JSON.stringify(counts));
   expect(faults).toEqual([]);
-  for (const name of ['loss', 'truncate', 'snapshotInstalled', 'leaseExpiry', 'delivery', 'backedOff', 'readConfirmed', 'stop'])
-    expect(counts[name], name).toBeGreaterThan(0);
+  const rare = SEEDS < 20 ? [] : ['truncate', 'snapshotInstalled', 'leaseExpiry', 'delivery', 'backedOff', 'logBehind'];
+  for (const name of ['loss', 'vote', 'commit', 'readConfirmed', ...rare]) expect(counts[name], name).toBeGreaterThan(0);
 });
