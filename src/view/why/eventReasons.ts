@@ -218,7 +218,8 @@ export function responseReason(event: EventOf<'response'>, cause: CausalEvent | 
   const first = events.find(({ kv }) => kv.modRevision >= revision);
   if (first !== undefined) {
     const { key, version, modRevision } = first.kv;
-    const index = cause?.kind === 'apply' && cause.revision === modRevision && cause.changes.length > 0 ? cause.index : 0;
+    const isFresh = cause?.kind === 'apply' && cause.at === event.at && cause.revision === modRevision && cause.changes.length > 0;
+    const index = isFresh ? cause.index : 0;
     const facts = { key: readableKey(key), isDelete: version === 0, revision: modRevision, count: events.length };
     return { type: 'watchEvent', member, ...facts, index };
   }
