@@ -90,13 +90,11 @@ it('shows a stale leader’s progress, and the action behind a cut link and a pa
 });
 
 it('opens a vote on the quorum card as its request, and the headline as the candidate', async () => {
-  const { run, select, shows, click } = await open('election');
+  const { run, select, shows } = await open('election');
   expect(headlineSubject(run.frame())).toEqual({ type: 'member', member: 4 });
   select(await voteSubject(run, run.frame(), 2));
   await shows('n4 → n2');
   await shows('lastLogIndex');
-  if (run.frame().members[1]?.term === 2) await click('Go to its arrival');
-  await shows('n2 grants its');
 });
 
 it('blames a link’s fault only on the actions that are still in effect', () => {

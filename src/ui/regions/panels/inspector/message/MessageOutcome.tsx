@@ -5,6 +5,7 @@ import { formatClock } from '../../../../components/format/formatTime.ts';
 import { useApp } from '../../../../core/appContext.tsx';
 import { useFrame, usePageState, useRun } from '../../../../core/hooks.ts';
 import { useFollowCause } from '../../../../features/why/useFollowCause.ts';
+import { useWhyTexts } from '../../../../features/why/useWhyTexts.ts';
 import styles from '../InspectorPanel.module.css';
 import { InspectLink, LinkButton, Note, Section } from '../parts/parts.tsx';
 import { useInspectorTexts, useMemberName } from '../useInspectorTexts.ts';
@@ -16,25 +17,25 @@ interface OutcomeProps {
   readonly playhead: number;
 }
 
-/** The section of the Raft paper, or of Ongaro's thesis, that has each check's rule. */
+/** The section of the Raft paper that has each check's rule. */
 const RULES: Partial<Record<Check['type'], string>> = {
-  voteGranted: 'Raft §5.2, §5.4.1',
-  logBehind: 'Raft §5.4.1',
-  alreadyVoted: 'Raft §5.2',
-  voteCounted: 'Raft §5.2',
-  leaderAlive: 'Raft §6',
-  staleTerm: 'Raft §5.1',
-  higherTerm: 'Raft §5.1',
-  appendAccepted: 'Raft §5.3',
-  prevMissing: 'Raft §5.3',
-  prevMismatch: 'Raft §5.3',
-  backedOff: 'Raft §5.3',
-  ackCounted: 'Raft §5.3, §5.4.2',
-  heartbeatAccepted: 'Raft §5.2',
-  snapshotInstalled: 'Raft §7',
-  snapshotIgnored: 'Raft §7',
-  readAccepted: 'Raft §8',
-  readPostponed: 'Raft §8',
+  voteGranted: '5.2, §5.4.1',
+  logBehind: '5.4.1',
+  alreadyVoted: '5.2',
+  voteCounted: '5.2',
+  leaderAlive: '6',
+  staleTerm: '5.1',
+  higherTerm: '5.1',
+  appendAccepted: '5.3',
+  prevMissing: '5.3',
+  prevMismatch: '5.3',
+  backedOff: '5.3',
+  ackCounted: '5.3, §5.4.2',
+  heartbeatAccepted: '5.2',
+  snapshotInstalled: '7',
+  snapshotIgnored: '7',
+  readAccepted: '8',
+  readPostponed: '8',
 };
 
 export function MessageOutcome({ message, playhead }: OutcomeProps) {
@@ -88,6 +89,8 @@ function Handling({
   const texts = useInspectorTexts().message;
   const nameOf = useMemberName();
   const { handling, replies, unsentReplies } = fate;
+  const { rule } = useWhyTexts();
+  const section = handling && RULES[handling.check.type];
   const names = { self: nameOf(message.to), peer: nameOf(message.from), nameOf, isPreVote: message.type.startsWith('MsgPreVote') };
   // A won pre-vote also raises the term, but not because of the message's own.
   const hasNewTerm =
@@ -100,7 +103,7 @@ function Handling({
             handling.check.type !== 'higherTerm' &&
             `${texts.newTerm(names.self, handling.before.term, handling.after.term)} `}
           {describeCheck(texts, handling.check.type, handling.check, names)}{' '}
-          <span className={styles.secondary}>{RULES[handling.check.type]}</span>
+          {section !== undefined && <cite className={styles.rule}>{rule({ source: 'paper', section }).label}</cite>}
         </p>
       )}
       {replies.length > 0 && (
