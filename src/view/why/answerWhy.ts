@@ -52,7 +52,7 @@ function find(context: WhyContext, subject: WhySubject): Finding | undefined {
     case 'flight':
       return explainFlight(context, subject.flight, subject.sentAt);
     case 'watchEvent':
-      return explainWatchEvent(context, subject.call, subject.revision);
+      return explainWatchEvent(context, subject.call, subject.revision, subject.key);
     case 'lease':
       return explainEvent(context, findExpiry(context, subject.term, subject.index));
     default:
@@ -102,14 +102,14 @@ function explainFlight(context: WhyContext, id: number, sentAt: number): Finding
   return explainEvent(context, isVoteResponse && origin !== undefined ? origin : message);
 }
 
-function explainWatchEvent({ history, log, time }: WhyContext, call: number, revision: number): Finding | undefined {
+function explainWatchEvent({ history, log, time }: WhyContext, call: number, revision: number, key?: string): Finding | undefined {
   const received = history.watchEvents.get(call)?.find(({ event }) => event.kv.modRevision === revision);
   if (received === undefined || received.time >= time) return undefined;
   const sentAt = received.time - history.run.kernel.scenario.clientLatency;
   for (const event of log.between(sentAt, received.time)) {
     if (event.kind !== 'response' || event.call !== call || event.response?.type !== 'watch') continue;
     if (!event.response.events.some(({ kv }) => kv.modRevision === revision)) continue;
-    const reason = { ...responseReason(event, causeOf(log, event), revision), occurredAt: event.at };
+    const reason = { ...responseReason(event, causeOf(log, event), revision, key), occurredAt: event.at };
     return { question: { type: 'watchEvent' }, reasons: [reason], cause: event.cause };
   }
   return undefined;

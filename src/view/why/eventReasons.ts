@@ -210,12 +210,17 @@ function roleReason(event: EventOf<'role'>, trigger: CausalEvent | undefined): U
   }
 }
 
-/** @param revision of several watch events in the response, the one to describe; by default the first */
-export function responseReason(event: EventOf<'response'>, cause: CausalEvent | undefined, revision = 0): UndatedEventReason {
+/** Of several watch events in the response, describes the first from `revision` on, or the first of those for the key `named`. */
+export function responseReason(
+  event: EventOf<'response'>,
+  cause: CausalEvent | undefined,
+  revision = 0,
+  named?: string,
+): UndatedEventReason {
   const { member, response, error } = event;
   if (error !== undefined) return { type: 'errorResponse', member, ...errorFacts(error) };
   const events = response?.type === 'watch' ? response.events : [];
-  const first = events.find(({ kv }) => kv.modRevision >= revision);
+  const first = events.find(({ kv }) => kv.modRevision >= revision && (named === undefined || utf8Decode(kv.key) === named));
   if (first !== undefined) {
     const { key, version, modRevision } = first.kv;
     const isFresh = cause?.kind === 'apply' && cause.at === event.at && cause.revision === modRevision && cause.changes.length > 0;

@@ -17,8 +17,8 @@ export type WhySubject =
   | { readonly type: 'entry'; readonly term: number; readonly index: number }
   /** Why the request is waiting, has failed or has succeeded. */
   | { readonly type: 'call'; readonly call: number }
-  /** Why the watch with this call number received the event of this revision. */
-  | { readonly type: 'watchEvent'; readonly call: number; readonly revision: number }
+  /** Why the watch with this call number received the event of this revision: that for `key`, or else its first. */
+  | { readonly type: 'watchEvent'; readonly call: number; readonly revision: number; readonly key?: string }
   /** Why the lease that this entry revokes expired. */
   | { readonly type: 'lease'; readonly term: number; readonly index: number }
   /** Why the leader of `term` won it, and `other` did not. */

@@ -54,7 +54,7 @@ export function WatchEvents({ received: { call, events, count } }: { readonly re
                 <b>{type.toUpperCase()}</b> <span className={styles.change}>{change}</span> <span>{text.revision(revision)}</span>{' '}
                 <span className={shared.why}>{formatClock(time)}</span>
               </button>
-              {isExplained && <ExpandedWhy subject={{ type: 'watchEvent', call, revision }} />}
+              {isExplained && <ExpandedWhy subject={{ type: 'watchEvent', call, revision, key }} />}
             </li>
           );
         })}

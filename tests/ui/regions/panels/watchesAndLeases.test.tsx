@@ -1,0 +1,61 @@
+// @vitest-environment happy-dom
+/** The watches and leases panels over a real run: a watch event and an expired lease each lead to their explanation. */
+import { act } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, it, onTestFinished } from 'vitest';
+import { toId64 } from '../../../../src/base/index.ts';
+import { defaultPut } from '../../../../src/console/program/defaultRequests.ts';
+import { SECOND } from '../../../../src/sim/index.ts';
+import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { LeasesPanel } from '../../../../src/ui/regions/panels/leases/LeasesPanel.tsx';
+import { WatchesPanel } from '../../../../src/ui/regions/panels/watches/WatchesPanel.tsx';
+import { watch } from '../../../sim/support.ts';
+import { createSceneRun } from '../../inlineRun.ts';
+
+it('explains a lease’s expiry, and each of the watch events that it caused', { tags: 'long' }, async () => {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  const run = createSceneRun('single');
+  const id = toId64(0xabcn);
+  const requests = [
+    { ...watch('a', 0), rangeEnd: 'c' },
+    { type: 'leaseGrant', id, ttl: 2 },
+    defaultPut('a', '1', id),
+    defaultPut('b', '2', id),
+  ] as const;
+  for (const [at, request] of requests.entries()) {
+    run.act({ type: 'call', client: 1, call: 10 + at, endpoints: [1], request, timeout: undefined, requireLeader: false, text: '' });
+    await run.advanceTo(run.live() + SECOND / 10);
+  }
+  await run.advanceTo(run.live() + 3 * SECOND);
+
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
+  const page = document.createElement('div');
+  const root = createRoot(page);
+  onTestFinished(async () => {
+    await act(async () => root.unmount());
+    run.dispose();
+  });
+  await act(async () =>
+    root.render(
+      <AppProvider app={app}>
+        <WatchesPanel />
+        <LeasesPanel />
+      </AppProvider>,
+    ),
+  );
+  /** Waits for the historian's answer to render it. */
+  const find = async (selector: string): Promise<HTMLElement> => {
+    await act(() => new Promise((resolve) => setTimeout(resolve, 20)));
+    return page.querySelector<HTMLElement>(selector) ?? find(selector);
+  };
+  const explain = async (item: string) => {
+    const button = await find(`${item} [aria-expanded]`);
+    await act(async () => button.click());
+    return (await find(`${item} [data-why]`)).textContent;
+  };
+  expect(await explain('[data-expired-lease="abc"]')).toContain('Lease abc, with a TTL of 2\u00a0s, ran out');
+  // Both deletions have the same revision.
+  expect(await explain('[data-watch-events="4"] > ol > li:nth-child(1)')).toContain('DELETE event for b at revision 6');
+  expect(await explain('[data-watch-events="4"] > ol > li:nth-child(2)')).toContain('DELETE event for a at revision 6');
+});
