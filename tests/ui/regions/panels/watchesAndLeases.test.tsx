@@ -24,7 +24,16 @@ it('explains a lease’s expiry, and each of the watch events that it caused', {
     defaultPut('b', '2', id),
   ] as const;
   for (const [at, request] of requests.entries()) {
-    run.act({ type: 'call', client: 1, call: 10 + at, endpoints: [1], request, timeout: undefined, requireLeader: false, text: '' });
+    run.act({
+      type: 'call',
+      client: 1,
+      call: 10 + at,
+      endpoints: [1],
+      request,
+      timeout: undefined,
+      requireLeader: false,
+      text: '',
+    });
     await run.advanceTo(run.live() + SECOND / 10);
   }
   await run.advanceTo(run.live() + 3 * SECOND);

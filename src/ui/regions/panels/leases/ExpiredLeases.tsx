@@ -5,7 +5,7 @@ import { type ExpiredLease, expiredLeases } from '../../../../view/index.ts';
 import { formatClock } from '../../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrameValue, useRun } from '../../../core/hooks.ts';
-import { ExpandedWhy } from '../shared/ExpandedWhy.tsx';
+import { ExpandedWhy } from '../explanation/ExpandedWhy.tsx';
 import shared from '../shared/List.module.css';
 import styles from './Leases.module.css';
 

@@ -5,7 +5,7 @@ import { storeHistoryMessages } from '../../../../i18n/index.ts';
 import type { PastWatchEvent, PastWatchEvents } from '../../../../view/index.ts';
 import { formatClock } from '../../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { ExpandedWhy } from '../shared/ExpandedWhy.tsx';
+import { ExpandedWhy } from '../explanation/ExpandedWhy.tsx';
 import shared from '../shared/List.module.css';
 import { useRevisionHighlight } from '../shared/revisionHooks.ts';
 import styles from './Watches.module.css';

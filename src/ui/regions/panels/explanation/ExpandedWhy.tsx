@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import type { WhySubject } from '../../../../view/index.ts';
 import { Why } from '../../../features/why/Why.tsx';
-import styles from './List.module.css';
+import styles from '../shared/List.module.css';
 
 /** Scrolls into view once, when the historian's answer has arrived, since the item may be at the bottom of its panel. */
 export function ExpandedWhy({ subject }: { readonly subject: WhySubject }) {
