@@ -1,4 +1,5 @@
 /** Finds changes of role, and the events of a term's election. */
+import { diskRecords } from '../environment/disk.ts';
 import { SECOND, type SimTime } from '../run/scenario.ts';
 import type { CausalEvent, EventOf } from './events.ts';
 import { roleVersionOf } from './memberTrace.ts';
@@ -57,14 +58,19 @@ export function eventsOfTerm(windows: Windows, term: number, until: SimTime): Ca
 
 /** The spans in which a member that is in the term, or enters or passes it, changes its role. */
 function termFilter(term: number): SpanFilter {
-  const termsIn = ({ hosts }: RunState) => [...hosts.values()].map(({ member }) => member.raft.term);
-  return (before, after) => {
-    const [earlier, later] = [termsIn(before), termsIn(after)];
-    if (later.length > 0 && Math.max(...later) < term - 1) return false;
-    if (earlier.length > 0 && Math.min(...earlier) > term) return false;
-    return after.kernel.members.some(({ ordinal }) => {
-      const [from = 0, to = term] = [before, after].map(({ hosts }) => hosts.get(ordinal)?.member.raft.term);
-      return from <= term && to >= term - 1 && versionOf(before, ordinal) !== versionOf(after, ordinal);
-    });
-  };
+  return (before, after) =>
+    after.kernel.members.some(
+      ({ ordinal }) =>
+        versionOf(before, ordinal) !== versionOf(after, ordinal) &&
+        termOf(before, ordinal) <= term &&
+        termOf(after, ordinal) >= term - 1,
+    );
+}
+
+/** A member's term; if it is down, the term on its disk. */
+function termOf({ kernel, hosts }: RunState, member: number): number {
+  const running = hosts.get(member)?.member.raft.term;
+  const disk = kernel.members[member - 1]?.disk;
+  if (running !== undefined || disk === undefined) return running ?? 0;
+  return diskRecords(disk).findLast((record) => record.type === 'hardState')?.hardState.term ?? 0;
 }

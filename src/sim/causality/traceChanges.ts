@@ -1,5 +1,5 @@
 /** Records what has changed in a member since the tracer last looked, and finds the cause of each new output. */
-import { currentRevision } from '../../engine/kv/index.ts';
+import { compactRevision, currentRevision } from '../../engine/kv/index.ts';
 import { type Entry, type Message, raftEntryAt, raftFirstIndex, raftTermAt } from '../../engine/raft/index.ts';
 import { isReadOnly, type MemberOutput } from '../../engine/server/index.ts';
 import type { EventRef } from './eventRef.ts';
@@ -122,6 +122,8 @@ export function markApply(trace: MemberTrace, ref: EventRef): void {
   const { member } = trace.host;
   seen.applied = member.appliedIndex;
   mark(trace, 'apply', ref);
+  // No watch can get a compacted revision, and a restore may have skipped billions of them.
+  seen.revision = Math.max(seen.revision, compactRevision(member.kv) - 1);
   while (seen.revision < currentRevision(member.kv)) mark(trace, `revision ${++seen.revision}`, ref);
 }
 

@@ -11,7 +11,7 @@ import { callAction, connectionAction, lastAction, lastStop } from './faultCause
 import { emit, type Handling, type MemberTrace, mark, marked } from './memberTrace.ts';
 import { raftStateOf } from './raftState.ts';
 import { changeOf, type Recording, recall, record, sendingOf } from './recording.ts';
-import { entriesOf, termRuns, traceCommit, traceConfig, traceCopiedEntries } from './traceChanges.ts';
+import { entriesOf, markApply, termRuns, traceCommit, traceConfig, traceCopiedEntries } from './traceChanges.ts';
 import { roleStateOf, traceRole } from './traceSteps.ts';
 
 /** A boot is not observed step by step, so its events are derived from the state after it. */
@@ -29,7 +29,8 @@ export function traceBoot(trace: MemberTrace, cause: EventRef): EventRef {
   const commit = traceCommit(trace, () => boot);
   if (state.applied > 0) {
     const result = { entry: undefined, revision: currentRevision(host.member.kv), changes: [], txn: undefined, error: undefined };
-    emit(trace, commit ?? boot, { kind: 'apply', member, index: state.applied, ...result }, state.applied);
+    seen.revision = 0;
+    markApply(trace, emit(trace, commit ?? boot, { kind: 'apply', member, index: state.applied, ...result }, state.applied));
   }
   return boot;
 }
