@@ -1,7 +1,7 @@
 /** Folds (reduces) trace rows into the view state, one row at a time and forward only. */
 import { isFault, isLinked, linkIndex, MESSAGE_CODE, PEER_TIMEOUT, pairIndex, ROW_KIND, type Row } from '../sim/index.ts';
 import { beginCall, callState, settleCalls, updateCall } from './fold/calls.ts';
-import { foldFault } from './fold/faults.ts';
+import { foldFault } from './fold/faults/table.ts';
 import { foldSend, settleFlights } from './fold/flights.ts';
 import { foldRejection } from './fold/logRepair.ts';
 import { foldMember, foldRefusal, resetVote } from './fold/members.ts';

@@ -12,7 +12,7 @@ export {
 export { mainVoteRejection, toVoteRejection } from './explain/voteRejections.ts';
 export type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from './explainHeadline.ts';
 export { explain } from './explainHeadline.ts';
-export { describeAction, describeFault, undoFault } from './fold/faults.ts';
+export { activeFaultsOf, describeAction, describeFault, undoFault } from './fold/faults/table.ts';
 export { createRecording, type Increment, type Recording, record, recordedRow, rowsUpTo } from './fold/traceRecording.ts';
 export { formatCallFrame } from './formatCall.ts';
 export { type Alarm, alarmAt, nextSpaceRecoveryStep, type SpaceRecoveryStep } from './frame/alarms.ts';

@@ -1,6 +1,7 @@
 /** Builds the timeline (member lanes, term bands and user actions) incrementally from the recorded rows. */
 import { type Action, type Fault, ROW_KIND, type Row } from '../sim/index.ts';
-import { describeAction, isHarmful, membersOf } from './fold/faults.ts';
+import { membersOf } from './fold/faults/faultView.ts';
+import { describeAction, isHarmful } from './fold/faults/table.ts';
 import { type Recording, recordedRow } from './fold/traceRecording.ts';
 import type { LaneSegment, Role, TermBand, Timeline, TimelineEvent } from './frame/frame.ts';
 

@@ -7,6 +7,7 @@ import { checkAction, FAULT_HELP, type FaultContext, faultsOfLine, parseFaultLin
 const CLUSTER: Omit<FaultContext, 'dialect'> = {
   members: [1, 2, 3, 4, 5],
   leader: 4,
+  isRunning: () => true,
   isCut: (from, to) => from === 1 && to === 3,
   isSlowed: (from, to) => from === 3 && to === 1,
 };
@@ -15,7 +16,7 @@ const CLUSTER: Omit<FaultContext, 'dialect'> = {
 function entriesOf(text: string, dialect: FaultContext['dialect'], leader = CLUSTER.leader): unknown {
   const line = parseFaultLine(text);
   const faults = line?.ok ? faultsOfLine(line.value, { ...CLUSTER, dialect, leader }) : line;
-  if (!faults?.ok) return faults?.error;
+  if (!faults?.ok) return faults?.error.en;
   for (const fault of faults.value) expect(checkAction(fault)).toBeUndefined();
   const written = JOURNAL.write(faults.value.map((action, order) => ({ at: 0, order, action })));
   return JSON.parse(JSON.stringify(written, (key, value) => (key === 'at' ? undefined : value)));

@@ -68,7 +68,7 @@ function readActionLine(node: YamlNode): ActionLine {
     const unknown = describeUnknown('action', text.split(' ')[0] ?? '', WORDS);
     return node.refuseSyntax(`${unknown}; a command starts with its member: n1$ put x 1`);
   }
-  return fault.ok ? { type: 'fault', node, fault: fault.value } : node.refuseSyntax(fault.error);
+  return fault.ok ? { type: 'fault', node, fault: fault.value } : node.refuseSyntax(fault.error.en);
 }
 
 /** Reads `300ms` or `1.5s`, which is all or part of the node's text. */
@@ -87,5 +87,5 @@ export function membersIn(line: CommandLine | LessonFault): readonly number[] {
 export function actionsOf({ node, fault }: LessonFault, run: InlineRun): readonly Action[] {
   const members = run.kernel.members.map(({ ordinal }) => ordinal);
   const actions = faultsOfLine(fault, { ...controlContextOf(run), dialect: 'lesson', members });
-  return actions.ok ? actions.value : node.refuse(actions.error);
+  return actions.ok ? actions.value : node.refuse(actions.error.en);
 }

@@ -11,6 +11,7 @@ export function controlContextOf(run: InlineRun): FaultContext {
     dialect: 'serve',
     members: roster.members.map(({ id }) => places.get(id) ?? 0).filter((place) => place > 0),
     leader: leaderInline(run),
+    isRunning: (member) => run.kernel.members[member - 1]?.isUp ?? false,
     isCut: (from, to) => (linkOf(from, to)?.causes.length ?? 0) > 0,
     isSlowed(from, to) {
       const link = linkOf(from, to);

@@ -17,7 +17,7 @@ const COMMAND_HELP = [
   ['status', 'show the member states and the leader'],
 ] as const;
 
-export const CONTROL_HELP = `${[...FAULT_HELP, ...COMMAND_HELP].map(([example, help]) => `${example.padEnd(24)} ${help}`).join('\n')}
+export const CONTROL_HELP = `${[...FAULT_HELP.map(([example, { en }]) => [example, en] as const), ...COMMAND_HELP].map(([example, help]) => `${example.padEnd(24)} ${help}`).join('\n')}
 
 Links are 1-3, 1>3 (one direction), 1,2-3,4 (between groups), 2 (all links of a member) or all.
 In place of a member's number, leader means the current leader: stop leader, slow leader 200ms
@@ -34,7 +34,7 @@ export function parseControlLine(line: string, context: FaultContext): Result<Co
   const fault = parseFaultLine([command, ...rest].join(' '));
   if (fault !== undefined) {
     const actions = fault.ok ? faultsOfLine(fault.value, context) : fault;
-    return actions.ok ? ok({ type: 'act', actions: actions.value }) : actions;
+    return actions.ok ? ok({ type: 'act', actions: actions.value }) : fail(actions.error.en);
   }
   switch (command) {
     case 'time': {

@@ -16,6 +16,8 @@ export interface ActionTexts {
   pending?(subject: ActionSubject): string;
   /** The toast. */
   done(subject: ActionSubject): string;
+  /** In the list of active faults. Default: the toast. */
+  active?(subject: ActionSubject): string;
   /** The name of a branch that has the action. Default: the toast. */
   branch?(subject: ActionSubject): string;
   /** The name of a branch that lacks it. */

@@ -3,6 +3,12 @@ import { type Fault, type Links, MILLISECOND, SECOND, type SimTime } from '../..
 import { linksIn } from '../notation/links.ts';
 import { MAX_DURATION } from '../notation/sharedShapes.ts';
 
+/** Help or a refusal, without a capital or a full stop. The command line shows `en`; the page shows its own language. */
+export interface FaultText {
+  readonly en: string;
+  readonly zh: string;
+}
+
 /** The cluster that a line applies to. */
 export interface FaultContext {
   /** `serve` and lessons were released with different meanings for `all`, `heal` and `split`, and each keeps its own. */
@@ -11,6 +17,8 @@ export interface FaultContext {
   readonly members: readonly number[];
   /** 0: there is no leader. */
   readonly leader: number;
+  /** Whether the member's process exists, paused or not. */
+  isRunning(member: number): boolean;
   isCut(from: number, to: number): boolean;
   /** Whether the link's latency differs from the scenario's. */
   isSlowed(from: number, to: number): boolean;
@@ -23,6 +31,8 @@ export interface Operand<T> {
   readonly namesMembers?: boolean;
   /** The text that is assumed if the operand is omitted. Without it, the operand is required. */
   readonly default?: string;
+  /** The reason given when the text matches `pattern` but is invalid. Without it, an example is given. */
+  readonly rule?: FaultText;
   /** Undefined if the text is invalid. `leader` has been replaced by its ordinal. */
   read(text: string, context: FaultContext): T | undefined;
 }
@@ -31,7 +41,9 @@ export interface Operand<T> {
 export interface LineForm<Values extends readonly unknown[] = readonly unknown[]> {
   /** Starts with the line's word. */
   readonly example: string;
-  readonly help: string;
+  /** Another word for the line. */
+  readonly alias?: string;
+  readonly help: FaultText;
   readonly operands: { readonly [I in keyof Values]: Operand<Values[I]> };
   faults(values: Values, context: FaultContext): readonly Fault[];
 }

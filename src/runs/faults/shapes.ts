@@ -4,7 +4,8 @@ import { ENTRY_TIME } from '../notation/sharedShapes.ts';
 import { type Field, record } from '../validation/containers.ts';
 import type { Shape } from '../validation/shape.ts';
 import type { FaultField } from './fields.ts';
-import { FAULT_ROWS, type FaultRow } from './table.ts';
+import type { FaultRow } from './row.ts';
+import { FAULT_ROWS } from './table.ts';
 
 export interface FaultEntry {
   readonly at: SimTime;

@@ -17,7 +17,7 @@ export interface WallLine {
 /** Directed links, as [from, to] ordinals. */
 export type Links = readonly (readonly [number, number])[];
 
-/** A fault or a repair. Each has a row in `runs/faults/table.ts` and in `view/fold/faults.ts`. */
+/** A fault or a repair. Each has a row in `runs/faults/table.ts` and in `view/fold/faults/table.ts`. */
 export type Fault =
   /** Kills the process: memory is lost, synced writes remain. No effect on a member that is not running. */
   | { readonly type: 'crash'; readonly member: number }

@@ -1,4 +1,5 @@
-/** The types for faults in frames and on the timeline. `../fold/faults.ts` computes them. */
+/** The types for faults in frames and on the timeline. `../fold/faults/table.ts` computes them. */
+import type { Fault } from '../../sim/index.ts';
 
 /** Immutable: frames, keyframes and checkpoints share it. */
 export interface ActiveFaults {
@@ -10,14 +11,25 @@ export interface ActiveFaults {
 
 export const NO_FAULTS: ActiveFaults = { paused: [], latencies: {} };
 
+type ProcessActionName = 'stop' | 'start' | 'pause' | 'resume' | 'timeout';
+type LinkActionName = 'cut' | 'isolate' | 'split' | 'heal' | 'slow';
+
 /** The facts from which timeline labels, toasts and branch names are worded. Branches store it, so names and values must stay. */
 export interface ActionDescription {
   /** The key of its texts in `i18n`. */
-  readonly is: 'stop' | 'start' | 'pause' | 'resume' | 'timeout' | 'cut' | 'isolate' | 'split' | 'heal' | 'slow' | 'call';
+  readonly is: ProcessActionName | LinkActionName | 'call';
   /** The members that it names, or the two ends of its link. Empty if it affects several links. */
   readonly members: readonly number[];
   /** The command line of a call, or a fault's argument if its texts show it; otherwise ''. */
   readonly text: string;
   /** `oneWay`: a cut from the first member to the second. `split`: a heal that removes a wall. `reset`: the usual latency. */
   readonly variant?: 'oneWay' | 'split' | 'reset';
+}
+
+/** An entry in the list of active faults. */
+export interface ActiveFault {
+  /** Worded by the `active` text of its kind. */
+  readonly description: ActionDescription;
+  /** The actions that end it; empty if none can. */
+  readonly undo: readonly Fault[];
 }

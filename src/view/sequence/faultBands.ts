@@ -1,7 +1,8 @@
 /** Derives the intervals in which faults were active from the journal's faults and repairs. */
 import { unreachable } from '../../base/index.ts';
 import type { Fault, Links } from '../../sim/index.ts';
-import { describeFault, membersOf } from '../fold/faults.ts';
+import { membersOf } from '../fold/faults/faultView.ts';
+import { describeFault } from '../fold/faults/table.ts';
 import type { FaultBand } from './events.ts';
 
 export interface FaultBands {

@@ -1,7 +1,7 @@
 /** Reads events from the index: by id, by time range and filter, and the neighbours of an event. */
 import { assert } from '../../base/index.ts';
 import { callText, isFault, OUTCOME_CODE, ROW_KIND, type Row } from '../../sim/index.ts';
-import { describeFault, isHarmful } from '../fold/faults.ts';
+import { describeFault, isHarmful } from '../fold/faults/table.ts';
 import { flightOf } from '../fold/flights.ts';
 import { ROLES, refusalOf } from '../fold/members.ts';
 import { recordedRow } from '../fold/traceRecording.ts';

@@ -3,7 +3,7 @@ import { formatHex, readableKey, unreachable, utf8Decode } from '../../base/inde
 import type { Message } from '../../engine/raft/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/index.ts';
 import { type CausalEvent, type Check, callText, type EventLog, type EventOf, type VoteCheck } from '../../sim/index.ts';
-import { describeAction } from '../fold/faults.ts';
+import { describeAction } from '../fold/faults/table.ts';
 import { countQuorum } from './clusterState.ts';
 import type { EventReason, MessageNote, UndatedEventReason } from './reasons.ts';
 

@@ -8,6 +8,7 @@ const SCENE: FaultContext = {
   dialect: 'serve',
   members: [1, 2, 3],
   leader: 3,
+  isRunning: () => true,
   isCut: (from, to) => from === 1 && to === 2,
   isSlowed: (from, to) => from === 2 && to === 1,
 };

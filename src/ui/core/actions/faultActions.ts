@@ -1,4 +1,4 @@
-/** The user's faults and repairs. Toasts and inverses come from `view/fold/faults.ts`, unless an action combines several faults. */
+/** The user's faults and repairs. Toasts and inverses come from `view/fold/faults/table.ts`, unless an action combines several faults. */
 import { formatAction } from '../../../i18n/index.ts';
 import { cutState, describeFault, isCut, undoFault } from '../../../view/index.ts';
 import type { Fault, Links } from '../../../workers/index.ts';

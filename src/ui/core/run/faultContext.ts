@@ -1,0 +1,14 @@
+/** The cluster state that fault lines and refusals refer to on the page. */
+import type { FaultContext } from '../../../runs/index.ts';
+import { type Frame, isCut, presentOrdinals, topLeader } from '../../../view/index.ts';
+
+export function faultContextOf(frame: Frame): FaultContext {
+  return {
+    dialect: 'serve',
+    members: presentOrdinals(frame),
+    leader: topLeader(frame)?.ordinal ?? 0,
+    isRunning: (member) => frame.members[member - 1]?.health === 'up',
+    isCut: (from, to) => isCut(frame, from, to),
+    isSlowed: (from, to) => `${from}>${to}` in frame.faults.latencies,
+  };
+}

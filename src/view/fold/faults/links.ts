@@ -1,0 +1,66 @@
+/** The views of cuts, partitions and latency. */
+import type { FaultOf, Links } from '../../../sim/index.ts';
+import type { Frame } from '../../frame/frame.ts';
+import { isCut } from '../../frame/links.ts';
+import { endsOf, type FaultViews, hasLink } from './faultView.ts';
+
+export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
+  cut: {
+    describe({ cause, links }) {
+      if (cause.startsWith('wall')) return { is: 'split', members: [] };
+      if (cause.startsWith('isolate')) return { is: 'isolate', members: [Number(cause.slice('isolate:'.length))] };
+      const [only, another] = links;
+      if (only !== undefined && another === undefined) return { is: 'cut', members: only, variant: 'oneWay' };
+      return { is: 'cut', members: endsOf(links) };
+    },
+    isHarmful: () => true,
+    fold(fold, { cause, links, wall }, since) {
+      if (wall !== undefined) fold.walls = [...fold.walls, { id: Number(cause.slice('wall:'.length)), line: wall, links, since }];
+    },
+    undo({ cause, links }, frame) {
+      // All cuts by hand share one cause, so healing a link that was cut before would undo that earlier cut too.
+      const added = cause === 'hand' ? links.filter(([from, to]) => !isCut(frame, from, to)) : links;
+      return added.length === 0 ? [] : [{ type: 'heal', cause, links: added }];
+    },
+  },
+  heal: {
+    describe: ({ cause, links }) => ({ is: 'heal', members: endsOf(links), ...(cause.startsWith('wall') && { variant: 'split' }) }),
+    isHarmful: () => false,
+    fold(fold, { cause, links }) {
+      fold.walls = fold.walls.filter((wall) =>
+        cause === 'all' ? !wall.links.every((link) => hasLink(links, link)) : cause !== `wall:${wall.id}`,
+      );
+    },
+    undo: ({ cause, links }, frame) => cutsOn(frame, links).filter((cut) => cause === 'all' || cut.cause === cause),
+  },
+  slow: {
+    describe: ({ links, latency }) => ({ is: 'slow', members: endsOf(links), ...(latency === undefined && { variant: 'reset' }) }),
+    isHarmful: ({ latency }) => latency !== undefined,
+    fold(fold, { links, latency }) {
+      const latencies = { ...fold.faults.latencies };
+      for (const [from, to] of links) {
+        if (latency === undefined) delete latencies[`${from}>${to}`];
+        else latencies[`${from}>${to}`] = latency;
+      }
+      fold.faults = { ...fold.faults, latencies };
+    },
+    undo({ links }, { faults }) {
+      const latencyOf = ([from, to]: Links[number]) => faults.latencies[`${from}>${to}`];
+      return [...new Set(links.map(latencyOf))].map((latency) => ({
+        type: 'slow',
+        links: links.filter((link) => latencyOf(link) === latency),
+        ...(latency !== undefined && { latency }),
+      }));
+    },
+  },
+};
+
+/** The actions that recreate the current cuts on these links: the walls, and every other cut as one by hand. */
+function cutsOn(frame: Frame, links: Links): readonly FaultOf<'cut'>[] {
+  const walls = frame.walls.map(
+    ({ id, line, links: crossed }) =>
+      ({ type: 'cut', cause: `wall:${id}`, links: crossed.filter((link) => hasLink(links, link)), wall: line }) as const,
+  );
+  const byHand = links.filter((link) => isCut(frame, ...link) && !walls.some((wall) => hasLink(wall.links, link)));
+  return [...walls, { type: 'cut', cause: 'hand', links: byHand } as const].filter((cut) => cut.links.length > 0);
+}

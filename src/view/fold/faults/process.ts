@@ -1,0 +1,64 @@
+/** The views of crash, restart, pause, resume and a triggered election timeout. */
+import { isPaused } from '../../frame/faultSelectors.ts';
+import type { Fold } from '../state.ts';
+import type { FaultViews } from './faultView.ts';
+
+export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' | 'electionTimeout'> = {
+  crash: {
+    describe: ({ member }) => ({ is: 'stop', members: [member] }),
+    isHarmful: () => true,
+    fold(fold, { member }) {
+      setPaused(fold, member, false);
+      setStartedAt(fold, member, undefined);
+    },
+    undo: ({ member }) => [{ type: 'restart', member }],
+  },
+  restart: {
+    describe: ({ member }) => ({ is: 'start', members: [member] }),
+    isHarmful: () => false,
+    fold(fold, { member }, time) {
+      if (isRunning(fold, member, time)) return;
+      setPaused(fold, member, false);
+      setStartedAt(fold, member, time);
+    },
+    undo: ({ member }) => [{ type: 'crash', member }],
+  },
+  pause: {
+    describe: ({ member }) => ({ is: 'pause', members: [member] }),
+    isHarmful: () => true,
+    fold: (fold, { member }, time) => setPaused(fold, member, isRunning(fold, member, time)),
+    undo: ({ member }) => [{ type: 'resume', member }],
+    active: (frame) =>
+      frame.faults.paused
+        .filter((member) => isPaused(frame, member))
+        .map((member) => ({ description: { is: 'pause', members: [member], text: '' }, undo: [{ type: 'resume', member }] })),
+  },
+  resume: {
+    describe: ({ member }) => ({ is: 'resume', members: [member] }),
+    isHarmful: () => false,
+    fold: (fold, { member }) => setPaused(fold, member, false),
+    undo: ({ member }) => [{ type: 'pause', member }],
+  },
+  electionTimeout: {
+    describe: ({ members }) => ({ is: 'timeout', members }),
+    isHarmful: () => false,
+    undo: () => [],
+  },
+};
+
+/** A boot row follows all action rows of its instant, so `health` alone misses a member that has just been started. */
+function isRunning({ members }: Fold, ordinal: number, time: number): boolean {
+  const member = members[ordinal - 1];
+  return member?.startedAt !== undefined && (member.health === 'up' || member.startedAt === time);
+}
+
+function setStartedAt({ members }: Fold, ordinal: number, time: number | undefined): void {
+  const member = members[ordinal - 1];
+  if (member !== undefined) member.startedAt = time;
+}
+
+function setPaused(fold: Fold, ordinal: number, paused: boolean): void {
+  if (fold.faults.paused.includes(ordinal) === paused) return;
+  const others = fold.faults.paused.filter((other) => other !== ordinal);
+  fold.faults = { ...fold.faults, paused: paused ? [...others, ordinal] : others };
+}

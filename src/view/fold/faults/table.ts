@@ -1,0 +1,48 @@
+/**
+ * The table of fault views, assembled from the families in this folder: description, effect on `Frame.faults`, undo and active
+ * entries. The trace has no rows for pauses, latencies and walls, so they are folded from the journal.
+ */
+import { type Action, type Fault, type FaultOf, isFault } from '../../../sim/index.ts';
+import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
+import type { Frame } from '../../frame/frame.ts';
+import type { FaultView, FaultViews } from './faultView.ts';
+import { LINK_VIEWS } from './links.ts';
+import { PROCESS_VIEWS } from './process.ts';
+import type { Fold } from '../state.ts';
+
+const FAULT_VIEWS: FaultViews<Fault['type']> = {
+  ...PROCESS_VIEWS,
+  ...LINK_VIEWS,
+};
+
+function viewOf<Type extends Fault['type']>({ type }: { readonly type: Type }): FaultView<FaultOf<Type>> {
+  return FAULT_VIEWS[type];
+}
+
+export function describeFault(fault: Fault): ActionDescription {
+  return { text: '', ...viewOf(fault).describe(fault) };
+}
+
+/** Undefined for an action that is not shown: a cancellation, or a call without a label. */
+export function describeAction(action: Action): ActionDescription | undefined {
+  if (isFault(action)) return describeFault(action);
+  return action.type === 'call' && action.text !== '' ? { is: 'call', members: [], text: action.text } : undefined;
+}
+
+export function isHarmful(fault: Fault): boolean {
+  return viewOf(fault).isHarmful(fault);
+}
+
+export function foldFault(fold: Fold, fault: Fault, time: number): void {
+  viewOf(fault).fold?.(fold, fault, time);
+}
+
+/** The actions that reverse a fault; empty if it cannot be reversed. @param frame the frame before the fault */
+export function undoFault(fault: Fault, frame: Frame): readonly Fault[] {
+  return viewOf(fault).undo(fault, frame);
+}
+
+/** Every fault that is in effect in the frame, in the order of the table. */
+export function activeFaultsOf(frame: Frame): readonly ActiveFault[] {
+  return Object.values(FAULT_VIEWS).flatMap((view) => view.active?.(frame) ?? []);
+}
