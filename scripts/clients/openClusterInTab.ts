@@ -18,6 +18,7 @@ const PERMISSIVE_CONTEXT: FaultContext = {
   dialect: 'serve',
   members: Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1),
   leader: 0,
+  isRunning: () => true,
   isCut: () => true,
   isSlowed: () => true,
 };

@@ -19,7 +19,9 @@ export interface FaultRow<Fields extends object = Record<string, unknown>> {
 export type FaultRows<Types extends Fault['type']> = { readonly [Type in Types]: FaultRow<Omit<FaultOf<Type>, 'type'>> };
 
 /** The types of the faults that need no field but `member`. */
-type MemberFaultType = { [Type in Fault['type']]: { type: Type; member: number } extends FaultOf<Type> ? Type : never }[Fault['type']];
+type MemberFaultType = {
+  [Type in Fault['type']]: { type: Type; member: number } extends FaultOf<Type> ? Type : never;
+}[Fault['type']];
 
 /** A line that applies one fault to each member of a list. */
 export function forEachMember(type: MemberFaultType, example: string, help: FaultText): LineForm {

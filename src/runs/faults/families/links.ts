@@ -88,7 +88,10 @@ export const LINK_FAULTS: FaultRows<'cut' | 'heal' | 'slow'> = {
     lines: [
       lineForm({
         example: 'slow 1-3 200ms',
-        help: { en: 'set the one-way latency of links; slow 200ms: of all links', zh: '设置链路的单向延迟；slow 200ms 作用于所有链路' },
+        help: {
+          en: 'set the one-way latency of links; slow 200ms: of all links',
+          zh: '设置链路的单向延迟；slow 200ms 作用于所有链路',
+        },
         operands: [LINKS_OR_ALL, DURATION],
         faults: ([links, latency]) => [{ type: 'slow', links, latency }],
       }),

@@ -5,10 +5,10 @@
 import { type Action, type Fault, type FaultOf, isFault } from '../../../sim/index.ts';
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
+import type { Fold } from '../state.ts';
 import type { FaultView, FaultViews } from './faultView.ts';
 import { LINK_VIEWS } from './links.ts';
 import { PROCESS_VIEWS } from './process.ts';
-import type { Fold } from '../state.ts';
 
 const FAULT_VIEWS: FaultViews<Fault['type']> = {
   ...PROCESS_VIEWS,
