@@ -14,7 +14,8 @@ import {
 import { formatLogLine } from '../engine/raft/index.ts';
 import type { KeyValue, ServerLine } from '../engine/server/index.ts';
 import { watchesOf } from './environment/client/state.ts';
-import { type Host, type HostLine, hostDigest, hostLines } from './host/index.ts';
+import { virtualTime } from './environment/machine.ts';
+import { clockOf, type Host, type HostLine, hostDigest, hostLines } from './host/index.ts';
 import { digestsInline } from './inlineDriver.ts';
 import { type EndedWatch, type History, type ReceivedEvent, runAt, type WatchOrigin } from './replayHistory.ts';
 import { addressOf, type SimTime } from './run/scenario.ts';
@@ -57,7 +58,7 @@ export interface HistoricLease {
   readonly id: Id64;
   /** Seconds, as granted. */
   readonly ttl: number;
-  /** Expiry in virtual µs; 0 if this member does not track expiry. */
+  /** Expiry in virtual µs, at the present rate of the member's clock; 0 if this member does not track expiry. */
   readonly endsAt: SimTime;
   /** A new leader has extended it to its full TTL plus an election timeout, and no client has renewed it since. */
   readonly isExtended: boolean;
@@ -70,6 +71,8 @@ export interface HistoricLine extends ServerLine {
   /** Line number within its process. */
   readonly number: number;
   readonly time: SimTime;
+  /** The time that the member's wall clock showed, in µs since the scenario's epoch. */
+  readonly wallTime: number;
 }
 
 /** A member's state at a past time. */
@@ -175,13 +178,15 @@ export function leasesAt(history: History, time: SimTime): { readonly clock: num
   }
   if (best === undefined) return { clock: 0, leases: [] };
   const { leases, lessor } = best.member;
+  const clock = clockOf(best);
+  const expiryOf = (reading: number | undefined) => (reading === undefined ? 0 : virtualTime(clock, reading));
   const known = [...leases.byId.values()].sort((a, b) => byText(a.id, b.id));
   return {
     clock: lessor.isPrimary ? best.config.ordinal : 0,
     leases: known.map(({ id, ttl, keys }) => ({
       id,
       ttl,
-      endsAt: lessor.endsAt.get(id) ?? 0,
+      endsAt: expiryOf(lessor.endsAt.get(id)),
       isExtended: lessor.extended.has(id),
       keys: [...keys].sort(byText),
     })),
@@ -226,7 +231,12 @@ export function linesAt(history: History, member: number, time: SimTime): readon
   const host = runAt(history, time).hosts.get(member);
   if (host === undefined) return [];
   const { start } = host.lines;
-  return hostLines(host, 0, time).map((line, at) => ({ number: start + at, time: line.time, ...toServerLine(line.line) }));
+  return hostLines(host, 0, time).map((line, at) => ({
+    number: start + at,
+    time: line.time,
+    wallTime: line.time + (line.wallClockError ?? 0),
+    ...toServerLine(line.line),
+  }));
 }
 
 /** Each member's digest just before `time`, by ordinal - 1; '' for a stopped one. */

@@ -14,6 +14,7 @@ export {
 } from './environment/client/state.ts';
 export { beginCall, cancelCall, handleClientEvent } from './environment/client.ts';
 export { connectedComponents, isCut, isLinked, linkIndex, linkTable, PEER_TIMEOUT, pairIndex } from './environment/linkTable.ts';
+export { faultsOfMachine, type Machines, machineOf, wallClockError, withMachineFault } from './environment/machine.ts';
 export { isLinkCut, linkOf } from './environment/network.ts';
 export { eventLogOf } from './historyEventLog.ts';
 export * from './historyQueries.ts';

@@ -1,6 +1,7 @@
 /** Folds (reduces) trace rows into the view state, one row at a time and forward only. */
 import { isFault, isLinked, linkIndex, MESSAGE_CODE, PEER_TIMEOUT, pairIndex, ROW_KIND, type Row } from '../sim/index.ts';
 import { beginCall, callState, settleCalls, updateCall } from './fold/calls.ts';
+import { foldFaultySync } from './fold/faults/machine.ts';
 import { foldFault } from './fold/faults/table.ts';
 import { foldSend, settleFlights } from './fold/flights.ts';
 import { foldRejection } from './fold/logRepair.ts';
@@ -28,6 +29,9 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       if (flight !== undefined) fold.flights.set(row.ref, { ...flight, lostAt: row.time });
       break;
     }
+    case ROW_KIND.faultySync:
+      foldFaultySync(fold, row);
+      break;
     case ROW_KIND.refusal:
       foldRefusal(fold, row);
       break;

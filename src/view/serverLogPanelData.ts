@@ -9,6 +9,8 @@ export interface PastLine {
   readonly number: number;
   /** Virtual µs. */
   readonly time: number;
+  /** What the member's wall clock showed, in µs since the scenario's epoch. */
+  readonly wallTime: number;
   readonly level: LineLevel;
   /** `raft`, or ''. */
   readonly logger: string;

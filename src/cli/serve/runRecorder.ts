@@ -5,6 +5,7 @@
 import { captureState, type Member, type StateSnapshot } from '../../engine/server/index.ts';
 import {
   type Action,
+  faultsOfMachine,
   type InlineRun,
   type JournalEntry,
   type Scenario,
@@ -107,6 +108,7 @@ function faultsOf({ kernel }: InlineRun): readonly Action[] {
   const faults: Action[] = [];
   for (const { ordinal, isUp, isPaused } of kernel.members) {
     if (ordinal > kernel.scenario.members) continue;
+    faults.push(...faultsOfMachine(kernel.machines, ordinal, kernel.now));
     if (!isUp) faults.push({ type: 'crash', member: ordinal });
     else if (isPaused) faults.push({ type: 'pause', member: ordinal });
   }

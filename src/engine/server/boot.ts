@@ -49,9 +49,10 @@ const LEAN_VERSION = '3.6.0';
  * Starts a member process.
  *
  * @param records the member's disk contents in write order; empty for a new member
- * @param now virtual µs
+ * @param now the monotonic clock, µs
+ * @param wallOffset how far the wall clock is ahead of it, µs
  */
-export function bootMember(config: MemberConfig, records: readonly DiskRecord[], now: number): Member {
+export function bootMember(config: MemberConfig, records: readonly DiskRecord[], now: number, wallOffset = 0): Member {
   const { storage, state } = readDisk(config, records);
   const raft = createRaft(
     raftConfig({
@@ -88,10 +89,10 @@ export function bootMember(config: MemberConfig, records: readonly DiskRecord[],
     appliedIndex: storage.snapshot.index,
     appliedTerm: 0,
     replayTo: raft.log.committed,
-    clock: createClock(now, config.boot === 'etcd'),
+    clock: createClock(now, config.boot === 'etcd', wallOffset),
     links: createLinks(),
     disk: createDisk(config.diskStart + records.length, storage.snapshot.index),
-    calls: createCalls(config.epoch + now / 1000),
+    calls: createCalls(Math.max(0, config.epoch + (now + wallOffset) / 1000)),
     writes: createWrites(),
     reads: createReads(),
     logins: createLogins(tokenProvider.value),

@@ -49,7 +49,7 @@ export function handleInput(member: Member, input: MemberInput, now: number): re
       tickRaft(member);
       advanceTicks(member);
       tickCluster(member);
-      if (isPeriodDue(member, electionTimeout(member))) tickPeers(member);
+      if (isPeriodDue(member, electionTimeout(member))) tickPeers(member, input.wallClockLeads ?? []);
       tickLeaderTransfers(member);
       tickPromotions(member);
       tickSnapshots(member);
@@ -62,6 +62,9 @@ export function handleInput(member: Member, input: MemberInput, now: number): re
       tickReads(member);
       tickWatches(member, isPeriodDue(member, electionTimeout(member)));
       if (member.changes.stopAt !== undefined && now >= member.changes.stopAt) member.outputs.push({ type: 'exit' });
+      break;
+    case 'wallClock':
+      member.clock.wallOffset = input.offset;
       break;
     case 'electionTimeout':
       if (fastForwardElectionTimer(member.raft)) tickRaft(member);

@@ -52,6 +52,38 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     branch: ({ names }) => `${names.join(', ')} timed out`,
     leftOut: ({ names }) => `${names.join(', ')} not timed out`,
   },
+  diskSlow: {
+    label: ({ who }) => [`slow disk ${who}`, 'slow disk', who],
+    done: ({ who, text }) => `${who}’s disk is slow: ${text} per fsync`,
+    branch: ({ who }) => `${who}’s disk slow`,
+    leftOut: ({ who }) => `${who}’s disk not slowed`,
+  },
+  diskStall: {
+    label: ({ who }) => [`stall disk ${who}`, 'stall disk', who],
+    done: ({ who }) => `${who}’s disk stalled`,
+    leftOut: ({ who }) => `${who}’s disk not stalled`,
+  },
+  diskOk: {
+    label: ({ who }) => [`repair disk ${who}`, 'disk ok', who],
+    done: ({ who }) => `${who}’s disk repaired`,
+    leftOut: ({ who }) => `${who}’s disk not repaired`,
+  },
+  clockRate: {
+    label: ({ who, text }) => [`clock ${who} ${text}`, `${who} ${text}`, who],
+    done: ({ who, text }) => `${who}’s clock runs at ${text}`,
+    leftOut: ({ who, text }) => `${who}’s clock not at ${text}`,
+  },
+  clockJump: {
+    label: ({ who, text }) => [`clock ${who} ${text}`, `${who} ${text}`, who],
+    done: ({ who, text }) => `${who}’s wall clock jumped by ${text}`,
+    active: ({ who, text }) => `${who}’s wall clock is off by ${text}`,
+    leftOut: ({ who }) => `${who}’s wall clock not moved`,
+  },
+  clockOk: {
+    label: ({ who }) => [`correct clock ${who}`, 'clock ok', who],
+    done: ({ who }) => `${who}’s clock corrected`,
+    leftOut: ({ who }) => `${who}’s clock not corrected`,
+  },
   cut: {
     label: ({ link }) => (link === '' ? ['cut'] : [`cut ${link}`, 'cut']),
     done: ({ names, variant }) => `Cut ${names.join(variant === 'oneWay' ? ' → ' : ' – ') || 'links'}`,

@@ -34,6 +34,38 @@ export const actions: typeof english = {
     branch: ({ names }) => `${names.join(', ')} 超时`,
     leftOut: ({ names }) => `${names.join(', ')} 未超时`,
   },
+  diskSlow: {
+    label: ({ who }) => [`${who} 磁盘变慢`, '磁盘变慢', who],
+    done: ({ who, text }) => `${who} 磁盘变慢：每次 fsync ${text}`,
+    branch: ({ who }) => `${who} 磁盘变慢`,
+    leftOut: ({ who }) => `${who} 磁盘未变慢`,
+  },
+  diskStall: {
+    label: ({ who }) => [`${who} 磁盘卡住`, '磁盘卡住', who],
+    done: ({ who }) => `${who} 磁盘卡住`,
+    leftOut: ({ who }) => `${who} 磁盘未卡住`,
+  },
+  diskOk: {
+    label: ({ who }) => [`${who} 磁盘恢复`, '磁盘恢复', who],
+    done: ({ who }) => `${who} 磁盘已恢复正常`,
+    leftOut: ({ who }) => `${who} 磁盘未恢复`,
+  },
+  clockRate: {
+    label: ({ who, text }) => [`${who} 时钟 ${text}`, `${who} ${text}`, who],
+    done: ({ who, text }) => `${who} 时钟速率 ${text}`,
+    leftOut: ({ who, text }) => `${who} 时钟速率未设为 ${text}`,
+  },
+  clockJump: {
+    label: ({ who, text }) => [`${who} 时钟 ${text}`, `${who} ${text}`, who],
+    done: ({ who, text }) => `${who} 系统时间跳变 ${text}`,
+    active: ({ who, text }) => `${who} 系统时间偏差 ${text}`,
+    leftOut: ({ who }) => `${who} 系统时间未跳变`,
+  },
+  clockOk: {
+    label: ({ who }) => [`校正 ${who} 时钟`, '校正时钟', who],
+    done: ({ who }) => `${who} 时钟已校正`,
+    leftOut: ({ who }) => `${who} 时钟未校正`,
+  },
   cut: {
     label: ({ link }) => (link === '' ? ['切断'] : [`切断 ${link}`, '切断']),
     pending: () => '切断链路',

@@ -4,8 +4,8 @@
  */
 import { ZERO_ID } from '../../base/index.ts';
 import { type MemberId, type Message, raftTermAt, type StepError, trackerQuorumIndex } from '../../engine/raft/index.ts';
-import { tickIntervalOf } from '../../engine/server/index.ts';
-import { type Host, ordinalOf } from '../host/index.ts';
+import { virtualTime } from '../environment/machine.ts';
+import { clockOf, type Host, ordinalOf, tickLengthOf } from '../host/index.ts';
 import type { Check, LogPosition, ProgressMark, VoteCheck } from './checks.ts';
 import { configurationOf, type RaftState, raftStateOf, tallyOf } from './raftState.ts';
 
@@ -85,8 +85,8 @@ export function voteCheckOf(host: Host, message: Message, { state }: StepStart):
       return {
         type: 'leaderAlive',
         lead: ordinalOf(host, refusal.lead),
-        heardAgo: refusal.lead === raft.id ? 0 : now - host.leaderHeardAt,
-        minTimeout: raft.config.electionTicks * tickIntervalOf(host.config.member.options),
+        heardAgo: refusal.lead === raft.id ? 0 : Math.max(0, virtualTime(clockOf(host), now) - host.leaderHeardAt),
+        minTimeout: raft.config.electionTicks * tickLengthOf(host),
       };
     case 'laterTerm':
       return { type: 'staleTerm', term: refusal.asked, currentTerm: refusal.term };

@@ -8,8 +8,7 @@ import {
   raftLastIndex,
   raftTermAt,
 } from '../../engine/raft/index.ts';
-import { tickIntervalOf } from '../../engine/server/index.ts';
-import { type Host, ordinalOf } from '../host/index.ts';
+import { type Host, ordinalOf, tickLengthOf, timeAfterRaftTicks } from '../host/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 
 export interface RaftState {
@@ -57,16 +56,16 @@ export interface MemberRaftState extends RaftState {
   readonly isPaused: boolean;
   readonly isLearner: boolean;
   readonly config: Configuration;
-  /** The tick length, which is also the heartbeat interval, µs. */
+  /** The tick length, which is also the heartbeat interval, in virtual µs. */
   readonly tick: SimTime;
   readonly nextTickAt: SimTime;
-  /** When the election timer expires unless it is reset; 0 on a leader. */
+  /** When the election timer expires unless it is reset; 0 on a leader, and while a stalled fsync stops the timer. */
   readonly electionAt: SimTime;
-  /** When a leader next checks its quorum; 0 on other members, and without CheckQuorum. */
+  /** When a leader next checks its quorum; 0 on other members, and without CheckQuorum. Infinity during a stalled fsync. */
   readonly checkQuorumAt: SimTime;
   /** When this process last received a message from its leader; the time of its boot if it never has. */
   readonly leaderHeardAt: SimTime;
-  /** When the fsync in progress ends; 0 = none. */
+  /** When the fsync in progress ends; 0 = none, Infinity = it is stalled. */
   readonly syncEndsAt: SimTime;
   /** The target of a pending leadership transfer. */
   readonly transferee: number;
@@ -96,9 +95,8 @@ export function raftStateOf(host: Host): RaftState {
 
 export function memberRaftStateOf(host: Host, isPaused: boolean): MemberRaftState {
   const { raft } = host.member;
-  const tick = tickIntervalOf(host.config.member.options);
   const isLeader = raft.role === 'StateLeader';
-  const ticksToCheck = raft.config.electionTicks - raft.electionElapsed - (host.member.clock.owesTick ? 1 : 0);
+  const ticksToCheck = raft.config.electionTicks - raft.electionElapsed;
   return {
     ...raftStateOf(host),
     member: host.config.ordinal,
@@ -106,10 +104,10 @@ export function memberRaftStateOf(host: Host, isPaused: boolean): MemberRaftStat
     isPaused,
     isLearner: raft.isLearner,
     config: configurationOf(host),
-    tick,
+    tick: tickLengthOf(host),
     nextTickAt: host.nextTick,
     electionAt: host.told.timerAt,
-    checkQuorumAt: isLeader && raft.config.checkQuorum ? host.nextTick + (ticksToCheck - 1) * tick : 0,
+    checkQuorumAt: isLeader && raft.config.checkQuorum ? timeAfterRaftTicks(host, ticksToCheck) : 0,
     leaderHeardAt: host.leaderHeardAt,
     syncEndsAt: host.sync?.doneAt ?? 0,
     transferee: ordinalOf(host, raft.leadTransferee),

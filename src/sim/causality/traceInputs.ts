@@ -83,6 +83,8 @@ export function traceInput(trace: MemberTrace, input: MemberInput, delivery: Del
       mark(trace, 'reset', action);
       return action;
     }
+    case 'wallClock':
+      return lastAction(kernel, (other) => other.type === 'clock' && other.member === member);
     case 'message': {
       const { message } = input;
       const before = raftStateOf(host);
@@ -145,8 +147,7 @@ function traceFsync(trace: MemberTrace, position: number): EventRef {
   else if (received !== undefined) key = `snapshot ${received}`;
   else if (isNewBallot) key = `ballot ${hardState.term} ${hardState.vote !== ZERO_ID}`;
   else if (saved !== undefined) key = `write ${saved.position}`;
-  const { time } = trace.handling;
-  const startedAt = Math.max(writes[0]?.startedAt ?? 0, time - host.config.diskSync);
+  const startedAt = host.lastSyncStartedAt;
   const snapshot = received ?? (saved === undefined ? 0 : disk.snapshotIndex);
   return emit(trace, marked(trace, key), { kind: 'fsync', member, startedAt, entries, ballot, snapshot });
 }

@@ -3,6 +3,8 @@ import { byText, type Id64 } from '../../base/index.ts';
 import { currentRevision, newestChanges } from '../../engine/kv/index.ts';
 import type { Entry } from '../../engine/raft/index.ts';
 import { decodeClusterCommand, decodeCommand, type ServerStep } from '../../engine/server/index.ts';
+import { virtualTime } from '../environment/machine.ts';
+import { clockOf } from '../host/index.ts';
 import type { EventRef } from './eventRef.ts';
 import { arrivalOf, currentCause, emit, type MemberTrace, mark, marked } from './memberTrace.ts';
 import { amend } from './recording.ts';
@@ -76,7 +78,7 @@ function traceExpiry(trace: MemberTrace, lease: Id64): EventRef {
   const granted = leases.byId.get(lease);
   const facts = {
     ttl: granted?.ttl ?? 0,
-    expiredAt: lessor.endsAt.get(lease) ?? now,
+    expiredAt: virtualTime(clockOf(trace.host), lessor.endsAt.get(lease) ?? now),
     keys: [...(granted?.keys ?? [])].sort(byText),
   };
   const cause = marked(trace, `lease ${lease}`, (member) => member.lessor.endsAt.get(lease));

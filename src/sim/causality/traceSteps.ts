@@ -8,8 +8,7 @@ import {
   type StepError,
   type StepObserver,
 } from '../../engine/raft/index.ts';
-import { tickIntervalOf } from '../../engine/server/index.ts';
-import { noteOf, ordinalOf } from '../host/index.ts';
+import { noteOf, ordinalOf, tickLengthOf } from '../host/index.ts';
 import { ROLE_CODE } from '../run/trace.ts';
 import type { EventRef } from './eventRef.ts';
 import type { RoleReason, RoleState } from './events.ts';
@@ -59,7 +58,7 @@ function beginStep(trace: MemberTrace, message: Message): EventRef | undefined {
     amend<'receive'>(trace.recording, triggerOf(trace), { check: { type: 'threw' } }); // until the step ends
     return triggerOf(trace);
   }
-  const tick = tickIntervalOf(host.config.member.options);
+  const tick = tickLengthOf(host);
   switch (message.type) {
     case 'MsgHup': {
       const resetBy = marked(trace, 'reset');

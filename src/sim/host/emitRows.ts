@@ -13,10 +13,10 @@ import {
   takeVoteRefusals,
   type VoteRefusal,
 } from '../../engine/raft/index.ts';
-import { tickIntervalOf } from '../../engine/server/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, PROGRESS_STATE_CODE, REFUSAL_CODE, REPEATED_ROW, ROLE_CODE, ROW_KIND, type Row } from '../run/trace.ts';
 import { noteEntries } from './displayNotes.ts';
+import { faultySync, timeAfterRaftTicks } from './machineTiming.ts';
 import type { Effects, Host } from './state.ts';
 
 export function emitRow(host: Host, effects: Effects, row: Row): void {
@@ -72,6 +72,7 @@ export function emitStateRows(host: Host, effects: Effects, time: SimTime): void
     emitRow(host, effects, makeRow(time, ROW_KIND.commit, { a, index: told.commit }));
   }
   emitApplied(host, effects, time);
+  emitFaultySync(host, effects, time);
   emitTimer(host, effects, time);
   emitProgress(host, effects, time);
 }
@@ -194,16 +195,31 @@ function refusalFields(host: Host, refusal: VoteRefusal, time: SimTime): Partial
   }
 }
 
+/** Emits the start and the end of a sync on a slow or stalled disk. */
+function emitFaultySync(host: Host, effects: Effects, time: SimTime): void {
+  const sync = faultySync(host);
+  if (sync?.position === host.told.faultySync) return;
+  host.told.faultySync = sync?.position;
+  const { ordinal, member } = host.config;
+  const fields = sync && {
+    p: 1,
+    q: member.storageWrites === 'sync' ? 1 : 0,
+    ref: sync.startedAt,
+  };
+  emitRow(host, effects, makeRow(time, ROW_KIND.faultySync, { a: ordinal, ...fields }));
+}
+
 /** Emits the time of the tick at which the election timer will expire unless it is reset. Raft §5.2. */
 function emitTimer(host: Host, effects: Effects, time: SimTime): void {
   const { told } = host;
   const { raft } = host.member;
   const left = Math.max(1, raft.randomizedElectionTimeout - raft.electionElapsed);
-  const owed = host.member.clock.owesTick ? 1 : 0; // a deferred tick runs as soon as the disk write ends
-  const timerAt = raft.role === 'StateLeader' ? 0 : host.nextTick + (left - 1 - owed) * tickIntervalOf(host.config.member.options);
+  const expiresAt = timeAfterRaftTicks(host, left);
+  const timerAt = raft.role === 'StateLeader' || expiresAt === Number.POSITIVE_INFINITY ? 0 : expiresAt;
   if (timerAt === told.timerAt) return;
   const isRestart = timerAt > 0 && raft.electionElapsed === 0;
-  if (isRestart || told.timerFrom === 0) told.timerFrom = time;
+  const wasStalled = told.timerAt === 0 && host.machines !== undefined;
+  if (isRestart || wasStalled || told.timerFrom === 0) told.timerFrom = time;
   told.timerAt = timerAt;
   const p = timerAt === 0 ? 0 : timerAt - time;
   emitRow(

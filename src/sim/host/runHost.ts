@@ -13,12 +13,13 @@ import {
   type MemberOutput,
   memberDigest,
   takeOutputs,
-  tickIntervalOf,
 } from '../../engine/server/index.ts';
+import { monotonicTime, wallClockError } from '../environment/machine.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND } from '../run/trace.ts';
 import { bootstrapEntries, noteChanges, noteOf, noteStore } from './displayNotes.ts';
 import { emitRestoredLog, emitRow, emitStateRows } from './emitRows.ts';
+import { changeMachines, clockOf, createSync, tickInput, tickLengthOf } from './machineTiming.ts';
 import {
   createEffects,
   type Delivery,
@@ -43,14 +44,18 @@ export function bootHost(
   let host: Host | undefined;
   try {
     const phases = createPrng(config.member.seed, `phase ${config.ordinal} ${config.incarnation}`);
-    const member = bootMember(config.member, records, now);
+    const { machines } = config;
+    const clock = clockOf({ config, machines });
+    const member = bootMember(config.member, records, monotonicTime(clock, now), clock.wallOffset);
     const isJoining = config.member.isJoining && records.length === 0;
     const readBack = member.raft.storage.hardState.commit; // excludes the bootstrap entries of an initial member
     host = {
       config,
       member,
-      nextTick: now + 1 + below(phases, tickIntervalOf(config.member.options)),
+      machines,
+      nextTick: now + 1 + below(phases, tickLengthOf({ config, machines })),
       sync: undefined,
+      lastSyncStartedAt: now,
       nextSync: undefined,
       sequence: 0,
       leaderHeardAt: now,
@@ -72,6 +77,7 @@ export function bootHost(
         config: undefined,
         timerAt: 0,
         timerFrom: 0,
+        faultySync: undefined,
         progress: [],
         votes: [],
         store: undefined,
@@ -104,7 +110,7 @@ export function runHost(host: Host, until: SimTime, deliveries: readonly Deliver
   const effects = createEffects();
   const handle = (input: MemberInput, time: SimTime, delivery?: Delivery) => {
     observer?.beforeInput(host, input, time, delivery);
-    const outputs = handleInput(host.member, input, time);
+    const outputs = handleInput(host.member, input, monotonicTime(clockOf(host), time));
     observer?.afterInput(host, outputs);
     handleOutputs(host, effects, outputs, time);
   };
@@ -125,15 +131,20 @@ export function runHost(host: Host, until: SimTime, deliveries: readonly Deliver
       if (!isLocal) {
         handled++;
         const { input } = delivery;
-        handle(input, time, delivery);
+        if (input.type === 'machines') {
+          const before = clockOf(host).wallOffset;
+          changeMachines(host, input.machines, time);
+          const offset = clockOf(host).wallOffset;
+          if (offset !== before) handle({ type: 'wallClock', offset }, time, delivery);
+        } else handle(input, time, delivery);
         if (input.type === 'message' && input.message.from === host.member.raft.lead) host.leaderHeardAt = time;
       } else if (host.sync !== undefined && host.sync.doneAt === time) {
         const position = endSync(host, time);
         effects.outputs.push({ time, sequence: host.sequence++, output: { type: 'safe', position } });
         handle({ type: 'synced', position }, time);
       } else {
-        host.nextTick += tickIntervalOf(host.config.member.options);
-        handle({ type: 'tick' }, time);
+        host.nextTick += tickLengthOf(host);
+        handle(tickInput(host, time), time);
       }
       emitStateRows(host, effects, time);
       noteStore(host, time, effects.stores);
@@ -168,7 +179,7 @@ function nextLocalOf(host: Host): SimTime {
 }
 
 function skipPause(host: Host, now: SimTime): void {
-  const tick = tickIntervalOf(host.config.member.options);
+  const tick = tickLengthOf(host);
   if (host.nextTick < now) host.nextTick += Math.ceil((now - host.nextTick) / tick) * tick;
   if (host.sync !== undefined && host.sync.doneAt < now) host.sync = { ...host.sync, doneAt: now };
 }
@@ -198,7 +209,7 @@ function resultOf(
 function handleOutputs(host: Host, effects: Effects, outputs: readonly MemberOutput[], time: SimTime): void {
   for (const output of outputs) {
     if (output.type === 'log') {
-      appendLine(host, { time, line: output.line }); // log lines stay in the host until they are queried
+      appendLine(host, time, output.line); // log lines stay in the host until they are queried
       continue;
     }
     if (output.type === 'exit') {
@@ -216,7 +227,7 @@ function handleOutputs(host: Host, effects: Effects, outputs: readonly MemberOut
     const { position } = output;
     if (host.sync !== undefined) {
       if (output.sync) host.nextSync = position;
-    } else if (output.sync) host.sync = { doneAt: time + host.config.diskSync, position };
+    } else if (output.sync) host.sync = createSync(host, time, position);
     else effects.outputs.push({ time, sequence: host.sequence++, output: { type: 'safe', position } });
   }
 }
@@ -226,13 +237,16 @@ function endSync(host: Host, time: SimTime): number {
   const { sync, nextSync } = host;
   assert(sync !== undefined, 'a disk sync is in progress');
   host.nextSync = undefined;
-  host.sync = nextSync === undefined ? undefined : { doneAt: time + host.config.diskSync, position: nextSync };
+  host.lastSyncStartedAt = sync.startedAt;
+  host.sync = nextSync === undefined ? undefined : createSync(host, time, nextSync);
   // Later writes that need no sync count as durable, as they would have without a sync in progress.
   return nextSync === undefined ? host.member.disk.position : sync.position;
 }
 
-function appendLine({ lines }: Host, line: HostLine): void {
-  chunkPush(lines, line);
+function appendLine(host: Host, time: SimTime, line: HostLine['line']): void {
+  const { lines } = host;
+  const error = wallClockError(clockOf(host), time);
+  chunkPush(lines, error === 0 ? { time, line } : { time, line, wallClockError: error });
   if (lines.end - lines.start > MAX_LINES) chunkDrop(lines, lines.start + 1);
 }
 

@@ -2,6 +2,7 @@
 import type { Chunks } from '../../base/index.ts';
 import type { MemberId, Raft, TrackerConfig } from '../../engine/raft/index.ts';
 import type { Member, MemberConfig, MemberInput, MemberOutput, PutHeadroom } from '../../engine/server/index.ts';
+import type { Machines } from '../environment/machine.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { Row } from '../run/trace.ts';
 
@@ -17,6 +18,8 @@ export interface HostConfig {
   readonly peerUrls: readonly string[];
   /** Duration of a disk sync, µs. */
   readonly diskSync: SimTime;
+  /** The disk and clock faults at the time of the boot. */
+  readonly machines?: Machines;
 }
 
 /** An external input to a member. Ordered by (time, source, sequence). */
@@ -24,7 +27,13 @@ export interface Delivery {
   readonly time: SimTime;
   readonly source: number;
   readonly sequence: number;
-  readonly input: MemberInput | Resumption;
+  readonly input: MemberInput | Resumption | MachineChange;
+}
+
+/** The disk and clock faults have changed. */
+interface MachineChange {
+  readonly type: 'machines';
+  readonly machines: Machines;
 }
 
 /** Resumes a paused process. Missed ticks are skipped, and a sync that ended during the pause completes now. */
@@ -101,12 +110,23 @@ export interface HostResult {
   readonly thrown: { readonly time: SimTime; readonly message: string; readonly stack: string } | undefined;
 }
 
+/** A disk sync. `doneAt` is Infinity while the disk is stalled. */
+export interface Sync {
+  readonly startedAt: SimTime;
+  readonly doneAt: SimTime;
+  readonly position: number;
+}
+
 export interface Host {
   readonly config: HostConfig;
   readonly member: Member;
+  /** The current disk and clock faults; undefined if there have been none. */
+  machines: Machines | undefined;
   nextTick: SimTime;
   /** The sync in progress; a disk performs one at a time. */
-  sync: { readonly doneAt: SimTime; readonly position: number } | undefined;
+  sync: Sync | undefined;
+  /** When the last completed sync began. */
+  lastSyncStartedAt: SimTime;
   /** The position that the next sync must reach. It covers all syncs requested during the current one. */
   nextSync: number | undefined;
   sequence: number;
@@ -123,6 +143,8 @@ export interface Host {
 /** A server log line with its time. */
 export interface HostLine {
   readonly time: SimTime;
+  /** How far the member's wall clock was ahead, µs; absent if it was correct. */
+  readonly wallClockError?: number;
   readonly line: Extract<MemberOutput, { type: 'log' }>['line'];
 }
 
@@ -145,6 +167,8 @@ interface EmittedState {
   config: TrackerConfig | undefined;
   timerAt: SimTime;
   timerFrom: SimTime;
+  /** The position of the sync in progress on a slow or stalled disk. */
+  faultySync: number | undefined;
   /** By ordinal - 1: match, next, state. */
   progress: readonly (readonly [number, number, number] | undefined)[];
   votes: readonly number[];

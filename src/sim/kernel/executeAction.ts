@@ -10,6 +10,7 @@ import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
 import { applyClientEffects } from './clients.ts';
 import { performWork } from './commitWork.ts';
 import { settleConnections } from './connections.ts';
+import { applyMachineFault } from './machineFaults.ts';
 import { claimSlot } from './memberSlots.ts';
 import { loseSnapshot } from './messageTransport.ts';
 import { bootWork, killProcess, pauseProcess, resumeProcess } from './processLifecycle.ts';
@@ -61,6 +62,10 @@ export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerat
       }
       return;
     }
+    case 'disk':
+    case 'clock':
+      applyMachineFault(kernel, action, at);
+      return;
     case 'cut':
       for (const [from, to] of action.links) {
         if (!cutLink(linkOf(kernel.network, from, to), action.cause)) continue;

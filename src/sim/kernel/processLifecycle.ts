@@ -22,6 +22,7 @@ export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Wor
     ids: Array.from({ length: MAX_MEMBERS }, (_, i) => kernel.members[i]?.id ?? ZERO_ID),
     peerUrls: Array.from({ length: MAX_MEMBERS }, (_, i) => addressOf(scenario, i + 1).peerUrls[0] ?? ''),
     diskSync: scenario.diskSync,
+    ...(kernel.machines === undefined ? {} : { machines: kernel.machines }),
     member: {
       id: member.id,
       cluster,

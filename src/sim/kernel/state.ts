@@ -12,6 +12,7 @@ import {
 } from '../environment/client/state.ts';
 import { cloneDisk, createDisk, type Disk, diskSynced, diskWrite } from '../environment/disk.ts';
 import { linkTable } from '../environment/linkTable.ts';
+import type { Machines } from '../environment/machine.ts';
 import { cloneNetwork, createNetwork, type Network } from '../environment/network.ts';
 import type { ChangeNote, Delivery, EntryNote, Host, HostResult, InputObserver, StoreNote } from '../host/index.ts';
 import type { JournalEntry } from '../run/action.ts';
@@ -150,6 +151,8 @@ export interface Kernel {
   /** Connections between members, as a link table. Each is stored at the link from the lower ordinal to the higher. */
   readonly connections: Connection[];
   readonly network: Network;
+  /** Disk and clock faults; absent until the first one. */
+  machines?: Machines;
   readonly clients: Map<number, KernelClient>;
   /** All user actions, executed and scheduled. */
   readonly journal: JournalEntry[];

@@ -35,6 +35,16 @@ export type Fault =
    * them, it waits for those, which would reset the timers. No effect on a leader, a learner or a member that is not running.
    */
   | { readonly type: 'electionTimeout'; readonly members: readonly number[] }
+  /**
+   * Sets how long an fsync takes on a member's machine, in µs, including the one in progress. `stall`: it does not return. Omitted:
+   * the scenario's duration.
+   */
+  | { readonly type: 'disk'; readonly member: number; readonly syncTime?: SimTime | 'stall' }
+  /**
+   * Sets the rate of a machine's clock (1 = correct), or moves its wall clock by `jump` µs. With neither, the rate returns to 1 and
+   * the wall clock to the correct time.
+   */
+  | { readonly type: 'clock'; readonly member: number; readonly rate?: number; readonly jump?: number }
   /** Cuts directed links [from, to]. Messages in flight on them, and all later ones, are lost. */
   | {
       readonly type: 'cut';

@@ -34,6 +34,7 @@ import type { SimTime } from './scenario.ts';
  * | compact | member | | | last index that is no longer in memory | | | | |
  * | config | member | voters without a slot | outgoing voters without one | | voters, bit n - 1 for member n | outgoing voters | learners | next learners |
  * | refusal | voter | candidate | see {@link REFUSAL_CODE} | | refusal code | | | 1 = rejected, 0 = ignored |
+ * | faultySync | member | | | | 1 = an fsync is running on a slow or stalled disk, 0 = no longer | 1 = it blocks the Ready loop | | when it began |
  */
 export const ROW_KIND = {
   action: 1,
@@ -60,6 +61,7 @@ export const ROW_KIND = {
   compact: 22,
   config: 23,
   refusal: 24,
+  faultySync: 32,
 } as const;
 
 /** `p` of a role row. */

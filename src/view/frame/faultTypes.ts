@@ -1,5 +1,5 @@
 /** The types for faults in frames and on the timeline. `../fold/faults/table.ts` computes them. */
-import type { Fault } from '../../sim/index.ts';
+import type { Fault, Machines } from '../../sim/index.ts';
 
 /** Immutable: frames, keyframes and checkpoints share it. */
 export interface ActiveFaults {
@@ -7,17 +7,28 @@ export interface ActiveFaults {
   readonly paused: readonly number[];
   /** Latency in µs by `from>to`. Other links have the scenario's latency. */
   readonly latencies: Readonly<Record<string, number>>;
+  /** Disk and clock faults; absent until the first one. */
+  readonly machines?: Machines;
+  /** By ordinal: the fsync in progress on a slow or stalled disk. Query it with `faultySyncOf`. */
+  readonly syncs?: Readonly<Partial<Record<number, FaultySync>>>;
+}
+
+export interface FaultySync {
+  readonly since: number;
+  /** It blocks the Ready loop, as in etcd; false with asynchronous storage writes. */
+  readonly isBlocking: boolean;
 }
 
 export const NO_FAULTS: ActiveFaults = { paused: [], latencies: {} };
 
 type ProcessActionName = 'stop' | 'start' | 'pause' | 'resume' | 'timeout';
+type MachineActionName = 'diskSlow' | 'diskStall' | 'diskOk' | 'clockRate' | 'clockJump' | 'clockOk';
 type LinkActionName = 'cut' | 'isolate' | 'split' | 'heal' | 'slow';
 
 /** The facts from which timeline labels, toasts and branch names are worded. Branches store it, so names and values must stay. */
 export interface ActionDescription {
   /** The key of its texts in `i18n`. */
-  readonly is: ProcessActionName | LinkActionName | 'call';
+  readonly is: ProcessActionName | MachineActionName | LinkActionName | 'call';
   /** The members that it names, or the two ends of its link. Empty if it affects several links. */
   readonly members: readonly number[];
   /** The command line of a call, or a fault's argument if its texts show it; otherwise ''. */

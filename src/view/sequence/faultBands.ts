@@ -33,6 +33,16 @@ export function addFault(state: FaultBands, fault: Fault, id: number, time: numb
     case 'resume':
       end([`pause/${fault.member}/`]);
       return;
+    case 'disk':
+      end([`disk/${fault.member}/`]);
+      if (fault.syncTime !== undefined) begin([`disk/${fault.member}/`], [fault.member]);
+      return;
+    case 'clock':
+      // A jump is an instant, and changes no timing that the diagram shows.
+      if (fault.rate === undefined && fault.jump !== undefined) return;
+      end([`clock/${fault.member}/`]);
+      if ((fault.rate ?? 1) !== 1) begin([`clock/${fault.member}/`], [fault.member]);
+      return;
     case 'cut':
       begin(linkEffects('cut', fault.links, `${fault.cause}/`), affectedMembers(fault));
       return;

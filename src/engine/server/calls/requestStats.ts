@@ -3,7 +3,7 @@
  * (etcd-io/etcd:server/etcdserver/api/v3rpc/interceptor.go). Logs `request stats` for slow calls (for all calls at debug level) and
  * counts client traffic in bytes.
  */
-import { goDuration, goTime } from '../../../base/index.ts';
+import { goDuration } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import { GRPC_METHODS, type TxnRequest, type UnaryRequest, type UnaryResponse } from '../api/index.ts';
 import { operationSize, requestSize, responseSize } from '../codec/messageSize.ts';
@@ -13,6 +13,7 @@ import { addCount, type Labels } from '../localState/labelledMetrics.ts';
 import { isDebugEnabled, writeServerLine } from '../logging/logger.ts';
 import type { CallId } from '../process/inputsAndOutputs.ts';
 import type { Member } from '../state/memberState.ts';
+import { formatWallTime } from '../state/wallClock.ts';
 
 /** etcd: --warning-unary-request-duration, 300 ms. */
 const WARNING_DURATION = 300_000;
@@ -61,7 +62,7 @@ function endCall(member: Member, id: CallId, outcome: UnaryResponse | ApiErrorCo
   if (!isDebug && spent <= WARNING_DURATION) return;
   const { content, requestCount, requestBytes, responseCount, responseBytes } = countsOf(call.request, outcome);
   writeServerLine(member, isDebug ? 'debug' : 'warn', 'request stats', [
-    ['start time', goTime(member.config.epoch, call.startedAt)],
+    ['start time', formatWallTime(member, call.startedAt)],
     ['time spent', goDuration(spent)],
     // Simulated clients have no network address.
     ['remote', 'No remote client info.'],

@@ -11,6 +11,7 @@ import type { JwtProvider } from '../process/authTokenFlag.ts';
 import { isReplay } from '../state/isReplaying.ts';
 import type { Member } from '../state/memberState.ts';
 import { nextRequestId } from '../state/requestId.ts';
+import { wallTime } from '../state/wallClock.ts';
 import { signJwt, verifyJwt } from './jwt.ts';
 
 /** etcd: --auth-token-ttl, 300 s. */
@@ -125,9 +126,4 @@ function withoutScheme(token: Bytes): Bytes {
 
 function ttlOf({ config }: Member): number {
   return (config.options?.authTokenTtl ?? TOKEN_TTL) * SECOND;
-}
-
-/** µs since 1970. */
-function wallTime({ config, now }: Member): number {
-  return config.epoch * 1000 + now;
 }

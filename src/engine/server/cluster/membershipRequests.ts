@@ -17,6 +17,7 @@ import type { LineField } from '../process/serverLogLine.ts';
 import type { Member } from '../state/memberState.ts';
 import { nextRequestId } from '../state/requestId.ts';
 import { headerOf, NO_HEADER } from '../state/responseHeader.ts';
+import { wallTime } from '../state/wallClock.ts';
 import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 import {
   addedMemberId,
@@ -349,7 +350,7 @@ export function proposeChange(member: Member, pending: PendingConfiguration, cha
 
 /** Derives the id of a new member from its peer URLs and the current time. */
 export function newMemberId(member: Member, peerUrls: readonly string[]): Id64 {
-  return addedMemberId(peerUrls, Math.floor((member.config.epoch + member.now / 1000) / 1000));
+  return addedMemberId(peerUrls, Math.floor(wallTime(member) / 1_000_000));
 }
 
 /** A member as a conf change describes it: without name or client URLs. */

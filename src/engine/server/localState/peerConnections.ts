@@ -24,6 +24,8 @@ export interface Probe {
   readonly nextLook: number;
   /** Moving average, starting from 0. */
   readonly roundTrip: number;
+  /** How far this member's wall clock was ahead of the peer's at the last successful probe; undefined if they agreed. */
+  readonly clockDrift: number | undefined;
 }
 
 export function createLinks(): Links {

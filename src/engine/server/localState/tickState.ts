@@ -16,9 +16,11 @@ export interface Clock {
   electedAt: number | undefined;
   /** Consecutive checks, one election timeout apart, that found no leader. */
   leaderlessLooks: number;
+  /** How far the wall clock is ahead of the monotonic clock, µs; undefined = it has not been set. */
+  wallOffset: number | undefined;
 }
 
-export function createClock(now: number, mayAdvanceTicks: boolean): Clock {
+export function createClock(now: number, mayAdvanceTicks: boolean, wallOffset: number): Clock {
   return {
     ticks: 0,
     owesTick: false,
@@ -27,5 +29,6 @@ export function createClock(now: number, mayAdvanceTicks: boolean): Clock {
     knownLeader: ZERO_ID,
     electedAt: undefined,
     leaderlessLooks: 0,
+    wallOffset: wallOffset === 0 ? undefined : wallOffset,
   };
 }

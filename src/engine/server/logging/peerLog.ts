@@ -100,6 +100,17 @@ export function logUnhealthyPeer(member: Member, peer: MemberInfo, roundTripper:
   ]);
 }
 
+/** Logs that this member's wall clock is ahead of a peer's. @param drift µs @param roundTrip µs */
+export function logClockDrift(member: Member, peer: MemberInfo, roundTripper: string, drift: number, roundTrip: number): void {
+  writeServerLine(member, 'warn', 'prober found high clock drift', [
+    ['round-tripper-name', roundTripper],
+    idField('remote-peer-id', peer.id),
+    ['clock-drift', goDuration(drift)],
+    ['rtt', goDuration(roundTrip)],
+    ...(member.links.peers.has(peer.id) ? [] : [['error', connectionRefusedText(peer)] as const]),
+  ]);
+}
+
 /** Logs that the leader could not fetch a peer's version. */
 export function logUnknownVersion(member: Member, peer: MemberInfo): void {
   const id = idField('remote-member-id', peer.id);

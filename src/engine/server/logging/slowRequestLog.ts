@@ -3,7 +3,7 @@
  * (etcd-io/etcd:server/etcdserver/txn/util.go, pkg/traceutil/trace.go). Computation takes no virtual time, so only the waiting
  * steps of etcd's traces can be slow.
  */
-import { digestOf, goDuration, goTime, utf8Decode } from '../../../base/index.ts';
+import { digestOf, goDuration, utf8Decode } from '../../../base/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import type { RangeRequest, TxnRequest, UnaryResponse } from '../api/index.ts';
 import { requestSize, responseSize } from '../codec/messageSize.ts';
@@ -12,6 +12,7 @@ import type { ConfirmedReads } from '../localState/readState.ts';
 import type { PendingWrite } from '../localState/writeState.ts';
 import type { LineField } from '../process/serverLogLine.ts';
 import type { Member } from '../state/memberState.ts';
+import { formatWallTime } from '../state/wallClock.ts';
 import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 import { writeServerLine } from './logger.ts';
 
@@ -147,12 +148,11 @@ function logTrace(
   const slowSteps = steps
     .filter(([, took]) => took > threshold)
     .map(([step, took]) => `${name} '${step}'  (duration: ${goDuration(took)})`);
-  const { epoch } = member.config;
   writeServerLine(member, 'info', `${name} ${operation}`, [
     ['detail', `{${details.map(([key, value]) => `${key}:${value}; `).join('')}}`],
     ['duration', goDuration(member.now - startedAt)],
-    ['start', goTime(epoch, startedAt)],
-    ['end', goTime(epoch, member.now)],
+    ['start', formatWallTime(member, startedAt)],
+    ['end', formatWallTime(member, member.now)],
     ['steps', slowSteps],
     ['step_count', slowSteps.length],
   ]);

@@ -4,7 +4,15 @@ import { reportUnreachable } from '../../raft/index.ts';
 import type { MemberInfo } from '../api/index.ts';
 import { addCount, type Labels, observe } from '../localState/labelledMetrics.ts';
 import type { Probe } from '../localState/peerConnections.ts';
-import { logLostWriters, logPeerActive, logPeerInactive, logRejectedPeer, logUnhealthyPeer } from '../logging/peerLog.ts';
+import {
+  logClockDrift,
+  logLostWriters,
+  logPeerActive,
+  logPeerInactive,
+  logRejectedPeer,
+  logUnhealthyPeer,
+} from '../logging/peerLog.ts';
+import type { WallClockLead } from '../process/inputsAndOutputs.ts';
 import type { Member } from '../state/memberState.ts';
 
 /** Virtual µs between two probes. etcd: proberInterval. */
@@ -13,6 +21,9 @@ const PROBE_INTERVAL = 4_000_000;
 /** Virtual µs between status reports. etcd: statusMonitoringInterval, or statusErrorInterval at first and after a failure. */
 const STATUS_INTERVAL = 30_000_000;
 const STATUS_ERROR_INTERVAL = 5_000_000;
+
+/** A member warns if its wall clock is further ahead of a peer's. The member that is behind logs nothing. */
+const MAX_CLOCK_DRIFT = 1_000_000;
 
 /** Weight of the newest sample in the moving average of round-trip times (xiang90/probing). */
 const NEWEST_WEIGHT = 0.125;
@@ -74,8 +85,8 @@ export function linkLabels(member: Member, peer: Id64): Labels {
   ];
 }
 
-/** Probes the peers as etcd's prober does: measures round-trip times and logs peers that are down. */
-export function tickPeers(member: Member): void {
+/** Probes the peers as etcd's prober does: measures round-trip times and clock drift, and logs peers that are down. */
+export function tickPeers(member: Member, leads: readonly WallClockLead[]): void {
   const { links, membership, config, now } = member;
   for (const peer of membership.members) {
     if (peer.id === config.id) continue;
@@ -83,15 +94,21 @@ export function tickPeers(member: Member): void {
       nextProbe = now + PROBE_INTERVAL,
       nextLook = now + STATUS_ERROR_INTERVAL,
       roundTrip = 0,
+      clockDrift,
     } = links.probes.get(peer.id) ?? {};
     const connection = member.links.peers.get(peer.id);
-    let probe: Probe = { nextProbe, nextLook, roundTrip };
+    let probe: Probe = { nextProbe, nextLook, roundTrip, clockDrift };
     if (now >= nextProbe) {
       const change = connection === undefined ? 0 : (connection.roundTrip - roundTrip) * NEWEST_WEIGHT;
       probe = { ...probe, nextProbe: now + PROBE_INTERVAL, roundTrip: roundTrip + change };
+      if (connection !== undefined) {
+        const lead = leads.find((each) => each.peer === peer.id)?.lead;
+        // The peer's timestamp is half a round trip old, for which etcd subtracts half of the average.
+        probe = { ...probe, clockDrift: lead && lead + (connection.roundTrip - probe.roundTrip) / 2 };
+      }
     }
     if (now >= nextLook) {
-      reportStatus(member, peer, probe.roundTrip);
+      reportStatus(member, peer, probe);
       probe = { ...probe, nextLook: now + (connection === undefined ? STATUS_ERROR_INTERVAL : STATUS_INTERVAL) };
     }
     links.probes.set(peer.id, probe);
@@ -99,10 +116,11 @@ export function tickPeers(member: Member): void {
 }
 
 /** Reports a peer's status for both of etcd's transports: one for snapshots and one for other Raft messages. */
-function reportStatus(member: Member, peer: MemberInfo, roundTrip: number): void {
+function reportStatus(member: Member, peer: MemberInfo, { roundTrip, clockDrift = 0 }: Probe): void {
   const to: Labels = [['To', formatHex(peer.id)]];
   for (const roundTripper of ['ROUND_TRIPPER_SNAPSHOT', 'ROUND_TRIPPER_RAFT_MESSAGE'] as const) {
     if (!member.links.peers.has(peer.id)) logUnhealthyPeer(member, peer, roundTripper, roundTrip);
+    if (clockDrift > MAX_CLOCK_DRIFT) logClockDrift(member, peer, roundTripper, clockDrift, roundTrip);
     observe(member.meters, 'etcd_network_peer_round_trip_time_seconds', roundTrip / 1e6, to);
   }
 }

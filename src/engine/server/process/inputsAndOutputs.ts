@@ -17,9 +17,17 @@ import type { ServerLine } from './serverLogLine.ts';
 /** Identifies a client's call or stream. Unique within a run. */
 export type CallId = number;
 
+/** By how many µs the member's wall clock is ahead of a peer's. Peers whose clocks agree with it are omitted. */
+export interface WallClockLead {
+  readonly peer: MemberId;
+  readonly lead: number;
+}
+
 export type MemberInput =
   /** One heartbeat interval (100 ms by default) has passed on the member's clock. */
-  | { readonly type: 'tick' }
+  | { readonly type: 'tick'; readonly wallClockLeads?: readonly WallClockLead[] }
+  /** The wall clock was set, and is now `offset` µs ahead of the monotonic clock. */
+  | { readonly type: 'wallClock'; readonly offset: number }
   /** Fires the election timer now, as if no leader had been heard for a full timeout. */
   | { readonly type: 'electionTimeout' }
   /** A peer's message has arrived. */

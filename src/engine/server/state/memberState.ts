@@ -40,7 +40,7 @@ import { type StateMachine, stateView } from '../stateMachine/stateMachine.ts';
 export interface Member extends StateMachine {
   readonly config: MemberConfig;
   readonly raft: Raft;
-  /** Virtual µs of the input that is being handled. */
+  /** The monotonic clock at the input that is being handled, µs. It equals virtual time unless the clock has run fast or slow. */
   now: number;
   /** Outputs of the input that is being handled. */
   outputs: MemberOutput[];

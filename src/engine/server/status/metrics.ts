@@ -13,6 +13,7 @@ import { type FeatureGate, isFeatureEnabled } from '../process/serverFlags.ts';
 import type { Member } from '../state/memberState.ts';
 import { bytesInUse, DEFAULT_QUOTA, databaseBytes } from '../state/quota.ts';
 import { headerOf } from '../state/responseHeader.ts';
+import { wallTime } from '../state/wallClock.ts';
 import { statusOf } from './maintenance.ts';
 
 export function inspectionOf(member: Member): InspectResponse {
@@ -20,7 +21,7 @@ export function inspectionOf(member: Member): InspectResponse {
   return {
     type: 'inspect',
     header: headerOf(member),
-    wallTime: member.config.epoch + Math.floor(member.now / 1000),
+    wallTime: Math.floor(wallTime(member) / 1000),
     version,
     clusterVersion: member.membership.clusterVersion,
     storageVersion,

@@ -147,7 +147,7 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
             }}
           >
             {isJson ? (
-              jsonLine(line, formatTimestamp(run.scenario.epoch, line.time))
+              jsonLine(line, formatTimestamp(run.scenario.epoch, line.wallTime))
             ) : (
               <PrettyLine line={line} names={answer.names} />
             )}

@@ -1,0 +1,69 @@
+/** The timing of a host's ticks and disk syncs, under the disk and clock faults of its machine. */
+import { type MemberInput, tickIntervalOf } from '../../engine/server/index.ts';
+import { type Machine, type MachineClock, type Machines, machineOf, wallClockError } from '../environment/machine.ts';
+import type { SimTime } from '../run/scenario.ts';
+import type { Host, Sync } from './state.ts';
+
+type OnMachine = Pick<Host, 'config' | 'machines'>;
+
+function ownMachine({ config, machines }: OnMachine): Machine {
+  return machineOf(machines, config.ordinal);
+}
+
+/** The clock that the member reads. All times in its state are readings of this clock. */
+export function clockOf(host: OnMachine): MachineClock {
+  return ownMachine(host).clock;
+}
+
+/** Virtual µs between two ticks. */
+export function tickLengthOf(host: OnMachine): SimTime {
+  return Math.ceil(tickIntervalOf(host.config.member.options) / clockOf(host).rate);
+}
+
+export function createSync(host: Host, startedAt: SimTime, position: number): Sync {
+  const duration = ownMachine(host).syncTime ?? host.config.diskSync;
+  return { startedAt, doneAt: duration === 'stall' ? Number.POSITIVE_INFINITY : startedAt + duration, position };
+}
+
+/** The sync in progress, if the disk is slow or stalled. */
+export function faultySync(host: Host): Sync | undefined {
+  return ownMachine(host).syncTime === undefined ? undefined : host.sync;
+}
+
+/** Adopts new faults, and reschedules the next tick and the sync in progress. */
+export function changeMachines(host: Host, machines: Machines, now: SimTime): void {
+  const before = ownMachine(host);
+  host.machines = machines;
+  const { clock, syncTime } = ownMachine(host);
+  if (clock.rate !== before.clock.rate) host.nextTick = now + Math.ceil(((host.nextTick - now) * before.clock.rate) / clock.rate);
+  if (host.sync === undefined || syncTime === before.syncTime) return;
+  const sync = createSync(host, host.sync.startedAt, host.sync.position);
+  host.sync = { ...sync, doneAt: Math.max(now, sync.doneAt) };
+}
+
+/**
+ * When Raft will have had so many more ticks. It gets none while a synchronous write blocks etcd's Ready loop, and one for all of
+ * those when the write ends. Infinity if that write is stalled.
+ */
+export function timeAfterRaftTicks(host: Host, ticks: number): SimTime {
+  const length = tickLengthOf(host);
+  const { owesTick } = host.member.clock;
+  const doneAt = host.config.member.storageWrites === 'sync' ? faultySync(host)?.doneAt : undefined;
+  if (doneAt === undefined) return host.nextTick + (ticks - 1 - (owesTick ? 1 : 0)) * length;
+  if (doneAt === Number.POSITIVE_INFINITY) return doneAt;
+  const missed = Math.max(0, Math.ceil((doneAt - host.nextTick) / length));
+  const left = ticks - (owesTick || missed > 0 ? 1 : 0);
+  return left === 0 ? doneAt : host.nextTick + (missed + left - 1) * length;
+}
+
+/** A tick, with what the member's prober would measure of the other machines' wall clocks if any is wrong. */
+export function tickInput(host: Host, time: SimTime): MemberInput {
+  const { machines, config, added } = host;
+  if (machines === undefined) return { type: 'tick' };
+  const own = wallClockError(clockOf(host), time);
+  const slots = [...config.ids.map((id, i) => [id, i + 1] as const), ...added];
+  const wallClockLeads = slots
+    .map(([peer, ordinal]) => ({ peer, lead: own - wallClockError(machineOf(machines, ordinal).clock, time) }))
+    .filter(({ lead }) => lead !== 0);
+  return { type: 'tick', wallClockLeads };
+}

@@ -1,0 +1,77 @@
+/** The views of disk and clock faults. */
+import { type FaultOf, faultsOfMachine, machineOf, type Row, withMachineFault } from '../../../sim/index.ts';
+import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
+import type { Frame } from '../../frame/frame.ts';
+import type { Fold } from '../state.ts';
+import type { FaultViews } from './faultView.ts';
+
+export const MACHINE_VIEWS: FaultViews<'disk' | 'clock'> = {
+  disk: {
+    describe: describeDisk,
+    isHarmful: ({ syncTime }) => syncTime !== undefined,
+    fold: foldMachine,
+    undo({ member }, frame) {
+      const before = currentFaults(frame, member).filter(({ type }) => type === 'disk');
+      return before.length === 0 ? [{ type: 'disk', member }] : before;
+    },
+    active: (frame) => activeOf(frame, 'disk'),
+  },
+  clock: {
+    describe: describeClock,
+    isHarmful: ({ rate = 1, jump = 0 }) => rate !== 1 || jump !== 0,
+    fold: foldMachine,
+    undo({ member, rate, jump }, frame) {
+      if (rate === undefined && jump === undefined) return currentFaults(frame, member).filter(({ type }) => type === 'clock');
+      const before = machineOf(frame.faults.machines, member).clock.rate;
+      // A wrong rate also moves the wall clock, so a clock that was correct is corrected again.
+      if (currentFaults(frame, member).every(({ type }) => type !== 'clock') && rate !== undefined)
+        return [{ type: 'clock', member }];
+      return [{ type: 'clock', member, ...(rate !== undefined && { rate: before }), ...(jump !== undefined && { jump: -jump }) }];
+    },
+    active: (frame) => activeOf(frame, 'clock'),
+  },
+};
+
+/** Applies a `faultySync` row. */
+export function foldFaultySync(fold: Fold, { a, p, q, ref }: Row): void {
+  const sync = p === 0 ? undefined : { since: ref, isBlocking: q === 1 };
+  fold.faults = { ...fold.faults, syncs: { ...fold.faults.syncs, [a]: sync } };
+}
+
+function foldMachine(fold: Fold, fault: FaultOf<'disk' | 'clock'>, time: number): void {
+  fold.faults = { ...fold.faults, machines: withMachineFault(fold.faults.machines, fault, time) };
+}
+
+function currentFaults({ faults, time }: Frame, member: number): readonly FaultOf<'disk' | 'clock'>[] {
+  return faultsOfMachine(faults.machines, member, time);
+}
+
+/** One entry per member. The error of a clock with a wrong rate grows all the time, so only the rate is listed. */
+function activeOf(frame: Frame, type: 'disk' | 'clock'): readonly ActiveFault[] {
+  return frame.members.flatMap(({ ordinal: member }) => {
+    const fault = currentFaults(frame, member).find((each) => each.type === type);
+    if (fault === undefined) return [];
+    return { description: fault.type === 'disk' ? describeDisk(fault) : describeClock(fault), undo: [{ type, member }] };
+  });
+}
+
+function describeDisk({ member, syncTime }: FaultOf<'disk'>): ActionDescription {
+  if (typeof syncTime === 'number') return { is: 'diskSlow', members: [member], text: durationText(syncTime) };
+  return { is: syncTime === 'stall' ? 'diskStall' : 'diskOk', members: [member], text: '' };
+}
+
+function describeClock({ member, rate, jump }: FaultOf<'clock'>): ActionDescription {
+  if (rate !== undefined) return { is: 'clockRate', members: [member], text: `×${rate}` };
+  if (jump === undefined) return { is: 'clockOk', members: [member], text: '' };
+  return { is: 'clockJump', members: [member], text: offsetText(jump) };
+}
+
+/** `200 ms` or `1.5 s`, the same in both languages. @param time µs */
+export function durationText(time: number): string {
+  return time < 1_000_000 ? `${time / 1000}\u00a0ms` : `${Math.round(time / 1000) / 1000}\u00a0s`;
+}
+
+/** `+5 s` or `−200 ms`. @param offset µs */
+export function offsetText(offset: number): string {
+  return `${offset < 0 ? '−' : '+'}${durationText(Math.abs(offset))}`;
+}
