@@ -5,7 +5,7 @@ import type { Messages } from './en/messages.ts';
 /** Present tense, for a fault that still lasts. */
 export function formatCurrentDiagnosis(
   { diagnoses }: Messages,
-  trouble: Extract<Diagnosis, { readonly is: 'quorum' | 'link' | 'stopped' }>,
+  trouble: Extract<Diagnosis, { readonly is: 'quorum' | 'link' | 'stopped' | 'fsync' }>,
 ): string {
   return formatDiagnosis({ ...diagnoses, trouble: { ...diagnoses.trouble, ...diagnoses.now } }, trouble) ?? '';
 }
@@ -21,6 +21,8 @@ export function formatDiagnosis(
     case 'removed':
     case 'stopped':
       return texts[trouble.is](trouble.name, trouble.ask);
+    case 'fsync':
+      return texts.fsync(trouble.blocked, trouble.ask);
     case 'link':
       return texts[trouble.lost === 'to' ? 'linkTo' : 'linkFrom'](trouble.name, trouble.leader, trouble.ask, trouble.isSplit);
     case 'quorum': {

@@ -60,6 +60,8 @@ export interface HistoricLease {
   readonly ttl: number;
   /** Expiry in virtual µs, at the present rate of the member's clock; 0 if this member does not track expiry. */
   readonly endsAt: SimTime;
+  /** The rate of that clock. */
+  readonly rate: number;
   /** A new leader has extended it to its full TTL plus an election timeout, and no client has renewed it since. */
   readonly isExtended: boolean;
   /** In byte order. */
@@ -187,6 +189,7 @@ export function leasesAt(history: History, time: SimTime): { readonly clock: num
       id,
       ttl,
       endsAt: expiryOf(lessor.endsAt.get(id)),
+      rate: clock.rate,
       isExtended: lessor.extended.has(id),
       keys: [...keys].sort(byText),
     })),

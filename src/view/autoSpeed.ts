@@ -1,6 +1,8 @@
 /** Chooses the automatic playback speed, and the size of a step, from the cluster's activity. */
+
 import type { Flight, Frame, MemberFrame } from './frame/frame.ts';
 import { isCut } from './frame/links.ts';
+import { isBlocked, syncTimeOf } from './frame/machineSelectors.ts';
 import { hasRecentRefusal } from './frame/recentVoteRefusals.ts';
 import { quorumStatusOf } from './quorumStatus/index.ts';
 
@@ -13,6 +15,9 @@ export type SpeedMode = 'decide' | 'calm' | 'wait';
 /** Virtual seconds per real second. */
 export const SPEED_OF_MODE: Readonly<Record<SpeedMode, number>> = { decide: 1 / 50, calm: 1 / 10, wait: 1 };
 
+/** µs; one real second in slow motion. */
+const MAX_WATCHED_SYNC = 20_000;
+
 export function speedModeOf(frame: Frame): SpeedMode {
   if (isDeciding(frame)) return 'decide';
   return frame.members.every((member) => hearsLeader(frame, member)) && hasNoPendingCall(frame) ? 'calm' : 'wait';
@@ -20,9 +25,9 @@ export function speedModeOf(frame: Frame): SpeedMode {
 
 /** Whether its leader's heartbeats can reach it. A member that is not running counts as true. */
 function hearsLeader(frame: Frame, member: MemberFrame): boolean {
-  if (member.health !== 'up') return true;
+  if (member.health !== 'up' || (member.role !== 'leader' && isBlocked(frame, member))) return true;
   const leader = frame.members[member.leader - 1];
-  if (leader === undefined || leader.health !== 'up' || leader.role !== 'leader') return false;
+  if (leader === undefined || leader.health !== 'up' || leader.role !== 'leader' || isBlocked(frame, leader)) return false;
   return leader === member || !isCut(frame, leader.ordinal, member.ordinal);
 }
 
@@ -63,7 +68,12 @@ function isDeciding(frame: Frame): boolean {
     if (call.answer !== undefined && frame.time < call.answer.arrivesAt) return true;
   }
   if (hasRecentRefusal(frame)) return true;
-  return frame.members.some((member) => member.health === 'up' && member.durableIndex < member.log.end - 1);
+  return frame.members.some((member) => member.health === 'up' && isSyncingBriefly(frame, member));
+}
+
+/** Slow motion would stretch a slow fsync to many seconds, and a stalled one for ever. */
+function isSyncingBriefly(frame: Frame, member: MemberFrame): boolean {
+  return member.durableIndex < member.log.end - 1 && (syncTimeOf(frame, member.ordinal) ?? 0) <= MAX_WATCHED_SYNC;
 }
 
 function isDecisive(flight: Flight): boolean {

@@ -7,6 +7,7 @@ import { explainClientRequest, explainFirstEntry, explainRecentWrite, waitingAct
 import { explainElection } from './explain/election.ts';
 import type { Explanation, Finding, LeaderStatus, Rationale } from './explain/explanation.ts';
 import { explainTolerance } from './explain/faultTolerance.ts';
+import { explainBlocked, explainMachineFault, withDiskReason } from './explain/machines.ts';
 import { explainFaults, explainJoint, explainLag, explainLogConflict, explainTransfer } from './explain/members.ts';
 import { quorumSilence } from './explain/quorumSilence.ts';
 import { explainFailedCampaign, mainVoteRejection } from './explain/voteRejections.ts';
@@ -14,6 +15,7 @@ import { alarmAt } from './frame/alarms.ts';
 import { isCampaigning } from './frame/election.ts';
 import { withPausedHealth } from './frame/faultSelectors.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
+import { timingOf, withBlockedHealth } from './frame/machineSelectors.ts';
 import { firstTimer, votersOf } from './frame/membership.ts';
 import { canLead, hears, isHeardByQuorum, reaches, reachesQuorum, votersReached } from './frame/reachability.ts';
 
@@ -32,7 +34,11 @@ const STEP_DOWN_WARNING = 0.7;
 
 /** The headline for a frame. Silence durations are rounded down to 100 ms. */
 export function explain(current: Frame): Explanation {
-  const frame = withPausedHealth(current);
+  const frame = withBlockedHealth(withPausedHealth(current));
+  return withDiskReason(frame, explainLeadership(frame));
+}
+
+function explainLeadership(frame: Frame): Explanation {
   const leaders = frame.members.filter((member) => member.health === 'up' && member.role === 'leader');
   leaders.sort((a, b) => b.term - a.term);
   const [leader, older] = leaders;
@@ -54,7 +60,11 @@ function explainNoLeader(frame: Frame): Explanation {
   const said: LeaderStatus =
     isFirstTerm && former === undefined
       ? { type: 'nobodyYet' }
-      : { type: 'nobody', stopped: former?.health === 'up' ? undefined : former?.name, isPaused: former?.health === 'paused' };
+      : {
+          type: 'nobody',
+          stopped: former?.health === 'up' || former?.health === 'blocked' ? undefined : former?.name,
+          isPaused: former?.health === 'paused',
+        };
   const election = explainElection(frame);
   if (election !== undefined) return { said, ...election };
   const rejected = frame.members.find((member) => member.health === 'up' && member.refusals.some(({ isAnswered }) => isAnswered));
@@ -78,7 +88,7 @@ function explainTwoLeaders(frame: Frame, current: MemberFrame, old: MemberFrame,
     return { said, note: undefined, why: { type: 'learns', old: old.name, from: from.name, term: from.term } };
   }
   const silence = quorumSilence(frame, old);
-  const soon = silence >= STEP_DOWN_WARNING * frame.timing.electionTimeout;
+  const soon = silence >= STEP_DOWN_WARNING * timingOf(frame, old.ordinal).electionTimeout;
   return { said, note: undefined, why: { type: 'resigns', old: old.name, silence, soon, current: current.name } };
 }
 
@@ -118,7 +128,9 @@ function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, '
     explainJoint(frame) ??
     // A snapshot is rare and brief, so it takes precedence over a lasting fault.
     (lag?.why.type === 'snapshot' ? lag : undefined) ??
+    explainBlocked(frame) ??
     explainFaults(frame, leader) ??
-    lag ?? { note: undefined, why: explainTolerance(frame, leader) }
+    lag ??
+    explainMachineFault(frame, leader) ?? { note: undefined, why: explainTolerance(frame, leader) }
   );
 }

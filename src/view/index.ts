@@ -36,6 +36,7 @@ export {
   termRuns,
 } from './frame/logGrid.ts';
 export { highestTerm, logEnd, logTerm, topLeader } from './frame/lookup.ts';
+export { clockRateOf, isBlocked, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from './frame/machineSelectors.ts';
 export {
   canDecide,
   catchUp,

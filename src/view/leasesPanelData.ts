@@ -60,6 +60,8 @@ export interface PastLease {
   readonly ttl: number;
   /** When the leader will expire it, virtual µs; 0 while there is no leader to track expiry. */
   readonly endsAt: number;
+  /** The rate of the leader's clock, by which the TTL counts down. Default: 1. */
+  readonly rate?: number;
   /** A new leader has extended it to its full TTL plus an election timeout, and no client has renewed it since. */
   readonly isExtended: boolean;
   /** The first few keys in byte order, decoded as UTF-8. */
@@ -83,13 +85,13 @@ export type LeaseClock =
   | { readonly type: 'ended' };
 
 /**
- * A lease's remaining time.
+ * A lease's remaining time by the leader's clock, as `lease timetolive` reports it.
  *
  * @param now virtual µs
  */
-export function leaseClock({ ttl, endsAt }: PastLease, now: number): LeaseClock {
+export function leaseClock({ ttl, endsAt, rate = 1 }: PastLease, now: number): LeaseClock {
   if (endsAt === 0) return { type: 'paused' };
   if (now >= endsAt) return { type: 'ended' };
-  const seconds = (endsAt - now) / 1_000_000;
+  const seconds = ((endsAt - now) * rate) / 1_000_000;
   return { type: 'running', seconds: Math.ceil(seconds), share: Math.min(1, seconds / ttl) };
 }

@@ -10,6 +10,8 @@ export type Diagnosis =
   | { readonly is: 'removed'; readonly name: string; readonly ask: string | undefined }
   /** The member's process is not running. */
   | { readonly is: 'stopped'; readonly name: string; readonly ask: string | undefined }
+  /** It is blocked in fsync, or the leader or the voters that it needs are. `blocked` names them. */
+  | { readonly is: 'fsync'; readonly name: string; readonly blocked: readonly string[]; readonly ask: string | undefined }
   /** The leader has a quorum, but messages to it (`to`) or only those from it (`from`) are lost. */
   | {
       readonly is: 'link';

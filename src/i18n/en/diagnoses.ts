@@ -1,4 +1,5 @@
 /** Messages that explain why a member does not respond, and suggest a remedy. */
+import { listWithVerb } from './lists.ts';
 
 /** Suggests sending the request to another member. */
 function orAsk(name: string | undefined, before = ', or '): string {
@@ -14,6 +15,10 @@ function advice(ways: readonly string[], ask: string | undefined): string {
 /** A partition cuts many links at once and is healed as a whole. */
 function healing(isSplit: boolean): string {
   return isSplit ? 'heal the partition' : 'heal that link';
+}
+
+function repairing(members: readonly string[]): string {
+  return members.length === 1 ? 'repair its disk' : 'repair their disks';
 }
 
 /** Lists the actions that would restore a quorum. */
@@ -36,6 +41,8 @@ export const diagnoses = {
     https: (address: string) => `The members do not use TLS: use ${address.replaceAll('https://', 'http://')}`,
     removed: (name: string, ask: string | undefined) => `${name} had been removed from the cluster.${advice([], ask)}`,
     stopped: (name: string, ask: string | undefined) => `${name} was not running.${advice(['start it'], ask)}`,
+    fsync: (blocked: readonly string[], ask: string | undefined) =>
+      `${listWithVerb(blocked, 'was', 'were')} blocked in fsync.${advice([repairing(blocked)], ask)}`,
     linkTo: (name: string, leader: string, ask: string | undefined, isSplit: boolean) =>
       `${name} could not reach the leader, ${leader}.${advice([healing(isSplit)], ask)}`,
     linkFrom: (name: string, leader: string, ask: string | undefined, isSplit: boolean) =>
@@ -56,6 +63,8 @@ export const diagnoses = {
   /** Present-tense variants of `trouble`, for a fault that still lasts. */
   now: {
     stopped: (name: string, ask: string | undefined) => `${name} is not running: start it${orAsk(ask)}.`,
+    fsync: (blocked: readonly string[], ask: string | undefined) =>
+      `${listWithVerb(blocked, 'is', 'are')} blocked in fsync: ${repairing(blocked)}${orAsk(ask)}.`,
     linkTo: (name: string, leader: string, ask: string | undefined, isSplit: boolean) =>
       `${name} cannot reach the leader, ${leader}: ${healing(isSplit)}${orAsk(ask)}.`,
     linkFrom: (name: string, leader: string, ask: string | undefined, isSplit: boolean) =>

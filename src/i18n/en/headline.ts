@@ -1,5 +1,5 @@
 /** Messages of the headline: a short statement in the terms of Raft and etcd, and a second line that explains it. */
-import { unreachable } from '../../base/index.ts';
+import { durationText, unreachable } from '../../base/index.ts';
 import type {
   ClusterActivity,
   Explanation,
@@ -8,6 +8,7 @@ import type {
   Rationale,
   VoteRejection,
 } from '../../view/explainHeadline.ts';
+import { machineReason } from './headlineMachines.ts';
 import { list, listWithVerb } from './lists.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
@@ -34,6 +35,8 @@ function describeLeader(status: LeaderStatus): string {
     }
     case 'cutOffLeader':
       return `${status.leader} still leads term ${status.term}, but cannot commit.`;
+    case 'blockedLeader':
+      return `Leader ${status.leader} is blocked in fsync.`;
     case 'nobodyYet':
       return 'No leader yet.';
     case 'nobody':
@@ -92,6 +95,14 @@ function describeActivity(note: ClusterActivity): string {
       return `${listWithVerb(note.members, 'is', 'are')} down.`;
     case 'paused':
       return `${listWithVerb(note.members, 'is', 'are')} paused.`;
+    case 'blocked':
+      return `${listWithVerb(note.members, 'is', 'are')} blocked in fsync.`;
+    case 'disk':
+      return `${note.member}’s disk is ${note.isStalled ? 'stalled' : 'slow'}.`;
+    case 'clockRate':
+      return `${note.member}’s clock runs ${note.isFast ? 'fast' : 'slow'}.`;
+    case 'wallClock':
+      return `${note.member}’s clock is ${durationText(Math.abs(note.error))} ${note.error > 0 ? 'ahead' : 'behind'}.`;
     case 'joining':
       return `${listWithVerb(note.members, 'has', 'have')} not started yet.`;
     case 'threw':
@@ -112,6 +123,12 @@ function why(reason: Rationale): string {
   switch (reason.type) {
     case 'calm':
       return `It sends a heartbeat every ${reason.heartbeat / 1000}\u00a0ms. Any ${reason.spare} of ${voters(reason)} may fail.`;
+    case 'noHeartbeats':
+    case 'waitsForSync':
+    case 'disk':
+    case 'clockRate':
+    case 'wallClock':
+      return machineReason(reason);
     case 'alone':
       return 'With a single voter, an entry is committed once it is on that voter’s disk.';
     case 'spare':

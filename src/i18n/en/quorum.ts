@@ -3,7 +3,7 @@ import { list, listWithVerb } from './lists.ts';
 
 const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 const entries = (from: number, to: number) => (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
-const OFFLINE = { unreachable: 'cut off', stopped: 'crashed', joining: 'not started' };
+const OFFLINE = { unreachable: 'cut off', blocked: 'in fsync', stopped: 'crashed', joining: 'not started' };
 
 export const quorum = {
   region: 'Quorum',
@@ -102,6 +102,18 @@ export const quorum = {
   deafBold: 'Too few responses reach it.',
   deafWhy:
     'Its followers still get heartbeats, so they start no election. It steps down after an election timeout without a quorum (CheckQuorum).',
+
+  fsync: (members: readonly string[]) => `${listWithVerb(members, 'is', 'are')} blocked in fsync`,
+  fsyncBold: {
+    noQuorum: 'The others have no quorum.',
+    election: 'The followers will elect a new leader.',
+    tolerated: 'The others still form a quorum.',
+  },
+  fsyncWhy: {
+    noQuorum: 'A member acknowledges an entry or grants a vote only once that is on its disk. Repair a disk.',
+    election: 'etcd writes to disk in the loop that also sends heartbeats, so none go out meanwhile.',
+    tolerated: 'etcd sends no Raft messages until its write is on disk, so a blocked member does not count.',
+  },
 
   noQuorum: 'No quorum',
   nothingCommits: 'Nothing new can be committed.',

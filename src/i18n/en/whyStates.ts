@@ -11,6 +11,12 @@ export const whyStates: SentenceTable<StateReason> = {
     `${name(member)} is not running${isRemoved ? ', and has been removed from the cluster' : ''}.`,
   ],
   paused: ({ member }, { name }) => [`${name(member)} is paused: its timers stand still, and its messages queue up.`],
+  slowDisk: ({ member, took, isBlocking }, { name }) => [
+    `${name(member)} waits for an fsync that ${took === undefined ? 'is stalled' : `takes ${duration(took)}`}.`,
+    isBlocking
+      ? 'Until it returns, etcd sends no Raft messages, applies no entries and does not tick.'
+      : 'Until it returns, the member acknowledges no entries and grants no votes.',
+  ],
   learner: ({ member }, { name }) => [
     `${name(member)} is a learner.`,
     'It receives the log, but neither campaigns nor counts towards a quorum until it is promoted.',

@@ -31,6 +31,7 @@ export const diagnoses: typeof english = {
     https: (address) => `节点未启用 TLS，请改用 ${address.replaceAll('https://', 'http://')}`,
     removed: (name, ask) => `当时 ${name} 已从集群中移除${could([], ask)}。`,
     stopped: (name, ask) => `当时 ${name} 未运行${could(['启动它'], ask)}。`,
+    fsync: (blocked, ask) => `当时 ${blocked.join('、')} 阻塞在 fsync 上${could(['恢复磁盘'], ask)}。`,
     linkTo: (name, leader, ask, isSplit) => `当时 ${name} 连不上 Leader ${leader}${could([healing(isSplit)], ask)}。`,
     linkFrom: (name, leader, ask, isSplit) => `当时 ${name} 收不到 Leader ${leader} 的消息${could([healing(isSplit)], ask)}。`,
     quorum: (name, reached, voters, needed) =>
@@ -47,6 +48,7 @@ export const diagnoses: typeof english = {
   },
   now: {
     stopped: (name, ask) => `${name} 未运行：请启动它${orAsk(ask)}。`,
+    fsync: (blocked, ask) => `${blocked.join('、')} 阻塞在 fsync 上：请恢复磁盘${orAsk(ask)}。`,
     linkTo: (name, leader, ask, isSplit) => `${name} 连不上 Leader ${leader}：请${healing(isSplit)}${orAsk(ask)}。`,
     linkFrom: (name, leader, ask, isSplit) => `${name} 收不到 Leader ${leader} 的消息：请${healing(isSplit)}${orAsk(ask)}。`,
     quorum: (name, reached, voters, needed) =>

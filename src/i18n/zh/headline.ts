@@ -1,5 +1,5 @@
 /** Chinese messages of the headline: a short statement in the terms of Raft and etcd, and a second line that explains it. */
-import { unreachable } from '../../base/index.ts';
+import { durationText, unreachable } from '../../base/index.ts';
 import type {
   ClientOperation,
   ClusterActivity,
@@ -10,6 +10,7 @@ import type {
   VoteRejection,
 } from '../../view/explainHeadline.ts';
 import type { headline as english } from '../en/headline.ts';
+import { machineReason } from './headlineMachines.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
@@ -38,6 +39,8 @@ function describeLeader(status: LeaderStatus): string {
       return `同时有 ${status.leaders} 个 Leader，${status.able ? `只有 ${status.current} 能提交` : '都无法提交'}`;
     case 'cutOffLeader':
       return `Leader ${status.leader}（任期 ${status.term}）无法提交`;
+    case 'blockedLeader':
+      return `Leader ${status.leader} 阻塞在 fsync 上`;
     case 'nobodyYet':
       return '尚未选出 Leader';
     case 'nobody':
@@ -96,6 +99,14 @@ function describeActivity(note: ClusterActivity): string {
       return `${list(note.members)} 已宕机`;
     case 'paused':
       return `${list(note.members)} 已暂停`;
+    case 'blocked':
+      return `${list(note.members)} 阻塞在 fsync 上`;
+    case 'disk':
+      return `${note.member} 磁盘${note.isStalled ? '卡住' : '变慢'}`;
+    case 'clockRate':
+      return `${note.member} 时钟走得${note.isFast ? '快' : '慢'}`;
+    case 'wallClock':
+      return `${note.member} 系统时间${note.error > 0 ? '快' : '慢'}了 ${durationText(Math.abs(note.error))}`;
     case 'joining':
       return `${list(note.members)} 尚未启动`;
     case 'threw':
@@ -116,6 +127,12 @@ function why(reason: Rationale): string {
   switch (reason.type) {
     case 'calm':
       return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。${voters(reason)}可容忍任意 ${reason.spare} 个故障。`;
+    case 'noHeartbeats':
+    case 'waitsForSync':
+    case 'disk':
+    case 'clockRate':
+    case 'wallClock':
+      return machineReason(reason);
     case 'alone':
       return '只有一个投票节点，日志在本机落盘即提交。';
     case 'spare':

@@ -4,7 +4,7 @@ import type { quorum as english } from '../en/quorum.ts';
 const list = (names: readonly string[]) => names.join('、');
 const range = (from: number, to: number) => (from === to ? String(from) : `${from}–${to}`);
 const nodes = (hasLearners: boolean) => (hasLearners ? '投票节点' : '节点');
-const OFFLINE = { unreachable: '不可达', stopped: '已宕机', joining: '未启动' };
+const OFFLINE = { unreachable: '不可达', blocked: '等待 fsync', stopped: '已宕机', joining: '未启动' };
 
 export const quorum: typeof english = {
   region: '多数派',
@@ -85,6 +85,18 @@ export const quorum: typeof english = {
 
   deafBold: '它收到的响应不够。',
   deafWhy: 'Follower 还能收到心跳，不会发起选举。一个选举超时内得不到多数派响应，Leader 就会主动退位（CheckQuorum）。',
+
+  fsync: (members) => `${members.join('、')} 阻塞在 fsync 上`,
+  fsyncBold: {
+    noQuorum: '其余节点凑不齐多数派。',
+    election: 'Follower 将选出新的 Leader。',
+    tolerated: '其余节点仍能构成多数派。',
+  },
+  fsyncWhy: {
+    noQuorum: '节点要先落盘，才会确认日志或投票。请恢复磁盘。',
+    election: 'etcd 写盘和发心跳在同一个循环里，写盘不返回，心跳就发不出去。',
+    tolerated: '落盘完成之前 etcd 不发送 Raft 消息，所以阻塞的节点不计入多数派。',
+  },
 
   noQuorum: '凑不齐多数派',
   nothingCommits: '新的写入无法提交。',

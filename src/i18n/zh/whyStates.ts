@@ -10,6 +10,10 @@ export const whyStates: SentenceTable<StateReason> = {
   ],
   notRunning: ({ member, isRemoved }, { name }) => [`${name(member)} ${isRemoved ? '已被移出集群，' : ''}没在运行。`],
   paused: ({ member }, { name }) => [`${name(member)} 的进程已暂停：计时器不走，收到的消息都在排队。`],
+  slowDisk: ({ member, took, isBlocking }, { name }) => [
+    `${name(member)} 在等一次${took === undefined ? '卡住' : `耗时 ${duration(took)} `}的 fsync。`,
+    isBlocking ? '返回之前，etcd 不发送 Raft 消息、不应用日志，Raft 的计时器也不走。' : '返回之前，它既不确认日志，也不投票。',
+  ],
   learner: ({ member }, { name }) => [`${name(member)} 是 Learner。`, '它只接收日志，提升为投票节点之前既不参选，也不计入多数派。'],
   notVoter: ({ member }, { name }) => [`${name(member)} 在自己的配置里不是投票节点，所以不参选。`],
   campaigning: ({ member, isPreVote, granted }, w) => [

@@ -8,7 +8,7 @@ import {
   raftLastIndex,
   raftTermAt,
 } from '../../engine/raft/index.ts';
-import { type Host, ordinalOf, tickLengthOf, timeAfterRaftTicks } from '../host/index.ts';
+import { faultySync, type Host, ordinalOf, tickLengthOf, timeAfterRaftTicks } from '../host/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 
 export interface RaftState {
@@ -58,6 +58,7 @@ export interface MemberRaftState extends RaftState {
   readonly config: Configuration;
   /** The tick length, which is also the heartbeat interval, in virtual µs. */
   readonly tick: SimTime;
+  /** When Raft next ticks; Infinity while a stalled fsync blocks it. */
   readonly nextTickAt: SimTime;
   /** When the election timer expires unless it is reset; 0 on a leader, and while a stalled fsync stops the timer. */
   readonly electionAt: SimTime;
@@ -105,7 +106,7 @@ export function memberRaftStateOf(host: Host, isPaused: boolean): MemberRaftStat
     isLearner: raft.isLearner,
     config: configurationOf(host),
     tick: tickLengthOf(host),
-    nextTickAt: host.nextTick,
+    nextTickAt: faultySync(host) === undefined ? host.nextTick : timeAfterRaftTicks(host, 1),
     electionAt: host.told.timerAt,
     checkQuorumAt: isLeader && raft.config.checkQuorum ? timeAfterRaftTicks(host, ticksToCheck) : 0,
     leaderHeardAt: host.leaderHeardAt,

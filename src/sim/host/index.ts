@@ -1,7 +1,7 @@
 /** Public API of the host, which runs one member. */
 export { noteOf } from './displayNotes.ts';
 export { ordinalOf } from './emitRows.ts';
-export { clockOf, tickLengthOf, timeAfterRaftTicks } from './machineTiming.ts';
+export { clockOf, faultySync, tickLengthOf, timeAfterRaftTicks } from './machineTiming.ts';
 export { bootHost, cloneHost, hostDigest, hostLines, runHost } from './runHost.ts';
 export type {
   ChangeNote,

@@ -53,6 +53,8 @@ export type LeaderStatus =
   | { readonly type: 'twoLeaders'; readonly leaders: number; readonly current: string; readonly able: boolean }
   /** The leader cannot reach a quorum. */
   | { readonly type: 'cutOffLeader'; readonly leader: string; readonly term: number }
+  /** The leader waits for an fsync that outlasts an election timeout. */
+  | { readonly type: 'blockedLeader'; readonly leader: string }
   /** No leader has been elected yet. */
   | { readonly type: 'nobodyYet' }
   /** No current leader. `stopped`: the previous leader, if it was stopped or paused. */
@@ -90,6 +92,12 @@ export type ClusterActivity =
   /** Joint consensus. Raft §6. */
   | { readonly type: 'joint' }
   | { readonly type: 'stopped' | 'paused'; readonly members: readonly string[] }
+  /** They wait for an fsync that outlasts an election timeout. */
+  | { readonly type: 'blocked'; readonly members: readonly string[] }
+  | { readonly type: 'disk'; readonly member: string; readonly isStalled: boolean }
+  | { readonly type: 'clockRate'; readonly member: string; readonly isFast: boolean }
+  /** `error`: how far the wall clock is ahead; negative if it is behind. */
+  | { readonly type: 'wallClock'; readonly member: string; readonly error: number }
   /** They have been added to the cluster, but have never run. */
   | { readonly type: 'joining'; readonly members: readonly string[] }
   | { readonly type: 'threw'; readonly members: readonly string[] }
@@ -108,6 +116,22 @@ export type Rationale =
       readonly spare: number;
     }
   | { readonly type: 'alone' }
+  /** The leader is blocked in fsync. `first`: the follower whose election timer expires first. */
+  | { readonly type: 'noHeartbeats'; readonly leader: string; readonly first: string | undefined }
+  /** `syncTime`: Infinity for a stall; undefined if their disks differ. */
+  | { readonly type: 'waitsForSync'; readonly members: readonly string[]; readonly syncTime: number | undefined }
+  /** `isIdle`: its whole log is on disk. */
+  | { readonly type: 'disk'; readonly member: string; readonly syncTime: number; readonly isIdle: boolean }
+  /** The member's timers, in virtual time. */
+  | {
+      readonly type: 'clockRate';
+      readonly member: string;
+      readonly isFast: boolean;
+      readonly isLeader: boolean;
+      readonly heartbeat: number;
+      readonly electionTimeout: number;
+    }
+  | { readonly type: 'wallClock' }
   /** Fault tolerance while there is a fault. `vital`: if `spare` is 0, the members whose loss would prevent any leader. */
   | {
       readonly type: 'spare';

@@ -1,5 +1,7 @@
 /** Explains how many more failures a cluster with a leader can tolerate; the default when nothing else is happening. */
+
 import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { timingOf } from '../frame/machineSelectors.ts';
 import { votersOf } from '../frame/membership.ts';
 import { hears, toleranceOf } from '../frame/reachability.ts';
 import type { Rationale } from './explanation.ts';
@@ -12,6 +14,6 @@ export function explainTolerance(frame: Frame, leader: MemberFrame): Rationale {
   const followers = [...voters, ...learners].filter((member) => member !== leader);
   const counts = { members: voters.length, learners: learners.length, spare };
   return spare > 0 && running === voters.length && followers.every((member) => hears(frame, member, leader))
-    ? { type: 'calm', heartbeat: frame.timing.heartbeat, ...counts }
+    ? { type: 'calm', heartbeat: timingOf(frame, leader.ordinal).heartbeat, ...counts }
     : { type: 'spare', ...counts, running, needed: frame.quorum, vital };
 }

@@ -2,8 +2,10 @@
  * Diagnoses why a member does not respond, naming the links and members at fault. `ask` suggests an untried member that would
  * respond.
  */
+
 import type { Frame, MemberFrame } from './frame.ts';
 import { isCut, isWalled } from './links.ts';
+import { blockedMembers, withBlockedHealth } from './machineSelectors.ts';
 import { membershipStatusOf } from './membership.ts';
 import { quorumOf } from './quorum.ts';
 import { canLead, isHeardByQuorum, leaderWithQuorum, reaches, reachesQuorum, votersReached } from './reachability.ts';
@@ -13,6 +15,8 @@ export type MemberDiagnosis =
   | { readonly is: 'removed'; readonly name: string; readonly ask: string | undefined }
   /** Its process is not running. */
   | { readonly is: 'stopped'; readonly name: string; readonly ask: string | undefined }
+  /** It is blocked in fsync, or the leader or the voters that it needs are. `blocked` names them. */
+  | { readonly is: 'fsync'; readonly name: string; readonly blocked: readonly string[]; readonly ask: string | undefined }
   /** The leader has a quorum, but messages to it are lost (`to`), or only those from it (`from`). */
   | {
       readonly is: 'link';
@@ -47,7 +51,8 @@ export type MemberDiagnosis =
  * @param member ordinal of the member to diagnose
  * @param tried ordinals of all members that the client has tried
  */
-export function diagnoseMember(frame: Frame, member: number, tried: readonly number[] = [member]): MemberDiagnosis | undefined {
+export function diagnoseMember(current: Frame, member: number, tried: readonly number[] = [member]): MemberDiagnosis | undefined {
+  const frame = withBlockedHealth(current);
   const target = frame.members[member - 1];
   if (target === undefined) return undefined;
   const { name } = target;
@@ -58,6 +63,7 @@ export function diagnoseMember(frame: Frame, member: number, tried: readonly num
   const others = answering.filter((one) => !tried.includes(one.ordinal));
   const ask = (others.find((one) => one !== leader) ?? others[0])?.name;
   if (membershipStatusOf(target) === 'removed') return { is: 'removed', name, ask };
+  if (target.health === 'blocked') return { is: 'fsync', name, blocked: [name], ask };
   if (target.health !== 'up') return { is: 'stopped', name, ask };
   if (leader !== undefined && reaches(frame, target, leader)) return { is: 'over', name };
   if (leader !== undefined && (target.role !== 'leader' || reachesQuorum(frame, target)))
@@ -69,7 +75,10 @@ export function diagnoseMember(frame: Frame, member: number, tried: readonly num
       isSplit: isWalled(frame, member, leader.ordinal),
       ask,
     };
-  if (reachesQuorum(frame, target)) return { is: 'election', name };
+  const isElectable = reachesQuorum(frame, target);
+  const blocked = blockedMembers(frame).filter((one) => (isElectable ? one.ordinal === target.leader : one.isVoter));
+  if (blocked.length > 0) return { is: 'fsync', name, blocked: blocked.map((one) => one.name), ask: isElectable ? undefined : ask };
+  if (isElectable) return { is: 'election', name };
   const voters = frame.members.filter((one) => one.isVoter);
   const { config } = frame;
   const [reached, needed] = [votersReached(frame, target), quorumOf(config)];

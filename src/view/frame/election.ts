@@ -1,6 +1,6 @@
 /** Selectors for an election in progress: each voter's ballot state, the front runner, and split votes. Raft §5.2. */
 import type { Frame, MemberFrame } from './frame.ts';
-import { canDecide, firstTimer, idleState, votersOf } from './membership.ts';
+import { absenceOf, canDecide, firstTimer, votersOf } from './membership.ts';
 import { leaderWithQuorum, reaches } from './reachability.ts';
 
 /** The state of one voter's vote for a candidate. */
@@ -22,12 +22,13 @@ export type BallotState =
   /** The voter hears a leader and ignores the request. Thesis §4.2.3. */
   | 'ignored'
   | 'unreachable'
+  | 'blocked'
   | 'stopped'
   /** It has never run. */
   | 'joining';
 
 /** States from which no vote can come any more. */
-const CLOSED: readonly BallotState[] = ['refusalSent', 'refused', 'ignored', 'unreachable', 'stopped', 'joining'];
+const CLOSED: readonly BallotState[] = ['refusalSent', 'refused', 'ignored', 'unreachable', 'blocked', 'stopped', 'joining'];
 /** The voter received the request and did not grant it. */
 const REFUSED: readonly BallotState[] = ['refusalSent', 'refused', 'ignored'];
 /** Votes that the candidate has, or will have unless a message is lost. */
@@ -44,7 +45,7 @@ export function ballotState(frame: Frame, candidate: MemberFrame, member: Member
   // A response in flight arrives even if its sender has stopped since.
   if (responses.some((flight) => flight.kind === (isPreVote ? 'preVoteGranted' : 'voteGranted'))) return 'grantSent';
   if (responses.some((flight) => flight.kind === (isPreVote ? 'preVoteRefused' : 'voteRefused'))) return 'refusalSent';
-  if (member.health !== 'up') return idleState(member);
+  if (member.health !== 'up') return absenceOf(member);
   if (candidate.refusals.some(({ voter, isAnswered }) => voter === member.ordinal && !isAnswered)) return 'ignored';
   if (!reaches(frame, candidate, member)) return 'unreachable';
   const asked = inFlight.some(

@@ -9,7 +9,7 @@ export interface ActiveFaults {
   readonly latencies: Readonly<Record<string, number>>;
   /** Disk and clock faults; absent until the first one. */
   readonly machines?: Machines;
-  /** By ordinal: the fsync in progress on a slow or stalled disk. Query it with `faultySyncOf`. */
+  /** By ordinal: the fsync in progress on a slow or stalled disk. Query it with `isInFaultySync`. */
   readonly syncs?: Readonly<Partial<Record<number, FaultySync>>>;
 }
 

@@ -8,8 +8,11 @@ import type { ActionDescription, ActiveFaults } from './faultTypes.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
-/** 'stopped': crashed, or not started; 'threw': ended by an exception, which is a bug; 'paused': see `withPausedHealth`. */
-export type Health = 'up' | 'stopped' | 'threw' | 'paused';
+/**
+ * 'stopped': crashed, or not started; 'threw': ended by an exception, which is a bug; 'paused' and 'blocked': see
+ * `withPausedHealth` and `withBlockedHealth`.
+ */
+export type Health = 'up' | 'stopped' | 'threw' | 'paused' | 'blocked';
 
 /** One voter's response, as the candidate knows it. */
 export type Vote = 'granted' | 'refused' | 'waiting';

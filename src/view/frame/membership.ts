@@ -19,6 +19,11 @@ export function idleState({ hasStarted }: MemberFrame): 'stopped' | 'joining' {
   return hasStarted ? 'stopped' : 'joining';
 }
 
+/** Why a member that is not up takes no part in a quorum. */
+export function absenceOf(member: MemberFrame): 'stopped' | 'joining' | 'blocked' {
+  return member.health === 'blocked' ? 'blocked' : idleState(member);
+}
+
 /** A member's state in one word. */
 export type MemberState = MemberFrame['role'] | 'learner' | 'stopped' | 'joining' | 'removed';
 

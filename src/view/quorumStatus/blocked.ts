@@ -32,11 +32,12 @@ export function blockedCallStatus(frame: Frame): QuorumStatusData | undefined {
   for (const call of frame.calls) {
     if (call.state !== 'open' || call.answer !== undefined || call.kind === 'watch' || frame.time < call.arrivesAt) continue;
     const trouble = diagnoseMember(frame, call.member);
-    if (trouble?.is !== 'quorum' && trouble?.is !== 'link' && trouble?.is !== 'stopped') continue;
+    if (trouble?.is !== 'quorum' && trouble?.is !== 'link' && trouble?.is !== 'stopped' && trouble?.is !== 'fsync') continue;
     const isCommitted = call.index > 0 && fateOf(frame, call.term, call.index) === 'committed';
     // A member that knows of the commit responds after applying it, regardless of its links.
-    if (isCommitted && (frame.members[call.member - 1]?.commitIndex ?? 0) >= call.index) continue;
-    const committed = isCommitted ? call.index : 0;
+    const knows = isCommitted && (frame.members[call.member - 1]?.commitIndex ?? 0) >= call.index;
+    if (knows && trouble.is !== 'fsync') continue;
+    const committed = isCommitted && !knows ? call.index : 0;
     return { type: 'stuck', call: stuckCall(call), trouble, isDoomed: isDoomed(frame, call), committed };
   }
   return undefined;

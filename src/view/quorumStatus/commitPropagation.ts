@@ -1,12 +1,12 @@
 /** Quorum status after a commit: the commit index propagating to the followers, and finally a healthy idle cluster. */
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
-import { idleState, isPresent, votersOf } from '../frame/membership.ts';
+import { absenceOf, isPresent, votersOf } from '../frame/membership.ts';
 import { reaches, toleranceOf } from '../frame/reachability.ts';
 import type { QuorumStatusData, SpreadState } from './types.ts';
 import { nameEntry, sortVoters } from './voterLists.ts';
 
-const SPREAD_ORDER: readonly SpreadState[] = ['applied', 'committed', 'behind', 'unreachable', 'stopped', 'joining'];
+const SPREAD_ORDER: readonly SpreadState[] = ['applied', 'committed', 'behind', 'unreachable', 'blocked', 'stopped', 'joining'];
 
 export function propagationStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const index = leader.commitIndex;
@@ -28,7 +28,7 @@ export function propagationStatus(frame: Frame, leader: MemberFrame): QuorumStat
 }
 
 function spreadState(frame: Frame, leader: MemberFrame, member: MemberFrame, index: number): SpreadState {
-  if (member.health !== 'up') return idleState(member);
+  if (member.health !== 'up') return absenceOf(member);
   if (member.appliedIndex >= index) return 'applied';
   if (member.commitIndex >= index) return 'committed';
   return reaches(frame, leader, member) ? 'behind' : 'unreachable';

@@ -2,7 +2,7 @@
 import { mainVoteRejection } from '../explain/voteRejections.ts';
 import { type BallotState, ballotState, canSucceed, frontRunner, isCampaigning, splitVote } from '../frame/election.ts';
 import type { Frame } from '../frame/frame.ts';
-import { idleState, votersOf } from '../frame/membership.ts';
+import { absenceOf, votersOf } from '../frame/membership.ts';
 import { canLead, leaderWithQuorum } from '../frame/reachability.ts';
 import { limitingHalf } from './nextCommit.ts';
 import type { QuorumStatusData } from './types.ts';
@@ -20,6 +20,7 @@ const BALLOT_ORDER: readonly BallotState[] = [
   'refused',
   'ignored',
   'unreachable',
+  'blocked',
   'stopped',
   'joining',
 ];
@@ -70,7 +71,7 @@ export function splitVoteStatus(frame: Frame): QuorumStatusData | undefined {
     best: Math.max(...candidates.map(({ votes }) => votes)),
     voters: votersOf(frame).map((voter) => {
       const vote = voter.term === term ? frame.members[voter.vote - 1] : undefined;
-      const state = vote === undefined ? (voter.health === 'up' ? 'none' : idleState(voter)) : vote === voter ? 'itself' : 'other';
+      const state = vote === undefined ? (voter.health === 'up' ? 'none' : absenceOf(voter)) : vote === voter ? 'itself' : 'other';
       return { member: voter.ordinal, name: voter.name, state, vote: vote?.name ?? '' };
     }),
     next: split.next?.name ?? '',

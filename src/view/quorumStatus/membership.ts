@@ -1,7 +1,7 @@
 /** Quorum status during catch-up, leadership transfer and joint consensus. */
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { matchingIndex } from '../frame/lookup.ts';
-import { catchUp, idleState, snapshotInFlight, transferOf } from '../frame/membership.ts';
+import { absenceOf, catchUp, snapshotInFlight, transferOf } from '../frame/membership.ts';
 import { reaches } from '../frame/reachability.ts';
 import type { QuorumStatusData, ReachState } from './types.ts';
 import { halvesOf } from './voterLists.ts';
@@ -40,11 +40,11 @@ export function transferStatus(frame: Frame): QuorumStatusData | undefined {
     : { type: 'transfer', leader: leader.name, to: to.name, term: leader.term };
 }
 
-const REACH_ORDER: readonly ReachState[] = ['reached', 'unreachable', 'stopped', 'joining'];
+const REACH_ORDER: readonly ReachState[] = ['reached', 'unreachable', 'blocked', 'stopped', 'joining'];
 
 export function jointStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const reach = (member: MemberFrame): ReachState => {
-    if (member.health !== 'up') return idleState(member);
+    if (member.health !== 'up') return absenceOf(member);
     return reaches(frame, leader, member) ? 'reached' : 'unreachable';
   };
   const halves = halvesOf(frame, reach, (state) => state === 'reached', REACH_ORDER);

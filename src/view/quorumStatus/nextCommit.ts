@@ -1,7 +1,7 @@
 /** Quorum status of the next commit: which voters have persisted and acknowledged the entry. */
 import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
-import { canDecide, idleState, votersOf } from '../frame/membership.ts';
+import { absenceOf, canDecide, votersOf } from '../frame/membership.ts';
 import { reaches } from '../frame/reachability.ts';
 import type { DiskState, Half, QuorumStatusData } from './types.ts';
 import { halvesOf, nameEntry } from './voterLists.ts';
@@ -17,12 +17,13 @@ const DISK_ORDER: readonly DiskState[] = [
   'appendSent',
   'waiting',
   'unreachable',
+  'blocked',
   'stopped',
   'joining',
 ];
 
 /** States from which no acknowledgement can come. */
-const OUT_OF_REACH: readonly DiskState[] = ['unreachable', 'stopped', 'joining'];
+const OUT_OF_REACH: readonly DiskState[] = ['unreachable', 'blocked', 'stopped', 'joining'];
 
 export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const end = logEnd(leader.log);
@@ -95,7 +96,7 @@ function diskState(frame: Frame, leader: MemberFrame, member: MemberFrame, index
       flight.index >= index,
   );
   if (acks.some((flight) => flight.lostAt === undefined)) return 'ackSent'; // even if the member has stopped since
-  if (member.health !== 'up') return idleState(member);
+  if (member.health !== 'up') return absenceOf(member);
   const linked = reaches(frame, leader, member);
   if (logTerm(member.log, index) === logTerm(leader.log, index)) {
     if (!linked && acks.length === 0) return member.durableIndex >= index ? 'onDisk' : 'unreachable';

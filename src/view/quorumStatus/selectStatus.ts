@@ -2,12 +2,15 @@
  * Selects the quorum status of a frame by priority: an election, a log conflict, the next commit, a blocked call, a member catching
  * up, or a healthy cluster.
  */
+
 import { withPausedHealth } from '../frame/faultSelectors.ts';
 import type { Frame } from '../frame/frame.ts';
+import { withBlockedHealth } from '../frame/machineSelectors.ts';
 import { leaderWithQuorum } from '../frame/reachability.ts';
 import { blockedCallStatus, leaderlessStatus, noQuorumStatus, oneWayLeaderStatus, overwrittenCallStatus } from './blocked.ts';
 import { healthyStatus, propagationStatus } from './commitPropagation.ts';
 import { electionStatus, splitVoteStatus } from './election.ts';
+import { blockingSyncStatus, toleratedSyncStatus } from './fsync.ts';
 import { logConflictStatus } from './logConflict.ts';
 import { catchUpStatus, jointStatus, transferStatus } from './membership.ts';
 import { nextCommitStatus } from './nextCommit.ts';
@@ -16,7 +19,7 @@ import type { QuorumStatusData } from './types.ts';
 
 /** The most important status. Decisions in progress come first; a lasting fault is shown again once they are over. */
 export function quorumStatusOf(current: Frame): QuorumStatusData {
-  const frame = withPausedHealth(current);
+  const frame = withBlockedHealth(withPausedHealth(current));
   const leader = leaderWithQuorum(frame);
   return (
     splitVoteStatus(frame) ??
@@ -24,6 +27,7 @@ export function quorumStatusOf(current: Frame): QuorumStatusData {
     transferStatus(frame) ??
     logConflictStatus(frame, true) ??
     (leader === undefined ? undefined : nextCommitStatus(frame, leader)) ??
+    blockingSyncStatus(frame) ??
     noQuorumStatus(frame) ??
     blockedCallStatus(frame) ??
     overwrittenCallStatus(frame) ??
@@ -36,6 +40,7 @@ export function quorumStatusOf(current: Frame): QuorumStatusData {
         catchUpStatus(frame, leader) ??
         propagationStatus(frame, leader) ??
         logConflictStatus(frame, false) ??
+        toleratedSyncStatus(frame) ??
         healthyStatus(frame, leader))) ?? {
       type: 'starting',
     }

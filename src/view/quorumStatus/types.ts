@@ -24,15 +24,17 @@ export type DiskState =
   | 'appendSent'
   | 'waiting'
   | 'unreachable'
+  /** It waits for an fsync that outlasts an election timeout. */
+  | 'blocked'
   | 'stopped'
   /** It has never run. */
   | 'joining';
 
 /** How far a commit has propagated to one member. */
-export type SpreadState = 'applied' | 'committed' | 'behind' | 'unreachable' | 'stopped' | 'joining';
+export type SpreadState = 'applied' | 'committed' | 'behind' | 'unreachable' | 'blocked' | 'stopped' | 'joining';
 
 /** Whether a leader reaches a voter. */
-export type ReachState = 'reached' | 'unreachable' | 'stopped' | 'joining';
+export type ReachState = 'reached' | 'unreachable' | 'blocked' | 'stopped' | 'joining';
 
 export interface Voter<State> {
   readonly member: number;
@@ -127,7 +129,9 @@ export type QuorumStatusData =
       /** The highest vote count of any candidate. */
       readonly best: number;
       /** `vote`: the candidate that each voted for; '' = none. */
-      readonly voters: readonly (Voter<'itself' | 'other' | 'none' | 'stopped' | 'joining'> & { readonly vote: string })[];
+      readonly voters: readonly (Voter<'itself' | 'other' | 'none' | 'blocked' | 'stopped' | 'joining'> & {
+        readonly vote: string;
+      })[];
       readonly next: string;
     }
   /** No leader and no candidate yet; `first` will time out first. `stale`: a leader without a quorum; '' = none. */
@@ -160,7 +164,7 @@ export type QuorumStatusData =
       readonly type: 'stuck';
       readonly call: StuckCall;
       /** The diagnosis of the member that the call was sent to. */
-      readonly trouble: Extract<MemberDiagnosis, { readonly is: 'quorum' | 'link' | 'stopped' }>;
+      readonly trouble: Extract<MemberDiagnosis, { readonly is: 'quorum' | 'link' | 'stopped' | 'fsync' }>;
       /** Its entry can no longer be committed. */
       readonly isDoomed: boolean;
       /** Index of its entry if that is already committed without the member knowing; 0 otherwise. */
@@ -179,6 +183,8 @@ export type QuorumStatusData =
       /** Members that must confirm the leader, itself not counted. */
       readonly others: number;
     }
+  /** These members are blocked in fsync. `effect`: the others have no quorum, will elect a new leader, or carry on. */
+  | { readonly type: 'fsync'; readonly members: readonly string[]; readonly effect: 'noQuorum' | 'election' | 'tolerated' }
   /** An open call's entry has been overwritten by a committed one, so the call will get no response. Raft §5.3. */
   | { readonly type: 'overwritten'; readonly call: StuckCall; readonly index: number; readonly term: number; readonly by: number }
   | {

@@ -1,4 +1,5 @@
 /** Explains why a client's request is waiting, or how it ended. */
+
 import type { CausalEvent, EventLog, EventOf, MemberRaftState } from '../../sim/index.ts';
 import {
   type ClusterState,
@@ -13,6 +14,7 @@ import {
 import { firstCommit, superseded, uncommittedStatus } from './entry.ts';
 import { causeOf, reasonOf } from './eventReasons.ts';
 import type { Reason } from './reasons.ts';
+import { withSlowDisk } from './slowDisks.ts';
 import type { Finding } from './subject.ts';
 
 /** Undefined if the call has not begun yet. */
@@ -71,6 +73,13 @@ function entryOf(events: readonly CausalEvent[]): EventOf<'append'> | undefined 
 
 /** @param events those of the call, before the cluster's time */
 function waitingStatus(log: EventLog, cluster: ClusterState, call: number, events: readonly CausalEvent[]): Status {
+  const status = pendingStep(log, cluster, call, events);
+  const last = events.findLast(({ kind }) => ['request', 'arrival', 'response', 'failure'].includes(kind));
+  if (last?.kind !== 'arrival' || status.reasons.some(({ type }) => type === 'watching' || type === 'paused')) return status;
+  return withSlowDisk(cluster, [last.member, cluster.members.get(last.member)?.lead ?? 0], status);
+}
+
+function pendingStep(log: EventLog, cluster: ClusterState, call: number, events: readonly CausalEvent[]): Status {
   const attempt = events.slice(
     Math.max(
       0,

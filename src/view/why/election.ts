@@ -1,4 +1,5 @@
 /** Explains a member's role and term, and why one member won an election and another did not. */
+
 import type { CausalEvent, EventOf, MemberRaftState, VoteCheck } from '../../sim/index.ts';
 import {
   type ClusterState,
@@ -11,6 +12,7 @@ import {
 } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
 import type { Reason } from './reasons.ts';
+import { withSlowDisk } from './slowDisks.ts';
 import type { Finding, MemberStanding } from './subject.ts';
 
 type ElectionTimer = Extract<EventOf<'timer'>, { timer: 'election' }>;
@@ -47,7 +49,7 @@ export function explainRole(context: WhyContext, member: number): Finding | unde
     const waiting: Reason = { type: 'campaigning', member, isPreVote: state.role === 'StatePreCandidate', granted };
     reasons.push(...(missingQuorum(cluster, state)?.reasons ?? [waiting]));
   } else if (state.role === 'StateLeader') reasons.push(...(missingQuorum(cluster, state)?.reasons ?? []));
-  return finding(state.role, { reasons, cause: change.cause });
+  return finding(state.role, { ...withSlowDisk(cluster, [member], { reasons, cause: null }), cause: change.cause });
 }
 
 export function explainTerm({ log, time }: WhyContext, member: number): Finding | undefined {

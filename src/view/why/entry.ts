@@ -1,4 +1,5 @@
 /** Explains why an entry is committed, is not committed yet, or was overwritten. Raft §5.3, §5.4.2. */
+
 import type { CausalEvent, EventLog, EventOf, LogPosition, MemberRaftState } from '../../sim/index.ts';
 import {
   type ClusterState,
@@ -11,6 +12,7 @@ import {
 } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
 import type { Reason, ReasonOf } from './reasons.ts';
+import { withSlowDisk } from './slowDisks.ts';
 import type { Finding } from './subject.ts';
 
 /** Undefined if no member has appended the entry yet. */
@@ -57,7 +59,8 @@ export function uncommittedStatus(
   if (replaced !== undefined) return status(replaced);
   if (top === undefined) return status({ type: 'noLeaderForEntry', index, term });
   if (top !== holder) return status({ type: 'notOnLeader', leader: top.member, leaderTerm: top.term, index, term });
-  if (top.term === term) return status(awaitsAcks(top, index));
+  const missing = top.progress.filter((peer) => peer.matchIndex < index).map((peer) => peer.member);
+  if (top.term === term) return withSlowDisk(cluster, missing, status(awaitsAcks(top, index)));
   let ownIndex = index;
   while (ownIndex < top.lastIndex && termAt(cluster, top.member, ownIndex) < top.term) ownIndex++;
   const older: Reason = { type: 'olderTerm', leader: top.member, leaderTerm: top.term, index, term, ownIndex };

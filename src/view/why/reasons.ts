@@ -129,6 +129,8 @@ interface StateFacts {
   termFromDisk: { member: number; term: number };
   notRunning: { member: number; isRemoved: boolean };
   paused: { member: number };
+  /** It waits for an fsync. `took`: undefined for a stall. `isBlocking`: the storage is synchronous, as in etcd. */
+  slowDisk: { member: number; took: number | undefined; isBlocking: boolean };
   learner: { member: number };
   notVoter: { member: number };
   campaigning: { member: number; isPreVote: boolean; granted: QuorumCount };

@@ -116,10 +116,11 @@ const QUERIES = {
     const { clock, leases } = leasesAt(history, time);
     return {
       clock,
-      leases: leases.map(({ id, ttl, endsAt, isExtended, keys }) => ({
+      leases: leases.map(({ id, ttl, endsAt, rate, isExtended, keys }) => ({
         id: formatHex(id),
         ttl,
         endsAt,
+        ...(rate !== 1 && { rate }),
         isExtended,
         keys: keys.slice(0, MAX_LEASE_KEYS).map(utf8Decode),
         keyCount: keys.length,

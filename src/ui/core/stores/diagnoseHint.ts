@@ -17,6 +17,7 @@ import {
   finalFateOf,
   forwardingStateOf,
   isDoomed,
+  isInFaultySync,
   isPaused,
   isPresent,
   nextSpaceRecoveryStep,
@@ -80,6 +81,8 @@ function outcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
     const way = asked === undefined ? 'ahead' : forwardingStateOf(frame, asked, call);
     // A paused leader reads the forwarded proposal as soon as it resumes.
     if (way === 'flies' || (way === 'lost' && isPaused(frame, asked?.leader ?? 0))) return 'open';
+    // A member that is in an fsync forwards the proposal afterwards.
+    if (asked !== undefined && isInFaultySync(frame, asked)) return 'open';
     // A member that never received it wrote nothing; a proposal that waits for a leader is dropped when its client gives up.
     return asked?.health === 'up' ? 'lost' : 'none';
   }

@@ -1,4 +1,5 @@
 /** The legend's samples of members, messages and links, drawn with the stage's components, styles and glyph code. */
+
 import type { ReactNode } from 'react';
 import type { CutState } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
@@ -17,6 +18,7 @@ import { paintRings } from '../../regions/stage/canvas/timerRings.ts';
 import { layoutStage, positionOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
 import { Crown, Name } from '../../regions/stage/members/CrownAndName.tsx';
 import { LinkLine } from '../../regions/stage/members/LinkLine.tsx';
+import { MachineBadge } from '../../regions/stage/members/MachineBadges.tsx';
 import { VoteTally } from '../../regions/stage/members/MemberLabel.tsx';
 import memberStyles from '../../regions/stage/members/MemberNode.module.css';
 import { CatchUpBadge, PausedBadge } from '../../regions/stage/members/MemberNode.tsx';
@@ -114,6 +116,21 @@ export const MEMBER_SAMPLES = {
   paused: (
     <MemberSample>
       <PausedBadge layout={LAYOUT} />
+    </MemberSample>
+  ),
+  slowDisk: (
+    <MemberSample>
+      <MachineBadge fault="slowDisk" layout={LAYOUT} />
+    </MemberSample>
+  ),
+  stalledDisk: (
+    <MemberSample>
+      <MachineBadge fault="stalledDisk" layout={LAYOUT} />
+    </MemberSample>
+  ),
+  wrongClock: (
+    <MemberSample>
+      <MachineBadge fault="clock" layout={LAYOUT} />
     </MemberSample>
   ),
   catchingUp: (

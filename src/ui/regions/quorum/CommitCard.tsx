@@ -88,6 +88,7 @@ const DISK_STYLES = {
   appendSent: 'open',
   waiting: 'open',
   unreachable: 'off',
+  blocked: 'off',
   stopped: 'off',
   joining: 'off',
 } as const;

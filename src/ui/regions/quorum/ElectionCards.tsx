@@ -88,7 +88,7 @@ export function SplitVoteCard({ fact, messages }: FactProps<'tie'>) {
   );
 }
 
-const SPLIT_VOTE_STYLES = { itself: 'full', other: 'tint', none: 'open', stopped: 'off', joining: 'off' } as const;
+const SPLIT_VOTE_STYLES = { itself: 'full', other: 'tint', none: 'open', blocked: 'off', stopped: 'off', joining: 'off' } as const;
 
 const BALLOT_STYLES = {
   itself: 'full',
@@ -102,6 +102,7 @@ const BALLOT_STYLES = {
   refused: 'crossed',
   ignored: 'crossed',
   unreachable: 'off',
+  blocked: 'off',
   stopped: 'off',
   joining: 'off',
 } as const;

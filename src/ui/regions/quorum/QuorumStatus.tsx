@@ -52,6 +52,12 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
           <CardText bold={messages.deafBold}>{messages.deafWhy}</CardText>
         </QuorumCard>
       );
+    case 'fsync':
+      return (
+        <QuorumCard title={messages.fsync(fact.members)}>
+          <CardText bold={messages.fsyncBold[fact.effect]}>{messages.fsyncWhy[fact.effect]}</CardText>
+        </QuorumCard>
+      );
     case 'noQuorum':
       return <NoQuorumCard fact={fact} messages={messages} />;
     case 'stuck':
@@ -88,7 +94,10 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
   }
 }
 
-function reachAppearance(state: 'reached' | 'unreachable' | 'stopped' | 'joining', messages: QuorumMessages): VoterAppearance {
+function reachAppearance(
+  state: 'reached' | 'unreachable' | 'blocked' | 'stopped' | 'joining',
+  messages: QuorumMessages,
+): VoterAppearance {
   if (state === 'reached') return { label: '', look: 'full' };
   return { label: messages.disk[state], look: 'off' };
 }
@@ -98,6 +107,7 @@ const SPREAD_STYLES = {
   committed: 'full',
   behind: 'tint',
   unreachable: 'off',
+  blocked: 'off',
   stopped: 'off',
   joining: 'off',
 } as const;
@@ -184,8 +194,8 @@ function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
   const { diagnoses } = all;
   const outlook = fact.isDoomed ? messages.doomed : diagnoses.now.afterWrite;
   const open = writes ? [outlook] : kind === 'get' ? [diagnoses.afterRead] : [];
-  const after = trouble.is === 'stopped' || committed > 0 ? [] : open;
-  const bold = writes ? messages.stuckBold(trouble.name) : messages.stuckRead(trouble.name);
+  const after = trouble.is === 'stopped' || trouble.is === 'fsync' || committed > 0 ? [] : open;
+  const bold = writes && trouble.is !== 'fsync' ? messages.stuckBold(trouble.name) : messages.stuckRead(trouble.name);
   return (
     <QuorumCard
       title={messages.stuck(describeCall(fact.call, messages))}

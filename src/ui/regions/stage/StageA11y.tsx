@@ -1,4 +1,5 @@
 /** A visually hidden text version of the stage for screen readers and tests: members, links, islands, calls and message count. */
+
 import {
   appliedValue,
   catchUp,
@@ -18,6 +19,7 @@ import {
 import { useMessages } from '../../core/appContext.tsx';
 import { memberPairs } from './geometry/layout.ts';
 import { describeLink } from './members/linkView.ts';
+import { describeMachine } from './members/memberView.ts';
 import type { StageMessages } from './members/menuItems.ts';
 
 interface StageA11yProps {
@@ -107,6 +109,7 @@ function describeMember(frame: Frame, member: MemberFrame, followedKey: string, 
       : [messages.memberDown(name, health === 'stopped' ? messages[idleState(member)] : messages.threw, last)];
   if (standing !== 'voter' && standing !== 'joining') parts.push(messages[standing]); // voter is the default
   if (isPaused(frame, member.ordinal)) parts.push(messages.paused);
+  parts.push(...describeMachine(frame, member.ordinal, messages));
   if (catchUp(frame, member) !== undefined) parts.push(messages.catchingUp);
   const votes = health === 'up' ? voteMarks(frame, member) : [];
   if (votes.length > 0) parts.push(messages.votes(votes.filter((vote) => vote === 'granted').length, frame.quorum));

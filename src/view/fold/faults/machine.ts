@@ -1,4 +1,5 @@
 /** The views of disk and clock faults. */
+import { durationText, offsetText } from '../../../base/index.ts';
 import { type FaultOf, faultsOfMachine, machineOf, type Row, withMachineFault } from '../../../sim/index.ts';
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
@@ -64,14 +65,4 @@ function describeClock({ member, rate, jump }: FaultOf<'clock'>): ActionDescript
   if (rate !== undefined) return { is: 'clockRate', members: [member], text: `×${rate}` };
   if (jump === undefined) return { is: 'clockOk', members: [member], text: '' };
   return { is: 'clockJump', members: [member], text: offsetText(jump) };
-}
-
-/** `200 ms` or `1.5 s`, the same in both languages. @param time µs */
-export function durationText(time: number): string {
-  return time < 1_000_000 ? `${time / 1000}\u00a0ms` : `${Math.round(time / 1000) / 1000}\u00a0s`;
-}
-
-/** `+5 s` or `−200 ms`. @param offset µs */
-export function offsetText(offset: number): string {
-  return `${offset < 0 ? '−' : '+'}${durationText(Math.abs(offset))}`;
 }

@@ -8,6 +8,7 @@ import {
   type Frame,
   type MemberFrame,
   membershipStatusOf,
+  timingOf,
   voteMarks,
   votersOf,
 } from '../../../../view/index.ts';
@@ -121,7 +122,7 @@ function ringsOf(frame: Frame): readonly Ring[] {
       timerAt,
       heardAt,
       leads: role === 'leader',
-      electionTimeout: frame.timing.electionTimeout,
+      electionTimeout: timingOf(frame, ordinal).electionTimeout,
       voters,
     }));
 }

@@ -6,7 +6,15 @@ import { useFrame, useRunState, useSelection } from '../../../core/hooks.ts';
 import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
 import { MINI_LOG } from '../geometry/memberBounds.ts';
 import { MemberNode } from './MemberNode.tsx';
-import { describePendingAction, describeState, type MemberView, memberView, roleLabel, sameView } from './memberView.ts';
+import {
+  describeMachine,
+  describePendingAction,
+  describeState,
+  type MemberView,
+  memberView,
+  roleLabel,
+  sameView,
+} from './memberView.ts';
 import type { Menus } from './useMenus.ts';
 
 interface MemberLayerProps {
@@ -33,7 +41,9 @@ export function MemberLayer({ className, layout, menus, followedKey, sunk }: Mem
         sunk: sunk.has(member.ordinal),
         word: (word) =>
           describePendingAction(waiting, member.ordinal, messages) ??
-          (isPaused(frame, member.ordinal) ? messages.paused : roleLabel(word, messages)),
+          (isPaused(frame, member.ordinal)
+            ? messages.paused
+            : roleLabel(word, messages) || (describeMachine(frame, member.ordinal, messages)[0] ?? '')),
       }),
     );
   }, sameViews);
@@ -62,6 +72,8 @@ export function MemberLayer({ className, layout, menus, followedKey, sunk }: Mem
               view.name,
               describeState(view, messages),
               ...(view.isPaused ? [messages.paused] : []),
+              ...(view.disk === undefined ? [] : [messages.machine[view.disk]]),
+              ...(view.isClockWrong === true ? [messages.machine.wrongClock] : []),
               messages.term(view.term),
             ].join(messages.comma)}
             buttonRef={roving.refFor(String(view.ordinal))}

@@ -1,4 +1,5 @@
 /** One interactive member on the stage, with its badges and label. Shape shows the role and hue shows the term. */
+
 import { AnimatePresence, m } from 'framer-motion';
 import { type KeyboardEvent, memo, type Ref, useRef } from 'react';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
@@ -11,6 +12,7 @@ import { MIN_MINI_LOG_RADIUS, MIN_TERM_TEXT_RADIUS } from '../geometry/memberBou
 import { corners, hull, type Rect } from '../geometry/primitives.ts';
 import { polygonPath, round } from '../geometry/svgPaths.ts';
 import { Crown, Name, nameBaseline } from './CrownAndName.tsx';
+import { MachineBadge } from './MachineBadges.tsx';
 import { MemberCaption } from './MemberCaption.tsx';
 import { MemberLabel, VoteTally } from './MemberLabel.tsx';
 import styles from './MemberNode.module.css';
@@ -95,6 +97,8 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
         </text>
       )}
       {view.votes.length > 1 && radius >= MIN_MINI_LOG_RADIUS * scale && <VoteTally view={view} radius={radius} />}
+      {view.disk !== undefined && <MachineBadge fault={view.disk} layout={layout} />}
+      {view.isClockWrong === true && <MachineBadge fault="clock" layout={layout} />}
       {view.isPaused && <PausedBadge layout={layout} />}
       {!small && !view.isPaused && view.catchingUp !== undefined && (
         <CatchUpBadge ordinal={view.ordinal} how={view.catchingUp} layout={layout} />

@@ -1,10 +1,12 @@
 /** The open menu of a member or link, with its icons. An item can replace it with a member picker. */
+
 import { type ReactNode, useState } from 'react';
 import type { MenuItem } from '../../../components/menuItem.ts';
 import { MenuPopup, Popover } from '../../../components/popups.ts';
 import { useMedia } from '../../../core/hooks.ts';
 import type { Point } from '../geometry/primitives.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
+import { CLOCK_PATH, DISK_PATH } from './MachineBadges.tsx';
 import { MemberPicker, type MemberPickerSpec } from './MemberPicker.tsx';
 import styles from './MenuPopover.module.css';
 
@@ -19,6 +21,8 @@ export interface StageMenuItem {
     | 'cut'
     | 'heal'
     | 'slow'
+    | 'disk'
+    | 'clock'
     | 'put'
     | 'follow'
     | 'inspect'
@@ -34,6 +38,8 @@ export interface StageMenuItem {
   readonly act: () => void;
   /** If set, the item opens this member picker in place of the menu, and `act` is not called. */
   readonly choice?: MemberPickerSpec | undefined;
+  /** If set, the item opens these groups as a submenu, and `act` is not called. */
+  readonly submenu?: readonly (readonly StageMenuItem[])[];
   /** The expected effect, shown below the text. */
   readonly note?: string | undefined;
   /** Why the item is disabled. Pressing it shows this reason. */
@@ -54,25 +60,27 @@ export function MenuPopover({ label, groups, center, radius, onClose }: MenuPopo
   const side = useMedia('(max-width: 639px)') ? 'bottom' : 'right';
   const [pickerId, setPickerId] = useState('');
   const picker = groups.flat().find(({ id }) => id === pickerId)?.choice;
-  const items = groups.flatMap((group) =>
-    group.map(
-      ({ id, text, note, icon, fault, disabledReason, choice, act }, index): MenuItem => ({
-        id,
-        verb: id,
-        text,
-        note,
-        disabledReason,
-        chosen: undefined,
-        choose: choice === undefined ? act : () => setPickerId(id),
-        icon: (
-          <svg className={styles.icon} viewBox="0 0 18 18" aria-hidden="true" data-fault={fault}>
-            {ICONS[icon]}
-          </svg>
-        ),
-        ...(index === 0 && { heading: '' }),
-      }),
-    ),
-  );
+  const itemsOf = (list: MenuPopoverProps['groups']): readonly MenuItem[] =>
+    list.flatMap((group) =>
+      group.map(
+        ({ id, text, note, icon, fault, disabledReason, choice, submenu, act }, index): MenuItem => ({
+          id,
+          verb: id,
+          text,
+          note,
+          disabledReason,
+          chosen: undefined,
+          choose: choice === undefined ? act : () => setPickerId(id),
+          icon: (
+            <svg className={styles.icon} viewBox="0 0 18 18" aria-hidden="true" data-fault={fault}>
+              {ICONS[icon]}
+            </svg>
+          ),
+          ...(submenu !== undefined && { submenu: itemsOf(submenu) }),
+          ...(index === 0 && { heading: '' }),
+        }),
+      ),
+    );
   return (
     <StageAnchor center={center} radius={radius}>
       {(anchor) =>
@@ -83,7 +91,7 @@ export function MenuPopover({ label, groups, center, radius, onClose }: MenuPopo
             align="center"
             label={label}
             className={styles.menu}
-            items={items}
+            items={itemsOf(groups)}
             onChoose={(item) => item.choose()}
             onClose={onClose}
           />
@@ -117,6 +125,8 @@ const ICONS: Readonly<Record<StageMenuItem['icon'], ReactNode>> = {
     </>
   ),
   slow: <path d="M4.8 2.8H13.2M4.8 15.2H13.2M5.8 2.8C5.8 7 12.2 11 12.2 15.2M12.2 2.8C12.2 7 5.8 11 5.8 15.2" />,
+  disk: <path d={DISK_PATH} />,
+  clock: <path d={CLOCK_PATH} />,
   put: (
     <>
       <path d="M3.5 2.8H14.5A1.5 1.5 0 0 1 16 4.3V10.7A1.5 1.5 0 0 1 14.5 12.2H8.5L5 15.6V12.2H3.5A1.5 1.5 0 0 1 2 10.7V4.3A1.5 1.5 0 0 1 3.5 2.8Z" />

@@ -1,7 +1,9 @@
 /** The view model of a member, and the texts for its role, state and pending action. */
+import { offsetText } from '../../../../base/index.ts';
 import {
   appliedValue,
   catchUp,
+  clockRateOf,
   crownOf,
   type Frame,
   type Health,
@@ -14,8 +16,10 @@ import {
   type Role,
   type RoleLabel,
   roleLabelOf,
+  syncTimeOf,
   type VoteMark,
   voteMarks,
+  wallClockErrorOf,
 } from '../../../../view/index.ts';
 import type { Action } from '../../../../workers/index.ts';
 import type { StageMessages } from './menuItems.ts';
@@ -27,6 +31,9 @@ export interface MemberView {
   readonly health: Health;
   /** The process is suspended, and retains its role and memory. */
   readonly isPaused: boolean;
+  readonly disk?: 'slowDisk' | 'stalledDisk' | undefined;
+  /** Its clock has a wrong rate or shows a wrong time. */
+  readonly isClockWrong?: boolean;
   readonly role: Role;
   readonly term: number;
   readonly crown: 'none' | 'solid' | 'hollow';
@@ -60,6 +67,8 @@ export function memberView(frame: Frame, member: MemberFrame, options: MemberVie
     name: member.name,
     health: member.health,
     isPaused: isPaused(frame, member.ordinal),
+    disk: diskFaultOf(frame, member.ordinal),
+    isClockWrong: clockTextOf(frame, member.ordinal) !== undefined,
     role: member.role,
     term: member.term,
     crown: crownOf(frame, member),
@@ -87,6 +96,23 @@ export function sameView(a: MemberView, b: MemberView): boolean {
       return other !== undefined && cell.index === other.index && cell.term === other.term && cell.fill === other.fill;
     })
   );
+}
+
+function diskFaultOf(frame: Frame, ordinal: number): MemberView['disk'] {
+  const syncTime = syncTimeOf(frame, ordinal);
+  return syncTime === undefined ? undefined : Number.isFinite(syncTime) ? 'slowDisk' : 'stalledDisk';
+}
+
+/** `×1.5` or `+5 s`; undefined for a correct clock. */
+function clockTextOf(frame: Frame, ordinal: number): string | undefined {
+  const [rate, error] = [clockRateOf(frame, ordinal), wallClockErrorOf(frame, ordinal)];
+  return rate !== 1 ? `×${rate}` : error === 0 ? undefined : offsetText(error);
+}
+
+/** The faults of a member's disk and clock, in a few words each. */
+export function describeMachine(frame: Frame, ordinal: number, { machine }: StageMessages): readonly string[] {
+  const [disk, clock] = [diskFaultOf(frame, ordinal), clockTextOf(frame, ordinal)];
+  return [...(disk === undefined ? [] : [machine[disk]]), ...(clock === undefined ? [] : [machine.clock(clock)])];
 }
 
 export function roleLabel(word: RoleLabel | undefined, messages: StageMessages): string {

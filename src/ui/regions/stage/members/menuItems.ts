@@ -1,4 +1,5 @@
 /** Builds the items of the member and link menus. */
+
 import {
   cutState,
   type Frame,
@@ -25,6 +26,7 @@ import type { AppServices, useMessages } from '../../../core/appContext.tsx';
 import type { PromptHandle } from '../../../core/stores/pageState.ts';
 import type { MemberPickerSpec } from './MemberPicker.tsx';
 import type { StageMenuItem } from './MenuPopover.tsx';
+import { machineMenuItem } from './machineMenuItems.ts';
 
 export type StageMessages = ReturnType<typeof useMessages>['stage'];
 
@@ -48,7 +50,7 @@ export interface MemberMenuContext extends MenuContext {
 /** The groups of a member's menu: faults, elections, membership, and console and inspector. */
 export function memberMenuItems(member: MemberFrame, context: MemberMenuContext): readonly (readonly StageMenuItem[])[] {
   return [
-    faultItems(member, context),
+    [...faultItems(member, context), machineMenuItem(member, context)],
     electionItems(member, context),
     membershipItems(member, context),
     [...consoleItems(member, context), ...inspectorItems(member, context)],

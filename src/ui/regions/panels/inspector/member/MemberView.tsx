@@ -1,5 +1,7 @@
 /** The inspector's view of a member: why it has its role, its replication progress if it leads, its Raft state and its timers. */
+import { offsetText } from '../../../../../base/index.ts';
 import {
+  clockRateOf,
   idleState,
   logEnd,
   type MemberRaftState,
@@ -7,6 +9,7 @@ import {
   numberValue,
   ROLE_OF,
   termValue,
+  wallClockErrorOf,
 } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame } from '../../../../core/hooks.ts';
@@ -79,23 +82,31 @@ function Timers({ state, playhead }: { readonly state: MemberRaftState; readonly
   const texts = useInspectorTexts().member;
   const until = (time: number) => formatMs(Math.max(0, time - playhead));
   const isLeader = state.role === 'StateLeader';
+  const rate = useFrame((frame) => clockRateOf(frame, state.member));
+  const error = useFrame((frame) => wallClockErrorOf(frame, state.member));
+  const whenDue = (time: number) => (Number.isFinite(time) ? texts.inMs(until(time)) : texts.afterStall);
   return (
     <Section title={texts.timers}>
       {state.isPaused ? (
         <Note>{texts.paused}</Note>
       ) : (
         <Fields>
-          {isLeader && <Field name={texts.heartbeat}>{texts.inMs(until(state.nextTickAt))}</Field>}
-          {state.checkQuorumAt > 0 && <Field name={texts.checkQuorum}>{texts.inMs(until(state.checkQuorumAt))}</Field>}
+          {isLeader && <Field name={texts.heartbeat}>{whenDue(state.nextTickAt)}</Field>}
+          {state.checkQuorumAt > 0 && <Field name={texts.checkQuorum}>{whenDue(state.checkQuorumAt)}</Field>}
           {state.electionAt > 0 && (
             <Field name={texts.electionTimer}>
               {texts.expiresIn(until(state.electionAt), formatMs(state.electionTimeout * state.tick))}
             </Field>
           )}
+          {!isLeader && !Number.isFinite(state.nextTickAt) && <Field name={texts.electionTimer}>{texts.timerStopped}</Field>}
           {!isLeader && state.lead !== 0 && (
             <Field name={texts.lastHeard}>{texts.ago(formatMs(playhead - state.leaderHeardAt))}</Field>
           )}
-          {state.syncEndsAt > 0 && <Field name={texts.fsync}>{texts.inMs(until(state.syncEndsAt))}</Field>}
+          {state.syncEndsAt > 0 && (
+            <Field name={texts.fsync}>{Number.isFinite(state.syncEndsAt) ? whenDue(state.syncEndsAt) : texts.stalled}</Field>
+          )}
+          {rate !== 1 && <Field name={texts.clockRate}>×{rate}</Field>}
+          {error !== 0 && <Field name={texts.wallClock}>{offsetText(error)}</Field>}
         </Fields>
       )}
     </Section>

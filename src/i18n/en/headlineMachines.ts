@@ -1,0 +1,33 @@
+/** The headline's second line for disk and clock faults. */
+import { durationText } from '../../base/index.ts';
+import type { Rationale } from '../../view/explainHeadline.ts';
+import { listWithVerb } from './lists.ts';
+
+export function machineReason(
+  reason: Extract<Rationale, { type: 'noHeartbeats' | 'waitsForSync' | 'disk' | 'clockRate' | 'wallClock' }>,
+): string {
+  switch (reason.type) {
+    case 'noHeartbeats': {
+      const then = reason.first === undefined ? '' : ` ${reason.first} times out first.`;
+      return `${reason.leader} sends no heartbeats or responses until its write is on disk.${then}`;
+    }
+    case 'waitsForSync': {
+      const { members, syncTime } = reason;
+      const kind =
+        syncTime === undefined ? 'fsync' : Number.isFinite(syncTime) ? `an fsync of ${durationText(syncTime)}` : 'a stalled fsync';
+      return `${listWithVerb(members, 'waits', 'wait')} for ${kind}. Until it returns, etcd sends no Raft messages and applies nothing.`;
+    }
+    case 'disk':
+      if (Number.isFinite(reason.syncTime))
+        return `Each fsync takes ${durationText(reason.syncTime)}, and ${reason.member} counts towards a commit only afterwards.`;
+      return reason.isIdle
+        ? `${reason.member} works normally until its next write, whose fsync will not return.`
+        : `${reason.member}’s fsync does not return, so it does not count towards any commit.`;
+    case 'clockRate':
+      return reason.isLeader
+        ? `It sends a heartbeat every ${durationText(reason.heartbeat)}, and expires leases too ${reason.isFast ? 'early' : 'late'}.`
+        : `${reason.member}’s election timeout is now ${durationText(reason.electionTimeout)} to ${durationText(2 * reason.electionTimeout)}. Raft’s safety does not depend on clocks.`;
+    case 'wallClock':
+      return 'Timers and leases use the monotonic clock, so they are unaffected. Log timestamps are wrong.';
+  }
+}

@@ -1,0 +1,90 @@
+/** Explains disk and clock faults: as the reason for what the headline reports, or by themselves in an idle cluster. */
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { blockedMembers, clockRateOf, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from '../frame/machineSelectors.ts';
+import { canDecide, isPresent } from '../frame/membership.ts';
+import type { Explanation, Finding, Rationale } from './explanation.ts';
+
+/** Reasons that count running or reachable members, and would pass off a blocked member as one that is down or cut off. */
+const COUNTING_MEMBERS: readonly Rationale['type'][] = ['tooFew', 'silent', 'spare'];
+/** Steps of a request that its member or the leader cannot take during an fsync. */
+const REQUEST_STEPS: readonly Rationale['type'][] = ['onMajority', 'passedOn', 'lostOnWay', 'readChecks', 'notRunning'];
+
+/** Names the fsync where it is the real reason. */
+export function withDiskReason(frame: Frame, explanation: Explanation): Explanation {
+  if (frame.faults.syncs === undefined) return explanation;
+  const { said, note, why } = explanation;
+  const blocked = blockedMembers(frame);
+  const leader = blocked.find(({ role, term }) => role === 'leader' && term === frame.lastLedTerm);
+  if (leader !== undefined && (said.type === 'nobody' || said.type === 'noQuorum')) {
+    const first = why.type === 'firstTimer' ? why.member : undefined;
+    const isElection = first === undefined && why.type !== 'tooFew' && why.type !== 'goesOn';
+    return {
+      said: { type: 'blockedLeader', leader: leader.name },
+      note,
+      why: isElection ? why : { type: 'noHeartbeats', leader: leader.name, first },
+    };
+  }
+  const waiting = blocked.length > 0 && COUNTING_MEMBERS.includes(why.type) ? blocked : delayingMembers(frame, explanation);
+  return waiting.length === 0 ? explanation : { said, note, why: waitsForSync(frame, waiting) };
+}
+
+/** The members whose fsync keeps the latest request waiting. */
+function delayingMembers(frame: Frame, { said, note, why }: Explanation): readonly MemberFrame[] {
+  const syncing = frame.members.filter((member) => isInFaultySync(frame, member));
+  if (why.type === 'counting') {
+    const others = frame.members.filter((member) => member.health === 'up' && !syncing.includes(member));
+    return canDecide(
+      frame,
+      others.map(({ ordinal }) => ordinal),
+    )
+      ? []
+      : syncing;
+  }
+  if (said.type !== 'leads' || note?.type === 'answered' || !REQUEST_STEPS.includes(why.type)) return [];
+  const asked = frame.calls.findLast(({ state, kind }) => state === 'open' && kind !== 'watch')?.member;
+  const waitsForLeader = why.type === 'onMajority' || why.type === 'readChecks';
+  return syncing.filter(({ ordinal, name }) => ordinal === asked || (waitsForLeader && name === said.leader));
+}
+
+function waitsForSync(frame: Frame, members: readonly MemberFrame[]): Rationale {
+  return { type: 'waitsForSync', members: members.map(({ name }) => name), syncTime: commonSyncTime(frame, members) };
+}
+
+/** Undefined if their disks differ. */
+function commonSyncTime(frame: Frame, members: readonly MemberFrame[]): number | undefined {
+  const [syncTime, ...others] = new Set(members.map(({ ordinal }) => syncTimeOf(frame, ordinal)));
+  return others.length === 0 ? syncTime : undefined;
+}
+
+export function explainBlocked(frame: Frame): Finding | undefined {
+  const blocked = blockedMembers(frame);
+  if (blocked.length === 0) return undefined;
+  return { note: { type: 'blocked', members: blocked.map(({ name }) => name) }, why: waitsForSync(frame, blocked) };
+}
+
+/** A disk or clock fault of a running member that holds nothing up at the moment. The leader's comes first. */
+export function explainMachineFault(frame: Frame, leader: MemberFrame): Finding | undefined {
+  if (frame.faults.machines === undefined) return undefined;
+  const members = [leader, ...frame.members.filter((member) => member.health === 'up' && isPresent(member))];
+  for (const member of members) {
+    const { name, ordinal } = member;
+    const syncTime = syncTimeOf(frame, ordinal);
+    if (syncTime === undefined) continue;
+    const note = { type: 'disk', member: name, isStalled: syncTime === Number.POSITIVE_INFINITY } as const;
+    const isIdle = member.durableIndex >= member.log.end - 1;
+    return { note, why: { type: 'disk', member: name, syncTime, isIdle } };
+  }
+  const skewed = members.find(({ ordinal }) => clockRateOf(frame, ordinal) !== 1);
+  if (skewed !== undefined) {
+    const { name: member, ordinal } = skewed;
+    const isFast = clockRateOf(frame, ordinal) > 1;
+    const why = { type: 'clockRate', member, isFast, isLeader: skewed === leader, ...timingOf(frame, ordinal) } as const;
+    return { note: { type: 'clockRate', member, isFast }, why };
+  }
+  const wrong = members.find(({ ordinal }) => wallClockErrorOf(frame, ordinal) !== 0);
+  if (wrong === undefined) return undefined;
+  return {
+    note: { type: 'wallClock', member: wrong.name, error: wallClockErrorOf(frame, wrong.ordinal) },
+    why: { type: 'wallClock' },
+  };
+}
