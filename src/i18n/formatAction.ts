@@ -1,6 +1,6 @@
 /** Formats an `ActionDescription` for each place that names an action. */
 import type { ActionDescription } from '../view/index.ts';
-import type { ActionTexts } from './en/actions.ts';
+import type { ActionTexts } from './en/actionTexts.ts';
 import type { Messages } from './en/messages.ts';
 
 export type FormattedAction = { readonly [Place in keyof ActionTexts]-?: ReturnType<Required<ActionTexts>[Place]> };

@@ -5,7 +5,7 @@ import type { Messages } from './en/messages.ts';
 /** Present tense, for a fault that still lasts. */
 export function formatCurrentDiagnosis(
   { diagnoses }: Messages,
-  trouble: Extract<Diagnosis, { readonly is: 'quorum' | 'link' | 'stopped' | 'fsync' }>,
+  trouble: Extract<Diagnosis, { readonly is: 'quorum' | 'link' | 'stopped' | 'fsync' | 'messages' }>,
 ): string {
   return formatDiagnosis({ ...diagnoses, trouble: { ...diagnoses.trouble, ...diagnoses.now } }, trouble) ?? '';
 }
@@ -34,6 +34,8 @@ export function formatDiagnosis(
         .filter((part) => part !== '')
         .join(gap);
     }
+    case 'messages':
+      return texts.blocked(trouble.name, trouble.message, trouble.isHeld);
     case 'election':
       return texts.election(trouble.name);
     case 'over':

@@ -36,10 +36,11 @@ const MESSAGE_TYPES: Readonly<Record<FlightKind, string>> = {
 /** 0 is a member that has no slot, and therefore no name. */
 const nameOf = (member: number) => `n${member || '?'}`;
 
-/** One sentence; a lost message has a second one. */
+/** One sentence; a message that a fault has affected has more. */
 export function formatEvent(messages: Messages, event: SequenceEvent): string {
   const texts = eventMessages(messages);
   const parts = [clauseOf(messages, event)];
+  if (event.type === 'message' && event.effect !== undefined) parts.push(texts.effects[event.effect]);
   if ((event.type === 'message' || event.type === 'request') && event.loss !== undefined)
     parts.push(texts.lost[event.loss.by](nameOf(event.type === 'message' ? event.to : event.member)));
   return texts.sentences(parts);
@@ -166,12 +167,16 @@ function labelOf(messages: Messages, event: SequenceEvent): string {
   }
 }
 
-function detailsOf({ label, term: termOf }: Texts, { message, term, index, count, carriesRead }: EventOf<'message'>): string[] {
+function detailsOf(
+  { label, term: termOf }: Texts,
+  { message, term, index, count, carriesRead, effect }: EventOf<'message'>,
+): string[] {
   const details = term > 0 ? [termOf(term)] : [];
   if (message === 'append') details.push(label.entries(index - count + 1, index));
   if (message === 'ack' || message === 'reject') details.push(label.index(index));
   if (message === 'voteGranted' || message === 'preVoteGranted') details.push(label.granted);
   if (message === 'voteRefused' || message === 'preVoteRefused' || message === 'reject') details.push(label.rejected);
   if (carriesRead) details.push(label.read);
+  if (effect !== undefined) details.push(label.effects[effect]);
   return details;
 }

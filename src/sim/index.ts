@@ -79,6 +79,7 @@ export {
 export * from './run/action.ts';
 export { callText } from './run/callText.ts';
 export * from './run/initialCluster.ts';
+export * from './run/messageFaults.ts';
 export * from './run/scenario.ts';
 export * from './run/trace.ts';
 export {

@@ -3,6 +3,7 @@
 import type { Flight, Frame, MemberFrame } from './frame/frame.ts';
 import { isCut } from './frame/links.ts';
 import { isBlocked, syncTimeOf } from './frame/machineSelectors.ts';
+import { blockingRule } from './frame/messageRules.ts';
 import { hasRecentRefusal } from './frame/recentVoteRefusals.ts';
 import { quorumStatusOf } from './quorumStatus/index.ts';
 
@@ -28,6 +29,7 @@ function hearsLeader(frame: Frame, member: MemberFrame): boolean {
   if (member.health !== 'up' || (member.role !== 'leader' && isBlocked(frame, member))) return true;
   const leader = frame.members[member.leader - 1];
   if (leader === undefined || leader.health !== 'up' || leader.role !== 'leader' || isBlocked(frame, leader)) return false;
+  if (blockingRule(frame.faults.rules, 'MsgHeartbeat', leader.ordinal, member.ordinal) !== undefined) return false;
   return leader === member || !isCut(frame, leader.ordinal, member.ordinal);
 }
 
@@ -49,7 +51,9 @@ export interface StepLimit {
 export function stepLimitOf(frame: Frame): StepLimit {
   const isIdle = hasNoPendingCall(frame) && (speedModeOf(frame) === 'calm' || quorumStatusOf(frame).type === 'calm');
   if (!isIdle) return { stop: 'decision', until: Number.POSITIVE_INFINITY };
-  const heartbeats = frame.flights.filter((flight) => flight.kind === 'heartbeat' && flight.lostAt === undefined);
+  const heartbeats = frame.flights.filter(
+    (flight) => flight.kind === 'heartbeat' && flight.lostAt === undefined && flight.course === undefined,
+  );
   const heardAt = Math.max(0, ...heartbeats.map((flight) => flight.arrivesAt));
   return heardAt > frame.time ? { stop: 'decision', until: heardAt } : { stop: 'heartbeat', until: Number.POSITIVE_INFINITY };
 }
@@ -90,7 +94,11 @@ function isDecisive(flight: Flight): boolean {
   }
 }
 
+/** A delayed or held message slows playback only for this long before it arrives, µs. */
+const SLOW_BEFORE_ARRIVAL = 20_000;
+
 /** A message that is lost, or addressed to a member that is down, decides nothing. */
 function arrives(frame: Frame, flight: Flight): boolean {
+  if (flight.course !== undefined && flight.arrivesAt > frame.time + SLOW_BEFORE_ARRIVAL) return false;
   return flight.lostAt === undefined && frame.members[flight.to - 1]?.health === 'up';
 }

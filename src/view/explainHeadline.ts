@@ -9,6 +9,7 @@ import type { Explanation, Finding, LeaderStatus, Rationale } from './explain/ex
 import { explainTolerance } from './explain/faultTolerance.ts';
 import { explainBlocked, explainMachineFault, withDiskReason } from './explain/machines.ts';
 import { explainFaults, explainJoint, explainLag, explainLogConflict, explainTransfer } from './explain/members.ts';
+import { withMessageFaults } from './explain/messageFaults.ts';
 import { quorumSilence } from './explain/quorumSilence.ts';
 import { explainFailedCampaign, mainVoteRejection } from './explain/voteRejections.ts';
 import { alarmAt } from './frame/alarms.ts';
@@ -35,7 +36,7 @@ const STEP_DOWN_WARNING = 0.7;
 /** The headline for a frame. Silence durations are rounded down to 100 ms. */
 export function explain(current: Frame): Explanation {
   const frame = withBlockedHealth(withPausedHealth(current));
-  return withDiskReason(frame, explainLeadership(frame));
+  return withMessageFaults(frame, withDiskReason(frame, explainLeadership(frame)));
 }
 
 function explainLeadership(frame: Frame): Explanation {

@@ -3,7 +3,7 @@ import { isFault, isLinked, linkIndex, MESSAGE_CODE, PEER_TIMEOUT, pairIndex, RO
 import { beginCall, callState, settleCalls, updateCall } from './fold/calls.ts';
 import { foldFaultySync } from './fold/faults/machine.ts';
 import { foldFault } from './fold/faults/table.ts';
-import { foldSend, settleFlights } from './fold/flights.ts';
+import { flightOf, foldMessageFault, foldSend, settleFlights } from './fold/flights.ts';
 import { foldRejection } from './fold/logRepair.ts';
 import { foldMember, foldRefusal, resetVote } from './fold/members.ts';
 import type { Fold, FoldContext } from './fold/state.ts';
@@ -24,6 +24,12 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       if (row.p === MESSAGE_CODE.reject) foldRejection(fold, row);
       if (row.p === MESSAGE_CODE.preVote || row.p === MESSAGE_CODE.vote) resetVote(fold, row.a, row.b);
       return;
+    case ROW_KIND.copy:
+      fold.flights.set(row.ref, flightOf(row));
+      break;
+    case ROW_KIND.messageFault:
+      foldMessageFault(fold, row, context);
+      break;
     case ROW_KIND.lost: {
       const flight = fold.flights.get(row.ref);
       if (flight !== undefined) fold.flights.set(row.ref, { ...flight, lostAt: row.time });

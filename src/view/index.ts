@@ -1,6 +1,7 @@
 /** Public API of `view`. */
 
 export type { EventRef } from '../sim/index.ts';
+export { canDuplicate, type LinkMessageType, linksWithRules, RAFT_MESSAGE_TYPES } from '../sim/index.ts';
 export { earliestDeadline, SPEED_OF_MODE, type SpeedMode, type StepLimit, speedModeOf, stepLimitOf } from './autoSpeed.ts';
 export {
   leaderHeardByOthers,
@@ -12,6 +13,7 @@ export {
 export { mainVoteRejection, toVoteRejection } from './explain/voteRejections.ts';
 export type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from './explainHeadline.ts';
 export { explain } from './explainHeadline.ts';
+export { endingOf } from './fold/faults/messages.ts';
 export { activeFaultsOf, describeAction, describeFault, undoFault } from './fold/faults/table.ts';
 export { createRecording, type Increment, type Recording, record, recordedRow, rowsUpTo } from './fold/traceRecording.ts';
 export { formatCallFrame } from './formatCall.ts';
@@ -21,7 +23,9 @@ export { diagnoseMember, type MemberDiagnosis, unreachableVoters } from './frame
 export { committedTerm, type EntryFate, fateOf, finalFateOf, forwardingStateOf, isDoomed } from './frame/entryFate.ts';
 export { entryText, isLeaseExpiry } from './frame/entryTexts.ts';
 export { isPaused, linkDelayOf } from './frame/faultSelectors.ts';
+export type { MessageActionName } from './frame/faultTypes.ts';
 export { type ActionDescription, type ActiveFaults, NO_FAULTS } from './frame/faultTypes.ts';
+export { progressOf } from './frame/flightProgress.ts';
 export type * from './frame/frame.ts';
 export { type IslandPower, islandOf, islandPower } from './frame/islands.ts';
 export { type CutState, cutPairs, cutState, isCut, isLinked, isWalled } from './frame/links.ts';
@@ -52,11 +56,13 @@ export {
   transferOf,
   votersOf,
 } from './frame/membership.ts';
+export { describeMessageFault, rulesBetween } from './frame/messageRules.ts';
 export { hasQuorum, initialConfig } from './frame/quorum.ts';
 export { hears, reaches, reachesQuorum, votersReached } from './frame/reachability.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
 export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';
 export * from './inspect/index.ts';
+export { singleMessageFault, timeOnLink } from './inspect/messageTarget.ts';
 export {
   defaultStoreMember,
   entryOfRevision,

@@ -1,5 +1,5 @@
 /** Builds the timeline (member lanes, term bands and user actions) incrementally from the recorded rows. */
-import { type Action, type Fault, ROW_KIND, type Row } from '../sim/index.ts';
+import { type Action, type Fault, MESSAGE_FAULT_CODE, ROW_KIND, type Row } from '../sim/index.ts';
 import { membersOf } from './fold/faults/faultView.ts';
 import { describeAction, isHarmful } from './fold/faults/table.ts';
 import { type Recording, recordedRow } from './fold/traceRecording.ts';
@@ -65,6 +65,9 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
       else if (action?.type === 'restart') state.crashed.delete(action.member);
       return;
     }
+    case ROW_KIND.messageFault:
+      if (row.p === MESSAGE_FAULT_CODE.absent) markIneffective(state, row.time, recording.actions.get(row.q));
+      return;
     case ROW_KIND.boot:
       // A crash in the instant of a start has its stop row before the rows of the boot.
       if (!state.crashed.has(row.a)) beginSegment(state, row.a, row.time, 0, 'follower');
@@ -84,6 +87,13 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
     default:
       return;
   }
+}
+
+/** The action's message was not in flight. */
+function markIneffective({ events }: TimelineBuilder, time: number, action: Action | undefined): void {
+  const at = events.findLastIndex((event) => event.time === time && event.kind === action?.type && event.fault);
+  const event = events[at];
+  if (event?.action !== undefined) events[at] = { ...event, fault: false, action: { ...event.action, variant: 'absent' } };
 }
 
 function beginSegment(state: TimelineBuilder, member: number, time: number, term: number, role: LaneSegment['role']): void {

@@ -4,7 +4,7 @@
  */
 import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../base/index.ts';
 import type { Action, ChangeNote, EntryRecord, ReleasedOutput, StoreNote } from '../sim/index.ts';
-import { makeRow, ROW_KIND, type Row, type SimTime } from '../sim/index.ts';
+import { MESSAGE_FAULT_CODE, makeRow, ROW_KIND, type Row, type SimTime } from '../sim/index.ts';
 import { cloneFold, createFold, type Fold } from './fold/state.ts';
 import { foldRow, settleFold } from './foldTrace.ts';
 import { addEntryTexts } from './frame/entryTexts.ts';
@@ -77,6 +77,7 @@ export function updateViewCheckpoint(
     if (row.kind === ROW_KIND.apply) recordRevisions(checkpoint, row);
     else if (row.kind === ROW_KIND.boot || row.kind === ROW_KIND.stop || row.kind === ROW_KIND.role)
       chunkPush(checkpoint.turns, row);
+    else if (row.kind === ROW_KIND.messageFault && row.p === MESSAGE_FAULT_CODE.absent) chunkPush(checkpoint.turns, row);
   }
 }
 

@@ -12,6 +12,7 @@ export function controlContextOf(run: InlineRun): FaultContext {
     members: roster.members.map(({ id }) => places.get(id) ?? 0).filter((place) => place > 0),
     leader: leaderInline(run),
     isRunning: (member) => run.kernel.members[member - 1]?.isUp ?? false,
+    rules: run.kernel.messageFaults.rules,
     isCut: (from, to) => (linkOf(from, to)?.causes.length ?? 0) > 0,
     isSlowed(from, to) {
       const link = linkOf(from, to);

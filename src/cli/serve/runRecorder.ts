@@ -119,6 +119,7 @@ function faultsOf({ kernel }: InlineRun): readonly Action[] {
     for (const cause of causes) faults.push({ type: 'cut', cause, links });
     if (isSlowedLink(link, kernel.scenario)) faults.push({ type: 'slow', links, latency });
   }
+  for (const { order: _order, ...rule } of kernel.messageFaults.rules) faults.push(rule);
   return faults;
 }
 

@@ -3,7 +3,16 @@ import { unreachable, utf8Decode } from '../../base/index.ts';
 import type { Entry } from '../../engine/raft/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/index.ts';
 import type { Json, SavedRun } from '../../runs/index.ts';
-import { type Action, type CausalEvent, callText, type EventOf, noteOf, SECOND, type TxnOutcome } from '../../sim/index.ts';
+import {
+  type Action,
+  type CausalEvent,
+  callText,
+  type EventOf,
+  messageRef,
+  noteOf,
+  SECOND,
+  type TxnOutcome,
+} from '../../sim/index.ts';
 import type { TimeRange } from '../../view/index.ts';
 import { causalEvents } from './causalEvents.ts';
 
@@ -44,7 +53,7 @@ function detailsOf(event: CausalEvent): EventFields {
     case 'cancel':
       return {};
     case 'action':
-      return actionFields(event.action);
+      return { ...actionFields(event.action), ineffective: event.isIneffective };
     case 'boot':
       return { term: event.state.term, lastIndex: event.state.lastIndex, commit: event.state.commit };
     case 'stop':
@@ -52,7 +61,7 @@ function detailsOf(event: CausalEvent): EventFields {
     case 'timer':
       return { timer: event.timer, hasQuorum: event.timer === 'checkQuorum' ? event.hasQuorum : undefined };
     case 'message':
-      return messageFields(event);
+      return { ...messageFields(event), copy: event.isCopy };
     case 'peerMessage':
     case 'peerReceive':
       return { type: event.message.type, from: event.from, to: event.to };
@@ -60,6 +69,10 @@ function detailsOf(event: CausalEvent): EventFields {
       return { type: event.message.type, from: event.from, to: event.to, check: event.check.type };
     case 'loss':
       return { message: event.sent.id, from: event.from, to: event.to, reason: event.reason };
+    case 'messageFault': {
+      const { sent, from, to, effect, arrivesAt } = event;
+      return { message: sent.id, from, to, effect, arrivesAt: arrivesAt && arrivesAt / SECOND };
+    }
     case 'notice':
       return { notice: event.notice, peer: event.peer };
     case 'role':
@@ -155,6 +168,10 @@ function actionFields(action: Action): EventFields {
         member: 'member' in action ? action.member : undefined,
         members: 'members' in action ? action.members : undefined,
         links: 'links' in action ? action.links : undefined,
+        type: 'message' in action ? action.message : undefined,
+        message: 'id' in action ? messageRef(action.id, 0).id : undefined,
+        percent: 'percent' in action ? action.percent : undefined,
+        delay: 'delay' in action ? action.delay / SECOND : undefined,
         latency: action.type === 'slow' && action.latency !== undefined ? action.latency / SECOND : undefined,
       };
   }

@@ -1,7 +1,7 @@
 /** Replays a run into the page's sequence model, and writes a range of it as Mermaid text. */
 import { ENGLISH, eventMessages, mermaidLabels } from '../../i18n/index.ts';
 import type { SavedRun } from '../../runs/index.ts';
-import { advanceInline, createInlineRun, packRows, ROW_KIND, type Row, SECOND } from '../../sim/index.ts';
+import { advanceInline, createInlineRun, MESSAGE_FAULT_CODE, packRows, ROW_KIND, type Row, SECOND } from '../../sim/index.ts';
 import { createRecording, MERMAID_MAX_TEXT_SIZE, mermaidLines, record, sequenceOf, type TimeRange } from '../../view/index.ts';
 
 export function* mermaidOfRun(
@@ -12,13 +12,20 @@ export function* mermaidOfRun(
   const run = createInlineRun(scenario, { journal });
   const recording = createRecording(scenario.members);
   // Most rows are messages and timers. The model needs neither from before the range.
-  const isNeeded = ({ kind, time }: Row) => kind !== ROW_KIND.timer && (kind !== ROW_KIND.send || time >= range.from);
+  const isNeeded = ({ kind, time }: Row) =>
+    kind !== ROW_KIND.timer && ((kind !== ROW_KIND.send && kind !== ROW_KIND.copy) || time >= range.from);
   // The replay continues until the range's last message has arrived, because it may still be lost.
   let until = range.to;
-  while (run.kernel.now <= Math.min(until, end)) {
+  const held = new Set<number>();
+  while (run.kernel.now <= (held.size > 0 ? end : Math.min(until, end))) {
     const released = advanceInline(run, Math.min(run.kernel.now + SECOND, end + 1));
-    for (const { kind, time, r } of released.rows) {
+    for (const { kind, time, p, r, ref } of released.rows) {
+      if (kind === ROW_KIND.lost) held.delete(ref);
       if ((kind === ROW_KIND.send || kind === ROW_KIND.call) && time <= range.to) until = Math.max(until, time + r);
+      if (kind !== ROW_KIND.messageFault || !(time <= range.to || held.delete(ref))) continue;
+      if (p === MESSAGE_FAULT_CODE.held) held.add(ref);
+      else held.delete(ref);
+      until = Math.max(until, time + r);
     }
     record(recording, { ...released, rows: packRows(released.rows.filter(isNeeded)) }, run.kernel.now);
   }

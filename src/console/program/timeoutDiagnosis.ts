@@ -40,6 +40,8 @@ export type Diagnosis =
       readonly isSplit: boolean;
       readonly ask: string | undefined;
     }
+  /** A message fault lets none of the messages through that the request needs. `message` is '' if it loses all types. */
+  | { readonly is: 'messages'; readonly name: string; readonly message: string; readonly isHeld: boolean }
   /** A quorum is reachable, but no leader has been elected yet. */
   | { readonly is: 'election'; readonly name: string }
   /** The problem has since been resolved. */

@@ -55,6 +55,8 @@ export const diagnoses = {
     /** Follows `quorum` or `answers`. */
     remedy: (stopped: readonly string[], cut: readonly string[], ask: string | undefined, missing: number, isSplit: boolean) =>
       advice(remedies(stopped, cut, missing, isSplit), ask).trim(),
+    blocked: (name: string, message: string, isHeld: boolean) =>
+      `The network ${isHeld ? 'held' : 'dropped'} ${message || 'all'} messages on links that ${name} depended on.${advice(['heal those links'], undefined)}`,
     election: (name: string) => `No leader could commit at that point, but ${name} could reach a quorum. Retry.`,
     over: (name: string) => `The request was lost before ${name} had a leader and a quorum again. Retry.`,
     short: (name: string, seconds: string) =>
@@ -77,6 +79,8 @@ export const diagnoses = {
       const text = [...remedies(stopped, cut, missing, isSplit), ...(ask === undefined ? [] : [`connect to ${ask}`])].join(', or ');
       return text === '' ? '' : `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
     },
+    blocked: (name: string, message: string, isHeld: boolean) =>
+      `The network ${isHeld ? 'holds' : 'drops'} ${message || 'all'} messages on links that ${name} depends on: heal those links.`,
     afterWrite: 'The write may still be committed or lost.',
   },
   afterRead: 'A linearizable read waits until a quorum confirms the leader; --consistency=s reads the member’s local store.',

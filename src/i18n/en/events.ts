@@ -54,7 +54,20 @@ export const events = {
   client: (client: number) => `Client ${client}`,
 
   message,
-  lost: { cut: () => 'It is lost, because the link is cut', stopped: (to: string) => `It is lost, because ${to} is not running` },
+  lost: {
+    cut: () => 'It is lost, because the link is cut',
+    stopped: (to: string) => `It is lost, because ${to} is not running`,
+    dropped: () => 'It is dropped by a fault that you injected',
+    lostAtRandom: () => 'It is lost at random, because the link loses messages',
+    overflowed: () => 'It is lost, because the link cannot hold more messages',
+  },
+  effects: {
+    held: 'It is held on the link',
+    released: 'It is held on the link, and later released',
+    delayed: 'It is delayed',
+    reordered: 'It is delayed at random, so others may overtake it',
+    duplicated: 'This is a duplicate that the network made',
+  },
   request: (client: number, text: string, to: string) => `Client ${client} sends “${text}” to ${to}`,
   response: {
     ok: (from: string, client: number, text: string) => `${from} returns OK to client ${client} for “${text}”`,
@@ -116,6 +129,7 @@ export const events = {
     rejected: 'rejected',
     read: 'ReadIndex',
     lost: 'lost',
+    effects: { held: 'held', released: 'released', delayed: 'delayed', reordered: 'delayed', duplicated: 'duplicate' },
     peer: 'peer message',
     response: { ok: 'OK', compareFailed: 'FAILURE', error: 'error', stream: 'stream message' },
   },

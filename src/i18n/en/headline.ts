@@ -10,6 +10,7 @@ import type {
 } from '../../view/explainHeadline.ts';
 import { machineReason } from './headlineMachines.ts';
 import { list, listWithVerb } from './lists.ts';
+import { messageActions } from './messageActions.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
@@ -112,6 +113,10 @@ function describeActivity(note: ClusterActivity): string {
       const incoming = note.mute.length === 0 ? [] : [`${list(note.mute)} cannot reach it`];
       return `${[...outgoing, ...incoming].join(', and ')}.`;
     }
+    case 'unreliable':
+      return 'The network is unreliable.';
+    case 'fallsBehind':
+      return `${note.member} is behind.`;
     case 'linksCut':
       return note.count === 1 ? '1 link is cut.' : `${note.count} links are cut.`;
     default:
@@ -211,6 +216,11 @@ function why(reason: Rationale): string {
       return reason.alarm === 'nospace'
         ? 'The store is over its quota; reads and deletes still work. Run compaction and defrag, then alarm disarm.'
         : 'The members’ stores differ; reads still work. Writes resume after alarm disarm.';
+    case 'messageRule': {
+      const fault = messageActions[reason.rule].done(reason.subject);
+      if (reason.isBlocking) return `No progress, because the network is ${fault.charAt(0).toLowerCase()}${fault.slice(1)}.`;
+      return reason.others === 0 ? `${fault}.` : `${fault}, and ${reason.others} more ${reason.others === 1 ? 'fault' : 'faults'}.`;
+    }
     case 'goesOn':
       return 'The other members keep running.';
     default:

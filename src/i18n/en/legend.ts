@@ -63,12 +63,16 @@ export const legend = {
   delivery: {
     doomed: row('Will be lost', 'A red dashed halo: this message will not arrive.'),
     lost: row('Lost', 'A red slash where the message was dropped.'),
+    held: row('Held', 'It waits on its link until it is released. A number counts those that wait together.'),
+    delayed: row('Delayed', 'Later messages can overtake it.'),
+    duplicated: row('Duplicate', 'A second copy that the network made.'),
     many: row('Many messages', 'Messages of one kind on a busy link become dots and a count.'),
   },
   network: {
     link: row('Link', 'Messages travel both ways.'),
     leaderLink: row('The leader’s link', 'Drawn thicker.'),
     slow: row('Slow link', 'Labelled with its latency.'),
+    unreliable: row('Unreliable link', 'It drops, holds, duplicates or reorders messages, as its label says.'),
     cut: row('Cut link', 'Messages are lost in both directions.'),
     oneWay: row('Cut one way', 'The dotted lane loses messages; the solid one delivers them.'),
     wall: row('Partition', 'A red line. The links that it cuts are dotted.'),

@@ -187,6 +187,8 @@ export const quorum = {
 
   calm: (index: number, applied: number, voters: number, hasLearners: boolean) =>
     `Entry ${index} applied on ${applied} of ${counted(voters, hasLearners ? 'voter' : 'member')}`,
+  unreliable: 'The network is unreliable.',
+  unreliableWhy: 'How many members may fail depends on which messages get through.',
   calmEmpty: 'Nothing is committed yet',
   calmSpare: (spare: number, hasLearners: boolean) =>
     spare === 0 ? 'No fault tolerance.' : `Any ${counted(spare, hasLearners ? 'voter' : 'member')} may fail.`,

@@ -74,6 +74,8 @@ function question(asked: WhyQuestion, { name }: Wording): string {
       return `Why was this ${voteNoun(asked.isPreVote)} ${asked.outcome === 'granted' ? '' : 'request '}${asked.outcome}?`;
     case 'sent':
       return 'Why was this message sent?';
+    case 'messageFault':
+      return 'What happened to this message?';
     case 'lost':
       return 'Why was this message lost?';
     case 'watchEvent':

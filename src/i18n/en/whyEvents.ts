@@ -80,8 +80,22 @@ export const whyEvents: SentenceTable<EventReason> = {
       cutInFlight: `The link was cut at ${clock(since)}, while it was in flight.`,
       stopped: `The process that it was sent to had stopped at ${clock(since)}.`,
       absent: 'That member was not running at this address.',
+      dropped: `The fault injected at ${clock(since)} dropped it. Its sender is not told.`,
+      lostAtRandom: `The link has been losing messages at random since ${clock(since)}.`,
+      overflowed: `The link, which has held messages since ${clock(since)}, had no room for more.`,
     };
     return [`${name(from)}’s ${messageName(message)} to ${name(to)} was lost.`, why[how]];
+  },
+  messageFault({ from, to, message, effect, since }, { name, clock }) {
+    const what = `${name(from)}’s ${messageName(message)} to ${name(to)}`;
+    const sentences = {
+      held: `The fault injected at ${clock(since)} held back ${what}.`,
+      released: `${what} was held until it was released at ${clock(since)}.`,
+      delayed: `The fault injected at ${clock(since)} delayed ${what}, so later messages can overtake it.`,
+      reordered: `${what} was delayed at random: the link has been reordering messages since ${clock(since)}.`,
+      duplicated: `This is a duplicate of ${what}, made by the fault injected at ${clock(since)}.`,
+    };
+    return [sentences[effect]];
   },
   notice: ({ member, peer, notice }, { name }) => [`${name(member)} noticed that ${name(peer)} ${NOTICES[notice]}.`],
 

@@ -30,6 +30,7 @@ export const whyStates: SentenceTable<StateReason> = {
     const reach = isAlone ? 'no other voter' : `only ${counted(reached, 'voter', w)}`;
     return [`${w.name(member)} reaches ${reach}, but ${quorum(reached)}.`];
   },
+  blockedByRule: ({ action }, w) => [`A network fault blocks the messages that it needs. ${w.action(action)}.`],
   leaderUnreachable: ({ member, leader, isRunning }, { name }) => [
     isRunning
       ? `The link between ${name(member)} and its leader ${name(leader)} is cut.`

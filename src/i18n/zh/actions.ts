@@ -1,5 +1,6 @@
 /** Chinese texts of each kind of action. */
 import type { actions as english } from '../en/actions.ts';
+import { messageActions } from './messageActions.ts';
 
 export const actions: typeof english = {
   stop: {
@@ -104,6 +105,7 @@ export const actions: typeof english = {
     branch: ({ link }) => (link === '' ? '更改延迟' : `更改 ${link} 的延迟`),
     leftOut: ({ link }) => (link === '' ? '未更改延迟' : `未更改 ${link} 的延迟`),
   },
+  ...messageActions,
   call: {
     label: ({ text }) => [text],
     done: ({ text }) => text,

@@ -42,6 +42,8 @@ export const diagnoses: typeof english = {
       const text = could(remedies(stopped, cut, missing, isSplit), ask);
       return text === '' ? '' : `${text.slice(1)}。`;
     },
+    blocked: (name, message, isHeld) =>
+      `当时 ${name} 依赖的链路${isHeld ? '扣留' : '丢弃'}了${message === '' ? '所有' : ` ${message} `}消息${could(['修复这些链路'], undefined)}。`,
     election: (name) => `当时 ${name} 能连通多数派，但还没有可提交日志的 Leader，请重试。`,
     over: (name) => `${name} 重新连上 Leader 和多数派时，请求已被丢弃，请重试。`,
     short: (name, seconds) => `${name} 与 Leader 和多数派的连接正常，只是 ${seconds} 秒的超时太短，请改用 --command-timeout=5s。`,
@@ -59,6 +61,8 @@ export const diagnoses: typeof english = {
       const ways = [...remedies(stopped, cut, missing, isSplit), ...(ask === undefined ? [] : [`改连 ${ask}`])];
       return ways.length === 0 ? '' : `请${ways.join('，或')}。`;
     },
+    blocked: (name, message, isHeld) =>
+      `${name} 依赖的链路正在${isHeld ? '扣留' : '丢弃'}${message === '' ? '所有' : ` ${message} `}消息：请修复这些链路。`,
     afterWrite: '这次写入可能提交，也可能丢失。',
   },
   afterRead: '线性一致读要等多数派确认 Leader 身份；加 --consistency=s 可直接读节点的本地存储。',

@@ -11,6 +11,7 @@ import type {
 } from '../../view/explainHeadline.ts';
 import type { headline as english } from '../en/headline.ts';
 import { machineReason } from './headlineMachines.ts';
+import { messageActions } from './messageActions.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
@@ -116,6 +117,10 @@ function describeActivity(note: ClusterActivity): string {
       const incoming = note.mute.length === 0 ? [] : [`收不到 ${list(note.mute)} 的消息`];
       return [...outgoing, ...incoming].join('，');
     }
+    case 'unreliable':
+      return '网络不可靠';
+    case 'fallsBehind':
+      return `${note.member} 日志落后`;
     case 'linksCut':
       return `${note.count} 条链路已断开`;
     default:
@@ -215,6 +220,11 @@ function why(reason: Rationale): string {
       return reason.alarm === 'nospace'
         ? '存储超出配额，仍可读取和删除。先用 compaction 和 defrag 释放空间，再执行 alarm disarm。'
         : '节点间数据不一致，仍可读取。执行 alarm disarm 后才能恢复写入。';
+    case 'messageRule': {
+      const fault = messageActions[reason.rule].done(reason.subject);
+      if (reason.isBlocking) return `因网络故障无法推进：${fault}。`;
+      return reason.others === 0 ? `网络故障：${fault}。` : `网络故障：${fault}，另有 ${reason.others} 个故障。`;
+    }
     case 'goesOn':
       return '其余节点继续运行。';
     default:

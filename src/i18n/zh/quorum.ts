@@ -166,6 +166,8 @@ export const quorum: typeof english = {
   spreadWhy: (leader) => `commit index 随 ${leader} 的后续消息同步给 Follower。`,
 
   calm: (index, applied, voters, hasLearners) => `${applied}/${voters} 个${nodes(hasLearners)}已应用到索引 ${index}`,
+  unreliable: '网络不可靠。',
+  unreliableWhy: '还能容忍几个节点故障，取决于哪些消息能送达。',
   calmEmpty: '还没有已提交的日志',
   calmSpare: (spare, hasLearners) => (spare === 0 ? '没有容错余量。' : `可容忍任意 ${spare} 个${nodes(hasLearners)}故障。`),
   calmWhy: (leader, members) => (members === 1 ? `${leader} 自己就是多数派。` : '剩下的节点仍能构成多数派。'),

@@ -66,6 +66,8 @@ function question(asked: WhyQuestion, { name }: Wording): string {
       return `这个${asked.isPreVote ? '预' : ''}投票请求为什么${VOTE_OUTCOMES[asked.outcome]}？`;
     case 'sent':
       return '为什么发送这条消息？';
+    case 'messageFault':
+      return '这条消息遇到了什么？';
     case 'lost':
       return '这条消息为什么丢失？';
     case 'watchEvent':

@@ -59,8 +59,22 @@ export const whyEvents: SentenceTable<EventReason> = {
       cutInFlight: `消息还在途中，链路就在 ${clock(since)} 断开了。`,
       stopped: `接收方的进程已在 ${clock(since)} 停止。`,
       absent: '该节点没有在这个地址上运行。',
+      dropped: `${clock(since)} 注入的故障丢弃了它，发送方不会得到通知。`,
+      lostAtRandom: `这条链路从 ${clock(since)} 起随机丢包。`,
+      overflowed: `这条链路从 ${clock(since)} 起扣留消息，已经达到上限。`,
     };
     return [`${name(from)} 发给 ${name(to)} 的${messageName(message)}丢失。`, why[how]];
+  },
+  messageFault({ from, to, message, effect, since }, { name, clock }) {
+    const what = `${name(from)} 发给 ${name(to)} 的${messageName(message)}`;
+    const sentences = {
+      held: `${clock(since)} 注入的故障扣留了 ${what}。`,
+      released: `${what}一直被扣留，到 ${clock(since)} 才放行。`,
+      delayed: `${clock(since)} 注入的故障延迟了 ${what}，后发的消息可能先到。`,
+      reordered: `这条链路从 ${clock(since)} 起乱序，随机延迟了 ${what}。`,
+      duplicated: `${clock(since)} 注入的故障重复了 ${what}，这是多出来的那一条。`,
+    };
+    return [sentences[effect]];
   },
   notice: ({ member, peer, notice }, { name }) => [`${name(member)} 发现 ${name(peer)} ${NOTICES[notice]}。`],
 

@@ -24,6 +24,7 @@ export const whyStates: SentenceTable<StateReason> = {
     const reach = isAlone ? '连不上其他任何投票节点' : `只能连通 ${counted(reached, '个投票节点', w)}`;
     return [`${w.name(member)} ${reach}，而${quorum(reached)}。`];
   },
+  blockedByRule: ({ action }, w) => [`所需的消息被网络故障阻断：${w.action(action)}。`],
   leaderUnreachable: ({ member, leader, isRunning }, { name }) => [
     isRunning
       ? `${name(member)} 与它的 Leader ${name(leader)} 之间的链路已断开。`

@@ -1,5 +1,5 @@
 /** The operands of fault lines (`1,2`, `1-3`, `1,2|3`, `200ms`), and the type of a line's form. */
-import { type Fault, type Links, MILLISECOND, SECOND, type SimTime } from '../../sim/index.ts';
+import { type Fault, type Links, type MessageRule, MILLISECOND, SECOND, type SimTime } from '../../sim/index.ts';
 import { linksIn } from '../notation/links.ts';
 import { MAX_DURATION } from '../notation/sharedShapes.ts';
 
@@ -22,6 +22,8 @@ export interface FaultContext {
   isCut(from: number, to: number): boolean;
   /** Whether the link's latency differs from the scenario's. */
   isSlowed(from: number, to: number): boolean;
+  /** The message rules in effect; omitted: none. */
+  readonly rules?: readonly MessageRule[];
 }
 
 export interface Operand<T> {

@@ -6,6 +6,7 @@
 import type { Fault } from '../../sim/index.ts';
 import { LINK_FAULTS } from './families/links.ts';
 import { MACHINE_FAULTS } from './families/machine.ts';
+import { MESSAGE_FAULTS } from './families/messages.ts';
 import { PROCESS_FAULTS } from './families/process.ts';
 import type { FaultContext, FaultText } from './operands.ts';
 import type { FaultRow, FaultRows } from './row.ts';
@@ -15,6 +16,7 @@ export const FAULTS: FaultRows<Fault['type']> = {
   ...PROCESS_FAULTS,
   ...LINK_FAULTS,
   ...MACHINE_FAULTS,
+  ...MESSAGE_FAULTS,
 };
 
 /** The table as a list, for code that treats all rows alike. */

@@ -80,6 +80,7 @@ function callMatcher(windows: Windows, call: number): (window: Window, event: Ca
       }
       case 'receive':
       case 'peerReceive':
+      case 'messageFault':
       case 'loss':
         return flights.has(event.flight);
       default:

@@ -1,11 +1,11 @@
 /** Implements the queries of the causal event log on traced windows. */
+import { hasLink } from '../run/messageFaults.ts';
 import { SECOND, type SimTime } from '../run/scenario.ts';
 import { eventsOfCall } from './callEvents.ts';
 import { eventsOfEntry } from './entryEvents.ts';
 import type { EventLog } from './eventLogInterface.ts';
 import type { EventRef } from './eventRef.ts';
 import type { CausalEvent } from './events.ts';
-import { hasLink } from './faultCauses.ts';
 import { flightOf } from './flights.ts';
 import { memberRaftStateOf } from './raftState.ts';
 import type { RunState } from './recording.ts';

@@ -3,7 +3,7 @@
  * thread can name an event without asking the historian. A second event with the same fields in one instant gets the suffix `~2`.
  */
 import type { SimTime } from '../run/scenario.ts';
-import { REPEATED_ROW, ROW_KIND, type Row } from '../run/trace.ts';
+import { isLossEffect, messageFaultEffect, REPEATED_ROW, ROW_KIND, type Row } from '../run/trace.ts';
 
 /** Identifies an event. Every event is also a reference to itself. */
 export interface EventRef {
@@ -30,6 +30,10 @@ export function receiveRef(flight: number, at: SimTime): EventRef {
 
 export function lossRef(flight: number, at: SimTime): EventRef {
   return { id: `loss:${flight}`, at };
+}
+
+export function messageFaultRef(effect: string, flight: number, at: SimTime): EventRef {
+  return { id: `${effect}:${flight}`, at };
 }
 
 /** An event at a member. @param detail tells apart events of one kind in one instant: an index, a peer or a call */
@@ -82,9 +86,12 @@ export function eventRefOfRow(row: Row): EventRef | undefined {
     case ROW_KIND.refusal:
       return memberRef('vote', a, time, b);
     case ROW_KIND.send:
+    case ROW_KIND.copy:
       return messageRef(ref, time);
     case ROW_KIND.lost:
       return lossRef(ref, time);
+    case ROW_KIND.messageFault:
+      return messageFaultEventRef(row);
     case ROW_KIND.call:
       return memberRef('request', b, time, ref);
     case ROW_KIND.answer:
@@ -98,4 +105,11 @@ export function eventRefOfRow(row: Row): EventRef | undefined {
     default:
       return undefined;
   }
+}
+
+function messageFaultEventRef({ time, p, q, ref }: Row): EventRef {
+  const effect = messageFaultEffect(p);
+  if (effect === 'absent') return actionRef({ order: q, at: time });
+  if (effect === 'duplicated') return messageRef(ref, time);
+  return isLossEffect(effect) ? lossRef(ref, time) : messageFaultRef(effect, ref, time);
 }

@@ -9,6 +9,7 @@ import type { ApiError, ApiErrorCode, ApiRequest, ApiResponse, PeerMessage, Stre
 import type { CallEnd } from '../environment/client/state.ts';
 import type { Action } from '../run/action.ts';
 import type { SimTime } from '../run/scenario.ts';
+import type { LossEffect } from '../run/trace.ts';
 import type { Check, LogPosition, VoteCheck } from './checks.ts';
 import type { EventRef } from './eventRef.ts';
 import type { Configuration, PeerProgress, RaftState, Tally } from './raftState.ts';
@@ -32,7 +33,8 @@ interface OfCall {
 
 type RunEvent =
   | { readonly kind: 'start' }
-  | { readonly kind: 'action'; readonly order: number; readonly action: Action }
+  /** `isIneffective`: the message that it names was not in flight. */
+  | { readonly kind: 'action'; readonly order: number; readonly action: Action; readonly isIneffective?: true }
   /** Cause: the start or a restart action. `state` is the member's after it has read its disk. */
   | (AtMember & { readonly kind: 'boot'; readonly isJoining: boolean; readonly state: RaftState })
   /** Cause: the crash action, the news of its removal, or the input that threw. Entries after `state.durable` are lost. */
@@ -79,7 +81,7 @@ interface InFlight {
 }
 
 interface Sent extends InFlight {
-  /** When it reaches the receiver, unless it is lost; see `EventLog.flightOf`. */
+  /** When it reaches the receiver, unless it is lost or a fault changes that; see `EventLog.flightOf`. */
   readonly arrivesAt: SimTime;
   /** The event that produced it. It is also the cause, unless the message had to wait until its sender's state was durable. */
   readonly origin: EventRef;
@@ -87,8 +89,11 @@ interface Sent extends InFlight {
   readonly waitedFor: EventRef | null;
 }
 
+type LossReason = 'cut' | 'stopped' | 'absent' | LossEffect;
+
 type NetworkEvent =
-  | (Sent & { readonly kind: 'message'; readonly message: Message })
+  /** `isCopy`: the network made it as a duplicate, and its cause is the user's action. */
+  | (Sent & { readonly kind: 'message'; readonly message: Message; readonly isCopy?: true })
   /** A message outside the Raft protocol. */
   | (Sent & { readonly kind: 'peerMessage'; readonly message: PeerMessage })
   /** Cause: the message. `replies` are the messages that Raft produced, which may be sent later; see `EventLog.flightOf`. */
@@ -103,9 +108,16 @@ type NetworkEvent =
   | (InFlight & { readonly kind: 'peerReceive'; readonly message: PeerMessage })
   /**
    * Cause: for `cut`, the action that cut the link (a message sent on a cut link is lost at once); for `stopped`, the receiver's
-   * stop; for `absent` (that member has never run at this address), the message.
+   * stop; for `absent` (that member has never run at this address), the message; otherwise, the action that dropped it.
    */
-  | (InFlight & { readonly kind: 'loss'; readonly reason: 'cut' | 'stopped' | 'absent'; readonly sent: EventRef })
+  | (InFlight & { readonly kind: 'loss'; readonly reason: LossReason; readonly sent: EventRef })
+  /** A message's arrival has changed; `arrivesAt` is undefined while it is held. Cause: the user's action. */
+  | (InFlight & {
+      readonly kind: 'messageFault';
+      readonly effect: 'held' | 'released' | 'delayed' | 'reordered';
+      readonly arrivesAt: SimTime | undefined;
+      readonly sent: EventRef;
+    })
   /** The transport reports on a peer. Recorded only if it has an effect. Cause: the loss, or the fault. */
   | (AtMember & {
       readonly kind: 'notice';
@@ -291,11 +303,13 @@ type CallEvent =
   /** Cause: the response, the last failure, the deadline or the user's cancellation. */
   | (OfCall & { readonly kind: 'end'; readonly outcome: CallEnd });
 
-/** A message and its fate. With neither `receive` nor `loss`, it is still in flight or waits at a paused member. */
+/** A message and its fate. With neither `receive` nor `loss`, it is still in flight, is held, or waits at a paused member. */
 export interface Flight {
   readonly message: EventOf<'message' | 'peerMessage'>;
   readonly receive: EventOf<'receive' | 'peerReceive'> | undefined;
   readonly loss: EventOf<'loss'> | undefined;
+  /** The changes of its arrival, in order. */
+  readonly faults: readonly EventOf<'messageFault'>[];
   /** The messages that the receiver has sent in response. */
   readonly replies: readonly EventOf<'message' | 'peerMessage'>[];
 }

@@ -1,7 +1,8 @@
 /** Finds the user's action, or the end of a process, that explains an event. */
 import { linkOf } from '../environment/network.ts';
 import type { Kernel } from '../kernel/index.ts';
-import type { Action, Links } from '../run/action.ts';
+import type { Action } from '../run/action.ts';
+import { hasLink } from '../run/messageFaults.ts';
 import { actionRef, type EventRef, START_REF } from './eventRef.ts';
 import { changeOf, type Recording, recall } from './recording.ts';
 
@@ -18,14 +19,21 @@ export function callAction(kernel: Kernel, call: number): EventRef {
   return lastAction(kernel, (action) => action.type === 'call' && action.call === call);
 }
 
-export function hasLink(links: Links, from: number, to: number): boolean {
-  return links.some((link) => link[0] === from && link[1] === to);
-}
-
 /** The action behind the oldest cut that still stands on a link. */
 export function cutAction(kernel: Kernel, from: number, to: number): EventRef {
   const [cause] = linkOf(kernel.network, from, to).causes;
   return lastAction(kernel, (action) => action.type === 'cut' && action.cause === cause && hasLink(action.links, from, to));
+}
+
+/** The last action that could have lost a snapshot between two members, or its receipt. */
+export function snapshotLossAction(kernel: Kernel, a: number, b: number): EventRef {
+  return lastAction(kernel, (action) => {
+    if (action.type === 'crash') return action.member === a || action.member === b;
+    if (!('links' in action) || !(hasLink(action.links, a, b) || hasLink(action.links, b, a))) return false;
+    if (action.type === 'cut' || action.type === 'loss') return action.type === 'cut' || action.percent > 0;
+    const isDrop = action.type === 'drop' || action.type === 'dropNext' || action.type === 'dropMessage';
+    return isDrop && (action.message === 'MsgSnap' || action.message === 'peer');
+  });
 }
 
 /** The last action that could have connected two members, or disconnected them. */

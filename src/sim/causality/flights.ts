@@ -1,9 +1,11 @@
 /** Finds a message, its fate and the replies to it. */
+import { linkIndex } from '../environment/linkTable.ts';
+import type { Queued } from '../kernel/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { type EventRef, lossRef, messageRef, receiveRef } from './eventRef.ts';
 import type { CausalEvent, Flight } from './events.ts';
 import { unsentMessages } from './memberTrace.ts';
-import { type RunState, sendingOf } from './recording.ts';
+import { changeOf, type RunState, sendingOf } from './recording.ts';
 import { endOf, resolved, stateBefore, type Window, type Windows, windowAt, windowsWhere } from './windows.ts';
 
 export function flightOf(windows: Windows, flight: number, sentAt: SimTime | undefined): Flight | undefined {
@@ -19,14 +21,26 @@ export function flightOf(windows: Windows, flight: number, sentAt: SimTime | und
   if (window === undefined || (message?.kind !== 'message' && message?.kind !== 'peerMessage')) return undefined;
 
   const fateIn = (within: Window | undefined) => find(within, receiveRef(flight, 0)) ?? find(within, lossRef(flight, 0));
-  const isQueued = ({ kernel }: RunState) =>
-    kernel.members[message.to - 1]?.inbox.some(({ from, ref }) => from > 0 && ref === flight) === true;
-  if (fateIn(window) === undefined)
-    [window] = windowsWhere(windows, window.end, end, (before, after) => isQueued(before) && !isQueued(after));
+  /** Infinity while it is held; undefined once it has left the link and the receiver's inbox. */
+  const arrivalIn = ({ kernel }: RunState) => {
+    const isSame = ({ from, ref }: Queued) => from > 0 && ref === flight;
+    if (kernel.messageFaults.held.get(linkIndex(message.from, message.to))?.some(isSame)) return Number.POSITIVE_INFINITY;
+    return kernel.members[message.to - 1]?.inbox.find(isSame)?.time;
+  };
+  const faultsIn = (within: Window) =>
+    within.events.flatMap((event) =>
+      event.kind === 'messageFault' && event.flight === flight ? resolved(windows, within, event) : [],
+    );
+  const faults = faultsIn(window);
+  for (const later of fateIn(window) === undefined ? windowsWhere(windows, window.end, end, changeOf(arrivalIn)) : []) {
+    window = later;
+    faults.push(...faultsIn(later));
+    if (fateIn(later) !== undefined) break;
+  }
   const fate = fateIn(window);
   const receive = fate?.kind === 'receive' || fate?.kind === 'peerReceive' ? fate : undefined;
-  const replies = window === undefined || receive === undefined ? [] : repliesTo(windows, window, receive);
-  return { message, receive, loss: fate?.kind === 'loss' ? fate : undefined, replies };
+  const replies = receive === undefined ? [] : repliesTo(windows, window, receive);
+  return { message, receive, loss: fate?.kind === 'loss' ? fate : undefined, faults, replies };
 }
 
 /** The messages that came out of the receipt's step, or of the events of that step. */

@@ -7,7 +7,7 @@ import { type Delivery, ordinalOf } from '../host/index.ts';
 import { ADDRESS_SOURCE, type Queued } from '../kernel/index.ts';
 import { type EventRef, receiveRef } from './eventRef.ts';
 import type { EventOf } from './events.ts';
-import { callAction, connectionAction, lastAction, lastStop } from './faultCauses.ts';
+import { callAction, connectionAction, lastAction, lastStop, snapshotLossAction } from './faultCauses.ts';
 import { emit, type Handling, type MemberTrace, mark, marked } from './memberTrace.ts';
 import { raftStateOf } from './raftState.ts';
 import { changeOf, type Recording, recall, record, sendingOf } from './recording.ts';
@@ -117,7 +117,7 @@ export function traceInput(trace: MemberTrace, input: MemberInput, delivery: Del
     }
     case 'snapshotLost': {
       const peer = ordinalOf(host, input.peer);
-      return notice('snapshotLost', peer, () => connectionAction(kernel, member, peer, false));
+      return notice('snapshotLost', peer, () => snapshotLossAction(kernel, member, peer));
     }
     case 'peer': {
       const peer = ordinalOf(host, input.peer) || (delivery?.source ?? 0) - ADDRESS_SOURCE;

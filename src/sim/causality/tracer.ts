@@ -1,5 +1,6 @@
 /** Observes the replay of one window and records its events. It follows the kernel through its trace rows. */
 import type { MemberOutput } from '../../engine/server/index.ts';
+import { isLinkCut, linkOf } from '../environment/network.ts';
 import type { Host } from '../host/index.ts';
 import { ADDRESS_SOURCE, type Kernel, type RunObserver } from '../kernel/index.ts';
 import { ROW_KIND, type Row } from '../run/trace.ts';
@@ -20,6 +21,7 @@ import { createRecording, type Recording, type RunState, record } from './record
 import { traceServer } from './traceChanges.ts';
 import { createClientObserver, responseKey } from './traceClients.ts';
 import { refusalKey, requestRef, sentKey, sentRef, traceBoot, traceInput } from './traceInputs.ts';
+import { traceMessageFault } from './traceMessageFaults.ts';
 import { traceServerStep } from './traceServerSteps.ts';
 import { createStepObserver } from './traceSteps.ts';
 
@@ -127,6 +129,9 @@ function traceRow(tracer: Tracer, row: Row, source: number, sequence: number): v
     case ROW_KIND.send:
       traceSend(tracer, row, sequence);
       return;
+    case ROW_KIND.messageFault:
+      traceMessageFault(kernel, recording, row, source);
+      return;
     case ROW_KIND.lost: {
       const sent = sentRef(recording, ref);
       const isRefused = source > ADDRESS_SOURCE;
@@ -207,7 +212,8 @@ function traceSend(tracer: Tracer, { time, a: from, b: to, r, ref: flight }: Row
       : ({ kind: 'peerMessage', flight, from, to, arrivesAt, origin, waitedFor, message: output.message } as const);
   const sent = record(recording, from, messageRef(flight, time), cause, body, order);
   recording.marks.set(sentKey(flight), sent);
-  if (r >= 0) return;
+  // On a link that is not cut, the next row says which fault has dropped it.
+  if (r >= 0 || !isLinkCut(linkOf(kernel.network, from, to))) return;
   const link = `${from}>${to}`;
   const cut = cuts.get(link) ?? cutAction(kernel, from, to);
   cuts.set(link, cut);

@@ -192,7 +192,7 @@ export function resolved<Event extends CausalEvent>(windows: Windows, window: Wi
   fill(windows, window, known.cause);
   if ('origin' in known) fill(windows, window, known.origin);
   if ('waitedFor' in known) fill(windows, window, known.waitedFor);
-  if (known.kind === 'loss') fill(windows, window, known.sent);
+  if ('sent' in known) fill(windows, window, known.sent);
   if (known.kind === 'timer' && known.timer === 'election') {
     const { id } = known.resetBy;
     Object.assign(known, { isForced: id.startsWith('action:'), cause: id.includes(':election') ? null : known.resetBy });

@@ -3,7 +3,7 @@
  * entries, in memory and on disk, across crashes. The state is plain data.
  */
 import { committedIn, MAX_MEMBERS, type Scenario } from '../run/scenario.ts';
-import { MESSAGE_CODE, ROLE_CODE, ROW_KIND, type Row } from '../run/trace.ts';
+import { isLossEffect, MESSAGE_CODE, messageFaultEffect, ROLE_CODE, ROW_KIND, type Row } from '../run/trace.ts';
 import { makeViolation, type Violation } from './violation.ts';
 
 /** A member's applied configuration: bit n - 1 stands for member n, and `unplaced` counts the voters without a slot. */
@@ -109,6 +109,9 @@ function checkRow(checker: SafetyChecker, row: Row): void {
   switch (row.kind) {
     case ROW_KIND.send:
       if (row.p === MESSAGE_CODE.voteGranted) recordVote(checker, row, row.a, row.b);
+      return;
+    case ROW_KIND.messageFault:
+      if (isLossEffect(messageFaultEffect(row.p))) checker.seen.lost++;
       return;
     case ROW_KIND.lost:
       checker.seen.lost++;

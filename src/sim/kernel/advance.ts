@@ -11,7 +11,7 @@ import { performWork } from './commitWork.ts';
 import { settleConnections } from './connections.ts';
 import { executeAction } from './executeAction.ts';
 import { nextEvent, planHorizons } from './horizons.ts';
-import { takeDeliveries } from './messageTransport.ts';
+import { horizonBeforeRefusal, takeDeliveries } from './messageTransport.ts';
 import { bootWork } from './processLifecycle.ts';
 import { hasStopRow, releaseRows } from './releaseRows.ts';
 import { CLIENT_SOURCE, type Kernel } from './state.ts';
@@ -76,7 +76,7 @@ function* round(kernel: Kernel, next: SimTime, bound: SimTime, isOneByOne: boole
   for (const [ordinal, client] of kernel.clients) runClient(kernel, client, horizonOf(CLIENT_SOURCE + ordinal));
   const work: Work[] = [];
   for (const member of kernel.members) {
-    const until = horizonOf(member.ordinal);
+    const until = horizonBeforeRefusal(member, horizonOf(member.ordinal));
     const deliveries = takeDeliveries(kernel, member, until);
     if (!member.isUp || member.isPaused || (deliveries.length === 0 && member.nextLocal >= until)) continue;
     work.push({ type: 'run', member: member.ordinal, until, deliveries });

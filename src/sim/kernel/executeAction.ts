@@ -10,12 +10,13 @@ import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
 import { applyClientEffects } from './clients.ts';
 import { performWork } from './commitWork.ts';
 import { settleConnections } from './connections.ts';
+import { loseSnapshot } from './lostSnapshots.ts';
 import { applyMachineFault } from './machineFaults.ts';
 import { claimSlot } from './memberSlots.ts';
-import { loseSnapshot } from './messageTransport.ts';
+import { executeMessageFault, takeFromLink } from './messageFaultActions.ts';
 import { bootWork, killProcess, pauseProcess, resumeProcess } from './processLifecycle.ts';
 import { addRow } from './releaseRows.ts';
-import { type Kernel, type KernelMember, memberOf, notifyMember, type Queued } from './state.ts';
+import { type Kernel, type KernelMember, memberOf, notifyMember } from './state.ts';
 import type { WorkGenerator } from './workItems.ts';
 
 export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerator {
@@ -71,13 +72,10 @@ export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerat
         if (!cutLink(linkOf(kernel.network, from, to), action.cause)) continue;
         row(ROW_KIND.link, { a: from, b: to, p: 1 });
         const target = memberOf(kernel, to);
-        // A message that has already reached a paused process is no longer on the link.
-        const isLost = (queued: Queued) => queued.from === from && queued.time >= at;
-        for (const lost of target.inbox.filter(isLost)) {
+        for (const lost of takeFromLink(kernel, from, to, at, () => true)) {
           row(ROW_KIND.lost, { a: from, b: to, ref: lost.ref });
           loseSnapshot(kernel, lost, target, at, PEER_TIMEOUT);
         }
-        target.inbox = target.inbox.filter((queued) => !isLost(queued));
       }
       settleConnections(kernel, at);
       return;
@@ -89,6 +87,19 @@ export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerat
       return;
     case 'slow':
       for (const [from, to] of action.links) setLatency(kernel.network, kernel.scenario, from, to, action.latency);
+      return;
+    case 'dropMessage':
+    case 'delayMessage':
+    case 'duplicateMessage':
+    case 'dropNext':
+    case 'drop':
+    case 'hold':
+    case 'release':
+    case 'loss':
+    case 'duplicate':
+    case 'reorder':
+    case 'healMessages':
+      executeMessageFault(kernel, action, entry);
       return;
     case 'call': {
       const { client: ordinal } = action;

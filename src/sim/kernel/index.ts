@@ -2,7 +2,6 @@
 export { advance, type Pacing } from './advance.ts';
 export { nextEvent } from './horizons.ts';
 export { act, loadJournal, trimJournal, withdrawCalls } from './journal.ts';
-export { MESSAGE_IDS_PER_MEMBER } from './messageTransport.ts';
 export {
   ADDRESS_SOURCE,
   CLIENT_SOURCE,
@@ -13,6 +12,7 @@ export {
   ETCD_RULES,
   type Kernel,
   type KernelRules,
+  MESSAGE_IDS_PER_MEMBER,
   type MemberException,
   memberCount,
   type Queued,

@@ -8,10 +8,20 @@ import { messageCode, messageIndex } from '../run/classifyMessage.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
 import { notifyClient } from './clients.ts';
+import { sendUnderRules } from './faultyLinks.ts';
+import { loseSnapshot } from './lostSnapshots.ts';
 import { addRow } from './releaseRows.ts';
-import { ADDRESS_SOURCE, enqueue, type Kernel, type KernelMember, memberOf, notifyMember, type Queued } from './state.ts';
+import {
+  ADDRESS_SOURCE,
+  enqueue,
+  type Kernel,
+  type KernelMember,
+  MESSAGE_IDS_PER_MEMBER,
+  memberOf,
+  notifyMember,
+  type Queued,
+} from './state.ts';
 
-export const MESSAGE_IDS_PER_MEMBER = 1_000_000_000;
 /** Matches no process, so that a message for a member that no longer occupies its slot is refused. */
 const NO_INCARNATION = -1;
 
@@ -75,18 +85,7 @@ function transmit(
   const isCut = isLinkCut(link);
   const ref = member.ordinal * MESSAGE_IDS_PER_MEMBER + member.sent++;
   const r = isCut ? time - arrival : arrival - time;
-  addRow(kernel, member.ordinal, sequence, {
-    time,
-    kind: ROW_KIND.send,
-    a: member.ordinal,
-    b: target.ordinal,
-    term,
-    index,
-    p,
-    q,
-    r,
-    ref,
-  });
+  const row: Row = { time, kind: ROW_KIND.send, a: member.ordinal, b: target.ordinal, term, index, p, q, r, ref };
   const queued: Queued = {
     time: arrival,
     source: member.ordinal,
@@ -98,6 +97,11 @@ function transmit(
     attempt: 0,
     ref,
   };
+  if (!isCut && kernel.messageFaults.rules.length > 0) {
+    sendUnderRules(kernel, queued, row);
+    return;
+  }
+  addRow(kernel, member.ordinal, sequence, row);
   if (isCut) loseSnapshot(kernel, queued, target, arrival, PEER_TIMEOUT);
   else enqueue(target, queued);
 }
@@ -113,6 +117,21 @@ function targetOf(kernel: Kernel, member: KernelMember, to: MemberId, time: SimT
     input: { type: 'unreachable', peer: to },
   });
   return undefined;
+}
+
+/**
+ * Lowers a running member's horizon to its next refusal. A refusal draws from the link on which the member sends, so it must come
+ * after the member's earlier events, however far the member could run ahead.
+ */
+export function horizonBeforeRefusal(member: KernelMember, until: SimTime): SimTime {
+  const { inbox, incarnation, nextLocal } = member;
+  if (!member.isUp || member.isPaused) return until;
+  const next = Math.min(nextLocal, inbox[0]?.time ?? until);
+  for (const queued of inbox) {
+    if (queued.time >= until) break;
+    if (queued.from > 0 && queued.incarnation !== incarnation && queued.time > next) return queued.time;
+  }
+  return until;
 }
 
 /** Dequeues a member's deliveries before `until`. Those addressed to a process that is no longer running are refused here. */
@@ -161,24 +180,4 @@ function refuseDelivery(kernel: Kernel, member: KernelMember, delivery: Queued):
 
 function addresseeOf({ input }: Queued): MemberId | undefined {
   return input.type === 'message' ? input.message.to : undefined;
-}
-
-/** If a lost message is a snapshot or its receipt, notifies the snapshot's sender after a timeout, as its transport would. */
-export function loseSnapshot(kernel: Kernel, { input, from }: Queued, target: KernelMember, time: SimTime, after: SimTime): void {
-  let sender: KernelMember;
-  let peer: MemberId;
-  if (input.type === 'peerMessage' && input.message.type === 'snapshotReceived') {
-    sender = target;
-    peer = input.from;
-  } else if (input.type === 'message' && input.state !== undefined) {
-    sender = memberOf(kernel, from);
-    peer = input.message.to;
-  } else return;
-  notifyMember(sender, {
-    // At least a round trip later, because the sender may have run ahead that far.
-    time: time + Math.max(after, 2 * kernel.scenario.latency),
-    source: ADDRESS_SOURCE + sender.ordinal,
-    sequence: sender.addressSequence++,
-    input: { type: 'snapshotLost', peer },
-  });
 }

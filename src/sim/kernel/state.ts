@@ -1,5 +1,5 @@
 /** The kernel's state, which is plain data between two advances. All queues are ordered by (time, source, sequence). */
-import { assert, type Id64, ZERO_ID } from '../../base/index.ts';
+import { assert, clonePrng, type Id64, type Prng, ZERO_ID } from '../../base/index.ts';
 import { etcdRules, type MemberId, type RaftRules } from '../../engine/raft/index.ts';
 import { type DiskRecord, etcdServerRules, type MemberInfo, type ServerRules } from '../../engine/server/index.ts';
 import {
@@ -17,6 +17,7 @@ import { cloneNetwork, createNetwork, type Network } from '../environment/networ
 import type { ChangeNote, Delivery, EntryNote, Host, HostResult, InputObserver, StoreNote } from '../host/index.ts';
 import type { JournalEntry } from '../run/action.ts';
 import { clusterOf, initialDiskRecords } from '../run/initialCluster.ts';
+import type { MessageRule } from '../run/messageFaults.ts';
 import { MAX_MEMBERS, type Scenario, type SimTime } from '../run/scenario.ts';
 import { createTraceHash, type Row, type TraceHash } from '../run/trace.ts';
 
@@ -137,6 +138,17 @@ export interface PendingRow {
   readonly news: ClientNotification | undefined;
 }
 
+/** A rule with the journal order of its action. */
+export type OrderedRule = MessageRule & { readonly order: number };
+
+export interface MessageFaults {
+  rules: readonly OrderedRule[];
+  /** By link index, oldest first. Each keeps the time at which it would have arrived. */
+  readonly held: Map<number, readonly Queued[]>;
+  /** By link index; created by a link's first random fault. */
+  readonly streams: Map<number, Prng>;
+}
+
 export interface Kernel {
   readonly scenario: Scenario;
   readonly rules: KernelRules;
@@ -153,6 +165,7 @@ export interface Kernel {
   readonly network: Network;
   /** Disk and clock faults; absent until the first one. */
   machines?: Machines;
+  readonly messageFaults: MessageFaults;
   readonly clients: Map<number, KernelClient>;
   /** All user actions, executed and scheduled. */
   readonly journal: JournalEntry[];
@@ -195,6 +208,9 @@ export interface RunObserver extends InputObserver {
 export const CLIENT_SOURCE = 100;
 export const ADDRESS_SOURCE = 1_000;
 
+/** A message's id is its sender's ordinal times this, plus the number of its earlier messages. */
+export const MESSAGE_IDS_PER_MEMBER = 1_000_000_000;
+
 /** A cluster at time 0. */
 export function createKernel(scenario: Scenario, rules: KernelRules = ETCD_RULES): Kernel {
   const cluster = clusterOf(scenario);
@@ -208,6 +224,7 @@ export function createKernel(scenario: Scenario, rules: KernelRules = ETCD_RULES
     connections: linkTable(() => ({ isUp: false, version: 0, newsAt: 0 })),
     members: cluster.members.map((member, i) => createMember(i + 1, member.id, initialRecords[i] ?? [])),
     network: createNetwork(scenario),
+    messageFaults: { rules: [], held: new Map(), streams: new Map() },
     clients: new Map(),
     journal: [],
     done: 0,
@@ -229,6 +246,11 @@ export function cloneKernel(kernel: Kernel): Kernel {
     places: new Map(kernel.places),
     connections: kernel.connections.slice(),
     network: cloneNetwork(kernel.network),
+    messageFaults: {
+      rules: kernel.messageFaults.rules,
+      held: new Map(kernel.messageFaults.held),
+      streams: new Map([...kernel.messageFaults.streams].map(([link, stream]) => [link, clonePrng(stream)])),
+    },
     journal: kernel.journal.slice(),
     clients: new Map(
       [...kernel.clients].map(([ordinal, { client, inbox, sequence }]) => [

@@ -1,6 +1,7 @@
 /** The user actions on a cluster, as plain data. The journal consists of these alone. */
 import type { Bytes } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
+import type { Links, MessageFault } from './messageFaults.ts';
 import type { SimTime } from './scenario.ts';
 
 /** Why a directed link is cut. A link carries messages again when its last cause is gone. */
@@ -13,9 +14,6 @@ export interface WallLine {
   readonly x2: number;
   readonly y2: number;
 }
-
-/** Directed links, as [from, to] ordinals. */
-export type Links = readonly (readonly [number, number])[];
 
 /** A fault or a repair. Each has a row in `runs/faults/table.ts` and in `view/fold/faults/table.ts`. */
 export type Fault =
@@ -45,6 +43,7 @@ export type Fault =
    * the wall clock to the correct time.
    */
   | { readonly type: 'clock'; readonly member: number; readonly rate?: number; readonly jump?: number }
+  | MessageFault
   /** Cuts directed links [from, to]. Messages in flight on them, and all later ones, are lost. */
   | {
       readonly type: 'cut';

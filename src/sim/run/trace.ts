@@ -23,8 +23,10 @@ import type { SimTime } from './scenario.ts';
  * | apply | member | | | index | the store's revision then | newest entries up to it that moved the revision by one each | | |
  * | progress | leader | peer | | match | next | progress state code | | |
  * | tally | candidate | voter | | | 1 granted, 2 refused | | | |
- * | send | from | to | term | see {@link MESSAGE_CODE} | message code | entries | µs in flight; negative: the link was cut already | message id |
+ * | send | from | to | term | see {@link MESSAGE_CODE} | message code | entries | µs in flight; negative: it is lost on the way | message id |
  * | lost | from | to | | | | | | message id |
+ * | copy | as in a send row, for a duplicate that the network made | | | | | | | the copy's own id |
+ * | messageFault | from | to | | | see {@link MESSAGE_FAULT_CODE} | journal order of the action | µs until it arrives now | message id |
  * | call | client | member | | | | | µs in flight | call |
  * | answer | client | member | | | 1 ok, 0 error, 2 stream message | 1 = a txn's compare failed (not hashed) | µs in flight | call |
  * | drop | client | member | | | 1 = the answer was lost, 0 = the request was | | | call |
@@ -61,6 +63,8 @@ export const ROW_KIND = {
   compact: 22,
   config: 23,
   refusal: 24,
+  copy: 30,
+  messageFault: 31,
   faultySync: 32,
 } as const;
 
@@ -107,6 +111,35 @@ export const MESSAGE_CODE = {
  * - laterTerm: it is in `term`, and the candidate campaigns for term `q`
  */
 export const REFUSAL_CODE = { newerLog: 1, voted: 2, hearsLeader: 3, laterTerm: 4 } as const;
+
+/**
+ * `p` of a messageFault row: what a user's action did to a message. The row follows the message's send or copy row, and overrides
+ * its arrival time. `overflowed`: lost because its link holds too many. `absent`: the action did not find its message.
+ */
+export const MESSAGE_FAULT_CODE = {
+  dropped: 1,
+  lostAtRandom: 2,
+  overflowed: 3,
+  held: 4,
+  released: 5,
+  delayed: 6,
+  reordered: 7,
+  duplicated: 8,
+  absent: 9,
+} as const;
+
+export type MessageFaultEffect = keyof typeof MESSAGE_FAULT_CODE;
+
+export function messageFaultEffect(code: number): MessageFaultEffect {
+  return Object.keys(MESSAGE_FAULT_CODE)[code - 1] as MessageFaultEffect; // the codes count from 1
+}
+
+/** The effects by which a message is lost. */
+export type LossEffect = 'dropped' | 'lostAtRandom' | 'overflowed';
+
+export function isLossEffect(effect: MessageFaultEffect): effect is LossEffect {
+  return MESSAGE_FAULT_CODE[effect] <= MESSAGE_FAULT_CODE.overflowed;
+}
 
 /** `p` of an end row. */
 export const OUTCOME_CODE = { ok: 0, error: 1, timeout: 2, canceled: 3 } as const;

@@ -3,7 +3,9 @@
  * µs.
  */
 
+import type { MessageRule } from '../../sim/index.ts';
 import type { Alarm } from '../frame/alarms.ts';
+import type { ActionDescription } from '../frame/faultTypes.ts';
 
 export type ClientOperation = 'put' | 'delete' | 'read' | 'txn' | 'compaction';
 
@@ -91,6 +93,10 @@ export type ClusterActivity =
   | { readonly type: 'alarm'; readonly alarm: Alarm }
   /** Joint consensus. Raft §6. */
   | { readonly type: 'joint' }
+  /** Message rules are in effect. */
+  | { readonly type: 'unreliable' }
+  /** A rule keeps the leader's entries from this member. */
+  | { readonly type: 'fallsBehind'; readonly member: string }
   | { readonly type: 'stopped' | 'paused'; readonly members: readonly string[] }
   /** They wait for an fsync that outlasts an election timeout. */
   | { readonly type: 'blocked'; readonly members: readonly string[] }
@@ -236,6 +242,18 @@ export type Rationale =
   | { readonly type: 'joint'; readonly old: number; readonly new: number }
   /** Explains what still works during the alarm, and how to clear it. */
   | { readonly type: 'alarm'; readonly alarm: Alarm }
+  /** `isBlocking`: the rule stops what the headline describes. `others`: the number of further rules. */
+  | {
+      readonly type: 'messageRule';
+      readonly rule: MessageRule['type'];
+      readonly subject: Pick<ActionDescription, 'text' | 'variant'> & {
+        readonly names: readonly string[];
+        readonly who: string;
+        readonly link: string;
+      };
+      readonly others: number;
+      readonly isBlocking: boolean;
+    }
   | { readonly type: 'goesOn' };
 
 export interface Explanation {

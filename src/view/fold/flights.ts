@@ -1,7 +1,8 @@
 /** Folds the messages in flight between members, from their send row until they arrive or fade out. */
-import { MESSAGE_CODE, type Row } from '../../sim/index.ts';
+import { isLossEffect, MESSAGE_CODE, messageFaultEffect, type Row, rulesAfterDropNext } from '../../sim/index.ts';
+import { progressOf } from '../frame/flightProgress.ts';
 import type { Flight, FlightKind } from '../frame/frame.ts';
-import type { Fold } from './state.ts';
+import type { Fold, FoldContext } from './state.ts';
 
 /** How long a lost message stays visible, virtual µs. */
 const LOSS_FADE_TIME = 150_000;
@@ -17,7 +18,29 @@ export function foldSend(fold: Fold, row: Row): void {
   if (!HEARTBEAT_KINDS.has(flight.kind) || flight.carriesRead) fold.revision++;
 }
 
-/** The message of a send row. A later `lost` row is not reflected. */
+/** Where a held message waits, as a fraction of its link: short of the middle, so that the two directions are apart. */
+const HOLD_POINT = 0.35;
+
+export function foldMessageFault(fold: Fold, { time, a, b, p, q, r, ref }: Row, { actions }: FoldContext): void {
+  const fault = messageFaultEffect(p);
+  const action = actions.get(q);
+  if (action?.type === 'dropNext')
+    fold.faults = { ...fold.faults, rules: rulesAfterDropNext(fold.faults.rules, action.message, a, b) };
+  const flight = fold.flights.get(ref);
+  if (flight === undefined || fault === 'absent') return;
+  const start = progressOf(flight, time);
+  if (isLossEffect(fault)) fold.flights.set(ref, { ...flight, fault, lostAt: flight.lostAt ?? time });
+  else if (fault === 'held') {
+    const end = Math.max(start, HOLD_POINT);
+    const course = { since: time, start, until: time + (end - start) * (flight.arrivesAt - flight.sentAt), end };
+    fold.flights.set(ref, { ...flight, fault, course, arrivesAt: Number.POSITIVE_INFINITY });
+  } else {
+    const course = { since: time, start, until: time + r, end: 1 };
+    fold.flights.set(ref, { ...flight, fault, course, arrivesAt: time + r });
+  }
+}
+
+/** The message of a send or copy row. Later rows about it are not reflected. */
 export function flightOf(row: Row): Flight {
   const travel = Math.abs(row.r);
   return {

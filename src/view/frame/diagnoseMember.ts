@@ -2,11 +2,12 @@
  * Diagnoses why a member does not respond, naming the links and members at fault. `ask` suggests an untried member that would
  * respond.
  */
-
+import type { MessageRule } from '../../sim/index.ts';
 import type { Frame, MemberFrame } from './frame.ts';
 import { isCut, isWalled } from './links.ts';
 import { blockedMembers, withBlockedHealth } from './machineSelectors.ts';
 import { membershipStatusOf } from './membership.ts';
+import { ruleAgainstAnyElection, ruleAgainstCall } from './messageRules.ts';
 import { quorumOf } from './quorum.ts';
 import { canLead, isHeardByQuorum, leaderWithQuorum, reaches, reachesQuorum, votersReached } from './reachability.ts';
 
@@ -42,6 +43,8 @@ export type MemberDiagnosis =
       readonly isSplit: boolean;
       readonly ask: string | undefined;
     }
+  /** A message fault lets none of the messages through that the request needs. `message` is '' if it loses all types. */
+  | { readonly is: 'messages'; readonly name: string; readonly message: string; readonly isHeld: boolean }
   /** It reaches a quorum, but there is no leader yet. */
   | { readonly is: 'election'; readonly name: string }
   /** Nothing is wrong any more. */
@@ -50,8 +53,14 @@ export type MemberDiagnosis =
 /**
  * @param member ordinal of the member to diagnose
  * @param tried ordinals of all members that the client has tried
+ * @param need the kind of request; omitted: either
  */
-export function diagnoseMember(current: Frame, member: number, tried: readonly number[] = [member]): MemberDiagnosis | undefined {
+export function diagnoseMember(
+  current: Frame,
+  member: number,
+  tried: readonly number[] = [member],
+  need?: 'read' | 'write',
+): MemberDiagnosis | undefined {
   const frame = withBlockedHealth(current);
   const target = frame.members[member - 1];
   if (target === undefined) return undefined;
@@ -65,6 +74,11 @@ export function diagnoseMember(current: Frame, member: number, tried: readonly n
   if (membershipStatusOf(target) === 'removed') return { is: 'removed', name, ask };
   if (target.health === 'blocked') return { is: 'fsync', name, blocked: [name], ask };
   if (target.health !== 'up') return { is: 'stopped', name, ask };
+  if (leader !== undefined && reaches(frame, target, leader)) {
+    const kinds = need === undefined ? [false, true] : [need === 'read'];
+    const [rule] = kinds.flatMap((isRead) => ruleAgainstCall(frame, target, leader, isRead) ?? []);
+    if (rule !== undefined) return blockedBy(rule, name);
+  }
   if (leader !== undefined && reaches(frame, target, leader)) return { is: 'over', name };
   if (leader !== undefined && (target.role !== 'leader' || reachesQuorum(frame, target)))
     return {
@@ -78,6 +92,8 @@ export function diagnoseMember(current: Frame, member: number, tried: readonly n
   const isElectable = reachesQuorum(frame, target);
   const blocked = blockedMembers(frame).filter((one) => (isElectable ? one.ordinal === target.leader : one.isVoter));
   if (blocked.length > 0) return { is: 'fsync', name, blocked: blocked.map((one) => one.name), ask: isElectable ? undefined : ask };
+  const obstacle = isElectable ? ruleAgainstAnyElection(frame) : undefined;
+  if (obstacle !== undefined) return blockedBy(obstacle, name);
   if (isElectable) return { is: 'election', name };
   const voters = frame.members.filter((one) => one.isVoter);
   const { config } = frame;
@@ -95,6 +111,10 @@ export function diagnoseMember(current: Frame, member: number, tried: readonly n
     isSplit: isPartitioned && reached + unreachable.cut.length >= needed,
     ask,
   };
+}
+
+function blockedBy(rule: MessageRule, name: string): MemberDiagnosis {
+  return { is: 'messages', name, message: 'message' in rule ? rule.message : '', isHeld: rule.type === 'hold' };
 }
 
 /** The other voters that a member does not reach: they are not running, or a link is cut in at least one direction. */

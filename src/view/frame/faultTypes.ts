@@ -1,5 +1,5 @@
 /** The types for faults in frames and on the timeline. `../fold/faults/table.ts` computes them. */
-import type { Fault, Machines } from '../../sim/index.ts';
+import type { Fault, Machines, MessageFault, MessageRule } from '../../sim/index.ts';
 
 /** Immutable: frames, keyframes and checkpoints share it. */
 export interface ActiveFaults {
@@ -7,6 +7,8 @@ export interface ActiveFaults {
   readonly paused: readonly number[];
   /** Latency in µs by `from>to`. Other links have the scenario's latency. */
   readonly latencies: Readonly<Record<string, number>>;
+  /** The rules that drop, hold, duplicate or reorder messages, oldest first. */
+  readonly rules: readonly MessageRule[];
   /** Disk and clock faults; absent until the first one. */
   readonly machines?: Machines;
   /** By ordinal: the fsync in progress on a slow or stalled disk. Query it with `isInFaultySync`. */
@@ -19,22 +21,24 @@ export interface FaultySync {
   readonly isBlocking: boolean;
 }
 
-export const NO_FAULTS: ActiveFaults = { paused: [], latencies: {} };
+export const NO_FAULTS: ActiveFaults = { paused: [], latencies: {}, rules: [] };
 
 type ProcessActionName = 'stop' | 'start' | 'pause' | 'resume' | 'timeout';
 type MachineActionName = 'diskSlow' | 'diskStall' | 'diskOk' | 'clockRate' | 'clockJump' | 'clockOk';
+export type MessageActionName = Exclude<MessageFault['type'], 'healMessages'>;
 type LinkActionName = 'cut' | 'isolate' | 'split' | 'heal' | 'slow';
 
 /** The facts from which timeline labels, toasts and branch names are worded. Branches store it, so names and values must stay. */
 export interface ActionDescription {
   /** The key of its texts in `i18n`. */
-  readonly is: ProcessActionName | MachineActionName | LinkActionName | 'call';
+  readonly is: ProcessActionName | MachineActionName | LinkActionName | MessageActionName | 'call';
   /** The members that it names, or the two ends of its link. Empty if it affects several links. */
   readonly members: readonly number[];
   /** The command line of a call, or a fault's argument if its texts show it; otherwise ''. */
   readonly text: string;
-  /** `oneWay`: a cut from the first member to the second. `split`: a heal that removes a wall. `reset`: the usual latency. */
-  readonly variant?: 'oneWay' | 'split' | 'reset';
+  /** `oneWay`: from the first member to the second. `absent`: the message that it names was not in flight.
+   * `split`: a heal that removes a wall. `reset`: the usual latency. */
+  readonly variant?: 'oneWay' | 'absent' | 'split' | 'reset';
 }
 
 /** An entry in the list of active faults. */

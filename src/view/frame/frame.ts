@@ -3,7 +3,7 @@
  * are all that the UI renders from. Members are identified by ordinal (1, 2, …; 0 = none); times are virtual µs.
  */
 import type { Chunks } from '../../base/index.ts';
-import type { Action, ChangeNote, InitialStore, StoreNote } from '../../sim/index.ts';
+import type { Action, ChangeNote, InitialStore, MessageFaultEffect, StoreNote } from '../../sim/index.ts';
 import type { ActionDescription, ActiveFaults } from './faultTypes.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
@@ -149,12 +149,24 @@ export interface Flight {
   /** Entries carried. */
   readonly count: number;
   readonly sentAt: number;
-  /** When it arrives, or would have arrived. */
+  /** When it arrives, or would have arrived; Infinity while it is held. */
   readonly arrivesAt: number;
   /** When it was, or will be, lost (link cut, receiver stopped); undefined = it arrives. */
   readonly lostAt: number | undefined;
   /** True for ReadIndex heartbeats and their responses. */
   readonly carriesRead: boolean;
+  /** The last thing that a user's fault did to it. */
+  readonly fault?: MessageFaultEffect;
+  /** Set once its arrival has changed. Read it with `progressOf`. */
+  readonly course?: FlightCourse;
+}
+
+/** From `since` on, a message moves from `start` to `end`, which it reaches at `until`. Both are fractions of its link. */
+export interface FlightCourse {
+  readonly since: number;
+  readonly start: number;
+  readonly until: number;
+  readonly end: number;
 }
 
 /** One call of a client, from the prompt to the member and back. */

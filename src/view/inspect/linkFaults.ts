@@ -19,7 +19,7 @@ export function linkFaultsAt(
   const faults: LinkFault[] = [];
   for (const entry of journal) {
     const { action } = entry;
-    if (entry.at > time || !('links' in action)) continue;
+    if (entry.at > time || (action.type !== 'cut' && action.type !== 'heal' && action.type !== 'slow')) continue;
     const affected = action.links.flatMap(([from, to]) => standing.get(`${from}>${to}`) ?? []);
     if (action.type === 'heal') {
       for (const causes of affected)

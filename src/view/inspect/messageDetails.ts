@@ -19,6 +19,7 @@ export type MessageFate =
   | { readonly type: 'unsent' }
   /** It may also have arrived at a paused member, which has not read it. */
   | { readonly type: 'inFlight'; readonly arrivesAt: SimTime }
+  | { readonly type: 'held' }
   | { readonly type: 'lost' }
   | {
       readonly type: 'received';
@@ -35,19 +36,31 @@ export interface MessageDetails extends MessageName {
   readonly fields: readonly MessageField[];
   readonly unusedFields: readonly string[];
   readonly fate: MessageFate;
+  /** A user's fault has made it, or changed its arrival. */
+  readonly hasFault: boolean;
 }
 
 /** The message as it is known just before `time`. */
 export function messageDetails(flight: Flight, time: SimTime, ordinalOf: (id: MemberId) => number): MessageDetails {
   const sent = flight.message;
   const fields = sent.kind === 'message' ? messageFields(sent.message, ordinalOf) : [];
-  return { ...nameOf(sent), fields, unusedFields: sent.kind === 'message' ? unusedFields(fields) : [], fate: fateOf(flight, time) };
+  const hasFault = (sent.kind === 'message' && sent.isCopy === true) || flight.faults.some(({ at }) => at < time);
+  return {
+    ...nameOf(sent),
+    hasFault,
+    fields,
+    unusedFields: sent.kind === 'message' ? unusedFields(fields) : [],
+    fate: fateOf(flight, time),
+  };
 }
 
-function fateOf({ message, receive, loss, replies }: Flight, time: SimTime): MessageFate {
+function fateOf({ message, receive, loss, faults, replies }: Flight, time: SimTime): MessageFate {
   if (time <= message.at) return { type: 'unsent' };
   if (loss !== undefined && loss.at < time) return { type: 'lost' };
-  if (receive === undefined || time <= receive.at) return { type: 'inFlight', arrivesAt: message.arrivesAt };
+  if (receive === undefined || time <= receive.at) {
+    const { arrivesAt } = faults.findLast(({ at }) => at < time) ?? message;
+    return arrivesAt === undefined ? { type: 'held' } : { type: 'inFlight', arrivesAt };
+  }
   const isRaft = receive.kind === 'receive';
   return {
     type: 'received',

@@ -31,8 +31,15 @@ export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
 export function blockedCallStatus(frame: Frame): QuorumStatusData | undefined {
   for (const call of frame.calls) {
     if (call.state !== 'open' || call.answer !== undefined || call.kind === 'watch' || frame.time < call.arrivesAt) continue;
-    const trouble = diagnoseMember(frame, call.member);
-    if (trouble?.is !== 'quorum' && trouble?.is !== 'link' && trouble?.is !== 'stopped' && trouble?.is !== 'fsync') continue;
+    const trouble = diagnoseMember(frame, call.member, undefined, call.kind === 'get' ? 'read' : 'write');
+    if (
+      trouble?.is !== 'quorum' &&
+      trouble?.is !== 'link' &&
+      trouble?.is !== 'stopped' &&
+      trouble?.is !== 'fsync' &&
+      trouble?.is !== 'messages'
+    )
+      continue;
     const isCommitted = call.index > 0 && fateOf(frame, call.term, call.index) === 'committed';
     // A member that knows of the commit responds after applying it, regardless of its links.
     const knows = isCommitted && (frame.members[call.member - 1]?.commitIndex ?? 0) >= call.index;

@@ -123,7 +123,7 @@ function firstAck(frame: Frame, leader: MemberFrame, index: number, members: rea
   let first: Flight | undefined;
   for (const flight of frame.flights) {
     if (flight.kind !== 'ack' || flight.to !== leader.ordinal || flight.index < index || flight.lostAt !== undefined) continue;
-    if (!members.includes(flight.from)) continue;
+    if (!members.includes(flight.from) || flight.fault === 'held') continue;
     if (first === undefined || flight.arrivesAt < first.arrivesAt) first = flight;
   }
   return first?.from ?? 0;

@@ -164,7 +164,7 @@ export type QuorumStatusData =
       readonly type: 'stuck';
       readonly call: StuckCall;
       /** The diagnosis of the member that the call was sent to. */
-      readonly trouble: Extract<MemberDiagnosis, { readonly is: 'quorum' | 'link' | 'stopped' | 'fsync' }>;
+      readonly trouble: Extract<MemberDiagnosis, { readonly is: 'quorum' | 'link' | 'stopped' | 'fsync' | 'messages' }>;
       /** Its entry can no longer be committed. */
       readonly isDoomed: boolean;
       /** Index of its entry if that is already committed without the member knowing; 0 otherwise. */

@@ -1,5 +1,5 @@
 /** The events of the sequence diagram and the event list, as plain records. Times are virtual µs; members and clients are ordinals. */
-import type { Fault, Row } from '../../sim/index.ts';
+import type { Fault, LossEffect, MessageFaultEffect, Row } from '../../sim/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { FlightKind, Refusal, Role } from '../frame/frame.ts';
 
@@ -35,8 +35,8 @@ export interface TimeRange {
 export interface Loss {
   /** For a link that was cut before the message was sent: halfway through its flight, as on the stage. */
   readonly at: number;
-  /** `cut`: the link was cut. `stopped`: the receiver's process was not running. */
-  readonly by: 'cut' | 'stopped';
+  /** `cut`: the link was cut. `stopped`: the receiver's process was not running. Otherwise a message fault. */
+  readonly by: 'cut' | 'stopped' | LossEffect;
 }
 
 export interface RoleState {
@@ -67,8 +67,10 @@ export type SequenceEventBody =
       readonly index: number;
       readonly count: number;
       readonly carriesRead: boolean;
-      /** When it arrives, or would have arrived. */
+      /** When it arrives, or would have arrived; Infinity while it is held. */
       readonly arrivesAt: number;
+      /** The last thing that a user's fault did to it, short of losing it. */
+      readonly effect?: Exclude<MessageFaultEffect, LossEffect | 'absent'>;
       readonly loss: Loss | undefined;
     }
   | (CallFields & {

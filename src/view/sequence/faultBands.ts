@@ -2,7 +2,7 @@
 import { unreachable } from '../../base/index.ts';
 import type { Fault, Links } from '../../sim/index.ts';
 import { membersOf } from '../fold/faults/faultView.ts';
-import { describeFault } from '../fold/faults/table.ts';
+import { describeFault, isHarmful } from '../fold/faults/table.ts';
 import type { FaultBand } from './events.ts';
 
 export interface FaultBands {
@@ -53,6 +53,26 @@ export function addFault(state: FaultBands, fault: Fault, id: number, time: numb
       end(linkEffects('slow', fault.links, ''));
       if (fault.latency !== undefined) begin(linkEffects('slow', fault.links, ''), affectedMembers(fault));
       return;
+    case 'drop':
+    case 'hold':
+    case 'loss':
+    case 'duplicate':
+    case 'reorder': {
+      const effects = linkEffects('rule', fault.links, 'message' in fault ? `type/${fault.message}/` : `${fault.type}/`);
+      end(effects);
+      if (isHarmful(fault)) begin(effects, affectedMembers(fault));
+      return;
+    }
+    case 'release':
+      end(linkEffects('rule', fault.links, fault.message === undefined ? 'type/' : `type/${fault.message}/`));
+      return;
+    case 'healMessages':
+      end(linkEffects('rule', fault.links, ''));
+      return;
+    case 'dropMessage':
+    case 'delayMessage':
+    case 'duplicateMessage':
+    case 'dropNext':
     case 'electionTimeout':
       return;
     default:

@@ -1,6 +1,6 @@
 /** Reads events from the index: by id, by time range and filter, and the neighbours of an event. */
 import { assert } from '../../base/index.ts';
-import { callText, isFault, OUTCOME_CODE, ROW_KIND, type Row } from '../../sim/index.ts';
+import { callText, isFault, isLossEffect, messageFaultEffect, OUTCOME_CODE, ROW_KIND, type Row } from '../../sim/index.ts';
 import { describeFault, isHarmful } from '../fold/faults/table.ts';
 import { flightOf } from '../fold/flights.ts';
 import { ROLES, refusalOf } from '../fold/members.ts';
@@ -106,10 +106,26 @@ function rowOf({ recording, columns }: SequenceIndex, id: number): Row {
 function bodyOf(index: SequenceIndex, id: number, row: Row): SequenceEventBody {
   const { time, a, b, p, q, r, ref } = row;
   switch (row.kind) {
-    case ROW_KIND.send: {
+    case ROW_KIND.send:
+    case ROW_KIND.copy: {
       const { kind, from, to, term, count, carriesRead, arrivesAt } = flightOf(row);
       const loss = lossOf(index, id);
-      return { type: 'message', message: kind, flight: ref, from, to, term, index: row.index, count, carriesRead, arrivesAt, loss };
+      const sent = {
+        type: 'message',
+        message: kind,
+        flight: ref,
+        from,
+        to,
+        term,
+        index: row.index,
+        count,
+        carriesRead,
+        loss,
+      } as const;
+      const code = index.columns.effect[id] ?? 0;
+      const effect = code === 0 ? undefined : messageFaultEffect(code);
+      if (effect === undefined || effect === 'absent' || isLossEffect(effect)) return { ...sent, arrivesAt };
+      return { ...sent, effect, arrivesAt: Math.max(arrivesAt, index.columns.end[id] ?? 0) };
     }
     case ROW_KIND.call:
       return {
@@ -150,7 +166,10 @@ function bodyOf(index: SequenceIndex, id: number, row: Row): SequenceEventBody {
     case ROW_KIND.action: {
       const fault = index.recording.actions.get(ref);
       assert(fault !== undefined && isFault(fault), 'only the action rows of faults are indexed', { order: ref });
-      return { type: 'fault', fault, description: describeFault(fault), isHarmful: isHarmful(fault) };
+      const description = describeFault(fault);
+      if (index.ineffective.has(ref))
+        return { type: 'fault', fault, description: { ...description, variant: 'absent' }, isHarmful: false };
+      return { type: 'fault', fault, description, isHarmful: isHarmful(fault) };
     }
     case ROW_KIND.boot:
       return { type: 'boot', member: a };
@@ -175,9 +194,11 @@ function roleOf({ term, p, q, r }: Row): RoleState {
   return { role: ROLES[p] ?? 'follower', term, vote: q, leader: r };
 }
 
+const FATES = Object.keys(FATE) as (keyof typeof FATE)[]; // by their codes, which count from 0
+
 function lossOf({ columns }: SequenceIndex, id: number): Loss | undefined {
-  const fate = columns.fate[id];
-  return fate === FATE.delivered ? undefined : { at: columns.end[id] ?? 0, by: fate === FATE.cut ? 'cut' : 'stopped' };
+  const by = FATES[columns.fate[id] ?? 0] ?? 'delivered';
+  return by === 'delivered' ? undefined : { at: columns.end[id] ?? 0, by };
 }
 
 function textOf({ recording, orderOfCall }: SequenceIndex, call: number): string {

@@ -2,12 +2,21 @@
  * Indexes a recording's rows as sequence events, incrementally and only when asked. The index is a set of columns by event id, with
  * sorted id lists by kind and lane, so that any range is found by binary search. `readEvents.ts` makes records from it.
  */
-import { isFault, MESSAGE_CODE, OUTCOME_CODE, REPEATED_ROW, ROW_KIND, type RowBatch } from '../../sim/index.ts';
+import {
+  isFault,
+  isLossEffect,
+  MESSAGE_CODE,
+  messageFaultEffect,
+  OUTCOME_CODE,
+  REPEATED_ROW,
+  ROW_KIND,
+  type RowBatch,
+} from '../../sim/index.ts';
 import type { Recording } from '../fold/traceRecording.ts';
 import { type Lane, SEQUENCE_KINDS, type SequenceKind } from './events.ts';
 import { addFault, type FaultBands } from './faultBands.ts';
 
-export const FATE = { delivered: 0, cut: 1, stopped: 2 } as const;
+export const FATE = { delivered: 0, cut: 1, stopped: 2, dropped: 3, lostAtRandom: 4, overflowed: 5 } as const;
 
 /** The events of one kind. */
 export interface KindIndex {
@@ -42,6 +51,8 @@ interface Columns {
   /** The receiver's lane; 0 for other events than messages. */
   readonly to: Int16Array;
   readonly fate: Uint8Array;
+  /** The `MESSAGE_FAULT_CODE` that last changed a message's arrival; 0 = none. */
+  readonly effect: Uint8Array;
 }
 
 export interface SequenceIndex {
@@ -62,6 +73,10 @@ export interface SequenceIndex {
   readonly requestOfCall: Map<number, number>;
   readonly orderOfCall: Map<number, number>;
   readonly members: Map<number, MemberState>;
+  /** The journal orders of the actions whose message was not in flight. */
+  readonly ineffective: Set<number>;
+  /** The first event whose `end` has changed since `latestEnd` was computed; Infinity = none. */
+  retimedFrom: number;
   /** The latest link row that cut a link. The rows of the messages lost on it follow immediately. */
   lastCut: { readonly from: number; readonly to: number; readonly time: number } | undefined;
 }
@@ -80,6 +95,7 @@ export function sequenceOf(recording: Recording): SequenceIndex {
     addBatch(index, batch);
     index.batch++;
   }
+  updateLatestEnds(index);
   return index;
 }
 
@@ -106,6 +122,8 @@ function createIndex(recording: Recording): SequenceIndex {
     requestOfCall: new Map(),
     orderOfCall,
     members: new Map(),
+    ineffective: new Set(),
+    retimedFrom: Number.POSITIVE_INFINITY,
     lastCut: undefined,
   };
 }
@@ -119,6 +137,7 @@ function createColumns(size: number): Columns {
     from: new Int16Array(size),
     to: new Int16Array(size),
     fate: new Uint8Array(size),
+    effect: new Uint8Array(size),
   };
 }
 
@@ -126,7 +145,7 @@ function reserve(index: SequenceIndex, added: number): void {
   const old = index.columns;
   if (index.count + added <= old.at.length) return;
   index.columns = createColumns(Math.ceil(1.5 * (index.count + added)));
-  for (const name of ['position', 'at', 'end', 'kind', 'from', 'to', 'fate'] as const) index.columns[name].set(old[name]);
+  for (const name of ['position', 'at', 'end', 'kind', 'from', 'to', 'fate', 'effect'] as const) index.columns[name].set(old[name]);
 }
 
 const kindCode = (kind: SequenceKind) => SEQUENCE_KINDS.indexOf(kind);
@@ -176,6 +195,8 @@ function phaseOf(rows: RowBatch, i: number): number {
     case ROW_KIND.stop:
       return rows.p[i] === 0 ? 0 : 2; // a crash precedes a restart; a removal follows its apply
     case ROW_KIND.send:
+    case ROW_KIND.copy:
+    case ROW_KIND.messageFault:
     case ROW_KIND.answer:
     case ROW_KIND.link:
     case ROW_KIND.lost:
@@ -212,7 +233,8 @@ function addRow(index: SequenceIndex, rows: RowBatch, i: number): void {
   const r = rows.r[i] ?? 0;
   const ref = rows.ref[i] ?? 0;
   switch (kind) {
-    case ROW_KIND.send: {
+    case ROW_KIND.send:
+    case ROW_KIND.copy: {
       const id = addEvent(index, messageKindCode(p), time, a, b, time + Math.abs(r));
       const sender = memberOf(index, a);
       sender.sent.push(id);
@@ -221,10 +243,20 @@ function addRow(index: SequenceIndex, rows: RowBatch, i: number): void {
       return;
     }
     case ROW_KIND.lost: {
-      const { sent, lastFlight } = memberOf(index, a);
       const { lastCut } = index;
       const isCut = lastCut?.time === time && lastCut.from === a && lastCut.to === b;
-      markLost(index, sent[sent.length - 1 - (lastFlight - ref)], time, isCut ? FATE.cut : FATE.stopped);
+      markLost(index, idOfFlight(index, a, ref), time, isCut ? FATE.cut : FATE.stopped);
+      return;
+    }
+    case ROW_KIND.messageFault: {
+      const effect = messageFaultEffect(p);
+      const id = idOfFlight(index, a, ref);
+      if (effect === 'absent') index.ineffective.add(rows.q[i] ?? 0);
+      else if (isLossEffect(effect)) markLost(index, id, time, FATE[effect]);
+      else if (id !== undefined) {
+        index.columns.effect[id] = p;
+        setEnd(index, id, effect === 'held' ? Number.POSITIVE_INFINITY : time + r);
+      }
       return;
     }
     case ROW_KIND.link:
@@ -330,15 +362,38 @@ function addEvent(index: SequenceIndex, kind: number, at: number, from: Lane, to
 }
 
 /** @param id undefined if the message was sent before the recording's first row */
-function markLost({ columns, kinds }: SequenceIndex, id: number | undefined, time: number, fate: number): void {
+function markLost(index: SequenceIndex, id: number | undefined, time: number, fate: number): void {
   if (id === undefined) return;
-  columns.end[id] = Math.min(time, columns.end[id] ?? 0);
+  const { columns, kinds } = index;
+  // A message that is lost when it is sent gets its reason from the next row.
+  const isKnown = columns.fate[id] !== FATE.delivered;
   columns.fate[id] = fate;
+  if (isKnown) return;
+  if (columns.effect[id] === 0) columns.end[id] = Math.min(time, columns.end[id] ?? 0);
+  else setEnd(index, id, time);
   const { lostByLane } = kinds[columns.kind[id] ?? 0] as KindIndex; // there is one for each kind
   const lost = listOf(lostByLane, columns.from[id] ?? 0);
   let slot = lost.length;
   while (slot > 0 && (lost[slot - 1] ?? 0) > id) slot--;
   lost.splice(slot, 0, id);
+}
+
+function idOfFlight(index: SequenceIndex, sender: number, flight: number): number | undefined {
+  const { sent, lastFlight } = memberOf(index, sender);
+  return sent[sent.length - 1 - (lastFlight - flight)];
+}
+
+function setEnd(index: SequenceIndex, id: number, end: number): void {
+  index.columns.end[id] = end;
+  index.retimedFrom = Math.min(index.retimedFrom, id);
+}
+
+function updateLatestEnds(index: SequenceIndex): void {
+  for (const { ids, latestEnd } of index.kinds) {
+    for (let i = ids.findLastIndex((id) => id < index.retimedFrom) + 1; i < ids.length; i++)
+      latestEnd[i] = Math.max(latestEnd[i - 1] ?? 0, index.columns.end[ids[i] ?? 0] ?? 0);
+  }
+  index.retimedFrom = Number.POSITIVE_INFINITY;
 }
 
 function listOf(lists: Map<Lane, number[]>, lane: Lane): number[] {

@@ -1,6 +1,6 @@
 /** Answers a `WhySubject` from a history's causal event log: the reasons, their rules, and the chain of causes. */
 import { unreachable } from '../../base/index.ts';
-import { type CausalEvent, type EventLog, eventLogOf, type History } from '../../sim/index.ts';
+import { type CausalEvent, type EventLog, eventLogOf, type Flight, type History } from '../../sim/index.ts';
 import { explainCall } from './call.ts';
 import { causeChain, directCause } from './causes.ts';
 import type { WhyContext } from './clusterState.ts';
@@ -69,6 +69,7 @@ function explainEvent(context: WhyContext, event: CausalEvent | undefined): Find
   const questions: Partial<Record<typeof reason.type, WhyQuestion>> = {
     sent: { type: 'sent' },
     lost: { type: 'lost' },
+    messageFault: { type: 'messageFault' },
     watchEvent: { type: 'watchEvent' },
     leaseExpired: { type: 'lease' },
   };
@@ -93,12 +94,25 @@ function explainFlight(context: WhyContext, id: number, sentAt: number): Finding
   const { log, time } = context;
   const flight = log.flightOf(id, sentAt);
   if (flight === undefined) return undefined;
-  const { message, loss, receive } = flight;
+  const { loss } = flight;
   if (loss !== undefined && loss.at < time) return explainEvent(context, loss);
+  const fault = flight.faults.findLast(({ at }) => at < time);
+  if (fault !== undefined) {
+    // The decision on a vote request, or the reason for sending, follows the fault.
+    const rest = explainDelivered(context, flight);
+    const finding = explainEvent(context, fault);
+    return finding && { ...finding, reasons: [...finding.reasons, ...(rest?.reasons ?? [])] };
+  }
+  return explainDelivered(context, flight);
+}
+
+function explainDelivered(context: WhyContext, { message, receive }: Flight): Finding | undefined {
+  const { log, time } = context;
   if (receive !== undefined && receive.at < time && voteOn(log, receive) !== undefined) return explainEvent(context, receive);
   // A response to a vote request is explained by the voter's decision.
   const origin = log.get(message.origin);
-  const isVoteResponse = message.kind === 'message' && ['MsgVoteResp', 'MsgPreVoteResp'].includes(message.message.type);
+  const isVoteResponse =
+    message.kind === 'message' && !message.isCopy && ['MsgVoteResp', 'MsgPreVoteResp'].includes(message.message.type);
   return explainEvent(context, isVoteResponse && origin !== undefined ? origin : message);
 }
 

@@ -2,6 +2,7 @@
 
 import type { CausalEvent, EventLog, EventOf, MemberRaftState } from '../../sim/index.ts';
 import {
+  blockingStatus,
   type ClusterState,
   clusterStateAt,
   inactivity,
@@ -111,7 +112,11 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
   const confirmed = server.reads.confirmed.find(({ reads }) => reads.some(isOwn));
   const lagging = (index: number, cause: CausalEvent | undefined): Status =>
     state.commit < index
-      ? orObstacle({ type: 'awaitsCommitIndex', member, index, commit: state.commit }, leaderObstacle(cluster, state), cause)
+      ? orObstacle(
+          { type: 'awaitsCommitIndex', member, index, commit: state.commit },
+          leaderObstacle(cluster, state) ?? blockingStatus(cluster, 'MsgApp', state.lead, [member]),
+          cause,
+        )
       : orObstacle(
           state.applied < index ? { type: 'awaitsApply', member, index, applied: state.applied } : { type: 'inProgress', member },
           undefined,
@@ -141,14 +146,17 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
   const reason: Reason = isPostponed
     ? { type: 'readPostponed', leader: leader.member, term: leader.term }
     : { type: 'confirmingRead', member, leader: state.lead };
-  return orObstacle(reason, leaderObstacle(cluster, state), find('readIndex'));
+  const obstacle =
+    leaderObstacle(cluster, state, isPostponed ? 'MsgApp' : 'MsgHeartbeat') ??
+    blockingStatus(cluster, 'MsgReadIndex', member, [state.lead]);
+  return orObstacle(reason, obstacle, find('readIndex'));
 }
 
 /** Why the member's leader cannot serve it; undefined if it can. */
-function leaderObstacle(cluster: ClusterState, state: MemberRaftState): Status | undefined {
+function leaderObstacle(cluster: ClusterState, state: MemberRaftState, request?: 'MsgApp' | 'MsgHeartbeat'): Status | undefined {
   if (state.lead === 0) return missingQuorum(cluster, state);
   const leader = cluster.members.get(state.lead);
-  return unreachableLeader(cluster, state.member, state.lead) ?? (leader && missingQuorum(cluster, leader));
+  return unreachableLeader(cluster, state.member, state.lead) ?? (leader && missingQuorum(cluster, leader, request));
 }
 
 /** A write that was handed to Raft, and that no leader has appended. */
@@ -161,11 +169,13 @@ function forwardStatus(
   const { member } = proposal;
   const forward = events.filter((event) => event.kind === 'message').findLast(({ message }) => message.type === 'MsgProp');
   if (forward === undefined) return { reasons: [reasonOf(log, proposal)], cause: proposal.cause };
-  const { loss, receive } = log.flightOf(forward.flight, forward.at) ?? {};
+  const { loss, receive, faults = [] } = log.flightOf(forward.flight, forward.at) ?? {};
   const isDropped = receive?.kind === 'receive' && receive.check.type !== 'forwarded';
   const ending = loss ?? (isDropped ? receive : undefined);
   if (ending !== undefined && ending.at < cluster.time)
     return { reasons: [reasonOf(log, ending), { type: 'notResent', member }], cause: ending };
+  const fault = faults.findLast(({ at }) => at < cluster.time);
+  if (fault?.effect === 'held') return { reasons: [reasonOf(log, fault)], cause: fault.cause };
   const inactive = inactivity(cluster, forward.to);
   const forwarding: Reason = { type: 'forwarding', member: forward.from, leader: forward.to };
   return { reasons: [forwarding, ...(inactive?.reasons ?? [])], cause: inactive?.cause ?? forward };

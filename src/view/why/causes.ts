@@ -3,7 +3,7 @@
  * further message came, an explanation continues with that fault instead.
  */
 import type { CausalEvent, EventRef } from '../../sim/index.ts';
-import { clusterStateAt, missingQuorum, unreachableLeader, type WhyContext } from './clusterState.ts';
+import { blockingStatus, clusterStateAt, missingQuorum, unreachableLeader, type WhyContext } from './clusterState.ts';
 
 export function directCause(context: WhyContext, event: CausalEvent): EventRef | null {
   return faultBehind(context, event) ?? event.cause;
@@ -29,7 +29,10 @@ function faultBehind({ history }: WhyContext, event: CausalEvent): EventRef | un
   const state = cluster.members.get(event.member);
   if (state === undefined) return undefined;
   const hasLeader = event.timer === 'election' && event.lead !== 0;
-  const fault = (hasLeader ? unreachableLeader(cluster, event.member, event.lead) : missingQuorum(cluster, state))?.cause;
+  const obstacle = hasLeader
+    ? (unreachableLeader(cluster, event.member, event.lead) ?? blockingStatus(cluster, 'MsgHeartbeat', event.lead, [event.member]))
+    : missingQuorum(cluster, state, event.timer === 'checkQuorum' ? 'MsgHeartbeat' : undefined);
+  const fault = obstacle?.cause;
   const silentFrom = hasLeader ? event.leaderHeardAt : event.at - (event.timer === 'checkQuorum' ? event.interval : event.timeout);
   // A later fault came too late to have stopped the next heartbeat.
   return fault && fault.at <= silentFrom + 2 * state.tick ? fault : undefined;

@@ -14,6 +14,7 @@ import {
   memberRaftStateOf,
   runAt,
 } from '../../sim/index.ts';
+import { describeMessageFault, type RaftRequest, ruleAgainstRequest } from '../frame/messageRules.ts';
 import type { QuorumCount, Reason } from './reasons.ts';
 
 /** What every explanation reads. It covers the events before `time`. */
@@ -92,12 +93,43 @@ export function inactivity(cluster: ClusterState, member: number): Status | unde
   return { reasons: [reason], cause: lastFault(cluster, member, [member]) };
 }
 
+/** The message rule that lets none of these requests, or none of their responses, through between a member and one of `others`. */
+export function blockingStatus(
+  cluster: ClusterState,
+  request: RaftRequest,
+  member: number,
+  others: readonly number[],
+): Status | undefined {
+  const { rules } = cluster.run.kernel.messageFaults;
+  const [rule] = others.flatMap((other) => ruleAgainstRequest(rules, request, member, other) ?? []);
+  const entry = rule && cluster.history.run.kernel.journal[rule.order];
+  return (
+    rule && { reasons: [{ type: 'blockedByRule', action: describeMessageFault(rule) }], cause: entry ? actionRef(entry) : null }
+  );
+}
+
+/** The request for which a member in each role needs a quorum of responses. */
+const REQUESTS = {
+  StateLeader: 'MsgApp',
+  StateCandidate: 'MsgVote',
+  StatePreCandidate: 'MsgPreVote',
+  StateFollower: 'MsgVote',
+} as const;
+
+/** The message rule without which a quorum would respond to a member's request. */
+function blockedQuorum(cluster: ClusterState, { member, config }: MemberRaftState, request: RaftRequest): Status | undefined {
+  const reached = reachedBy(cluster, member);
+  const responding = reached.filter((other) => blockingStatus(cluster, request, member, [other]) === undefined);
+  return countQuorum(config, responding).isMet ? undefined : blockingStatus(cluster, request, member, reached);
+}
+
 /** Why a member can neither commit nor be elected; undefined if it reaches a quorum. */
-export function missingQuorum(cluster: ClusterState, { member, config }: MemberRaftState): Status | undefined {
+export function missingQuorum(cluster: ClusterState, state: MemberRaftState, request?: RaftRequest): Status | undefined {
+  const { member, config } = state;
   const inactive = inactivity(cluster, member);
   if (inactive !== undefined) return inactive;
   const reached = countQuorum(config, reachedBy(cluster, member));
-  if (reached.isMet) return undefined;
+  if (reached.isMet) return blockedQuorum(cluster, state, request ?? REQUESTS[state.role]);
   const missing = [...config.voters, ...config.votersOutgoing].filter((voter) => !reached.members.includes(voter));
   return { reasons: [{ type: 'noQuorum', member, reached }], cause: lastFault(cluster, member, missing) };
 }

@@ -25,7 +25,8 @@ function undatedReasonOf(log: EventLog, event: CausalEvent): UndatedEventReason 
       const described = describeAction(
         action.type === 'call' ? { ...action, text: action.text || callText(action.request) } : action,
       );
-      return described === undefined ? { type: 'cancelAction' } : { type: 'action', action: described };
+      if (described === undefined) return { type: 'cancelAction' };
+      return { type: 'action', action: event.isIneffective ? { ...described, variant: 'absent' } : described };
     }
     case 'boot': {
       const isRestart = cause?.kind === 'action' && !event.isJoining;
@@ -35,7 +36,16 @@ function undatedReasonOf(log: EventLog, event: CausalEvent): UndatedEventReason 
       return { type: 'stop', member: event.member, how: event.reason };
     case 'timer':
       return timerReason(event, cause);
+    case 'messageFault': {
+      const sent = log.get(event.sent);
+      const message = sent?.kind === 'message' ? sent.message.type : undefined;
+      return { type: 'messageFault', from: event.from, to: event.to, message, effect: event.effect, since: cause?.at ?? event.at };
+    }
     case 'message':
+      if (event.isCopy) {
+        const { from, to, message } = event;
+        return { type: 'messageFault', from, to, message: message.type, effect: 'duplicated', since: cause?.at ?? event.at };
+      }
       return { type: 'sent', from: event.from, to: event.to, message: noteOf(event.message) };
     case 'peerMessage':
       return { type: 'peerSent', from: event.from, to: event.to };

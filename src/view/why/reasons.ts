@@ -1,7 +1,7 @@
 /** The facts that explanations are worded from. Members are ordinals (0 = none), and times and durations are virtual µs. */
 import type { MessageType, RaftRole } from '../../engine/raft/index.ts';
 import type { ApiErrorCode } from '../../engine/server/index.ts';
-import type { Check, LogPosition, VoteCheck } from '../../sim/index.ts';
+import type { Check, EventOf, LogPosition, VoteCheck } from '../../sim/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 
 /** Some voters, and the majority that they are compared with. */
@@ -50,12 +50,20 @@ interface EventFacts {
   peerSent: { from: number; to: number };
   received: { from: number; to: number; message: MessageType; check: MessageCheck | undefined };
   peerReceived: { from: number; to: number };
-  /** `since`: when the link was cut or the receiver stopped. */
+  /** `since`: when the link was cut or the receiver stopped, or the time of the action that dropped it. */
   lost: {
     from: number;
     to: number;
     message: MessageType | undefined;
-    how: 'cut' | 'cutInFlight' | 'stopped' | 'absent';
+    how: EventOf<'loss'>['reason'] | 'cutInFlight';
+    since: number;
+  };
+  /** `since`: the time of the user's action. */
+  messageFault: {
+    from: number;
+    to: number;
+    message: MessageType | undefined;
+    effect: EventOf<'messageFault'>['effect'] | 'duplicated';
     since: number;
   };
   notice: { member: number; peer: number; notice: 'unreachable' | 'snapshotLost' | 'connected' | 'disconnected' };
@@ -136,6 +144,8 @@ interface StateFacts {
   campaigning: { member: number; isPreVote: boolean; granted: QuorumCount };
   /** `reached`: the running voters that it can exchange messages with. */
   noQuorum: { member: number; reached: QuorumCount };
+  /** A rule that lets none of the messages through that are needed. */
+  blockedByRule: { action: ActionDescription };
   leaderUnreachable: { member: number; leader: number; isRunning: boolean };
 
   /** The winner's timer expired at `at`, when the other's had `left` to run. `timeout` is 0 if a user made it expire. */

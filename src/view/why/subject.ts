@@ -32,7 +32,7 @@ export type WhyQuestion =
   | { readonly type: 'entry'; readonly state: 'committed' | 'uncommitted' | 'overwritten' }
   | { readonly type: 'call'; readonly state: 'waiting' | 'open' | 'ok' | 'error' | 'timeout' | 'canceled' }
   | { readonly type: 'vote'; readonly outcome: 'granted' | 'rejected' | 'ignored'; readonly isPreVote: boolean }
-  | { readonly type: 'sent' | 'lost' | 'watchEvent' | 'lease' | 'event' };
+  | { readonly type: 'sent' | 'lost' | 'messageFault' | 'watchEvent' | 'lease' | 'event' };
 
 export type MemberStanding = RaftRole | 'learner' | 'paused' | 'down';
 

@@ -1,5 +1,5 @@
 /** Faults of whole links: cuts, partitions and latency. */
-import type { CutCause, Fault, Links, WallLine } from '../../../sim/index.ts';
+import { type CutCause, type Fault, type Links, linksWithRules, type WallLine } from '../../../sim/index.ts';
 import { causeField, DURATION_FIELD, defaultField, LINKS_FIELD, optionalField, requiredField, WALL_FIELD } from '../fields.ts';
 import { DURATION, type FaultContext, GROUPS, LINKS, LINKS_OR_ALL, lineForm, MEMBERS } from '../operands.ts';
 import type { FaultRows } from '../row.ts';
@@ -62,12 +62,16 @@ export const LINK_FAULTS: FaultRows<'cut' | 'heal' | 'slow'> = {
     lines: [
       lineForm({
         example: 'heal 1-3',
-        help: { en: 'restore links; heal alone: all links', zh: '恢复链路；只写 heal 则恢复所有链路' },
+        help: { en: 'end the faults of links; heal alone: of all links', zh: '结束链路上的故障；只写 heal 则作用于所有链路' },
         operands: [LINKS_OR_ALL],
         faults: ([links], context) =>
           context.dialect === 'lesson'
-            ? [heal(links, context)]
-            : [heal(links, context), { type: 'slow', links: links.filter((link) => context.isSlowed(...link)) }],
+            ? [heal(links, context), healMessages(links, context)]
+            : [
+                heal(links, context),
+                healMessages(links, context),
+                { type: 'slow', links: links.filter((link) => context.isSlowed(...link)) },
+              ],
       }),
       lineForm({
         example: 'rejoin 3',
@@ -109,6 +113,10 @@ export const LINK_FAULTS: FaultRows<'cut' | 'heal' | 'slow'> = {
 function heal(links: Links, { dialect, members, isCut }: FaultContext): Fault {
   const isRecorded = (link: Links[number]) => (dialect === 'serve' ? isCut(...link) : link.every((end) => members.includes(end)));
   return { type: 'heal', cause: 'all', links: links.filter(isRecorded) };
+}
+
+function healMessages(links: Links, { rules = [] }: FaultContext): Fault {
+  return { type: 'healMessages', links: linksWithRules(links, rules) };
 }
 
 function linksOf(member: number, { members }: FaultContext): Links {

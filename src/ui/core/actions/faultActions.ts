@@ -1,6 +1,6 @@
 /** The user's faults and repairs. Toasts and inverses come from `view/fold/faults/table.ts`, unless an action combines several faults. */
 import { formatAction } from '../../../i18n/index.ts';
-import { cutState, describeFault, isCut, undoFault } from '../../../view/index.ts';
+import { cutState, describeFault, isCut, linksWithRules, undoFault } from '../../../view/index.ts';
 import type { Fault, Links } from '../../../workers/index.ts';
 import { allLinks, bothWays, causesPartition, linksOf, pendingOnLink } from '../run/linkLists.ts';
 import type { FirstRunHintId } from '../stores/settings.ts';
@@ -35,7 +35,7 @@ interface LinkActions {
   /** Cuts a member from all others. */
   isolate(member: number): void;
   rejoin(member: number): void;
-  /** Removes every wall and every cut. */
+  /** Removes every wall and every cut, resets latencies, and ends the faults of messages. */
   healAll(): void;
 }
 
@@ -129,7 +129,17 @@ function linkActions({ run, name, inject, toastOf, cancelPending, showToast }: I
     rejoin(member) {
       inject([heal(linksOf(run().frame(), member))], 'since', { text: ({ chrome }) => chrome.rejoined(name(member)) });
     },
-    healAll: () => inject([heal(allLinks(run().frame()))], 'since', { text: ({ chrome }) => chrome.healedAll }),
+    healAll() {
+      const frame = run().frame();
+      const links = allLinks(frame);
+      const repairs: readonly (Fault & { readonly links: Links })[] = [
+        { type: 'healMessages', links: linksWithRules(links, frame.faults.rules) },
+        { type: 'slow', links: links.filter(([from, to]) => `${from}>${to}` in frame.faults.latencies) },
+      ];
+      inject([heal(links), ...repairs.filter((fault) => fault.links.length > 0)], 'since', {
+        text: ({ chrome }) => chrome.healedAll,
+      });
+    },
   };
 }
 

@@ -9,6 +9,7 @@ export function faultContextOf(frame: Frame): FaultContext {
     leader: topLeader(frame)?.ordinal ?? 0,
     isRunning: (member) => frame.members[member - 1]?.health === 'up',
     isCut: (from, to) => isCut(frame, from, to),
+    rules: frame.faults.rules,
     isSlowed: (from, to) => `${from}>${to}` in frame.faults.latencies,
   };
 }

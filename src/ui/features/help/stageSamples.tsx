@@ -8,9 +8,11 @@ import { termHue } from '../../core/theme/termHue.ts';
 import type { Pen } from '../../regions/stage/canvas/glyphShapes.ts';
 import {
   drawCountPill,
+  drawFaultBadge,
   drawGlyph,
   drawHalo,
   drawSlash,
+  type FaultBadge,
   type GlyphKind,
   type GlyphStyle,
 } from '../../regions/stage/canvas/messageGlyphs.ts';
@@ -174,11 +176,12 @@ function inkOf(kind: GlyphKind, tokens: Tokens): GlyphStyle {
   };
 }
 
-export function GlyphSample({ kind, fate }: { readonly kind: GlyphKind; readonly fate?: 'doomed' | 'lost' }) {
+export function GlyphSample({ kind, fate }: { readonly kind: GlyphKind; readonly fate?: 'doomed' | 'lost' | FaultBadge }) {
   const draw = (pen: Pen, tokens: Tokens) => {
     drawGlyph(pen, kind, GLYPH, kind === 'snapshot' ? 40 : 2, inkOf(kind, tokens));
     if (fate === 'doomed') drawHalo(pen, kind, GLYPH, tokens.text('--fault'));
-    if (fate === 'lost') drawSlash(pen, kind, GLYPH, tokens.text('--fault'), tokens.text('--stage'));
+    else if (fate === 'lost') drawSlash(pen, kind, GLYPH, tokens.text('--fault'), tokens.text('--stage'));
+    else if (fate !== undefined) drawFaultBadge(pen, fate, GLYPH, tokens.text('--fault'), tokens.text('--stage'));
   };
   return <CanvasSample draw={draw} />;
 }
@@ -186,6 +189,9 @@ export function GlyphSample({ kind, fate }: { readonly kind: GlyphKind; readonly
 export const DELIVERY_SAMPLES = {
   doomed: <GlyphSample kind="append" fate="doomed" />,
   lost: <GlyphSample kind="append" fate="lost" />,
+  held: <GlyphSample kind="append" fate="held" />,
+  delayed: <GlyphSample kind="append" fate="delayed" />,
+  duplicated: <GlyphSample kind="append" fate="duplicated" />,
   many: <CanvasSample draw={(pen, tokens) => drawCountPill(pen, 'append', 9, 1, inkOf('append', tokens))} />,
 };
 
@@ -194,13 +200,20 @@ interface LinkSampleProps {
   readonly leads?: boolean;
   readonly walled?: boolean;
   readonly latencyMs?: number;
+  readonly isUnreliable?: boolean;
 }
 
-function LinkSample({ cut = 'none', leads = false, walled = false, latencyMs }: LinkSampleProps) {
+function LinkSample({ cut = 'none', leads = false, walled = false, latencyMs, isUnreliable }: LinkSampleProps) {
   const { stage } = useMessages();
   return (
     <Drawing>
-      <g className={linkStyles.link} data-cut={cut} data-leads={leads} transform={`translate(${-LINK_LENGTH / 2} 0)`}>
+      <g
+        className={linkStyles.link}
+        data-cut={cut}
+        data-leads={leads}
+        data-unreliable={isUnreliable}
+        transform={`translate(${-LINK_LENGTH / 2} 0)`}
+      >
         <LinkLine cut={cut} walled={walled} length={LINK_LENGTH} offered={false} />
         {latencyMs !== undefined && (
           <text className={linkStyles.slowness} x={LINK_LENGTH / 2} y={-5} fontSize={12}>
@@ -217,6 +230,7 @@ export const NETWORK_SAMPLES = {
   link: <LinkSample />,
   leaderLink: <LinkSample leads />,
   slow: <LinkSample latencyMs={200} />,
+  unreliable: <LinkSample isUnreliable />,
   cut: <LinkSample cut="both" />,
   oneWay: <LinkSample cut="backward" />,
   wall: <LinkSample cut="both" walled />,

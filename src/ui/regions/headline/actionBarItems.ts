@@ -15,14 +15,15 @@ export function actionBarItems(frame: Frame): readonly ActionBarItem[] {
   const count = presentOrdinals(frame).length;
   const items: ActionBarItem[] = [];
   const pairs = cutPairs(frame);
+  const hasRules = frame.faults.rules.length > 0;
   const stopped = lastStopped(frame.members);
   const wallSince = Math.max(-1, ...frame.walls.map((wall) => wall.since));
   const start: ActionBarItem[] = stopped === undefined ? [] : [{ type: 'start', member: stopped.ordinal, name: stopped.name }];
   const heal: ActionBarItem[] =
     frame.walls.length > 0
       ? [{ type: 'heal', what: 'split' }]
-      : pairs > 0
-        ? [{ type: 'heal', what: pairs === 1 ? 'link' : 'links' }]
+      : pairs > 0 || hasRules
+        ? [{ type: 'heal', what: pairs === 1 && !hasRules ? 'link' : 'links' }]
         : [];
   // The button for the newer fault comes first. The frame has no time for a cut link, so healing that always comes first.
   if (stopped !== undefined && frame.walls.length > 0 && stopped.since > wallSince) items.push(...start, ...heal);

@@ -220,6 +220,13 @@ function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
 function IdleCard({ fact, messages }: FactProps<'calm'>) {
   const { leader, index, agree, members, learners, spare, vital } = fact;
   const title = index === 0 ? messages.calmEmpty : messages.calm(index, agree, members, learners > 0);
+  const isUnreliable = useFrame(({ faults }) => faults.rules.length > 0);
+  if (isUnreliable)
+    return (
+      <QuorumCard title={title}>
+        <CardText bold={messages.unreliable}>{messages.unreliableWhy}</CardText>
+      </QuorumCard>
+    );
   return (
     <QuorumCard title={title}>
       <CardText bold={messages.calmSpare(spare, learners > 0)}>

@@ -34,8 +34,13 @@ export function diagramLabels(messages: Messages, names: readonly string[]): Dia
 function eventLabels(messages: Messages, event: SequenceEvent, nameOf: (member: number) => string): readonly string[] {
   const { marks } = sequenceMessages(messages);
   switch (event.type) {
-    case 'message':
-      return messageLabels(messages, event);
+    case 'message': {
+      const names = messageLabels(messages, event);
+      if (event.effect === undefined || event.loss !== undefined) return names;
+      const { withDetails, label } = eventMessages(messages);
+      const effect = label.effects[event.effect];
+      return [...names.map((name) => withDetails(name, [effect])), effect];
+    }
     case 'request':
       return commandLabels(event.text);
     case 'response':

@@ -9,12 +9,14 @@ import type { Fold } from '../state.ts';
 import type { FaultView, FaultViews } from './faultView.ts';
 import { LINK_VIEWS } from './links.ts';
 import { MACHINE_VIEWS } from './machine.ts';
+import { MESSAGE_VIEWS } from './messages.ts';
 import { PROCESS_VIEWS } from './process.ts';
 
 const FAULT_VIEWS: FaultViews<Fault['type']> = {
   ...PROCESS_VIEWS,
   ...LINK_VIEWS,
   ...MACHINE_VIEWS,
+  ...MESSAGE_VIEWS,
 };
 
 function viewOf<Type extends Fault['type']>({ type }: { readonly type: Type }): FaultView<FaultOf<Type>> {

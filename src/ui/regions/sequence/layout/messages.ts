@@ -50,9 +50,10 @@ function arrowOf(sheet: Sheet, event: Transfer): Arrow | undefined {
   const [fromY, toY] = [sheet.yOf(index.columns.from[event.id] ?? 0), sheet.yOf(index.columns.to[event.id] ?? 0)];
   if (fromY === undefined || toY === undefined) return undefined;
   const loss = event.type === 'response' ? undefined : event.loss;
-  const endsAt = loss?.at ?? event.arrivesAt;
+  const isHeld = loss === undefined && !Number.isFinite(event.arrivesAt);
+  const endsAt = loss?.at ?? (isHeld ? live : event.arrivesAt);
   let endY = toY;
-  if (loss?.by === 'cut') {
+  if (isHeld || (loss !== undefined && loss.by !== 'stopped')) {
     // It ends between two lanes, so that it does not seem to reach a member. One to a stopped member ends on that lane.
     const gaps = Math.round(Math.abs(toY - fromY) / pitch);
     const passed = Math.min(gaps - 1, Math.floor((gaps * (endsAt - event.at)) / (event.arrivesAt - event.at)));
@@ -69,8 +70,8 @@ function arrowOf(sheet: Sheet, event: Transfer): Arrow | undefined {
     colour: event.type === 'message' ? palette.term(event.term) : palette.ink,
     from: left === fromX ? { x: fromX, y: fromY } : pointAt(left),
     to: right === endX ? { x: endX, y: endY } : pointAt(right),
-    ending: right < endX ? 'open' : loss === undefined ? 'arrived' : 'lost',
-    run: sheet.xOf(event.arrivesAt) - fromX,
+    ending: right < endX || isHeld ? 'open' : loss === undefined ? 'arrived' : 'lost',
+    run: sheet.xOf(isHeld ? live : event.arrivesAt) - fromX,
   };
 }
 
@@ -151,9 +152,9 @@ function addGlyph(sheet: Sheet, arrow: Arrow, named: ReadonlySet<string>): void 
 }
 
 /** The messages of a broadcast share a label, and so do equal acknowledgements and votes. */
-function groupOf({ message, from, to, at, term, index, count }: Extract<Transfer, { readonly type: 'message' }>): string {
+function groupOf({ message, from, to, at, term, index, count, effect }: Extract<Transfer, { readonly type: 'message' }>): string {
   const isReply = message === 'ack' || message === 'voteGranted' || message === 'preVoteGranted';
-  return `${message} ${index} ${count} ${isReply ? `${to} ${term}` : `${from} ${at}`}`;
+  return `${message} ${effect} ${index} ${count} ${isReply ? `${to} ${term}` : `${from} ${at}`}`;
 }
 
 /** The points of an arrow midway between two lanes, the nearest to the receiver first, and then some others. */

@@ -10,6 +10,7 @@ import { type FlightHit, hitTestFlights } from '../geometry/flightHitTest.ts';
 import { flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import { type StageLayout, scissorsPosition } from '../geometry/layout.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
+import { faultBadgeOf } from './messageGlyphs.ts';
 
 interface FlightTooltipState {
   /** Id of the hovered message. Updated on pointer moves only, since messages move in every frame. */
@@ -108,6 +109,7 @@ export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
   const { from, to, term } = hit.flight;
   const name = (member: number) => frame.members[member - 1]?.name ?? '';
   const refused = refusalOn(frame, hit.flight);
+  const badge = faultBadgeOf(hit.flight);
   const close = () => {
     tip.leave();
     if (tip.clicked !== undefined) selection.getState().select(undefined);
@@ -119,6 +121,7 @@ export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
           <b>{describeFlight(hit.flight, messages.flight)}</b>
           <span>{messages.flightWay(name(from), name(to), term)}</span>
           {refused !== undefined && <span>{headline.refused(refused)}</span>}
+          {badge !== undefined && <span>{messages.effects[badge]}</span>}
           {at.fate === 'dead' && <span>{messages.lost}</span>}
           {hasInspector && <span>{messages.clickToInspect}</span>}
         </popups.Tooltip>

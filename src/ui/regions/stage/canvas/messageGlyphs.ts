@@ -205,6 +205,32 @@ export function drawSlash(pen: Pen, kind: GlyphKind, size: number, fault: string
   line(pen, [-12.5 * k, 11 * k], [12.5 * k, -11 * k]);
 }
 
+/** What a fault has done to a message that is still on its way. */
+export type FaultBadge = 'held' | 'delayed' | 'duplicated';
+
+export function faultBadgeOf({ fault, lostAt }: Pick<Flight, 'fault' | 'lostAt'>): FaultBadge | undefined {
+  if (lostAt !== undefined) return undefined;
+  return fault === 'reordered' ? 'delayed' : fault === 'held' || fault === 'delayed' || fault === 'duplicated' ? fault : undefined;
+}
+
+/** Draws a disc at a glyph's upper left: pause bars, the hands of a clock, or an equals sign. */
+export function drawFaultBadge(pen: Pen, badge: FaultBadge, size: number, fault: string, ground: string): void {
+  const k = size / 24;
+  const at = (x: number, y: number): [number, number] => [(x - 11) * k, (y - 11) * k];
+  pen.beginPath();
+  pen.arc(...at(0, 0), 7 * k, 0, 2 * Math.PI);
+  pen.fillStyle = fault;
+  pen.fill();
+  pen.strokeStyle = ground;
+  pen.lineWidth = 1.8 * k;
+  pen.lineCap = 'round';
+  for (const side of [-2, 2]) {
+    if (badge === 'held') line(pen, at(side, -3), at(side, 3));
+    else if (badge === 'duplicated') line(pen, at(-3, side), at(3, side));
+    else line(pen, at(0, 0), side < 0 ? at(0, -4) : at(3, 2));
+  }
+}
+
 /** Draws a pill with a glyph and the number of such messages on a link. */
 export function drawCountPill(pen: Pen, kind: GlyphKind, count: number, scale: number, ink: GlyphStyle): void {
   const text = `×${count}`;

@@ -1,7 +1,7 @@
 /**
  * Paints in-flight messages, client calls and timer rings on the stage's canvas, as a pure function of frame, playhead and layout.
  */
-import { type Flight, isCut } from '../../../../view/index.ts';
+import { type Flight, isCut, progressOf } from '../../../../view/index.ts';
 import { type FlightPosition, flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import { isPlaced, linkSegment, positionOf, type StageLayout } from '../geometry/layout.ts';
 import { along, type Curve, curveUpTo, onCurve, type Point } from '../geometry/primitives.ts';
@@ -10,9 +10,11 @@ import { drawGlyphWithBackdrop, type GlyphCache, glyphSide } from './glyphCache.
 import type { Pen } from './glyphShapes.ts';
 import {
   drawCountPill,
+  drawFaultBadge,
   drawGlyph,
   drawHalo,
   drawSlash,
+  faultBadgeOf,
   type GlyphKind,
   type GlyphStyle,
   glyphExtent,
@@ -72,9 +74,21 @@ function paintFlights(pen: StagePen, scene: StageScene): void {
   const { picture, layout } = scene;
   const walls = placeWalls(picture.walls, layout);
   const placed: { readonly flight: Flight; readonly at: FlightPosition }[] = [];
+  /** The messages that wait at the same point of a link are drawn as the oldest, with their count. */
+  const queues = new Map<string, { readonly flight: Flight; readonly at: FlightPosition; count: number }>();
   for (const flight of picture.flights) {
     const at = flightPosition(flight, scene.time, layout, walls, isLossExplained(picture, flight));
-    if (at !== undefined) placed.push({ flight, at });
+    if (at === undefined) continue;
+    if (faultBadgeOf(flight) === 'held' && scene.time >= (flight.course?.until ?? 0)) {
+      const point = `${flight.from}>${flight.to} ${flight.course?.end}`;
+      const queue = queues.get(point) ?? { flight, at: { ...at, flown: 0 }, count: 0 };
+      queue.count++;
+      queues.set(point, queue);
+    } else placed.push({ flight, at });
+  }
+  for (const { flight, at, count } of queues.values()) {
+    paintFlight(pen, scene, flight, at);
+    if (count > 1) paintCount(pen, scene, at, layout.glyph, count);
   }
   if (placed.length > MAX_GLYPHS) {
     for (const { flight, at } of placed) paintDot(pen, scene, flight, at, 5);
@@ -148,6 +162,8 @@ function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: Fligh
   else paintGlyph(pen, scene, kind, scene.layout.glyph, flight.count, ink);
   if (at.fate === 'doomed') drawHalo(pen, kind, scene.layout.glyph, scene.ink.fault);
   if (at.fate === 'dead') drawSlash(pen, kind, scene.layout.glyph, scene.ink.fault, ink.ground);
+  const badge = faultBadgeOf(flight);
+  if (badge !== undefined) drawFaultBadge(pen, badge, scene.layout.glyph, scene.ink.fault, ink.ground);
   if (scene.lit === flight.id) {
     pen.beginPath();
     pen.arc(0, 0, scene.layout.glyph * 0.68, 0, 2 * Math.PI);
@@ -160,7 +176,7 @@ function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: Fligh
 
 /** Percentage of a snapshot that has been sent. Its flight lasts as long as the transfer. */
 export function percentSent(flight: Flight, time: number): number {
-  const share = (time - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt);
+  const share = progressOf(flight, time);
   return Math.round(Math.max(0, Math.min(1, share)) * 100);
 }
 

@@ -1,5 +1,5 @@
 /** Computes the position of an in-flight message at a given time, and the point at which a lost message stops. */
-import type { Flight, WallFrame } from '../../../../view/index.ts';
+import { type Flight, progressOf, type WallFrame } from '../../../../view/index.ts';
 import { isPlaced, linkSegment, positionOf, type StageLayout, scissorsFraction } from './layout.ts';
 import { along, crossing, type Segment } from './primitives.ts';
 import { placeWall } from './wallPosition.ts';
@@ -60,16 +60,19 @@ export function flightPosition(
   const segment = linkSegment(layout, flight.from, flight.to);
   const length = Math.max(1, Math.hypot(segment.to.x - segment.from.x, segment.to.y - segment.from.y));
   const duration = Math.max(1, flight.arrivesAt - flight.sentAt);
-  let progress = (time - flight.sentAt) / duration;
+  let progress = progressOf(flight, time);
   if (progress < 0) return undefined;
   let fate: FlightPosition['fate'] = 'flies';
   let strength = 1;
   if (flight.lostAt === undefined) {
     if (progress > 1) return undefined;
   } else {
-    const end = lossFraction(flight, layout, segment, walls, layout.glyph / 2 / length);
-    const diedAt = flight.sentAt + end * duration;
-    if (progress >= end) {
+    const isSteady = flight.course === undefined;
+    const end = isSteady
+      ? lossFraction(flight, layout, segment, walls, layout.glyph / 2 / length)
+      : Math.min(1, progressOf(flight, flight.lostAt));
+    const diedAt = isSteady ? flight.sentAt + end * duration : flight.lostAt;
+    if (isSteady ? progress >= end : time >= diedAt) {
       fate = 'dead';
       strength = 1 - (time - diedAt) / FADE;
       if (strength <= 0) return undefined;

@@ -1,7 +1,8 @@
 /** The SVG layer of all links, with the handlers that cut and heal them. */
 import { type ReactNode, useCallback } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { cutState, type WallFrame } from '../../../../view/index.ts';
+import { formatAction } from '../../../../i18n/index.ts';
+import { type ActionDescription, cutState, type WallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
 import { memberPairs, type StageLayout } from '../geometry/layout.ts';
@@ -28,7 +29,8 @@ interface LinkLayerProps {
 
 export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk, walls, children }: LinkLayerProps) {
   const { actions, selection, stageTool } = useApp();
-  const messages = useMessages().stage;
+  const all = useMessages();
+  const messages = all.stage;
   const run = useRun();
   const waiting = useRunState((state) => state.waiting);
   const hovered = useSelection((state) => state.hovered);
@@ -36,10 +38,11 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk, wa
   const { link, links: roving, leaveLink } = menus;
   const showsControls = (a: number, b: number) =>
     !isDrawing && ((hovered?.type === 'link' && hovered.a === a && hovered.b === b) || (link?.a === a && link.b === b));
+  const labelOf = (description: ActionDescription) => formatAction(all, description, String).label[0] ?? '';
   const views = useFrame(
     (frame) =>
       memberPairs(layout.members.map((place) => place.ordinal)).map(([a, b]) =>
-        linkView(frame, a, b, { layout, offered: showsControls(a, b), draft, waiting, sunk, walls }),
+        linkView(frame, a, b, { layout, offered: showsControls(a, b), draft, waiting, sunk, walls, labelOf }),
       ),
     sameViews,
   );
@@ -82,7 +85,7 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk, wa
             view={view}
             layout={layout}
             tabbable={roving.tabbable === `${view.a}-${view.b}`}
-            label={describeLink(view, name, messages)}
+            label={[describeLink(view, name, messages), ...(view.rules === '' ? [] : view.rules.split('\n'))].join('. ')}
             buttonRef={roving.refFor(`${view.a}-${view.b}`)}
             onPress={onPress}
             onMenu={onMenu}

@@ -23,6 +23,10 @@ export interface StageMenuItem {
     | 'slow'
     | 'disk'
     | 'clock'
+    | 'message'
+    | 'loss'
+    | 'duplicate'
+    | 'reorder'
     | 'put'
     | 'follow'
     | 'inspect'
@@ -40,6 +44,8 @@ export interface StageMenuItem {
   readonly choice?: MemberPickerSpec | undefined;
   /** If set, the item opens these groups as a submenu, and `act` is not called. */
   readonly submenu?: readonly (readonly StageMenuItem[])[];
+  /** As `choice`, for any other card. */
+  readonly picker?: ReactNode;
   /** The expected effect, shown below the text. */
   readonly note?: string | undefined;
   /** Why the item is disabled. Pressing it shows this reason. */
@@ -59,18 +65,19 @@ interface MenuPopoverProps {
 export function MenuPopover({ label, groups, center, radius, onClose }: MenuPopoverProps) {
   const side = useMedia('(max-width: 639px)') ? 'bottom' : 'right';
   const [pickerId, setPickerId] = useState('');
-  const picker = groups.flat().find(({ id }) => id === pickerId)?.choice;
+  const picked = groups.flat().find(({ id }) => id === pickerId);
+  const picker = picked?.choice === undefined ? picked?.picker : <MemberPicker choice={picked.choice} />;
   const itemsOf = (list: MenuPopoverProps['groups']): readonly MenuItem[] =>
     list.flatMap((group) =>
       group.map(
-        ({ id, text, note, icon, fault, disabledReason, choice, submenu, act }, index): MenuItem => ({
+        ({ id, text, note, icon, fault, disabledReason, choice, picker: card, submenu, act }, index): MenuItem => ({
           id,
           verb: id,
           text,
           note,
           disabledReason,
           chosen: undefined,
-          choose: choice === undefined ? act : () => setPickerId(id),
+          choose: choice === undefined && card === undefined ? act : () => setPickerId(id),
           icon: (
             <svg className={styles.icon} viewBox="0 0 18 18" aria-hidden="true" data-fault={fault}>
               {ICONS[icon]}
@@ -97,7 +104,7 @@ export function MenuPopover({ label, groups, center, radius, onClose }: MenuPopo
           />
         ) : (
           <Popover anchor={anchor} side={side} label={label} onClose={onClose}>
-            <MemberPicker choice={picker} />
+            {picker}
           </Popover>
         )
       }
@@ -127,6 +134,10 @@ const ICONS: Readonly<Record<StageMenuItem['icon'], ReactNode>> = {
   slow: <path d="M4.8 2.8H13.2M4.8 15.2H13.2M5.8 2.8C5.8 7 12.2 11 12.2 15.2M12.2 2.8C12.2 7 5.8 11 5.8 15.2" />,
   disk: <path d={DISK_PATH} />,
   clock: <path d={CLOCK_PATH} />,
+  message: <path d="M2.5 4.5H15.5V13.5H2.5ZM2.5 4.5L9 10L15.5 4.5" />,
+  loss: <path d="M2.5 9H6M12 9H15.5M11.5 3.5L6.5 14.5" />,
+  duplicate: <path d="M6.5 6.5H15V15H6.5ZM3 11.5V3H11.5" />,
+  reorder: <path d="M2.5 5H5.5L11.5 13H15.5M2.5 13H5.5L11.5 5H15.5M13.5 3L15.5 5L13.5 7M13.5 11L15.5 13L13.5 15" />,
   put: (
     <>
       <path d="M3.5 2.8H14.5A1.5 1.5 0 0 1 16 4.3V10.7A1.5 1.5 0 0 1 14.5 12.2H8.5L5 15.6V12.2H3.5A1.5 1.5 0 0 1 2 10.7V4.3A1.5 1.5 0 0 1 3.5 2.8Z" />

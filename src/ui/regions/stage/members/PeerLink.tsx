@@ -1,5 +1,6 @@
 /** One interactive link between two members. A click cuts or heals it; the arrow beside the scissors opens its menu. */
 import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, type Ref, useRef } from 'react';
+import { estimateTextWidth } from '../../../components/format/estimateTextWidth.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { latencyLabelPosition } from '../geometry/latencyLabel.ts';
 import { linkSegment, nearestLink, type StageLayout, scissorsFraction, scissorsPosition } from '../geometry/layout.ts';
@@ -34,7 +35,12 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
   const length = lengthOf(segment);
   const fraction = scissorsFraction(layout, a, b);
   const scissors = scissorsPosition(layout, a, b);
-  const latencyAt = latencyTextPosition(view, segment, layout);
+  const notes = [
+    ...(view.slowness === undefined ? [] : [stage.takes(view.slowness / 1_000)]),
+    ...(view.rules === '' ? [] : view.rules.split('\n')),
+  ];
+  const note = `${notes.at(-1) ?? ''}${notes.length > 1 ? ` +${notes.length - 1}` : ''}`;
+  const latencyAt = latencyTextPosition(view, segment, layout, view.rules === '' ? undefined : 7 * estimateTextWidth(note));
   /** The hit areas of links overlap, so the target is the link nearest to the pointer. */
   const targetLink = ({ currentTarget, clientX, clientY }: MouseEvent<SVGGElement>) => {
     const box = currentTarget.ownerSVGElement?.getBoundingClientRect();
@@ -83,6 +89,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       aria-describedby="stage-link-help"
       data-link={`${a}-${b}`}
       data-cut={cut}
+      data-unreliable={view.rules !== ''}
       data-leads={view.leads}
       data-offered={view.showsControls}
       data-threatened={view.threatened}
@@ -118,14 +125,14 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
         <path className={styles.focus} d={`M-4 -15H${round(length + 4)}V15H-4Z`} />
         <path className={styles.hit} d={`M0 0H${round(length)}`} />
       </g>
-      {view.slowness !== undefined && (
+      {note !== '' && (
         <text
           className={styles.slowness}
           x={round(latencyAt.x)}
           y={round(latencyAt.y + 4 * layout.scale)}
           fontSize={12 * layout.scale}
         >
-          {stage.takes(view.slowness / 1_000)}
+          {note}
         </text>
       )}
     </g>
@@ -146,8 +153,13 @@ function sameProps(a: PeerLinkProps, b: PeerLinkProps): boolean {
 }
 
 /** The latency label lies beside the middle of the link, or below the hover controls while they are shown. */
-function latencyTextPosition({ a, b, cut, showsControls }: LinkView, segment: Segment, layout: StageLayout): Point {
-  if (!showsControls) return latencyLabelPosition(segment, layout, cut !== 'none');
+function latencyTextPosition(
+  { a, b, cut, showsControls }: LinkView,
+  segment: Segment,
+  layout: StageLayout,
+  width: number | undefined,
+): Point {
+  if (!showsControls) return latencyLabelPosition(segment, layout, cut !== 'none', width);
   const { x, y } = scissorsPosition(layout, a, b);
   return { x, y: y + 26 * layout.scale };
 }

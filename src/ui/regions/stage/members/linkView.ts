@@ -1,5 +1,16 @@
 /** The view model of a link, its accessible label and its pending action. */
-import { type CutState, cutState, type Frame, isLeaderNow, isWalled, linkDelayOf, type WallFrame } from '../../../../view/index.ts';
+import {
+  type ActionDescription,
+  type CutState,
+  cutState,
+  describeMessageFault,
+  type Frame,
+  isLeaderNow,
+  isWalled,
+  linkDelayOf,
+  rulesBetween,
+  type WallFrame,
+} from '../../../../view/index.ts';
 import type { Action } from '../../../../workers/index.ts';
 import { positionOf, type StageLayout } from '../geometry/layout.ts';
 import { crossing, type Segment } from '../geometry/primitives.ts';
@@ -14,6 +25,8 @@ export interface LinkView {
   readonly walled: boolean;
   /** Latency in µs, if the link has been slowed. */
   readonly slowness: number | undefined;
+  /** Short labels of its message rules, oldest first, joined by newlines; '' if it has none. */
+  readonly rules: string;
   /** The link is open, both members are up and one is the leader. */
   readonly leads: boolean;
   /** Shows the hover controls for cutting or healing. */
@@ -28,6 +41,8 @@ export interface LinkView {
 interface LinkViewOptions {
   readonly layout: StageLayout;
   readonly offered: boolean;
+  /** Omitted: rules are not shown. */
+  readonly labelOf?: (description: ActionDescription) => string;
   /** The wall that is being drawn. */
   readonly draft: Segment | undefined;
   /** The walls that are drawn. */
@@ -38,7 +53,7 @@ interface LinkViewOptions {
 }
 
 export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
-  const { layout, offered, draft, waiting, sunk, walls } = options;
+  const { layout, offered, draft, waiting, sunk, walls, labelOf } = options;
   const cut = cutState(frame, a, b);
   return {
     a,
@@ -46,6 +61,12 @@ export function linkView(frame: Frame, a: number, b: number, options: LinkViewOp
     cut,
     // A fully cut link carries nothing, so its latency is not shown.
     slowness: cut === 'both' ? undefined : linkDelayOf(frame, a, b),
+    rules:
+      cut === 'both' || labelOf === undefined
+        ? ''
+        : rulesBetween(frame.faults.rules, a, b)
+            .map((rule) => labelOf(describeMessageFault(rule)))
+            .join('\n'),
     walled: cut === 'both' && isWalled({ walls }, a, b),
     leads:
       cut === 'none' &&

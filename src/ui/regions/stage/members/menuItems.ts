@@ -27,6 +27,7 @@ import type { PromptHandle } from '../../../core/stores/pageState.ts';
 import type { MemberPickerSpec } from './MemberPicker.tsx';
 import type { StageMenuItem } from './MenuPopover.tsx';
 import { machineMenuItem } from './machineMenuItems.ts';
+import { messageFaultItems } from './messageFaultItems.tsx';
 
 export type StageMessages = ReturnType<typeof useMessages>['stage'];
 
@@ -202,11 +203,8 @@ function inspectorItems(
 }
 
 /** The menu of the link between the members with ordinals `a` and `b`. */
-export function linkMenuItems(
-  a: number,
-  b: number,
-  { frame, messages, actions, onDone }: MenuContext,
-): readonly (readonly StageMenuItem[])[] {
+export function linkMenuItems(a: number, b: number, context: MenuContext): readonly (readonly StageMenuItem[])[] {
+  const { frame, messages, actions, onDone } = context;
   const cut = cutState(frame, a, b);
   const name = (member: number) => frame.members[member - 1]?.name ?? '';
   const list: StageMenuItem[] = [];
@@ -223,7 +221,7 @@ export function linkMenuItems(
   if (cut !== 'none') add('heal', messages.heal, 'heal', () => actions.healLink(a, b));
   if (linkDelayOf(frame, a, b) !== undefined) add('quicken', messages.quicken, 'timer', () => actions.restoreLinkSpeed(a, b));
   else if (cut !== 'both') add('slow', messages.slow(SLOW_LATENCY / 1_000), 'slow', () => actions.slowLink(a, b));
-  return [list];
+  return cut === 'both' ? [list] : [list, messageFaultItems(a, b, context)];
 }
 
 function chain(first: () => void, second: () => void): () => void {

@@ -23,7 +23,7 @@ export function EventView({ eventRef }: { readonly eventRef: EventRef }) {
   const event = answer?.event;
   if (event === undefined) return <Pending isMissing={answer !== undefined} />;
   if (!('flight' in event)) return <EventDetails event={event} />;
-  const sent = event.kind === 'loss' ? event.sent : 'arrivesAt' in event ? event : (event.cause ?? event);
+  const sent = 'sent' in event ? event.sent : 'arrivesAt' in event ? event : (event.cause ?? event);
   return <MessageView flight={event.flight} sentAt={sent.at} />;
 }
 

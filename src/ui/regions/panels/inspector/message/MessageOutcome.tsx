@@ -52,6 +52,7 @@ export function MessageOutcome({ message, playhead }: OutcomeProps) {
           <LinkButton onClick={() => follow({ type: 'flight', flight, sentAt }, sentAt)}>{texts.goToSending}</LinkButton>
         </p>
       )}
+      {fate.type === 'held' && <p>{texts.held}</p>}
       {fate.type === 'inFlight' && <InFlight message={message} playhead={playhead} arrivesAt={fate.arrivesAt} />}
       {fate.type === 'received' && <Handling message={message} playhead={playhead} fate={fate} />}
     </Section>

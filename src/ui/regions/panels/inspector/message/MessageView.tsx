@@ -16,6 +16,7 @@ import { Code, Fields, Note, Section, Table, ViewHeader } from '../parts/parts.t
 import { MemberLink, Value, ValueField } from '../parts/Value.tsx';
 import { formatMs, useInspectorTexts, useMemberName } from '../useInspectorTexts.ts';
 import { useQueryAtPlayhead } from '../useQueryAtPlayhead.ts';
+import { MessageFaultButtons } from './MessageFaultButtons.tsx';
 import { MessageOutcome, messageNameOf } from './MessageOutcome.tsx';
 
 export function MessageView({ flight, sentAt }: { readonly flight: number; readonly sentAt: number }) {
@@ -25,8 +26,8 @@ export function MessageView({ flight, sentAt }: { readonly flight: number; reado
   if (answer?.result === undefined) return <Pending isMissing={answer !== undefined} />;
   const message = answer.result;
   const { type, from, to, fate } = message;
-  // For a lost message or a voter's response, the reason matters more than the fields.
-  const isWhyFirst = fate.type === 'lost' || type === 'MsgVoteResp' || type === 'MsgPreVoteResp';
+  // For a message that a fault has affected, or a voter's response, the reason matters more than the fields.
+  const isWhyFirst = fate.type === 'lost' || message.hasFault || type === 'MsgVoteResp' || type === 'MsgPreVoteResp';
   const why = <Why subject={{ type: 'flight', flight, sentAt }} />;
   return (
     <>
@@ -36,6 +37,7 @@ export function MessageView({ flight, sentAt }: { readonly flight: number; reado
           {fate.type === 'received' ? texts.receivedAfter(formatMs(fate.at - sentAt)) : texts.status[fate.type]}
         </b>
       </ViewHeader>
+      <MessageFaultButtons message={message} />
       {isWhyFirst && why}
       <MessageFields message={message} />
       <MessageOutcome message={message} playhead={answer.playhead} />

@@ -162,6 +162,9 @@ export function FlightList({ flights }: { readonly flights: readonly Flight[] })
           <InspectLink item={{ type: 'flight', flight: flight.id, sentAt: flight.sentAt }}>
             {nameOf(flight.from)} → {nameOf(flight.to)} · {describeFlight(flight, stage.flight)}
           </InspectLink>
+          {flight.fault === 'held' && flight.lostAt === undefined && (
+            <span className={styles.secondary}> {stage.effects.held}</span>
+          )}
           {flight.lostAt !== undefined && flight.lostAt <= run.playhead() && (
             <span className={styles.secondary}> {stage.lost}</span>
           )}

@@ -2,6 +2,7 @@
 import { formatAction } from '../../../../../i18n/index.ts';
 import {
   describeAction,
+  describeMessageFault,
   entriesValue,
   entryOfRevision,
   isCut,
@@ -9,6 +10,7 @@ import {
   isWalled,
   type LinkFault,
   linkFaultsAt,
+  linksWithRules,
 } from '../../../../../view/index.ts';
 import { formatClock } from '../../../../components/format/formatTime.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
@@ -23,7 +25,8 @@ import { FlightList } from './Overview.tsx';
 
 export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
   const texts = useInspectorTexts();
-  const { stage } = useMessages();
+  const messages = useMessages();
+  const { stage } = messages;
   const nameOf = useMemberName();
   const frame = useFrame((current) => current);
   const faults = linkFaultsAt(useRun().journal(), frame.time, [[a, b]]);
@@ -34,7 +37,9 @@ export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {
       : latency === undefined
         ? texts.link.open
         : texts.link.slow(formatMs(latency));
-    return <Field name={`${nameOf(from)} → ${nameOf(to)}`}>{state}</Field>;
+    const rules = frame.faults.rules.filter((rule) => linksWithRules([[from, to]], [rule]).length > 0);
+    const labels = rules.map((rule) => formatAction(messages, describeMessageFault(rule), nameOf).label[0]);
+    return <Field name={`${nameOf(from)} → ${nameOf(to)}`}>{[state, ...labels].join(' · ')}</Field>;
   };
   const walls = frame.walls.filter((wall) => isWalled({ walls: [wall] }, a, b));
   return (

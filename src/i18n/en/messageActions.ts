@@ -1,0 +1,55 @@
+/** The texts of the actions that drop, delay, duplicate, hold or release messages. `text` is empty if an action ends a fault. */
+import type { MessageActionName } from '../../view/index.ts';
+import type { ActionSubject, ActionTexts } from './actionTexts.ts';
+
+function on({ names, who, link, variant }: ActionSubject): string {
+  if (variant === 'oneWay' || variant === 'absent') return `on ${names.join(' → ')}`;
+  return link !== '' ? `on ${link}` : who === '' ? 'on several links' : `on links of ${who}`;
+}
+
+function single(verb: string, done: string): ActionTexts {
+  const what = (subject: ActionSubject) => `${subject.text === 'peer' ? 'peer call' : subject.text} ${on(subject)}`;
+  return {
+    label: ({ text, variant }) => (variant === 'absent' ? [`${verb}: no effect`, 'no effect'] : [`${verb} one ${text}`, verb]),
+    done: (subject) =>
+      subject.variant === 'absent' ? `Nothing to ${verb}: that ${what(subject)} was not in flight` : `${done} one ${what(subject)}`,
+    leftOut: ({ text }) => `${text} not ${done.toLowerCase()}`,
+  };
+}
+
+function random(word: string, noun: string, active: (amount: string) => string): ActionTexts {
+  return {
+    label: ({ text }) => (text === '' ? [`end ${noun}`] : [`${word} ${text}`, word]),
+    done: (subject) => `${subject.text === '' ? `Ended ${noun}` : active(subject.text)} ${on(subject)}`,
+    leftOut: ({ text }) => (text === '' ? `${noun} not ended` : `no ${noun}`),
+  };
+}
+
+export const messageActions: Readonly<Record<MessageActionName, ActionTexts>> = {
+  dropMessage: single('drop', 'Dropped'),
+  delayMessage: single('delay', 'Delayed'),
+  duplicateMessage: single('duplicate', 'Duplicated'),
+  dropNext: {
+    label: ({ text }) => [`drop next ${text}`, 'drop next'],
+    done: (subject) => `Dropping the next ${subject.text} ${on(subject)}`,
+    leftOut: ({ text }) => `${text} not dropped`,
+  },
+  drop: {
+    label: ({ text }) => [`drop ${text}`, 'drop'],
+    done: (subject) => `Dropping every ${subject.text} ${on(subject)}`,
+    leftOut: ({ text }) => `${text} not dropped`,
+  },
+  hold: {
+    label: ({ text }) => [`hold ${text}`, 'hold'],
+    done: (subject) => `Holding every ${subject.text} ${on(subject)}`,
+    leftOut: ({ text }) => `${text} not held`,
+  },
+  release: {
+    label: ({ text }) => (text === '' ? ['release'] : [`release ${text}`, 'release']),
+    done: (subject) => `Released ${subject.text || 'messages'} ${on(subject)}`,
+    leftOut: ({ text }) => `${text || 'messages'} not released`,
+  },
+  loss: random('loss', 'message loss', (share) => `Losing ${share} of the messages`),
+  duplicate: random('duplicate', 'duplication', (share) => `Duplicating ${share} of the messages`),
+  reorder: random('reorder', 'reordering', (delay) => `Reordering messages by up to ${delay}`),
+};

@@ -1,0 +1,53 @@
+/** Drops, delays or duplicates the inspected message. For one that has already arrived, this starts a branch at a time when it was in flight. */
+import { canDuplicate, type MessageDetails, singleMessageFault } from '../../../../../view/index.ts';
+import type { Fault } from '../../../../../workers/index.ts';
+import controls from '../../../../components/controls.module.css';
+import { SLOW_LATENCY } from '../../../../core/actions/faultActions.ts';
+import { useApp } from '../../../../core/appContext.tsx';
+import { useRunState } from '../../../../core/hooks.ts';
+import { Note } from '../parts/parts.tsx';
+import { useInspectorTexts } from '../useInspectorTexts.ts';
+import { injectInFlight } from './injectInFlight.ts';
+import styles from './MessageFaultButtons.module.css';
+
+export function MessageFaultButtons({ message }: { readonly message: MessageDetails }) {
+  const texts = useInspectorTexts().message.faults;
+  const app = useApp();
+  const { fate, flight } = message;
+  const isPending = useRunState(({ waiting }) => waiting.some((action) => action.type === 'dropMessage' && action.id === flight));
+  if (fate.type === 'lost' || isPending) return undefined;
+  const target = singleMessageFault(message);
+  const button = (text: string, fault: Fault, disabledReason?: string) => (
+    <button
+      type="button"
+      className={controls.button}
+      data-verb={fault.type}
+      aria-disabled={disabledReason !== undefined}
+      title={disabledReason}
+      onClick={() => (disabledReason === undefined ? void injectInFlight(app, message, fault) : app.actions.refuse(disabledReason))}
+    >
+      {text}
+    </button>
+  );
+  return (
+    <div className={styles.faults}>
+      {/* biome-ignore lint/a11y/useSemanticElements: a fieldset brings a border and a legend of its own */}
+      <div role="group" aria-label={texts.label} className={styles.buttons}>
+        {button(texts.drop, { type: 'dropMessage', ...target })}
+        {fate.type === 'held' ? (
+          button(texts.release(message.type), { type: 'release', links: target.links, message: target.message })
+        ) : (
+          <>
+            {button(texts.delay(SLOW_LATENCY / 1_000), { type: 'delayMessage', ...target, delay: SLOW_LATENCY })}
+            {button(
+              texts.duplicate,
+              { type: 'duplicateMessage', ...target },
+              canDuplicate(target.message) ? undefined : texts.neverDuplicated,
+            )}
+          </>
+        )}
+      </div>
+      {fate.type === 'received' && <Note>{texts.rewinds}</Note>}
+    </div>
+  );
+}

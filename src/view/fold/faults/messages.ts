@@ -1,0 +1,54 @@
+/** The views of the faults that act on messages. What they do to each message is in the trace, and folded by `../flights.ts`. */
+import {
+  endsRule,
+  isMessageRule,
+  type MessageFault,
+  type MessageRepair,
+  type MessageRule,
+  rulesAfter,
+  type SingleMessageFault,
+} from '../../../sim/index.ts';
+import { describeMessageFault } from '../../frame/messageRules.ts';
+import { type FaultView, type FaultViews, hasLink } from './faultView.ts';
+
+const SINGLE: FaultView<SingleMessageFault> = { describe: describeMessageFault, isHarmful: () => true, undo: () => [] };
+
+const LASTING: FaultView<MessageRule | MessageRepair> = {
+  describe: describeMessageFault,
+  isHarmful: isMessageRule,
+  fold(fold, fault) {
+    fold.faults = { ...fold.faults, rules: rulesAfter<unknown>(fold.faults.rules, fault) };
+  },
+  undo(fault, { faults: { rules } }) {
+    const ending = isMessageRule(fault) ? endingOf(fault) : undefined;
+    const restored = rules
+      .filter((rule) => endsRule(ending ?? fault, rule))
+      .map((rule) => ({ ...rule, links: rule.links.filter((link) => hasLink(fault.links, link)) }))
+      .filter(({ links }) => links.length > 0);
+    return ending === undefined ? restored : [ending, ...restored];
+  },
+};
+
+export const MESSAGE_VIEWS: FaultViews<MessageFault['type']> = {
+  dropMessage: SINGLE,
+  delayMessage: SINGLE,
+  duplicateMessage: SINGLE,
+  dropNext: LASTING,
+  drop: LASTING,
+  hold: LASTING,
+  release: LASTING,
+  loss: LASTING,
+  duplicate: LASTING,
+  reorder: LASTING,
+  healMessages: {
+    ...LASTING,
+    active: ({ faults }) => faults.rules.map((rule) => ({ description: describeMessageFault(rule), undo: [endingOf(rule)] })),
+  },
+};
+
+/** The action that ends a rule on all of its links. */
+export function endingOf(rule: MessageRule): MessageRule | MessageRepair {
+  const { links } = rule;
+  if ('message' in rule) return { type: 'release', links, message: rule.message };
+  return rule.type === 'reorder' ? { type: 'reorder', links, delay: 0 } : { type: rule.type, links, percent: 0 };
+}

@@ -1,0 +1,11 @@
+/** How far a message has travelled. */
+import type { Flight } from './frame.ts';
+
+/** The fraction of its link; below 0 before it is sent, and above 1 after it has arrived. A loss is not taken into account. */
+export function progressOf({ sentAt, arrivesAt, course }: Flight, time: number): number {
+  if (course === undefined) return (time - sentAt) / Math.max(1, arrivesAt - sentAt);
+  const { since, start, until, end } = course;
+  if (time < since) return time < sentAt ? -1 : (start * (time - sentAt)) / Math.max(1, since - sentAt);
+  const share = (time - since) / Math.max(1, until - since);
+  return start + (end - start) * (end < 1 ? Math.min(1, share) : share);
+}

@@ -1,0 +1,19 @@
+/** Aims a fault at an inspected message: the fields that name it, and the time at which it can be reached. */
+import { type LinkMessageType, type Links, RAFT_MESSAGE_TYPES, type SimTime } from '../../sim/index.ts';
+import type { Frame } from '../frame/frame.ts';
+import type { MessageDetails } from './messageDetails.ts';
+
+export function singleMessageFault({ from, to, type, flight }: MessageDetails): {
+  readonly links: Links;
+  readonly message: LinkMessageType;
+  readonly id: number;
+} {
+  return { links: [[from, to]], message: RAFT_MESSAGE_TYPES.find((known) => known === type) ?? 'peer', id: flight };
+}
+
+/** The frame's time if the message is on its link then; otherwise the time just after it was sent. */
+export function timeOnLink({ time, flights }: Frame, { flight: id, sentAt }: MessageDetails): SimTime {
+  const flight = flights.find((each) => each.id === id);
+  const isOnLink = flight !== undefined && flight.lostAt === undefined && sentAt < time && time < flight.arrivesAt;
+  return isOnLink ? time : sentAt + 1;
+}
