@@ -13,6 +13,7 @@ export { contentLinkMessages } from './en/contentLinks.ts';
 export { eventMessages } from './en/events.ts';
 export { externalClientsMessages } from './en/externalClients.ts';
 export { externalClientsBarMessages } from './en/externalClientsBar.ts';
+export { faultListMessages } from './en/faultList.ts';
 export { goCodeMessages } from './en/goCode.ts';
 export { helpMessages } from './en/help.ts';
 export { imageExportMessages } from './en/imageExport.ts';

@@ -24,7 +24,7 @@ export { committedTerm, type EntryFate, fateOf, finalFateOf, forwardingStateOf, 
 export { entryText, isLeaseExpiry } from './frame/entryTexts.ts';
 export { isPaused, linkDelayOf } from './frame/faultSelectors.ts';
 export type { MessageActionName } from './frame/faultTypes.ts';
-export { type ActionDescription, type ActiveFaults, NO_FAULTS } from './frame/faultTypes.ts';
+export { type ActionDescription, type ActiveFault, type ActiveFaults, NO_FAULTS } from './frame/faultTypes.ts';
 export { progressOf } from './frame/flightProgress.ts';
 export type * from './frame/frame.ts';
 export { type IslandPower, islandOf, islandPower } from './frame/islands.ts';

@@ -5,6 +5,7 @@ import { messageActions } from './messageActions.ts';
 
 export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
   stop: {
+    active: ({ who }) => `${who} is down`,
     label: ({ who }) => [`crash ${who}`, who],
     done: ({ who }) => `${who} crashed`,
     leftOut: ({ who }) => `${who} not crashed`,
@@ -15,6 +16,7 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     leftOut: ({ who }) => `${who} not started`,
   },
   pause: {
+    active: ({ who }) => `${who} is paused`,
     label: ({ who }) => [`pause ${who}`, who],
     done: ({ who }) => `${who} paused`,
     leftOut: ({ who }) => `${who} not paused`,
@@ -64,18 +66,21 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     leftOut: ({ who }) => `${who}’s clock not corrected`,
   },
   cut: {
+    active: ({ names, variant }) => `Link ${names.join(variant === 'oneWay' ? ' → ' : ' – ')} is cut`,
     label: ({ link }) => (link === '' ? ['cut'] : [`cut ${link}`, 'cut']),
     done: ({ names, variant }) => `Cut ${names.join(variant === 'oneWay' ? ' → ' : ' – ') || 'links'}`,
     branch: ({ link }) => `${link || 'links'} cut`,
     leftOut: ({ link }) => `${link || 'links'} not cut`,
   },
   isolate: {
+    active: ({ who }) => `${who} is isolated`,
     label: ({ who }) => [`isolate ${who}`, 'isolate', who],
     pending: ({ who }) => `isolate ${who}`,
     done: ({ who }) => `${who} isolated`,
     leftOut: ({ who }) => `${who} not isolated`,
   },
   split: {
+    active: ({ names }) => `Partition: ${names.join(', ')} cut off from the others`,
     label: () => ['partition'],
     done: () => 'Network partitioned',
     branch: () => 'partitioned',
@@ -88,6 +93,7 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     leftOut: ({ link }) => `${link} not healed`.trim(),
   },
   slow: {
+    active: ({ names, text, variant }) => `${text} latency on ${names.join(variant === 'oneWay' ? ' → ' : ' – ') || 'all links'}`,
     label: () => ['new latency'],
     done({ names, variant }) {
       const link = names.join(' – ');

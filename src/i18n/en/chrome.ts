@@ -84,6 +84,8 @@ export const chrome = {
   putShort: 'Put',
   heal: { split: 'Heal partition', link: 'Heal link', links: 'Heal all links' },
   healShort: 'Heal',
+  faults: 'Faults',
+  faultsTitle: 'Active faults, chaos and background workload',
   healTitle: 'Restore connectivity between all members',
   startTitle: 'Start the process from the state on its disk',
   stopTitle: 'Kill the process (kill -9): memory is lost, the disk is kept',

@@ -11,6 +11,7 @@ import type { etcdctlHelp } from './etcdctlHelp.ts';
 import type { events } from './events.ts';
 import type { externalClients } from './externalClients.ts';
 import type { externalClientsBar } from './externalClientsBar.ts';
+import type { faultList } from './faultList.ts';
 import type { goCode } from './goCode.ts';
 import type { help } from './help.ts';
 import type { imageExport } from './imageExport.ts';
@@ -39,6 +40,7 @@ export interface LazyMessages {
   readonly classroom: typeof classroom;
   readonly etcdctlHelp: typeof etcdctlHelp;
   readonly events: typeof events;
+  readonly faultList: typeof faultList;
   readonly goCode: typeof goCode;
   readonly help: typeof help;
   readonly inspector: typeof inspector;

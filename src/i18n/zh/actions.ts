@@ -4,6 +4,7 @@ import { messageActions } from './messageActions.ts';
 
 export const actions: typeof english = {
   stop: {
+    active: ({ who }) => `${who} 已停止运行`,
     label: ({ who }) => [`${who} 宕机`, who],
     done: ({ who }) => `${who} 已宕机`,
     branch: ({ who }) => `${who} 宕机`,
@@ -68,6 +69,7 @@ export const actions: typeof english = {
     leftOut: ({ who }) => `${who} 时钟未校正`,
   },
   cut: {
+    active: ({ names, variant }) => `链路 ${names.join(variant === 'oneWay' ? ' → ' : ' – ')} 已切断`,
     label: ({ link }) => (link === '' ? ['切断'] : [`切断 ${link}`, '切断']),
     pending: () => '切断链路',
     done: ({ names, link, variant }) => (link === '' ? '已切断链路' : `已切断 ${names.join(variant === 'oneWay' ? ' → ' : ' – ')}`),
@@ -82,6 +84,7 @@ export const actions: typeof english = {
     leftOut: ({ who }) => `未隔离 ${who}`,
   },
   split: {
+    active: ({ names }) => `网络分区：${names.join('、')} 与其他节点断开`,
     label: () => ['分区'],
     done: () => '网络已分区',
     branch: () => '网络分区',
@@ -97,6 +100,7 @@ export const actions: typeof english = {
     leftOut: ({ link }) => (link === '' ? '未修复链路' : `未修复 ${link}`),
   },
   slow: {
+    active: ({ names, text, variant }) => `${names.length === 0 ? '所有链路' : `${names.join(variant === 'oneWay' ? ' → ' : ' – ')} `}延迟 ${text}`,
     label: () => ['更改延迟'],
     done({ names, link, variant }) {
       if (link === '') return variant === 'reset' ? '已重置链路延迟' : '已更改链路延迟';

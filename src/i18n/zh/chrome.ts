@@ -79,6 +79,8 @@ export const chrome: typeof english = {
   putShort: '写入',
   heal: { split: '修复分区', link: '修复链路', links: '修复所有链路' },
   healShort: '修复',
+  faults: '故障',
+  faultsTitle: '当前故障、混沌测试和后台负载',
   healTitle: '恢复所有节点之间的网络',
   startTitle: '启动进程，从磁盘恢复状态',
   stopTitle: '杀掉进程（kill -9）：内存状态丢失，磁盘数据保留',

@@ -15,6 +15,7 @@ import { etcdctlHelp } from './etcdctlHelp.ts';
 import { events } from './events.ts';
 import { externalClients } from './externalClients.ts';
 import { externalClientsBar } from './externalClientsBar.ts';
+import { faultList } from './faultList.ts';
 import { goCode } from './goCode.ts';
 import { headline } from './headline.ts';
 import { help } from './help.ts';
@@ -60,6 +61,7 @@ export const zh: Messages = {
   events,
   headline,
   quorum,
+  faultList,
   goCode,
   requestInspector,
   diagnoses,

@@ -1,8 +1,10 @@
 /** The types for faults in frames and on the timeline. `../fold/faults/table.ts` computes them. */
-import type { Fault, Machines, MessageFault, MessageRule } from '../../sim/index.ts';
+import type { Fault, FaultOf, Machines, MessageFault, MessageRule } from '../../sim/index.ts';
 
 /** Immutable: frames, keyframes and checkpoints share it. */
 export interface ActiveFaults {
+  /** The cuts other than walls: one entry for each isolated member, and one for all cuts by hand. */
+  readonly cuts: readonly Pick<FaultOf<'cut'>, 'cause' | 'links'>[];
   /** Ordinals of the members whose process is paused. Query it with `isPaused`. */
   readonly paused: readonly number[];
   /** Latency in µs by `from>to`. Other links have the scenario's latency. */
@@ -21,7 +23,7 @@ export interface FaultySync {
   readonly isBlocking: boolean;
 }
 
-export const NO_FAULTS: ActiveFaults = { paused: [], latencies: {}, rules: [] };
+export const NO_FAULTS: ActiveFaults = { cuts: [], paused: [], latencies: {}, rules: [] };
 
 type ProcessActionName = 'stop' | 'start' | 'pause' | 'resume' | 'timeout';
 type MachineActionName = 'diskSlow' | 'diskStall' | 'diskOk' | 'clockRate' | 'clockJump' | 'clockOk';

@@ -48,8 +48,8 @@ interface WallActions {
 }
 
 export interface FaultActions extends MemberActions, LinkActions, WallActions {
-  /** Applies any fault or repair, with its toast and Undo. */
-  inject(fault: Fault): void;
+  /** Applies any fault or repair, with its toast and Undo. Several are one step, and the toast describes the first. */
+  inject(...faults: [Fault, ...Fault[]]): void;
 }
 
 interface Injector extends Dispatcher {
@@ -73,7 +73,7 @@ export function createFaultActions(dispatcher: Dispatcher): FaultActions {
     },
   };
   return {
-    inject: (fault) => injector.inject([fault], 'meanwhile'),
+    inject: (...faults) => injector.inject(faults, 'meanwhile'),
     ...memberActions(injector),
     ...linkActions(injector),
     ...wallActions(injector),

@@ -9,6 +9,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
 import type { StageToolState } from '../../core/stores/stageTool.ts';
 import { type ActionBarItem, actionBarItems, undoesFault } from './actionBarItems.ts';
+import { FaultsButton } from './FaultsButton.tsx';
 import styles from './Headline.module.css';
 
 export function ActionBar() {
@@ -44,6 +45,7 @@ export function ActionBar() {
           </button>
         );
       })}
+      <FaultsButton />
       {atLive ? <PendingActions /> : <BranchButton />}
     </div>
   );

@@ -2,6 +2,7 @@
 import type { FaultOf, Links } from '../../../sim/index.ts';
 import type { Frame } from '../../frame/frame.ts';
 import { isCut } from '../../frame/links.ts';
+import { activeCuts, activeLatencies } from './activeLinks.ts';
 import { endsOf, type FaultViews, hasLink } from './faultView.ts';
 
 export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
@@ -16,17 +17,27 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
     isHarmful: () => true,
     fold(fold, { cause, links, wall }, since) {
       if (wall !== undefined) fold.walls = [...fold.walls, { id: Number(cause.slice('wall:'.length)), line: wall, links, since }];
+      else {
+        const earlier = fold.faults.cuts.find((cut) => cut.cause === cause)?.links ?? [];
+        const merged = { cause, links: [...earlier, ...links.filter((link) => !hasLink(earlier, link))] };
+        fold.faults = { ...fold.faults, cuts: [...fold.faults.cuts.filter((cut) => cut.cause !== cause), merged] };
+      }
     },
     undo({ cause, links }, frame) {
       // All cuts by hand share one cause, so healing a link that was cut before would undo that earlier cut too.
       const added = cause === 'hand' ? links.filter(([from, to]) => !isCut(frame, from, to)) : links;
       return added.length === 0 ? [] : [{ type: 'heal', cause, links: added }];
     },
+    active: activeCuts,
   },
   heal: {
     describe: ({ cause, links }) => ({ is: 'heal', members: endsOf(links), ...(cause.startsWith('wall') && { variant: 'split' }) }),
     isHarmful: () => false,
     fold(fold, { cause, links }) {
+      const cuts = fold.faults.cuts.map((cut) =>
+        cause === 'all' || cause === cut.cause ? { ...cut, links: cut.links.filter((link) => !hasLink(links, link)) } : cut,
+      );
+      fold.faults = { ...fold.faults, cuts: cuts.filter((cut) => cut.links.length > 0) };
       fold.walls = fold.walls.filter((wall) =>
         cause === 'all' ? !wall.links.every((link) => hasLink(links, link)) : cause !== `wall:${wall.id}`,
       );
@@ -52,6 +63,7 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
         ...(latency !== undefined && { latency }),
       }));
     },
+    active: activeLatencies,
   },
 };
 

@@ -1,5 +1,6 @@
 /** The views of crash, restart, pause, resume and a triggered election timeout. */
 import { isPaused } from '../../frame/faultSelectors.ts';
+import { isPresent } from '../../frame/membership.ts';
 import type { Fold } from '../state.ts';
 import type { FaultViews } from './faultView.ts';
 
@@ -12,6 +13,10 @@ export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' 
       setStartedAt(fold, member, undefined);
     },
     undo: ({ member }) => [{ type: 'restart', member }],
+    active: ({ members }) =>
+      members
+        .filter((member) => member.health !== 'up' && member.hasStarted && isPresent(member))
+        .map(({ ordinal: member }) => ({ description: { is: 'stop', members: [member], text: '' }, undo: [{ type: 'restart', member }] })),
   },
   restart: {
     describe: ({ member }) => ({ is: 'start', members: [member] }),

@@ -1,0 +1,10 @@
+/** The sections that follow the list of active faults in the Faults popup, from top to bottom. */
+import type { ComponentType } from 'react';
+
+interface PopupSection {
+  readonly id: string;
+  /** `close` closes the popup and returns the focus to its button. */
+  readonly Section: ComponentType<{ readonly close: () => void }>;
+}
+
+export const POPUP_SECTIONS: readonly PopupSection[] = [];
