@@ -229,12 +229,15 @@ export function memberNames({ run }: History): ReadonlyMap<Id64, string> {
   return new Map([...places].map(([id, place]) => [id, addressOf(scenario, place).name]));
 }
 
-/** The retained log lines that a member's process wrote before `time`, formatted as in etcd 3.6. */
+/** The retained log lines that a member's process wrote before `time`, formatted as in etcd 3.6; also if it has ended. */
 export function linesAt(history: History, member: number, time: SimTime): readonly HistoricLine[] {
-  const host = runAt(history, time).hosts.get(member);
-  if (host === undefined) return [];
-  const { start } = host.lines;
-  return hostLines(host, 0, time).map((line, at) => ({
+  const { hosts, kernel } = runAt(history, time);
+  const stop = hosts.has(member) ? undefined : kernel.members[member - 1]?.lastStop;
+  const isRetained = stop !== undefined && stop.time >= (history.checkpoints[0]?.kernel.now ?? 0);
+  const host = (isRetained ? runAt(history, stop.time).hosts : hosts).get(member);
+  const start = host?.lines.start ?? 0;
+  const lines = [...(host === undefined ? [] : hostLines(host, 0, time)), ...(stop?.lines ?? [])];
+  return lines.map((line, at) => ({
     number: start + at,
     time: line.time,
     wallTime: line.time + (line.wallClockError ?? 0),

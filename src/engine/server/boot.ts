@@ -10,9 +10,11 @@ import {
   type MemoryStorage,
   raftConfig,
   setHardState,
+  storageLastIndex,
 } from '../raft/index.ts';
 import { emitMembers } from './cluster/applyConfChange.ts';
 import { publishAttributes } from './cluster/attributeAndVersionEntries.ts';
+import { committedRecords, forcedRecords } from './cluster/forceNewCluster.ts';
 import { createCalls } from './localState/callState.ts';
 import { createClusterChanges } from './localState/clusterChangeState.ts';
 import { createCompaction, createCompactor } from './localState/compactionState.ts';
@@ -25,7 +27,7 @@ import { createLinks } from './localState/peerConnections.ts';
 import { createReads } from './localState/readState.ts';
 import { createClock } from './localState/tickState.ts';
 import { createWrites } from './localState/writeState.ts';
-import { logStartupAfterRaft, logStartupBeforeRaft } from './logging/startupLog.ts';
+import { type ForcedStart, logStartupAfterRaft, logStartupBeforeRaft } from './logging/startupLog.ts';
 import { processReadys, takeOutputs } from './memberLoop.ts';
 import { advanceTicks } from './peers/initialElectionTicks.ts';
 import { readAuthToken } from './process/authTokenFlag.ts';
@@ -53,6 +55,21 @@ const LEAN_VERSION = '3.6.0';
  * @param wallOffset how far the wall clock is ahead of it, µs
  */
 export function bootMember(config: MemberConfig, records: readonly DiskRecord[], now: number, wallOffset = 0): Member {
+  if (config.forceNewCluster !== true) return startMember(config, records, now, wallOffset);
+  const { storage } = readDisk(config, records);
+  const { hardState } = storage;
+  const committed = committedRecords(records, hardState.commit);
+  // The membership is the result of replaying the committed log.
+  const { membership } = startMember({ ...config, isJoining: true, forceNewCluster: false }, committed, now, wallOffset);
+  const rewritten = [...committed, ...forcedRecords(config.id, membership, hardState)];
+  const diskStart = config.diskStart + records.length;
+  const forced = { commit: hardState.commit, discarded: storageLastIndex(storage) - hardState.commit };
+  const member = startMember({ ...config, diskStart }, rewritten, now, wallOffset, forced);
+  member.outputs.unshift({ type: 'write', records: rewritten, position: diskStart + rewritten.length, sync: false, replaces: true });
+  return member;
+}
+
+function startMember(config: MemberConfig, records: readonly DiskRecord[], now: number, wallOffset: number, forced?: ForcedStart): Member {
   const { storage, state } = readDisk(config, records);
   const raft = createRaft(
     raftConfig({
@@ -114,7 +131,7 @@ export function bootMember(config: MemberConfig, records: readonly DiskRecord[],
   member.compaction.compactor = createCompactor(config.options?.autoCompaction, now, currentRevision(member.kv));
   // The first startup log lines describe the store, which exists here only after log replay, so the outputs are reordered.
   const rest = takeOutputs(member);
-  logStartupBeforeRaft(member, records.length === 0, state !== undefined);
+  logStartupBeforeRaft(member, records.length === 0, state !== undefined, forced);
   member.outputs.push(...raftLines);
   logStartupAfterRaft(member);
   member.outputs.push(...rest);

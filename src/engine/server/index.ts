@@ -4,6 +4,7 @@ export type * from './api/index.ts';
 export { bootMember } from './boot.ts';
 export { isReadOnly } from './calls/txn.ts';
 export { isLeaderless } from './calls/watches.ts';
+export { checkBootstrap } from './cluster/bootstrapCheck.ts';
 export { annotateFields } from './codec/annotate.ts';
 export { InternalRaftRequest } from './codec/logMessages.ts';
 export {

@@ -15,6 +15,7 @@ import { proposeWaiting, tickWrites } from './calls/writes.ts';
 import { beginStop } from './cluster/applyConfChange.ts';
 import { tickCluster } from './cluster/attributeAndVersionEntries.ts';
 import { onPromote, onPromoted, tickLeaderTransfers, tickPromotions } from './cluster/membershipRequests.ts';
+import { beginShutdown, continueShutdown } from './cluster/shutdown.ts';
 import { tickCompactor } from './disk/autoCompaction.ts';
 import { tickCompaction } from './disk/compaction.ts';
 import { installSnapshot, logReceivedSnapshot, onSnapshotLost, onSnapshotReceived, tickSnapshots } from './disk/snapshots.ts';
@@ -69,6 +70,9 @@ export function handleInput(member: Member, input: MemberInput, now: number): re
     case 'electionTimeout':
       if (fastForwardElectionTimer(member.raft)) tickRaft(member);
       break;
+    case 'shutdown':
+      beginShutdown(member);
+      break;
     case 'message':
       onMessage(member, input.message, input.state);
       break;
@@ -106,6 +110,10 @@ export function handleInput(member: Member, input: MemberInput, now: number): re
   resumeLeaderCalls(member);
   processReadys(member);
   recordResponses(member);
+  if (member.changes.shutdown !== undefined) {
+    continueShutdown(member, input.type === 'tick');
+    processReadys(member);
+  }
   assertMember(member);
   return takeOutputs(member);
 }

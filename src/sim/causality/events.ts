@@ -9,7 +9,7 @@ import type { ApiError, ApiErrorCode, ApiRequest, ApiResponse, PeerMessage, Stre
 import type { CallEnd } from '../environment/client/state.ts';
 import type { Action } from '../run/action.ts';
 import type { SimTime } from '../run/scenario.ts';
-import type { LossEffect } from '../run/trace.ts';
+import type { LossEffect, StopReason } from '../run/trace.ts';
 import type { Check, LogPosition, VoteCheck } from './checks.ts';
 import type { EventRef } from './eventRef.ts';
 import type { Configuration, PeerProgress, RaftState, Tally } from './raftState.ts';
@@ -37,8 +37,8 @@ type RunEvent =
   | { readonly kind: 'action'; readonly order: number; readonly action: Action; readonly isIneffective?: true }
   /** Cause: the start or a restart action. `state` is the member's after it has read its disk. */
   | (AtMember & { readonly kind: 'boot'; readonly isJoining: boolean; readonly state: RaftState })
-  /** Cause: the crash action, the news of its removal, or the input that threw. Entries after `state.durable` are lost. */
-  | (AtMember & { readonly kind: 'stop'; readonly reason: 'crash' | 'removed' | 'threw'; readonly state: RaftState | undefined });
+  /** Cause: the crash action, the shutdown action, the start that failed, the news of its removal, or the input that threw. Entries after `state.durable` are lost. */
+  | (AtMember & { readonly kind: 'stop'; readonly reason: StopReason; readonly state: RaftState | undefined });
 
 type TimerEvent = { readonly kind: 'timer' } & (
   | (AtMember & {

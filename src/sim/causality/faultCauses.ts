@@ -1,7 +1,7 @@
 /** Finds the user's action, or the end of a process, that explains an event. */
 import { linkOf } from '../environment/network.ts';
 import type { Kernel } from '../kernel/index.ts';
-import type { Action } from '../run/action.ts';
+import { type Action, isStart } from '../run/action.ts';
 import { hasLink } from '../run/messageFaults.ts';
 import { actionRef, type EventRef, START_REF } from './eventRef.ts';
 import { changeOf, type Recording, recall } from './recording.ts';
@@ -19,6 +19,10 @@ export function callAction(kernel: Kernel, call: number): EventRef {
   return lastAction(kernel, (action) => action.type === 'call' && action.call === call);
 }
 
+export function shutdownAction(kernel: Kernel, member: number): EventRef {
+  return lastAction(kernel, (action) => action.type === 'shutdown' && action.member === member);
+}
+
 /** The action behind the oldest cut that still stands on a link. */
 export function cutAction(kernel: Kernel, from: number, to: number): EventRef {
   const [cause] = linkOf(kernel.network, from, to).causes;
@@ -28,7 +32,7 @@ export function cutAction(kernel: Kernel, from: number, to: number): EventRef {
 /** The last action that could have lost a snapshot between two members, or its receipt. */
 export function snapshotLossAction(kernel: Kernel, a: number, b: number): EventRef {
   return lastAction(kernel, (action) => {
-    if (action.type === 'crash') return action.member === a || action.member === b;
+    if (action.type === 'crash' || action.type === 'shutdown') return action.member === a || action.member === b;
     if (!('links' in action) || !(hasLink(action.links, a, b) || hasLink(action.links, b, a))) return false;
     if (action.type === 'cut' || action.type === 'loss') return action.type === 'cut' || action.percent > 0;
     const isDrop = action.type === 'drop' || action.type === 'dropNext' || action.type === 'dropMessage';
@@ -38,11 +42,12 @@ export function snapshotLossAction(kernel: Kernel, a: number, b: number): EventR
 
 /** The last action that could have connected two members, or disconnected them. */
 export function connectionAction(kernel: Kernel, a: number, b: number, isConnected: boolean): EventRef {
-  const [processType, linkType] = isConnected ? ['restart', 'heal'] : ['crash', 'cut'];
+  const linkType = isConnected ? 'heal' : 'cut';
+  const isProcessAction = (action: Action) => (isConnected ? isStart(action) : action.type === 'crash' || action.type === 'shutdown');
   return lastAction(kernel, (action) =>
     'links' in action
       ? action.type === linkType && (hasLink(action.links, a, b) || hasLink(action.links, b, a))
-      : action.type === processType && 'member' in action && (action.member === a || action.member === b),
+      : isProcessAction(action) && 'member' in action && (action.member === a || action.member === b),
   );
 }
 

@@ -7,7 +7,7 @@ import { type Delivery, ordinalOf } from '../host/index.ts';
 import { ADDRESS_SOURCE, type Queued } from '../kernel/index.ts';
 import { type EventRef, receiveRef } from './eventRef.ts';
 import type { EventOf } from './events.ts';
-import { callAction, connectionAction, lastAction, lastStop, snapshotLossAction } from './faultCauses.ts';
+import { callAction, connectionAction, lastAction, lastStop, shutdownAction, snapshotLossAction } from './faultCauses.ts';
 import { emit, type Handling, type MemberTrace, mark, marked } from './memberTrace.ts';
 import { raftStateOf } from './raftState.ts';
 import { changeOf, type Recording, recall, record, sendingOf } from './recording.ts';
@@ -85,6 +85,8 @@ export function traceInput(trace: MemberTrace, input: MemberInput, delivery: Del
     }
     case 'wallClock':
       return lastAction(kernel, (other) => other.type === 'clock' && other.member === member);
+    case 'shutdown':
+      return shutdownAction(kernel, member);
     case 'message': {
       const { message } = input;
       const before = raftStateOf(host);

@@ -3,9 +3,9 @@ import type { MemberOutput } from '../../engine/server/index.ts';
 import { isLinkCut, linkOf } from '../environment/network.ts';
 import type { Host } from '../host/index.ts';
 import { ADDRESS_SOURCE, type Kernel, type RunObserver } from '../kernel/index.ts';
-import { ROW_KIND, type Row } from '../run/trace.ts';
+import { ROW_KIND, type Row, stopReasonOf } from '../run/trace.ts';
 import { actionRef, type EventRef, lossRef, memberRef, messageRef, START_REF } from './eventRef.ts';
-import { cutAction, lastAction, lastStop, stopKey } from './faultCauses.ts';
+import { cutAction, lastAction, lastStop, shutdownAction, stopKey } from './faultCauses.ts';
 import {
   type Attribution,
   createHandling,
@@ -149,7 +149,8 @@ function traceRow(tracer: Tracer, row: Row, source: number, sequence: number): v
       return;
     }
     case ROW_KIND.drop: {
-      const cause = hasStopped(kernel, b) ? lastStop(recording, b) : requestRef(recording, a, ref, b);
+      let cause = hasStopped(kernel, b) ? lastStop(recording, b) : requestRef(recording, a, ref, b);
+      if (kernel.members[b - 1]?.isShuttingDown === true) cause = shutdownAction(kernel, b);
       const body = { kind: 'requestLoss', member: b, client: a, call: ref } as const;
       recording.marks.set(refusalKey(b, sequence), record(recording, source, memberRef('requestLoss', b, time, ref), cause, body));
       return;
@@ -186,13 +187,16 @@ function hasStopped({ members }: Kernel, member: number): boolean {
   return slot !== undefined && slot.incarnation > (slot.isUp ? 1 : 0);
 }
 
-function traceStop({ kernel, hosts, recording, members }: Tracer, { time, a: member, p }: Row): void {
+function traceStop({ kernel, hosts, recording, members }: Tracer, row: Row): void {
+  const { time, a: member } = row;
   const trace = members.get(member);
   const host = hosts.get(member);
-  const reason = p === 0 ? 'crash' : p === 1 ? 'threw' : 'removed';
-  let cause = lastAction(kernel, () => true);
-  if (trace !== undefined && reason !== 'crash') cause = reason === 'threw' ? triggerOf(trace) : marked(trace, 'removal');
-  const state = host === undefined || reason === 'threw' ? undefined : raftStateOf(host);
+  const reason = stopReasonOf(row);
+  const hasThrown = reason === 'threw' || reason === 'panic';
+  let cause = reason === 'shutdown' ? shutdownAction(kernel, member) : lastAction(kernel, () => true);
+  if (trace !== undefined && hasThrown) cause = triggerOf(trace);
+  else if (trace !== undefined && reason === 'removed') cause = marked(trace, 'removal');
+  const state = host === undefined || hasThrown ? undefined : raftStateOf(host);
   const stop = record(recording, member, memberRef('stop', member, time), cause, { kind: 'stop', member, reason, state });
   recording.marks.set(stopKey(member), stop);
   members.delete(member);

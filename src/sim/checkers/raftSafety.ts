@@ -3,7 +3,7 @@
  * entries, in memory and on disk, across crashes. The state is plain data.
  */
 import { committedIn, MAX_MEMBERS, type Scenario } from '../run/scenario.ts';
-import { isLossEffect, MESSAGE_CODE, messageFaultEffect, ROLE_CODE, ROW_KIND, type Row } from '../run/trace.ts';
+import { isForcedBoot, isLossEffect, MESSAGE_CODE, messageFaultEffect, ROLE_CODE, ROW_KIND, type Row } from '../run/trace.ts';
 import { makeViolation, type Violation } from './violation.ts';
 
 /** A member's applied configuration: bit n - 1 stands for member n, and `unplaced` counts the voters without a slot. */
@@ -18,6 +18,8 @@ interface MemberModel {
   readonly ordinal: number;
   /** Incremented when a new member takes over the slot. */
   life: number;
+  /** As in its boot row. */
+  generation: number;
   config: VoterSets;
   /** The previous configuration and the time of the change. A commit at that instant may rely on either. */
   configBefore: VoterSets;
@@ -59,6 +61,8 @@ export interface SafetyChecker {
     snapshots: number;
   };
   lastLeader: number;
+  /** A forced new cluster voids Raft's guarantees for what came before it, so only the members of the latest one are checked. */
+  generation: number;
   /** Time of the pending `suspect` truncations; Infinity = none. */
   suspectAt: number;
 }
@@ -74,6 +78,7 @@ export function createSafetyChecker(members: number, logs: Scenario['logs'] = {}
     members: Array.from({ length: MAX_MEMBERS }, (_, i) => ({
       ordinal: i + 1,
       life: 0,
+      generation: 0,
       config: initialVoters,
       configBefore: initialVoters,
       configAt: -1,
@@ -94,6 +99,7 @@ export function createSafetyChecker(members: number, logs: Scenario['logs'] = {}
     violations: [],
     seen: { leaderChanges: 0, crashes: 0, overwritten: 0, committed: 0, lost: 0, snapshots: 0 },
     lastLeader: 0,
+    generation: 0,
     suspectAt: Number.POSITIVE_INFINITY,
   };
 }
@@ -106,9 +112,15 @@ export function checkRows(checker: SafetyChecker, rows: readonly Row[]): void {
 function checkRow(checker: SafetyChecker, row: Row): void {
   const member = checker.members[row.a - 1];
   if (row.time > checker.suspectAt) settleSuspects(checker);
+  if (member !== undefined && row.kind === ROW_KIND.boot) member.generation = row.r;
+  if (member !== undefined && isForcedBoot(row)) beginGeneration(checker, member, row);
+  const isChecked = member?.generation === checker.generation;
   switch (row.kind) {
     case ROW_KIND.send:
-      if (row.p === MESSAGE_CODE.voteGranted) recordVote(checker, row, row.a, row.b);
+      if (isChecked && row.p === MESSAGE_CODE.voteGranted) recordVote(checker, row, row.a, row.b);
+      return;
+    case ROW_KIND.wipe:
+      if (member !== undefined) Object.assign(member, { log: [], durable: 0, life: member.life + 1 });
       return;
     case ROW_KIND.messageFault:
       if (isLossEffect(messageFaultEffect(row.p))) checker.seen.lost++;
@@ -126,11 +138,19 @@ function checkRow(checker: SafetyChecker, row: Row): void {
     case ROW_KIND.apply:
     case ROW_KIND.snapshot:
     case ROW_KIND.config:
-      if (member !== undefined) checkMemberRow(checker, member, row);
+      if (member !== undefined && isChecked) checkMemberRow(checker, member, row);
       return;
     default:
       return;
   }
+}
+
+function beginGeneration(checker: SafetyChecker, member: MemberModel, row: Row): void {
+  checker.generation = row.r;
+  for (const map of [checker.leaders, checker.votes, checker.before]) map.clear();
+  for (const other of checker.members) other.role = ROLE_CODE.StateFollower;
+  checker.committed.length = Math.min(checker.committed.length, row.index);
+  member.log.length = Math.min(member.log.length, row.index);
 }
 
 function checkMemberRow(checker: SafetyChecker, member: MemberModel, row: Row): void {
@@ -147,7 +167,7 @@ function checkMemberRow(checker: SafetyChecker, member: MemberModel, row: Row): 
       member.applied = 0;
       return;
     case ROW_KIND.stop:
-      if (row.p !== 2) checker.seen.crashes++; // a removed member exits by itself
+      if (row.p < 2) checker.seen.crashes++; // otherwise it exits by itself
       member.isUp = false;
       member.role = ROLE_CODE.StateFollower;
       member.log.length = Math.min(member.log.length, member.durable);
@@ -157,6 +177,9 @@ function checkMemberRow(checker: SafetyChecker, member: MemberModel, row: Row): 
       return;
     case ROW_KIND.append:
       append(checker, member, row);
+      // The entries that force a new cluster are committed when they are first read.
+      if (checker.generation > 0 && row.q === 1)
+        for (const term of member.log.slice(checker.committed.length, member.commit)) checker.committed.push({ term, inTerm: term });
       return;
     case ROW_KIND.truncate:
       truncate(checker, member, row);

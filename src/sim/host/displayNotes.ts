@@ -39,9 +39,10 @@ export function noteStore({ config, member, told }: Host, time: SimTime, notes: 
   notes.push({ time, member: config.ordinal, ...store });
 }
 
-export function bootstrapEntries(raft: Raft): Entry[] {
+/** The entries after index `after` that a member has written at boot. */
+export function bootstrapEntries(raft: Raft, after: number): Entry[] {
   const entries: Entry[] = [];
-  for (let index = 1; index <= raftLastIndex(raft); index++) {
+  for (let index = after + 1; index <= raftLastIndex(raft); index++) {
     const entry = raftEntryAt(raft, index);
     if (entry !== undefined) entries.push(entry);
   }

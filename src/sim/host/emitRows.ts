@@ -81,6 +81,7 @@ export function emitStateRows(host: Host, effects: Effects, time: SimTime): void
 function emitApplied(host: Host, effects: Effects, time: SimTime): void {
   const { member, told } = host;
   const a = host.config.ordinal;
+  const r = host.config.generation;
   const steps = effects.steps.splice(0);
   for (let from = 0; from < steps.length; ) {
     const first = steps[from] as Effects['steps'][number]; // from < steps.length
@@ -88,12 +89,12 @@ function emitApplied(host: Host, effects: Effects, time: SimTime): void {
     while (steps[to]?.index === first.index + to - from && steps[to]?.revision === first.revision + to - from) to++;
     told.applied = first.index + to - from - 1;
     const p = first.revision + to - from - 1;
-    emitRow(host, effects, makeRow(time, ROW_KIND.apply, { a, index: told.applied, p, q: to - from }));
+    emitRow(host, effects, makeRow(time, ROW_KIND.apply, { a, index: told.applied, p, q: to - from, r }));
     from = to;
   }
   if (member.appliedIndex === told.applied) return;
   told.applied = member.appliedIndex;
-  emitRow(host, effects, makeRow(time, ROW_KIND.apply, { a, index: told.applied, p: currentRevision(member.kv) }));
+  emitRow(host, effects, makeRow(time, ROW_KIND.apply, { a, index: told.applied, p: currentRevision(member.kv), r }));
 }
 
 function emitLog(host: Host, effects: Effects, time: SimTime): void {

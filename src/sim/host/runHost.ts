@@ -3,6 +3,7 @@
  * deliveries with its local events in the order (time, source, sequence).
  */
 import { assert, below, chunkDrop, chunkPush, chunkSlice, cloneChunks, createChunks, createPrng } from '../../base/index.ts';
+import { RaftPanic } from '../../engine/raft/index.ts';
 import {
   bootMember,
   cloneMember,
@@ -84,19 +85,21 @@ export function bootHost(
         file: undefined,
       },
     };
-    emitRow(host, effects, makeRow(now, ROW_KIND.boot, { a: config.ordinal, p: readBack, q: isJoining ? 1 : 0 }));
+    const { forcedFrom } = config;
+    const start = forcedFrom === undefined ? { q: isJoining ? 1 : 0 } : { q: 2, term: forcedFrom.generation, index: forcedFrom.commit };
+    emitRow(host, effects, makeRow(now, ROW_KIND.boot, { a: config.ordinal, p: readBack, r: config.generation, ...start }));
     emitRestoredLog(host, effects, now);
     handleOutputs(host, effects, takeOutputs(member), now);
     emitStateRows(host, effects, now);
     noteStore(host, now, effects.stores);
     // No leader appends the bootstrap entries, so their notes are added here.
-    if (config.incarnation === 1 && !isJoining)
-      for (const entry of bootstrapEntries(member.raft)) effects.notes.push(noteOf(entry));
+    if (forcedFrom !== undefined || (config.incarnation === 1 && !isJoining))
+      for (const entry of bootstrapEntries(member.raft, forcedFrom?.commit ?? 0)) effects.notes.push(noteOf(entry));
     return { host, result: resultOf(host, effects, 0, {}) };
   } catch (error) {
     return {
       host: undefined,
-      result: resultOf(undefined, effects, 0, { thrown: describeThrown(error, now) }),
+      result: thrownResult(effects, 0, error, now, []),
     };
   }
 }
@@ -148,9 +151,10 @@ export function runHost(host: Host, until: SimTime, deliveries: readonly Deliver
       }
       emitStateRows(host, effects, time);
       noteStore(host, time, effects.stores);
-      if (effects.hasExited) return resultOf(undefined, effects, handled, { exitedAt: time });
+      if (effects.hasExited)
+        return { ...resultOf(undefined, effects, handled, { exitedAt: time }), lastLines: hostLines(host, time, time + 1) };
     } catch (error) {
-      return resultOf(undefined, effects, handled, { thrown: describeThrown(error, time) });
+      return thrownResult(effects, handled, error, time, hostLines(host, time, time + 1));
     }
   }
   assert(handled === deliveries.length, 'every delivery comes before the horizon', { handled, given: deliveries.length });
@@ -257,6 +261,13 @@ function recordAddedMembers(host: Host, members: readonly MemberInfo[]): void {
   if (unknown.length === 0) return;
   const slots = unknown.map(({ id, peerUrls: urls }) => [id, 1 + peerUrls.findIndex((url) => urls.includes(url))] as const);
   host.added = new Map([...host.added, ...slots]);
+}
+
+function thrownResult(effects: Effects, handled: number, error: unknown, time: SimTime, lines: readonly HostLine[]): HostResult {
+  const result = resultOf(undefined, effects, handled, { thrown: describeThrown(error, time) });
+  if (!(error instanceof RaftPanic)) return { ...result, lastLines: lines };
+  const line = { level: 'panic', logger: 'raft', message: error.message, fields: [] } as const;
+  return { ...result, lastLines: [...lines, { time, line }], isPanic: true };
 }
 
 function describeThrown(error: unknown, time: SimTime): NonNullable<HostResult['thrown']> {

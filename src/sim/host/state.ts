@@ -11,6 +11,10 @@ export interface HostConfig {
   readonly ordinal: number;
   /** Counts the processes started in this slot, from 1. */
   readonly incarnation: number;
+  /** See `KernelMember.generation`. */
+  readonly generation: number;
+  /** With `--force-new-cluster`: the generation that its disk was written in, and the commit index there. */
+  readonly forcedFrom?: { readonly generation: number; readonly commit: number };
   readonly member: MemberConfig;
   /** Ids by ordinal - 1; `ZERO_ID` for an unused slot. */
   readonly ids: readonly MemberId[];
@@ -71,6 +75,8 @@ export interface EntryNote {
   readonly value: string;
   /** '' for an entry that no client requested. */
   readonly requestId: string;
+  /** See `KernelMember.generation`. Omitted: 0. */
+  readonly generation?: number;
 }
 
 /** Display summary of an applied entry's change to one key. It is the same on every member. */
@@ -79,6 +85,8 @@ export interface ChangeNote {
   readonly key: string;
   /** The start of the value; undefined = the key was deleted. */
   readonly value: string | undefined;
+  /** See `KernelMember.generation`. Omitted: 0. */
+  readonly generation?: number;
 }
 
 /**
@@ -104,10 +112,14 @@ export interface HostResult {
   readonly nextLocal: SimTime;
   /** Number of deliveries processed: all of them, unless the process ended. */
   readonly handled: number;
-  /** When the process exited because the member was removed from the cluster. */
+  /** When the process exited because the member was removed from the cluster, or had shut down. */
   readonly exitedAt: SimTime | undefined;
   /** The exception that ended the process. */
   readonly thrown: { readonly time: SimTime; readonly message: string; readonly stack: string } | undefined;
+  /** If the process ended: the server log lines of its last instant. */
+  readonly lastLines?: readonly HostLine[];
+  /** The exception is a panic of Raft. */
+  readonly isPanic?: boolean;
 }
 
 /** A disk sync. `doneAt` is Infinity while the disk is stalled. */

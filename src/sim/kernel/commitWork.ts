@@ -2,7 +2,7 @@
 import { assert, type Id64 } from '../../base/index.ts';
 import { diskSynced, diskWrite } from '../environment/disk.ts';
 import type { ChangeNote, Delivery, HostResult, TimedOutput } from '../host/index.ts';
-import { makeRow, ROW_KIND } from '../run/trace.ts';
+import { makeRow, ROW_KIND, STOP_REASONS, type StopReason } from '../run/trace.ts';
 import { notifyClient, ownerOf } from './clients.ts';
 import { settleConnections } from './connections.ts';
 import { updateRoster } from './memberSlots.ts';
@@ -24,15 +24,21 @@ export function* performWork(kernel: Kernel, work: readonly Work[]): WorkGenerat
     const endedAt = result.thrown?.time ?? result.exitedAt;
     if (endedAt !== undefined) {
       const unhandled = item.type === 'run' ? item.deliveries.slice(result.handled) : [];
-      killProcess(kernel, member, endedAt);
+      const reason = stopReason(kernel, member, result);
+      killProcess(kernel, member, endedAt, result.lastLines);
       settleConnections(kernel, endedAt);
-      const stopped = makeRow(endedAt, ROW_KIND.stop, { a: ordinal, p: result.thrown === undefined ? 2 : 1 });
+      const stopped = makeRow(endedAt, ROW_KIND.stop, { a: ordinal, p: STOP_REASONS.indexOf(reason) });
       addRow(kernel, ordinal, Number.MAX_SAFE_INTEGER, stopped); // ordered after everything else that it did
       for (const delivery of unhandled) if (isQueued(delivery)) enqueue(member, delivery);
-      if (result.thrown !== undefined) kernel.released.thrown.push({ member: ordinal, ...result.thrown });
+      if (result.thrown !== undefined && reason === 'threw') kernel.released.thrown.push({ member: ordinal, ...result.thrown });
       yield [{ type: 'stop', member: ordinal }];
     }
   }
+}
+
+function stopReason({ hasLostData }: Kernel, { isShuttingDown }: KernelMember, { thrown, isPanic }: HostResult): StopReason {
+  if (thrown === undefined) return isShuttingDown ? 'shutdown' : 'removed';
+  return isPanic === true && hasLostData ? 'panic' : 'threw';
 }
 
 /** Always true for a round's deliveries, which come from an inbox; narrows the type. */
@@ -48,20 +54,24 @@ function commit(kernel: Kernel, member: KernelMember, result: HostResult): void 
     const { requestId, ...summary } = note;
     const call = kernel.calls.get(requestId as Id64) ?? 0; // '' is not an id and matches nothing
     kernel.calls.delete(requestId as Id64);
-    kernel.released.entries.push({ ...summary, call });
+    kernel.released.entries.push(inGeneration({ ...summary, call }, member));
   }
-  releaseChanges(kernel, result.changes);
+  releaseChanges(kernel, member, result.changes);
   kernel.released.stores.push(...result.stores);
 }
 
 /** Releases each key change once, when the first member applies its entry. */
-function releaseChanges(kernel: Kernel, changes: readonly ChangeNote[]): void {
-  const releasedIndex = kernel.changesTold;
+function releaseChanges(kernel: Kernel, member: KernelMember, changes: readonly ChangeNote[]): void {
+  const releasedIndex = kernel.changesTold[member.generation] ?? 0;
   for (const change of changes) {
     if (change.index <= releasedIndex) continue;
-    kernel.released.changes.push(change);
-    kernel.changesTold = change.index;
+    kernel.released.changes.push(inGeneration(change, member));
+    kernel.changesTold[member.generation] = change.index;
   }
+}
+
+function inGeneration<Note>(note: Note, { generation }: KernelMember): Note {
+  return generation === 0 ? note : { ...note, generation };
 }
 
 function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, output }: TimedOutput): void {
@@ -73,7 +83,7 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
       sendPeer(kernel, member, time, sequence, output);
       return;
     case 'members':
-      updateRoster(kernel, output);
+      updateRoster(kernel, member, output);
       return;
     case 'write':
       assert(

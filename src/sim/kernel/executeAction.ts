@@ -8,15 +8,14 @@ import type { JournalEntry } from '../run/action.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
 import { applyClientEffects } from './clients.ts';
-import { performWork } from './commitWork.ts';
 import { settleConnections } from './connections.ts';
 import { loseSnapshot } from './lostSnapshots.ts';
 import { applyMachineFault } from './machineFaults.ts';
-import { claimSlot } from './memberSlots.ts';
 import { executeMessageFault, takeFromLink } from './messageFaultActions.ts';
-import { bootWork, killProcess, pauseProcess, resumeProcess } from './processLifecycle.ts';
+import { killProcess, pauseProcess, resumeProcess } from './processLifecycle.ts';
 import { addRow } from './releaseRows.ts';
 import { type Kernel, type KernelMember, memberOf, notifyMember } from './state.ts';
+import { startMember, wipeMember } from './startMember.ts';
 import type { WorkGenerator } from './workItems.ts';
 
 export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerator {
@@ -35,13 +34,21 @@ export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerat
       yield [{ type: 'stop', member: member.ordinal }];
       return;
     }
-    case 'restart': {
+    case 'restart':
+    case 'startExisting':
+    case 'forceNewCluster':
+      yield* startMember(kernel, action, at);
+      return;
+    case 'shutdown': {
       const member = memberOf(kernel, action.member);
-      if (member.isUp || !claimSlot(kernel, member)) return;
-      yield* performWork(kernel, [bootWork(kernel, member, at)]);
-      settleConnections(kernel, at);
+      if (!member.isUp) return;
+      member.isShuttingDown = true;
+      notifyMember(member, { time: at, source: 0, sequence: kernel.actionSequence++, input: { type: 'shutdown' } });
       return;
     }
+    case 'wipe':
+      wipeMember(kernel, memberOf(kernel, action.member), at);
+      return;
     case 'pause': {
       const member = memberOf(kernel, action.member);
       if (member.isUp) pauseProcess(kernel, member, at);

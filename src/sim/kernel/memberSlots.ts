@@ -5,14 +5,18 @@ import { createDisk } from '../environment/disk.ts';
 import { addressOf, MAX_MEMBERS } from '../run/scenario.ts';
 import type { Kernel, KernelMember } from './state.ts';
 
-export function updateRoster(kernel: Kernel, { index, members }: Extract<MemberOutput, { type: 'members' }>): void {
+export function updateRoster(kernel: Kernel, member: KernelMember, { index, members }: Extract<MemberOutput, { type: 'members' }>): void {
+  member.memberList = members;
   for (const { id, peerUrls } of members) {
     if (kernel.places.has(id)) continue;
     let slot = MAX_MEMBERS;
     while (slot > 0 && !addressOf(kernel.scenario, slot).peerUrls.some((url) => peerUrls.includes(url))) slot--;
     kernel.places.set(id, slot);
   }
-  if (index > kernel.roster.index) kernel.roster = { index, members };
+  const { generation } = member;
+  const { roster } = kernel;
+  if (generation > roster.generation || (generation === roster.generation && index > roster.index))
+    kernel.roster = { generation, index, members };
 }
 
 /**
@@ -24,6 +28,8 @@ export function claimSlot(kernel: Kernel, member: KernelMember): boolean {
   if (known !== undefined && known.id !== member.id) {
     member.id = known.id;
     member.disk = createDisk();
+    member.generation = kernel.roster.generation;
+    member.dataDir = 'initial';
   }
   return member.id !== ZERO_ID;
 }

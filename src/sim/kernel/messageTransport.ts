@@ -145,7 +145,8 @@ export function takeDeliveries(kernel: Kernel, member: KernelMember, until: SimT
   return due.filter((delivery) => {
     const { connection } = delivery;
     if (connection !== undefined && kernel.connections[connection.index]?.version !== connection.version) return false;
-    if (member.isUp && delivery.incarnation === member.incarnation) return true;
+    const isListening = member.isUp && !(member.isShuttingDown && delivery.input.type === 'request');
+    if (isListening && delivery.incarnation === member.incarnation) return true;
     refuseDelivery(kernel, member, delivery);
     return false;
   });

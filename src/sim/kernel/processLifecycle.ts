@@ -3,22 +3,28 @@ import { ZERO_ID } from '../../base/index.ts';
 import { type ClientEvent, callsAt } from '../environment/client/state.ts';
 import { KEEPALIVE_TIMEOUT } from '../environment/client.ts';
 import { diskCrash, diskRecords } from '../environment/disk.ts';
-import type { HostConfig } from '../host/index.ts';
+import type { HostConfig, HostLine } from '../host/index.ts';
 import { clusterOf } from '../run/initialCluster.ts';
 import { addressOf, MAX_MEMBERS, type SimTime } from '../run/scenario.ts';
 import { notifyClient } from './clients.ts';
 import { ADDRESS_SOURCE, compareOrder, type Kernel, type KernelMember, type Queued } from './state.ts';
 import type { Work } from './workItems.ts';
 
-export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Work {
+export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Extract<Work, { type: 'boot' }> {
+  member.isUp = true;
+  member.incarnation++;
+  member.memberList = [];
+  return { type: 'boot', config: hostConfigOf(kernel, member), records: diskRecords(member.disk), at };
+}
+
+export function hostConfigOf(kernel: Kernel, member: KernelMember): HostConfig {
   const { scenario, rules } = kernel;
   const electionTimeouts = scenario.electionTimeouts?.[member.ordinal];
   const cluster = clusterOf(scenario);
-  member.isUp = true;
-  member.incarnation++;
-  const config: HostConfig = {
+  return {
     ordinal: member.ordinal,
     incarnation: member.incarnation,
+    generation: member.generation,
     ids: Array.from({ length: MAX_MEMBERS }, (_, i) => kernel.members[i]?.id ?? ZERO_ID),
     peerUrls: Array.from({ length: MAX_MEMBERS }, (_, i) => addressOf(scenario, i + 1).peerUrls[0] ?? ''),
     diskSync: scenario.diskSync,
@@ -27,7 +33,7 @@ export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Wor
       id: member.id,
       cluster,
       boot: scenario.boot,
-      isJoining: cluster.members[member.ordinal - 1]?.id !== member.id,
+      isJoining: member.dataDir === 'joined' || cluster.members[member.ordinal - 1]?.id !== member.id,
       attributes: addressOf(scenario, member.ordinal),
       snapshotCount: scenario.snapshotCount,
       catchUpEntries: scenario.catchUpEntries,
@@ -45,13 +51,14 @@ export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Wor
       serverRules: rules.server,
     },
   };
-  return { type: 'boot', config, records: diskRecords(member.disk), at };
 }
 
-/** Ends a process, losing its memory, its unsynced writes and its client connections. */
-export function killProcess(kernel: Kernel, member: KernelMember, time: SimTime): void {
+/** Ends a process, losing its memory, its unsynced writes and its client connections. @param lines its last log lines */
+export function killProcess(kernel: Kernel, member: KernelMember, time: SimTime, lines: readonly HostLine[] = []): void {
   unpause(member, time);
   member.isUp = false;
+  member.isShuttingDown = false;
+  member.lastStop = { time, lines };
   member.nextLocal = Number.POSITIVE_INFINITY;
   diskCrash(member.disk);
   const source = ADDRESS_SOURCE + member.ordinal;

@@ -14,7 +14,7 @@ import { cloneDisk, createDisk, type Disk, diskSynced, diskWrite } from '../envi
 import { linkTable } from '../environment/linkTable.ts';
 import type { Machines } from '../environment/machine.ts';
 import { cloneNetwork, createNetwork, type Network } from '../environment/network.ts';
-import type { ChangeNote, Delivery, EntryNote, Host, HostResult, InputObserver, StoreNote } from '../host/index.ts';
+import type { ChangeNote, Delivery, EntryNote, Host, HostLine, HostResult, InputObserver, StoreNote } from '../host/index.ts';
 import type { JournalEntry } from '../run/action.ts';
 import { clusterOf, initialDiskRecords } from '../run/initialCluster.ts';
 import type { MessageRule } from '../run/messageFaults.ts';
@@ -95,7 +95,20 @@ export interface KernelMember {
   isUp: boolean;
   /** Paused as by SIGSTOP: input stays in its inbox. */
   isPaused: boolean;
+  /** It has received SIGTERM, and refuses new client requests. */
+  isShuttingDown: boolean;
   incarnation: number;
+  /**
+   * Identifies the history of its log. `--force-new-cluster` begins a new generation, in which indexes, terms and revisions of the
+   * old one are used again for other entries. A member that joins takes the roster's generation. 0 in most runs.
+   */
+  generation: number;
+  /** `wiped`: deleted, and no process has booted since. `joined`: created after that, by `--initial-cluster-state existing`. */
+  dataDir: 'initial' | 'wiped' | 'joined';
+  /** The member list that its process would give to a peer. */
+  memberList: readonly MemberInfo[];
+  /** The end of its last process, with the log lines of that instant, which no host holds any more. */
+  lastStop: { readonly time: SimTime; readonly lines: readonly HostLine[] } | undefined;
   /** In order. */
   inbox: Queued[];
   disk: Disk;
@@ -156,8 +169,10 @@ export interface Kernel {
   now: SimTime;
   /** By ordinal - 1: the initial members, then further slots, which are created on first use. */
   readonly members: KernelMember[];
-  /** The cluster's membership, according to the member with the highest applied index. */
-  roster: { readonly index: number; readonly members: readonly MemberInfo[] };
+  /** The cluster's membership, according to the member with the highest applied index in the latest generation. */
+  roster: { readonly generation: number; readonly index: number; readonly members: readonly MemberInfo[] };
+  /** A wipe or a forced new cluster has broken Raft's assumptions, so a panic is no longer a bug. */
+  hasLostData: boolean;
   /** The slot of every member that has ever been in the roster, by id; 0 = it has none. */
   readonly places: Map<MemberId, number>;
   /** Connections between members, as a link table. Each is stored at the link from the lower ordinal to the higher. */
@@ -183,8 +198,8 @@ export interface Kernel {
     news: ClientNotification[];
     thrown: MemberException[];
   };
-  /** Index of the last entry whose changes were released. */
-  changesTold: number;
+  /** Index of the last entry whose changes were released, by generation. */
+  readonly changesTold: number[];
   actionSequence: number;
   readonly hash: TraceHash;
   hasStarted: boolean;
@@ -219,7 +234,8 @@ export function createKernel(scenario: Scenario, rules: KernelRules = ETCD_RULES
     scenario,
     rules,
     now: 0,
-    roster: { index: 0, members: cluster.members },
+    roster: { generation: 0, index: 0, members: cluster.members },
+    hasLostData: false,
     places: new Map(cluster.members.map((member, i) => [member.id, i + 1])),
     connections: linkTable(() => ({ isUp: false, version: 0, newsAt: 0 })),
     members: cluster.members.map((member, i) => createMember(i + 1, member.id, initialRecords[i] ?? [])),
@@ -231,7 +247,7 @@ export function createKernel(scenario: Scenario, rules: KernelRules = ETCD_RULES
     calls: new Map(),
     pendingRows: [],
     released: emptyOutput(),
-    changesTold: 0,
+    changesTold: [0],
     actionSequence: 0,
     hash: createTraceHash(),
     hasStarted: false,
@@ -259,6 +275,7 @@ export function cloneKernel(kernel: Kernel): Kernel {
       ]),
     ),
     calls: new Map(kernel.calls),
+    changesTold: kernel.changesTold.slice(),
     pendingRows: kernel.pendingRows.slice(),
     released: {
       rows: kernel.released.rows.slice(),
@@ -303,7 +320,12 @@ function createMember(ordinal: number, id: MemberId, records: readonly DiskRecor
     id,
     isUp: false,
     isPaused: false,
+    isShuttingDown: false,
     incarnation: 0,
+    generation: 0,
+    dataDir: 'initial',
+    memberList: [],
+    lastStop: undefined,
     inbox: [],
     disk,
     nextLocal: Number.POSITIVE_INFINITY,

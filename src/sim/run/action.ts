@@ -24,6 +24,16 @@ export type Fault =
    * member or on a slot that the cluster does not know.
    */
   | { readonly type: 'restart'; readonly member: number }
+  /**
+   * Boots a process with one of etcd's flags: `--initial-cluster-state existing`, which matters only if its data directory is
+   * empty, or `--force-new-cluster`, which matters only if it is not. No effect on a running member.
+   */
+  | { readonly type: 'startExisting'; readonly member: number }
+  | { readonly type: 'forceNewCluster'; readonly member: number }
+  /** Sends SIGTERM: the member refuses new clients, transfers its leadership and exits. No effect on a member that is not running. */
+  | { readonly type: 'shutdown'; readonly member: number }
+  /** Deletes the data directory. No effect on a running member. */
+  | { readonly type: 'wipe'; readonly member: number }
   /** Pauses the process as SIGSTOP does; its input queues up. No effect on a member that is not running. */
   | { readonly type: 'pause'; readonly member: number }
   /** Resumes a paused process with its queued input. Missed ticks are skipped. */
@@ -85,6 +95,11 @@ export type Action =
     }
   /** The client cancels a call (Ctrl-C, or the end of a watch). */
   | { readonly type: 'cancel'; readonly call: number };
+
+/** Whether the action starts a member's process, with or without a flag. */
+export function isStart(action: Action): action is FaultOf<'restart' | 'startExisting' | 'forceNewCluster'> {
+  return action.type === 'restart' || action.type === 'startExisting' || action.type === 'forceNewCluster';
+}
 
 export function isFault(action: Action): action is Fault {
   return action.type !== 'call' && action.type !== 'cancel';

@@ -12,15 +12,16 @@ import type { SimTime } from './scenario.ts';
  * | --- | --- | --- | --- | --- | --- | --- | --- | --- |
  * | action | | | | | | | | journal order |
  * | link | from | to | | | 1 cut, 0 open | | | |
- * | boot | member | | | | commit | 1 = it joins | | |
- * | stop | member | | | | 1 = it threw, 2 = it was removed | | | |
+ * | boot | member | | if forced: its previous generation | if forced: the last entry kept | commit | 1 = it joins, 2 = it forces a new cluster | generation | |
+ * | stop | member | | | | position in {@link STOP_REASONS} | | | |
+ * | wipe | member | | | | | | | |
  * | role | member | | term | | role code | vote | leader | |
  * | timer | member | | | | µs until it fires; 0 = none | µs it was set for | | |
  * | append | member | | term | first index | entries of that term | 1 = read back from disk at boot | | |
  * | truncate | member | | | first index removed | | | | |
  * | durable | member | | | last index on disk | | | | |
  * | commit | member | | | index | | | | |
- * | apply | member | | | index | the store's revision then | newest entries up to it that moved the revision by one each | | |
+ * | apply | member | | | index | the store's revision then | newest entries up to it that moved the revision by one each | generation | |
  * | progress | leader | peer | | match | next | progress state code | | |
  * | tally | candidate | voter | | | 1 granted, 2 refused | | | |
  * | send | from | to | term | see {@link MESSAGE_CODE} | message code | entries | µs in flight; negative: it is lost on the way | message id |
@@ -65,8 +66,25 @@ export const ROW_KIND = {
   refusal: 24,
   copy: 30,
   messageFault: 31,
+  wipe: 33,
   faultySync: 32,
 } as const;
+
+/**
+ * Why a process ended, by `p` of its stop row. `threw` is a bug; `panic` is Raft's, after data was lost by a wipe or a forced new
+ * cluster. The last three are failed starts with an empty data directory, and have no boot row.
+ */
+export const STOP_REASONS = ['crash', 'threw', 'removed', 'shutdown', 'panic', 'alreadyBootstrapped', 'noPeers', 'notListed'] as const;
+export type StopReason = (typeof STOP_REASONS)[number];
+
+export function stopReasonOf({ p }: Pick<Row, 'p'>): StopReason {
+  return STOP_REASONS[p] ?? 'crash';
+}
+
+/** Whether it is the boot row of a member that forces a new cluster, which begins a new generation (`KernelMember.generation`). */
+export function isForcedBoot({ kind, q }: Row): boolean {
+  return kind === ROW_KIND.boot && q === 2;
+}
 
 /** `p` of a role row. */
 export const ROLE_CODE = { StateFollower: 0, StatePreCandidate: 1, StateCandidate: 2, StateLeader: 3 } as const;

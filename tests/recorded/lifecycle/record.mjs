@@ -46,17 +46,21 @@ async function play(steps) {
     const args = [`--name=n${n}`, `--data-dir=${join(root, `n${n}`)}`, `--initial-cluster=${member.initialCluster}`];
     args.push(`--listen-peer-urls=${peerUrl(n)}`, `--initial-advertise-peer-urls=${peerUrl(n)}`);
     args.push(`--listen-client-urls=${clientUrl(n)}`, `--advertise-client-urls=${clientUrl(n)}`);
-    member.log = '';
-    member.child = spawn(join(bin, 'etcd'), [...args, ...flags], { stdio: ['ignore', 'ignore', 'pipe'] });
-    member.child.stderr.on('data', (data) => (member.log += data));
-    children.push(member.child);
+    const child = spawn(join(bin, 'etcd'), [...args, ...flags], { stdio: ['ignore', 'ignore', 'pipe'] });
+    child.stderr.on('data', (data) => {
+      if (member.child === child) member.log += data;
+    });
+    Object.assign(member, { child, log: '' });
+    children.push(child);
   }
 
   async function observe(n) {
     const { child, log } = members.get(n);
     const parsed = log.split('\n').filter((line) => line.startsWith('{')).map((line) => JSON.parse(line));
+    // Not every panic goes through the logger.
+    const [, panic] = /^panic: (.*)/m.exec(log) ?? [];
+    if (panic !== undefined && !parsed.some(({ level }) => level === 'panic')) parsed.push({ level: 'panic', msg: panic });
     const lines = summarizeLog(parsed.map(({ level, msg, ...fields }) => ({ level, message: msg, fields })), names);
-    if (process.env.LOGS) writeFileSync(join(process.env.LOGS, `${steps.join('_').slice(0, 200)}.n${n}.log`), log);
     if (!isRunning(n)) return { exit: child.signalCode ?? child.exitCode, lines };
     const [list, got] = await Promise.all([ctl(n, 'member', 'list', '--consistency=s'), ctl(n, 'get', '', '--prefix', '--consistency=s')]);
     if (list === undefined || got === undefined) return { lines };

@@ -11,6 +11,7 @@ import type { Member } from '../state/memberState.ts';
 import { nextRequestId } from '../state/requestId.ts';
 import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 import { publishMember } from '../stateMachine/membership.ts';
+import { emitMembers } from './applyConfChange.ts';
 
 /** etcd: monitorVersionInterval, 4 s, in virtual µs. */
 const VERSION_INTERVAL = 4_000_000;
@@ -28,6 +29,7 @@ export function applyClusterCommand(member: Member, command: ClusterCommand): vo
     ]);
   }
   member.membership = publishMember(member.membership, command.id, command.name, command.clientUrls);
+  emitMembers(member, member.appliedIndex + 1);
   if (member.changes.publication?.requestId !== command.requestId) return;
   member.changes.publication = undefined;
   writeServerLine(member, 'info', 'published local member to cluster through raft', [

@@ -204,16 +204,29 @@ export function beginLeaderTransfer(member: Member, call: CallId, target: Id64):
   if (member.raft.lead !== member.config.id) return 'notLeader';
   const transferee = findMember(member.membership, target);
   if (transferee === undefined || transferee.isLearner) return 'badLeaderTransferee';
+  const move: PendingLeaderTransfer = { call, from: member.raft.lead, target, startedAt: member.now };
+  startTransfer(member, target);
+  member.changes.moves = [...member.changes.moves, move];
+  if (target === member.config.id) tickLeaderTransfers(member);
+  return undefined;
+}
+
+export function startTransfer(member: Member, target: Id64): void {
   writeServerLine(member, 'info', 'leadership transfer starting', [
     idField('local-member-id', member.config.id),
     idField('current-leader-member-id', member.raft.lead),
     idField('transferee-member-id', target),
   ]);
-  const move: PendingLeaderTransfer = { call, from: member.raft.lead, target, startedAt: member.now };
   transferLeader(member.raft, target);
-  member.changes.moves = [...member.changes.moves, move];
-  if (target === member.config.id) tickLeaderTransfers(member);
-  return undefined;
+}
+
+export function logTransferFinished(member: Member, from: Id64, target: Id64, startedAt: number): void {
+  writeServerLine(member, 'info', 'leadership transfer finished', [
+    idField('local-member-id', member.config.id),
+    idField('old-leader-member-id', from),
+    idField('new-leader-member-id', target),
+    ['took', `${(member.now - startedAt) / 1000}ms`],
+  ]);
 }
 
 /** Polls on every tick for completed leadership transfers. */
@@ -221,12 +234,7 @@ export function tickLeaderTransfers(member: Member): void {
   for (const move of member.changes.moves) {
     if (member.raft.lead !== move.target) continue;
     member.changes.moves = member.changes.moves.filter((other) => other !== move);
-    writeServerLine(member, 'info', 'leadership transfer finished', [
-      idField('local-member-id', member.config.id),
-      idField('old-leader-member-id', move.from),
-      idField('new-leader-member-id', move.target),
-      ['took', `${(member.now - move.startedAt) / 1000}ms`],
-    ]);
+    logTransferFinished(member, move.from, move.target, move.startedAt);
     member.outputs.push({ type: 'answer', call: move.call, response: { type: 'moveLeader', header: NO_HEADER } });
   }
 }

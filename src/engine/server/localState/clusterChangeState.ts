@@ -20,7 +20,15 @@ export interface ClusterChanges {
   waitingPromotions: readonly PendingPromotion[];
   /** Virtual µs at which this member exits; undefined unless it was removed. */
   stopAt: number | undefined;
+  /** Absent until SIGTERM, so that it is no part of other members' digests. */
+  shutdown?: Shutdown;
 }
+
+/** The step of a graceful shutdown: it waits for open client calls, for the new leader, or for the disk write up to `position`. */
+export type Shutdown =
+  | { readonly step: 'drain'; readonly startedAt: number }
+  | { readonly step: 'transfer'; readonly startedAt: number; readonly transferee: Id64 }
+  | { readonly step: 'stop'; readonly position: number };
 
 /** Requests that become a conf change. */
 export type MembershipChangeRequest =

@@ -23,11 +23,18 @@ const SINGLE_PORT_WARNING = 'Running http and grpc server on single port. This i
 /** The command line of the equivalent etcd process. */
 export function commandLineOf(config: MemberConfig): readonly string[] {
   const args = ['etcd', `--name=${config.attributes.name}`, `--initial-cluster=${initialCluster(config)}`];
+  if (config.forceNewCluster === true) args.push('--force-new-cluster');
   return config.isJoining ? [...args, '--initial-cluster-state=existing'] : args;
 }
 
+/** What `--force-new-cluster` found on the disk: the commit index, and the number of entries after it. */
+export interface ForcedStart {
+  readonly commit: number;
+  readonly discarded: number;
+}
+
 /** Logs the steps before Raft starts. Call it before emitting Raft's lines. @param isFirst the disk is empty */
-export function logStartupBeforeRaft(member: Member, isFirst: boolean, hasSnapshot: boolean): void {
+export function logStartupBeforeRaft(member: Member, isFirst: boolean, hasSnapshot: boolean, forced?: ForcedStart): void {
   const { config } = member;
   const { clientUrls } = config.attributes;
   const dir = dataDir(config);
@@ -73,7 +80,18 @@ export function logStartupBeforeRaft(member: Member, isFirst: boolean, hasSnapsh
       ...sizeFields('backend-size-in-use', bytesInUse(member)),
     ]);
     write('info', 'Bootstrapping WAL from snapshot');
-    write('info', 'restarting local member', [...identityFields(config), ['commit-index', member.replayTo]]);
+    if (forced !== undefined && forced.discarded > 0) {
+      write('info', 'discarding uncommitted WAL entries', [
+        ['entry-index', forced.commit + 1],
+        ['commit-index-from-wal', forced.commit],
+        ['number-of-discarded-entries', forced.discarded],
+      ]);
+    }
+    write('info', forced === undefined ? 'restarting local member' : 'forcing restart member', [
+      ...identityFields(config),
+      ...(forced === undefined ? [] : [['wal-commit-index', forced.commit] as const]),
+      ['commit-index', member.replayTo],
+    ]);
   }
   write('info', 'bootstrapping cluster');
   write('info', 'bootstrapping storage');
@@ -248,7 +266,7 @@ function serverFields(config: MemberConfig, isFirst: boolean): LineField[] {
     ['wal-dir', ''],
     ['wal-dir-dedicated', ''],
     ['member-dir', `${dir}/member`],
-    ['force-new-cluster', false],
+    ['force-new-cluster', config.forceNewCluster === true],
     ['heartbeat-interval', goDuration(tickIntervalOf(config.options))],
     ['election-timeout', goDuration(electionTicks(config.options) * tickIntervalOf(config.options))],
     ['initial-election-tick-advance', true],
@@ -306,11 +324,21 @@ function compactionFields(config: AutoCompaction | undefined): LineField[] {
   ];
 }
 
+/** The fields of the lines about closing the server. */
+export function serverIdentityFields(config: MemberConfig): LineField[] {
+  return [
+    ['name', config.attributes.name],
+    ['data-dir', dataDir(config)],
+    ['advertise-peer-urls', ownPeerUrls(config)],
+    ['advertise-client-urls', config.attributes.clientUrls],
+  ];
+}
+
 function identityFields({ cluster, id }: MemberConfig): [LineField, LineField] {
   return [idField('cluster-id', cluster.clusterId), idField('local-member-id', id)];
 }
 
-function dataDir({ attributes }: MemberConfig): string {
+export function dataDir({ attributes }: MemberConfig): string {
   return `${attributes.name}.etcd`;
 }
 

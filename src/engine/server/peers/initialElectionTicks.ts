@@ -20,7 +20,8 @@ export function advanceTicks(member: Member): void {
   if (!member.clock.mayAdvanceTicks) return;
   const { config } = member;
   const tick = tickIntervalOf(config.options);
-  const count = Math.max(config.isJoining ? 2 : config.cluster.members.length, member.membership.members.length);
+  const configured = config.isJoining ? 2 : config.cluster.members.length;
+  const count = config.forceNewCluster === true ? 1 : Math.max(configured, member.membership.members.length);
   if (count > 1 && member.links.peers.size <= 1) {
     if (member.clock.ticks * tick >= CONNECT_TIMEOUT) member.clock.mayAdvanceTicks = false;
     return;

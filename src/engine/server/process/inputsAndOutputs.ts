@@ -30,6 +30,8 @@ export type MemberInput =
   | { readonly type: 'wallClock'; readonly offset: number }
   /** Fires the election timer now, as if no leader had been heard for a full timeout. */
   | { readonly type: 'electionTimeout' }
+  /** SIGTERM. */
+  | { readonly type: 'shutdown' }
   /** A peer's message has arrived. */
   | {
       readonly type: 'message';
@@ -126,6 +128,6 @@ export type MemberOutput =
   | { readonly type: 'applied'; readonly index: LogIndex; readonly revision: number; readonly changes: readonly KeyValue[] }
   /** The members as they are after `index` was applied. */
   | { readonly type: 'members'; readonly index: LogIndex; readonly members: readonly MemberInfo[] }
-  /** The process exits because the member was removed from the cluster. */
+  /** The process exits because the member was removed from the cluster, or has shut down. */
   | { readonly type: 'exit' }
   | { readonly type: 'log'; readonly line: LogLine | ServerLine };

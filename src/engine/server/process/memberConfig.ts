@@ -16,6 +16,8 @@ export interface MemberConfig {
   readonly boot: 'lean' | 'etcd';
   /** Joins an existing cluster instead of bootstrapping one. */
   readonly isJoining: boolean;
+  /** etcd: --force-new-cluster. */
+  readonly forceNewCluster?: boolean;
   /** The member's own name and URLs. It publishes the name and client URLs after starting. */
   readonly attributes: { readonly name: string; readonly peerUrls: readonly string[]; readonly clientUrls: readonly string[] };
   /** Entries that are applied between two snapshots on the disk. etcd: --snapshot-count. */

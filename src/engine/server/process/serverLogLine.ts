@@ -1,6 +1,6 @@
 /** The structured form of a server log line. */
 
-export type LineLevel = 'debug' | 'info' | 'warn' | 'error';
+export type LineLevel = 'debug' | 'info' | 'warn' | 'error' | 'panic' | 'fatal';
 
 /** A field name and its JSON value. Integers beyond the safe range are bigints. */
 export type LineField = readonly [name: string, value: string | number | bigint | boolean | readonly string[]];

@@ -1,0 +1,87 @@
+/** Executes the actions that start a stopped member, with or without etcd's flags, and the wipe of its data directory. */
+import { ZERO_ID } from '../../base/index.ts';
+import { checkBootstrap, type MemberInfo } from '../../engine/server/index.ts';
+import { createDisk, diskRecords } from '../environment/disk.ts';
+import { isLinkCut, linkOf } from '../environment/network.ts';
+import type { FaultOf } from '../run/action.ts';
+import type { SimTime } from '../run/scenario.ts';
+import { makeRow, ROW_KIND, STOP_REASONS } from '../run/trace.ts';
+import { performWork } from './commitWork.ts';
+import { settleConnections } from './connections.ts';
+import { claimSlot } from './memberSlots.ts';
+import { bootWork, hostConfigOf } from './processLifecycle.ts';
+import { addRow } from './releaseRows.ts';
+import { type Kernel, type KernelMember, memberOf } from './state.ts';
+import type { WorkGenerator } from './workItems.ts';
+
+export function wipeMember(kernel: Kernel, member: KernelMember, at: SimTime): void {
+  if (member.isUp || member.id === ZERO_ID) return;
+  member.disk = createDisk();
+  member.dataDir = 'wiped';
+  kernel.hasLostData = true;
+  addRow(kernel, 0, kernel.actionSequence++, makeRow(at, ROW_KIND.wipe, { a: member.ordinal }));
+}
+
+/**
+ * A start without flags runs the member as it was set up: a member that has been added to the slot starts with an empty data
+ * directory and the flags that `member add` printed. A start with a flag keeps whatever data directory is there.
+ */
+export function* startMember(
+  kernel: Kernel,
+  { type, member: ordinal }: FaultOf<'restart' | 'startExisting' | 'forceNewCluster'>,
+  at: SimTime,
+): WorkGenerator {
+  const member = memberOf(kernel, ordinal);
+  if (member.isUp) return;
+  const isEmpty = member.dataDir === 'wiped' || member.id === ZERO_ID;
+  if ((type === 'restart' || isEmpty) && !claimSlot(kernel, member)) return;
+  if (isEmpty && type !== 'restart') member.dataDir = 'wiped';
+  if (member.dataDir === 'wiped' && !bootstrap(kernel, member, type === 'startExisting', at)) return;
+  if (type === 'forceNewCluster' && !isEmpty) yield* forceNewCluster(kernel, member, at);
+  else yield* performWork(kernel, [bootWork(kernel, member, at)]);
+  settleConnections(kernel, at);
+}
+
+/** Checks a member with an empty data directory against its peers, which takes no virtual time. False if its process exits. */
+function bootstrap(kernel: Kernel, member: KernelMember, isExisting: boolean, at: SimTime): boolean {
+  const config = hostConfigOf(kernel, member).member;
+  const isJoining = isExisting || config.isJoining;
+  const peers = respondingPeers(kernel, member);
+  // etcd asks the first that responds. A process takes longer to start than a peer to apply `member add`, but here it takes no time.
+  const peer = (isJoining ? peers.find(({ memberList }) => isListed(memberList, member)) : undefined) ?? peers[0];
+  const failure = checkBootstrap({ ...config, isJoining }, peer?.memberList);
+  if (failure === undefined) {
+    member.dataDir = isJoining ? 'joined' : 'initial';
+    member.generation = peer?.generation ?? member.generation;
+    return true;
+  }
+  member.incarnation++;
+  member.lastStop = { time: at, lines: failure.lines.map((line) => ({ time: at, line })) };
+  addRow(kernel, 0, kernel.actionSequence++, makeRow(at, ROW_KIND.stop, { a: member.ordinal, p: STOP_REASONS.indexOf(failure.reason) }));
+  return false;
+}
+
+function respondingPeers({ members, network }: Kernel, { ordinal }: KernelMember): KernelMember[] {
+  const isOpen = (from: number, to: number) => !isLinkCut(linkOf(network, from, to));
+  return members.filter(
+    (peer) => peer.isUp && !peer.isPaused && peer.memberList.length > 0 && isOpen(ordinal, peer.ordinal) && isOpen(peer.ordinal, ordinal),
+  );
+}
+
+function isListed(members: readonly MemberInfo[], member: KernelMember): boolean {
+  return members.some(({ id }) => id === member.id);
+}
+
+function* forceNewCluster(kernel: Kernel, member: KernelMember, at: SimTime): WorkGenerator {
+  const commit = diskRecords(member.disk).findLast((record) => record.type === 'hardState')?.hardState.commit ?? 0;
+  const forcedFrom = { generation: member.generation, commit };
+  kernel.hasLostData = true;
+  member.generation = kernel.changesTold.length;
+  kernel.changesTold.push(Math.min(commit, kernel.changesTold[forcedFrom.generation] ?? 0));
+  const { config, ...work } = bootWork(kernel, member, at);
+  yield* performWork(kernel, [{ ...work, config: { ...config, forcedFrom, member: { ...config.member, forceNewCluster: true } } }]);
+  if (member.isUp) return;
+  // It has panicked, and left its disk as it was.
+  member.generation = forcedFrom.generation;
+  kernel.changesTold.pop();
+}
