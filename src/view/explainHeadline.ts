@@ -8,7 +8,7 @@ import { explainElection } from './explain/election.ts';
 import type { Explanation, Finding, LeaderStatus, Rationale } from './explain/explanation.ts';
 import { explainTolerance } from './explain/faultTolerance.ts';
 import { explainBlocked, explainMachineFault, withDiskReason } from './explain/machines.ts';
-import { explainFaults, explainJoint, explainLag, explainLogConflict, explainTransfer } from './explain/members.ts';
+import { explainFaults, explainJoint, explainLag, explainLogConflict, explainShutdown, explainTransfer } from './explain/members.ts';
 import { withMessageFaults } from './explain/messageFaults.ts';
 import { quorumSilence } from './explain/quorumSilence.ts';
 import { explainFailedCampaign, mainVoteRejection } from './explain/voteRejections.ts';
@@ -35,6 +35,10 @@ const STEP_DOWN_WARNING = 0.7;
 
 /** The headline for a frame. Silence durations are rounded down to 100 ms. */
 export function explain(current: Frame): Explanation {
+  const old = current.members.find(({ former, role }) => former !== undefined && role === 'leader');
+  const forced = current.members[(current.newCluster?.member ?? 0) - 1];
+  if (old !== undefined && forced !== undefined)
+    return { said: { type: 'splitBrain' }, note: undefined, why: { type: 'splitBrain', old: old.name, forced: forced.name } };
   const frame = withBlockedHealth(withPausedHealth(current));
   return withMessageFaults(frame, withDiskReason(frame, explainLeadership(frame)));
 }
@@ -121,6 +125,7 @@ function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, '
     (mayWin ? election : undefined) ??
     explainFailedCampaign(frame, leader) ??
     explainTransfer(frame, leader) ??
+    explainShutdown(frame, leader) ??
     explainAlarm(frame, leader) ??
     explainClientRequest(frame, leader) ??
     explainRecentWrite(frame, leader) ??

@@ -1,9 +1,10 @@
 /** Computes the `Frame` at any playhead by folding the recording forward from the nearest keyframe. */
 import { assert, cloneChunks } from '../base/index.ts';
-import { cloneFold, createFold, type Fold, type FoldedMember } from './fold/state.ts';
+import { tablesOf } from './fold/logTables.ts';
+import { cloneFold, createFold, type Fold, type FoldedMember, isFormer } from './fold/state.ts';
 import { type Recording, recordedRow, recordedTime } from './fold/traceRecording.ts';
 import { foldRow, settleFold } from './foldTrace.ts';
-import type { ConfigFrame, Frame, Island, MemberFrame } from './frame/frame.ts';
+import type { Frame, Island, MemberFrame } from './frame/frame.ts';
 import { islandsOf } from './frame/islands.ts';
 import { initialConfig, quorumOf } from './frame/quorum.ts';
 
@@ -144,7 +145,8 @@ function keyframeBefore(keyframes: readonly Fold[], before: (keyframe: Fold) => 
 
 /** Rebuilds the frame. Unchanged parts keep their object identity. */
 function refresh(frameBuilder: FrameBuilder): void {
-  const { fold, frame, names } = frameBuilder;
+  const { fold, frame, names, recording } = frameBuilder;
+  const tables = tablesOf(recording, fold.newCluster?.generation ?? 0);
   const shown = fold.members.slice(0, fold.count);
   const members =
     frame.members.length !== fold.count || shown.some((member, i) => frameBuilder.versions[i] !== member.version)
@@ -152,7 +154,7 @@ function refresh(frameBuilder: FrameBuilder): void {
           const before = frame.members[i];
           return before !== undefined && frameBuilder.versions[i] === member.version
             ? before
-            : memberFrame(member, i + 1, names[i] ?? '', fold.config);
+            : memberFrame(member, i + 1, names[i] ?? '', fold, recording);
         })
       : frame.members;
   frameBuilder.versions = shown.map((member) => member.version);
@@ -172,19 +174,20 @@ function refresh(frameBuilder: FrameBuilder): void {
     flights: listOf(fold.flights, frame.flights),
     calls: listOf(fold.calls, frame.calls),
     flag: fold.flag,
-    committed: fold.committed.end === frame.committed.end ? frame.committed : cloneChunks(fold.committed),
+    committed: fold.committed.end === frame.committed.end && fold.newCluster === frame.newCluster ? frame.committed : cloneChunks(fold.committed),
     lastLeader: fold.led.member,
     lastLedTerm: fold.led.term,
     islands,
     quorum: quorumOf(fold.config),
     config: fold.config,
+    newCluster: fold.newCluster,
     timing: frame.timing,
     internalWrites: fold.internalWrites,
-    texts: frameBuilder.recording.texts,
-    revisions: frameBuilder.recording.revisions,
-    revisionAt: frameBuilder.recording.revisionAt,
-    changes: frameBuilder.recording.changes,
-    changesAt: frameBuilder.recording.changesAt,
+    texts: tables.texts,
+    revisions: tables.revisions,
+    revisionAt: tables.revisionAt,
+    changes: tables.changes,
+    changesAt: tables.changesAt,
     stores: frameBuilder.recording.stores,
     entryOfCall: frameBuilder.recording.entryOfCall,
     begun: frameBuilder.recording.begun,
@@ -202,7 +205,8 @@ function listOf<T>(map: ReadonlyMap<number, T>, before: readonly T[]): readonly 
   return [...map.values()];
 }
 
-function memberFrame(member: FoldedMember, ordinal: number, name: string, config: ConfigFrame): MemberFrame {
+function memberFrame(member: FoldedMember, ordinal: number, name: string, fold: Fold, recording: Recording): MemberFrame {
+  const { config } = fold;
   return {
     ordinal,
     name,
@@ -228,5 +232,8 @@ function memberFrame(member: FoldedMember, ordinal: number, name: string, config
     passed: member.passed,
     changedAt: member.changedAt,
     since: member.since,
+    ending: member.ending,
+    isWiped: member.isWiped,
+    former: isFormer(fold, member) ? tablesOf(recording, member.generation) : undefined,
   };
 }

@@ -131,3 +131,4 @@ export {
 export { answerWhy } from './why/answerWhy.ts';
 export type { EventReason, QuorumCount, Reason, ReasonOf, StateReason } from './why/reasons.ts';
 export type { Rule, WhyAnswer, WhyQuestion, WhyStatement, WhyStep, WhySubject } from './why/subject.ts';
+export { type Recovery, recoveryOf } from './recovery.ts';

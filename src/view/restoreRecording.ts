@@ -1,6 +1,7 @@
 /** Restores a recording from a view checkpoint, and later backfills the rows before it. */
 import { assert, chunkAt, chunkSlice } from '../base/index.ts';
 import { type JournalEntry, type RowBatch, rowAt } from '../sim/index.ts';
+import { addRevision } from './fold/logTables.ts';
 import { createFold, type Fold } from './fold/state.ts';
 import { record } from './fold/traceRecording.ts';
 import { foldRow, settleFold } from './foldTrace.ts';
@@ -23,7 +24,11 @@ export function restoreRecording(
   live: number,
 ): void {
   const { recording } = frameBuilder;
-  const { fold, entries, changes, stores, revisions } = checkpoint;
+  const { fold, entries, changes, stores, revisions, turns } = checkpoint;
+  for (let revision = revisions.start; revision < revisions.end; revision++) {
+    const index = chunkAt(revisions, revision) ?? 0;
+    if (index > 0) addRevision(recording, revision, index);
+  }
   recording.first = recording.count = fold.position;
   record(
     recording,
@@ -35,13 +40,8 @@ export function restoreRecording(
       stores: chunkSlice(stores, stores.start, stores.end),
     },
     live,
+    chunkSlice(turns, turns.start, turns.end),
   );
-  for (let revision = revisions.start; revision < revisions.end; revision++) {
-    const index = chunkAt(revisions, revision) ?? 0;
-    if (index === 0) continue;
-    recording.revisions.set(revision, index);
-    recording.revisionAt.set(index, revision);
-  }
   restoreTimeline(timeline, timelineRows(checkpoint, past), recording);
   resetFrameBuilder(frameBuilder, fold);
 }

@@ -11,7 +11,8 @@ export interface PastLine {
   readonly time: number;
   /** What the member's wall clock showed, in µs since the scenario's epoch. */
   readonly wallTime: number;
-  readonly level: LineLevel;
+  /** `panic` and `fatal` end the process, and pass every filter. */
+  readonly level: LineLevel | 'panic' | 'fatal';
   /** `raft`, or ''. */
   readonly logger: string;
   readonly message: string;
@@ -37,7 +38,7 @@ export type MemberNames = ReadonlyMap<string, string>;
 
 /** Whether a line matches the filter, either as etcd writes it or with names in place of ids. */
 export function passesFilter(line: PastLine, { level, text }: LineFilter, names: MemberNames): boolean {
-  if (LINE_LEVELS.indexOf(line.level) < LINE_LEVELS.indexOf(level)) return false;
+  if (LINE_LEVELS.slice(0, LINE_LEVELS.indexOf(level)).some((lower) => lower === line.level)) return false;
   const written = prettyLine(line);
   return text === '' || `${written}\n${nameMembers(written, names)}`.toLowerCase().includes(text.toLowerCase());
 }

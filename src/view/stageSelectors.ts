@@ -2,6 +2,7 @@
  * Pure selectors for the stage: a member's label, votes, latest log cells, applied value, election timer and available membership
  * actions.
  */
+import { isFailedStart } from '../sim/index.ts';
 import { presetPut } from '../sim/index.ts';
 import { isResponseObsolete } from './frame/election.ts';
 import { entryText } from './frame/entryTexts.ts';
@@ -22,6 +23,11 @@ export type RoleLabel =
         | 'preCandidate'
         | 'stopped'
         | 'threw'
+        | 'shuttingDown'
+        | 'shutDown'
+        | 'wiped'
+        | 'panicked'
+        | 'failedToStart'
         | 'learner'
         | 'removed'
         | 'catchingUp';
@@ -31,7 +37,9 @@ export type RoleLabel =
 
 export function roleLabelOf(frame: Frame, member: MemberFrame): RoleLabel | undefined {
   if (member.health === 'threw') return { type: 'threw' };
-  if (member.health === 'stopped') return undefined;
+  if (member.health === 'stopped') return stopLabelOf(member);
+  if (member.ending === 'shuttingDown') return { type: 'shuttingDown' };
+  if (member.former !== undefined && member.role === 'leader') return { type: 'leader' };
   if (membershipStatusOf(member) === 'removed') return { type: 'removed' };
   if (member.isLearner) return { type: 'learner' };
   switch (member.role) {
@@ -50,6 +58,14 @@ export function roleLabelOf(frame: Frame, member: MemberFrame): RoleLabel | unde
       return catchUp(frame, member) === undefined ? undefined : { type: 'catchingUp' };
     }
   }
+}
+
+/** Why a member is not running; undefined after a crash, which its shape already shows. */
+export function stopLabelOf({ ending, isWiped }: MemberFrame): { readonly type: 'failedToStart' | 'wiped' | 'panicked' | 'shutDown' } | undefined {
+  if (isFailedStart(ending)) return { type: 'failedToStart' };
+  if (isWiped === true) return { type: 'wiped' };
+  if (ending === 'panic') return { type: 'panicked' };
+  return ending === 'shutdown' ? { type: 'shutDown' } : undefined;
 }
 
 /** The candidate that this member did not vote for, and whether it rejected or ignored the request. */
@@ -137,8 +153,8 @@ export interface AppliedValue {
 }
 
 /** A key's value at a member: its last change up to the member's applied index. Applied entries never change (Raft §5.4.3). */
-export function appliedValue({ changes, begun }: Frame, { appliedIndex }: MemberFrame, key: string): AppliedValue {
-  const ofKey = changes.get(key) ?? [];
+export function appliedValue({ changes, begun }: Frame, { appliedIndex, former }: MemberFrame, key: string): AppliedValue {
+  const ofKey = (former?.changes ?? changes).get(key) ?? [];
   let low = 0;
   let high = ofKey.length;
   while (low < high) {

@@ -1,5 +1,5 @@
 /** Builds the timeline (member lanes, term bands and user actions) incrementally from the recorded rows. */
-import { type Action, type Fault, MESSAGE_FAULT_CODE, ROW_KIND, type Row } from '../sim/index.ts';
+import { isForcedBoot, isStart, type Action, type Fault, MESSAGE_FAULT_CODE, ROW_KIND, type Row } from '../sim/index.ts';
 import { membersOf } from './fold/faults/faultView.ts';
 import { describeAction, isHarmful } from './fold/faults/table.ts';
 import { type Recording, recordedRow } from './fold/traceRecording.ts';
@@ -13,6 +13,8 @@ export interface TimelineBuilder {
   /** The members that were crashed and not started since. */
   readonly crashed: Set<number>;
   readonly bands: TermBand[];
+  /** The members of the latest generation, whose terms make the bands from `firstBand` on; undefined in the first generation. */
+  newCluster: { readonly generation: number; readonly firstBand: number; readonly members: Set<number> } | undefined;
   readonly events: TimelineEvent[];
   timeline: Timeline;
 }
@@ -24,6 +26,7 @@ export function createTimelineBuilder(members: number): TimelineBuilder {
     current: new Array<number>(members).fill(-1),
     crashed: new Set(),
     bands: [],
+    newCluster: undefined,
     events: [],
     timeline: { live: 0, segments: [], bands: [], events: [] },
   };
@@ -62,13 +65,15 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
       const event = action === undefined ? undefined : eventOf(action, row.time);
       if (event !== undefined) state.events.push(event);
       if (action?.type === 'crash') state.crashed.add(action.member);
-      else if (action?.type === 'restart') state.crashed.delete(action.member);
+      else if (action !== undefined && isStart(action)) state.crashed.delete(action.member);
       return;
     }
     case ROW_KIND.messageFault:
       if (row.p === MESSAGE_FAULT_CODE.absent) markIneffective(state, row.time, recording.actions.get(row.q));
       return;
     case ROW_KIND.boot:
+      if (isForcedBoot(row)) state.newCluster = { generation: row.r, firstBand: state.bands.length, members: new Set() };
+      if (row.r === state.newCluster?.generation) state.newCluster.members.add(row.a);
       // A crash in the instant of a start has its stop row before the rows of the boot.
       if (!state.crashed.has(row.a)) beginSegment(state, row.a, row.time, 0, 'follower');
       return;
@@ -111,13 +116,15 @@ function beginSegment(state: TimelineBuilder, member: number, time: number, term
 }
 
 function updateTermBands(state: TimelineBuilder, row: Row): void {
+  const { newCluster } = state;
+  if (newCluster?.members.has(row.a) === false) return;
   const last = state.bands.at(-1);
-  if (row.term > (last?.term ?? 0)) {
+  if (row.term > (state.bands.length === newCluster?.firstBand ? 0 : (last?.term ?? 0))) {
     if (last !== undefined) state.bands[state.bands.length - 1] = { ...last, to: row.time };
     state.bands.push({ from: row.time, to: Number.POSITIVE_INFINITY, term: row.term, leader: 0 });
   }
   if (ROLES[row.p] !== 'leader') return;
-  const at = state.bands.findIndex((band) => band.term === row.term);
+  const at = state.bands.findLastIndex((band) => band.term === row.term);
   const band = state.bands[at];
   if (band !== undefined) state.bands[at] = { ...band, leader: row.a };
 }

@@ -13,12 +13,12 @@ import { SETTLE_INTERVAL } from './frameBuilder.ts';
 
 export interface ViewCheckpoint {
   readonly fold: Fold;
-  /** The boot, stop and role rows. With the user actions, they make up the timeline. */
+  /** The boot, stop and role rows. With the user actions, they make up the timeline. Also the applies after generation 0. */
   readonly turns: Chunks<Row>;
   readonly entries: Chunks<EntryRecord>;
   readonly changes: Chunks<ChangeNote>;
   readonly stores: Chunks<StoreNote>;
-  /** Index of the entry that created each revision, by revision; 0 = unknown. */
+  /** Index of the entry that created each revision, by revision, in generation 0; 0 = unknown. */
   revisions: Chunks<number>;
 }
 
@@ -74,8 +74,8 @@ export function updateViewCheckpoint(
   for (const row of rows) {
     if (fold.position % SETTLE_INTERVAL === 0) settleFold(fold, row.time);
     foldRow(fold, row, context);
-    if (row.kind === ROW_KIND.apply) recordRevisions(checkpoint, row);
-    else if (row.kind === ROW_KIND.boot || row.kind === ROW_KIND.stop || row.kind === ROW_KIND.role)
+    if (row.kind === ROW_KIND.apply && row.r === 0) recordRevisions(checkpoint, row);
+    else if (row.kind === ROW_KIND.apply || row.kind === ROW_KIND.boot || row.kind === ROW_KIND.stop || row.kind === ROW_KIND.role)
       chunkPush(checkpoint.turns, row);
     else if (row.kind === ROW_KIND.messageFault && row.p === MESSAGE_FAULT_CODE.absent) chunkPush(checkpoint.turns, row);
   }

@@ -95,7 +95,7 @@ test('programs and files of a real machine get a hint to their equivalent', { ta
     ['kill -9 4711', 'bash: kill: (4711) - No such process\n', /pause \(kill -STOP\)/],
     ['less nohup.out', 'bash: less: command not found\n', /“Server log”/],
     ['systemctl status etcd', 'bash: systemctl: command not found\n', /“Server log”/],
-    ['sudo systemctl stop etcd', 'bash: systemctl: command not found\n', /Click a member in the cluster diagram/],
+    ['sudo systemctl stop etcd', 'bash: systemctl: command not found\n', /fault shutdown 2/],
     ['journalctl -u etcd', 'bash: journalctl: command not found\n', /“Server log”/],
     ['cat nohup.out', 'cat: nohup.out: No such file or directory\n', /“Server log”/],
     ['ssh etcd-0 /usr/local/bin/etcdctl put a "b c"', 'bash: ssh: command not found\n', /: etcdctl put a 'b c'$/],

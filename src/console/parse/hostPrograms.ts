@@ -10,7 +10,8 @@ const PROGRAMS_BY_FEATURE: Readonly<Record<HostFeature, string>> = {
   install: 'wget tar unzip apt apt-get yum dnf brew apk pacman dpkg rpm pip git go npm useradd groupadd chown install',
   log: 'less more journalctl dmesg',
   options: 'vi vim nano emacs',
-  stop: 'kill pkill killall reboot shutdown poweroff',
+  stop: 'kill pkill killall reboot poweroff',
+  shutdown: 'shutdown',
   network:
     'iptables nft tc ip ifconfig ping telnet nc ncat netcat ss netstat lsof nslookup dig traceroute tcpdump ssh scp ufw firewall-cmd',
   processes: 'ps top htop pgrep pidof free',
@@ -26,7 +27,7 @@ const PROGRAMS: ReadonlyMap<string, HostFeature> = new Map(
 
 /** Process and container managers, whose subcommand decides the hint. */
 const MANAGERS = /^(?:systemctl|service|supervisorctl|docker|docker-compose|podman|nerdctl|kubectl)$/;
-const STOP_SUBCOMMANDS = /^(?:stop|kill|rm|restart|pause|down|delete|scale)$/;
+const STOP_SUBCOMMANDS = /^(?:kill|rm|pause|down|delete|scale)$/;
 const STATUS_SUBCOMMANDS = /^(?:status|logs?|describe)$/;
 
 /** Paths of typical files on an etcd host. */
@@ -66,6 +67,7 @@ export function hintForProgram([name = '', ...args]: readonly string[]): Hint {
   if (MANAGERS.test(base) && args.includes('exec')) return { code: 'without', name: base, command: 'etcdctl' };
   if (MANAGERS.test(base)) {
     if (args.some((arg) => STATUS_SUBCOMMANDS.test(arg))) return { code: 'notHere', name, shownBy: 'log' };
+    if (args.includes('stop') || args.includes('restart')) return { code: 'notHere', name, shownBy: 'shutdown' };
     if (args.some((arg) => STOP_SUBCOMMANDS.test(arg))) return { code: 'notHere', name, shownBy: 'stop' };
   }
   return { code: 'notHere', name, shownBy: PROGRAMS.get(base) };

@@ -149,7 +149,7 @@ export type Hint =
     };
 
 /** The feature of the page that replaces a program or file of a real host. */
-export type HostFeature = 'start' | 'install' | 'log' | 'options' | 'stop' | 'network' | 'processes' | 'size' | 'load';
+export type HostFeature = 'start' | 'install' | 'log' | 'options' | 'stop' | 'shutdown' | 'network' | 'processes' | 'size' | 'load';
 
 /** The requested keys, in terms of the command line. */
 export type RequestedRange =

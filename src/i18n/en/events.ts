@@ -106,7 +106,12 @@ export const events = {
   },
   boot: (name: string) => `${name}’s process starts`,
   stop: {
-    crashed: (name: string) => `${name}’s process stops`,
+    crash: (name: string) => `${name}’s process stops`,
+    shutdown: (name: string) => `${name} exits after SIGTERM`,
+    panic: (name: string) => `${name} panics`,
+    alreadyBootstrapped: (name: string) => `${name} fails to start: it has already been bootstrapped`,
+    noPeers: (name: string) => `${name} fails to start: no peer responds`,
+    notListed: (name: string) => `${name} fails to start: it is not a member`,
     threw: (name: string) => `${name} stops with an internal error`,
     removed: (name: string) => `${name} stops, because it was removed from the cluster`,
   },

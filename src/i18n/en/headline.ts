@@ -34,6 +34,8 @@ function describeLeader(status: LeaderStatus): string {
       const [many, none] = status.leaders === 2 ? ['Two', 'neither'] : ['Several', 'none'];
       return `${many} leaders, but ${status.able ? `only ${status.current}` : none} can commit.`;
     }
+    case 'splitBrain':
+      return 'Split brain: two clusters with the same id.';
     case 'cutOffLeader':
       return `${status.leader} still leads term ${status.term}, but cannot commit.`;
     case 'blockedLeader':
@@ -104,6 +106,8 @@ function describeActivity(note: ClusterActivity): string {
       return `${note.member}’s clock runs ${note.isFast ? 'fast' : 'slow'}.`;
     case 'wallClock':
       return `${note.member}’s clock is ${durationText(Math.abs(note.error))} ${note.error > 0 ? 'ahead' : 'behind'}.`;
+    case 'shuttingDown':
+      return `${note.member} is shutting down.`;
     case 'joining':
       return `${listWithVerb(note.members, 'has', 'have')} not started yet.`;
     case 'threw':
@@ -221,6 +225,10 @@ function why(reason: Rationale): string {
       if (reason.isBlocking) return `No progress, because the network is ${fault.charAt(0).toLowerCase()}${fault.slice(1)}.`;
       return reason.others === 0 ? `${fault}.` : `${fault}, and ${reason.others} more ${reason.others === 1 ? 'fault' : 'faults'}.`;
     }
+    case 'splitBrain':
+      return `${reason.old} leads the old cluster, and ${reason.forced} has forced a new one. Their data can diverge.`;
+    case 'shuttingDown':
+      return `After SIGTERM it refuses new clients, waits for open requests and watches, ${reason.isLeader ? 'transfers leadership ' : ''}and exits.`;
     case 'goesOn':
       return 'The other members keep running.';
     default:

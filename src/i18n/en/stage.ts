@@ -22,6 +22,11 @@ export const stage = {
   ignored: (name: string) => `ignored ${name}`,
   stopped: 'crashed',
   threw: 'internal error',
+  shuttingDown: 'shutting down',
+  shutDown: 'shut down',
+  wiped: 'wiped',
+  panicked: 'panicked',
+  failedToStart: 'failed to start',
   paused: 'paused',
   blocked: 'blocked in fsync',
   machine: {

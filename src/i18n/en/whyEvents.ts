@@ -45,12 +45,20 @@ export const whyEvents: SentenceTable<EventReason> = {
     isRestart
       ? [`${name(member)} restarted.`, `It read term ${term} and the log up to index ${lastIndex} from its disk.`]
       : [`${name(member)} started.`],
-  stop: ({ member, how }, { name }) =>
-    how === 'crash'
-      ? [`${name(member)} crashed.`, 'It keeps only what was synced to its disk.']
-      : [
-          `${name(member)} ${how === 'removed' ? 'exited, because it was removed from the cluster' : 'threw an error and stopped'}.`,
-        ],
+  stop({ member, how }, { name }) {
+    const who = name(member);
+    const failed = `${who} exited with status 1, because its data directory is empty`;
+    return {
+      crash: [`${who} crashed.`, 'It keeps only what was synced to its disk.'],
+      removed: [`${who} exited, because it was removed from the cluster.`],
+      threw: [`${who} threw an error and stopped.`],
+      shutdown: [`${who} exited after SIGTERM.`],
+      panic: [`${who} panicked.`, 'After a wipe or a forced new cluster, its log broke an assumption of Raft.'],
+      alreadyBootstrapped: [`${failed} and a peer reports that it has run before.`],
+      noPeers: [`${failed} and no peer responded with the member list.`],
+      notListed: [`${failed} and it is not in the member list.`],
+    }[how];
+  },
 
   electionTimer({ member, timeout, isForced, leader, silence }, { name }) {
     if (isForced) return [`${name(member)}’s election timer expired early, triggered by the user.`];

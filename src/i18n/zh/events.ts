@@ -80,7 +80,12 @@ export const events: typeof english = {
   },
   boot: (name) => `${name} 的进程启动`,
   stop: {
-    crashed: (name) => `${name} 的进程停止`,
+    crash: (name) => `${name} 的进程停止`,
+    shutdown: (name) => `${name} 收到 SIGTERM 后退出`,
+    panic: (name) => `${name} 发生 panic`,
+    alreadyBootstrapped: (name) => `${name} 启动失败：它已经引导过`,
+    noPeers: (name) => `${name} 启动失败：没有节点响应`,
+    notListed: (name) => `${name} 启动失败：它不是集群成员`,
     threw: (name) => `${name} 因内部错误停止`,
     removed: (name) => `${name} 已被移出集群，进程退出`,
   },

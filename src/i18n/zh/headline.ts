@@ -38,6 +38,8 @@ function describeLeader(status: LeaderStatus): string {
       return `当前 Leader：${status.leader}（任期 ${status.term}）`;
     case 'twoLeaders':
       return `同时有 ${status.leaders} 个 Leader，${status.able ? `只有 ${status.current} 能提交` : '都无法提交'}`;
+    case 'splitBrain':
+      return '脑裂：两个集群使用同一个集群 ID';
     case 'cutOffLeader':
       return `Leader ${status.leader}（任期 ${status.term}）无法提交`;
     case 'blockedLeader':
@@ -108,6 +110,8 @@ function describeActivity(note: ClusterActivity): string {
       return `${note.member} 时钟走得${note.isFast ? '快' : '慢'}`;
     case 'wallClock':
       return `${note.member} 系统时间${note.error > 0 ? '快' : '慢'}了 ${durationText(Math.abs(note.error))}`;
+    case 'shuttingDown':
+      return `${note.member} 正在关闭`;
     case 'joining':
       return `${list(note.members)} 尚未启动`;
     case 'threw':
@@ -225,6 +229,10 @@ function why(reason: Rationale): string {
       if (reason.isBlocking) return `因网络故障无法推进：${fault}。`;
       return reason.others === 0 ? `网络故障：${fault}。` : `网络故障：${fault}，另有 ${reason.others} 个故障。`;
     }
+    case 'splitBrain':
+      return `${reason.old} 是旧集群的 Leader，${reason.forced} 则强制建立了新集群，两边的数据可能不一致。`;
+    case 'shuttingDown':
+      return `收到 SIGTERM 后，它拒绝新的客户端，等待未结束的请求和 watch，${reason.isLeader ? '转移 Leader 后' : '然后'}退出。`;
     case 'goesOn':
       return '其余节点继续运行。';
     default:

@@ -16,6 +16,11 @@ export const stage: typeof english = {
   voted: (name) => `已投给 ${name}`,
   stopped: '已宕机',
   threw: '内部错误',
+  shuttingDown: '正在关闭',
+  shutDown: '已关闭',
+  wiped: '数据已删除',
+  panicked: '已 panic',
+  failedToStart: '启动失败',
   paused: '已暂停',
   blocked: '阻塞在 fsync 上',
   machine: {

@@ -29,10 +29,20 @@ export const whyEvents: SentenceTable<EventReason> = {
     isRestart
       ? [`${name(member)} 重启。`, `它从磁盘恢复了任期 ${term} 和索引 ${lastIndex} 为止的日志。`]
       : [`${name(member)} 启动。`],
-  stop: ({ member, how }, { name }) =>
-    how === 'crash'
-      ? [`${name(member)} 宕机。`, '只有已落盘的数据会保留。']
-      : [`${name(member)} ${how === 'removed' ? '被移出集群，进程退出' : '异常退出'}。`],
+  stop({ member, how }, { name }) {
+    const who = name(member);
+    const failed = `${who} 以状态码 1 退出：它的数据目录为空`;
+    return {
+      crash: [`${who} 宕机。`, '只有已落盘的数据会保留。'],
+      removed: [`${who} 被移出集群，进程退出。`],
+      threw: [`${who} 异常退出。`],
+      shutdown: [`${who} 收到 SIGTERM 后退出。`],
+      panic: [`${who} 发生 panic。`, '删除数据目录或强制建立新集群之后，它的日志不再满足 Raft 的假设。'],
+      alreadyBootstrapped: [`${failed}，而其他节点报告它曾经运行过。`],
+      noPeers: [`${failed}，又没有节点返回成员列表。`],
+      notListed: [`${failed}，而且它不在成员列表中。`],
+    }[how];
+  },
 
   electionTimer({ member, timeout, isForced, leader, silence }, { name }) {
     if (isForced) return [`${name(member)} 的选举计时器被用户提前触发。`];

@@ -13,7 +13,7 @@ export interface HostConfig {
   readonly incarnation: number;
   /** See `KernelMember.generation`. */
   readonly generation: number;
-  /** With `--force-new-cluster`: the generation that its disk was written in, and the commit index there. */
+  /** If it begins a generation: the one that its disk was written in, and the commit index there. */
   readonly forcedFrom?: { readonly generation: number; readonly commit: number };
   readonly member: MemberConfig;
   /** Ids by ordinal - 1; `ZERO_ID` for an unused slot. */

@@ -36,8 +36,10 @@ export function* startMember(
   const isEmpty = member.dataDir === 'wiped' || member.id === ZERO_ID;
   if ((type === 'restart' || isEmpty) && !claimSlot(kernel, member)) return;
   if (isEmpty && type !== 'restart') member.dataDir = 'wiped';
+  const isAllWiped = kernel.members.every(({ id, dataDir }) => id === ZERO_ID || dataDir === 'wiped');
   if (member.dataDir === 'wiped' && !bootstrap(kernel, member, type === 'startExisting', at)) return;
-  if (type === 'forceNewCluster' && !isEmpty) yield* forceNewCluster(kernel, member, at);
+  const forceNewCluster = type === 'forceNewCluster' && !isEmpty;
+  if (forceNewCluster || isAllWiped) yield* beginGeneration(kernel, member, forceNewCluster, at);
   else yield* performWork(kernel, [bootWork(kernel, member, at)]);
   settleConnections(kernel, at);
 }
@@ -52,7 +54,7 @@ function bootstrap(kernel: Kernel, member: KernelMember, isExisting: boolean, at
   const failure = checkBootstrap({ ...config, isJoining }, peer?.memberList);
   if (failure === undefined) {
     member.dataDir = isJoining ? 'joined' : 'initial';
-    member.generation = peer?.generation ?? member.generation;
+    member.generation = (peer ?? kernel.roster).generation;
     return true;
   }
   member.incarnation++;
@@ -72,14 +74,15 @@ function isListed(members: readonly MemberInfo[], member: KernelMember): boolean
   return members.some(({ id }) => id === member.id);
 }
 
-function* forceNewCluster(kernel: Kernel, member: KernelMember, at: SimTime): WorkGenerator {
+/** Boots the first member of a cluster that replaces the old one: a forced one, or one that is bootstrapped after all data was wiped. */
+function* beginGeneration(kernel: Kernel, member: KernelMember, forceNewCluster: boolean, at: SimTime): WorkGenerator {
   const commit = diskRecords(member.disk).findLast((record) => record.type === 'hardState')?.hardState.commit ?? 0;
   const forcedFrom = { generation: member.generation, commit };
   kernel.hasLostData = true;
   member.generation = kernel.changesTold.length;
   kernel.changesTold.push(Math.min(commit, kernel.changesTold[forcedFrom.generation] ?? 0));
   const { config, ...work } = bootWork(kernel, member, at);
-  yield* performWork(kernel, [{ ...work, config: { ...config, forcedFrom, member: { ...config.member, forceNewCluster: true } } }]);
+  yield* performWork(kernel, [{ ...work, config: { ...config, forcedFrom, member: { ...config.member, forceNewCluster } } }]);
   if (member.isUp) return;
   // It has panicked, and left its disk as it was.
   member.generation = forcedFrom.generation;

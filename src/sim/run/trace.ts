@@ -81,6 +81,10 @@ export function stopReasonOf({ p }: Pick<Row, 'p'>): StopReason {
   return STOP_REASONS[p] ?? 'crash';
 }
 
+export function isFailedStart(reason: string | undefined): boolean {
+  return reason === 'alreadyBootstrapped' || reason === 'noPeers' || reason === 'notListed';
+}
+
 /** Whether it is the boot row of a member that forces a new cluster, which begins a new generation (`KernelMember.generation`). */
 export function isForcedBoot({ kind, q }: Row): boolean {
   return kind === ROW_KIND.boot && q === 2;

@@ -53,6 +53,8 @@ export type LeaderStatus =
   | { readonly type: 'leads'; readonly leader: string; readonly term: number }
   /** Several members consider themselves leader. `able`: the one with the highest term can commit. */
   | { readonly type: 'twoLeaders'; readonly leaders: number; readonly current: string; readonly able: boolean }
+  /** A cluster that `--force-new-cluster` was to replace has a leader too. */
+  | { readonly type: 'splitBrain' }
   /** The leader cannot reach a quorum. */
   | { readonly type: 'cutOffLeader'; readonly leader: string; readonly term: number }
   /** The leader waits for an fsync that outlasts an election timeout. */
@@ -104,6 +106,7 @@ export type ClusterActivity =
   | { readonly type: 'clockRate'; readonly member: string; readonly isFast: boolean }
   /** `error`: how far the wall clock is ahead; negative if it is behind. */
   | { readonly type: 'wallClock'; readonly member: string; readonly error: number }
+  | { readonly type: 'shuttingDown'; readonly member: string }
   /** They have been added to the cluster, but have never run. */
   | { readonly type: 'joining'; readonly members: readonly string[] }
   | { readonly type: 'threw'; readonly members: readonly string[] }
@@ -254,6 +257,10 @@ export type Rationale =
       readonly others: number;
       readonly isBlocking: boolean;
     }
+  /** `old` leads the original cluster; `forced` was started with `--force-new-cluster`. */
+  | { readonly type: 'splitBrain'; readonly old: string; readonly forced: string }
+  /** It has received SIGTERM. */
+  | { readonly type: 'shuttingDown'; readonly isLeader: boolean }
   | { readonly type: 'goesOn' };
 
 export interface Explanation {

@@ -14,6 +14,7 @@ import {
   quorumHalves,
   snapshotInFlight,
   transferOf,
+  votersOf,
 } from '../frame/membership.ts';
 import { hears, reaches } from '../frame/reachability.ts';
 import type { Finding, Rationale } from './explanation.ts';
@@ -43,6 +44,13 @@ export function explainTransfer(frame: Frame, leader: MemberFrame): Finding | un
   const to = transfer?.from === leader.ordinal ? frame.members[transfer.to - 1]?.name : undefined;
   if (to === undefined) return undefined;
   return { note: { type: 'handsOver', to }, why: { type: 'handsOver', leader: leader.name, to, term: leader.term } };
+}
+
+export function explainShutdown(frame: Frame, leader: MemberFrame): Finding | undefined {
+  const member = frame.members.find(({ health, ending }) => health === 'up' && ending === 'shuttingDown');
+  if (member === undefined) return undefined;
+  const isLeader = member === leader && votersOf(frame).length > 1;
+  return { note: { type: 'shuttingDown', member: member.name }, why: { type: 'shuttingDown', isLeader } };
 }
 
 export function explainJoint(frame: Frame): Finding | undefined {

@@ -1,22 +1,30 @@
 /** Folds the rows that change a member's state or the cluster's configuration. */
 import { chunkDrop, chunkPush, chunkTruncate, createChunks } from '../../base/index.ts';
-import { MAX_MEMBERS, REFUSAL_CODE, ROW_KIND, type Row } from '../../sim/index.ts';
+import { isFailedStart, isForcedBoot, MAX_MEMBERS, REFUSAL_CODE, ROW_KIND, type Row, stopReasonOf } from '../../sim/index.ts';
 import { extendCommitted } from '../frame/entryFate.ts';
 import type { ConfigFrame, PeerProgress, PeerProgressState, Refusal, Role, Vote } from '../frame/frame.ts';
 import { linkCalls } from './calls.ts';
 import { foldInternalWrites } from './internalWrites.ts';
 import { withRepair } from './logRepair.ts';
-import { emptyLog, type Fold, type FoldContext, type FoldedMember } from './state.ts';
+import { emptyLog, type Fold, type FoldContext, type FoldedMember, isFormer } from './state.ts';
 
-export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: FoldContext): void {
+export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: FoldContext): void {
+  if (row.kind === ROW_KIND.boot) member.generation = row.r;
+  if (isForcedBoot(row)) beginNewCluster(fold, row);
+  const context = member.generation === 0 ? given : { ...given, texts: (given.later?.[member.generation - 1] ?? given).texts };
+  // What a member of a replaced cluster commits is no part of the frame's committed log.
+  const isCurrent = member.generation === (fold.newCluster?.generation ?? 0);
   switch (row.kind) {
+    case ROW_KIND.wipe:
+      wipeMember(member);
+      return;
     case ROW_KIND.boot:
       member.health = 'up';
       member.role = 'follower';
       member.refusals = [];
       member.log = emptyLog();
       member.commitIndex = row.p;
-      fold.flag = Math.max(fold.flag, row.p);
+      if (isCurrent) fold.flag = Math.max(fold.flag, row.p);
       member.appliedIndex = 0;
       member.durableIndex = 0;
       member.firstIndex = 1;
@@ -28,7 +36,12 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       fold.topology++;
       break;
     case ROW_KIND.stop:
-      stopMember(fold, member, row.time, row.p === 1 ? 'threw' : 'stopped');
+      member.ending = stopReasonOf(row);
+      stopMember(fold, member, row.time, member.ending === 'threw' ? 'threw' : 'stopped');
+      if (isFailedStart(member.ending)) {
+        member.startedAt = undefined;
+        wipeMember(member);
+      }
       break;
     case ROW_KIND.role:
       foldRole(fold, member, row);
@@ -43,7 +56,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       for (let i = 0; i < row.p; i++) chunkPush(member.log, row.term);
       // A new leader appends its pending proposals before its role row is emitted, so a candidate counts as well.
       if (row.q === 0 && member.role !== 'follower') linkCalls(fold, row, context);
-      else extendCommitted(fold.committed, member.log, member.commitIndex); // read back from its disk
+      else if (isCurrent) extendCommitted(fold.committed, member.log, member.commitIndex); // read back from its disk
       break;
     case ROW_KIND.truncate:
       chunkTruncate(member.log, row.index);
@@ -54,6 +67,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       break;
     case ROW_KIND.commit:
       member.commitIndex = row.index;
+      if (!isCurrent) break;
       extendCommitted(fold.committed, member.log, row.index);
       foldInternalWrites(fold, row, context);
       fold.flag = Math.max(fold.flag, row.index);
@@ -73,20 +87,37 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, context: 
       break;
     case ROW_KIND.compact:
       // Entries that are committed and compacted in one step have this row before their commit row.
-      extendCommitted(fold.committed, member.log, row.index);
+      if (isCurrent) extendCommitted(fold.committed, member.log, row.index);
       member.firstIndex = row.index + 1;
       chunkDrop(member.log, row.index);
       break;
     case ROW_KIND.config:
-      foldConfig(fold, row);
+      if (isCurrent) foldConfig(fold, row);
       break;
     case ROW_KIND.tally:
       member.votes[row.b - 1] = row.p === 1 ? 'granted' : 'refused';
       break;
   }
   // A crash in the instant of a start has its stop row before the rows of the boot, so it is applied again after each of them.
-  if (member.startedAt === undefined && member.health !== 'threw' && !isReadBack(row))
+  if (member.startedAt === undefined && member.health !== 'threw' && !isReadBack(row)) {
     stopMember(fold, member, row.time, 'stopped');
+    if (member.isWiped) wipeMember(member);
+  }
+}
+
+function wipeMember(member: FoldedMember): void {
+  Object.assign(member, { isWiped: true, log: emptyLog(), term: 0, vote: 0, durableIndex: 0, firstIndex: 1 });
+}
+
+/** From here on, the configuration, the committed log and the last leader are those of the new cluster. */
+function beginNewCluster(fold: Fold, { a: member, r: generation, index }: Row): void {
+  fold.newCluster = { generation, member, index, lost: Math.max(0, fold.flag - index) };
+  chunkTruncate(fold.committed, Math.min(fold.committed.end, index + 1));
+  fold.flag = index;
+  fold.config = { ...fold.config, index: 0 };
+  fold.led = { term: 0, member: 0 };
+  fold.internalWrites = fold.internalWrites.filter(({ entry }) => entry.index <= index);
+  for (const other of fold.members) other.version++;
 }
 
 /** Whether the row restores the log from disk at boot. A `durable` row follows these. */
@@ -127,7 +158,7 @@ function foldRole(fold: Fold, member: FoldedMember, row: Row): void {
   member.vote = row.q;
   member.leader = row.r;
   if (!isNew) return;
-  if (role === 'leader' && row.term >= fold.led.term) fold.led = { term: row.term, member: row.a };
+  if (role === 'leader' && row.term >= fold.led.term && !isFormer(fold, member)) fold.led = { term: row.term, member: row.a };
   else if (role !== 'leader') clearLeader(fold, row.a);
   const n = fold.count;
   member.votes = role === 'candidate' || role === 'preCandidate' ? new Array<Vote>(n).fill('waiting') : [];

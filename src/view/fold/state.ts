@@ -9,6 +9,8 @@ import type {
   Flight,
   Health,
   InternalWrite,
+  MemberFrame,
+  NewCluster,
   PeerProgress,
   Refusal,
   Role,
@@ -40,6 +42,10 @@ export interface FoldedMember {
   since: number;
   /** The time of its last start action; undefined after a crash. */
   startedAt: number | undefined;
+  ending: MemberFrame['ending'];
+  isWiped: boolean;
+  /** As in its boot row. */
+  generation: number;
   /** Incremented on every change. */
   version: number;
 }
@@ -52,6 +58,7 @@ export interface Fold {
   /** Number of slots shown: the initial members and those added since. */
   count: number;
   config: ConfigFrame;
+  newCluster: NewCluster | undefined;
   /** These three are as in `Frame`. */
   readonly cut: boolean[];
   readonly partedAt: number[];
@@ -61,7 +68,7 @@ export interface Fold {
   readonly flights: Map<number, Flight>;
   readonly calls: Map<number, CallFrame>;
   flag: number;
-  /** As in `Frame`; append-only. */
+  /** As in `Frame`; append-only within a generation. */
   readonly committed: Chunks<number>;
   internalWrites: readonly InternalWrite[];
   /** The latest term that had a leader, and that leader (`lastLedTerm` and `lastLeader` in `Frame`). */
@@ -76,6 +83,13 @@ export interface Fold {
 export interface FoldContext {
   readonly actions: Pick<ReadonlyMap<number, Action>, 'get'>;
   readonly texts: ReadonlyMap<string, EntryText>;
+  /** The texts of later generations. Omitted: `texts` holds the latest of each term and index. */
+  readonly later?: readonly { readonly texts: ReadonlyMap<string, EntryText> }[];
+}
+
+/** Whether a member's data is that of a cluster which another has replaced. */
+export function isFormer({ newCluster }: Fold, { generation, hasStarted }: FoldedMember): boolean {
+  return hasStarted && generation < (newCluster?.generation ?? 0);
 }
 
 /** The state before the first row, with no member running. */
@@ -84,6 +98,7 @@ export function createFold(members: number): Fold {
     position: 0,
     count: members,
     config: initialConfig(members),
+    newCluster: undefined,
     members: Array.from({ length: MAX_MEMBERS }, (_, i) => ({
       health: 'stopped' as const,
       role: 'follower' as const,
@@ -106,6 +121,9 @@ export function createFold(members: number): Fold {
       changedAt: 0,
       since: 0,
       startedAt: i < members ? 0 : undefined,
+      ending: undefined,
+      isWiped: false,
+      generation: 0,
       version: 0,
     })),
     cut: linkTable(() => false),

@@ -2,8 +2,8 @@
 import { electionTicks, type ServerOptions, tickIntervalOf } from '../../engine/server/index.ts';
 import type { Action, ChangeNote, EntryRecord, InitialStore, JournalEntry, Row, RowBatch, StoreNote } from '../../sim/index.ts';
 import { ROW_KIND, rowAt } from '../../sim/index.ts';
-import { addEntryTexts } from '../frame/entryTexts.ts';
 import type { EntryText, RaftTiming } from '../frame/frame.ts';
+import { addToTables, createLogTables, type Generations } from './logTables.ts';
 
 /** The output of one advance. */
 export interface Increment {
@@ -14,7 +14,7 @@ export interface Increment {
   readonly stores: readonly StoreNote[];
 }
 
-export interface Recording {
+export interface Recording extends Generations {
   readonly members: number;
   readonly timing: RaftTiming;
   /** The members' initial store; set before the first row. */
@@ -30,15 +30,6 @@ export interface Recording {
   live: number;
   /** By order in the journal. */
   readonly actions: Map<number, Action>;
-  readonly texts: Map<string, EntryText>;
-  /** Index of the entry that created each revision of the store; the same on every member. */
-  readonly revisions: Map<number, number>;
-  /** The inverse of `revisions`: the revision that the entry at an index created. */
-  readonly revisionAt: Map<number, number>;
-  /** The changes of each key, by ascending index. */
-  readonly changes: Map<string, ChangeNote[]>;
-  /** The same changes by the index of their entry. */
-  readonly changesAt: Map<number, ChangeNote[]>;
   /** The members' store notes, in time order for each member. */
   readonly stores: StoreNote[];
   /** The latest log entry of each call. */
@@ -58,28 +49,20 @@ export function createRecording(members: number, options?: ServerOptions): Recor
     count: 0,
     live: 0,
     actions: new Map(),
-    texts: new Map(),
-    revisions: new Map(),
-    revisionAt: new Map(),
-    changes: new Map(),
-    changesAt: new Map(),
+    ...createLogTables(),
+    later: [],
     stores: [],
     entryOfCall: new Map(),
   };
 }
 
-/** Appends the output of an advance that ended at `live`. */
-export function record(recording: Recording, increment: Increment, live: number): void {
+/** Appends the output of an advance that ended at `live`. @param rows those that the log tables are built from */
+export function record(recording: Recording, increment: Increment, live: number, rows: readonly Row[] = tableRows(increment.rows)): void {
   for (const entry of increment.actions) recording.actions.set(entry.order, entry.action);
-  addEntryTexts(recording.texts, increment.entries);
+  addToTables(recording, increment.entries, increment.changes, rows);
   for (const entry of increment.entries) if (entry.call > 0) recording.entryOfCall.set(entry.call, entry);
-  for (const change of increment.changes) {
-    addChange(recording.changes, change.key, change);
-    addChange(recording.changesAt, change.index, change);
-  }
   recording.stores.push(...increment.stores);
   if (increment.rows.count > 0) {
-    recordRevisions(recording, increment.rows);
     recording.batches.push(increment.rows);
     recording.starts.push(recording.count);
     recording.count += increment.rows.count;
@@ -111,21 +94,11 @@ export function rowsUpTo(recording: Recording, time: number): number {
   return low;
 }
 
-function addChange<Key>(changes: Map<Key, ChangeNote[]>, key: Key, change: ChangeNote): void {
-  const list = changes.get(key);
-  if (list === undefined) changes.set(key, [change]);
-  else list.push(change);
-}
-
-function recordRevisions({ revisions, revisionAt }: Recording, rows: RowBatch): void {
-  for (let i = 0; i < rows.count; i++) {
-    if (rows.kind[i] !== ROW_KIND.apply) continue;
-    const { index, p, q } = rowAt(rows, i);
-    for (let back = 0; back < q; back++) {
-      revisions.set(p - back, index - back);
-      revisionAt.set(index - back, p - back);
-    }
-  }
+/** The rows that the log tables are built from. */
+function tableRows(rows: RowBatch): Row[] {
+  const found: Row[] = [];
+  for (let i = 0; i < rows.count; i++) if (rows.kind[i] === ROW_KIND.apply || rows.kind[i] === ROW_KIND.boot) found.push(rowAt(rows, i));
+  return found;
 }
 
 function batchOf(recording: Recording, position: number): number {

@@ -6,11 +6,14 @@ export function isPaused({ faults, members }: Frame, ordinal: number): boolean {
   return faults.paused.includes(ordinal) && members[ordinal - 1]?.health === 'up';
 }
 
-/** The frame with `health: 'paused'`, for selectors that treat paused members like crashed ones: neither receive nor send. */
+/**
+ * The frame with `health: 'paused'`, for selectors that treat paused members like crashed ones: neither receive nor send. The
+ * members of a cluster that was replaced count as stopped, since they take no part in the new one.
+ */
 export function withPausedHealth(frame: Frame): Frame {
-  if (frame.faults.paused.length === 0) return frame;
+  if (frame.faults.paused.length === 0 && frame.newCluster === undefined) return frame;
   const members = frame.members.map((member) =>
-    isPaused(frame, member.ordinal) ? { ...member, health: 'paused' as const } : member,
+    member.former !== undefined ? { ...member, health: 'stopped' as const, role: 'follower' as const } : isPaused(frame, member.ordinal) ? { ...member, health: 'paused' as const } : member,
   );
   return { ...frame, members };
 }

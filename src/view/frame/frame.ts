@@ -3,7 +3,7 @@
  * are all that the UI renders from. Members are identified by ordinal (1, 2, …; 0 = none); times are virtual µs.
  */
 import type { Chunks } from '../../base/index.ts';
-import type { Action, ChangeNote, InitialStore, MessageFaultEffect, StoreNote } from '../../sim/index.ts';
+import type { StopReason, Action, ChangeNote, InitialStore, MessageFaultEffect, StoreNote } from '../../sim/index.ts';
 import type { ActionDescription, ActiveFaults } from './faultTypes.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
@@ -113,6 +113,24 @@ export interface MemberFrame {
   readonly changedAt: number;
   /** When it last booted or stopped. */
   readonly since: number;
+  /** How its last process ended, or that this one has received SIGTERM. Absent once it is started again. */
+  readonly ending?: StopReason | 'shuttingDown' | undefined;
+  /** Its data directory has been deleted, and no process has booted since. */
+  readonly isWiped?: boolean | undefined;
+  /** Present if its data is that of a cluster which another has replaced: the lookup tables for its own log. */
+  readonly former?: Pick<Frame, 'texts' | 'changes' | 'revisionAt'> | undefined;
+}
+
+/** The start of the cluster that has replaced the original one. */
+export interface NewCluster {
+  /** Counts from 1. */
+  readonly generation: number;
+  /** Ordinal of its first member. */
+  readonly member: number;
+  /** The last entry that it kept; 0 if it was bootstrapped after all members were wiped. */
+  readonly index: number;
+  /** Number of committed entries that it lacks. */
+  readonly lost: number;
 }
 
 /** Message kinds as drawn. */
@@ -295,6 +313,8 @@ export interface Frame {
   /** Voters needed by every quorum: ⌊voters/2⌋ + 1, the higher of the two in a joint configuration. */
   readonly quorum: number;
   readonly config: ConfigFrame;
+  /** If present, the configuration, committed entries and lookup tables of this frame are those of this cluster. */
+  readonly newCluster?: NewCluster | undefined;
   readonly timing: RaftTiming;
   /** The latest few, oldest first. */
   readonly internalWrites: readonly InternalWrite[];

@@ -104,7 +104,7 @@ export function fillAt(member: MemberFrame, index: number): Fill | undefined {
 /** Solid for the leader with the highest term, hollow for any other member that considers itself leader. */
 export function crownOf(frame: Frame, member: MemberFrame): Crown {
   if (member.health !== 'up' || member.role !== 'leader') return 'none';
-  return topLeader(frame)?.term === member.term ? 'solid' : 'hollow';
+  return member.former !== undefined || topLeader(frame)?.term === member.term ? 'solid' : 'hollow';
 }
 
 /** Highest index that any member holds. */
@@ -184,19 +184,20 @@ export function termRuns(frame: Frame, maxRuns = 200): readonly TermRun[] {
 }
 
 function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitted: number): LogCell {
+  const { texts, revisionAt } = member.former ?? frame;
   const fill = fillAt(member, index);
   const term = fill === undefined ? 0 : logTerm(member.log, index);
-  const text = term === 0 ? undefined : entryText(frame.texts, term, index);
+  const text = term === 0 ? undefined : entryText(texts, term, index);
   return {
     index,
     term,
     fill,
-    revision: fill === 'applied' ? (frame.revisionAt.get(index) ?? 0) : 0,
+    revision: fill === 'applied' ? (revisionAt.get(index) ?? 0) : 0,
     kind: text?.kind ?? 'other',
     key: text?.key ?? '',
     value: text?.value ?? '',
     call: text?.call ?? 0,
-    replacedBy: term !== 0 && termIfCommitted !== 0 && termIfCommitted !== term ? termIfCommitted : 0,
+    replacedBy: member.former === undefined && term !== 0 && termIfCommitted !== 0 && termIfCommitted !== term ? termIfCommitted : 0,
     compacted: !isCompacted(member, index) ? 'no' : index === member.firstIndex - 1 ? 'last' : 'yes',
     snapshot: member.firstIndex - 1,
   };

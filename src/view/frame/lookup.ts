@@ -23,11 +23,11 @@ export function matchingIndex({ committed }: Pick<Frame, 'committed'>, member: M
   return index;
 }
 
-/** The running leader with the highest term; undefined if there is none. */
+/** The running leader with the highest term, except in a cluster that was replaced; undefined if there is none. */
 export function topLeader(frame: Pick<Frame, 'members'>): MemberFrame | undefined {
   let top: MemberFrame | undefined;
   for (const member of frame.members) {
-    if (member.health !== 'up' || member.role !== 'leader') continue;
+    if (member.health !== 'up' || member.role !== 'leader' || member.former !== undefined) continue;
     if (top === undefined || member.term > top.term) top = member;
   }
   return top;

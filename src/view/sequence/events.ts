@@ -1,5 +1,5 @@
 /** The events of the sequence diagram and the event list, as plain records. Times are virtual µs; members and clients are ordinals. */
-import type { Fault, LossEffect, MessageFaultEffect, Row } from '../../sim/index.ts';
+import type { StopReason, Fault, LossEffect, MessageFaultEffect, Row } from '../../sim/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { FlightKind, Refusal, Role } from '../frame/frame.ts';
 
@@ -92,7 +92,7 @@ export type SequenceEventBody =
   | (RoleState & { readonly type: 'role'; readonly member: number; readonly previous: RoleState | undefined })
   | { readonly type: 'refusal'; readonly member: number; readonly candidate: number; readonly refusal: Refusal }
   | { readonly type: 'boot'; readonly member: number }
-  | { readonly type: 'stop'; readonly member: number; readonly reason: 'crashed' | 'threw' | 'removed' }
+  | { readonly type: 'stop'; readonly member: number; readonly reason: StopReason }
   /** `count` entries of `term`, starting at `index`. */
   | { readonly type: 'append'; readonly member: number; readonly term: number; readonly index: number; readonly count: number }
   /** `index` is the first entry removed by `truncate`, and otherwise the last entry concerned. */

@@ -1,6 +1,6 @@
 /** Reads events from the index: by id, by time range and filter, and the neighbours of an event. */
 import { assert } from '../../base/index.ts';
-import { callText, isFault, isLossEffect, messageFaultEffect, OUTCOME_CODE, ROW_KIND, type Row } from '../../sim/index.ts';
+import { stopReasonOf, callText, isFault, isLossEffect, messageFaultEffect, OUTCOME_CODE, ROW_KIND, type Row } from '../../sim/index.ts';
 import { describeFault, isHarmful } from '../fold/faults/table.ts';
 import { flightOf } from '../fold/flights.ts';
 import { ROLES, refusalOf } from '../fold/members.ts';
@@ -174,7 +174,7 @@ function bodyOf(index: SequenceIndex, id: number, row: Row): SequenceEventBody {
     case ROW_KIND.boot:
       return { type: 'boot', member: a };
     case ROW_KIND.stop:
-      return { type: 'stop', member: a, reason: p === 1 ? 'threw' : p === 2 ? 'removed' : 'crashed' };
+      return { type: 'stop', member: a, reason: stopReasonOf(row) };
     case ROW_KIND.append:
       return { type: 'append', member: a, term: row.term, index: row.index, count: p };
     case ROW_KIND.apply:

@@ -1,4 +1,5 @@
 /** The facts that explanations are worded from. Members are ordinals (0 = none), and times and durations are virtual µs. */
+import type { StopReason } from '../../sim/index.ts';
 import type { MessageType, RaftRole } from '../../engine/raft/index.ts';
 import type { ApiErrorCode } from '../../engine/server/index.ts';
 import type { Check, EventOf, LogPosition, VoteCheck } from '../../sim/index.ts';
@@ -35,7 +36,7 @@ interface EventFacts {
   action: { action: ActionDescription };
   cancelAction: unknown;
   boot: { member: number; term: number; lastIndex: number; isRestart: boolean };
-  stop: { member: number; how: 'crash' | 'removed' | 'threw' };
+  stop: { member: number; how: StopReason };
 
   /** `silence`: the time since it last heard from `leader`. */
   electionTimer: { member: number; timeout: number; isForced: boolean; leader: number; silence: number };

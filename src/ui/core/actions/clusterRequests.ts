@@ -18,8 +18,8 @@ export interface ClusterRequests {
   putNext(): void;
   /** Runs a command in the active session, adding `--endpoints` if the session's member cannot answer. */
   runCommand(line: string): void;
-  /** `etcdctl member add` for the next free slot. The member's process starts once the change is applied. */
-  addMember(isLearner: boolean): void;
+  /** `etcdctl member add` for this slot, by default the next free one. The member's process starts once the change is applied. */
+  addMember(isLearner: boolean, slot?: number): void;
   /** `etcdctl member promote` */
   promote(member: number): void;
   /** `etcdctl member remove` */
@@ -131,8 +131,7 @@ export function createClusterRequests({
       recordIrreversible(() => line);
     },
     runCommand: (line) => enter(line, { type: 'any' }),
-    addMember(isLearner) {
-      const slot = freeSlot(run().frame());
+    addMember(isLearner, slot = freeSlot(run().frame())) {
       if (slot === undefined) {
         showError((messages) => messages.stage.reason.full);
         return;

@@ -34,14 +34,14 @@ export function ServerLogPanel() {
   const [isJson, setJson] = useState(false);
   const deferredText = useDeferredValue(text);
   const revision = useRunState((state) => state.revision);
-  // For a crashed member, shows what it logged before the crash.
+  // For a stopped member, shows what it logged up to the end of its process.
   const stoppedAt = useFrame((frame) => {
     const of = frame.members[member - 1];
-    return of === undefined || of.health === 'up' ? undefined : of.since;
+    return of === undefined || of.health === 'up' ? undefined : of.since + 1;
   });
   const answer = useHistoryQuery(`${member} ${level} ${deferredText} ${stoppedAt ?? revision}`, async (run, time) => ({
     member,
-    ...(await run.query('logLines', stoppedAt ?? time, member, { level, text: deferredText })),
+    ...(await run.query('logLines', Math.min(stoppedAt ?? time, run.live()), member, { level, text: deferredText })),
   }));
   return (
     <Panel

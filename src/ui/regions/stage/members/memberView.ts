@@ -123,6 +123,7 @@ export function roleLabel(word: RoleLabel | undefined, messages: StageMessages):
 /** A member's role, health or membership status, in one word. */
 export function describeState(view: MemberView, messages: StageMessages): string {
   if (view.standing !== 'voter') return messages[view.standing];
+  if (view.health === 'stopped' && view.word !== '') return view.word;
   return view.health === 'up' ? messages.role[view.role] : messages[view.health];
 }
 
@@ -130,7 +131,7 @@ export function describeState(view: MemberView, messages: StageMessages): string
 export function describePendingAction(waiting: readonly Action[], member: number, messages: StageMessages): string | undefined {
   for (const action of waiting) {
     if (action.type === 'crash' && action.member === member) return messages.willStop;
-    if (action.type === 'restart' && action.member === member) return messages.willStart;
+    if ((action.type === 'restart' || action.type === 'startExisting' || action.type === 'forceNewCluster') && action.member === member) return messages.willStart;
     if (action.type === 'pause' && action.member === member) return messages.willPause;
     if (action.type === 'resume' && action.member === member) return messages.willResume;
   }

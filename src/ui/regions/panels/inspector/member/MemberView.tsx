@@ -3,6 +3,7 @@ import { offsetText } from '../../../../../base/index.ts';
 import {
   clockRateOf,
   idleState,
+  stopLabelOf,
   logEnd,
   type MemberRaftState,
   membersValue,
@@ -31,7 +32,7 @@ export function MemberView({ member }: { readonly member: number }) {
   const state = answer.result;
   const summary =
     state === undefined
-      ? stage[shown.health === 'threw' ? 'threw' : idleState(shown)]
+      ? stage[shown.health === 'threw' ? 'threw' : (stopLabelOf(shown)?.type ?? idleState(shown))]
       : texts.summary(state.isLearner ? stage.learner : stage.role[ROLE_OF[state.role]], state.term);
   return (
     <>

@@ -1,0 +1,78 @@
+/**
+ * The lookup tables for the contents of the log. There is one set per generation (`KernelMember.generation`), because a forced new
+ * cluster uses terms, indexes and revisions again for other entries.
+ */
+import { type ChangeNote, type EntryRecord, isForcedBoot, ROW_KIND, type Row } from '../../sim/index.ts';
+import { addEntryTexts } from '../frame/entryTexts.ts';
+import type { EntryText } from '../frame/frame.ts';
+
+export interface LogTables {
+  readonly texts: Map<string, EntryText>;
+  /** Index of the entry that created each revision of the store; the same on every member. */
+  readonly revisions: Map<number, number>;
+  /** The inverse of `revisions`: the revision that the entry at an index created. */
+  readonly revisionAt: Map<number, number>;
+  /** The changes of each key, by ascending index. */
+  readonly changes: Map<string, ChangeNote[]>;
+  /** The same changes by the index of their entry. */
+  readonly changesAt: Map<number, ChangeNote[]>;
+}
+
+/** The tables of generation 0, and those of the later ones. */
+export interface Generations extends LogTables {
+  readonly later: LogTables[];
+}
+
+export function createLogTables(): LogTables {
+  return { texts: new Map(), revisions: new Map(), revisionAt: new Map(), changes: new Map(), changesAt: new Map() };
+}
+
+export function tablesOf(all: Generations, generation: number): LogTables {
+  return all.later[generation - 1] ?? all;
+}
+
+/** Adds notes and rows. Of the rows, only those of forced boots and applies are read. */
+export function addToTables(
+  all: Generations,
+  entries: readonly EntryRecord[],
+  changes: readonly ChangeNote[],
+  rows: readonly Row[],
+): void {
+  const forcedBoots = rows.filter(isForcedBoot);
+  for (let generation = 0; generation <= all.later.length; generation++) {
+    const tables = tablesOf(all, generation);
+    const isOwn = (note: EntryRecord | ChangeNote) => (note.generation ?? 0) === generation;
+    addEntryTexts(tables.texts, entries.filter(isOwn));
+    for (const change of changes) if (isOwn(change)) addChange(tables, change);
+    for (const { kind, index, p, q, r } of rows) {
+      if (kind === ROW_KIND.apply && r === generation) for (let back = 0; back < q; back++) addRevision(tables, p - back, index - back);
+    }
+    const next = forcedBoots.find(({ r }) => r === generation + 1);
+    if (next !== undefined) all.later[generation] = prefixOf(tablesOf(all, next.term), next.index);
+  }
+}
+
+export function addRevision({ revisions, revisionAt }: LogTables, revision: number, index: number): void {
+  revisions.set(revision, index);
+  revisionAt.set(index, revision);
+}
+
+function addChange({ changes, changesAt }: LogTables, change: ChangeNote): void {
+  append(changes, change.key, change);
+  append(changesAt, change.index, change);
+}
+
+function append<Key>(changes: Map<Key, ChangeNote[]>, key: Key, change: ChangeNote): void {
+  const list = changes.get(key);
+  if (list === undefined) changes.set(key, [change]);
+  else list.push(change);
+}
+
+/** A copy with only the entries up to `last`. */
+function prefixOf({ texts, revisions, changesAt }: LogTables, last: number): LogTables {
+  const tables = createLogTables();
+  for (const [key, text] of texts) if (text.index <= last) tables.texts.set(key, text);
+  for (const [revision, index] of revisions) if (index <= last) addRevision(tables, revision, index);
+  for (const [index, changes] of changesAt) if (index <= last) for (const change of changes) addChange(tables, change);
+  return tables;
+}

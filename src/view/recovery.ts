@@ -1,0 +1,51 @@
+/** Derives from a frame what a wipe or a forced new cluster has left to repair, and the next step of the repair. */
+import { withPausedHealth } from './frame/faultSelectors.ts';
+import type { Frame, MemberFrame } from './frame/frame.ts';
+import { isPresent } from './frame/membership.ts';
+import { canLead } from './frame/reachability.ts';
+
+/** A stopped member that cannot simply be started again. */
+export interface Recovery {
+  readonly member: number;
+  readonly name: string;
+  /** When it stopped. */
+  readonly since: number;
+  /**
+   * `wiped`: it has not been started since. `former`: `--force-new-cluster` has left it out; `rejected`: and it has exited on
+   * learning that. The others are the reasons for which its process ended.
+   */
+  readonly problem: 'wiped' | 'former' | 'rejected' | 'panic' | 'alreadyBootstrapped' | 'noPeers' | 'notListed';
+  /** A membership change needs a quorum; `quorum` means that there is none. */
+  readonly step: 'quorum' | 'remove' | 'add';
+  /** For `former`: the member that forced the new cluster, and the number of committed entries that it lacked. */
+  readonly forced: { readonly name: string; readonly lost: number } | undefined;
+}
+
+/** Of several, the first that is still a member, or else the first that has been started in vain. */
+export function recoveryOf(frame: Frame): Recovery | undefined {
+  const broken = frame.members.filter((member) => problemOf(frame, member) !== undefined);
+  const member = broken.find(isPresent) ?? broken.find(({ ending }) => ending === 'removed') ?? broken[0];
+  const problem = member && problemOf(frame, member);
+  if (member === undefined || problem === undefined) return undefined;
+  const active = withPausedHealth(frame);
+  const hasQuorum = active.members.some((other) => other.health === 'up' && canLead(active, other));
+  const { newCluster } = frame;
+  return {
+    member: member.ordinal,
+    name: member.name,
+    since: member.since,
+    problem,
+    step: !hasQuorum ? 'quorum' : isPresent(member) ? 'remove' : 'add',
+    forced: newCluster && { name: frame.members[newCluster.member - 1]?.name ?? '', lost: newCluster.lost },
+  };
+}
+
+function problemOf({ newCluster }: Frame, member: MemberFrame): Recovery['problem'] | undefined {
+  const { health, ending, isWiped, former } = member;
+  if (health === 'up') return undefined;
+  if (ending === 'alreadyBootstrapped' || ending === 'noPeers' || ending === 'notListed') return ending;
+  if (isWiped === true) return 'wiped';
+  if (ending === 'panic') return ending;
+  if (former === undefined || isPresent(member) || newCluster?.index === 0) return undefined;
+  return ending === 'removed' ? 'rejected' : 'former';
+}
