@@ -10,6 +10,7 @@ export function controlContextOf(run: InlineRun): FaultContext {
   return {
     dialect: 'serve',
     members: roster.members.map(({ id }) => places.get(id) ?? 0).filter((place) => place > 0),
+    removed: [...places].filter(([id]) => !roster.members.some((member) => member.id === id)).map(([, place]) => place),
     leader: leaderInline(run),
     isRunning: (member) => run.kernel.members[member - 1]?.isUp ?? false,
     rules: run.kernel.messageFaults.rules,

@@ -106,11 +106,12 @@ export function createRecorder(run: InlineRun, initialState?: StateSnapshot): Re
 /** Actions that bring the members and links of a healthy cluster into their current condition. */
 function faultsOf({ kernel }: InlineRun): readonly Action[] {
   const faults: Action[] = [];
-  for (const { ordinal, isUp, isPaused } of kernel.members) {
+  for (const { ordinal, isUp, dataDir, isPaused } of kernel.members) {
     if (ordinal > kernel.scenario.members) continue;
     faults.push(...faultsOfMachine(kernel.machines, ordinal, kernel.now));
     if (!isUp) faults.push({ type: 'crash', member: ordinal });
     else if (isPaused) faults.push({ type: 'pause', member: ordinal });
+    if (dataDir === 'wiped') faults.push({ type: 'wipe', member: ordinal });
   }
   for (const link of kernel.network.links) {
     const { from, to, causes, latency } = link;

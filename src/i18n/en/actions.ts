@@ -15,6 +15,31 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     done: ({ who }) => `${who} started`,
     leftOut: ({ who }) => `${who} not started`,
   },
+  shutdown: {
+    label: ({ who }) => [`shut down ${who}`, who],
+    done: ({ who }) => `SIGTERM sent to ${who}`,
+    active: ({ who }) => `${who} shut down`,
+    branch: ({ who }) => `${who} shut down`,
+    leftOut: ({ who }) => `${who} not shut down`,
+  },
+  wipe: {
+    label: ({ who }) => [`wipe ${who}`, who],
+    done: ({ who }) => `${who}’s data directory deleted`,
+    branch: ({ who }) => `${who} wiped`,
+    leftOut: ({ who }) => `${who} not wiped`,
+  },
+  startExisting: {
+    label: ({ who }) => [`start ${who} (existing)`, `start ${who}`, who],
+    done: ({ who }) => `${who} started with --initial-cluster-state existing`,
+    branch: ({ who }) => `${who} started (existing)`,
+    leftOut: ({ who }) => `${who} not started`,
+  },
+  forceNewCluster: {
+    label: ({ who }) => [`force new cluster on ${who}`, `force ${who}`, who],
+    done: ({ who }) => `${who} started with --force-new-cluster`,
+    branch: ({ who }) => `new cluster on ${who}`,
+    leftOut: ({ who }) => `no new cluster on ${who}`,
+  },
   pause: {
     active: ({ who }) => `${who} is paused`,
     label: ({ who }) => [`pause ${who}`, who],

@@ -48,7 +48,7 @@ export const whyEvents: SentenceTable<EventReason> = {
   stop({ member, how }, { name }) {
     const who = name(member);
     const failed = `${who} exited with status 1, because its data directory is empty`;
-    return {
+    const sentences = {
       crash: [`${who} crashed.`, 'It keeps only what was synced to its disk.'],
       removed: [`${who} exited, because it was removed from the cluster.`],
       threw: [`${who} threw an error and stopped.`],
@@ -57,7 +57,8 @@ export const whyEvents: SentenceTable<EventReason> = {
       alreadyBootstrapped: [`${failed} and a peer reports that it has run before.`],
       noPeers: [`${failed} and no peer responded with the member list.`],
       notListed: [`${failed} and it is not in the member list.`],
-    }[how];
+    } as const;
+    return sentences[how];
   },
 
   electionTimer({ member, timeout, isForced, leader, silence }, { name }) {

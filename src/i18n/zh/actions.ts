@@ -16,6 +16,31 @@ export const actions: typeof english = {
     branch: ({ who }) => `${who} 启动`,
     leftOut: ({ who }) => `${who} 未启动`,
   },
+  shutdown: {
+    label: ({ who }) => [`关闭 ${who}`, who],
+    done: ({ who }) => `已向 ${who} 发送 SIGTERM`,
+    active: ({ who }) => `${who} 已关闭`,
+    branch: ({ who }) => `${who} 关闭`,
+    leftOut: ({ who }) => `${who} 未关闭`,
+  },
+  wipe: {
+    label: ({ who }) => [`删除 ${who} 的数据`, who],
+    done: ({ who }) => `已删除 ${who} 的数据目录`,
+    branch: ({ who }) => `删除 ${who} 的数据`,
+    leftOut: ({ who }) => `未删除 ${who} 的数据`,
+  },
+  startExisting: {
+    label: ({ who }) => [`启动 ${who}（existing）`, `启动 ${who}`, who],
+    done: ({ who }) => `已用 --initial-cluster-state existing 启动 ${who}`,
+    branch: ({ who }) => `${who} 启动（existing）`,
+    leftOut: ({ who }) => `${who} 未启动`,
+  },
+  forceNewCluster: {
+    label: ({ who }) => [`${who} 强制建立新集群`, `${who} 新集群`, who],
+    done: ({ who }) => `已用 --force-new-cluster 启动 ${who}`,
+    branch: ({ who }) => `${who} 强制建立新集群`,
+    leftOut: ({ who }) => `${who} 未建立新集群`,
+  },
   pause: {
     label: ({ who }) => [`暂停 ${who}`, who],
     done: ({ who }) => `${who} 已暂停`,

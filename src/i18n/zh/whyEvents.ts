@@ -32,7 +32,7 @@ export const whyEvents: SentenceTable<EventReason> = {
   stop({ member, how }, { name }) {
     const who = name(member);
     const failed = `${who} 以状态码 1 退出：它的数据目录为空`;
-    return {
+    const sentences = {
       crash: [`${who} 宕机。`, '只有已落盘的数据会保留。'],
       removed: [`${who} 被移出集群，进程退出。`],
       threw: [`${who} 异常退出。`],
@@ -41,7 +41,8 @@ export const whyEvents: SentenceTable<EventReason> = {
       alreadyBootstrapped: [`${failed}，而其他节点报告它曾经运行过。`],
       noPeers: [`${failed}，又没有节点返回成员列表。`],
       notListed: [`${failed}，而且它不在成员列表中。`],
-    }[how];
+    } as const;
+    return sentences[how];
   },
 
   electionTimer({ member, timeout, isForced, leader, silence }, { name }) {

@@ -15,6 +15,8 @@ export interface FaultContext {
   readonly dialect: 'serve' | 'lesson';
   /** Ordinals of the cluster's members, running or not. */
   readonly members: readonly number[];
+  /** Ordinals of the members that were removed from the cluster. Their processes can still be started. Omitted: none. */
+  readonly removed?: readonly number[];
   /** 0: there is no leader. */
   readonly leader: number;
   /** Whether the member's process exists, paused or not. */
@@ -31,6 +33,8 @@ export interface Operand<T> {
   readonly pattern: string;
   /** Its numbers are members, and `leader` may stand for one. */
   readonly namesMembers?: boolean;
+  /** They may be members that were removed from the cluster. */
+  readonly acceptsRemoved?: boolean;
   /** The text that is assumed if the operand is omitted. Without it, the operand is required. */
   readonly default?: string;
   /** The reason given when the text matches `pattern` but is invalid. Without it, an example is given. */
@@ -62,6 +66,8 @@ export const MEMBERS: Operand<readonly number[]> = {
   namesMembers: true,
   read: (text) => text.split(',').map(Number),
 };
+
+export const MEMBERS_OR_REMOVED: Operand<readonly number[]> = { ...MEMBERS, acceptsRemoved: true };
 
 /** Two or more disjoint groups of members. */
 export const GROUPS: Operand<readonly (readonly number[])[]> = {

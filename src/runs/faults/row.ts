@@ -24,6 +24,6 @@ type MemberFaultType = {
 }[Fault['type']];
 
 /** A line that applies one fault to each member of a list. */
-export function forEachMember(type: MemberFaultType, example: string, help: FaultText): LineForm {
-  return lineForm({ example, help, operands: [MEMBERS], faults: ([members]) => members.map((member) => ({ type, member })) });
+export function forEachMember(type: MemberFaultType, example: string, help: FaultText, operand = MEMBERS): LineForm {
+  return lineForm({ example, help, operands: [operand], faults: ([members]) => members.map((member) => ({ type, member })) });
 }

@@ -4,6 +4,7 @@
  * in `view/fold/faults/`.
  */
 import type { Fault } from '../../sim/index.ts';
+import { LIFECYCLE_FAULTS } from './families/lifecycle.ts';
 import { LINK_FAULTS } from './families/links.ts';
 import { MACHINE_FAULTS } from './families/machine.ts';
 import { MESSAGE_FAULTS } from './families/messages.ts';
@@ -15,6 +16,7 @@ import type { FaultRow, FaultRows } from './row.ts';
 export const FAULTS: FaultRows<Fault['type']> = {
   ...PROCESS_FAULTS,
   ...LINK_FAULTS,
+  ...LIFECYCLE_FAULTS,
   ...MACHINE_FAULTS,
   ...MESSAGE_FAULTS,
 };

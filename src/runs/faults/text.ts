@@ -60,7 +60,8 @@ export function faultsOfLine(line: FaultLine, context: FaultContext): Result<rea
   const { leader } = context;
   if (leader === 0 && line.operands.some((text) => text.includes('leader')))
     return fail({ en: 'there is no leader now', zh: '当前没有 Leader' });
-  const unknown = line.members.find((member) => !context.members.includes(member));
+  const removed = line.form.operands.some(({ acceptsRemoved }) => acceptsRemoved) ? (context.removed ?? []) : [];
+  const unknown = line.members.find((member) => !context.members.includes(member) && !removed.includes(member));
   if (unknown !== undefined) return fail({ en: `there is no n${unknown}`, zh: `没有节点 n${unknown}` });
   const values = readOperands(line, context);
   // The parser has read the operands with another leader, so only the leader's ordinal can make them invalid.

@@ -25,7 +25,14 @@ export function addFault(state: FaultBands, fault: Fault, id: number, time: numb
       begin([`crash/${fault.member}/`], [fault.member]);
       return;
     case 'restart':
+    case 'startExisting':
+    case 'forceNewCluster':
       end([`crash/${fault.member}/`]);
+      return;
+    case 'shutdown':
+      begin([`crash/${fault.member}/`], [fault.member]);
+      return;
+    case 'wipe':
       return;
     case 'pause':
       if (!state.active.has(`crash/${fault.member}/`)) begin([`pause/${fault.member}/`], [fault.member]);

@@ -33,6 +33,7 @@ export const LINK_FAULTS: FaultRows<'cut' | 'heal' | 'slow'> = {
       }),
       lineForm({
         example: 'split 1,2 | 3,4,5',
+        alias: 'partition',
         help: { en: 'partition the network into these groups', zh: '按这些分组制造网络分区' },
         operands: [GROUPS],
         faults([groups], { dialect }) {

@@ -21,11 +21,7 @@ export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' 
   restart: {
     describe: ({ member }) => ({ is: 'start', members: [member] }),
     isHarmful: () => false,
-    fold(fold, { member }, time) {
-      if (isRunning(fold, member, time)) return;
-      setPaused(fold, member, false);
-      setStartedAt(fold, member, time);
-    },
+    fold: foldStart,
     undo: ({ member }) => [{ type: 'crash', member }],
   },
   pause: {
@@ -51,8 +47,15 @@ export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' 
   },
 };
 
+export function foldStart(fold: Fold, { member: ordinal }: { readonly member: number }, time: number): void {
+  const member = fold.members[ordinal - 1];
+  if (member === undefined || isRunning(fold, ordinal, time)) return;
+  setPaused(fold, ordinal, false);
+  Object.assign(member, { startedAt: time, ending: undefined, isWiped: false });
+}
+
 /** A boot row follows all action rows of its instant, so `health` alone misses a member that has just been started. */
-function isRunning({ members }: Fold, ordinal: number, time: number): boolean {
+export function isRunning({ members }: Fold, ordinal: number, time: number): boolean {
   const member = members[ordinal - 1];
   return member?.startedAt !== undefined && (member.health === 'up' || member.startedAt === time);
 }

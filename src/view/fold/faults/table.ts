@@ -7,6 +7,7 @@ import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
 import type { Fold } from '../state.ts';
 import type { FaultView, FaultViews } from './faultView.ts';
+import { LIFECYCLE_VIEWS } from './lifecycle.ts';
 import { LINK_VIEWS } from './links.ts';
 import { MACHINE_VIEWS } from './machine.ts';
 import { MESSAGE_VIEWS } from './messages.ts';
@@ -15,6 +16,7 @@ import { PROCESS_VIEWS } from './process.ts';
 const FAULT_VIEWS: FaultViews<Fault['type']> = {
   ...PROCESS_VIEWS,
   ...LINK_VIEWS,
+  ...LIFECYCLE_VIEWS,
   ...MACHINE_VIEWS,
   ...MESSAGE_VIEWS,
 };

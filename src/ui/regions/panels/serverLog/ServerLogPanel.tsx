@@ -41,7 +41,7 @@ export function ServerLogPanel() {
   });
   const answer = useHistoryQuery(`${member} ${level} ${deferredText} ${stoppedAt ?? revision}`, async (run, time) => ({
     member,
-    ...(await run.query('logLines', Math.min(stoppedAt ?? time, run.live()), member, { level, text: deferredText })),
+    ...(await run.query('logLines', stoppedAt ?? time, member, { level, text: deferredText })),
   }));
   return (
     <Panel

@@ -1,0 +1,63 @@
+/** What an operator does to a member: a graceful shutdown, deleting its data directory, and a start with one of etcd's flags. */
+import { MEMBER_FIELD, requiredField } from '../fields.ts';
+import { type FaultContext, type FaultText, type LineForm, lineForm, MEMBERS_OR_REMOVED, type Operand } from '../operands.ts';
+import { type FaultRows, forEachMember } from '../row.ts';
+
+export const LIFECYCLE_FAULTS: FaultRows<'shutdown' | 'wipe' | 'startExisting' | 'forceNewCluster'> = {
+  shutdown: {
+    key: 'shutdown',
+    version: 2,
+    target: 'member',
+    fields: { member: requiredField(MEMBER_FIELD, 'Sends SIGTERM to this member') },
+    lines: [forEachMember('shutdown', 'shutdown 2', { en: 'send SIGTERM: a leader transfers leadership first', zh: '发送 SIGTERM：Leader 会先转移 Leader 身份' }, MEMBERS_OR_REMOVED)],
+    refuse: ({ member }, { isRunning }) => (isRunning(member) ? undefined : { en: `n${member} is not running`, zh: `n${member} 没有在运行` }),
+  },
+  wipe: {
+    key: 'wipe',
+    version: 2,
+    target: 'member',
+    fields: { member: requiredField(MEMBER_FIELD, 'Deletes the data directory of this stopped member') },
+    lines: [forEachMember('wipe', 'wipe 2', { en: 'delete the data directory of a stopped member', zh: '删除已停止节点的数据目录' }, MEMBERS_OR_REMOVED)],
+    refuse: refuseIfRunning,
+  },
+  startExisting: {
+    key: 'startExisting',
+    version: 2,
+    target: 'member',
+    fields: { member: requiredField(MEMBER_FIELD, 'Starts this member with --initial-cluster-state existing') },
+    lines: [
+      startWith('startExisting', '--initial-cluster-state existing', {
+        en: 'start it to join the cluster; ignored if it has data',
+        zh: '启动节点并加入现有集群；节点已有数据时忽略此参数',
+      }),
+    ],
+    refuse: refuseIfRunning,
+  },
+  forceNewCluster: {
+    key: 'forceNewCluster',
+    version: 2,
+    target: 'member',
+    fields: { member: requiredField(MEMBER_FIELD, 'Starts this member with --force-new-cluster') },
+    lines: [
+      startWith('forceNewCluster', '--force-new-cluster', {
+        en: 'start it as the only member, with the entries that it knows to be committed',
+        zh: '以单节点集群启动，保留它已知已提交的条目',
+      }),
+    ],
+    refuse: refuseIfRunning,
+  },
+};
+
+function startWith(type: 'startExisting' | 'forceNewCluster', flag: string, help: FaultText): LineForm {
+  const flagOperand: Operand<string> = { pattern: flag.replace(' ', '[ =]'), read: (text) => text };
+  return lineForm({
+    example: `start 2 ${flag}`,
+    help,
+    operands: [MEMBERS_OR_REMOVED, flagOperand],
+    faults: ([members]) => members.map((member) => ({ type, member })),
+  });
+}
+
+function refuseIfRunning({ member }: { readonly member: number }, { isRunning }: FaultContext): FaultText | undefined {
+  return isRunning(member) ? { en: `n${member} is running; stop it first`, zh: `n${member} 正在运行，请先停止它` } : undefined;
+}

@@ -1,0 +1,43 @@
+/** The views of a graceful shutdown, a wipe, and the starts with a flag. Trace rows record their outcomes. */
+import { isPresent } from '../../frame/membership.ts';
+import type { FaultViews } from './faultView.ts';
+import { foldStart, isRunning } from './process.ts';
+
+export const LIFECYCLE_VIEWS: FaultViews<'shutdown' | 'wipe' | 'startExisting' | 'forceNewCluster'> = {
+  shutdown: {
+    describe: ({ member }) => ({ is: 'shutdown', members: [member] }),
+    isHarmful: () => true,
+    fold(fold, { member: ordinal }, time) {
+      const member = fold.members[ordinal - 1];
+      if (member === undefined || !isRunning(fold, ordinal, time)) return;
+      member.ending = 'shuttingDown';
+      member.version++;
+    },
+    // A process that has received SIGTERM cannot be kept alive, so one that has not exited yet is killed.
+    undo: ({ member }) => [
+      { type: 'crash', member },
+      { type: 'restart', member },
+    ],
+  },
+  wipe: {
+    describe: ({ member }) => ({ is: 'wipe', members: [member] }),
+    isHarmful: () => true,
+    undo: () => [],
+    active: ({ members }) =>
+      members
+        .filter((member) => member.isWiped === true && isPresent(member))
+        .map(({ ordinal }) => ({ description: { is: 'wipe', members: [ordinal], text: '' }, undo: [] })),
+  },
+  startExisting: {
+    describe: ({ member }) => ({ is: 'startExisting', members: [member] }),
+    isHarmful: () => false,
+    fold: foldStart,
+    undo: ({ member }) => [{ type: 'crash', member }],
+  },
+  forceNewCluster: {
+    describe: ({ member }) => ({ is: 'forceNewCluster', members: [member] }),
+    isHarmful: () => true,
+    fold: foldStart,
+    undo: () => [],
+  },
+};
