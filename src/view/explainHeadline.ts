@@ -8,7 +8,14 @@ import { explainElection } from './explain/election.ts';
 import type { Explanation, Finding, LeaderStatus, Rationale } from './explain/explanation.ts';
 import { explainTolerance } from './explain/faultTolerance.ts';
 import { explainBlocked, explainMachineFault, withDiskReason } from './explain/machines.ts';
-import { explainFaults, explainJoint, explainLag, explainLogConflict, explainShutdown, explainTransfer } from './explain/members.ts';
+import {
+  explainFaults,
+  explainJoint,
+  explainLag,
+  explainLogConflict,
+  explainShutdown,
+  explainTransfer,
+} from './explain/members.ts';
 import { withMessageFaults } from './explain/messageFaults.ts';
 import { quorumSilence } from './explain/quorumSilence.ts';
 import { explainFailedCampaign, mainVoteRejection } from './explain/voteRejections.ts';

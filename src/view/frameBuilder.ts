@@ -174,7 +174,10 @@ function refresh(frameBuilder: FrameBuilder): void {
     flights: listOf(fold.flights, frame.flights),
     calls: listOf(fold.calls, frame.calls),
     flag: fold.flag,
-    committed: fold.committed.end === frame.committed.end && fold.newCluster === frame.newCluster ? frame.committed : cloneChunks(fold.committed),
+    committed:
+      fold.committed.end === frame.committed.end && fold.newCluster === frame.newCluster
+        ? frame.committed
+        : cloneChunks(fold.committed),
     lastLeader: fold.led.member,
     lastLedTerm: fold.led.term,
     islands,

@@ -91,6 +91,7 @@ export {
 } from './leasesPanelData.ts';
 export { followedRange, type IndexRange, latestRepair, markedLeader, relevantRange } from './logFocus.ts';
 export * from './quorumStatus/index.ts';
+export { type Recovery, recoveryOf } from './recovery.ts';
 export * from './requests/index.ts';
 export { appendBackfill, type Backfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
 export * from './sequence/index.ts';
@@ -131,4 +132,3 @@ export {
 export { answerWhy } from './why/answerWhy.ts';
 export type { EventReason, QuorumCount, Reason, ReasonOf, StateReason } from './why/reasons.ts';
 export type { Rule, WhyAnswer, WhyQuestion, WhyStatement, WhyStep, WhySubject } from './why/subject.ts';
-export { type Recovery, recoveryOf } from './recovery.ts';

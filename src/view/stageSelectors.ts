@@ -2,8 +2,7 @@
  * Pure selectors for the stage: a member's label, votes, latest log cells, applied value, election timer and available membership
  * actions.
  */
-import { isFailedStart } from '../sim/index.ts';
-import { presetPut } from '../sim/index.ts';
+import { isFailedStart, presetPut } from '../sim/index.ts';
 import { isResponseObsolete } from './frame/election.ts';
 import { entryText } from './frame/entryTexts.ts';
 import type { CallFrame, Fill, Frame, MemberFrame } from './frame/frame.ts';
@@ -61,7 +60,10 @@ export function roleLabelOf(frame: Frame, member: MemberFrame): RoleLabel | unde
 }
 
 /** Why a member is not running; undefined after a crash, which its shape already shows. */
-export function stopLabelOf({ ending, isWiped }: MemberFrame): { readonly type: 'failedToStart' | 'wiped' | 'panicked' | 'shutDown' } | undefined {
+export function stopLabelOf({
+  ending,
+  isWiped,
+}: MemberFrame): { readonly type: 'failedToStart' | 'wiped' | 'panicked' | 'shutDown' } | undefined {
   if (isFailedStart(ending)) return { type: 'failedToStart' };
   if (isWiped === true) return { type: 'wiped' };
   if (ending === 'panic') return { type: 'panicked' };

@@ -1,5 +1,5 @@
 /** Builds the timeline (member lanes, term bands and user actions) incrementally from the recorded rows. */
-import { isForcedBoot, isStart, type Action, type Fault, MESSAGE_FAULT_CODE, ROW_KIND, type Row } from '../sim/index.ts';
+import { type Action, type Fault, isForcedBoot, isStart, MESSAGE_FAULT_CODE, ROW_KIND, type Row } from '../sim/index.ts';
 import { membersOf } from './fold/faults/faultView.ts';
 import { describeAction, isHarmful } from './fold/faults/table.ts';
 import { type Recording, recordedRow } from './fold/traceRecording.ts';

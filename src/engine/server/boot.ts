@@ -65,11 +65,23 @@ export function bootMember(config: MemberConfig, records: readonly DiskRecord[],
   const diskStart = config.diskStart + records.length;
   const forced = { commit: hardState.commit, discarded: storageLastIndex(storage) - hardState.commit };
   const member = startMember({ ...config, diskStart }, rewritten, now, wallOffset, forced);
-  member.outputs.unshift({ type: 'write', records: rewritten, position: diskStart + rewritten.length, sync: false, replaces: true });
+  member.outputs.unshift({
+    type: 'write',
+    records: rewritten,
+    position: diskStart + rewritten.length,
+    sync: false,
+    replaces: true,
+  });
   return member;
 }
 
-function startMember(config: MemberConfig, records: readonly DiskRecord[], now: number, wallOffset: number, forced?: ForcedStart): Member {
+function startMember(
+  config: MemberConfig,
+  records: readonly DiskRecord[],
+  now: number,
+  wallOffset: number,
+  forced?: ForcedStart,
+): Member {
   const { storage, state } = readDisk(config, records);
   const raft = createRaft(
     raftConfig({

@@ -125,7 +125,8 @@ export const actions: typeof english = {
     leftOut: ({ link }) => (link === '' ? '未修复链路' : `未修复 ${link}`),
   },
   slow: {
-    active: ({ names, text, variant }) => `${names.length === 0 ? '所有链路' : `${names.join(variant === 'oneWay' ? ' → ' : ' – ')} `}延迟 ${text}`,
+    active: ({ names, text, variant }) =>
+      `${names.length === 0 ? '所有链路' : `${names.join(variant === 'oneWay' ? ' → ' : ' – ')} `}延迟 ${text}`,
     label: () => ['更改延迟'],
     done({ names, link, variant }) {
       if (link === '') return variant === 'reset' ? '已重置链路延迟' : '已更改链路延迟';

@@ -43,7 +43,8 @@ export function snapshotLossAction(kernel: Kernel, a: number, b: number): EventR
 /** The last action that could have connected two members, or disconnected them. */
 export function connectionAction(kernel: Kernel, a: number, b: number, isConnected: boolean): EventRef {
   const linkType = isConnected ? 'heal' : 'cut';
-  const isProcessAction = (action: Action) => (isConnected ? isStart(action) : action.type === 'crash' || action.type === 'shutdown');
+  const isProcessAction = (action: Action) =>
+    isConnected ? isStart(action) : action.type === 'crash' || action.type === 'shutdown';
   return lastAction(kernel, (action) =>
     'links' in action
       ? action.type === linkType && (hasLink(action.links, a, b) || hasLink(action.links, b, a))

@@ -179,7 +179,8 @@ function checkMemberRow(checker: SafetyChecker, member: MemberModel, row: Row): 
       append(checker, member, row);
       // The entries that force a new cluster are committed when they are first read.
       if (checker.generation > 0 && row.q === 1)
-        for (const term of member.log.slice(checker.committed.length, member.commit)) checker.committed.push({ term, inTerm: term });
+        for (const term of member.log.slice(checker.committed.length, member.commit))
+          checker.committed.push({ term, inTerm: term });
       return;
     case ROW_KIND.truncate:
       truncate(checker, member, row);

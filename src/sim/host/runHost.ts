@@ -86,7 +86,8 @@ export function bootHost(
       },
     };
     const { forcedFrom } = config;
-    const start = forcedFrom === undefined ? { q: isJoining ? 1 : 0 } : { q: 2, term: forcedFrom.generation, index: forcedFrom.commit };
+    const start =
+      forcedFrom === undefined ? { q: isJoining ? 1 : 0 } : { q: 2, term: forcedFrom.generation, index: forcedFrom.commit };
     emitRow(host, effects, makeRow(now, ROW_KIND.boot, { a: config.ordinal, p: readBack, r: config.generation, ...start }));
     emitRestoredLog(host, effects, now);
     handleOutputs(host, effects, takeOutputs(member), now);

@@ -14,8 +14,8 @@ import { applyMachineFault } from './machineFaults.ts';
 import { executeMessageFault, takeFromLink } from './messageFaultActions.ts';
 import { killProcess, pauseProcess, resumeProcess } from './processLifecycle.ts';
 import { addRow } from './releaseRows.ts';
-import { type Kernel, type KernelMember, memberOf, notifyMember } from './state.ts';
 import { startMember, wipeMember } from './startMember.ts';
+import { type Kernel, type KernelMember, memberOf, notifyMember } from './state.ts';
 import type { WorkGenerator } from './workItems.ts';
 
 export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerator {

@@ -5,7 +5,11 @@ import { createDisk } from '../environment/disk.ts';
 import { addressOf, MAX_MEMBERS } from '../run/scenario.ts';
 import type { Kernel, KernelMember } from './state.ts';
 
-export function updateRoster(kernel: Kernel, member: KernelMember, { index, members }: Extract<MemberOutput, { type: 'members' }>): void {
+export function updateRoster(
+  kernel: Kernel,
+  member: KernelMember,
+  { index, members }: Extract<MemberOutput, { type: 'members' }>,
+): void {
   member.memberList = members;
   for (const { id, peerUrls } of members) {
     if (kernel.places.has(id)) continue;

@@ -59,14 +59,20 @@ function bootstrap(kernel: Kernel, member: KernelMember, isExisting: boolean, at
   }
   member.incarnation++;
   member.lastStop = { time: at, lines: failure.lines.map((line) => ({ time: at, line })) };
-  addRow(kernel, 0, kernel.actionSequence++, makeRow(at, ROW_KIND.stop, { a: member.ordinal, p: STOP_REASONS.indexOf(failure.reason) }));
+  addRow(
+    kernel,
+    0,
+    kernel.actionSequence++,
+    makeRow(at, ROW_KIND.stop, { a: member.ordinal, p: STOP_REASONS.indexOf(failure.reason) }),
+  );
   return false;
 }
 
 function respondingPeers({ members, network }: Kernel, { ordinal }: KernelMember): KernelMember[] {
   const isOpen = (from: number, to: number) => !isLinkCut(linkOf(network, from, to));
   return members.filter(
-    (peer) => peer.isUp && !peer.isPaused && peer.memberList.length > 0 && isOpen(ordinal, peer.ordinal) && isOpen(peer.ordinal, ordinal),
+    (peer) =>
+      peer.isUp && !peer.isPaused && peer.memberList.length > 0 && isOpen(ordinal, peer.ordinal) && isOpen(peer.ordinal, ordinal),
   );
 }
 

@@ -74,7 +74,16 @@ export const ROW_KIND = {
  * Why a process ended, by `p` of its stop row. `threw` is a bug; `panic` is Raft's, after data was lost by a wipe or a forced new
  * cluster. The last three are failed starts with an empty data directory, and have no boot row.
  */
-export const STOP_REASONS = ['crash', 'threw', 'removed', 'shutdown', 'panic', 'alreadyBootstrapped', 'noPeers', 'notListed'] as const;
+export const STOP_REASONS = [
+  'crash',
+  'threw',
+  'removed',
+  'shutdown',
+  'panic',
+  'alreadyBootstrapped',
+  'noPeers',
+  'notListed',
+] as const;
 export type StopReason = (typeof STOP_REASONS)[number];
 
 export function stopReasonOf({ p }: Pick<Row, 'p'>): StopReason {

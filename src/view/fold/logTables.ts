@@ -45,7 +45,8 @@ export function addToTables(
     addEntryTexts(tables.texts, entries.filter(isOwn));
     for (const change of changes) if (isOwn(change)) addChange(tables, change);
     for (const { kind, index, p, q, r } of rows) {
-      if (kind === ROW_KIND.apply && r === generation) for (let back = 0; back < q; back++) addRevision(tables, p - back, index - back);
+      if (kind === ROW_KIND.apply && r === generation)
+        for (let back = 0; back < q; back++) addRevision(tables, p - back, index - back);
     }
     const next = forcedBoots.find(({ r }) => r === generation + 1);
     if (next !== undefined) all.later[generation] = prefixOf(tablesOf(all, next.term), next.index);

@@ -57,7 +57,12 @@ export function createRecording(members: number, options?: ServerOptions): Recor
 }
 
 /** Appends the output of an advance that ended at `live`. @param rows those that the log tables are built from */
-export function record(recording: Recording, increment: Increment, live: number, rows: readonly Row[] = tableRows(increment.rows)): void {
+export function record(
+  recording: Recording,
+  increment: Increment,
+  live: number,
+  rows: readonly Row[] = tableRows(increment.rows),
+): void {
   for (const entry of increment.actions) recording.actions.set(entry.order, entry.action);
   addToTables(recording, increment.entries, increment.changes, rows);
   for (const entry of increment.entries) if (entry.call > 0) recording.entryOfCall.set(entry.call, entry);
@@ -97,7 +102,8 @@ export function rowsUpTo(recording: Recording, time: number): number {
 /** The rows that the log tables are built from. */
 function tableRows(rows: RowBatch): Row[] {
   const found: Row[] = [];
-  for (let i = 0; i < rows.count; i++) if (rows.kind[i] === ROW_KIND.apply || rows.kind[i] === ROW_KIND.boot) found.push(rowAt(rows, i));
+  for (let i = 0; i < rows.count; i++)
+    if (rows.kind[i] === ROW_KIND.apply || rows.kind[i] === ROW_KIND.boot) found.push(rowAt(rows, i));
   return found;
 }
 

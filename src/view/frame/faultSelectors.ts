@@ -13,7 +13,11 @@ export function isPaused({ faults, members }: Frame, ordinal: number): boolean {
 export function withPausedHealth(frame: Frame): Frame {
   if (frame.faults.paused.length === 0 && frame.newCluster === undefined) return frame;
   const members = frame.members.map((member) =>
-    member.former !== undefined ? { ...member, health: 'stopped' as const, role: 'follower' as const } : isPaused(frame, member.ordinal) ? { ...member, health: 'paused' as const } : member,
+    member.former !== undefined
+      ? { ...member, health: 'stopped' as const, role: 'follower' as const }
+      : isPaused(frame, member.ordinal)
+        ? { ...member, health: 'paused' as const }
+        : member,
   );
   return { ...frame, members };
 }

@@ -3,7 +3,7 @@
  * are all that the UI renders from. Members are identified by ordinal (1, 2, …; 0 = none); times are virtual µs.
  */
 import type { Chunks } from '../../base/index.ts';
-import type { StopReason, Action, ChangeNote, InitialStore, MessageFaultEffect, StoreNote } from '../../sim/index.ts';
+import type { Action, ChangeNote, InitialStore, MessageFaultEffect, StopReason, StoreNote } from '../../sim/index.ts';
 import type { ActionDescription, ActiveFaults } from './faultTypes.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';

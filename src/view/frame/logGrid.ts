@@ -197,7 +197,8 @@ function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitte
     key: text?.key ?? '',
     value: text?.value ?? '',
     call: text?.call ?? 0,
-    replacedBy: member.former === undefined && term !== 0 && termIfCommitted !== 0 && termIfCommitted !== term ? termIfCommitted : 0,
+    replacedBy:
+      member.former === undefined && term !== 0 && termIfCommitted !== 0 && termIfCommitted !== term ? termIfCommitted : 0,
     compacted: !isCompacted(member, index) ? 'no' : index === member.firstIndex - 1 ? 'last' : 'yes',
     snapshot: member.firstIndex - 1,
   };

@@ -1,5 +1,5 @@
 /** The events of the sequence diagram and the event list, as plain records. Times are virtual µs; members and clients are ordinals. */
-import type { StopReason, Fault, LossEffect, MessageFaultEffect, Row } from '../../sim/index.ts';
+import type { Fault, LossEffect, MessageFaultEffect, Row, StopReason } from '../../sim/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { FlightKind, Refusal, Role } from '../frame/frame.ts';
 

@@ -1,6 +1,15 @@
 /** Reads events from the index: by id, by time range and filter, and the neighbours of an event. */
 import { assert } from '../../base/index.ts';
-import { stopReasonOf, callText, isFault, isLossEffect, messageFaultEffect, OUTCOME_CODE, ROW_KIND, type Row } from '../../sim/index.ts';
+import {
+  callText,
+  isFault,
+  isLossEffect,
+  messageFaultEffect,
+  OUTCOME_CODE,
+  ROW_KIND,
+  type Row,
+  stopReasonOf,
+} from '../../sim/index.ts';
 import { describeFault, isHarmful } from '../fold/faults/table.ts';
 import { flightOf } from '../fold/flights.ts';
 import { ROLES, refusalOf } from '../fold/members.ts';

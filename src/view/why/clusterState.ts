@@ -145,7 +145,8 @@ export function unreachableLeader(cluster: ClusterState, member: number, leader:
 function lastFault(cluster: ClusterState, member: number, others: readonly number[]): EventRef | null {
   const { network, members } = cluster.run.kernel;
   const separates = (action: Action): boolean => {
-    if (action.type === 'crash' || action.type === 'shutdown') return others.includes(action.member) && members[action.member - 1]?.isUp === false;
+    if (action.type === 'crash' || action.type === 'shutdown')
+      return others.includes(action.member) && members[action.member - 1]?.isUp === false;
     if (action.type === 'pause') return others.includes(action.member) && members[action.member - 1]?.isPaused === true;
     if (action.type === 'call') {
       const { request } = action;

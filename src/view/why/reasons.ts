@@ -1,8 +1,8 @@
 /** The facts that explanations are worded from. Members are ordinals (0 = none), and times and durations are virtual µs. */
-import type { StopReason } from '../../sim/index.ts';
+
 import type { MessageType, RaftRole } from '../../engine/raft/index.ts';
 import type { ApiErrorCode } from '../../engine/server/index.ts';
-import type { Check, EventOf, LogPosition, VoteCheck } from '../../sim/index.ts';
+import type { Check, EventOf, LogPosition, StopReason, VoteCheck } from '../../sim/index.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 
 /** Some voters, and the majority that they are compared with. */

@@ -1,8 +1,8 @@
 /** Plays the steps of a case in `tests/recorded/lifecycle/cases.json` in the simulation. */
 import { readFileSync } from 'node:fs';
 import { formatHex, ZERO_ID } from '../../../src/base/index.ts';
-import type { ApiRequest } from '../../../src/engine/server/index.ts';
 import { controlContextOf } from '../../../src/cli/serve/controlContext.ts';
+import type { ApiRequest } from '../../../src/engine/server/index.ts';
 import { faultsOfLine, parseFaultLine } from '../../../src/runs/index.ts';
 import {
   type Action,
@@ -48,7 +48,8 @@ export function playCase(steps: readonly string[], seed = 1): PlayedCase {
   const history = createHistory(scenario, { onRelease: (output) => released.push(output), onCheckpoint() {} });
   const { kernel, hosts } = history.run;
   const wait = (time: number) => replayHistory(history, [], kernel.now + time);
-  const act = (action: Action) => replayHistory(history, [{ at: kernel.now, order: kernel.journal.length, action }], kernel.now + MILLISECOND);
+  const act = (action: Action) =>
+    replayHistory(history, [{ at: kernel.now, order: kernel.journal.length, action }], kernel.now + MILLISECOND);
   const idOf = (member: number) => kernel.members[member - 1]?.id ?? ZERO_ID;
 
   function call(endpoints: readonly number[], request: ApiRequest): void {
@@ -63,7 +64,10 @@ export function playCase(steps: readonly string[], seed = 1): PlayedCase {
   function observe(ordinal: number): Observation {
     const names = new Map([...memberNames(history)].map(([id, name]) => [formatHex(id), name]));
     const logged = linesAt(history, ordinal, kernel.now).filter(({ time }) => time >= startedAt);
-    const lines = summarizeLog(logged.map((line) => ({ ...line, fields: Object.fromEntries(line.fields) })), names);
+    const lines = summarizeLog(
+      logged.map((line) => ({ ...line, fields: Object.fromEntries(line.fields) })),
+      names,
+    );
     const member = hosts.get(ordinal)?.member;
     const stop = released.flatMap(({ rows }) => rows).findLast(({ kind, a }) => kind === ROW_KIND.stop && a === ordinal);
     if (member === undefined) return { exit: stopReasonOf(stop ?? { p: 0 }), lines };

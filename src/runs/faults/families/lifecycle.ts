@@ -9,15 +9,30 @@ export const LIFECYCLE_FAULTS: FaultRows<'shutdown' | 'wipe' | 'startExisting' |
     version: 2,
     target: 'member',
     fields: { member: requiredField(MEMBER_FIELD, 'Sends SIGTERM to this member') },
-    lines: [forEachMember('shutdown', 'shutdown 2', { en: 'send SIGTERM: a leader transfers leadership first', zh: '发送 SIGTERM：Leader 会先转移 Leader 身份' }, MEMBERS_OR_REMOVED)],
-    refuse: ({ member }, { isRunning }) => (isRunning(member) ? undefined : { en: `n${member} is not running`, zh: `n${member} 没有在运行` }),
+    lines: [
+      forEachMember(
+        'shutdown',
+        'shutdown 2',
+        { en: 'send SIGTERM: a leader transfers leadership first', zh: '发送 SIGTERM：Leader 会先转移 Leader 身份' },
+        MEMBERS_OR_REMOVED,
+      ),
+    ],
+    refuse: ({ member }, { isRunning }) =>
+      isRunning(member) ? undefined : { en: `n${member} is not running`, zh: `n${member} 没有在运行` },
   },
   wipe: {
     key: 'wipe',
     version: 2,
     target: 'member',
     fields: { member: requiredField(MEMBER_FIELD, 'Deletes the data directory of this stopped member') },
-    lines: [forEachMember('wipe', 'wipe 2', { en: 'delete the data directory of a stopped member', zh: '删除已停止节点的数据目录' }, MEMBERS_OR_REMOVED)],
+    lines: [
+      forEachMember(
+        'wipe',
+        'wipe 2',
+        { en: 'delete the data directory of a stopped member', zh: '删除已停止节点的数据目录' },
+        MEMBERS_OR_REMOVED,
+      ),
+    ],
     refuse: refuseIfRunning,
   },
   startExisting: {

@@ -9,14 +9,18 @@ export const PROCESS_FAULTS: FaultRows<'crash' | 'restart' | 'pause' | 'resume' 
     version: 1,
     target: 'member',
     fields: { member: requiredField(MEMBER_FIELD, 'Crashes this member; only synced data survives') },
-    lines: [{ ...forEachMember('crash', 'stop 1,2', { en: 'crash members', zh: '让节点崩溃' }, MEMBERS_OR_REMOVED), alias: 'crash' }],
+    lines: [
+      { ...forEachMember('crash', 'stop 1,2', { en: 'crash members', zh: '让节点崩溃' }, MEMBERS_OR_REMOVED), alias: 'crash' },
+    ],
   },
   restart: {
     key: 'start',
     version: 1,
     target: 'member',
     fields: { member: requiredField(MEMBER_FIELD, 'Starts this member from its disk') },
-    lines: [forEachMember('restart', 'start 1,2', { en: 'restart them from their disks', zh: '从磁盘重启节点' }, MEMBERS_OR_REMOVED)],
+    lines: [
+      forEachMember('restart', 'start 1,2', { en: 'restart them from their disks', zh: '从磁盘重启节点' }, MEMBERS_OR_REMOVED),
+    ],
   },
   pause: {
     key: 'pause',

@@ -6,7 +6,7 @@ import {
   cutState,
   type Frame,
   formatCallFrame,
-  idleState, stopLabelOf,
+  idleState,
   islandPower,
   isPaused,
   isPresent,
@@ -14,6 +14,7 @@ import {
   type MemberFrame,
   membershipStatusOf,
   presentOrdinals,
+  stopLabelOf,
   voteMarks,
 } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
@@ -106,7 +107,13 @@ function describeMember(frame: Frame, member: MemberFrame, followedKey: string, 
   const parts =
     health === 'up'
       ? [messages.memberState(name, messages.role[role], term, last, commitIndex)]
-      : [messages.memberDown(name, health === 'stopped' ? messages[stopLabelOf(member)?.type ?? idleState(member)] : messages.threw, last)];
+      : [
+          messages.memberDown(
+            name,
+            health === 'stopped' ? messages[stopLabelOf(member)?.type ?? idleState(member)] : messages.threw,
+            last,
+          ),
+        ];
   if (standing !== 'voter' && standing !== 'joining') parts.push(messages[standing]); // voter is the default
   if (isPaused(frame, member.ordinal)) parts.push(messages.paused);
   parts.push(...describeMachine(frame, member.ordinal, messages));

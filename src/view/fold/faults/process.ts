@@ -16,7 +16,10 @@ export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' 
     active: ({ members }) =>
       members
         .filter((member) => member.health !== 'up' && member.hasStarted && isPresent(member))
-        .map(({ ordinal: member }) => ({ description: { is: 'stop', members: [member], text: '' }, undo: [{ type: 'restart', member }] })),
+        .map(({ ordinal: member }) => ({
+          description: { is: 'stop', members: [member], text: '' },
+          undo: [{ type: 'restart', member }],
+        })),
   },
   restart: {
     describe: ({ member }) => ({ is: 'start', members: [member] }),

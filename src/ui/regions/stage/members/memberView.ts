@@ -131,7 +131,11 @@ export function describeState(view: MemberView, messages: StageMessages): string
 export function describePendingAction(waiting: readonly Action[], member: number, messages: StageMessages): string | undefined {
   for (const action of waiting) {
     if (action.type === 'crash' && action.member === member) return messages.willStop;
-    if ((action.type === 'restart' || action.type === 'startExisting' || action.type === 'forceNewCluster') && action.member === member) return messages.willStart;
+    if (
+      (action.type === 'restart' || action.type === 'startExisting' || action.type === 'forceNewCluster') &&
+      action.member === member
+    )
+      return messages.willStart;
     if (action.type === 'pause' && action.member === member) return messages.willPause;
     if (action.type === 'resume' && action.member === member) return messages.willResume;
   }

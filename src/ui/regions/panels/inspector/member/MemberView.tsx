@@ -3,12 +3,12 @@ import { offsetText } from '../../../../../base/index.ts';
 import {
   clockRateOf,
   idleState,
-  stopLabelOf,
   logEnd,
   type MemberRaftState,
   membersValue,
   numberValue,
   ROLE_OF,
+  stopLabelOf,
   termValue,
   wallClockErrorOf,
 } from '../../../../../view/index.ts';
