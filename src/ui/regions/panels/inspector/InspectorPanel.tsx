@@ -14,8 +14,8 @@ import { MemberView } from './member/MemberView.tsx';
 import { MessageView } from './message/MessageView.tsx';
 import { LinkView, RevisionView, WallView } from './overview/briefViews.tsx';
 import { Overview } from './overview/Overview.tsx';
+import { useInspectorTexts } from './parts/useInspectorTexts.ts';
 import { RequestView } from './request/RequestView.tsx';
-import { useInspectorTexts } from './useInspectorTexts.ts';
 
 export function InspectorPanel() {
   const texts = useInspectorTexts();

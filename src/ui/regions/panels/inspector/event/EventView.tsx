@@ -11,8 +11,8 @@ import { messageNameOf } from '../message/MessageOutcome.tsx';
 import { MessageView } from '../message/MessageView.tsx';
 import { Pending } from '../parts/Pending.tsx';
 import { Code, Fields, LinkButton, Note, Section, ViewHeader } from '../parts/parts.tsx';
+import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import { MemberLink, ValueField } from '../parts/Value.tsx';
-import { useInspectorTexts, useMemberName } from '../useInspectorTexts.ts';
 
 const MAX_EFFECTS = 10;
 /** The event log looks for direct effects this long after an event, virtual µs. */

@@ -15,12 +15,12 @@ import {
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame } from '../../../../core/hooks.ts';
 import { Why } from '../../../../features/why/Why.tsx';
-import styles from '../InspectorPanel.module.css';
 import { Pending } from '../parts/Pending.tsx';
 import { Field, Fields, Note, Section, ViewHeader } from '../parts/parts.tsx';
+import { formatMs, useInspectorTexts } from '../parts/useInspectorTexts.ts';
+import { useQueryAtPlayhead } from '../parts/useQueryAtPlayhead.ts';
 import { ValueField } from '../parts/Value.tsx';
-import { formatMs, useInspectorTexts } from '../useInspectorTexts.ts';
-import { useQueryAtPlayhead } from '../useQueryAtPlayhead.ts';
+import styles from '../parts/views.module.css';
 import { ProgressTable } from './ProgressTable.tsx';
 
 export function MemberView({ member }: { readonly member: number }) {

@@ -2,10 +2,10 @@
 import type { ReplicationProgress } from '../../../../../view/index.ts';
 import { useApp } from '../../../../core/appContext.tsx';
 import { useWorkbench } from '../../../../core/hooks.ts';
-import styles from '../InspectorPanel.module.css';
 import { Code, Note, Section, Table } from '../parts/parts.tsx';
+import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import { MemberLink } from '../parts/Value.tsx';
-import { useInspectorTexts } from '../useInspectorTexts.ts';
+import styles from '../parts/views.module.css';
 
 const STATE_NAMES = { StateProbe: 'probe', StateReplicate: 'replicate', StateSnapshot: 'snapshot' } as const;
 

@@ -6,7 +6,7 @@ import { SLOW_LATENCY } from '../../../../core/actions/faultActions.ts';
 import { useApp } from '../../../../core/appContext.tsx';
 import { useRunState } from '../../../../core/hooks.ts';
 import { Note } from '../parts/parts.tsx';
-import { useInspectorTexts } from '../useInspectorTexts.ts';
+import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import { injectInFlight } from './injectInFlight.ts';
 import styles from './MessageFaultButtons.module.css';
 

@@ -6,9 +6,9 @@ import { useApp } from '../../../../core/appContext.tsx';
 import { useFrame, usePageState, useRun } from '../../../../core/hooks.ts';
 import { useFollowCause } from '../../../../features/why/useFollowCause.ts';
 import { useWhyTexts } from '../../../../features/why/useWhyTexts.ts';
-import styles from '../InspectorPanel.module.css';
 import { InspectLink, LinkButton, Note, Section } from '../parts/parts.tsx';
-import { useInspectorTexts, useMemberName } from '../useInspectorTexts.ts';
+import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
+import styles from '../parts/views.module.css';
 
 type MessageTexts = ReturnType<typeof inspectorMessages>['message'];
 

@@ -10,12 +10,12 @@ import {
 } from '../../../../../view/index.ts';
 import { formatClock } from '../../../../components/format/formatTime.ts';
 import { Why } from '../../../../features/why/Why.tsx';
-import styles from '../InspectorPanel.module.css';
 import { Pending } from '../parts/Pending.tsx';
 import { Code, Fields, Note, Section, Table, ViewHeader } from '../parts/parts.tsx';
+import { formatMs, useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
+import { useQueryAtPlayhead } from '../parts/useQueryAtPlayhead.ts';
 import { MemberLink, Value, ValueField } from '../parts/Value.tsx';
-import { formatMs, useInspectorTexts, useMemberName } from '../useInspectorTexts.ts';
-import { useQueryAtPlayhead } from '../useQueryAtPlayhead.ts';
+import styles from '../parts/views.module.css';
 import { MessageFaultButtons } from './MessageFaultButtons.tsx';
 import { MessageOutcome, messageNameOf } from './MessageOutcome.tsx';
 

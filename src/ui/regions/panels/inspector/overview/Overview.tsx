@@ -18,9 +18,9 @@ import { RoleGlyph, roleName } from '../../../console/RoleGlyph.tsx';
 import { useMemberSummaries } from '../../../console/useMemberSummaries.ts';
 import { describeFlight } from '../../../stage/canvas/FlightTooltip.tsx';
 import { memberPairs } from '../../../stage/geometry/layout.ts';
-import styles from '../InspectorPanel.module.css';
 import { InspectLink, LinkButton, Note, Section, ViewHeader } from '../parts/parts.tsx';
-import { useInspectorTexts, useMemberName } from '../useInspectorTexts.ts';
+import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
+import styles from '../parts/views.module.css';
 
 const MAX_MESSAGES = 8;
 const MAX_ITEMS = 4;

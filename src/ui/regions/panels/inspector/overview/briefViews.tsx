@@ -17,10 +17,10 @@ import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
 import { useFollowCause } from '../../../../features/why/useFollowCause.ts';
 import { Why } from '../../../../features/why/Why.tsx';
-import styles from '../InspectorPanel.module.css';
 import { Code, Field, Fields, InspectLink, LinkButton, Note, Section, ViewHeader } from '../parts/parts.tsx';
+import { formatMs, useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import { ValueField } from '../parts/Value.tsx';
-import { formatMs, useInspectorTexts, useMemberName } from '../useInspectorTexts.ts';
+import styles from '../parts/views.module.css';
 import { FlightList } from './Overview.tsx';
 
 export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {

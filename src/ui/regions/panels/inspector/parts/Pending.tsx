@@ -1,7 +1,7 @@
 /** Stands in for a view whose query has not returned yet, or has found nothing. */
 import { useMessages } from '../../../../core/appContext.tsx';
-import styles from '../InspectorPanel.module.css';
-import { useInspectorTexts } from '../useInspectorTexts.ts';
+import { useInspectorTexts } from './useInspectorTexts.ts';
+import styles from './views.module.css';
 
 export function Pending({ isMissing }: { readonly isMissing: boolean }) {
   const { panels } = useMessages();

@@ -7,8 +7,8 @@ import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame } from '../../../../core/hooks.ts';
 import { termHue } from '../../../../core/theme/termHue.ts';
 import { describeEntry } from '../../../log/LogCell.tsx';
-import { formatMs, useInspectorTexts, useMemberName } from '../useInspectorTexts.ts';
 import { Code, Field, InspectLink, TermBadge } from './parts.tsx';
+import { formatMs, useInspectorTexts, useMemberName } from './useInspectorTexts.ts';
 import styles from './Value.module.css';
 
 export function Value({ value }: { readonly value: FieldValue }): ReactNode {

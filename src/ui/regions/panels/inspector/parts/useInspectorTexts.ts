@@ -1,7 +1,7 @@
 /** The inspector's messages in the user's language, and the names of members. */
-import { inspectorMessages } from '../../../../i18n/index.ts';
-import { useMessages } from '../../../core/appContext.tsx';
-import { useRun } from '../../../core/hooks.ts';
+import { inspectorMessages } from '../../../../../i18n/index.ts';
+import { useMessages } from '../../../../core/appContext.tsx';
+import { useRun } from '../../../../core/hooks.ts';
 
 export function useInspectorTexts() {
   return inspectorMessages(useMessages());
