@@ -17,7 +17,7 @@ export type ResponseHashes = Map<number, Hash>;
 /** Hashes `ReleasedOutput.news` in order, without its timing. */
 export function hashResponses(answers: ResponseHashes, news: readonly ClientNotification[]): void {
   for (const item of news) {
-    if (item.type === 'failed') continue; // the client retries
+    if (item.type === 'begin' || item.type === 'failed') continue; // neither is a result
     const hash = answers.get(item.call) ?? createHash();
     answers.set(item.call, hash);
     if (item.type === 'message') hashValue(hash, hashableResponse(item.response));

@@ -36,8 +36,8 @@ interface FailedAt {
   readonly of: FailedAttempt['of'] | undefined;
 }
 
-/** A client notification other than a failed attempt. */
-type Delivered = Exclude<ClientNotification, { type: 'failed' }>;
+/** A client notification with a response or an outcome. */
+type Delivered = Extract<ClientNotification, { type: 'message' | 'end' }>;
 
 type StreamEvent =
   | { readonly type: 'message'; readonly response: StreamResponse }
@@ -143,6 +143,7 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
       known !== undefined || act({ type: 'call', client, call, text, endpoints: ordinals, ...spec, token, login, once });
     if (!isStarted) return undefined;
     open.set(call, (news) => {
+      if (news.type === 'begin') return;
       if (news.type !== 'failed') return onNotification(news);
       const { attempt, peer, error, of } = news;
       onFailed?.({ attempt, peer: peer > 0 ? endpoints[ordinals.indexOf(peer)] : undefined, error, of });

@@ -83,6 +83,17 @@ export * from './run/messageFaults.ts';
 export * from './run/scenario.ts';
 export * from './run/trace.ts';
 export {
+  DEFAULT_WORKLOAD,
+  isWorkloadCall,
+  MAX_WORKLOAD_KEYS,
+  MAX_WORKLOAD_RATE,
+  WORKLOAD_CLIENT,
+  WORKLOAD_KEY_PREFIX,
+  WORKLOAD_TIMEOUT,
+  workloadCallStart,
+  workloadCallText,
+} from './run/workload.ts';
+export {
   deserializeCluster,
   deserializeHost,
   deserializeKernel,

@@ -1,6 +1,5 @@
 /** Chooses the automatic playback speed, and the size of a step, from the cluster's activity. */
-
-import type { Flight, Frame, MemberFrame } from './frame/frame.ts';
+import type { CallFrame, Flight, FlightKind, Frame, MemberFrame } from './frame/frame.ts';
 import { isCut } from './frame/links.ts';
 import { isBlocked, syncTimeOf } from './frame/machineSelectors.ts';
 import { blockingRule } from './frame/messageRules.ts';
@@ -9,7 +8,7 @@ import { quorumStatusOf } from './quorumStatus/index.ts';
 
 /**
  * 'decide': slow motion while a decision is in progress; 'calm': all members hear a leader; 'wait': real time, waiting for
- * timeouts.
+ * timeouts or showing a workload.
  */
 export type SpeedMode = 'decide' | 'calm' | 'wait';
 
@@ -20,6 +19,7 @@ export const SPEED_OF_MODE: Readonly<Record<SpeedMode, number>> = { decide: 1 / 
 const MAX_WATCHED_SYNC = 20_000;
 
 export function speedModeOf(frame: Frame): SpeedMode {
+  if (frame.faults.workload !== undefined) return isDecidingUnderLoad(frame) ? 'decide' : 'wait';
   if (isDeciding(frame)) return 'decide';
   return frame.members.every((member) => hearsLeader(frame, member)) && hasNoPendingCall(frame) ? 'calm' : 'wait';
 }
@@ -78,6 +78,18 @@ function isDeciding(frame: Frame): boolean {
 /** Slow motion would stretch a slow fsync to many seconds, and a stalled one for ever. */
 function isSyncingBriefly(frame: Frame, member: MemberFrame): boolean {
   return member.durableIndex < member.log.end - 1 && (syncTimeOf(frame, member.ordinal) ?? 0) <= MAX_WATCHED_SYNC;
+}
+
+/** How long a user's call is followed in slow motion under a workload, virtual µs. A normal one takes less than half of it. */
+const FOLLOWED_CALL_TIME = 120_000;
+
+const SLOW_UNDER_LOAD: ReadonlySet<FlightKind> = new Set(['preVote', 'preVoteGranted', 'vote', 'voteGranted', 'voteRefused']);
+
+/** A workload always has entries and reads on their way, so only elections and the user's own calls slow playback down. */
+function isDecidingUnderLoad(frame: Frame): boolean {
+  const isFollowed = ({ state, kind, begunAt }: CallFrame) =>
+    state === 'open' && kind !== 'watch' && frame.time - begunAt < FOLLOWED_CALL_TIME;
+  return frame.calls.some(isFollowed) || frame.flights.some((flight) => SLOW_UNDER_LOAD.has(flight.kind) && arrives(frame, flight));
 }
 
 function isDecisive(flight: Flight): boolean {

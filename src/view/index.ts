@@ -2,6 +2,16 @@
 
 export type { EventRef } from '../sim/index.ts';
 export { canDuplicate, type LinkMessageType, linksWithRules, RAFT_MESSAGE_TYPES } from '../sim/index.ts';
+export {
+  DEFAULT_WORKLOAD,
+  isWorkloadCall,
+  MAX_WORKLOAD_KEYS,
+  MAX_WORKLOAD_RATE,
+  WORKLOAD_CLIENT,
+  WORKLOAD_KEY_PREFIX,
+  WORKLOAD_TIMEOUT,
+  type Workload,
+} from '../sim/index.ts';
 export { earliestDeadline, SPEED_OF_MODE, type SpeedMode, type StepLimit, speedModeOf, stepLimitOf } from './autoSpeed.ts';
 export {
   leaderHeardByOthers,
@@ -15,6 +25,7 @@ export type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Ratio
 export { explain } from './explainHeadline.ts';
 export { endingOf } from './fold/faults/messages.ts';
 export { activeFaultsOf, describeAction, describeFault, undoFault } from './fold/faults/table.ts';
+export { STOP_WORKLOAD } from './fold/faults/workload.ts';
 export { createRecording, type Increment, type Recording, record, recordedRow, rowsUpTo } from './fold/traceRecording.ts';
 export { formatCallFrame } from './formatCall.ts';
 export { type Alarm, alarmAt, nextSpaceRecoveryStep, type SpaceRecoveryStep } from './frame/alarms.ts';
@@ -60,6 +71,7 @@ export { describeMessageFault, rulesBetween } from './frame/messageRules.ts';
 export { hasQuorum, initialConfig } from './frame/quorum.ts';
 export { hears, reaches, reachesQuorum, votersReached } from './frame/reachability.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
+export { meanLatency, workloadSamples } from './frame/workload.ts';
 export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';
 export * from './inspect/index.ts';
 export { singleMessageFault, timeOnLink } from './inspect/messageTarget.ts';

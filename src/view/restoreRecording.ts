@@ -43,6 +43,7 @@ export function restoreRecording(
     chunkSlice(turns, turns.start, turns.end),
   );
   restoreTimeline(timeline, timelineRows(checkpoint, past), recording);
+  timeline.workload &&= checkpoint.workload.slice();
   resetFrameBuilder(frameBuilder, fold);
 }
 

@@ -3,7 +3,8 @@ import { type Action, type Fault, isForcedBoot, isStart, MESSAGE_FAULT_CODE, ROW
 import { membersOf } from './fold/faults/faultView.ts';
 import { describeAction, isHarmful } from './fold/faults/table.ts';
 import { type Recording, recordedRow } from './fold/traceRecording.ts';
-import type { LaneSegment, Role, TermBand, Timeline, TimelineEvent } from './frame/frame.ts';
+import type { LaneSegment, Role, TermBand, Timeline, TimelineEvent, WorkloadSample } from './frame/frame.ts';
+import { sampleWorkload } from './frame/workload.ts';
 
 export interface TimelineBuilder {
   position: number;
@@ -16,6 +17,7 @@ export interface TimelineBuilder {
   /** The members of the latest generation, whose terms make the bands from `firstBand` on; undefined in the first generation. */
   newCluster: { readonly generation: number; readonly firstBand: number; readonly members: Set<number> } | undefined;
   readonly events: TimelineEvent[];
+  workload: WorkloadSample[] | undefined;
   timeline: Timeline;
 }
 
@@ -28,6 +30,7 @@ export function createTimelineBuilder(members: number): TimelineBuilder {
     bands: [],
     newCluster: undefined,
     events: [],
+    workload: undefined,
     timeline: { live: 0, segments: [], bands: [], events: [] },
   };
 }
@@ -42,6 +45,7 @@ export function updateTimeline(state: TimelineBuilder, recording: Recording): Ti
     segments: state.segments.map((segment) => (segment.to > live ? { ...segment, to: live } : segment)),
     bands: state.bands.map((band) => (band.to > live ? { ...band, to: live } : band)),
     events: state.timeline.events.length === state.events.length ? state.timeline.events : state.events.slice(),
+    workload: state.workload?.slice(),
   };
   return state.timeline;
 }
@@ -64,12 +68,16 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
       const action = recording.actions.get(row.ref);
       const event = action === undefined ? undefined : eventOf(action, row.time);
       if (event !== undefined) state.events.push(event);
+      if (action?.type === 'workload' && action.rate > 0) state.workload ??= [];
       if (action?.type === 'crash') state.crashed.add(action.member);
       else if (action !== undefined && isStart(action)) state.crashed.delete(action.member);
       return;
     }
     case ROW_KIND.messageFault:
       if (row.p === MESSAGE_FAULT_CODE.absent) markIneffective(state, row.time, recording.actions.get(row.q));
+      return;
+    case ROW_KIND.end:
+      if (state.workload !== undefined) sampleWorkload(state.workload, row);
       return;
     case ROW_KIND.boot:
       if (isForcedBoot(row)) state.newCluster = { generation: row.r, firstBand: state.bands.length, members: new Set() };

@@ -8,13 +8,15 @@ import { MESSAGE_FAULT_CODE, makeRow, ROW_KIND, type Row, type SimTime } from '.
 import { cloneFold, createFold, type Fold } from './fold/state.ts';
 import { foldRow, settleFold } from './foldTrace.ts';
 import { addEntryTexts } from './frame/entryTexts.ts';
-import type { EntryText } from './frame/frame.ts';
+import type { EntryText, WorkloadSample } from './frame/frame.ts';
+import { sampleWorkload } from './frame/workload.ts';
 import { SETTLE_INTERVAL } from './frameBuilder.ts';
 
 export interface ViewCheckpoint {
   readonly fold: Fold;
   /** The boot, stop and role rows. With the user actions, they make up the timeline. Also the applies after generation 0. */
   readonly turns: Chunks<Row>;
+  readonly workload: WorkloadSample[];
   readonly entries: Chunks<EntryRecord>;
   readonly changes: Chunks<ChangeNote>;
   readonly stores: Chunks<StoreNote>;
@@ -42,6 +44,7 @@ export function createViewCheckpoint(members: number): ViewCheckpoint {
   return {
     fold: createFold(members),
     turns: createChunks(),
+    workload: [],
     entries: createChunks(),
     changes: createChunks(),
     stores: createChunks(),
@@ -49,10 +52,19 @@ export function createViewCheckpoint(members: number): ViewCheckpoint {
   };
 }
 
-export function cloneViewCheckpoint({ fold, turns, entries, changes, stores, revisions }: ViewCheckpoint): ViewCheckpoint {
+export function cloneViewCheckpoint({
+  fold,
+  turns,
+  workload,
+  entries,
+  changes,
+  stores,
+  revisions,
+}: ViewCheckpoint): ViewCheckpoint {
   return {
     fold: cloneFold(fold),
     turns: cloneChunks(turns),
+    workload: workload.slice(),
     entries: cloneChunks(entries),
     changes: cloneChunks(changes),
     stores: cloneChunks(stores),
@@ -74,6 +86,7 @@ export function updateViewCheckpoint(
   for (const row of rows) {
     if (fold.position % SETTLE_INTERVAL === 0) settleFold(fold, row.time);
     foldRow(fold, row, context);
+    sampleWorkload(checkpoint.workload, row);
     if (row.kind === ROW_KIND.apply && row.r === 0) recordRevisions(checkpoint, row);
     else if (row.kind === ROW_KIND.apply || row.kind === ROW_KIND.boot || row.kind === ROW_KIND.stop || row.kind === ROW_KIND.role)
       chunkPush(checkpoint.turns, row);

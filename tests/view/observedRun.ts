@@ -1,4 +1,5 @@
 /** A run together with the page's frame of the same instant, for comparing the page's text with the real state. */
+import { createEventQueue } from '../../src/sim/kernel/eventQueue.ts';
 import type { ServerOptions } from '../../src/engine/server/index.ts';
 import {
   type Action,
@@ -59,7 +60,7 @@ export function observe(run: InlineRun, members: number): (until: number) => Mom
       if (item.type !== 'end' || call === undefined) continue;
       life.calls.set(item.call, { ...call, endedAt: item.time, result: resultOf(item.outcome) ?? call.result });
     }
-    for (const { event } of [...run.kernel.clients.values()].flatMap(({ inbox }) => inbox)) {
+    for (const { event } of [...run.kernel.clients.values()].flatMap(({ inbox }) => createEventQueue(inbox.heap).heap)) {
       const call = life.calls.get(event.call);
       if (call !== undefined) life.calls.set(event.call, { ...call, result: resultOf(event) ?? call.result });
     }

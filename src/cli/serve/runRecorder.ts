@@ -121,6 +121,10 @@ function faultsOf({ kernel }: InlineRun): readonly Action[] {
     if (isSlowedLink(link, kernel.scenario)) faults.push({ type: 'slow', links, latency });
   }
   for (const { order: _order, ...rule } of kernel.messageFaults.rules) faults.push(rule);
+  if (kernel.workload !== undefined) {
+    const { rate, reads, keys } = kernel.workload;
+    faults.push({ type: 'workload', rate, reads, keys });
+  }
   return faults;
 }
 

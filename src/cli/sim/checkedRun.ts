@@ -16,6 +16,7 @@ import {
   createSafetyChecker,
   digestsInline,
   type InlineRun,
+  isWorkloadCall,
   makeViolation,
   type Row,
   recordClientCalls,
@@ -122,7 +123,7 @@ export function conclude(checked: CheckedRun, nextCall: number, ordinals: readon
   violations.push(...linearizability.violations, ...checkReadsByRevision(history), ...checkRevisionOrder(history));
   violations.push(...safety.violations);
 
-  const work = [...history.calls.values()].filter((call) => call.call < nextCall);
+  const work = [...history.calls.values()].filter((call) => call.call < nextCall || isWorkloadCall(call.call));
   const answered = work.filter((call) => call.outcome?.type === 'ok');
   const writes = answered.filter(({ request }) => request.type !== 'range').length;
   const { leaderChanges, crashes, committed, overwritten, lost, snapshots } = safety.seen;

@@ -128,6 +128,13 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     leftOut: ({ link }) => `old latency ${link}`.trim(),
   },
   ...messageActions,
+  workload: {
+    label: ({ text }) => (text === '' ? ['stop workload', 'stop'] : [`workload ${text}/s`, `${text}/s`]),
+    done: ({ text }) =>
+      text === '' ? 'Workload stopped' : `Workload: ${text} ${text === '1' ? 'request' : 'requests'} per second`,
+    branch: ({ text }) => (text === '' ? 'workload stopped' : `workload ${text}/s`),
+    leftOut: ({ text }) => (text === '' ? 'workload not stopped' : `without workload ${text}/s`),
+  },
   call: {
     label: ({ text }) => [text],
     done: ({ text }) => text,

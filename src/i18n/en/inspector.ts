@@ -213,6 +213,7 @@ export const inspector = {
       checkQuorum: 'Quorum check',
       request: 'Request timeout at the member',
       deadline: 'Client deadline',
+      workload: 'Workload request',
       backoff: 'Client backoff ended',
     },
     vote: (isPreVote: boolean, outcome: 'granted' | 'rejected' | 'ignored') =>

@@ -29,6 +29,7 @@ import type { share } from './share.ts';
 import type { storeHistory } from './storeHistory.ts';
 import type { tutorial } from './tutorial.ts';
 import type { why } from './why.ts';
+import type { workload } from './workload.ts';
 
 /** Messages of lazy-loaded features. The English ones are absent from `en`: each is bundled with its feature, not with the page. */
 export interface LazyMessages {
@@ -58,6 +59,7 @@ export interface LazyMessages {
   readonly share: typeof share;
   readonly storeHistory: typeof storeHistory;
   readonly annotations: typeof annotations;
+  readonly workload: typeof workload;
   readonly tutorial: typeof tutorial;
   readonly why: typeof why;
 }

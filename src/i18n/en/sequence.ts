@@ -55,6 +55,7 @@ export const sequence = {
   playhead: 'playhead',
   causalPast: 'causal past',
   causalFuture: 'causal future',
+  workload: 'workload',
   client: (client: number) => `client ${client}`,
   clients: (count: number) => `${count} clients`,
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', preCandidate: 'pre-candidate', stopped: 'stopped' },

@@ -77,6 +77,7 @@ export const whyEvents: SentenceTable<EventReason> = {
   ],
   requestTimer: ({ member, waited }, { name }) => [`${name(member)} gave up on the request after ${duration(waited)}.`],
   deadline: ({ waited }) => [`The client had no response after ${duration(waited)} and gave up.`],
+  workloadRequest: ({ text }) => [`The background workload sent “${text}”.`],
   backoff: () => ['The client’s wait between two attempts ended.'],
 
   sent,

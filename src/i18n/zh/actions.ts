@@ -136,6 +136,12 @@ export const actions: typeof english = {
     leftOut: ({ link }) => (link === '' ? '未更改延迟' : `未更改 ${link} 的延迟`),
   },
   ...messageActions,
+  workload: {
+    label: ({ text }) => (text === '' ? ['停止负载', '停止'] : [`负载 ${text}/s`, `${text}/s`]),
+    done: ({ text }) => (text === '' ? '后台负载已停止' : `后台负载：每秒 ${text} 个请求`),
+    branch: ({ text }) => (text === '' ? '负载已停止' : `负载 ${text}/s`),
+    leftOut: ({ text }) => (text === '' ? '未停止负载' : `无 ${text}/s 负载`),
+  },
   call: {
     label: ({ text }) => [text],
     done: ({ text }) => text,

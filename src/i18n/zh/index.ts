@@ -1,4 +1,5 @@
 /** All Chinese messages, lazy-loaded as one chunk. */
+
 import type { Messages } from '../en/messages.ts';
 import { actions } from './actions.ts';
 import { annotations } from './annotations.ts';
@@ -41,6 +42,7 @@ import { topbar } from './topbar.ts';
 import { tutorial } from './tutorial.ts';
 import { why } from './why.ts';
 import { workbench } from './workbench.ts';
+import { workload } from './workload.ts';
 
 export const zh: Messages = {
   actions,
@@ -82,6 +84,7 @@ export const zh: Messages = {
   sequence,
   share,
   annotations,
+  workload,
   tutorial,
   why,
 };

@@ -201,6 +201,7 @@ export const inspector: typeof english = {
       checkQuorum: 'CheckQuorum 检查',
       request: '请求在节点上超时',
       deadline: '客户端超时',
+      workload: '后台负载的请求',
       backoff: '客户端退避结束',
     },
     vote: (isPreVote, outcome) =>

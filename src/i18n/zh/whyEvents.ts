@@ -58,6 +58,7 @@ export const whyEvents: SentenceTable<EventReason> = {
   ],
   requestTimer: ({ member, waited }, { name }) => [`${name(member)} 等待 ${duration(waited)} 后放弃了这个请求。`],
   deadline: ({ waited }) => [`客户端等了 ${duration(waited)} 仍没收到响应，于是放弃。`],
+  workloadRequest: ({ text }) => [`后台负载发出“${text}”。`],
   backoff: () => ['客户端重试前的等待结束。'],
 
   sent,

@@ -3,12 +3,14 @@
  * (`shapes.ts`), and the text lines and their help (`text.ts`) derive from it. Descriptions and undo depend on the frame, and are
  * in `view/fold/faults/`.
  */
+
 import type { Fault } from '../../sim/index.ts';
 import { LIFECYCLE_FAULTS } from './families/lifecycle.ts';
 import { LINK_FAULTS } from './families/links.ts';
 import { MACHINE_FAULTS } from './families/machine.ts';
 import { MESSAGE_FAULTS } from './families/messages.ts';
 import { PROCESS_FAULTS } from './families/process.ts';
+import { WORKLOAD_FAULTS } from './families/workload.ts';
 import type { FaultContext, FaultText } from './operands.ts';
 import type { FaultRow, FaultRows } from './row.ts';
 
@@ -19,6 +21,7 @@ export const FAULTS: FaultRows<Fault['type']> = {
   ...LIFECYCLE_FAULTS,
   ...MACHINE_FAULTS,
   ...MESSAGE_FAULTS,
+  ...WORKLOAD_FAULTS,
 };
 
 /** The table as a list, for code that treats all rows alike. */

@@ -1,11 +1,15 @@
 /** Finds the events of a client's call, including the messages and the entry that serve it. */
+
 import type { Message } from '../../engine/raft/index.ts';
+import type { JournalEntry } from '../run/action.ts';
 import { SECOND, type SimTime } from '../run/scenario.ts';
+import { isWorkloadCall, workloadCallStart } from '../run/workload.ts';
 import type { LogPosition } from './checks.ts';
 import { entryMatcher } from './entryEvents.ts';
+import { callRef } from './eventRef.ts';
 import type { CausalEvent } from './events.ts';
 import type { RunState, SpanFilter } from './recording.ts';
-import { resolved, type Window, type Windows, windowsWhere } from './windows.ts';
+import { resolved, type Window, type Windows, windowAt, windowsWhere } from './windows.ts';
 
 /** Of a long call, only this much of the time in which it was active is searched at its start and at its end. */
 const UNARY_HEAD = 12 * SECOND;
@@ -13,7 +17,7 @@ const STREAM_HEAD = 2 * SECOND;
 const TAIL = 2 * SECOND;
 
 export function eventsOfCall(windows: Windows, call: number, until: SimTime): CausalEvent[] {
-  const begin = windows.source.run.kernel.journal.find((entry) => entry?.action.type === 'call' && entry.action.call === call);
+  const begin = beginOfCall(windows, call);
   if (begin?.action.type !== 'call') return [];
   const { client, request } = begin.action;
   const openIn = ({ kernel }: RunState) => kernel.clients.get(client)?.client.calls.get(call);
@@ -48,6 +52,15 @@ export function eventsOfCall(windows: Windows, call: number, until: SimTime): Ca
     break;
   }
   return events;
+}
+
+/** The call's journal entry, or what stands for it if the call is the workload's. */
+function beginOfCall(windows: Windows, call: number): Pick<JournalEntry, 'at' | 'action'> | undefined {
+  if (!isWorkloadCall(call))
+    return windows.source.run.kernel.journal.find((entry) => entry?.action.type === 'call' && entry.action.call === call);
+  const at = workloadCallStart(call);
+  const event = windowAt(windows, at)?.recording.byId.get(callRef('workload', call, at).id);
+  return event !== undefined && 'action' in event ? event : undefined;
 }
 
 /** The messages that belong to a call if one of its events produced them. */

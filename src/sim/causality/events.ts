@@ -7,7 +7,7 @@ import type { Compare, KeyValue } from '../../engine/kv/index.ts';
 import type { Entry, Message, RaftRole } from '../../engine/raft/index.ts';
 import type { ApiError, ApiErrorCode, ApiRequest, ApiResponse, PeerMessage, StreamResponse } from '../../engine/server/index.ts';
 import type { CallEnd } from '../environment/client/state.ts';
-import type { Action } from '../run/action.ts';
+import type { Action, CallAction } from '../run/action.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { LossEffect, StopReason } from '../run/trace.ts';
 import type { Check, LogPosition, VoteCheck } from './checks.ts';
@@ -68,6 +68,8 @@ type TimerEvent = { readonly kind: 'timer' } & (
     })
   /** The member gives up on a request. Cause: its arrival. */
   | (AtMember & OfCall & { readonly timer: 'request' })
+  /** A request of the workload is due; `action` is the call that it makes. Cause: the workload's action. */
+  | (OfCall & { readonly timer: 'workload'; readonly action: CallAction })
   /** The client's deadline, or the end of its backoff between two attempts. Cause: the call's action. */
   | (OfCall & { readonly timer: 'deadline' | 'backoff' })
 );

@@ -1,9 +1,11 @@
 /** Finds the user's action, or the end of a process, that explains an event. */
+
 import { linkOf } from '../environment/network.ts';
 import type { Kernel } from '../kernel/index.ts';
 import { type Action, isStart } from '../run/action.ts';
 import { hasLink } from '../run/messageFaults.ts';
-import { actionRef, type EventRef, START_REF } from './eventRef.ts';
+import { isWorkloadCall, workloadCallStart } from '../run/workload.ts';
+import { actionRef, callRef, type EventRef, START_REF } from './eventRef.ts';
 import { changeOf, type Recording, recall } from './recording.ts';
 
 /** The last executed action that matches; the start if there is none. */
@@ -15,7 +17,9 @@ export function lastAction({ journal, done }: Kernel, matches: (action: Action) 
   return START_REF;
 }
 
+/** The event that began a call: its action, or the workload's timer. */
 export function callAction(kernel: Kernel, call: number): EventRef {
+  if (isWorkloadCall(call)) return callRef('workload', call, workloadCallStart(call));
   return lastAction(kernel, (action) => action.type === 'call' && action.call === call);
 }
 

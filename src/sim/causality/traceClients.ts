@@ -60,10 +60,20 @@ function traceClientEvent(
 ): EventRef | undefined {
   const { time, event, source } = queued;
   const { call } = event;
+  const own = CLIENT_SOURCE + client;
+  if (event.type === 'begin') {
+    const cause = lastAction(kernel, ({ type }) => type === 'workload');
+    return record(recording, own, callAction(kernel, call), cause, {
+      kind: 'timer',
+      timer: 'workload',
+      client,
+      call,
+      action: event.action,
+    });
+  }
   const open = calls.get(call);
   if (open === undefined || (event.type !== 'deadline' && event.attempt !== open.attempt)) return undefined;
   const { member, attempt } = open;
-  const own = CLIENT_SOURCE + client;
   const failure = (error: ApiError, cause: EventRef) =>
     record(recording, own, callRef('failure', call, time), cause, { kind: 'failure', member, client, call, attempt, error });
   const timer = (name: 'deadline' | 'backoff') =>

@@ -5,20 +5,19 @@
 
 import { ZERO_ID } from '../../base/index.ts';
 import type { ClientNotification } from '../kernel/index.ts';
-import type { Action, JournalEntry } from '../run/action.ts';
+import type { CallAction, JournalEntry } from '../run/action.ts';
 import { presetPut } from '../run/initialCluster.ts';
 import { committedIn, type Scenario, type SimTime } from '../run/scenario.ts';
 import { isLinearizable, type RegisterOperation } from './linearizability.ts';
 import { makeViolation, type Violation } from './violation.ts';
 
-type Call = Extract<Action, { type: 'call' }>;
 type Outcome = Extract<ClientNotification, { type: 'end' }>['outcome'];
 
 /** A unary call, answered or not. */
 export interface ClientCall {
   readonly call: number;
   readonly called: SimTime;
-  readonly request: Call['request'];
+  readonly request: CallAction['request'];
   /** Infinity while it is open. */
   returned: SimTime;
   outcome: Outcome | undefined;
@@ -63,12 +62,11 @@ export function recordClientCalls(
   actions: readonly JournalEntry[],
   news: readonly ClientNotification[],
 ): void {
-  for (const { at, action } of actions) {
-    if (action.type !== 'call' || action.request.type === 'watch') continue;
-    const { call, request } = action;
-    history.calls.set(call, { call, called: at, request, returned: Number.POSITIVE_INFINITY, outcome: undefined });
-  }
+  const begin = ({ call, request }: CallAction, called: SimTime) =>
+    history.calls.set(call, { call, called, request, returned: Number.POSITIVE_INFINITY, outcome: undefined });
+  for (const { at, action } of actions) if (action.type === 'call' && action.request.type !== 'watch') begin(action, at);
   for (const item of news) {
+    if (item.type === 'begin') begin(item.action, item.time);
     const call = history.calls.get(item.call);
     if (item.type !== 'end' || call === undefined) continue;
     call.returned = item.time;
@@ -99,7 +97,7 @@ export function checkLinearizability(history: ClientHistory): { readonly violati
  */
 export function checkReadsByRevision(history: ClientHistory): Violation[] {
   const violations: Violation[] = [];
-  const writes = new Map<string, { readonly revision: number; readonly value: string | undefined }[]>();
+  const writes = new Map<string, Write[]>();
   const values = new Map<string, ClientCall>();
   const unansweredDeletes = new Map<string, SimTime>();
   for (const call of history.calls.values()) {
@@ -119,7 +117,7 @@ export function checkReadsByRevision(history: ClientHistory): Violation[] {
     if (revision === undefined || request.type !== 'range' || request.rangeEnd !== '' || request.revision > 0) continue;
     const found = outcome?.type === 'ok' && outcome.response.type === 'range' ? outcome.response.kvs[0] : undefined;
     const key = keyOf(read);
-    const newest = writes.get(key)?.findLast((write) => write.revision <= revision);
+    const newest = lastWriteBy(writes.get(key) ?? [], revision);
     const isRight =
       found === undefined
         ? newest?.value === undefined || (unansweredDeletes.get(key) ?? Number.POSITIVE_INFINITY) < read.returned
@@ -130,6 +128,24 @@ export function checkReadsByRevision(history: ClientHistory): Violation[] {
     if (!isRight) violations.push(makeViolation('readsByRevision', read.called, { key, call: read.call, index: revision }));
   }
   return violations;
+}
+
+interface Write {
+  readonly revision: number;
+  /** Undefined for a delete. */
+  readonly value: string | undefined;
+}
+
+/** Binary search for the last write at or before a revision. */
+function lastWriteBy(sorted: readonly Write[], revision: number): Write | undefined {
+  let low = 0;
+  let high = sorted.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((sorted[middle]?.revision ?? 0) <= revision) low = middle + 1;
+    else high = middle;
+  }
+  return sorted[low - 1];
 }
 
 /**

@@ -63,7 +63,7 @@ export function isLinearizable(all: readonly RegisterOperation[]): boolean | und
     taken[event.operation] = true;
     let open = firstOpen;
     while (taken[open] === true) open++;
-    const state = effect.fits ? stateKey(taken, open, effect.value) : '';
+    const state = effect.fits ? stateKey(taken, open, stack.length + 1, effect.value) : '';
     if (!effect.fits || seen.has(state)) {
       taken[event.operation] = false;
       event = event.next;
@@ -81,9 +81,13 @@ export function isLinearizable(all: readonly RegisterOperation[]): boolean | und
   return true;
 }
 
-function stateKey(taken: readonly boolean[], firstOpen: number, value: string | undefined): string {
+/** @param count the number of operations taken, which bounds the scan */
+function stateKey(taken: readonly boolean[], firstOpen: number, count: number, value: string | undefined): string {
   let key = `${firstOpen}`;
-  for (let i = taken.indexOf(true, firstOpen); i >= 0; i = taken.indexOf(true, i + 1)) key += ` ${i}`;
+  for (let i = firstOpen, left = count - firstOpen; left > 0; left--) {
+    i = taken.indexOf(true, i + 1);
+    key += ` ${i}`;
+  }
   return value === undefined ? key : `${key}=${value}`;
 }
 

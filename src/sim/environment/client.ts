@@ -55,6 +55,7 @@ export function cancelCall(client: Client, number: number): ClientEffect[] {
 
 /** Handles an event and returns the effects. Events of a call that has ended are ignored. */
 export function handleClientEvent(client: Client, event: ClientEvent): ClientEffect[] {
+  if (event.type === 'begin') return beginCall(client, event.action);
   const call = client.calls.get(event.call);
   if (call === undefined) return [];
   if (event.type === 'deadline')

@@ -73,7 +73,7 @@ export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: 
 function* round(kernel: Kernel, next: SimTime, bound: SimTime, isOneByOne: boolean): WorkGenerator {
   const horizons = isOneByOne ? undefined : planHorizons(kernel, bound);
   const horizonOf = (source: number) => horizons?.get(source) ?? next + 1;
-  for (const [ordinal, client] of kernel.clients) runClient(kernel, client, horizonOf(CLIENT_SOURCE + ordinal));
+  for (const [ordinal, client] of kernel.clients) runClient(kernel, client, horizonOf(CLIENT_SOURCE + ordinal), next);
   const work: Work[] = [];
   for (const member of kernel.members) {
     const until = horizonBeforeRefusal(member, horizonOf(member.ordinal));

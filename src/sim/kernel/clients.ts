@@ -1,26 +1,35 @@
 /** Runs the simulated clients: feeds them their queued events, and turns their effects into deliveries, timers and trace rows. */
+
 import { assert } from '../../base/index.ts';
 import type { ClientEffect, ClientEvent } from '../environment/client/state.ts';
 import { handleClientEvent } from '../environment/client.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, OUTCOME_CODE, ROW_KIND } from '../run/trace.ts';
+import { encodeWorkloadRequest, isWorkloadCall } from '../run/workload.ts';
+import { hasEventBy, pushEvent, removeFirstEvent } from './eventQueue.ts';
 import { addRow } from './releaseRows.ts';
-import {
-  CLIENT_SOURCE,
-  type ClientNotification,
-  enqueue,
-  insertOrdered,
-  type Kernel,
-  type KernelClient,
-  memberOf,
-} from './state.ts';
+import { CLIENT_SOURCE, type ClientNotification, enqueue, type Kernel, type KernelClient, memberOf } from './state.ts';
+import { scheduleWorkloadCall } from './workload.ts';
 
-/** Processes a client's queued events before `until`. */
-export function runClient(kernel: Kernel, client: KernelClient, until: SimTime): void {
-  for (let head = client.inbox[0]; head !== undefined && head.time < until; head = client.inbox[0]) {
-    client.inbox.shift();
+/**
+ * Processes a client's queued events before `until`. A deadline also waits for all earlier events of the run, because a response
+ * that is sent just before it must still find its call open (see {@link ownerOf}).
+ *
+ * @param next the time of the run's earliest event
+ */
+export function runClient(kernel: Kernel, client: KernelClient, until: SimTime, next: SimTime): void {
+  const { heap } = client.inbox;
+  for (let head = heap[0]; head !== undefined && head.time < until; head = heap[0]) {
+    const { time, event } = head;
+    if (event.type === 'deadline' && time > next && client.client.calls.has(event.call)) return;
+    removeFirstEvent(client.inbox);
     kernel.observer?.onClientEvent(client.client, head);
-    applyClientEffects(kernel, client, head.time, handleClientEvent(client.client, head.event));
+    if (event.type === 'begin') {
+      const news: ClientNotification = { ...event, time, client: client.client.ordinal };
+      kernel.pendingRows.push({ source: head.source, sequence: client.sequence++, time, row: undefined, news });
+      scheduleWorkloadCall(kernel, time + 1);
+    }
+    applyClientEffects(kernel, client, time, handleClientEvent(client.client, event));
   }
 }
 
@@ -35,7 +44,8 @@ export function applyClientEffects(kernel: Kernel, client: KernelClient, time: S
       case 'send': {
         const { call, attempt, request, requireLeader, token } = effect;
         const member = memberOf(kernel, effect.member);
-        const fields = { a: ordinal, b: member.ordinal, r: arrival - time, ref: call };
+        const index = isWorkloadCall(call) ? encodeWorkloadRequest(request) : 0;
+        const fields = { a: ordinal, b: member.ordinal, index, r: arrival - time, ref: call };
         addRow(kernel, source, sequence, makeRow(time, ROW_KIND.call, fields));
         if (member.isPaused) {
           const type = effect.hasChoice ? 'unreachable' : 'pending';
@@ -106,13 +116,20 @@ export function notifyClient(
 ): void {
   const client = kernel.clients.get(ordinal);
   assert(client !== undefined, 'the client exists', { ordinal });
-  insertOrdered(client.inbox, { time, source, sequence, event });
+  pushEvent(client.inbox, { time, source, sequence, event });
 }
 
-export function ownerOf(kernel: Kernel, call: number): { readonly client: number; readonly attempt: number } | undefined {
-  for (const [ordinal, { client }] of kernel.clients) {
+/** The client that has the call open at `time`. A member may have run ahead of it, past a deadline that is still queued. */
+export function ownerOf(
+  kernel: Kernel,
+  call: number,
+  time: SimTime,
+): { readonly client: number; readonly attempt: number } | undefined {
+  for (const [ordinal, { client, inbox }] of kernel.clients) {
     const open = client.calls.get(call);
-    if (open !== undefined) return { client: ordinal, attempt: open.attempt };
+    if (open === undefined) continue;
+    const hasExpired = hasEventBy(inbox, time, ({ event }) => event.type === 'deadline' && event.call === call);
+    return hasExpired ? undefined : { client: ordinal, attempt: open.attempt };
   }
   return undefined;
 }

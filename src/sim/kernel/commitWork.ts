@@ -103,7 +103,7 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
     case 'answer':
     case 'refuse':
     case 'stream': {
-      const owner = ownerOf(kernel, output.call);
+      const owner = ownerOf(kernel, output.call, time);
       if (owner === undefined) return; // its client has ended the call
       const arrival = time + kernel.scenario.clientLatency;
       const p = output.type === 'answer' ? 1 : output.type === 'refuse' ? 0 : 2;

@@ -1,6 +1,5 @@
 /** Executes user actions from the journal: crashes, restarts, pauses, election timeouts, link faults and client calls. */
 import { unreachable } from '../../base/index.ts';
-import { createClient } from '../environment/client/state.ts';
 import { beginCall, cancelCall } from '../environment/client.ts';
 import { PEER_TIMEOUT } from '../environment/linkTable.ts';
 import { cutLink, healLink, linkOf, setLatency } from '../environment/network.ts';
@@ -15,8 +14,9 @@ import { executeMessageFault, takeFromLink } from './messageFaultActions.ts';
 import { killProcess, pauseProcess, resumeProcess } from './processLifecycle.ts';
 import { addRow } from './releaseRows.ts';
 import { startMember, wipeMember } from './startMember.ts';
-import { type Kernel, type KernelMember, memberOf, notifyMember } from './state.ts';
+import { clientOf, type Kernel, type KernelMember, memberOf, notifyMember } from './state.ts';
 import type { WorkGenerator } from './workItems.ts';
+import { setWorkload } from './workload.ts';
 
 export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerator {
   const { action, at } = entry;
@@ -108,10 +108,11 @@ export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerat
     case 'healMessages':
       executeMessageFault(kernel, action, entry);
       return;
+    case 'workload':
+      setWorkload(kernel, action, at);
+      return;
     case 'call': {
-      const { client: ordinal } = action;
-      const client = kernel.clients.get(ordinal) ?? { client: createClient(kernel.scenario.seed, ordinal), inbox: [], sequence: 0 };
-      kernel.clients.set(ordinal, client);
+      const client = clientOf(kernel, action.client);
       applyClientEffects(kernel, client, at, beginCall(client.client, action));
       return;
     }

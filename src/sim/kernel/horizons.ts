@@ -47,5 +47,5 @@ function nextOfMember(member: KernelMember): SimTime {
 }
 
 function nextOfClient({ inbox }: KernelClient): SimTime {
-  return inbox[0]?.time ?? Number.POSITIVE_INFINITY;
+  return inbox.heap[0]?.time ?? Number.POSITIVE_INFINITY;
 }

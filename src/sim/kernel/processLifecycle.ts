@@ -1,4 +1,5 @@
 /** The lifecycle of a member's process: boot, pause (SIGSTOP), resume and crash. */
+
 import { ZERO_ID } from '../../base/index.ts';
 import { type ClientEvent, callsAt } from '../environment/client/state.ts';
 import { KEEPALIVE_TIMEOUT } from '../environment/client.ts';
@@ -7,7 +8,8 @@ import type { HostConfig, HostLine } from '../host/index.ts';
 import { clusterOf } from '../run/initialCluster.ts';
 import { addressOf, MAX_MEMBERS, type SimTime } from '../run/scenario.ts';
 import { notifyClient } from './clients.ts';
-import { ADDRESS_SOURCE, compareOrder, type Kernel, type KernelMember, type Queued } from './state.ts';
+import { compareOrder, filterEvents } from './eventQueue.ts';
+import { ADDRESS_SOURCE, type Kernel, type KernelMember, type Queued } from './state.ts';
 import type { Work } from './workItems.ts';
 
 export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Extract<Work, { type: 'boot' }> {
@@ -88,7 +90,7 @@ export function pauseProcess(kernel: Kernel, member: KernelMember, time: SimTime
 export function resumeProcess(kernel: Kernel, member: KernelMember, time: SimTime): void {
   unpause(member, time);
   for (const client of kernel.clients.values())
-    client.inbox = client.inbox.filter(({ event }) => event.type !== 'silent' || event.member !== member.ordinal);
+    client.inbox = filterEvents(client.inbox, ({ event }) => event.type !== 'silent' || event.member !== member.ordinal);
   member.inbox = withoutCancelled(member.inbox);
 }
 

@@ -1,7 +1,9 @@
 /** Buffers trace rows until no earlier row can appear, then releases and hashes them in order. */
+
 import type { SimTime } from '../run/scenario.ts';
 import { endsStep, hashRow, hashVisibleText, type Row, type StopAt } from '../run/trace.ts';
-import { type ClientNotification, compareOrder, type Kernel, type PendingRow } from './state.ts';
+import { compareOrder } from './eventQueue.ts';
+import type { ClientNotification, Kernel, PendingRow } from './state.ts';
 
 export function addRow(kernel: Kernel, source: number, sequence: number, row: Row, news?: ClientNotification): void {
   kernel.pendingRows.push({ source, sequence, time: row.time, row, news });

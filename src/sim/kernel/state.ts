@@ -8,6 +8,7 @@ import {
   type ClientEffect,
   type ClientEvent,
   cloneClient,
+  createClient,
   type FailedAttempt,
 } from '../environment/client/state.ts';
 import { cloneDisk, createDisk, type Disk, diskSynced, diskWrite } from '../environment/disk.ts';
@@ -15,11 +16,13 @@ import { linkTable } from '../environment/linkTable.ts';
 import type { Machines } from '../environment/machine.ts';
 import { cloneNetwork, createNetwork, type Network } from '../environment/network.ts';
 import type { ChangeNote, Delivery, EntryNote, Host, HostLine, HostResult, InputObserver, StoreNote } from '../host/index.ts';
-import type { JournalEntry } from '../run/action.ts';
+import type { CallAction, JournalEntry } from '../run/action.ts';
 import { clusterOf, initialDiskRecords } from '../run/initialCluster.ts';
 import type { MessageRule } from '../run/messageFaults.ts';
 import { MAX_MEMBERS, type Scenario, type SimTime } from '../run/scenario.ts';
 import { createTraceHash, type Row, type TraceHash } from '../run/trace.ts';
+import type { RunningWorkload } from '../run/workload.ts';
+import { compareOrder, createEventQueue, type EventQueue } from './eventQueue.ts';
 
 /** Display summary of an appended entry, with the call that proposed it. */
 export type EntryRecord = Omit<EntryNote, 'requestId'> & {
@@ -29,6 +32,8 @@ export type EntryRecord = Omit<EntryNote, 'requestId'> & {
 
 /** A client's report to its caller: a stream message, a failed attempt, or the end of a call. */
 export type ClientNotification =
+  /** The start of a workload's call, which is not in the journal. */
+  | { readonly type: 'begin'; readonly time: SimTime; readonly client: number; readonly call: number; readonly action: CallAction }
   | {
       readonly type: 'message';
       readonly time: SimTime;
@@ -130,7 +135,7 @@ export interface Connection {
 
 export interface KernelClient {
   readonly client: Client;
-  inbox: QueuedEvent[];
+  inbox: EventQueue<QueuedEvent>;
   sequence: number;
 }
 
@@ -182,6 +187,7 @@ export interface Kernel {
   machines?: Machines;
   readonly messageFaults: MessageFaults;
   readonly clients: Map<number, KernelClient>;
+  workload?: RunningWorkload | undefined;
   /** All user actions, executed and scheduled. */
   readonly journal: JournalEntry[];
   /** Number of journal entries that have been executed. */
@@ -271,7 +277,7 @@ export function cloneKernel(kernel: Kernel): Kernel {
     clients: new Map(
       [...kernel.clients].map(([ordinal, { client, inbox, sequence }]) => [
         ordinal,
-        { client: cloneClient(client), inbox: inbox.slice(), sequence },
+        { client: cloneClient(client), inbox: { heap: inbox.heap.slice() }, sequence },
       ]),
     ),
     calls: new Map(kernel.calls),
@@ -312,6 +318,16 @@ export function memberOf(kernel: Kernel, ordinal: number): KernelMember {
   return kernel.members[ordinal - 1] as KernelMember; // the loop above has created it
 }
 
+/** Creates the client on first use. */
+export function clientOf(kernel: Kernel, ordinal: number): KernelClient {
+  let client = kernel.clients.get(ordinal);
+  if (client === undefined) {
+    client = { client: createClient(kernel.scenario.seed, ordinal), inbox: createEventQueue(), sequence: 0 };
+    kernel.clients.set(ordinal, client);
+  }
+  return client;
+}
+
 function createMember(ordinal: number, id: MemberId, records: readonly DiskRecord[]): KernelMember {
   const disk = createDisk();
   diskSynced(disk, diskWrite(disk, records, false));
@@ -335,7 +351,10 @@ function createMember(ordinal: number, id: MemberId, records: readonly DiskRecor
 }
 
 export function enqueue(member: KernelMember, queued: Queued): void {
-  insertOrdered(member.inbox, queued);
+  const { inbox } = member;
+  let at = inbox.length;
+  while (at > 0 && compareOrder(inbox[at - 1] as Queued, queued) > 0) at--; // at - 1 is in range
+  inbox.splice(at, 0, queued);
 }
 
 /** Queues an input that comes from the simulation itself, not from a member or a client. */
@@ -354,19 +373,4 @@ export function notifyMember(
   const { incarnation } = member;
   const about = connection === undefined ? {} : { connection };
   enqueue(member, { time, source, sequence, input, incarnation, from: 0, client: 0, attempt: 0, ref: 0, ...about });
-}
-
-export function insertOrdered<T extends { readonly time: SimTime; readonly source: number; readonly sequence: number }>(
-  queue: T[],
-  item: T,
-): void {
-  let at = queue.length;
-  while (at > 0 && compareOrder(queue[at - 1] as T, item) > 0) at--; // at - 1 is in range
-  queue.splice(at, 0, item);
-}
-
-type Ordered = { readonly time: SimTime; readonly source: number; readonly sequence: number };
-
-export function compareOrder(a: Ordered, b: Ordered): number {
-  return a.time - b.time || a.source - b.source || a.sequence - b.sequence;
 }

@@ -54,6 +54,16 @@ export type Fault =
    */
   | { readonly type: 'clock'; readonly member: number; readonly rate?: number; readonly jump?: number }
   | MessageFault
+  /** Starts the background workload, or replaces its settings. A rate of 0 stops it. */
+  | {
+      readonly type: 'workload';
+      /** Requests per second. */
+      readonly rate: number;
+      /** The percentage of requests that are linearizable reads; the others are puts. */
+      readonly reads: number;
+      /** The number of keys that the requests are spread over. */
+      readonly keys: number;
+    }
   /** Cuts directed links [from, to]. Messages in flight on them, and all later ones, are lost. */
   | {
       readonly type: 'cut';
@@ -67,6 +77,9 @@ export type Fault =
   | { readonly type: 'slow'; readonly links: Links; readonly latency?: SimTime };
 
 export type FaultOf<Type extends Fault['type']> = Extract<Fault, { readonly type: Type }>;
+
+/** The settings of a background workload. */
+export type Workload = Omit<FaultOf<'workload'>, 'type'>;
 
 export type Action =
   | Fault
@@ -100,6 +113,8 @@ export type Action =
 export function isStart(action: Action): action is FaultOf<'restart' | 'startExisting' | 'forceNewCluster'> {
   return action.type === 'restart' || action.type === 'startExisting' || action.type === 'forceNewCluster';
 }
+
+export type CallAction = Extract<Action, { readonly type: 'call' }>;
 
 export function isFault(action: Action): action is Fault {
   return action.type !== 'call' && action.type !== 'cancel';

@@ -28,7 +28,7 @@ import type { SimTime } from './scenario.ts';
  * | lost | from | to | | | | | | message id |
  * | copy | as in a send row, for a duplicate that the network made | | | | | | | the copy's own id |
  * | messageFault | from | to | | | see {@link MESSAGE_FAULT_CODE} | journal order of the action | µs until it arrives now | message id |
- * | call | client | member | | | | | µs in flight | call |
+ * | call | client | member | | see `encodeWorkloadRequest` | | | µs in flight | call |
  * | answer | client | member | | | 1 ok, 0 error, 2 stream message | 1 = a txn's compare failed (not hashed) | µs in flight | call |
  * | drop | client | member | | | 1 = the answer was lost, 0 = the request was | | | call |
  * | end | client | | | | outcome code | | | call |

@@ -2,6 +2,7 @@
  * Explains the state of the other members under a leader that can commit: log conflicts, transfers, joint consensus, faults and
  * lag.
  */
+
 import { fateOf } from '../frame/entryFate.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { cutPairs } from '../frame/links.ts';
@@ -17,6 +18,7 @@ import {
   votersOf,
 } from '../frame/membership.ts';
 import { hears, reaches } from '../frame/reachability.ts';
+import { isRoutineTraffic } from '../frame/workload.ts';
 import type { Finding, Rationale } from './explanation.ts';
 import { explainTolerance } from './faultTolerance.ts';
 
@@ -83,6 +85,7 @@ export function explainLag(frame: Frame, leader: MemberFrame): Finding | undefin
   const has = (member: MemberFrame) => matchingIndex(frame, member, leader);
   const [lagging] = frame.members
     .filter((member) => (member.isVoter || member.isLearner) && reaches(frame, leader, member) && has(member) < leader.commitIndex)
+    .filter((member) => !isRoutineTraffic(frame, leader, has(member) + 1, leader.commitIndex))
     .sort((a, b) => has(a) - has(b));
   if (lagging === undefined) return undefined;
   const names = { leader: leader.name, member: lagging.name };

@@ -1,10 +1,11 @@
 /** The types for faults in frames and on the timeline. `../fold/faults/table.ts` computes them. */
-import type { Fault, FaultOf, Machines, MessageFault, MessageRule } from '../../sim/index.ts';
+import type { Fault, FaultOf, Machines, MessageFault, MessageRule, Workload } from '../../sim/index.ts';
 
 /** Immutable: frames, keyframes and checkpoints share it. */
 export interface ActiveFaults {
   /** The cuts other than walls: one entry for each isolated member, and one for all cuts by hand. */
   readonly cuts: readonly Pick<FaultOf<'cut'>, 'cause' | 'links'>[];
+  readonly workload?: Workload | undefined;
   /** Ordinals of the members whose process is paused. Query it with `isPaused`. */
   readonly paused: readonly number[];
   /** Latency in µs by `from>to`. Other links have the scenario's latency. */
@@ -34,7 +35,7 @@ type LinkActionName = 'cut' | 'isolate' | 'split' | 'heal' | 'slow';
 /** The facts from which timeline labels, toasts and branch names are worded. Branches store it, so names and values must stay. */
 export interface ActionDescription {
   /** The key of its texts in `i18n`. */
-  readonly is: ProcessActionName | LifecycleActionName | MachineActionName | LinkActionName | MessageActionName | 'call';
+  readonly is: ProcessActionName | LifecycleActionName | MachineActionName | LinkActionName | MessageActionName | 'workload' | 'call';
   /** The members that it names, or the two ends of its link. Empty if it affects several links. */
   readonly members: readonly number[];
   /** The command line of a call, or a fault's argument if its texts show it; otherwise ''. */

@@ -370,10 +370,22 @@ export interface TermBand {
   readonly leader: number;
 }
 
+/** The requests of the workload that ended in one virtual second. Latencies are those of the successful ones, µs. */
+export interface WorkloadSample {
+  readonly second: number;
+  readonly ok: number;
+  /** Errors and timeouts. */
+  readonly errors: number;
+  readonly totalLatency: number;
+  readonly maxLatency: number;
+}
+
 /** The timeline from the run's start to `live`. */
 export interface Timeline {
   readonly live: number;
   readonly segments: readonly LaneSegment[];
   readonly bands: readonly TermBand[];
   readonly events: readonly TimelineEvent[];
+  /** Ascending, without the seconds in which no request ended. Undefined until a workload has been started. */
+  readonly workload?: readonly WorkloadSample[] | undefined;
 }

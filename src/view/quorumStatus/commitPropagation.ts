@@ -1,8 +1,10 @@
 /** Quorum status after a commit: the commit index propagating to the followers, and finally a healthy idle cluster. */
+
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { absenceOf, isPresent, votersOf } from '../frame/membership.ts';
 import { reaches, toleranceOf } from '../frame/reachability.ts';
+import { isRoutineTraffic } from '../frame/workload.ts';
 import type { QuorumStatusData, SpreadState } from './types.ts';
 import { nameEntry, sortVoters } from './voterLists.ts';
 
@@ -16,7 +18,9 @@ export function propagationStatus(frame: Frame, leader: MemberFrame): QuorumStat
     name: member.name,
     state: spreadState(frame, leader, member, index),
   }));
-  if (!voters.some(({ state }) => state === 'behind' || state === 'committed')) return undefined;
+  const lagging = voters.filter(({ state }) => state === 'behind' || state === 'committed');
+  const nextApplied = (member: number) => (frame.members[member - 1]?.appliedIndex ?? 0) + 1;
+  if (lagging.every(({ member }) => isRoutineTraffic(frame, leader, nextApplied(member), index))) return undefined;
   return {
     type: 'spread',
     leader: leader.name,
@@ -37,7 +41,11 @@ function spreadState(frame: Frame, leader: MemberFrame, member: MemberFrame, ind
 export function healthyStatus(frame: Frame, leader: MemberFrame): QuorumStatusData {
   const voters = votersOf(frame);
   const { spare, vital } = toleranceOf(frame);
-  const index = leader.commitIndex;
+  // The newest entries of a workload are still spreading. Naming the last that has spread keeps the count of members steady.
+  const spreading = voters.filter(
+    (member) => reaches(frame, leader, member) && isRoutineTraffic(frame, leader, member.appliedIndex + 1, leader.commitIndex),
+  );
+  const index = Math.min(leader.commitIndex, ...spreading.map((member) => member.appliedIndex));
   return {
     type: 'calm',
     leader: leader.name,

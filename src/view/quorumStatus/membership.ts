@@ -1,8 +1,10 @@
 /** Quorum status during catch-up, leadership transfer and joint consensus. */
+
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { matchingIndex } from '../frame/lookup.ts';
 import { absenceOf, catchUp, snapshotInFlight, transferOf } from '../frame/membership.ts';
 import { reaches } from '../frame/reachability.ts';
+import { isRoutineTraffic } from '../frame/workload.ts';
 import type { QuorumStatusData, ReachState } from './types.ts';
 import { halvesOf } from './voterLists.ts';
 
@@ -11,7 +13,7 @@ export function catchUpStatus(frame: Frame, leader: MemberFrame): QuorumStatusDa
   const has = (member: MemberFrame) => matchingIndex(frame, member, leader);
   const lagging = frame.members
     .filter((member) => member !== leader && (member.isVoter || member.isLearner) && reaches(frame, leader, member))
-    .filter((member) => has(member) < leader.commitIndex)
+    .filter((member) => has(member) < leader.commitIndex && !isRoutineTraffic(frame, leader, has(member) + 1, leader.commitIndex))
     .sort((a, b) => has(a) - has(b));
   const slowest = lagging[0];
   const progress = slowest === undefined ? undefined : leader.progress[slowest.ordinal - 1];

@@ -1,8 +1,10 @@
 /** Quorum status of the next commit: which voters have persisted and acknowledged the entry. */
+
 import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { absenceOf, canDecide, votersOf } from '../frame/membership.ts';
 import { reaches } from '../frame/reachability.ts';
+import { isRoutineTraffic } from '../frame/workload.ts';
 import type { DiskState, Half, QuorumStatusData } from './types.ts';
 import { halvesOf, nameEntry } from './voterLists.ts';
 
@@ -27,7 +29,7 @@ const OUT_OF_REACH: readonly DiskState[] = ['unreachable', 'blocked', 'stopped',
 
 export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const end = logEnd(leader.log);
-  if (end <= leader.commitIndex) return undefined;
+  if (end <= leader.commitIndex || isRoutineTraffic(frame, leader, leader.commitIndex + 1, end)) return undefined;
   // Only an entry of the leader's own term commits by counting replicas; older ones commit with it. Raft §5.4.2.
   let index = leader.commitIndex + 1;
   while (index < end && logTerm(leader.log, index) < leader.term) index++;

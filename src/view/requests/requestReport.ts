@@ -22,7 +22,7 @@ export function requestReport(history: History, time: SimTime, call: number): Re
   const log = eventLogOf(history);
   const all = log.eventsOfCall(call, time);
   const [start] = all;
-  if (start?.kind !== 'action' || start.action.type !== 'call') return undefined;
+  if (start === undefined || !('action' in start) || start.action.type !== 'call') return undefined;
   // A stream is measured until its first message.
   const last = all.findIndex(({ kind }) => kind === 'delivery' || kind === 'end');
   const events = last < 0 ? all : all.slice(0, last + 1);
@@ -65,6 +65,7 @@ export function requestReport(history: History, time: SimTime, call: number): Re
     append && sentRequest.type === 'txn' ? first(log.eventsOfEntry(append.term, append.index, time), 'apply') : undefined;
   const txnOutcome = applied === undefined ? response?.txn : applied.error === undefined ? applied.txn : undefined;
   return {
+    workloadCall: start.kind === 'timer' ? start.action : undefined,
     begunAt: start.at,
     total: until - start.at,
     state: outcome?.type ?? (finish === undefined ? 'waiting' : 'streaming'),

@@ -1,7 +1,7 @@
 /** The data of the inspector's entry and request views, as the historian reports it. Times are virtual µs. */
 import type { EntryType } from '../../engine/raft/index.ts';
 import type { ApiError, ClusterCommand, Compare, LoggedRequest, TxnOperation, TxnRequest } from '../../engine/server/index.ts';
-import type { EventRef } from '../../sim/index.ts';
+import type { CallAction, EventRef } from '../../sim/index.ts';
 
 /** A decoded field, named as in etcd's .proto files. */
 export interface DecodedField {
@@ -96,6 +96,8 @@ export interface TimePart {
 }
 
 export interface RequestReport {
+  /** The call, if the workload made it. Other calls are in the journal. */
+  readonly workloadCall: CallAction | undefined;
   readonly begunAt: number;
   /** The sum of the parts: until the call ended or its stream was created, or else until the queried time. */
   readonly total: number;

@@ -40,6 +40,8 @@ export function addFault(state: FaultBands, fault: Fault, id: number, time: numb
     case 'resume':
       end([`pause/${fault.member}/`]);
       return;
+    case 'workload':
+      return;
     case 'disk':
       end([`disk/${fault.member}/`]);
       if (fault.syncTime !== undefined) begin([`disk/${fault.member}/`], [fault.member]);

@@ -4,11 +4,13 @@ import {
   callText,
   isFault,
   isLossEffect,
+  isWorkloadCall,
   messageFaultEffect,
   OUTCOME_CODE,
   ROW_KIND,
   type Row,
   stopReasonOf,
+  workloadCallText,
 } from '../../sim/index.ts';
 import { describeFault, isHarmful } from '../fold/faults/table.ts';
 import { flightOf } from '../fold/flights.ts';
@@ -210,7 +212,9 @@ function lossOf({ columns }: SequenceIndex, id: number): Loss | undefined {
   return by === 'delivered' ? undefined : { at: columns.end[id] ?? 0, by };
 }
 
-function textOf({ recording, orderOfCall }: SequenceIndex, call: number): string {
+function textOf({ recording, orderOfCall, requestOfCall, columns }: SequenceIndex, call: number): string {
+  const request = isWorkloadCall(call) ? columns.position[requestOfCall.get(call) ?? -1] : undefined;
+  if (request !== undefined) return workloadCallText(call, recordedRow(recording, request).index);
   const action = recording.actions.get(orderOfCall.get(call) ?? -1);
   return action?.type === 'call' ? action.text || callText(action.request) : '';
 }

@@ -169,6 +169,8 @@ function timerReason(event: EventOf<'timer'>, cause: CausalEvent | undefined): U
       return { type: 'requestTimer', member: event.member, waited };
     case 'deadline':
       return { type: 'deadline', waited };
+    case 'workload':
+      return { type: 'workloadRequest', text: event.action.text };
     case 'backoff':
       return { type: 'backoff' };
     default:

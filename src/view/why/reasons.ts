@@ -46,6 +46,7 @@ interface EventFacts {
   requestTimer: { member: number; waited: number };
   deadline: { waited: number };
   backoff: unknown;
+  workloadRequest: { text: string };
 
   sent: { from: number; to: number; message: MessageNote };
   peerSent: { from: number; to: number };

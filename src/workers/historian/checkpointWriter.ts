@@ -12,6 +12,7 @@ import {
   type HistoryObserver,
   historyFrom,
   type InlineRun,
+  isWorkloadCall,
   type MemberException,
   prependHistory,
   type ReleasedOutput,
@@ -77,7 +78,7 @@ export function createCheckpointWriter(
 
   function applyReleased({ picture, news, thrown }: PageState, released: ReleasedOutput): void {
     updateViewCheckpoint(picture, released, context);
-    for (const each of released.news) chunkPush(news, each);
+    for (const each of released.news) if (!isWorkloadCall(each.call)) chunkPush(news, each);
     for (const each of released.thrown) chunkPush(thrown, each);
   }
 

@@ -29,7 +29,7 @@ const RETRY_TIME = 500_000;
 
 /** Queues a linearizable read. All queued reads share the next ReadIndex round. */
 export function beginRead(member: Member, read: PendingRead): void {
-  member.reads.waiting = [...member.reads.waiting, read];
+  member.reads.waiting.push(read);
   startRound(member);
 }
 
@@ -205,7 +205,7 @@ export function cancelRead(member: Member, call: CallId): void {
     logUnconfirmedRead(member, canceled, 'canceled');
     return reads.filter((read) => read !== canceled);
   };
-  member.reads.waiting = withoutCall(member.reads.waiting);
+  member.reads.waiting = [...withoutCall(member.reads.waiting)];
   const { round } = member.reads;
   if (round !== undefined) member.reads.round = { ...round, reads: withoutCall(round.reads) };
   member.reads.confirmed = member.reads.confirmed.map((confirmed) => ({ ...confirmed, reads: withoutCall(confirmed.reads) }));

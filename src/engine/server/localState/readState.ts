@@ -6,7 +6,7 @@ import type { CallId } from '../process/inputsAndOutputs.ts';
 
 export interface Reads {
   /** Reads queued for the next round. */
-  waiting: readonly PendingRead[];
+  waiting: PendingRead[];
   round: ReadRound | undefined;
   confirmed: readonly ConfirmedReads[];
   /** The context of a late response to an abandoned round, not yet logged. */
@@ -48,4 +48,8 @@ export interface ConfirmedReads {
 
 export function createReads(): Reads {
   return { waiting: [], round: undefined, confirmed: [], staleContext: undefined };
+}
+
+export function cloneReads(reads: Reads): Reads {
+  return { ...reads, waiting: reads.waiting.slice() };
 }

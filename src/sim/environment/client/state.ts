@@ -1,10 +1,12 @@
 /** A simulated client's state, input events and output effects, as plain data. */
 import { type Bytes, clonePrng, createPrng, type Prng } from '../../../base/index.ts';
 import type { ApiError, ApiRequest, StreamResponse, UnaryResponse } from '../../../engine/server/index.ts';
-import type { Action } from '../../run/action.ts';
+import type { CallAction } from '../../run/action.ts';
 import type { SimTime } from '../../run/scenario.ts';
 
 export type ClientEvent =
+  /** The workload's next request is due. */
+  | { readonly type: 'begin'; readonly call: number; readonly action: CallAction }
   | { readonly type: 'answer'; readonly call: number; readonly attempt: number; readonly response: UnaryResponse }
   | { readonly type: 'refuse'; readonly call: number; readonly attempt: number; readonly error: ApiError }
   | { readonly type: 'stream'; readonly call: number; readonly attempt: number; readonly response: StreamResponse }
@@ -61,7 +63,7 @@ export type CallEnd =
   | { readonly type: 'canceled' };
 
 /** A call's request and options. */
-export type CallSpec = Omit<Extract<Action, { type: 'call' }>, 'type' | 'client' | 'text'>;
+export type CallSpec = Omit<CallAction, 'type' | 'client' | 'text'>;
 
 export interface OpenCall {
   readonly spec: CallSpec;

@@ -11,6 +11,7 @@ const EXCLUSIVE_DIALOGS = [
   'lessons',
   'imageExport',
   'goCode',
+  'workload',
   'startClass',
   'tutorial',
   'help',

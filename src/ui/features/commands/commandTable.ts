@@ -2,7 +2,7 @@
  * The command table. Each row is an item of a menu in the top bar and a result of the palette, so a new action is one row here. Lazy-loaded
  * after the first paint. paletteEntries.ts adds the groups that have no menu.
  */
-import { commandMessages, externalClientsMessages, LANGUAGES } from '../../../i18n/index.ts';
+import { commandMessages, externalClientsMessages, LANGUAGES, workloadMessages } from '../../../i18n/index.ts';
 import { SCENES } from '../../../lessons/index.ts';
 import { reconfigAllowedAt } from '../../../view/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
@@ -51,7 +51,7 @@ const cluster: CommandGroup = (context) => {
         return submenu.length > 0 && { id, text: text.memberChanges[id], submenu };
       }),
     ]),
-    ...section(text.clients, [realClients(context)]),
+    ...section(text.clients, [workload(context), realClients(context)]),
   ];
 };
 
@@ -208,6 +208,11 @@ function isPhone({ media }: AppServices): boolean {
 /** The file's content decides whether it opens as a run or as a snapshot. */
 function openFile(app: AppServices): void {
   chooseFile((file) => void openUserFile(app, file));
+}
+
+function workload({ app, messages }: CommandContext): Command {
+  const { command, commandNote } = workloadMessages(messages);
+  return { id: 'workload', text: command, note: commandNote, run: () => app.overlay.getState().open('workload') };
 }
 
 /** A hosted page has no local server to open ports, so there the item explains what is needed. */

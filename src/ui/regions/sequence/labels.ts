@@ -1,7 +1,7 @@
 /** The translated labels of the diagram's lanes, arrows and marks. Each list goes from the longest text to the shortest. */
 import { replaceControlChars } from '../../../base/index.ts';
 import { eventMessages, formatAction, type Messages, sequenceMessages } from '../../../i18n/index.ts';
-import type { FlightKind, SequenceEvent } from '../../../view/index.ts';
+import { type FlightKind, type SequenceEvent, WORKLOAD_CLIENT } from '../../../view/index.ts';
 import type { DiagramLabels } from './layout/primitives.ts';
 
 /** The paper's names, and etcd's where the paper has none. They are not translated. */
@@ -18,7 +18,7 @@ export function diagramLabels(messages: Messages, names: readonly string[]): Dia
   const texts = sequenceMessages(messages);
   const nameOf = (member: number) => names[member - 1] ?? `n${member}`;
   return {
-    lane: (lane) => (lane > 0 ? [nameOf(lane)] : [texts.client(-lane), `c${-lane}`]),
+    lane: (lane) => (lane > 0 ? [nameOf(lane)] : [-lane === WORKLOAD_CLIENT ? texts.workload : texts.client(-lane), `c${-lane}`]),
     moreClients: texts.clients,
     term: eventMessages(messages).term,
     role: (role) => texts.roles[role],

@@ -38,6 +38,12 @@ const Tracks = lazyComponent(
   () => undefined,
 );
 
+/** Lazy-loaded with the first workload. */
+const LazyWorkloadChart = lazyComponent(
+  () => import('../../features/workload/WorkloadChart.tsx').then((module) => module.WorkloadChart),
+  () => undefined,
+);
+
 /** Width of the column of member names, px. Must match the stylesheet. */
 const NAMES_WIDTH = 36;
 const SECOND = 1_000_000;
@@ -77,6 +83,8 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
   /** The x of a press on a marker, while the gesture is still a click. */
   const pressedAt = useRef<number | undefined>(undefined);
   const hasBranches = useBranches((branches) => branches.tree !== undefined) && form !== 'scrubber';
+  const hasChart = useRunState(() => run.timeline().workload !== undefined) && form !== 'lanes' && lead === undefined;
+  const paintChart = useRef<(plot: Plot) => void>(undefined);
   const onScale = useRef<OnScale>(undefined);
   const labels = useMemo(() => timelineLabels(messages, names), [messages, names]);
 
@@ -133,6 +141,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
       tokens,
     );
     placeAnnotations.current?.(plot.current);
+    paintChart.current?.(plot.current);
     if (minMovement === 0) onScale.current?.({ ...plot.current, xOf: (time) => xOf(plot.current, time) }, timeline.live);
     if (form !== 'lanes') updateAriaValues(slider.current, playhead, timeline.live);
   }
@@ -266,6 +275,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
       >
         <canvas ref={canvas} className={styles.canvas} />
       </div>
+      {hasChart && <LazyWorkloadChart onPlot={paintChart} />}
       {!isLanes && <TimelineA11y seek={tall ? seekBefore : undefined} />}
     </Root>
   );

@@ -2,6 +2,7 @@
  * The table of fault views, assembled from the families in this folder: description, effect on `Frame.faults`, undo and active
  * entries. The trace has no rows for pauses, latencies and walls, so they are folded from the journal.
  */
+
 import { type Action, type Fault, type FaultOf, isFault } from '../../../sim/index.ts';
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
@@ -12,6 +13,7 @@ import { LINK_VIEWS } from './links.ts';
 import { MACHINE_VIEWS } from './machine.ts';
 import { MESSAGE_VIEWS } from './messages.ts';
 import { PROCESS_VIEWS } from './process.ts';
+import { WORKLOAD_VIEWS } from './workload.ts';
 
 const FAULT_VIEWS: FaultViews<Fault['type']> = {
   ...PROCESS_VIEWS,
@@ -19,6 +21,7 @@ const FAULT_VIEWS: FaultViews<Fault['type']> = {
   ...LIFECYCLE_VIEWS,
   ...MACHINE_VIEWS,
   ...MESSAGE_VIEWS,
+  ...WORKLOAD_VIEWS,
 };
 
 function viewOf<Type extends Fault['type']>({ type }: { readonly type: Type }): FaultView<FaultOf<Type>> {

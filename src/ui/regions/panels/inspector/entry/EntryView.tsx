@@ -1,8 +1,9 @@
 /** The inspector's view of a log entry: its content, its result, who holds it, and the other entries at its index. */
+
 import { deepEqual } from '../../../../../base/index.ts';
 import { describeApiError } from '../../../../../console/index.ts';
-import { requestInspectorMessages } from '../../../../../i18n/index.ts';
-import { type EntryContent, type EntryReport, entryText } from '../../../../../view/index.ts';
+import { requestInspectorMessages, workloadMessages } from '../../../../../i18n/index.ts';
+import { type EntryContent, type EntryReport, entryText, isWorkloadCall } from '../../../../../view/index.ts';
 import { formatSize } from '../../../../components/format/formatSize.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
@@ -68,6 +69,9 @@ function Content({
   const action = useRun()
     .journal()
     .findLast((entry) => entry.action.type === 'call' && entry.action.call === call)?.action;
+  const workload = workloadMessages(useMessages());
+  const proposer =
+    action?.type === 'call' ? action.text || action.request.type : isWorkloadCall(call) ? workload.request : undefined;
   const explanation = explain(content, messages);
   return (
     <Section title={messages.content}>
@@ -87,10 +91,10 @@ function Content({
           {revision > 0 ? <Code>{revision}</Code> : isApplied ? messages.noRevision : messages.notApplied}
         </Field>
         {error !== undefined && <Field name={messages.error}>{describeApiError(error).text}</Field>}
-        {action?.type === 'call' && (
+        {proposer !== undefined && (
           <Field name={messages.proposedBy}>
             <InspectLink item={{ type: 'call', call }}>
-              <Code>{shorten(action.text || action.request.type)}</Code>
+              <Code>{shorten(proposer)}</Code>
             </InspectLink>
           </Field>
         )}

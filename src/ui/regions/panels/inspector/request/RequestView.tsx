@@ -30,13 +30,14 @@ export function RequestView({ call }: { readonly call: number }) {
   const report = result?.report;
   const isSent = report !== undefined;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a request moves from the pending actions to the journal when it is sent
-  const action = useMemo(
+  const userCall = useMemo(
     () =>
       [...run.journal().map((entry) => entry.action), ...run.pendingActions()]
         .filter((each) => each.type === 'call')
         .findLast((each) => each.call === call),
     [run, call, isSent],
   );
+  const action = userCall ?? report?.workloadCall;
   const text = action === undefined ? '' : action.text || action.request.type;
   const title =
     text === '' ? messages.untitled : <Code>{text.length > MAX_TITLE_LENGTH ? `${text.slice(0, MAX_TITLE_LENGTH)}…` : text}</Code>;

@@ -1,0 +1,104 @@
+/**
+ * The chart of what the workload's client sees, below the timeline and on its axis. Its legend gives the figures of the last whole
+ * second before the playhead, and a table repeats the chart for screen readers.
+ */
+import { type RefObject, useEffect, useRef } from 'react';
+import { workloadMessages } from '../../../i18n/index.ts';
+import { meanLatency, type WorkloadSample, workloadSamples } from '../../../view/index.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useFrame, useRun } from '../../core/hooks.ts';
+import type { Plot } from '../../regions/timeline/geometry.ts';
+import { formatLatency, paintChart } from './paintChart.ts';
+import styles from './WorkloadChart.module.css';
+
+const SECOND = 1_000_000;
+/** Seconds in the table. */
+const MAX_TABLE_ROWS = 30;
+
+/** @param onPlot receives the callback that the timeline calls whenever it paints */
+export function WorkloadChart({ onPlot }: { readonly onPlot: RefObject<((plot: Plot) => void) | undefined> }) {
+  const messages = workloadMessages(useMessages());
+  const { overlay, scheduler, tokens } = useApp();
+  const run = useRun();
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const second = useFrame(({ time }) => Math.floor(time / SECOND) - 1);
+
+  useEffect(() => {
+    const element = canvas.current;
+    const ctx = element?.getContext('2d');
+    if (element == null || ctx == null) return;
+    let height = 0;
+    const observer = new ResizeObserver(([entry]) => {
+      if (entry === undefined) return;
+      height = entry.contentRect.height;
+      element.width = Math.round(entry.contentRect.width * window.devicePixelRatio);
+      element.height = Math.round(height * window.devicePixelRatio);
+      scheduler.invalidate();
+    });
+    observer.observe(element);
+    onPlot.current = (plot) => {
+      const { workload = [], live } = run.timeline();
+      const samples = workload.filter(({ second }) => (second + 1) * SECOND > plot.from && second * SECOND < plot.to);
+      const all = workloadSamples(samples, samples[0]?.second ?? 1, samples.at(-1)?.second ?? 0);
+      ctx.setTransform(window.devicePixelRatio, 0, 0, window.devicePixelRatio, 0, 0);
+      paintChart(ctx, { samples: all, plot, playhead: run.playhead(), live, height }, tokens);
+    };
+    return () => {
+      observer.disconnect();
+      onPlot.current = undefined;
+    };
+  }, [onPlot, run, scheduler, tokens]);
+
+  const { workload = [] } = run.timeline();
+  const rows = workloadSamples(workload, Math.max(workload[0]?.second ?? second + 1, second - MAX_TABLE_ROWS + 1), second);
+  const last = rows.at(-1);
+  return (
+    <section className={styles.chart} aria-label={messages.title} data-region="workload">
+      <canvas ref={canvas} className={styles.canvas} />
+      <div className={styles.legend}>
+        <button
+          type="button"
+          aria-label={messages.change}
+          title={messages.change}
+          onClick={() => overlay.getState().open('workload')}
+        >
+          {messages.short}
+        </button>
+        <span data-series="ok">{messages.okRate(last?.ok ?? 0)}</span>
+        <span data-series="errors" data-alert={(last?.errors ?? 0) > 0 || undefined}>
+          {messages.errorRate(last?.errors ?? 0)}
+        </span>
+        <span data-series="latency">{messages.latency(latencyText(last))}</span>
+      </div>
+      <div className="visually-hidden">
+        <table aria-label={messages.table}>
+          <thead>
+            <tr>
+              {messages.columns.map((column) => (
+                <th key={column} scope="col">
+                  {column}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row) => (
+              <tr key={row.second}>
+                <th scope="row">{`${row.second}–${row.second + 1} s`}</th>
+                <td>{row.ok}</td>
+                <td>{row.errors}</td>
+                <td>{latencyText(row)}</td>
+                <td>{row.ok === 0 ? '–' : formatLatency(row.maxLatency)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </section>
+  );
+}
+
+function latencyText(sample: WorkloadSample | undefined): string {
+  const latency = sample && meanLatency(sample);
+  return latency === undefined ? '–' : formatLatency(latency);
+}

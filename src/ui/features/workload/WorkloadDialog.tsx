@@ -1,0 +1,98 @@
+/** The dialog that starts, changes and stops the background workload. */
+import { type FormEvent, useState } from 'react';
+import { workloadMessages } from '../../../i18n/index.ts';
+import {
+  DEFAULT_WORKLOAD,
+  MAX_WORKLOAD_KEYS,
+  MAX_WORKLOAD_RATE,
+  STOP_WORKLOAD,
+  WORKLOAD_KEY_PREFIX,
+  WORKLOAD_TIMEOUT,
+  type Workload,
+} from '../../../view/index.ts';
+import controls from '../../components/controls.module.css';
+import { Dialog } from '../../components/Dialog.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import content from '../../components/dialogContent.module.css';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useRun, useRunState } from '../../core/hooks.ts';
+import styles from './WorkloadDialog.module.css';
+
+const FIELDS = [
+  { name: 'rate', least: 1, most: MAX_WORKLOAD_RATE },
+  { name: 'reads', least: 0, most: 100 },
+  { name: 'keys', least: 1, most: MAX_WORKLOAD_KEYS },
+] as const;
+
+export function WorkloadDialog() {
+  const messages = workloadMessages(useMessages());
+  const { actions, overlay } = useApp();
+  const run = useRun();
+  // While playback is paused, the latest settings may not have been executed yet.
+  const pending = useRunState(({ waiting }) => waiting.findLast((action) => action.type === 'workload'));
+  const latest = pending ?? run.frame().faults.workload;
+  const current = latest?.rate === 0 ? undefined : latest;
+  const [texts, setTexts] = useState<Partial<Record<keyof Workload, string>>>({});
+  const textOf = (name: keyof Workload) => texts[name] ?? `${(current ?? DEFAULT_WORKLOAD)[name]}`;
+  const [rate, reads, keys] = FIELDS.map(({ name, least, most }) => parseWholeNumber(textOf(name), least, most));
+  const values = { rate, reads, keys };
+  const close = () => overlay.getState().close('workload');
+
+  function submit(event: FormEvent<HTMLFormElement>): void {
+    event.preventDefault();
+    if (rate === undefined || reads === undefined || keys === undefined) {
+      event.currentTarget.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
+      return;
+    }
+    close();
+    actions.inject({ type: 'workload', rate, reads, keys });
+  }
+
+  function stop(): void {
+    close();
+    actions.inject(STOP_WORKLOAD);
+  }
+
+  return (
+    <Dialog labelledBy="workload-title" size="text" onClose={close}>
+      <DialogHeader id="workload-title" title={messages.title} close={messages.close} onClose={close} />
+      <form onSubmit={submit}>
+        <p className={content.lead}>{messages.lead(WORKLOAD_KEY_PREFIX, WORKLOAD_TIMEOUT / 1_000_000)}</p>
+        {FIELDS.map(({ name, least, most }) => (
+          <div key={name} className={styles.field}>
+            <label htmlFor={`workload-${name}`}>{messages.fields[name]}</label>
+            <input
+              id={`workload-${name}`}
+              inputMode="numeric"
+              autoComplete="off"
+              value={textOf(name)}
+              aria-invalid={values[name] === undefined}
+              aria-describedby={`workload-${name}-range`}
+              onChange={({ target }) => setTexts({ ...texts, [name]: target.value })}
+            />
+            <span id={`workload-${name}-range`} aria-live="polite">
+              {(values[name] === undefined ? messages.invalid : messages.range)(least, most)}
+            </span>
+          </div>
+        ))}
+        <div className={content.foot}>
+          {current !== undefined && (
+            <button type="button" className={controls.button} onClick={stop}>
+              {messages.stop}
+            </button>
+          )}
+          <button type="submit" className={controls.button} data-kind="primary">
+            {current === undefined ? messages.start : messages.apply}
+          </button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+/** Accepts the full-width digits of a Chinese input method. */
+function parseWholeNumber(text: string, least: number, most: number): number | undefined {
+  const digits = text.normalize('NFKC').trim();
+  const value = Number(digits);
+  return /^\d+$/.test(digits) && value >= least && value <= most ? value : undefined;
+}
