@@ -1,12 +1,15 @@
 /** Public API of `view`. */
 
 export type { EventRef } from '../sim/index.ts';
-export { canDuplicate, type LinkMessageType, linksWithRules, RAFT_MESSAGE_TYPES } from '../sim/index.ts';
 export {
+  canDuplicate,
   DEFAULT_WORKLOAD,
   isWorkloadCall,
+  type LinkMessageType,
+  linksWithRules,
   MAX_WORKLOAD_KEYS,
   MAX_WORKLOAD_RATE,
+  RAFT_MESSAGE_TYPES,
   WORKLOAD_CLIENT,
   WORKLOAD_KEY_PREFIX,
   WORKLOAD_TIMEOUT,

@@ -1,5 +1,5 @@
 /** A run together with the page's frame of the same instant, for comparing the page's text with the real state. */
-import { createEventQueue } from '../../src/sim/kernel/eventQueue.ts';
+
 import type { ServerOptions } from '../../src/engine/server/index.ts';
 import {
   type Action,
@@ -14,6 +14,7 @@ import {
   ROW_KIND,
   SECOND,
 } from '../../src/sim/index.ts';
+import { createEventQueue } from '../../src/sim/kernel/eventQueue.ts';
 import { createFrameBuilder, createRecording, type Frame, project, record } from '../../src/view/index.ts';
 import { freshRunSetup } from '../../src/workers/shared/runSetup.ts';
 import { type Asked, newLife, remember, type Truth, truthOf } from './groundTruth.ts';

@@ -14,6 +14,7 @@ export const workload = {
   start: 'Start',
   apply: 'Apply',
   stop: 'Stop workload',
+  stopShort: 'Stop',
   request: 'a request of the workload',
 
   short: 'Workload',

@@ -14,6 +14,7 @@ export const workload: typeof english = {
   start: '启动',
   apply: '应用',
   stop: '停止负载',
+  stopShort: '停止',
   request: '后台负载的请求',
 
   short: '后台负载',

@@ -1,6 +1,6 @@
 /** The popup of the Faults button: the faults that are active at the playhead, each with its undo, and `POPUP_SECTIONS`. */
 import { useRef } from 'react';
-import { faultListMessages, formatAction } from '../../../i18n/index.ts';
+import { faultListMessages, formatAction, workloadMessages } from '../../../i18n/index.ts';
 import { type ActiveFault, activeFaultsOf } from '../../../view/index.ts';
 import controls from '../../components/controls.module.css';
 import { Popover } from '../../components/Popover.tsx';
@@ -41,6 +41,9 @@ function ActiveFaults() {
   const nameOf = (member: number) => run.frame().members[member - 1]?.name ?? `n${member}`;
   const isPending = ({ undo }: ActiveFault) => undo.length > 0 && undo.every((action) => waiting.includes(keyOf(action)));
   const undoable = faults.filter((fault) => fault.undo.length > 0 && !isPending(fault));
+  // The workload outlasts “Undo all”, so that its chart shows the recovery.
+  const harmful = undoable.filter((fault) => !isWorkload(fault));
+  const workload = workloadMessages(messages);
 
   function undoAll(chosen: readonly ActiveFault[]): void {
     const [first, ...others] = chosen.flatMap(({ undo }) => undo);
@@ -55,8 +58,8 @@ function ActiveFaults() {
         <h2 ref={heading} tabIndex={-1}>
           {texts.active}
         </h2>
-        {undoable.length > 1 && (
-          <button type="button" className={controls.button} data-kind="quiet" onClick={() => undoAll(undoable)}>
+        {harmful.length > 1 && (
+          <button type="button" className={controls.button} data-kind="quiet" onClick={() => undoAll(harmful)}>
             {texts.undoAll}
           </button>
         )}
@@ -73,10 +76,10 @@ function ActiveFaults() {
                   type="button"
                   className={controls.button}
                   data-kind="plain"
-                  aria-label={texts.undoOf(text)}
+                  aria-label={isWorkload(fault) ? workload.stop : texts.undoOf(text)}
                   onClick={() => undoAll([fault])}
                 >
-                  {texts.undo}
+                  {isWorkload(fault) ? workload.stopShort : texts.undo}
                 </button>
               )}
             </li>
@@ -87,6 +90,10 @@ function ActiveFaults() {
       {!atLive && undoable.length > 0 && <p className={styles.note}>{texts.inPast}</p>}
     </section>
   );
+}
+
+function isWorkload({ description }: ActiveFault): boolean {
+  return description.is === 'workload';
 }
 
 function keyOf(value: object): string {

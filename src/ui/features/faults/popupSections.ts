@@ -1,5 +1,7 @@
 /** The sections that follow the list of active faults in the Faults popup, from top to bottom. */
+
 import type { ComponentType } from 'react';
+import { WorkloadSection } from '../workload/WorkloadSection.tsx';
 
 interface PopupSection {
   readonly id: string;
@@ -7,4 +9,4 @@ interface PopupSection {
   readonly Section: ComponentType<{ readonly close: () => void }>;
 }
 
-export const POPUP_SECTIONS: readonly PopupSection[] = [];
+export const POPUP_SECTIONS: readonly PopupSection[] = [{ id: 'workload', Section: WorkloadSection }];
