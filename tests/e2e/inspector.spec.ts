@@ -1,0 +1,180 @@
+// The inspector answers six common questions, each in at most three clicks and by keyboard. They are asked along one run.
+import { expect, type Locator, type Page } from '@playwright/test';
+import { expectAccessible } from './axe.ts';
+import { test, whileVisible } from './fixtures.ts';
+import {
+  ACTIVE_PANE,
+  advanceBy,
+  advanceUntil,
+  advanceUntilAnswered,
+  allAgree,
+  inPage,
+  logCell,
+  openPage,
+  stageMember,
+  typeLine,
+} from './helpers.ts';
+import { actionButton, openPanel, putHereButton, tabTo } from './navigation.ts';
+
+test.use({ viewport: { width: 1366, height: 657 } });
+
+interface Question {
+  readonly clicks: readonly [Locator, Locator?, Locator?];
+  readonly byKeyboard: () => Promise<void>;
+  readonly expectAnswer: () => Promise<void>;
+}
+
+/** Asks by keyboard and then by pointer, each time with the inspector closed and nothing selected. */
+async function ask(page: Page, title: string, { clicks, byKeyboard, expectAnswer }: Question): Promise<void> {
+  const byPointer = async () => {
+    for (const target of clicks) await target?.click();
+  };
+  await test.step(title, async () => {
+    for (const open of [byKeyboard, byPointer]) {
+      await open();
+      await expectAnswer();
+      await page.locator('section[data-panel="inspector"]').getByRole('button', { name: 'Overview' }).click();
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('l');
+    }
+  });
+}
+
+async function press(page: Page, target: Locator): Promise<void> {
+  await tabTo(page, target);
+  await page.keyboard.press('Enter');
+}
+
+test('six questions, by pointer and by keyboard', async ({ page }) => {
+  // With this seed, n3 leads term 2.
+  await openPage(page, { seed: 7 });
+  await advanceUntilAnswered(page);
+  const inspector = page.locator('section[data-panel="inspector"]');
+  const button = (name: string | RegExp) => inspector.getByRole('button', { name });
+  const fromOverview = async (...targets: readonly Locator[]) => {
+    await openPanel(page, 'inspector');
+    for (const target of targets) await press(page, target);
+  };
+  const leader = stageMember(page, 3).getByText('n3', { exact: true });
+  const scrollback = page.locator(ACTIVE_PANE).getByRole('log');
+
+  for (const line of ['txn', 'version("stock") > "0"', '', 'put stock 4', '', 'put refused yes', '']) await typeLine(page, line);
+  await advanceUntilAnswered(page);
+  await expect(scrollback).toContainText('FAILURE');
+  await ask(page, 'which branch did this txn take?', {
+    clicks: [scrollback.getByRole('button', { name: /txn$/ })],
+    async byKeyboard() {
+      await tabTo(page, scrollback, 'Shift+Tab');
+      await page.keyboard.press('ArrowUp');
+      await page.keyboard.press('Enter');
+    },
+    async expectAnswer() {
+      await expect(inspector.locator('[data-branch="else"]')).toBeInViewport();
+      await expect(inspector.locator('[data-holds="false"]')).toContainText('version("stock") > 0');
+      await expect(inspector.locator('[data-taken="true"]')).toContainText('put refused yes');
+      // The open console takes no height from the inspector.
+      expect((await inspector.boundingBox())?.height).toBeGreaterThan(380);
+    },
+  });
+
+  await advanceUntil(page, allAgree);
+  const last = await inPage(page, (run) => run.frame().flag);
+  await typeLine(page, 'put size large');
+  await advanceUntil(page, (run) => run.frame().flights.some(({ kind, count }) => kind === 'append' && count === 1), {
+    stride: 2_000,
+  });
+  await inPage(page, (run) => {
+    const append = run.frame().flights.find(({ kind, to }) => kind === 'append' && to === 5);
+    return append && run.advanceTo(Math.round((append.sentAt + append.arrivesAt) / 2));
+  });
+  await ask(page, 'what is in this message?', {
+    clicks: [page.locator('[data-link="3-5"]')],
+    byKeyboard: () => fromOverview(button(/^n3 → n5 · AppendEntries/)),
+    async expectAnswer() {
+      await expect(inspector.getByRole('heading', { name: 'AppendEntries (MsgApp)' })).toBeVisible();
+      await expect(inspector.locator('[data-field="index"]')).toContainText(`prevLogIndexindex${last}`);
+      await expect(inspector.locator('[data-field="entries"]')).toContainText('put size = large');
+      await expect(inspector.locator('[data-field="commit"]')).toBeInViewport();
+    },
+  });
+
+  await advanceUntilAnswered(page);
+  await advanceUntil(page, allAgree);
+  await inPage(page, (run) => {
+    const links = [2, 3].flatMap((a) => [1, 4, 5].flatMap((b) => [[a, b] as const, [b, a] as const]));
+    run.act({ type: 'cut', cause: 'wall:1', wall: { x1: 0.6, y1: 0, x2: 0.4, y2: 1 }, links });
+  });
+  await leader.click();
+  await putHereButton(page).click();
+  await advanceBy(page, 500_000);
+  const stuck = last + 2;
+  await ask(page, 'why is this put waiting?', {
+    clicks: [
+      page
+        .locator(ACTIVE_PANE)
+        .getByRole('button', { name: /^Why\? put/ })
+        .last(),
+    ],
+    byKeyboard: () => fromOverview(button(/^put /)),
+    async expectAnswer() {
+      const why = inspector.getByRole('region', { name: 'Why is this request waiting?' });
+      await expect(why).toContainText('2 acks (n2 and n3)');
+      await expect(why).toBeInViewport();
+    },
+  });
+
+  await ask(page, 'what are nextIndex and matchIndex?', {
+    clicks: [leader, page.getByRole('menuitem', { name: 'Inspect n3' })],
+    byKeyboard: () => fromOverview(button(/^n3\b(?! →)/).first()),
+    async expectAnswer() {
+      const row = (peer: number) => inspector.locator(`[data-peer="${peer}"] td`);
+      await expect(row(2)).toHaveText([`${stuck + 1}`, `${stuck}`, 'replicate', '0']);
+      await expect(row(5)).toHaveText([`${stuck + 1}`, `${stuck - 1}`, 'replicate', '1']);
+      await expect(row(1).first()).toBeInViewport();
+    },
+  });
+
+  await advanceUntil(page, (run) => run.frame().members.some(({ role, term }) => role === 'leader' && term === 3));
+  await actionButton(page, 'heal').click();
+  await advanceUntil(page, allAgree);
+  const overwritten = button(/term 2.*put/i);
+  await ask(page, 'why was this entry overwritten?', {
+    clicks: [logCell(page, 3, stuck), overwritten],
+    async byKeyboard() {
+      await tabTo(page, page.locator('[role="grid"] td[tabindex="0"]'));
+      await page.keyboard.press('End');
+      await page.keyboard.press('ArrowLeft');
+      await page.keyboard.press('Enter');
+      await press(page, overwritten);
+    },
+    async expectAnswer() {
+      const why = inspector.getByRole('region', { name: 'Why was this entry overwritten?' });
+      await expect(why).toContainText('term 3');
+      await expect(why).toBeInViewport();
+    },
+  });
+
+  // Term 2 is long over.
+  const [election, rival] = [button('Why did n3 win term 2?'), button('Why did n3 win term 2 and not n2?')];
+  await ask(page, 'why did n3 win and not n2?', {
+    clicks: [page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Inspect' }), election, rival],
+    byKeyboard: () => fromOverview(election, rival),
+    async expectAnswer() {
+      await expect(inspector.locator('[data-why="election"]')).toContainText(/n3 timed out before n2.*n2’s timer/);
+      await expect(inspector.locator('[data-why="election"]')).toBeInViewport();
+    },
+  });
+
+  await test.step('Why? beside the headline explains the put that still waits, and Back returns from a cause', async () => {
+    const now = await inPage(page, (run) => run.playhead());
+    await page.getByTitle('Explain this in the inspector').click();
+    const question = inspector.getByRole('heading', { name: 'Why is this request waiting?' });
+    await expect(question).toBeVisible();
+    await whileVisible(page, () => expectAccessible(page));
+    await inspector.getByTitle('Go to this cause').first().click();
+    expect(await inPage(page, (run) => run.playhead())).toBeLessThan(now);
+    await button('Back').click();
+    await expect(question).toBeVisible();
+    expect(await inPage(page, (run) => run.playhead())).toBe(now);
+  });
+});
