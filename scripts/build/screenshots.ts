@@ -103,6 +103,23 @@ const SCENES: Readonly<Record<string, Scene>> = {
       }
     },
   },
+  inspector: {
+    settings: { dockView: 'sequence' },
+    async play(page) {
+      await advance(page, 600);
+      await page.click('[data-verb="stop"]');
+      await advanceUntil(page, HAS_CANDIDATE);
+      await advance(page, 80);
+      await page.focus('[data-region="sequence"] [role="application"]');
+      const status = page.locator('[data-region="sequence"] [role="status"]');
+      while (!/MsgApp\b/.test(await status.innerText())) {
+        await page.keyboard.press('ArrowRight');
+        await evaluate(page, '');
+      }
+      await page.keyboard.press('Enter');
+      await page.waitForSelector('section[data-panel="inspector"] >> text=prevLogIndex');
+    },
+  },
   lecture: {
     query: '?scene=figure7',
     settings: { hall: true },
