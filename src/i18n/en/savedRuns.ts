@@ -38,6 +38,10 @@ export const savedRuns = {
   autosaveFailed: 'Autosave failed and is retrying. Closing this tab may lose your changes.',
   exportRuns: 'Export…',
   nothingStored: 'Browser storage is not available yet. Retrying; changes may be lost.',
+  versionConflict: {
+    blocked: 'Autosave is waiting for another tab with an older etcdscope. Reload or close that tab; your stored runs are kept.',
+    outdated: 'Autosave stopped because another tab has a newer etcdscope. Reload this tab to continue with your changes.',
+  },
   autosaveResumed: 'Autosave resumed',
   gone: (name: string) => `${name} no longer exists: another tab may have deleted it.`,
 };

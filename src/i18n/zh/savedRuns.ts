@@ -36,6 +36,10 @@ export const savedRuns: typeof english = {
   autosaveFailed: '自动保存失败，正在重试。现在关闭标签页可能丢失改动。',
   exportRuns: '导出…',
   nothingStored: '浏览器存储暂不可用，正在重试。改动可能丢失。',
+  versionConflict: {
+    blocked: '另一个标签页还在运行旧版 etcdscope，自动保存正在等待。请刷新或关闭那个标签页，已保存的记录不会丢失。',
+    outdated: '另一个标签页运行着新版 etcdscope，自动保存已停止。刷新本页即可继续，改动会保留。',
+  },
   autosaveResumed: '自动保存已恢复',
   gone: (name) => `${name} 已不存在，可能已在其他标签页中删除。`,
 };

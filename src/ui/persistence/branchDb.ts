@@ -24,7 +24,10 @@ const ORPHAN_LIFETIME_MS = 24 * 3_600_000;
 export const savedKey = (id: number): string => `saved ${id}`;
 
 async function withDatabase<T>(work: (db: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
-  const db = await openDatabase<Schema>('branches', (fresh) => fresh.createObjectStore('trees').createIndex('savedAt', 'savedAt'));
+  const db = await openDatabase<Schema>('branches', (upgraded, oldVersion) => {
+    // Version 2 has the same records; their journals may hold the actions of version 2 of the run format.
+    if (oldVersion < 1) upgraded.createObjectStore('trees').createIndex('savedAt', 'savedAt');
+  });
   return work(db).finally(() => db.close());
 }
 
@@ -46,7 +49,10 @@ function writes(): WriteQueue<StoredRecord> {
   if (queue !== undefined) return queue;
   const created = createWriteQueue(commit, (failureCount) => onSettled(failureCount));
   const unloadBuffer = createUnloadBuffer<BufferedWrites>(WEB_STORAGE.pendingBranches);
-  for (const [key, value] of parseWrites(unloadBuffer.take())) created.write(key, value);
+  // If both are present, an earlier release ran last in this tab, and its writes are the newer ones.
+  for (const buffer of [unloadBuffer, createUnloadBuffer<BufferedWrites>(WEB_STORAGE.pendingBranchesVersion1)]) {
+    for (const [key, value] of parseWrites(buffer.take())) created.write(key, value);
+  }
   window.addEventListener('pagehide', () => unloadBuffer.stash(serializeWrites(created.pending)));
   queue = created;
   return created;

@@ -3,13 +3,16 @@
  * are released: a new format needs a migration or a new name. The first paint loads this file, so it imports nothing.
  */
 
-/** The IndexedDB databases and their versions; see `openDatabase`. A new version locks out open tabs that run an earlier release. */
+/**
+ * The IndexedDB databases and their versions; see `openDatabase`. A new version locks out open tabs that run an earlier release.
+ * That is needed whenever stored journals can hold a new type of action, which an earlier release would skip.
+ */
 export const DATABASES = {
   /** The current run of each tab (autosaveDb.ts). */
-  autosave: { name: 'etcdscope', version: 3 },
+  autosave: { name: 'etcdscope', version: 4 },
   /** Branch trees and recent runs (branchDb.ts). */
-  branches: { name: 'etcdscope.branches', version: 1 },
-  /** The runs that the user has saved (savedRunDb.ts). */
+  branches: { name: 'etcdscope.branches', version: 2 },
+  /** The runs that the user has saved (savedRunDb.ts). They are run files, which state their own version. */
   savedRuns: { name: 'etcdscope.saved', version: 1 },
 } as const;
 
@@ -34,7 +37,9 @@ export const WEB_STORAGE = {
   branchTreeKey: autosaveItem(textItem, 'etcdscope.branches'),
   /** The unload buffers of autosave and of the branch database (unloadBuffer.ts). */
   pendingAutosave: autosaveItem(jsonItem, 'etcdscope.tail'),
-  pendingBranches: jsonItem('sessionStorage', 'etcdscope.branches.tail'),
+  pendingBranches: jsonItem('sessionStorage', 'etcdscope.branches.tail.2'),
+  /** Left by a page with version 1 of the branch database. Such a page reads it even if it is locked out, so it is never written. */
+  pendingBranchesVersion1: jsonItem('sessionStorage', 'etcdscope.branches.tail'),
   /** Present while the tab is in a lesson. */
   lessonPosition: jsonItem('sessionStorage', 'etcdscope.lesson'),
   /** The class in progress, with its votes. */

@@ -1,6 +1,10 @@
-/** Warns the user while writes to IndexedDB keep failing: with a banner and a prompt on unload if work is at risk. */
+/**
+ * Warns the user while writes to IndexedDB keep failing: with a banner and a prompt on unload if work is at risk.
+ * A conflict with another release shows the banner at once, because only the user can resolve it.
+ */
 import { type Messages, savedRunsMessages } from '../../i18n/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
+import { versionConflict } from './openDatabase.ts';
 
 type Source = 'run' | 'branches';
 
@@ -33,7 +37,7 @@ function startWarning({ overlay, recent, runs, toasts }: AppServices, isStored: 
   const hasWork = () => recent.getState().infoOf(runs.getState().run).isEdited || recent.getState().previous !== undefined;
   let isShown = false;
   const showBanner = () => {
-    if (isShown || !hasWork()) return;
+    if (isShown || (!hasWork() && versionConflict() === undefined)) return;
     isShown = true;
     overlay.getState().open('unsavedWork');
   };
@@ -45,7 +49,7 @@ function startWarning({ overlay, recent, runs, toasts }: AppServices, isStored: 
   showBanner();
   const { current, dismiss } = toasts.getState();
   if (current?.text === resumedText) dismiss(current.id);
-  if (!isStored && !hasWork())
+  if (!isStored && !isShown)
     toasts.getState().show({ text: (messages) => savedRunsMessages(messages).nothingStored, undo: undefined, tone: 'refused' });
   return () => {
     clearInterval(timer);

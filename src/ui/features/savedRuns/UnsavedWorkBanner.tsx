@@ -2,14 +2,16 @@
 import { savedRunsMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { versionConflict } from '../../persistence/openDatabase.ts';
 import styles from './UnsavedWorkBanner.module.css';
 
 export function UnsavedWorkBanner() {
   const messages = savedRunsMessages(useMessages());
   const { overlay } = useApp();
+  const conflict = versionConflict();
   return (
     <div className={styles.banner} role="alert">
-      <p>{messages.autosaveFailed}</p>
+      <p>{conflict === undefined ? messages.autosaveFailed : messages.versionConflict[conflict]}</p>
       <button type="button" className={controls.button} onClick={() => overlay.getState().open('savedRuns')}>
         {messages.exportRuns}
       </button>
