@@ -48,6 +48,8 @@ function formatProblem(texts: LazyMessages['runReadErrors'], problem: Problem): 
     case 'snapshot':
     case 'answer':
       return texts[problem.code];
+    case 'version':
+      return texts.version(problem.version);
     case 'kind':
       return texts.kind[problem.expected];
     case 'range':

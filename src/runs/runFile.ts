@@ -19,10 +19,10 @@ export interface ReadRun {
 /**
  * Serializes a run and checks that it can be read back. Fails if the run exceeds `model/limits.ts`.
  *
- * @param schema see {@link writeRunFile}
+ * @param schemaUrl see {@link writeRunFile}
  */
-export function toRunFile(run: SavedRun, schema?: string): Result<Bytes, RunReadError> {
-  const file = writeRunFile(run, schema);
+export function toRunFile(run: SavedRun, schemaUrl?: (fileName: string) => string): Result<Bytes, RunReadError> {
+  const file = writeRunFile(run, schemaUrl);
   const read = readRunFile(file);
   if (read.ok) return ok(file);
   // The file was never written, so a line number would not help.
@@ -33,10 +33,10 @@ export function toRunFile(run: SavedRun, schema?: string): Result<Bytes, RunRead
  * Serializes a run without checking it.
  *
  * @param run must be within `model/limits.ts`, or the file cannot be read back
- * @param schema URL of `public/run-1.schema.json`, for editors
+ * @param schemaUrl gives the URL of a JSON Schema in `public/`, for editors
  */
-export function writeRunFile(run: SavedRun, schema?: string): Bytes {
-  return utf8Encode(`${print(writeRun(run, schema))}\n`);
+export function writeRunFile(run: SavedRun, schemaUrl?: (fileName: string) => string): Bytes {
+  return utf8Encode(`${print(writeRun(run, schemaUrl))}\n`);
 }
 
 /** Decodes and parses a run file. */

@@ -17,10 +17,11 @@ import {
 } from '../base/index.ts';
 import { compress, decompress } from './compression/arithmeticCoder.ts';
 import { primedModel } from './compression/primingText.ts';
+import { formatVersionOf } from './format/journal.ts';
 import { writeRun } from './format/run.ts';
 import type { RunReadError } from './model/errors.ts';
 import { MAX_LINK_CHARACTERS, MAX_LINK_JSON_BYTES } from './model/limits.ts';
-import { FORMAT_VERSION, type SavedRun } from './model/savedRun.ts';
+import { LATEST_FORMAT_VERSION, type SavedRun } from './model/savedRun.ts';
 import { type ReadRun, readRunText } from './runFile.ts';
 
 /** Fails if the run is too long for a link. */
@@ -28,7 +29,7 @@ export function encodeRunLink(run: SavedRun): Result<string, Extract<RunReadErro
   const text = utf8Encode(JSON.stringify(writeRun(run)));
   if (text.length > MAX_LINK_JSON_BYTES)
     return fail({ code: 'long', unit: 'bytes', count: text.length, most: MAX_LINK_JSON_BYTES });
-  const payload = `${FORMAT_VERSION}${toBase64Url(compress(text, primedModel()))}`;
+  const payload = `${formatVersionOf(run.journal)}${toBase64Url(compress(text, primedModel()))}`;
   const address = payload + checksum(payload);
   const [count, most] = [address.length, MAX_LINK_CHARACTERS];
   return count > most ? fail({ code: 'long', unit: 'characters', count, most }) : ok(address);
@@ -40,7 +41,7 @@ export function decodeRunLink(text: string): Result<ReadRun, RunReadError> {
   if (count > most) return fail({ code: 'long', unit: 'characters', count, most });
   const address = text.replace(/\s/g, '').replace(/[^\w]+$/, '');
   const version = Number(/^[1-9]/.exec(address)?.[0] ?? 0);
-  if (version > FORMAT_VERSION) return fail({ code: 'newer', version, known: FORMAT_VERSION });
+  if (version > LATEST_FORMAT_VERSION) return fail({ code: 'newer', version, known: LATEST_FORMAT_VERSION });
   const payload = address.slice(0, -CHECKSUM_LENGTH);
   const compressed =
     payload === '' || checksum(payload) !== address.slice(-CHECKSUM_LENGTH) ? undefined : fromBase64Url(payload.slice(1));

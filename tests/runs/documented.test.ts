@@ -12,10 +12,13 @@ it('reads the example', () => {
   expect(read(example)).toMatchObject({ ok: true, value: { ignored: [] } });
 });
 
-it('reads every act', () => {
-  const acts = [...page.matchAll(/\| `(\{ "at".*?\})` \|$/gm)].map(([, act]) => act);
-  expect(acts).toHaveLength(8);
-  for (const act of acts) expect(read(`{"format": "etcdscope run 1", "journal": [${act}]}`), act).toMatchObject({ ok: true });
+it('reads every action, from the version that its row names', () => {
+  const rows = [...page.matchAll(/^(.*)\| `(\{ "at".*?\})` \|$/gm)];
+  expect(rows.length).toBeGreaterThan(8);
+  for (const [, meaning = '', action] of rows) {
+    const isRead = (version: number) => read(`{"format": "etcdscope run ${version}", "journal": [${action}]}`).ok;
+    expect([isRead(1), isRead(2)], action).toEqual([!meaning.includes('Version 2'), true]);
+  }
 });
 
 it('reads every mark', () => {

@@ -1,6 +1,6 @@
 /** The text grammar of faults: the run file entries that each line gives in `serve` and in a lesson. */
 import { expect, test } from 'vitest';
-import { JOURNAL } from '../../src/runs/format/journal.ts';
+import { journalShape } from '../../src/runs/format/journal.ts';
 import { checkAction, FAULT_HELP, type FaultContext, faultsOfLine, parseFaultLine } from '../../src/runs/index.ts';
 
 /** Five members led by n4; the link from n1 to n3 is cut, and the one back is slow. */
@@ -18,7 +18,7 @@ function entriesOf(text: string, dialect: FaultContext['dialect'], leader = CLUS
   const faults = line?.ok ? faultsOfLine(line.value, { ...CLUSTER, dialect, leader }) : line;
   if (!faults?.ok) return faults?.error.en;
   for (const fault of faults.value) expect(checkAction(fault)).toBeUndefined();
-  const written = JOURNAL.write(faults.value.map((action, order) => ({ at: 0, order, action })));
+  const written = journalShape(2).write(faults.value.map((action, order) => ({ at: 0, order, action })));
   return JSON.parse(JSON.stringify(written, (key, value) => (key === 'at' ? undefined : value)));
 }
 

@@ -2,6 +2,7 @@
  * The JSON Schema agrees with the reader: files are mutated in one place, and the schema must reject exactly those that the reader
  * rejects. `npx vitest run tests/runs/jsonSchema.test.ts -u` regenerates the file in `public/`.
  */
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { below, createPrng, type Prng, utf8Decode, utf8Encode } from '../../src/base/index.ts';
@@ -12,10 +13,14 @@ import { longDemo } from './lectures.ts';
 
 /** Problems that span several fields, which a schema cannot express. */
 const BEYOND: readonly Problem['code'][] = ['order', 'twice', 'latency', 'logs', 'flags', 'snapshot', 'answer'];
-const SCHEMA = runSchema();
+const SCHEMA = runSchema(1);
 
-it('is up to date in public/', async () => {
-  await expect(`${JSON.stringify(SCHEMA, undefined, 1)}\n`).toMatchFileSnapshot('../../public/run-1.schema.json');
+it('is as released for version 1', () => {
+  expect(SCHEMA).toEqual(JSON.parse(readFileSync(new URL('../../public/run-1.schema.json', import.meta.url), 'utf8')));
+});
+
+it('is up to date in public/ for version 2', async () => {
+  await expect(`${JSON.stringify(runSchema(2), undefined, 1)}\n`).toMatchFileSnapshot('../../public/run-2.schema.json');
 });
 
 const written = fc.property(anyRun, (run) => {

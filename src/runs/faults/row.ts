@@ -1,5 +1,6 @@
 /** The type of a row in the table of faults. */
 import type { Fault, FaultOf } from '../../sim/index.ts';
+import type { FormatVersion } from '../model/savedRun.ts';
 import type { FaultField } from './fields.ts';
 import { type FaultContext, type FaultText, type LineForm, lineForm, MEMBERS } from './operands.ts';
 
@@ -7,7 +8,7 @@ export interface FaultRow<Fields extends object = Record<string, unknown>> {
   /** In a run file, the field `target` is written under this key, which identifies the fault: `{"at": 4.2, "stop": 2}`. */
   readonly key: string;
   /** The first version of the run format that has this fault. */
-  readonly version: 1 | 2;
+  readonly version: FormatVersion;
   readonly target: keyof Fields;
   readonly fields: { readonly [Name in keyof Fields]-?: FaultField<Fields[Name]> };
   readonly lines: readonly LineForm[];

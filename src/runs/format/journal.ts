@@ -1,34 +1,45 @@
 /** Converts between the journal and its compact entries in a file, omitting defaults. */
 import type { ApiRequest } from '../../engine/server/index.ts';
 import { type Action, callText, isFault, type JournalEntry, SECOND } from '../../sim/index.ts';
+import { FAULTS } from '../faults/table.ts';
 import { MAX_JOURNAL_ENTRIES } from '../model/limits.ts';
+import type { FormatVersion } from '../model/savedRun.ts';
 import { list } from '../validation/containers.ts';
 import { type CheckContext, errorAt, inside, type Json, type Shape, type ShapeError } from '../validation/shape.ts';
-import { COMPACT_ENTRY, type CompactEntry } from './journalEntry.ts';
+import { type CompactEntry, compactEntryShape } from './journalEntry.ts';
 import { shorthandKeyOf } from './shorthand.ts';
 
 type Call = Extract<Action, { type: 'call' }>;
 
-const ACTS = list(COMPACT_ENTRY, { most: MAX_JOURNAL_ENTRIES });
+/** The oldest version of the format that has all of these actions. */
+export function formatVersionOf(journal: readonly JournalEntry[]): FormatVersion {
+  const versions = journal.map(({ action }) => (isFault(action) ? FAULTS[action.type].version : 1));
+  return versions.reduce((newest, version) => (version > newest ? version : newest), 1);
+}
 
-export const JOURNAL: Shape<readonly JournalEntry[]> = {
-  check: (json, spot) => ACTS.check(json, spot) ?? checkOrder(read(json), json as readonly Json[], spot), // a list, as checked
-  read,
-  write(journal) {
-    let before = 0;
-    const acts = journal.map(({ at, action }) => {
-      const entry = entryOf(action, before + 1);
-      if (action.type === 'call') before = action.call;
-      return { at, ...entry };
-    });
-    return ACTS.write(acts);
-  },
-  schema: ACTS.schema,
-};
+export function journalShape(version: FormatVersion): Shape<readonly JournalEntry[]> {
+  const entries = list(compactEntryShape(version), { most: MAX_JOURNAL_ENTRIES });
+  const read = (json: Json) => expand(entries.read(json));
+  return {
+    check: (json, spot) => entries.check(json, spot) ?? checkOrder(read(json), json as readonly Json[], spot), // a list, as checked
+    read,
+    write: (journal) => entries.write(compact(journal)),
+    schema: entries.schema,
+  };
+}
 
-function read(json: Json): readonly JournalEntry[] {
+function compact(journal: readonly JournalEntry[]): readonly CompactEntry[] {
   let before = 0;
-  return ACTS.read(json).map((entry, order) => {
+  return journal.map(({ at, action }) => {
+    const entry = entryOf(action, before + 1);
+    if (action.type === 'call') before = action.call;
+    return { at, ...entry };
+  });
+}
+
+function expand(entries: readonly CompactEntry[]): readonly JournalEntry[] {
+  let before = 0;
+  return entries.map((entry, order) => {
     const action = actionOf(entry, before + 1);
     if (action.type === 'call') before = action.call;
     return { at: entry.at, order, action };

@@ -3,7 +3,8 @@ import { assert, type Bytes } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import { type Fault, MAX_MEMBERS, type SimTime } from '../../sim/index.ts';
 import { FAULT_ENTRIES } from '../faults/shapes.ts';
-import { FAULTS } from '../faults/table.ts';
+import { FAULT_ROWS, FAULTS } from '../faults/table.ts';
+import type { FormatVersion } from '../model/savedRun.ts';
 import { BYTES, CALL, CLIENT, duration, ENTRY_TIME, TEXT } from '../notation/sharedShapes.ts';
 import { list, optional, record, required, withDefault } from '../validation/containers.ts';
 import { flag, integer } from '../validation/scalars.ts';
@@ -61,21 +62,30 @@ const CALL_ENTRIES: Readonly<Record<ShorthandKey | 'ask' | 'cancel', Shape<Compa
 const ENTRIES = new Map<string, Shape<CompactEntry>>([...FAULT_ENTRIES, ...Object.entries(CALL_ENTRIES)]);
 const ACTION_KEYS = [...ENTRIES.keys()];
 
-export const COMPACT_ENTRY: Shape<CompactEntry> = {
-  check(json, spot) {
-    if (!isObject(json)) return errorAt(spot, { code: 'kind', expected: 'object' });
-    const [word, another] = ACTION_KEYS.filter((each) => json[each] !== undefined);
-    for (const name of word === undefined ? Object.keys(json) : []) {
-      const problem = unknownField(name, ACTION_KEYS);
-      if (problem.suggestion !== undefined) return errorAt(inside(spot, name), problem);
-    }
-    if (word === undefined || another !== undefined) return errorAt(spot, { code: 'act', words: ACTION_KEYS });
-    return shapeOf(word).check(json, spot);
-  },
-  read: (json) => shapeOf(actionKeyOf(json as JsonObject)).read(json), // as checked
-  write: (entry) => shapeOf(entry.fault === undefined ? actionKeyOf(entry) : FAULTS[entry.fault.type].key).write(entry),
-  schema: { type: 'object', oneOf: [...ENTRIES.values()].map(({ schema }) => schema) },
-};
+/** The shape of an entry in one version of the format. It refuses the actions of later versions. */
+export function compactEntryShape(version: FormatVersion): Shape<CompactEntry> {
+  const keys = ACTION_KEYS.filter((key) => versionOfKey(key) <= version);
+  return {
+    check(json, spot) {
+      if (!isObject(json)) return errorAt(spot, { code: 'kind', expected: 'object' });
+      const [word, another] = ACTION_KEYS.filter((each) => json[each] !== undefined);
+      for (const name of word === undefined ? Object.keys(json) : []) {
+        const problem = unknownField(name, ACTION_KEYS);
+        if (problem.suggestion !== undefined) return errorAt(inside(spot, name), problem);
+      }
+      if (word === undefined || another !== undefined) return errorAt(spot, { code: 'act', words: keys });
+      if (!keys.includes(word)) return errorAt(inside(spot, word), { code: 'version', version: versionOfKey(word) });
+      return shapeOf(word).check(json, spot);
+    },
+    read: (json) => shapeOf(actionKeyOf(json as JsonObject)).read(json), // as checked
+    write: (entry) => shapeOf(entry.fault === undefined ? actionKeyOf(entry) : FAULTS[entry.fault.type].key).write(entry),
+    schema: { type: 'object', oneOf: keys.map((key) => shapeOf(key).schema) },
+  };
+}
+
+function versionOfKey(key: string): FormatVersion {
+  return FAULT_ROWS.find(([, row]) => row.key === key)?.[1].version ?? 1;
+}
 
 function actionKeyOf(entry: object): string {
   return Object.entries(entry).find(([key, value]) => value !== undefined && ENTRIES.has(key))?.[0] ?? '';

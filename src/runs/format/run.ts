@@ -5,7 +5,8 @@ import { MAX_CONSOLE_LINES, MAX_MARKS, MAX_TABS, MAX_TITLE_LENGTH } from '../mod
 import {
   type Consoles,
   type ConsoleTab,
-  FORMAT_VERSION,
+  type FormatVersion,
+  LATEST_FORMAT_VERSION,
   type MomentDigest,
   type RunningCommand,
   type SavedRun,
@@ -13,14 +14,23 @@ import {
 import { CALL, CLIENT, MEMBER, MOMENT, TEXT } from '../notation/sharedShapes.ts';
 import { list, optional, record, required, withDefault } from '../validation/containers.ts';
 import { flag, integer, text, word } from '../validation/scalars.ts';
-import { type CheckContext, errorAt, inside, isObject, type Json, type ShapeError } from '../validation/shape.ts';
+import {
+  type CheckContext,
+  errorAt,
+  inside,
+  isObject,
+  type Json,
+  type JsonObject,
+  type Shape,
+  type ShapeError,
+} from '../validation/shape.ts';
 import { MARKS } from './annotations.ts';
 import { CONSOLE_LINES, MAX_CALLS } from './consoleLines.ts';
-import { JOURNAL } from './journal.ts';
+import { formatVersionOf, journalShape } from './journal.ts';
 import { SCENARIO } from './scenario.ts';
 
 /** Identifies the file type and the format version. */
-const NAME = `etcdscope run ${FORMAT_VERSION}`;
+const formatName = (version: FormatVersion) => `etcdscope run ${version}`;
 const FORMAT = /^etcdscope run ([1-9][0-9]{0,8})$/;
 
 const RUNNING = record<RunningCommand>(
@@ -58,36 +68,45 @@ const PLACE = record<RunFields['place']>(
   'ignored',
 );
 
-const RUN = record<RunFields & { readonly format: string; readonly $schema?: string | undefined }>(
-  {
-    $schema: optional(TEXT, 'URL of this schema'),
-    format: required(word(NAME), 'File type and version'),
-    title: withDefault(text(MAX_TITLE_LENGTH), ''),
-    scenario: withDefault(SCENARIO, SCENARIO.read({}), 'The cluster; omitted fields have their defaults'),
-    journal: withDefault(JOURNAL, [], 'Actions, in time order'),
-    end: optional(MOMENT, 'How far it was played, in seconds; default: the last action or place'),
-    place: withDefault(PLACE, { isPlaying: false }, 'Where the page opens'),
-    consoles: withDefault(CONSOLES, { tabs: [], front: 0 }),
-    marks: withDefault(MARKS, [], 'Captions and questions'),
-    digests: withDefault(list(DIGEST, { most: MAX_MARKS + 1 }), [], 'Result digests, to detect a replay that differs'),
-  },
-  'ignored',
-);
+type RunFile = RunFields & { readonly format: string; readonly $schema?: string | undefined };
 
-export const RUN_SCHEMA = RUN.schema;
+function runShape(version: FormatVersion): Shape<RunFile> {
+  return record<RunFile>(
+    {
+      $schema: optional(TEXT, 'URL of this schema'),
+      format: required(word(formatName(version)), 'File type and version'),
+      title: withDefault(text(MAX_TITLE_LENGTH), ''),
+      scenario: withDefault(SCENARIO, SCENARIO.read({}), 'The cluster; omitted fields have their defaults'),
+      journal: withDefault(journalShape(version), [], 'Actions, in time order'),
+      end: optional(MOMENT, 'How far it was played, in seconds; default: the last action or place'),
+      place: withDefault(PLACE, { isPlaying: false }, 'Where the page opens'),
+      consoles: withDefault(CONSOLES, { tabs: [], front: 0 }),
+      marks: withDefault(MARKS, [], 'Captions and questions'),
+      digests: withDefault(list(DIGEST, { most: MAX_MARKS + 1 }), [], 'Result digests, to detect a replay that differs'),
+    },
+    'ignored',
+  );
+}
+
+const RUN_SHAPES: Readonly<Record<FormatVersion, Shape<RunFile>>> = { 1: runShape(1), 2: runShape(2) };
+
+export function runShapeSchema(version: FormatVersion): JsonObject {
+  return RUN_SHAPES[version].schema;
+}
 
 export type FormatError =
   | { readonly code: 'foreign' }
   | { readonly code: 'newer'; readonly version: number; readonly known: number }
   | ({ readonly code: 'content' } & ShapeError);
 
-/** @param schema URL of the JSON Schema, for editors */
-export function writeRun(run: SavedRun, schema?: string): Json {
+/** Writes the oldest version that can express the run. @param schemaUrl gives the URL of a JSON Schema in `public/`, for editors */
+export function writeRun(run: SavedRun, schemaUrl?: (fileName: string) => string): Json {
+  const version = formatVersionOf(run.journal);
   const { end, place, ...rest } = run;
   const lastAction = lastActionTime(run);
-  return RUN.write({
-    $schema: schema,
-    format: NAME,
+  return RUN_SHAPES[version].write({
+    $schema: schemaUrl?.(`run-${version}.schema.json`),
+    format: formatName(version),
     ...rest,
     end: end === Math.max(lastAction, place.at) ? undefined : end,
     place: { ...place, at: place.at === end && end === lastAction ? undefined : place.at },
@@ -99,11 +118,12 @@ export function readRun(json: Json): Result<{ readonly run: SavedRun; readonly i
   const format = isObject(json) && typeof json.format === 'string' ? FORMAT.exec(json.format) : null;
   if (format === null) return fail({ code: 'foreign' });
   const version = Number(format[1]);
-  if (version > FORMAT_VERSION) return fail({ code: 'newer', version, known: FORMAT_VERSION });
+  if (version > LATEST_FORMAT_VERSION) return fail({ code: 'newer', version, known: LATEST_FORMAT_VERSION });
+  const shape = RUN_SHAPES[version as FormatVersion]; // from 1 to the latest
   const spot: CheckContext = { trail: undefined, ignored: [] };
-  const flaw = RUN.check(json, spot);
+  const flaw = shape.check(json, spot);
   if (flaw !== undefined) return fail({ code: 'content', ...flaw });
-  const { format: _, $schema, end: givenEnd, place, ...rest } = RUN.read(json);
+  const { format: _, $schema, end: givenEnd, place, ...rest } = shape.read(json);
   const lastAction = lastActionTime(rest);
   const end = givenEnd ?? Math.max(lastAction, place.at ?? 0);
   const run: SavedRun = {

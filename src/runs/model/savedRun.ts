@@ -1,8 +1,9 @@
 /** Types of a saved or shared run: scenario and journal, plus the playhead, consoles and marks. */
 import type { JournalEntry, Scenario, SimTime } from '../../sim/index.ts';
 
-/** Incremented when a release writes files that earlier releases cannot read. */
-export const FORMAT_VERSION = 1;
+/** A version is added when a release writes files that earlier releases cannot read. A run is written in the oldest that can express it. */
+export type FormatVersion = 1 | 2;
+export const LATEST_FORMAT_VERSION = 2 satisfies FormatVersion;
 
 /** Scenario and journal determine the run. The other fields affect only its display. */
 export interface SavedRun {

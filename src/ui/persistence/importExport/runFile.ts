@@ -7,7 +7,7 @@ import { formatClock } from '../../components/format/formatTime.ts';
 export async function encodeRunFile(run: SavedRun): Promise<Result<Bytes, RunReadError>> {
   const { toRunFile } = await loadRunFormat();
   // The schema is served beside the page. An editor that cannot reach it only loses completion.
-  return toRunFile(run, new URL('run-1.schema.json', document.baseURI).href);
+  return toRunFile(run, (fileName) => new URL(fileName, document.baseURI).href);
 }
 
 /** Without the extension. File systems allow 255 bytes, and a Chinese character takes three. */
