@@ -78,3 +78,5 @@ export {
   complete,
   EMPTY_COMPLETION_DATA,
 } from './session/tabCompletion.ts';
+export { escapeFaultOperators } from './parse/faultOperators.ts';
+export type { FaultResult } from './program/effects.ts';

@@ -18,6 +18,8 @@ export function formatDiagnosis(
   switch (trouble?.is) {
     case 'nowhere':
       return /^https:/.test(trouble.address) ? texts.https(trouble.address) : texts.nowhere(trouble.address, trouble.members);
+    case 'isolatedClient':
+      return texts.isolatedClient(trouble.client);
     case 'removed':
     case 'stopped':
       return texts[trouble.is](trouble.name, trouble.ask);

@@ -1,4 +1,5 @@
 export { checkAction } from './actionShape.ts';
+export { FAULT_NOTES, formatFaultHelp, nextFaultWords, readFaultCommand } from './faults/command.ts';
 export { type FaultContext, type FaultText, parseDuration } from './faults/operands.ts';
 export { FAULTS, refusalOf } from './faults/table.ts';
 export { FAULT_HELP, FAULT_WORDS, type FaultLine, faultsOfLine, parseFaultLine } from './faults/text.ts';

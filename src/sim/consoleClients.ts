@@ -14,7 +14,7 @@ import type {
 } from '../engine/server/index.ts';
 import type { FailedAttempt } from './environment/client/state.ts';
 import type { ClientNotification } from './kernel/index.ts';
-import type { Action } from './run/action.ts';
+import type { Action, JournalEntry } from './run/action.ts';
 import { callText } from './run/callText.ts';
 import type { SimTime } from './run/scenario.ts';
 
@@ -70,6 +70,8 @@ export interface Caller {
     onFailed?: (failed: FailedAt) => void,
   ): Handle;
   sleep(duration: SimTime, onDone: () => void): Handle;
+  /** Reports whether the journal has paused this client: now, and at the time of each change. Replaces an earlier listener. */
+  onPause(listener: (isPaused: boolean) => void): void;
 }
 
 /** The run that the callers act on. */
@@ -95,8 +97,8 @@ export interface Callers {
   isWaiting(): boolean;
   /** The earliest time later than `after` at which a `sleep` ends; Infinity if there is none. */
   nextWake(after: SimTime): SimTime;
-  /** Delivers notifications to their calls' callbacks, then ends the sleeps that are due. */
-  dispatch(news: readonly ClientNotification[], now: SimTime): void;
+  /** Delivers notifications to their calls' callbacks, then ends the sleeps that are due. @param executed the actions since the last call */
+  dispatch(news: readonly ClientNotification[], now: SimTime, executed?: readonly JournalEntry[]): void;
   /**
    * Resumes a command that was running when its run was saved. Its first requests are matched, in order, to the calls that it had
    * already made. These are not sent again; their notifications are replayed, each at its original time.
@@ -108,12 +110,21 @@ export interface Callers {
   resume(client: number, calls: readonly number[], since: SimTime, begin: () => void): boolean;
 }
 
+interface PauseChange {
+  readonly time: SimTime;
+  readonly client: number;
+  readonly isPaused: boolean;
+}
+
 /** One instance serves all clients of a run. */
 export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], memberAdded }: Dependencies): Callers {
   const open = new Map<number, (news: ClientNotification) => void>();
   const sleepers = new Set<{ readonly at: SimTime; readonly wake: () => void }>();
   const callers = new Map<number, Caller>();
   let nextCall = firstCall;
+  const pauses: PauseChange[] = [];
+  const pauseListeners = new Map<number, (isPaused: boolean) => void>();
+  const isPausedAt = (client: number, time: SimTime) => pauses.findLast((each) => each.client === client && each.time <= time)?.isPaused ?? false;
   /** During a callback, the time of its notification. */
   let instant: SimTime | undefined;
   const now = () => instant ?? live();
@@ -190,6 +201,10 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
         sleepers.add(sleeper);
         return { id: undefined, cancel: () => void sleepers.delete(sleeper) };
       },
+      onPause(listener) {
+        pauseListeners.set(client, listener);
+        listener(isPausedAt(client, live()));
+      },
     };
   }
 
@@ -205,20 +220,24 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
       for (const { at } of sleepers) if (at > after) next = Math.min(next, at);
       return next;
     },
-    dispatch(news, until) {
-      for (const item of news) deliver(item);
+    dispatch(news, until, executed = []) {
+      const changes = executed.flatMap(pauseChangeOf);
+      pauses.push(...changes);
+      for (const item of inOrder(changes, news)) deliver(item);
       wake(until);
       instant = undefined;
     },
     resume(client, calls, since, begin) {
       resuming = { client, calls: [...calls] };
       instant = since;
+      pauseListeners.get(client)?.(isPausedAt(client, since - 1));
       begin();
       const own = new Set(calls);
       const replayed = buffered.filter(({ call }) => own.has(call));
       buffered = buffered.filter(({ call }) => !own.has(call));
       for (const call of calls) unclaimed.delete(call);
-      for (const item of replayed) {
+      const changes = pauses.filter((each) => each.client === client && each.time >= since);
+      for (const item of inOrder(changes, replayed)) {
         wake(item.time - 1);
         deliver(item);
       }
@@ -232,7 +251,13 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
     },
   };
 
-  function deliver(item: ClientNotification): void {
+  function deliver(item: ClientNotification | PauseChange): void {
+    if ('isPaused' in item) {
+      wake(item.time - 1);
+      instant = item.time;
+      pauseListeners.get(item.client)?.(item.isPaused);
+      return;
+    }
     if (unclaimed.has(item.call)) {
       buffered.push(item);
       return;
@@ -251,6 +276,16 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
       sleeper.wake();
     }
   }
+}
+
+function pauseChangeOf({ at: time, action }: JournalEntry): readonly PauseChange[] {
+  if (action.type !== 'pauseClient' && action.type !== 'resumeClient') return [];
+  return [{ time, client: action.client, isPaused: action.type === 'pauseClient' }];
+}
+
+/** Merges by time. An action precedes the notifications of its instant. */
+function inOrder(changes: readonly PauseChange[], news: readonly ClientNotification[]): readonly (ClientNotification | PauseChange)[] {
+  return changes.length === 0 ? news : [...changes, ...news].sort((a, b) => a.time - b.time);
 }
 
 const NULL_HANDLE: Handle = { id: undefined, cancel: () => {} };

@@ -173,7 +173,7 @@ export class ScenePlayer {
     for (const { member, time } of released.thrown) this.#exceptions.push(makeViolation('threw', time, { members: [member] }));
     if (this.#goal !== undefined && !this.isReached)
       this.isReached = holds(this.#goal.expression, factsOf(this.#seenAt(kernel.now - 1)));
-    this.#callers.dispatch(released.news, kernel.now);
+    this.#callers.dispatch(released.news, kernel.now, released.actions);
     await this.commands.settle();
   }
 }

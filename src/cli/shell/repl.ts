@@ -1,6 +1,7 @@
 /** The interactive mode of `etcdscope shell`: a readline loop in which virtual time follows real time. */
 import { createInterface, type Interface } from 'node:readline';
 import { setTimeout } from 'node:timers/promises';
+import { nextFaultWords } from '../../runs/index.ts';
 import { complete, decodeNewlines, encodeNewlines, type Shell, withMultilineInput } from '../../console/index.ts';
 import { MILLISECOND } from '../../sim/index.ts';
 import type { Terminal } from './terminal.ts';
@@ -82,7 +83,7 @@ export function historyOf(shell: Pick<Shell, 'state'>): string[] {
 
 /** Tab completion as on the page, in readline's format: the candidates, and the text that they replace. */
 export function completeLine(line: string, terminal: Terminal): [string[], string] {
-  const completion = complete(line, line.length, terminal.known(''));
+  const completion = complete(line, line.length, { ...terminal.known(''), faultWords: nextFaultWords });
   const { from, candidates } =
     completion.wanted === undefined ? completion : complete(line, line.length, terminal.known(completion.wanted.prefix));
   // Appends a space to a unique candidate, unless it ends in `=` or `/`.

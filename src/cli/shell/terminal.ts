@@ -1,7 +1,7 @@
 /** Runs the page's console headlessly against its own inline cluster, in virtual time. */
 import { setImmediate } from 'node:timers/promises';
 import { type Bytes, formatHex, utf8Decode, utf8Encode } from '../../base/index.ts';
-import {
+import { type FaultResult,
   type CompletionData,
   countCommands,
   createShell,
@@ -13,9 +13,12 @@ import {
   type Shell,
 } from '../../console/index.ts';
 import { snapshotStatus } from '../../engine/server/index.ts';
-import { describeHelp, ENGLISH } from '../../i18n/index.ts';
+import { formatAction, describeHelp, ENGLISH } from '../../i18n/index.ts';
 import { createScripts } from '../../shell/index.ts';
-import { advanceInline, createInlineRun, freshScenario, type InlineRun, MILLISECOND, namesOf, SECOND } from '../../sim/index.ts';
+import { readFaultCommand } from '../../runs/index.ts';
+import { actInline, advanceInline, createInlineRun, freshScenario, type InlineRun, MILLISECOND, namesOf, SECOND } from '../../sim/index.ts';
+import { describeFault } from '../../view/index.ts';
+import { controlContextOf } from '../serve/controlContext.ts';
 import { createInlineDriver, type InlineDriver } from '../transcript/inlineDriver.ts';
 
 /** The result of one complete input; a whole loop is one input. */
@@ -79,6 +82,7 @@ export class Terminal {
       {
         scripts: createScripts(),
         helpTexts: (key) => describeHelp(ENGLISH, key),
+        loadFaults: async () => (line) => this.#injectFault(line),
         readSnapshot: async (file) => snapshotStatus(file),
         enrichHint: (hint, own) =>
           hint.code === 'deadline' ? { ...hint, trouble: diagnoseUnknownAddress(hint.endpoints, this.#names, own) } : hint,
@@ -99,6 +103,19 @@ export class Terminal {
       },
       () => {},
     );
+  }
+
+  #injectFault(line: string): FaultResult {
+    const { kernel } = this.#run;
+    const context = { ...controlContextOf(this.#run), hasClient: (client: number) => client === 1 };
+    const { faults, output, exit } = readFaultCommand(line, context, 'en');
+    // No other console could resume it.
+    if (faults.some(({ type }) => type === 'pauseClient'))
+      return { output: 'fault: this is the only console; pause a background job with kill -STOP %1\n', exit: 1 };
+    for (const fault of faults) actInline(this.#run, fault);
+    const count = kernel.journal.length;
+    const done = faults.map((fault) => `${formatAction(ENGLISH, describeFault(fault), (member) => `n${member}`).done}\n`);
+    return { output: output + done.join(''), exit, isPending: () => faults.length > 0 && kernel.done < count };
   }
 
   /** Advances virtual time by `duration` µs, or until `isOver`. Time stands still while the shell computes. */

@@ -38,7 +38,7 @@ export function callsEtcdctl(line: string): boolean {
 
 /** Common first words of script lines, other than etcdctl's commands. */
 const SCRIPT_WORDS: ReadonlySet<string> = new Set(
-  'for while until if case function export unset alias source set echo printf cat cd ls mkdir rm cp mv sleep date time timeout sudo curl jq grep sh bash'.split(
+  'for while until if case function export unset alias source set echo printf cat cd ls mkdir rm cp mv sleep date time timeout sudo curl fault jq grep sh bash'.split(
     ' ',
   ),
 );

@@ -56,4 +56,6 @@ export interface ConsoleTarget {
   openStream(stream: TargetStream, onEvent: (event: StreamEvent) => void, onFailed?: (failed: FailedAttempt) => void): TargetHandle;
   /** Calls back once after `duration` µs of virtual time, unless cancelled. */
   sleep(duration: number, onDone: () => void): TargetHandle;
+  /** Reports whether a fault has paused this client: now, and at each change. Omitted if none can. */
+  onPause?(listener: (isPaused: boolean) => void): void;
 }

@@ -126,8 +126,19 @@ export type Effect =
   | { readonly type: 'readFile'; readonly path: string }
   /** Reads and parses a file written by `snapshot save`. */
   | { readonly type: 'openSnapshot'; readonly path: string }
+  /** Injects the faults of a line into a simulated cluster. */
+  | { readonly type: 'fault'; readonly line: string }
   /** Offers the user a new cluster restored from a snapshot file. */
   | { readonly type: 'offerRestore'; readonly path: string };
+
+/** What became of a `fault` line. */
+export interface FaultResult {
+  /** For standard output if `exit` is 0, otherwise for standard error. */
+  readonly output: string;
+  readonly exit: ExitCode;
+  /** Whether the cluster has yet to execute its actions. */
+  readonly isPending?: () => boolean;
+}
 
 /** Metadata of a file written by `snapshot save`. */
 export interface SavedSnapshot {
@@ -180,6 +191,8 @@ export type Reply =
   | { readonly type: 'folder'; readonly isThere: boolean | undefined }
   /** To `readFile`; undefined if the file does not exist. */
   | { readonly type: 'file'; readonly data: Bytes | undefined }
+  /** To `fault`. */
+  | { readonly type: 'fault'; readonly result: FaultResult }
   /** To `openSnapshot`: undefined if the file does not exist, `strange` if it is not a snapshot. */
   | { readonly type: 'snapshot'; readonly found: OpenedSnapshot | 'strange' | undefined };
 

@@ -5,6 +5,7 @@ import { type FailedAttempt, formatAttemptLog, NO_TIME } from './clientRetryWarn
 import type { ConsoleTarget, TargetHandle } from './consoleTarget.ts';
 import type { CallNumber, Connection, Effect, ExitCode, Program, Reply, StreamNumber } from './effects.ts';
 import { dialEndpoints } from './endpointAddress.ts';
+import { injectFault } from './injectFault.ts';
 import type { ProgramExit, ProgramIo, RunningProgram, Waiting } from './programIo.ts';
 
 /**
@@ -162,6 +163,9 @@ class Runner implements RunningProgram {
         return;
       case 'openSnapshot':
         void this.#openSnapshot(effect.path).then((found) => this.advance({ type: 'snapshot', found }));
+        return;
+      case 'fault':
+        void injectFault(this.#io, effect.line, () => this.#ended).then((result) => this.advance({ type: 'fault', result }));
         return;
       case 'offerRestore':
         void this.#io.load?.(effect.path).then((file) => {

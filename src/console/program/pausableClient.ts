@@ -12,7 +12,8 @@ export interface PausableTarget extends ConsoleTarget {
 /** Wraps a callback so that it is queued during a pause and dropped after a cancel. */
 type Defer = <T>(callback: (value: T) => void) => (value: T) => void;
 
-export function pausable(target: ConsoleTarget): PausableTarget {
+/** @param onLateStart reports the ID of a call that was made during a pause, and so had none when its handle was returned */
+export function pausable(target: ConsoleTarget, onLateStart: (id: number) => void = () => {}): PausableTarget {
   let isPaused = false;
   const queue: (() => void)[] = [];
 
@@ -26,9 +27,12 @@ export function pausable(target: ConsoleTarget): PausableTarget {
       if (isPaused || queue.length > 0) queue.push(run);
       else run();
     };
-    defer<void>(() => {
-      handle = begin(defer);
-    })();
+    if (isPaused)
+      defer<void>(() => {
+        handle = begin(defer);
+        if (handle.id !== undefined) onLateStart(handle.id);
+      })();
+    else handle = begin(defer);
     return {
       id: handle?.id,
       cancel: () => {

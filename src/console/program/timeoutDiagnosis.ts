@@ -6,6 +6,8 @@
 export type Diagnosis =
   /** No member listens at the address. `members` lists the valid addresses. */
   | { readonly is: 'nowhere'; readonly address: string; readonly members: readonly string[] }
+  /** The client itself can reach no member. */
+  | { readonly is: 'isolatedClient'; readonly client: number }
   /** The member has been removed from the cluster. */
   | { readonly is: 'removed'; readonly name: string; readonly ask: string | undefined }
   /** The member's process is not running. */

@@ -27,6 +27,7 @@ import { del } from '../commands/del.ts';
 import { downgradeCancel, downgradeEnable, downgradeValidate } from '../commands/downgrade.ts';
 import { endpointHashKv, endpointHealth, endpointStatus } from '../commands/endpoint.ts';
 import { etcdutl } from '../commands/etcdutl.ts';
+import { fault } from '../commands/fault.ts';
 import { get } from '../commands/get.ts';
 import { hintForIgnoredArguments } from '../commands/ignoredArguments.ts';
 import { leaseGrant, leaseKeepAlive, leaseList, leaseRevoke, leaseTimeToLive } from '../commands/lease.ts';
@@ -38,6 +39,7 @@ import { put } from '../commands/put.ts';
 import { txn } from '../commands/txn.ts';
 import { watch } from '../commands/watch.ts';
 import { type CommandSpec, HELP_FLAG, ROOT } from '../parse/commandTable.ts';
+import { escapeFaultOperators } from '../parse/faultOperators.ts';
 import { commandName, findCommand, nearest, visibleFlags } from '../parse/findCommand.ts';
 import { boolFlag, type FlagError, parseFlags } from '../parse/flags.ts';
 import { goBackquote, goQuote } from '../parse/goText.ts';
@@ -120,7 +122,7 @@ const COMMANDS: ReadonlyMap<string, (context: CommandContext) => Steps<ExitCode>
  * @param status the exit code of the previous line, for `$?`
  */
 export function compileLine(line: string, options: CommandOptions, status: ExitCode = 0): CompiledLine {
-  const tokens = tokenize(line, variablesOf(options.env, status));
+  const tokens = tokenize(escapeFaultOperators(line), variablesOf(options.env, status));
   if (!tokens.ok) return { program: refuseLine(tokens.error), env: options.env };
   const { assignments, words } = stripWrappers(tokens.value);
   const env = assignments.length === 0 ? options.env : { ...options.env, ...Object.fromEntries(assignments) };
@@ -136,6 +138,7 @@ export function programOf(words: readonly string[], options: CommandOptions): Pr
   const { encode = utf8Encode } = options;
   if (isHostProgram(name)) return reportMissingProgram(words);
   if (name === 'etcdutl') return etcdutl(words.slice(1).map(encode), options);
+  if (name === 'fault') return fault(words.slice(1));
   if (name === 'curl') return curl(words.slice(1).map(encode));
   if (isProgram(name))
     return runInShell(words.map(encode), options.env, (args, inner) => etcdctl(args, { ...options, env: inner }));

@@ -6,6 +6,7 @@ import { type ExitCode, emitHint, type Program, printError } from '../program/ef
 import { withLocalhostAs } from '../program/endpointAddress.ts';
 import type { Hint } from '../program/hints.ts';
 import { runProgram } from '../program/interpretEffects.ts';
+import { pausable } from '../program/pausableClient.ts';
 import type { ProgramIo, RunningProgram } from '../program/programIo.ts';
 import { type CommandOptions, compileLine } from './compileCommandLine.ts';
 import type { PasteChecker, Script, ScriptShell, Scripts } from './scriptRunnerInterface.ts';
@@ -54,9 +55,10 @@ export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timest
   readonly isReal?: boolean;
   /** Delivers a file that a command created to the user. If omitted, files are discarded. */
   readonly save?: (name: string, data: Bytes) => void;
-  /** This and `offerRestore` are as in {@link ProgramIo}. */
+  /** This, `offerRestore` and `loadFaults` are as in {@link ProgramIo}. */
   readonly readSnapshot?: ProgramIo['readSnapshot'];
   readonly offerRestore?: ProgramIo['offerRestore'];
+  readonly loadFaults?: ProgramIo['loadFaults'];
   /** Runs lines that need a shell. If omitted, such lines are rejected. */
   readonly scripts?: Scripts;
   /** A saved session to restore. */
@@ -67,7 +69,7 @@ export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timest
 
 /** @param onChange called after each change of the state, also from inside the target's callbacks */
 export function createShell(
-  target: ConsoleTarget,
+  client: ConsoleTarget,
   endpoints: readonly string[],
   {
     helpTexts,
@@ -78,6 +80,7 @@ export function createShell(
     scripts,
     readSnapshot,
     offerRestore,
+    loadFaults,
     initialState,
     listen = () => {},
   }: ShellOptions,
@@ -89,6 +92,9 @@ export function createShell(
   let script: RunningProgram | undefined;
   /** The previous entry was unread input, so the `unread` hint has already been shown. */
   let hasUnreadInput = false;
+
+  const target = pausable(client, (id) => dispatch({ type: 'started', id }));
+  client.onPause?.((isPaused) => (isPaused ? target.pause() : target.resume()));
 
   scripts?.startClock(() => {
     const now = target.now();
@@ -168,6 +174,7 @@ export function createShell(
       ...(scripts === undefined ? {} : { load: (path) => scripts.read(path), disk: scripts }),
       ...(readSnapshot === undefined ? {} : { readSnapshot }),
       ...(offerRestore === undefined ? {} : { offerRestore }),
+      ...(loadFaults === undefined ? {} : { loadFaults }),
       hint: (hint) => report({ type: 'hint', hint: enrichHint(hint, own), at: target.now() }),
       started: (id) => report({ type: 'started', id }),
       waiting: (waiting) => report({ type: 'waiting', waiting, at: target.now() }),

@@ -1,6 +1,7 @@
 /** Splits typed or pasted text into entries: commands, which may span several lines, and the input lines that they read. */
 
 import { needsShell, needsShellEcho, placeholdersIn } from '../parse/detectExpansions.ts';
+import { escapeFaultOperators } from '../parse/faultOperators.ts';
 import { bypassesShell } from '../parse/hostPrograms.ts';
 import { entityIn } from '../parse/lookalikeCharacters.ts';
 import { isEtcdctl, stripWrappers } from '../parse/normalizeInvocation.ts';
@@ -173,7 +174,8 @@ function rejectPaste(text: string, { verdict }: ParseFailure, line: number, isPa
 
 /** Creates a syntax checker for lines that need no shell. @param isShellCommand whether a first word belongs to the shell */
 export function createSyntaxChecker(isShellCommand: (name: string) => boolean): SyntaxChecker {
-  return (text) => {
+  return (typed) => {
+    const text = escapeFaultOperators(typed);
     const variables: string[] = [];
     const tokens = tokenize(text, (name) => {
       variables.push(name);

@@ -3,6 +3,7 @@ import { byText, utf8Encode } from '../../base/index.ts';
 import { UNARY_METHODS } from '../gateway/requestRoutes.ts';
 import { STATUS_ENDPOINTS } from '../gateway/statusEndpoints.ts';
 import { type CommandSpec, GLOBAL_FLAGS, HELP_FLAG, ROOT } from '../parse/commandTable.ts';
+import { escapeFaultOperators } from '../parse/faultOperators.ts';
 import { commandName, findCommand, visibleFlags } from '../parse/findCommand.ts';
 import { boolFlag, type FlagSpec, parseFlags, variableOf } from '../parse/flags.ts';
 import { quoteWord, tokenize } from '../parse/tokenize.ts';
@@ -21,7 +22,7 @@ export interface Completion {
 
 /** A lookup of names in the cluster. */
 export interface CompletionQuery {
-  readonly kind: Kind;
+  readonly kind: Kind | 'faultWords';
   /** The part of the name typed so far. */
   readonly prefix: string;
 }
@@ -39,9 +40,11 @@ export interface CompletionData {
   readonly endpoints: readonly string[];
   /** Peer URLs of members that could be added, `http://n6:2380`. */
   readonly peerUrls: readonly string[];
+  /** The words that may follow these arguments of `fault`. Omitted until the grammar has been loaded. */
+  readonly faultWords?: (typed: readonly string[]) => readonly string[];
 }
 
-type Kind = Exclude<keyof CompletionData, 'memberNames'>;
+type Kind = Exclude<keyof CompletionData, 'memberNames' | 'faultWords'>;
 /** The source of candidates for a position: a kind of cluster data, or a fixed list. */
 type CandidateSource = Kind | readonly string[];
 
@@ -102,7 +105,7 @@ const ARGUMENTS: Readonly<Record<string, readonly CandidateSource[]>> = {
 };
 
 /** Programs offered at the prompt in addition to etcdctl's commands. */
-const PROGRAMS = ['clear', 'curl', 'etcdctl'];
+const PROGRAMS = ['clear', 'curl', 'etcdctl', 'fault'];
 
 /**
  * Completes the word at the cursor.
@@ -112,11 +115,14 @@ const PROGRAMS = ['clear', 'curl', 'etcdctl'];
  */
 export function complete(line: string, cursor: number, known: CompletionData): Completion {
   const from = wordStart(line, cursor);
-  const before = tokenize(line.slice(0, from), () => '');
+  const before = tokenize(escapeFaultOperators(line.slice(0, from)), () => '');
   const typed = readWord(line.slice(from, cursor));
   if (!before.ok || typed === undefined) return { from, to: cursor, candidates: [], wanted: undefined };
   const { words } = before.value;
-  const offer = words[0] === 'curl' ? offerUrls(typed, known) : offerFor(words, typed);
+  if (words[0] === 'fault' && known.faultWords === undefined)
+    return { from, to: cursor, candidates: [], wanted: { kind: 'faultWords', prefix: typed } };
+  const offer: Offer =
+    words[0] === 'fault' ? { place: known.faultWords?.(words.slice(1)) } : words[0] === 'curl' ? offerUrls(typed, known) : offerFor(words, typed);
   const { place, head = '' } = offer;
   const available = place === undefined ? [] : typeof place === 'string' ? known[place] : place;
   const rest = typed.slice(head.length);

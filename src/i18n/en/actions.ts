@@ -128,6 +128,28 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     leftOut: ({ link }) => `old latency ${link}`.trim(),
   },
   ...messageActions,
+  pauseClient: {
+    label: ({ text }) => [`pause client ${text}`, 'pause'],
+    active: ({ text }) => `Client ${text} is paused`,
+    done: ({ text }) => `Client ${text} paused`,
+    leftOut: ({ text }) => `client ${text} not paused`,
+  },
+  resumeClient: {
+    label: ({ text }) => [`resume client ${text}`, 'resume'],
+    done: ({ text }) => `Client ${text} resumed`,
+    leftOut: ({ text }) => `client ${text} not resumed`,
+  },
+  isolateClient: {
+    label: ({ text }) => [`cut off client ${text}`, 'cut off'],
+    active: ({ text }) => `Client ${text} is cut off`,
+    done: ({ text }) => `Client ${text} cut off`,
+    leftOut: ({ text }) => `client ${text} not cut off`,
+  },
+  rejoinClient: {
+    label: ({ text }) => [`reconnect client ${text}`, 'reconnect'],
+    done: ({ text }) => `Client ${text} may connect again`,
+    leftOut: ({ text }) => `client ${text} not reconnected`,
+  },
   workload: {
     label: ({ text }) => (text === '' ? ['stop workload', 'stop'] : [`workload ${text}/s`, `${text}/s`]),
     done: ({ text }) =>

@@ -18,6 +18,18 @@ export const console = {
   close: (name: string) => `Close ${name}`,
   endpoint: (member: string) => `Connected to ${member}: change endpoint`,
   endpoints: 'Endpoint of this session',
+  client: (client: number) => `This session is client ${client}`,
+  clientFaults: {
+    pauseClient: 'Pause this client',
+    resumeClient: 'Resume this client',
+    isolateClient: 'Cut this client off',
+    rejoinClient: 'Reconnect this client',
+  },
+  pauseClientWhy: 'Freezes its programs and their keep-alives (kill -STOP)',
+  isolateClientWhy: 'Its programs go on, but reach no member',
+  faultInPast: 'the playhead is in the past',
+  clientPaused: 'paused',
+  clientIsolated: 'cut off',
   /** A button's label, followed by its longer name. */
   go: 'Go code',
   goTitle: 'Show as Go code',

@@ -136,6 +136,28 @@ export const actions: typeof english = {
     leftOut: ({ link }) => (link === '' ? '未更改延迟' : `未更改 ${link} 的延迟`),
   },
   ...messageActions,
+  pauseClient: {
+    label: ({ text }) => [`暂停客户端 ${text}`, '暂停'],
+    active: ({ text }) => `客户端 ${text} 已暂停`,
+    done: ({ text }) => `已暂停客户端 ${text}`,
+    leftOut: ({ text }) => `未暂停客户端 ${text}`,
+  },
+  resumeClient: {
+    label: ({ text }) => [`恢复客户端 ${text}`, '恢复'],
+    done: ({ text }) => `已恢复客户端 ${text}`,
+    leftOut: ({ text }) => `未恢复客户端 ${text}`,
+  },
+  isolateClient: {
+    label: ({ text }) => [`客户端 ${text} 断网`, '断网'],
+    active: ({ text }) => `客户端 ${text} 已断网`,
+    done: ({ text }) => `已切断客户端 ${text} 的网络`,
+    leftOut: ({ text }) => `未切断客户端 ${text} 的网络`,
+  },
+  rejoinClient: {
+    label: ({ text }) => [`恢复客户端 ${text} 的网络`, '恢复网络'],
+    done: ({ text }) => `已恢复客户端 ${text} 的网络`,
+    leftOut: ({ text }) => `未恢复客户端 ${text} 的网络`,
+  },
   workload: {
     label: ({ text }) => (text === '' ? ['停止负载', '停止'] : [`负载 ${text}/s`, `${text}/s`]),
     done: ({ text }) => (text === '' ? '后台负载已停止' : `后台负载：每秒 ${text} 个请求`),

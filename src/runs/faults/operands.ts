@@ -22,6 +22,10 @@ export interface FaultContext {
   /** Whether the member's process exists, paused or not. */
   isRunning(member: number): boolean;
   isCut(from: number, to: number): boolean;
+  /** Whether a console has this client number. Omitted: there are no consoles. */
+  readonly hasClient?: (client: number) => boolean;
+  /** An unused id for the wall that draws a partition in two. Omitted: `serve` draws none. */
+  readonly freeWall?: number;
   /** Whether the link's latency differs from the scenario's. */
   isSlowed(from: number, to: number): boolean;
   /** The message rules in effect; omitted: none. */
@@ -37,6 +41,8 @@ export interface Operand<T> {
   readonly acceptsRemoved?: boolean;
   /** The text that is assumed if the operand is omitted. Without it, the operand is required. */
   readonly default?: string;
+  /** The words that completion offers, if there are others than the example's. */
+  readonly choices?: readonly string[];
   /** The reason given when the text matches `pattern` but is invalid. Without it, an example is given. */
   readonly rule?: FaultText;
   /** Undefined if the text is invalid. `leader` has been replaced by its ordinal. */
@@ -63,6 +69,7 @@ const MEMBER_LIST = '(?:\\d+|leader)(?:,(?:\\d+|leader))*';
 
 export const MEMBERS: Operand<readonly number[]> = {
   pattern: MEMBER_LIST,
+  choices: ['leader'],
   namesMembers: true,
   read: (text) => text.split(',').map(Number),
 };
@@ -81,6 +88,7 @@ export const GROUPS: Operand<readonly (readonly number[])[]> = {
 
 /** As in a run file (`notation/links.ts`); also a single member, for all of its links. */
 export const LINKS: Operand<Links> = {
+  choices: ['all', 'leader'],
   pattern: 'all|(?:leader|[\\d,> -])+?',
   namesMembers: true,
   read(text, { dialect, members }) {

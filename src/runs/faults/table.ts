@@ -5,6 +5,7 @@
  */
 
 import type { Fault } from '../../sim/index.ts';
+import { CLIENT_FAULTS } from './families/clients.ts';
 import { LIFECYCLE_FAULTS } from './families/lifecycle.ts';
 import { LINK_FAULTS } from './families/links.ts';
 import { MACHINE_FAULTS } from './families/machine.ts';
@@ -21,6 +22,7 @@ export const FAULTS: FaultRows<Fault['type']> = {
   ...LIFECYCLE_FAULTS,
   ...MACHINE_FAULTS,
   ...MESSAGE_FAULTS,
+  ...CLIENT_FAULTS,
   ...WORKLOAD_FAULTS,
 };
 

@@ -13,7 +13,7 @@ export interface FaultLine {
   readonly members: readonly number[];
 }
 
-const FORMS = FAULT_ROWS.flatMap(([, { lines }]) => lines);
+export const FORMS = FAULT_ROWS.flatMap(([, { lines }]) => lines);
 const ORDINALS = Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1);
 
 /** Only for checking the syntax of a line. */
@@ -76,7 +76,8 @@ function wordOf(text: string): string {
   return /^[A-Za-z]*/.exec(text)?.[0] ?? '';
 }
 
-function wordsOf({ example, alias }: LineForm): readonly string[] {
+/** The words that start a line of this form. */
+export function wordsOf({ example, alias }: LineForm): readonly string[] {
   return alias === undefined ? [wordOf(example)] : [wordOf(example), alias];
 }
 

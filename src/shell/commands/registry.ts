@@ -142,7 +142,7 @@ export function commandsOf(
       return host.show(adaptResult(name, args, result), streams, hintForFailedProgram(name, args, result));
     }),
   );
-  const ours = ['etcdctl', 'etcdutl', 'curl', ...COMMAND_NAMES].map((name) =>
+  const ours = ['etcdctl', 'etcdutl', 'curl', 'fault', ...COMMAND_NAMES].map((name) =>
     own(name, async (args, context) => {
       const streams = host.streamsOf(context);
       if (name === 'watch' && isWatchUtility(args)) return host.show(await repeatCommand(host, args, context, streams), streams);

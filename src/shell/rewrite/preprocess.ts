@@ -1,4 +1,5 @@
 /** Preprocesses source text where just-bash's parser differs from bash's. */
+import { escapeFaultOperators } from '../../console/index.ts';
 import { readHighEscapes } from '../system/binaryText.ts';
 
 /** Here-documents, comments, escapes and quotes. They are masked, so that the patterns below match only outside them. */
@@ -18,7 +19,7 @@ const DECLARES = /(?<![\w$-])(declare|typeset|local|readonly|export)(?=[ \t])/g;
 
 export function preprocessSource(script: string): string {
   const quotes: string[] = [];
-  const plain = script.replace(QUOTES, (whole, ...found) => {
+  const plain = escapeFaultOperators(script).replace(QUOTES, (whole, ...found) => {
     const { comment, bytes } = found.at(-1) as { readonly comment?: string; readonly bytes?: string }; // the groups come last
     quotes.push(bytes === undefined ? whole : `$'${readHighEscapes(bytes, 'quoted')}'`);
     return comment === undefined ? QUOTE : COMMENT;

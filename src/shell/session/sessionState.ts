@@ -281,6 +281,7 @@ const PROGRAMS: ReadonlySet<string> = new Set([
   'etcdctl',
   'etcdutl',
   'curl',
+  'fault',
   'dd',
   'export',
   'unset',

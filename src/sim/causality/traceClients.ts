@@ -55,7 +55,7 @@ export function createClientObserver(recording: Recording, kernel: Kernel): Pick
 function traceClientEvent(
   recording: Recording,
   kernel: Kernel,
-  { ordinal: client, calls }: Client,
+  { ordinal: client, calls, isIsolated }: Client,
   queued: QueuedEvent,
 ): EventRef | undefined {
   const { time, event, source } = queued;
@@ -79,6 +79,7 @@ function traceClientEvent(
   const timer = (name: 'deadline' | 'backoff') =>
     record(recording, own, callRef(name, call, time), callAction(kernel, call), { kind: 'timer', timer: name, client, call });
   const pause = () => lastAction(kernel, (action) => action.type === 'pause' && action.member === member);
+  const isolation = () => lastAction(kernel, (action) => action.type === 'isolateClient' && action.client === client);
   const response = () => {
     const sentAt = time - kernel.scenario.clientLatency;
     const key = responseKey(source, sentAt, queued.sequence);
@@ -91,11 +92,12 @@ function traceClientEvent(
     case 'refuse':
       return failure(event.error, response());
     case 'unreachable': {
+      if (isIsolated) return failure({ code: 'connectionRefused' }, isolation());
       const cause = source > ADDRESS_SOURCE ? refusalRef(recording, queued) : member === 0 ? callAction(kernel, call) : pause();
       return failure({ code: 'connectionRefused' }, cause);
     }
     case 'lost':
-      return failure({ code: 'connectionLost' }, lastStop(recording, source - ADDRESS_SOURCE));
+      return failure({ code: 'connectionLost' }, source === own ? isolation() : lastStop(recording, source - ADDRESS_SOURCE));
     case 'silent':
       return failure({ code: 'connectionSilent' }, pause());
     case 'retry':

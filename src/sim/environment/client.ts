@@ -94,7 +94,7 @@ export function handleClientEvent(client: Client, event: ClientEvent): ClientEff
 function send(client: Client, before: OpenCall): ClientEffect[] {
   const { spec } = before;
   if (spec.request.type === 'watchProgress') return sendOnStream(client, before, spec.request);
-  const member = spec.endpoints[before.at] ?? 0;
+  const member = client.isIsolated ? 0 : (spec.endpoints[before.at] ?? 0);
   const call = { ...before, attempt: before.attempt + 1, member, isPausing: false, isPending: false, isSettled: false };
   client.calls.set(spec.call, call);
   const { attempt } = call;

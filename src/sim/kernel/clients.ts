@@ -1,7 +1,7 @@
 /** Runs the simulated clients: feeds them their queued events, and turns their effects into deliveries, timers and trace rows. */
 
 import { assert } from '../../base/index.ts';
-import type { ClientEffect, ClientEvent } from '../environment/client/state.ts';
+import { type ClientEffect, type ClientEvent, callsAt } from '../environment/client/state.ts';
 import { handleClientEvent } from '../environment/client.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, OUTCOME_CODE, ROW_KIND } from '../run/trace.ts';
@@ -10,6 +10,21 @@ import { hasEventBy, pushEvent, removeFirstEvent } from './eventQueue.ts';
 import { addRow } from './releaseRows.ts';
 import { CLIENT_SOURCE, type ClientNotification, enqueue, type Kernel, type KernelClient, memberOf } from './state.ts';
 import { scheduleWorkloadCall } from './workload.ts';
+
+/** Isolation resets the client's connections: both ends notice after the client latency, and drop their open calls. */
+export function setClientIsolated(kernel: Kernel, owner: KernelClient, isIsolated: boolean, time: SimTime): void {
+  const { client } = owner;
+  if (!isIsolated) delete client.isIsolated;
+  if (!isIsolated || client.isIsolated) return;
+  client.isIsolated = true;
+  const arrival = time + kernel.scenario.clientLatency;
+  for (const { ordinal: member } of kernel.members) {
+    for (const { call, attempt } of callsAt(client, member)) {
+      applyClientEffects(kernel, owner, time, [{ type: 'cancel', call, member }]);
+      notifyClient(kernel, client.ordinal, arrival, CLIENT_SOURCE + client.ordinal, owner.sequence++, { type: 'lost', call, attempt });
+    }
+  }
+}
 
 /**
  * Processes a client's queued events before `until`. A deadline also waits for all earlier events of the run, because a response
@@ -119,7 +134,7 @@ export function notifyClient(
   pushEvent(client.inbox, { time, source, sequence, event });
 }
 
-/** The client that has the call open at `time`. A member may have run ahead of it, past a deadline that is still queued. */
+/** The client that has the call open at `time`, unless it is isolated. A member may have run ahead of it, past a deadline that is still queued. */
 export function ownerOf(
   kernel: Kernel,
   call: number,
@@ -129,7 +144,7 @@ export function ownerOf(
     const open = client.calls.get(call);
     if (open === undefined) continue;
     const hasExpired = hasEventBy(inbox, time, ({ event }) => event.type === 'deadline' && event.call === call);
-    return hasExpired ? undefined : { client: ordinal, attempt: open.attempt };
+    return hasExpired || client.isIsolated ? undefined : { client: ordinal, attempt: open.attempt };
   }
   return undefined;
 }

@@ -104,7 +104,7 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
     case 'refuse':
     case 'stream': {
       const owner = ownerOf(kernel, output.call, time);
-      if (owner === undefined) return; // its client has ended the call
+      if (owner === undefined) return; // its client has ended the call, or is isolated
       const arrival = time + kernel.scenario.clientLatency;
       const p = output.type === 'answer' ? 1 : output.type === 'refuse' ? 0 : 2;
       const q = output.type === 'answer' && output.response.type === 'txn' && !output.response.succeeded ? 1 : 0;

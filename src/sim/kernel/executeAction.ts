@@ -6,7 +6,7 @@ import { cutLink, healLink, linkOf, setLatency } from '../environment/network.ts
 import type { JournalEntry } from '../run/action.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
-import { applyClientEffects } from './clients.ts';
+import { applyClientEffects, setClientIsolated } from './clients.ts';
 import { settleConnections } from './connections.ts';
 import { loseSnapshot } from './lostSnapshots.ts';
 import { applyMachineFault } from './machineFaults.ts';
@@ -107,6 +107,13 @@ export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerat
     case 'reorder':
     case 'healMessages':
       executeMessageFault(kernel, action, entry);
+      return;
+    case 'pauseClient':
+    case 'resumeClient':
+      return;
+    case 'isolateClient':
+    case 'rejoinClient':
+      setClientIsolated(kernel, clientOf(kernel, action.client), action.type === 'isolateClient', at);
       return;
     case 'workload':
       setWorkload(kernel, action, at);

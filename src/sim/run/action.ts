@@ -15,8 +15,21 @@ export interface WallLine {
   readonly y2: number;
 }
 
+/** A fault of one client, or its repair. */
+export type ClientFault =
+  /**
+   * Pauses the client's programs as SIGSTOP does. They run outside the simulation, so this changes nothing in it: `consoleClients.ts`
+   * passes it on at its time.
+   */
+  | { readonly type: 'pauseClient'; readonly client: number }
+  | { readonly type: 'resumeClient'; readonly client: number }
+  /** Resets the client's connections and refuses new ones. Requests that are in flight still reach their member. */
+  | { readonly type: 'isolateClient'; readonly client: number }
+  | { readonly type: 'rejoinClient'; readonly client: number };
+
 /** A fault or a repair. Each has a row in `runs/faults/table.ts` and in `view/fold/faults/table.ts`. */
 export type Fault =
+  | ClientFault
   /** Kills the process: memory is lost, synced writes remain. No effect on a member that is not running. */
   | { readonly type: 'crash'; readonly member: number }
   /**

@@ -1,8 +1,11 @@
 /** The types for faults in frames and on the timeline. `../fold/faults/table.ts` computes them. */
-import type { Fault, FaultOf, Machines, MessageFault, MessageRule, Workload } from '../../sim/index.ts';
+import type { ClientFault, Fault, FaultOf, Machines, MessageFault, MessageRule, Workload } from '../../sim/index.ts';
 
 /** Immutable: frames, keyframes and checkpoints share it. */
 export interface ActiveFaults {
+  /** The numbers of the clients that are paused, and of those that are isolated. */
+  readonly pausedClients: readonly number[];
+  readonly isolatedClients: readonly number[];
   /** The cuts other than walls: one entry for each isolated member, and one for all cuts by hand. */
   readonly cuts: readonly Pick<FaultOf<'cut'>, 'cause' | 'links'>[];
   readonly workload?: Workload | undefined;
@@ -24,7 +27,7 @@ export interface FaultySync {
   readonly isBlocking: boolean;
 }
 
-export const NO_FAULTS: ActiveFaults = { cuts: [], paused: [], latencies: {}, rules: [] };
+export const NO_FAULTS: ActiveFaults = { pausedClients: [], isolatedClients: [], cuts: [], paused: [], latencies: {}, rules: [] };
 
 type ProcessActionName = 'stop' | 'start' | 'pause' | 'resume' | 'timeout';
 type MachineActionName = 'diskSlow' | 'diskStall' | 'diskOk' | 'clockRate' | 'clockJump' | 'clockOk';
@@ -35,7 +38,7 @@ type LinkActionName = 'cut' | 'isolate' | 'split' | 'heal' | 'slow';
 /** The facts from which timeline labels, toasts and branch names are worded. Branches store it, so names and values must stay. */
 export interface ActionDescription {
   /** The key of its texts in `i18n`. */
-  readonly is: ProcessActionName | LifecycleActionName | MachineActionName | LinkActionName | MessageActionName | 'workload' | 'call';
+  readonly is: ProcessActionName | LifecycleActionName | MachineActionName | LinkActionName | MessageActionName | ClientFault['type'] | 'workload' | 'call';
   /** The members that it names, or the two ends of its link. Empty if it affects several links. */
   readonly members: readonly number[];
   /** The command line of a call, or a fault's argument if its texts show it; otherwise ''. */

@@ -82,6 +82,10 @@ export function addFault(state: FaultBands, fault: Fault, id: number, time: numb
     case 'delayMessage':
     case 'duplicateMessage':
     case 'dropNext':
+    case 'pauseClient':
+    case 'resumeClient':
+    case 'isolateClient':
+    case 'rejoinClient':
     case 'electionTimeout':
       return;
     default:

@@ -36,10 +36,10 @@ export const LINK_FAULTS: FaultRows<'cut' | 'heal' | 'slow'> = {
         alias: 'partition',
         help: { en: 'partition the network into these groups', zh: '按这些分组制造网络分区' },
         operands: [GROUPS],
-        faults([groups], { dialect }) {
+        faults([groups], { dialect, freeWall = dialect === 'lesson' ? 1 : undefined }) {
           const [left = [], right = []] = groups;
-          if (dialect === 'lesson' && groups.length === 2)
-            return [{ type: 'cut', cause: 'wall:1', links: linksBetween(left, right), wall: WALL }];
+          if (freeWall !== undefined && groups.length === 2)
+            return [{ type: 'cut', cause: `wall:${freeWall}`, links: linksBetween(left, right), wall: WALL }];
           const links = groups.flatMap((group) =>
             group.flatMap((from) => groups.flatMap((other) => (other === group ? [] : other.map((to) => [from, to] as const)))),
           );

@@ -23,6 +23,7 @@ const message = requiredField(TYPE_FIELD, 'The type of message; peer: any of etc
 const id = requiredField(inBothForms(integer(0, UNLIMITED)), 'The id of the message; if it is not in flight, nothing happens');
 
 const TYPE: Operand<LinkMessageType> = {
+  choices: RAFT_MESSAGE_TYPES,
   // `next` and the words for links are not types, so a line that lacks its type is answered with an example.
   pattern: '(?!(?:next|all|leader)\\b)[A-Za-z]+',
   rule: { en: `the message types are ${RAFT_MESSAGE_TYPES.join(', ')}`, zh: `消息类型有 ${RAFT_MESSAGE_TYPES.join('、')}` },

@@ -101,6 +101,8 @@ export interface Client {
   readonly renewed: Map<string, Bytes | undefined>;
   /** Tokens with which a keep-alive was rejected, keyed like `renewed`. */
   readonly stale: Set<string>;
+  /** Present while it can reach no member. */
+  isIsolated?: true;
 }
 
 /** A client without calls. */
@@ -110,8 +112,8 @@ export function createClient(seed: number, ordinal: number): Client {
 
 /** A copy that behaves exactly as the original would. */
 export function cloneClient(client: Client): Client {
-  const { ordinal, prng, calls, renewed, stale } = client;
-  return { ordinal, prng: clonePrng(prng), calls: new Map(calls), renewed: new Map(renewed), stale: new Set(stale) };
+  const { prng, calls, renewed, stale } = client;
+  return { ...client, prng: clonePrng(prng), calls: new Map(calls), renewed: new Map(renewed), stale: new Set(stale) };
 }
 
 /** A call that is open at a member. `once` marks a client that does not use etcd's library. */

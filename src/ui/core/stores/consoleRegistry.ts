@@ -1,6 +1,7 @@
 /** Maps each run to its console store, which is created on first use and garbage collected with the run. */
-import { describeHelp, type Messages } from '../../../i18n/index.ts';
+import { describeHelp, type Language, type Messages } from '../../../i18n/index.ts';
 import { loadSnapshotReader, type Run } from '../../../workers/index.ts';
+import { loadFaultCommand } from '../run/faultCommand.ts';
 import { type ConsoleOptions, type ConsoleStore, createConsoles, type Sessions } from './consoles.ts';
 import { bytesOf, download } from './downloadFile.ts';
 
@@ -10,7 +11,7 @@ export interface ConsoleRegistry {
   /** Undefined: the run has no store yet. */
   sessionsOf(run: Run): Sessions | undefined;
   /** Sets the language of `--help` and of notices. */
-  setMessages(messages: Messages): void;
+  setMessages(messages: Messages, language: Language): void;
 }
 
 export interface ConsoleRegistryOptions {
@@ -31,6 +32,7 @@ export interface ConsoleRegistryOptions {
 export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMessages: Messages): ConsoleRegistry {
   const consoles = new WeakMap<Run, ConsoleStore>();
   let messages = initialMessages;
+  let language: Language = 'en';
   function of(run: Run): ConsoleStore {
     let store = consoles.get(run);
     if (store === undefined) {
@@ -38,6 +40,7 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
         ...options,
         helpText: (key) => describeHelp(messages, key),
         shellResetText: () => messages.console.shellReset,
+        loadFaults: () => loadFaultCommand(run, () => ({ messages, language, hasClient: (client) => of(run).getState().shell(client) !== undefined })),
         save: download,
         readSnapshot: async (file) => (await loadSnapshotReader()).snapshotStatus(file),
         offerRestore: (name, file) => options.offerRestore(new File([bytesOf(file)], name)),
@@ -52,8 +55,9 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
   return {
     storeFor: of,
     sessionsOf: (run) => consoles.get(run)?.getState(),
-    setMessages(next) {
-      messages = next;
+    setMessages(nextMessages, nextLanguage) {
+      messages = nextMessages;
+      language = nextLanguage;
     },
   };
 }

@@ -104,6 +104,8 @@ export interface ConsoleOptions {
   /** For `etcdutl`; see {@link ShellOptions}. */
   readonly readSnapshot?: NonNullable<ShellOptions['readSnapshot']>;
   readonly offerRestore?: NonNullable<ShellOptions['offerRestore']>;
+  /** For `fault`. */
+  readonly loadFaults?: NonNullable<ShellOptions['loadFaults']>;
   /** Whether commands start a branch even at the live edge. Default: false. */
   readonly isReadOnly?: (run: Run) => boolean;
   /** Whether the screen is wide enough for two panes. If not, only the active session is visible. */
@@ -179,6 +181,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
           scripts,
           ...(options.readSnapshot === undefined ? {} : { readSnapshot: options.readSnapshot }),
           ...(options.offerRestore === undefined ? {} : { offerRestore: options.offerRestore }),
+          loadFaults: options.loadFaults,
           timestampOf: (at) => formatTimestamp(run.scenario.epoch, at),
           enrichHint: (hint, own) => diagnoseHint(run.frame(), hint, own, client),
           initialState: before && { ...restoredSession(before, options), endpoints: endpointsOf(run, member) },

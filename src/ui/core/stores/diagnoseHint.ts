@@ -29,11 +29,11 @@ import {
 export function diagnoseHint(frame: Frame, hint: Hint, own: string | undefined, client = 0): Hint {
   switch (hint.code) {
     case 'deadline':
-      return { ...hint, trouble: diagnoseEndpoints(frame, hint.endpoints, own), ...outcomeFor(frame, client) };
+      return { ...hint, trouble: diagnoseEndpoints(frame, hint.endpoints, own, client), ...outcomeFor(frame, client) };
     case 'watchWithoutLeader':
-      return { ...hint, trouble: diagnoseEndpoints(frame, hint.endpoints, own) };
+      return { ...hint, trouble: diagnoseEndpoints(frame, hint.endpoints, own, client) };
     case 'refused': {
-      const trouble = hint.endpoints === undefined ? undefined : diagnoseEndpoints(frame, hint.endpoints, own);
+      const trouble = hint.endpoints === undefined ? undefined : diagnoseEndpoints(frame, hint.endpoints, own, client);
       const room = hint.error === 'noSpace' ? spaceRecoveryFor(frame, client) : undefined;
       return { ...hint, trouble, ...outcomeFor(frame, client), ...(room === undefined ? {} : { room }) };
     }
@@ -69,7 +69,8 @@ export function withSettledIndex(hint: OpenHint, became: number | undefined): Hi
 /** The outcome of this client's latest request, if the frame still has it. */
 function outcomeFor(frame: Frame, client: number): { readonly outcome?: WriteOutcome; readonly open?: OpenWrite } {
   const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch');
-  if (call === undefined) return {};
+  // A request of an isolated client may never have been sent, so the latest one in the frame need not be the one that failed.
+  if (call === undefined || frame.faults.isolatedClients.includes(client)) return {};
   const outcome = outcomeOf(frame, call);
   return outcome === 'open' ? { outcome, open: { call: call.id } } : { outcome };
 }
@@ -97,7 +98,8 @@ function spaceRecoveryFor(frame: Frame, client: number): SpaceRecoveryStep | und
 }
 
 /** Diagnoses the first of the endpoints that cannot answer. */
-function diagnoseEndpoints(frame: Frame, endpoints: readonly string[], own: string | undefined): Diagnosis | undefined {
+function diagnoseEndpoints(frame: Frame, endpoints: readonly string[], own: string | undefined, client: number): Diagnosis | undefined {
+  if (frame.faults.isolatedClients.includes(client)) return { is: 'isolatedClient', client };
   const ordinals = ordinalsOf(frame, endpoints, own);
   const asked = ordinals.filter((ordinal) => ordinal > 0);
   if (asked.length === 0)

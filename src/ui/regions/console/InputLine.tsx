@@ -10,6 +10,7 @@ import {
   wantsInput,
   wantsSecret,
 } from '../../../console/index.ts';
+import { loadRunFormat } from '../../../workers/index.ts';
 import { useHeldKey } from '../../core/keyboardShortcuts.ts';
 import type { ConsoleTab } from '../../core/stores/consoles.ts';
 import { applyCompletion, type CompletionList } from './Completions.tsx';
@@ -58,7 +59,9 @@ export function InputLine(props: InputLineProps) {
       acceptCompletion(line, completion);
       return;
     }
-    namesOf(completion.wanted.prefix).then(
+    const { kind, prefix } = completion.wanted;
+    const lookup: Promise<Partial<CompletionData>> = kind === 'faultWords' ? loadRunFormat().then(({ nextFaultWords }) => ({ faultWords: nextFaultWords })) : namesOf(prefix);
+    lookup.then(
       (names) => {
         // Discards the result if the line has changed meanwhile.
         if (shell?.state().input === line.text) acceptCompletion(line, completeLine(line, { ...known, ...names }));

@@ -2,7 +2,7 @@
 import type { KeyboardEvent } from 'react';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { PHONE, useMedia, useRunState } from '../../core/hooks.ts';
+import { PHONE, useFrame, useMedia, useRunState } from '../../core/hooks.ts';
 import { isBlocked } from '../../core/stores/consolePanes.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
 import styles from './ConsolePane.module.css';
@@ -51,6 +51,7 @@ export function SessionTabs({ store, tabs, active, standings, panel, canClose, o
             >
               {standing !== undefined && <RoleGlyph standing={standing} />}
               <span className={styles.tabName}>{name}</span>
+              <ClientFaults client={tab.client} />
               {atLive && tab.session.nextLine > tab.seen && (
                 <span className={styles.unread}>
                   <span className="visually-hidden">{messages.news}</span>
@@ -60,6 +61,7 @@ export function SessionTabs({ store, tabs, active, standings, panel, canClose, o
             {isActive && (
               <EndpointMenu
                 standings={standings}
+                client={tab.client}
                 member={tab.member}
                 onChoose={(member) => store.getState().setMember(tab.client, member)}
               />
@@ -97,6 +99,19 @@ export function SessionTabs({ store, tabs, active, standings, panel, canClose, o
         </svg>
       </button>
     </div>
+  );
+}
+
+/** Says that the session's client is paused or cut off. */
+function ClientFaults({ client }: { readonly client: number }) {
+  const { clientPaused, clientIsolated } = useMessages().console;
+  const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(client));
+  const isIsolated = useFrame(({ faults }) => faults.isolatedClients.includes(client));
+  return (
+    <>
+      {isPaused && <span className={styles.clientFault}>{clientPaused}</span>}
+      {isIsolated && <span className={styles.clientFault}>{clientIsolated}</span>}
+    </>
   );
 }
 

@@ -6,11 +6,13 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useRun } from '../../core/hooks.ts';
 import { createConsoleRegistry } from '../../core/stores/consoleRegistry.ts';
 import type { ConsoleStore, Consoles } from '../../core/stores/consoles.ts';
+import { useLanguage } from '../../features/annotations/useLanguage.ts';
 import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
 
 export function useConsoles(): { readonly store: ConsoleStore; readonly consoles: Consoles } {
   const messages = useMessages();
   const { branches, consoles: getRegistry, media, overlay, pageState, runs, scheduler, sessions } = useApp();
+  const language = useLanguage();
   const run = useRun();
   const registry = getRegistry(() =>
     createConsoleRegistry(
@@ -30,7 +32,7 @@ export function useConsoles(): { readonly store: ConsoleStore; readonly consoles
       messages,
     ),
   );
-  useEffect(() => registry.setMessages(messages), [registry, messages]);
+  useEffect(() => registry.setMessages(messages, language), [registry, messages, language]);
   const store = registry.storeFor(run);
   return { store, consoles: useSyncExternalStore(store.subscribe, store.getState) };
 }

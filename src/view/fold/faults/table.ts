@@ -7,6 +7,7 @@ import { type Action, type Fault, type FaultOf, isFault } from '../../../sim/ind
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
 import type { Fold } from '../state.ts';
+import { CLIENT_VIEWS } from './clients.ts';
 import type { FaultView, FaultViews } from './faultView.ts';
 import { LIFECYCLE_VIEWS } from './lifecycle.ts';
 import { LINK_VIEWS } from './links.ts';
@@ -21,6 +22,7 @@ const FAULT_VIEWS: FaultViews<Fault['type']> = {
   ...LIFECYCLE_VIEWS,
   ...MACHINE_VIEWS,
   ...MESSAGE_VIEWS,
+  ...CLIENT_VIEWS,
   ...WORKLOAD_VIEWS,
 };
 

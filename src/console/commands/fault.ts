@@ -1,0 +1,21 @@
+/** `fault LINE`: injects a fault into the simulated cluster. The grammar is injected (`ProgramIo.loadFaults`). */
+import { assert, utf8Encode } from '../../base/index.ts';
+import { type Program, print, printError } from '../program/effects.ts';
+
+/** µs between two checks whether the fault has taken effect. */
+const POLL_INTERVAL = 100;
+
+/** Exits once the fault has taken effect, so that the next command sees it. */
+export function* fault(args: readonly string[]): Program {
+  const reply = yield { type: 'fault', line: toAscii(args.join(' ')) };
+  assert(reply.type === 'fault', 'a fault is answered by its result', { reply: reply.type });
+  const { output, exit, isPending } = reply.result;
+  while (isPending?.()) yield { type: 'sleep', duration: POLL_INTERVAL };
+  yield* (exit === 0 ? print : printError)(utf8Encode(output));
+  return exit;
+}
+
+/** Replaces what a Chinese input method types for digits and punctuation. */
+function toAscii(line: string): string {
+  return line.normalize('NFKC').replaceAll('、', ',').replaceAll('。', '.').replace(/[》→]/g, '>').replace(/[–—]+/g, '-').replace(/\s+/g, ' ').trim();
+}

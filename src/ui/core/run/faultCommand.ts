@@ -1,0 +1,27 @@
+/** Carries out `fault LINE` in a run. The grammar is lazy-loaded. */
+import type { FaultResult } from '../../../console/index.ts';
+import { formatAction, type Language, type Messages } from '../../../i18n/index.ts';
+import { describeFault } from '../../../view/index.ts';
+import { loadRunFormat, type Run } from '../../../workers/index.ts';
+import { faultContextOf } from './faultContext.ts';
+
+export interface FaultPrompt {
+  readonly messages: Messages;
+  readonly language: Language;
+  readonly hasClient: (client: number) => boolean;
+}
+
+/** @param prompt read for each line */
+export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Promise<(line: string) => FaultResult> {
+  const { readFaultCommand } = await loadRunFormat();
+  return (line) => {
+    const { messages, language, hasClient } = prompt();
+    const frame = run.frame();
+    const freeWall = Math.max(0, ...frame.walls.map(({ id }) => id)) + 1;
+    const { faults, output, exit } = readFaultCommand(line, { ...faultContextOf(frame), hasClient, freeWall }, language);
+    if (!faults.every((fault) => run.act(fault))) return { output: `fault: ${messages.console.faultInPast}\n`, exit: 1 };
+    const nameOf = (member: number) => frame.members[member - 1]?.name ?? `n${member}`;
+    const done = faults.map((fault) => `${formatAction(messages, describeFault(fault), nameOf).done}\n`);
+    return { output: output + done.join(''), exit, isPending: () => faults.some((fault) => run.pendingActions().includes(fault)) };
+  };
+}
