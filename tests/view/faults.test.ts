@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { ENGLISH, formatAction } from '../../src/i18n/index.ts';
 import { advanceInline, createInlineRun, type Fault, freshScenario, MILLISECOND, packRows } from '../../src/sim/index.ts';
 import {
+  activeFaultsOf,
   createFrameBuilder,
   createRecording,
   describeFault,
@@ -112,4 +113,30 @@ test.each<[Fault, string, string, string]>([
 ])('%j has a timeline label, a toast and a branch name', (fault, ...texts) => {
   const { label, done, branch } = formatAction(ENGLISH, describeFault(fault), (member) => `n${member}`);
   expect([label[0], done, branch]).toEqual(texts);
+});
+
+test('the active faults are listed at the playhead, and each undo ends its own fault only', () => {
+  const linksOf = (member: number) => [1, 2, 3].flatMap((other) => (other === member ? [] : ([[member, other], [other, member]] as const)));
+  const faults: readonly Fault[] = [
+    { type: 'crash', member: 3 },
+    { type: 'pause', member: 2 },
+    { type: 'cut', cause: 'wall:1', links: linksOf(1), wall: { x1: 0, y1: 0, x2: 1, y2: 1 } },
+    { type: 'cut', cause: 'isolate:2', links: linksOf(2) },
+    { type: 'cut', cause: 'hand', links: [[2, 1]] },
+    { type: 'slow', links: BOTH_WAYS, latency: 200 * MILLISECOND },
+    { type: 'isolateClient', client: 4 },
+  ];
+  const listAfter = (...more: readonly Fault[]) => activeFaultsOf(oneAfterAnother(...faults, ...more).frameAt());
+  const all = listAfter();
+  expect(all.map(({ description }) => formatAction(ENGLISH, description, (member) => `n${member}`).active)).toEqual([
+    'n3 is down',
+    'n2 is paused',
+    'Partition: n1 cut off from the others',
+    'n2 is isolated',
+    'Link n2 → n1 is cut',
+    '200 ms latency on n1 – n2',
+    'Client 4 is cut off',
+  ]);
+  expect(activeFaultsOf(oneAfterAnother(...faults).frameAt(2.5))).toEqual(all.slice(0, 2));
+  for (const fault of all) expect(listAfter(...fault.undo)).toEqual(all.filter((other) => other !== fault));
 });

@@ -1,6 +1,6 @@
 /** Parses the control lines of a served cluster: `stop 2`, `slow 1-3 200ms`, `time x10`. */
 import { fail, ok, type Result } from '../../base/index.ts';
-import { FAULT_HELP, FAULT_WORDS, type FaultContext, faultsOfLine, parseFaultLine } from '../../runs/index.ts';
+import { FAULT_HELP, FAULT_NOTES, formatFaultHelp, FAULT_WORDS, type FaultContext, faultsOfLine, parseFaultLine } from '../../runs/index.ts';
 import type { Action } from '../../sim/index.ts';
 
 export type ControlCommand =
@@ -17,11 +17,7 @@ const COMMAND_HELP = [
   ['status', 'show the member states and the leader'],
 ] as const;
 
-export const CONTROL_HELP = `${[...FAULT_HELP.map(([example, { en }]) => [example, en] as const), ...COMMAND_HELP].map(([example, help]) => `${example.padEnd(24)} ${help}`).join('\n')}
-
-Links are 1-3, 1>3 (one direction), 1,2-3,4 (between groups), 2 (all links of a member) or all.
-In place of a member's number, leader means the current leader: stop leader, slow leader 200ms
-`;
+export const CONTROL_HELP = `${formatFaultHelp([...FAULT_HELP.map(([example, { en }]) => [example, en] as const), ...COMMAND_HELP])}\n${FAULT_NOTES.en}`;
 
 const NAMES = [...FAULT_WORDS, 'reset', 'seed', 'time', 'status'];
 const MAX_PACE = 100;

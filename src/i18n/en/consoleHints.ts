@@ -163,7 +163,7 @@ export const consoleHints = {
     timeoutDueToConnectionLost: 'The member lost its connection to the leader while the request was in progress.',
     tooManyRequests: 'Too many requests are pending.',
     requestTooLarge: 'A request is limited to 1.5 MiB.',
-    connectionLost: 'The member went down before it responded.',
+    connectionLost: 'The connection was lost before the member responded.',
     corrupt: 'A member’s store differs from the others’ (CORRUPT alarm). Writes are rejected until alarm disarm.',
     leaseTtlTooLarge: 'A lease’s TTL is limited to 9,000,000,000 s.',
     duplicateKey: 'Each branch of a transaction may write a key only once.',

@@ -138,7 +138,7 @@ export const consoleHints: typeof english = {
     timeoutDueToConnectionLost: '请求处理期间，该节点与 Leader 的连接中断。',
     tooManyRequests: '积压的请求过多。',
     requestTooLarge: '单个请求不能超过 1.5 MiB。',
-    connectionLost: '节点在响应之前宕机了。',
+    connectionLost: '节点还没响应，连接就断开了。',
     corrupt: '节点间数据不一致（CORRUPT 告警），执行 alarm disarm 之前拒绝写入。',
     leaseTtlTooLarge: '租约的 TTL 不能超过 9,000,000,000 秒。',
     duplicateKey: '事务的一个分支里，每个 key 最多写一次。',

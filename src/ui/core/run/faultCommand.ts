@@ -22,6 +22,8 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
     if (!faults.every((fault) => run.act(fault))) return { output: `fault: ${messages.console.faultInPast}\n`, exit: 1 };
     const nameOf = (member: number) => frame.members[member - 1]?.name ?? `n${member}`;
     const done = faults.map((fault) => `${formatAction(messages, describeFault(fault), nameOf).done}\n`);
-    return { output: output + done.join(''), exit, isPending: () => faults.some((fault) => run.pendingActions().includes(fault)) };
+    // A command that waited for the pause of its own client would be paused too, and block the line that resumes it.
+    const awaited = faults.filter(({ type }) => type !== 'pauseClient');
+    return { output: output + done.join(''), exit, isPending: () => awaited.some((fault) => run.pendingActions().includes(fault)) };
   };
 }
