@@ -19,6 +19,7 @@ export { beginGrpc } from './grpc/dispatch.ts';
 export { COMMAND_NAMES } from './parse/commandTable.ts';
 export { unclosedQuoteIn } from './parse/detectContinuation.ts';
 export { endlessCommand } from './parse/endlessCommands.ts';
+export { escapeFaultOperators } from './parse/faultOperators.ts';
 export { type HelpKey, type HelpTexts, helpKeys } from './parse/help.ts';
 export { formatMissingProgram, hintForFailedProgram, hintForProgram, isHostProgram } from './parse/hostPrograms.ts';
 export { keyOfLine } from './parse/keyOfLine.ts';
@@ -32,7 +33,7 @@ export type { FailedAttempt } from './program/clientRetryWarnings.ts';
 export { type CollectedRun, collectRun } from './program/collectOutput.ts';
 export type { ConsoleTarget, TargetCall, TargetHandle, TargetStream } from './program/consoleTarget.ts';
 export { defaultWatch, rangeRequest } from './program/defaultRequests.ts';
-export type { Effect, ExitCode, OutcomeOf, Program, Reply, StreamEvent, StreamNumber } from './program/effects.ts';
+export type { Effect, ExitCode, FaultResult, OutcomeOf, Program, Reply, StreamEvent, StreamNumber } from './program/effects.ts';
 export { diagnoseUnknownAddress, memberAt, withLocalhostAs, withoutBrackets } from './program/endpointAddress.ts';
 export { type Hint, type HintContext, type HostFeature, hintFor } from './program/hints.ts';
 export { runProgram } from './program/interpretEffects.ts';
@@ -78,5 +79,3 @@ export {
   complete,
   EMPTY_COMPLETION_DATA,
 } from './session/tabCompletion.ts';
-export { escapeFaultOperators } from './parse/faultOperators.ts';
-export type { FaultResult } from './program/effects.ts';

@@ -124,7 +124,8 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
   let nextCall = firstCall;
   const pauses: PauseChange[] = [];
   const pauseListeners = new Map<number, (isPaused: boolean) => void>();
-  const isPausedAt = (client: number, time: SimTime) => pauses.findLast((each) => each.client === client && each.time <= time)?.isPaused ?? false;
+  const isPausedAt = (client: number, time: SimTime) =>
+    pauses.findLast((each) => each.client === client && each.time <= time)?.isPaused ?? false;
   /** During a callback, the time of its notification. */
   let instant: SimTime | undefined;
   const now = () => instant ?? live();
@@ -284,7 +285,10 @@ function pauseChangeOf({ at: time, action }: JournalEntry): readonly PauseChange
 }
 
 /** Merges by time. An action precedes the notifications of its instant. */
-function inOrder(changes: readonly PauseChange[], news: readonly ClientNotification[]): readonly (ClientNotification | PauseChange)[] {
+function inOrder(
+  changes: readonly PauseChange[],
+  news: readonly ClientNotification[],
+): readonly (ClientNotification | PauseChange)[] {
   return changes.length === 0 ? news : [...changes, ...news].sort((a, b) => a.time - b.time);
 }
 

@@ -11,8 +11,12 @@ async function enter(...lines: readonly string[]): Promise<{ readonly output: st
   const result = { output: '', exit: -1 };
   const terminal = new Terminal({
     members: 5,
-    onOutput: (_, data) => void (result.output += utf8Decode(data)),
-    onDone: ({ exit }) => void (result.exit = exit),
+    onOutput: (_, data) => {
+      result.output += utf8Decode(data);
+    },
+    onDone: ({ exit }) => {
+      result.exit = exit;
+    },
   });
   for (const line of lines) await terminal.enter(line, 30 * SECOND);
   return result;

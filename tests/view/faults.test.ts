@@ -116,7 +116,15 @@ test.each<[Fault, string, string, string]>([
 });
 
 test('the active faults are listed at the playhead, and each undo ends its own fault only', () => {
-  const linksOf = (member: number) => [1, 2, 3].flatMap((other) => (other === member ? [] : ([[member, other], [other, member]] as const)));
+  const linksOf = (member: number) =>
+    [1, 2, 3].flatMap((other) =>
+      other === member
+        ? []
+        : ([
+            [member, other],
+            [other, member],
+          ] as const),
+    );
   const faults: readonly Fault[] = [
     { type: 'crash', member: 3 },
     { type: 'pause', member: 2 },

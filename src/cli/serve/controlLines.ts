@@ -1,6 +1,14 @@
 /** Parses the control lines of a served cluster: `stop 2`, `slow 1-3 200ms`, `time x10`. */
 import { fail, ok, type Result } from '../../base/index.ts';
-import { FAULT_HELP, FAULT_NOTES, formatFaultHelp, FAULT_WORDS, type FaultContext, faultsOfLine, parseFaultLine } from '../../runs/index.ts';
+import {
+  FAULT_HELP,
+  FAULT_NOTES,
+  FAULT_WORDS,
+  type FaultContext,
+  faultsOfLine,
+  formatFaultHelp,
+  parseFaultLine,
+} from '../../runs/index.ts';
 import type { Action } from '../../sim/index.ts';
 
 export type ControlCommand =

@@ -1,8 +1,8 @@
 /** The interactive mode of `etcdscope shell`: a readline loop in which virtual time follows real time. */
 import { createInterface, type Interface } from 'node:readline';
 import { setTimeout } from 'node:timers/promises';
-import { nextFaultWords } from '../../runs/index.ts';
 import { complete, decodeNewlines, encodeNewlines, type Shell, withMultilineInput } from '../../console/index.ts';
+import { nextFaultWords } from '../../runs/index.ts';
 import { MILLISECOND } from '../../sim/index.ts';
 import type { Terminal } from './terminal.ts';
 

@@ -1,11 +1,12 @@
 /** Runs the page's console headlessly against its own inline cluster, in virtual time. */
 import { setImmediate } from 'node:timers/promises';
 import { type Bytes, formatHex, utf8Decode, utf8Encode } from '../../base/index.ts';
-import { type FaultResult,
+import {
   type CompletionData,
   countCommands,
   createShell,
   diagnoseUnknownAddress,
+  type FaultResult,
   type Hint,
   isRepeatedHint,
   memberAt,
@@ -13,10 +14,19 @@ import { type FaultResult,
   type Shell,
 } from '../../console/index.ts';
 import { snapshotStatus } from '../../engine/server/index.ts';
-import { formatAction, describeHelp, ENGLISH } from '../../i18n/index.ts';
-import { createScripts } from '../../shell/index.ts';
+import { describeHelp, ENGLISH, formatAction } from '../../i18n/index.ts';
 import { readFaultCommand } from '../../runs/index.ts';
-import { actInline, advanceInline, createInlineRun, freshScenario, type InlineRun, MILLISECOND, namesOf, SECOND } from '../../sim/index.ts';
+import { createScripts } from '../../shell/index.ts';
+import {
+  actInline,
+  advanceInline,
+  createInlineRun,
+  freshScenario,
+  type InlineRun,
+  MILLISECOND,
+  namesOf,
+  SECOND,
+} from '../../sim/index.ts';
 import { describeFault } from '../../view/index.ts';
 import { controlContextOf } from '../serve/controlContext.ts';
 import { createInlineDriver, type InlineDriver } from '../transcript/inlineDriver.ts';

@@ -17,5 +17,12 @@ export function* fault(args: readonly string[]): Program {
 
 /** Replaces what a Chinese input method types for digits and punctuation. */
 function toAscii(line: string): string {
-  return line.normalize('NFKC').replaceAll('、', ',').replaceAll('。', '.').replace(/[》→]/g, '>').replace(/[–—]+/g, '-').replace(/\s+/g, ' ').trim();
+  return line
+    .normalize('NFKC')
+    .replaceAll('、', ',')
+    .replaceAll('。', '.')
+    .replace(/[》→]/g, '>')
+    .replace(/[–—]+/g, '-')
+    .replace(/\s+/g, ' ')
+    .trim();
 }

@@ -1,7 +1,7 @@
 /** The interface between a running program and its caller: output callbacks, wait states, standard input and exit status. */
 import type { Bytes } from '../../base/index.ts';
 import type { UnaryRequest } from '../../engine/server/api/index.ts';
-import type { ExitCode, SavedSnapshot, FaultResult } from './effects.ts';
+import type { ExitCode, FaultResult, SavedSnapshot } from './effects.ts';
 import type { Hint } from './hints.ts';
 
 /** How a program ended. */

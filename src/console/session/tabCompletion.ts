@@ -122,7 +122,11 @@ export function complete(line: string, cursor: number, known: CompletionData): C
   if (words[0] === 'fault' && known.faultWords === undefined)
     return { from, to: cursor, candidates: [], wanted: { kind: 'faultWords', prefix: typed } };
   const offer: Offer =
-    words[0] === 'fault' ? { place: known.faultWords?.(words.slice(1)) } : words[0] === 'curl' ? offerUrls(typed, known) : offerFor(words, typed);
+    words[0] === 'fault'
+      ? { place: known.faultWords?.(words.slice(1)) }
+      : words[0] === 'curl'
+        ? offerUrls(typed, known)
+        : offerFor(words, typed);
   const { place, head = '' } = offer;
   const available = place === undefined ? [] : typeof place === 'string' ? known[place] : place;
   const rest = typed.slice(head.length);

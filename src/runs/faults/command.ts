@@ -38,11 +38,21 @@ export function readFaultCommand(line: string, context: FaultContext, language: 
   if (word === 'help' || [word, ...others].some((each) => each === '' || each === '--help' || each === '-h')) {
     const own = FORMS.filter((form) => wordsOf(form).includes(word)).map(({ example, help }) => [example, help] as const);
     const rows = (own.length > 0 ? own : FAULT_HELP).map(([example, help]) => [example, help[language]] as const);
-    return { faults: [], output: [USAGE[language], formatFaultHelp(rows), FAULT_NOTES[language]].join('\n'), exit: line === '' ? 2 : 0 };
+    return {
+      faults: [],
+      output: [USAGE[language], formatFaultHelp(rows), FAULT_NOTES[language]].join('\n'),
+      exit: line === '' ? 2 : 0,
+    };
   }
   const parsed = parseFaultLine(line);
   if (parsed === undefined)
-    return error({ en: `unknown word “${word}”; there is ${FAULT_WORDS.join(', ')}`, zh: `未知的故障“${word}”；可用的有 ${FAULT_WORDS.join('、')}` }, 2);
+    return error(
+      {
+        en: `unknown word “${word}”; there is ${FAULT_WORDS.join(', ')}`,
+        zh: `未知的故障“${word}”；可用的有 ${FAULT_WORDS.join('、')}`,
+      },
+      2,
+    );
   if (!parsed.ok) return error(parsed.error, 2);
   const faults = faultsOfLine(parsed.value, context);
   if (!faults.ok) return error(faults.error, 1);

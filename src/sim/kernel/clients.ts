@@ -21,7 +21,11 @@ export function setClientIsolated(kernel: Kernel, owner: KernelClient, isIsolate
   for (const { ordinal: member } of kernel.members) {
     for (const { call, attempt } of callsAt(client, member)) {
       applyClientEffects(kernel, owner, time, [{ type: 'cancel', call, member }]);
-      notifyClient(kernel, client.ordinal, arrival, CLIENT_SOURCE + client.ordinal, owner.sequence++, { type: 'lost', call, attempt });
+      notifyClient(kernel, client.ordinal, arrival, CLIENT_SOURCE + client.ordinal, owner.sequence++, {
+        type: 'lost',
+        call,
+        attempt,
+      });
     }
   }
 }

@@ -38,7 +38,15 @@ type LinkActionName = 'cut' | 'isolate' | 'split' | 'heal' | 'slow';
 /** The facts from which timeline labels, toasts and branch names are worded. Branches store it, so names and values must stay. */
 export interface ActionDescription {
   /** The key of its texts in `i18n`. */
-  readonly is: ProcessActionName | LifecycleActionName | MachineActionName | LinkActionName | MessageActionName | ClientFault['type'] | 'workload' | 'call';
+  readonly is:
+    | ProcessActionName
+    | LifecycleActionName
+    | MachineActionName
+    | LinkActionName
+    | MessageActionName
+    | ClientFault['type']
+    | 'workload'
+    | 'call';
   /** The members that it names, or the two ends of its link. Empty if it affects several links. */
   readonly members: readonly number[];
   /** The command line of a call, or a fault's argument if its texts show it; otherwise ''. */

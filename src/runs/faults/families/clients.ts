@@ -23,7 +23,12 @@ export const CLIENT_FAULTS: FaultRows<ClientFault['type']> = {
   }),
 };
 
-function clientRow(type: ClientFault['type'], about: string, example: string, help: FaultText): FaultRow<{ readonly client: number }> {
+function clientRow(
+  type: ClientFault['type'],
+  about: string,
+  example: string,
+  help: FaultText,
+): FaultRow<{ readonly client: number }> {
   return {
     key: type,
     version: 2,
@@ -32,7 +37,10 @@ function clientRow(type: ClientFault['type'], about: string, example: string, he
     lines: [lineForm({ example, help, operands: [CLIENT_NUMBER], faults: ([client]) => [{ type, client }] })],
     refuse({ client }, { hasClient }) {
       if (hasClient === undefined)
-        return { en: 'only a console can be paused or cut off; pause a real client with kill -STOP', zh: '只能暂停或切断终端；真实客户端请用 kill -STOP 暂停' };
+        return {
+          en: 'only a console can be paused or cut off; pause a real client with kill -STOP',
+          zh: '只能暂停或切断终端；真实客户端请用 kill -STOP 暂停',
+        };
       return hasClient(client) ? undefined : { en: `there is no client ${client}`, zh: `没有客户端 ${client}` };
     },
   };

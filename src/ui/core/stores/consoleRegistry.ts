@@ -40,7 +40,12 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
         ...options,
         helpText: (key) => describeHelp(messages, key),
         shellResetText: () => messages.console.shellReset,
-        loadFaults: () => loadFaultCommand(run, () => ({ messages, language, hasClient: (client) => of(run).getState().shell(client) !== undefined })),
+        loadFaults: () =>
+          loadFaultCommand(run, () => ({
+            messages,
+            language,
+            hasClient: (client) => of(run).getState().shell(client) !== undefined,
+          })),
         save: download,
         readSnapshot: async (file) => (await loadSnapshotReader()).snapshotStatus(file),
         offerRestore: (name, file) => options.offerRestore(new File([bytesOf(file)], name)),

@@ -98,7 +98,12 @@ function spaceRecoveryFor(frame: Frame, client: number): SpaceRecoveryStep | und
 }
 
 /** Diagnoses the first of the endpoints that cannot answer. */
-function diagnoseEndpoints(frame: Frame, endpoints: readonly string[], own: string | undefined, client: number): Diagnosis | undefined {
+function diagnoseEndpoints(
+  frame: Frame,
+  endpoints: readonly string[],
+  own: string | undefined,
+  client: number,
+): Diagnosis | undefined {
   if (frame.faults.isolatedClients.includes(client)) return { is: 'isolatedClient', client };
   const ordinals = ordinalsOf(frame, endpoints, own);
   const asked = ordinals.filter((ordinal) => ordinal > 0);

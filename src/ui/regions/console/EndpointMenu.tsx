@@ -28,7 +28,10 @@ export function EndpointMenu({ standings, client, member, onChoose }: EndpointMe
     choose: () => actions.inject({ type, client }),
   });
   const faultItems = [
-    { ...(isPaused ? faultItem('resumeClient') : faultItem('pauseClient', messages.console.pauseClientWhy)), heading: messages.console.client(client) },
+    {
+      ...(isPaused ? faultItem('resumeClient') : faultItem('pauseClient', messages.console.pauseClientWhy)),
+      heading: messages.console.client(client),
+    },
     isIsolated ? faultItem('rejoinClient') : faultItem('isolateClient', messages.console.isolateClientWhy),
   ];
   return (
@@ -37,14 +40,17 @@ export function EndpointMenu({ standings, client, member, onChoose }: EndpointMe
       label={messages.console.endpoint(standings[member - 1]?.name ?? '')}
       button={<Icon name="down" />}
       buttonClass={styles.opener}
-      choices={[...standings.map((status, index) => ({
-        id: status.name,
-        icon: <RoleGlyph standing={status} />,
-        text: messages.panels.member(status.name, roleName(messages, status)),
-        chosen: index + 1 === member,
-        choose: () => onChoose(index + 1),
-        ...(index === 0 && { heading: messages.console.endpoints }),
-      })), ...faultItems]}
+      choices={[
+        ...standings.map((status, index) => ({
+          id: status.name,
+          icon: <RoleGlyph standing={status} />,
+          text: messages.panels.member(status.name, roleName(messages, status)),
+          chosen: index + 1 === member,
+          choose: () => onChoose(index + 1),
+          ...(index === 0 && { heading: messages.console.endpoints }),
+        })),
+        ...faultItems,
+      ]}
     />
   );
 }

@@ -60,7 +60,8 @@ export function InputLine(props: InputLineProps) {
       return;
     }
     const { kind, prefix } = completion.wanted;
-    const lookup: Promise<Partial<CompletionData>> = kind === 'faultWords' ? loadRunFormat().then(({ nextFaultWords }) => ({ faultWords: nextFaultWords })) : namesOf(prefix);
+    const lookup: Promise<Partial<CompletionData>> =
+      kind === 'faultWords' ? loadRunFormat().then(({ nextFaultWords }) => ({ faultWords: nextFaultWords })) : namesOf(prefix);
     lookup.then(
       (names) => {
         // Discards the result if the line has changed meanwhile.

@@ -14,7 +14,10 @@ export function activeCuts(frame: Frame): readonly ActiveFault[] {
     const whole = describeWhole(frame, cause, links);
     if (whole !== undefined) return [{ description: whole, undo: [{ type: 'heal', cause, links }] } satisfies ActiveFault];
     return byPair(links).map(
-      (pair): ActiveFault => ({ description: { is: 'cut', text: '', ...namesOf(pair) }, undo: [{ type: 'heal', cause, links: pair }] }),
+      (pair): ActiveFault => ({
+        description: { is: 'cut', text: '', ...namesOf(pair) },
+        undo: [{ type: 'heal', cause, links: pair }],
+      }),
     );
   });
 }
@@ -42,7 +45,9 @@ function describeWhole(frame: Frame, cause: CutCause, links: Links): ActionDescr
   const far = present.filter((other) => !near.includes(other));
   const isSeparated = far.length > 0 && near.every((a) => far.every((b) => hasLink(links, [a, b]) && hasLink(links, [b, a])));
   if (cause === 'hand' || !isSeparated) return undefined;
-  return isIsolation ? { is: 'isolate', members: [member], text: '' } : { is: 'split', members: far.length < near.length ? far : near, text: '' };
+  return isIsolation
+    ? { is: 'isolate', members: [member], text: '' }
+    : { is: 'split', members: far.length < near.length ? far : near, text: '' };
 }
 
 /** Groups the two directions of each link. */

@@ -13,7 +13,12 @@ export const CLIENT_VIEWS: FaultViews<ClientFault['type']> = {
 };
 
 /** @param isHarmful whether it adds its client to the list, rather than removing it */
-function clientView(type: ClientFault['type'], inverse: ClientFault['type'], list: ClientList, isHarmful: boolean): FaultView<ClientFault> {
+function clientView(
+  type: ClientFault['type'],
+  inverse: ClientFault['type'],
+  list: ClientList,
+  isHarmful: boolean,
+): FaultView<ClientFault> {
   const describe = (client: number): ActionDescription => ({ is: type, members: [], text: String(client) });
   return {
     describe: ({ client }) => describe(client),
@@ -23,6 +28,7 @@ function clientView(type: ClientFault['type'], inverse: ClientFault['type'], lis
       fold.faults = { ...fold.faults, [list]: isHarmful ? [...others, client] : others };
     },
     undo: ({ client }, { faults }) => (faults[list].includes(client) === isHarmful ? [] : [{ type: inverse, client }]),
-    active: ({ faults }) => (isHarmful ? faults[list] : []).map((client) => ({ description: describe(client), undo: [{ type: inverse, client }] })),
+    active: ({ faults }) =>
+      (isHarmful ? faults[list] : []).map((client) => ({ description: describe(client), undo: [{ type: inverse, client }] })),
   };
 }
