@@ -1,8 +1,9 @@
 /** `etcdscope serve`: runs an etcd-compatible cluster for real clients. */
 
+import { freshScenario } from '../sim/index.ts';
 import { CONTROL_HELP } from './serve/controlLines.ts';
 import { ETCD_OPTIONS, translateEtcdFlags } from './serve/etcdFlags.ts';
-import { clusterSettingsOf, FLAGS, memberOptionsOf } from './serve/memberFlags.ts';
+import { clusterSettingsOf, FLAGS, memberOptionsOf, withSettings } from './serve/memberFlags.ts';
 import { checkWritable, FileError, isSameFile } from './serve/outputFiles.ts';
 import { report, runUntilExit } from './serve/processLifecycle.ts';
 import { type ServerOptions, startServer } from './serve/server.ts';
@@ -25,6 +26,11 @@ its standard input closes. See docs/clients.md for use in tests.
                    as in etcd: revision 1000 keeps 1000 revisions, periodic 10m keeps 10 minutes (default: keep all)
   --heartbeat-interval, --election-timeout
                    in milliseconds; with 10 and 100, failover takes about 0.2 s (default 100 and 1000)
+  --network NAME   latencies between members, one way: uniform (10 ms), one-rack (0.25 ms), three-zones (2 ms between zones) or
+                   two-sites (40 ms between sites) (default: 0.05 ms)
+  --fsync-time MS  duration of a simulated fsync (default 0.05)
+  --check-quorum=false
+                   a leader without a quorum does not step down; etcd has no such flag
   --max-learners, --max-request-bytes, --max-txn-ops, --strict-reconfig-check, --watch-progress-notify-interval,
   --pre-vote, --quota-backend-bytes, --snapshot-count, --snapshot-catchup-entries, --auth-token-ttl, --bcrypt-cost, --feature-gates
                    as in etcd
@@ -40,7 +46,7 @@ ${CONTROL_HELP.replace(/^/gm, '  ').trimEnd()}
 
 const known = {
   ...ETCD_OPTIONS,
-  values: ['members', 'port', 'seed', 'keep', 'run', 'save', ...ETCD_OPTIONS.values],
+  values: ['port', 'seed', 'keep', 'run', 'save', ...ETCD_OPTIONS.values],
 };
 
 process.exitCode = runCommand({ name: 'serve', help: HELP, known }, process.argv.slice(2), main);
@@ -54,16 +60,21 @@ function main(typed: ParsedArgs): number {
   const flag = FLAGS.find((name) => args.values.has(name));
   if (args.values.has('run') && flag !== undefined)
     throw new UsageError(`--run cannot be combined with --${flag}: the run file sets it`);
+  const settings = clusterSettingsOf(args);
   const options: ServerOptions = {
-    members: integerOption(args, 'members', 3, 1, 9),
+    members: withSettings(freshScenario(3, 1), settings).members,
     port: integerOption(args, 'port', 2379, 0, 65_535),
     seed: integerOption(args, 'seed', 1, 0, 2 ** 32 - 1),
     options: memberOptionsOf(args),
-    settings: clusterSettingsOf(args),
+    settings,
     isPortRequired: args.values.has('listen-client-urls'),
     keep: args.values.get('keep'),
     run: args.values.get('run'),
   };
+  if (settings['pre-vote'] === 'false' && settings['check-quorum'] === 'false')
+    report(
+      'PreVote and CheckQuorum are both off: a member that rejoins deposes the leader, and an isolated leader does not step down',
+    );
   const save = args.values.get('save');
   for (const path of [save, options.keep]) if (path !== undefined) checkWritable(path);
   if (save !== undefined && options.keep !== undefined && isSameFile(save, options.keep))

@@ -7,6 +7,7 @@ export { describeHelp } from './describeHelp.ts';
 export { annotationMessages } from './en/annotations.ts';
 export { branchMessages } from './en/branches.ts';
 export { classroomMessages } from './en/classroom.ts';
+export { clusterSettingsMessages } from './en/clusterSettings.ts';
 export { commandMessages } from './en/commands.ts';
 export { compareMessages } from './en/compare.ts';
 export { contentLinkMessages } from './en/contentLinks.ts';

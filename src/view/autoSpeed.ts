@@ -1,5 +1,5 @@
 /** Chooses the automatic playback speed, and the size of a step, from the cluster's activity. */
-import type { CallFrame, Flight, FlightKind, Frame, MemberFrame } from './frame/frame.ts';
+import type { CallFrame, Flight, FlightKind, Frame, MemberFrame, RaftTiming } from './frame/frame.ts';
 import { isCut } from './frame/links.ts';
 import { isBlocked, syncTimeOf } from './frame/machineSelectors.ts';
 import { blockingRule } from './frame/messageRules.ts';
@@ -12,8 +12,20 @@ import { quorumStatusOf } from './quorumStatus/index.ts';
  */
 export type SpeedMode = 'decide' | 'calm' | 'wait';
 
-/** Virtual seconds per real second. */
-export const SPEED_OF_MODE: Readonly<Record<SpeedMode, number>> = { decide: 1 / 50, calm: 1 / 10, wait: 1 };
+/**
+ * Virtual seconds per real second. Within limits, a message or an fsync takes half a real second, and a heartbeat interval and an
+ * election timeout take one. With the default settings the speeds are 1/50, 1/10 and 1.
+ */
+export function autoSpeedOf(mode: SpeedMode, { slowestStep, heartbeat, electionTimeout }: RaftTiming): number {
+  const decide = clamp(slowestStep / 500_000, 1 / 250, 1 / 2);
+  if (mode === 'decide') return decide;
+  // Never below real time while waiting, because the clients' timeouts do not shrink with the cluster's.
+  return mode === 'calm' ? clamp(heartbeat / 1_000_000, decide, 1) : clamp(electionTimeout / 1_000_000, 1, 10);
+}
+
+function clamp(value: number, min: number, max: number): number {
+  return Math.max(min, Math.min(max, value));
+}
 
 /** µs; one real second in slow motion. */
 const MAX_WATCHED_SYNC = 20_000;

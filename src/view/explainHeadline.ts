@@ -40,7 +40,7 @@ export type {
 /** After this share of an election timeout without hearing a majority, a leader is about to step down. Thesis §6.2. */
 const STEP_DOWN_WARNING = 0.7;
 
-/** The headline for a frame. Silence durations are rounded down to 100 ms. */
+/** The headline for a frame. Silence durations are rounded down (`quorumSilence`). */
 export function explain(current: Frame): Explanation {
   const old = current.members.find(({ former, role }) => former !== undefined && role === 'leader');
   const forced = current.members[(current.newCluster?.member ?? 0) - 1];
@@ -92,15 +92,17 @@ function explainNoLeader(frame: Frame): Explanation {
 function explainTwoLeaders(frame: Frame, current: MemberFrame, old: MemberFrame, leaders: number): Explanation {
   const able = reachesQuorum(frame, current);
   const said: LeaderStatus = { type: 'twoLeaders', leaders, current: current.name, able };
-  // The old leader learns the new term from the current leader's messages, or from any other member's response.
+  // The old leader learns the new term from the current leader's messages, or from any other member's response. With PreVote and
+  // CheckQuorum both off, a member does not respond to a leader of an earlier term.
+  const responds = frame.timing.preVote || frame.timing.checkQuorum;
   const from = hears(frame, old, current)
     ? current
-    : frame.members.find((member) => member.term > old.term && reaches(frame, old, member));
+    : frame.members.find((member) => responds && member.term > old.term && reaches(frame, old, member));
   if (from !== undefined) {
     return { said, note: undefined, why: { type: 'learns', old: old.name, from: from.name, term: from.term } };
   }
   const silence = quorumSilence(frame, old);
-  const soon = silence >= STEP_DOWN_WARNING * timingOf(frame, old.ordinal).electionTimeout;
+  const soon = frame.timing.checkQuorum && silence >= STEP_DOWN_WARNING * timingOf(frame, old.ordinal).electionTimeout;
   return { said, note: undefined, why: { type: 'resigns', old: old.name, silence, soon, current: current.name } };
 }
 

@@ -15,7 +15,8 @@ export {
   WORKLOAD_TIMEOUT,
   type Workload,
 } from '../sim/index.ts';
-export { earliestDeadline, SPEED_OF_MODE, type SpeedMode, type StepLimit, speedModeOf, stepLimitOf } from './autoSpeed.ts';
+export { type ActionOutcome, outcomesOf, type RunOutcomes } from './actionOutcomes.ts';
+export { autoSpeedOf, earliestDeadline, type SpeedMode, type StepLimit, speedModeOf, stepLimitOf } from './autoSpeed.ts';
 export {
   leaderHeardByOthers,
   memberWithNewestLog,

@@ -10,17 +10,31 @@ export type {
   RunReadError,
   SavedRun,
 } from '../runs/index.ts';
-export { MAX_ANSWERS } from '../runs/index.ts';
+export {
+  applySettings,
+  CUSTOM_NETWORK,
+  changedSettings,
+  MAX_ANSWERS,
+  NETWORK_NAMES,
+  NETWORK_PRESETS,
+  resizeJournal,
+  SETTINGS,
+  type Setting,
+  type SettingError,
+  type SettingFlag,
+  settingsOf,
+  zoneOf,
+} from '../runs/index.ts';
 export type { Action, CutCause, Fault, JournalEntry, Links, Scenario, WallLine } from '../sim/index.ts';
 export type { ClientBridgeState } from './mainThread/externalClients/clientBridge.ts';
 export { prestartBus } from './mainThread/prestartBus.ts';
 export type { EditedAs, SnapshotReadError, SnapshotSummary } from './mainThread/readSnapshot.ts';
 export type { Pace, Run, RunActions, RunCheckpoints, RunHistory, RunPlayback, RunState } from './mainThread/runInterface.ts';
-export { openPlannedRun, openRestoredRun, openRun, openSavedRun, type RunPlan } from './openRun.ts';
+export { openExampleRun, openPlannedRun, openRestoredRun, openRun, openSavedRun, type RunPlan } from './openRun.ts';
 export { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
 export type { Checkpoint } from './shared/checkpoint.ts';
 export { ENGINE_ID } from './shared/engineId.ts';
-export { DEFAULT_RUN, type ExampleCalls, plannedEntries, type RunAnnotations } from './shared/runSetup.ts';
+export { DEFAULT_RUN, defaultScenario, type ExampleCalls, plannedEntries, type RunAnnotations } from './shared/runSetup.ts';
 
 /** Lazy-loads the reader for files written by `snapshot save`. */
 export const loadSnapshotReader = () => import('./mainThread/readSnapshot.ts');

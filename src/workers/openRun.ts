@@ -9,7 +9,14 @@ import type { Run } from './mainThread/runInterface.ts';
 import { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
 import type { Checkpoint } from './shared/checkpoint.ts';
 import type { WorkerRole } from './shared/protocol.ts';
-import { DEFAULT_RUN, type ExampleCalls, freshRunSetup, restoredRunSetup, savedRunSetup } from './shared/runSetup.ts';
+import {
+  DEFAULT_RUN,
+  type ExampleCalls,
+  exampleRunSetup,
+  freshRunSetup,
+  restoredRunSetup,
+  savedRunSetup,
+} from './shared/runSetup.ts';
 import { installTrustedTypesPolicy } from './shared/trustedTypes.ts';
 
 /** Describes a scripted run. */
@@ -36,6 +43,11 @@ export function openRun(members: number, seed: number, quotaBytes = 0): Run {
     { ...freshRunSetup(members, seed, quotaBytes), prebuiltBatch: isDefault ? PREBUILT_BATCH : undefined },
     startWorker,
   );
+}
+
+/** Opens a fresh cluster with other settings than the defaults. */
+export function openExampleRun(scenario: Scenario): Run {
+  return openPageRun(exampleRunSetup(scenario), startWorker);
 }
 
 /**

@@ -80,7 +80,7 @@ export function frameOf(members: readonly MemberFrame[], more: Partial<Frame> = 
     ],
     quorum,
     config: initialConfig(count),
-    timing: { heartbeat: 100_000, electionTimeout: 1_000_000 },
+    timing: { heartbeat: 100_000, electionTimeout: 1_000_000, slowestStep: 10_000, checkQuorum: true, preVote: true },
     internalWrites: [],
     changesAt: new Map(),
     texts: new Map(),

@@ -30,7 +30,7 @@ export interface Moment {
 
 /** Returns a function that advances to a virtual time and returns the moment just before it. */
 export function observe(run: InlineRun, members: number): (until: number) => Moment {
-  const recording = createRecording(members, run.kernel.scenario.options);
+  const recording = createRecording(members, run.kernel.scenario);
   const frameBuilder = createFrameBuilder(
     recording,
     Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`),

@@ -255,7 +255,7 @@ describe('otherwise', () => {
 
   it('a leader that is heard but hears no one: no timer expires before it steps down', () => {
     const frame = quietFrame(3, 1, { cut: cutLinks([2, 1], [3, 1]) });
-    expect(quorumStatusOf(frame)).toEqual({ type: 'deaf', leader: 'n1' });
+    expect(quorumStatusOf(frame)).toEqual({ type: 'deaf', leader: 'n1', checkQuorum: true });
   });
 
   it('a lagging member catches up, then all learn of the commit, then the cluster is calm', () => {

@@ -59,7 +59,7 @@ export class ScenePlayer {
 
   private constructor(scenario: Scenario) {
     this.run = createInlineRun(scenario);
-    this.#projector = createFrameBuilder(createRecording(scenario.members, scenario.options), NAMES);
+    this.#projector = createFrameBuilder(createRecording(scenario.members, scenario), NAMES);
     this.#safety = createSafetyChecker(scenario.members, scenario.logs);
     this.#callers = createCallers({
       live: () => this.run.kernel.now,

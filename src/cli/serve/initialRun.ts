@@ -2,7 +2,7 @@
 import { chunkPush, chunkSlice, chunkTruncate } from '../../base/index.ts';
 import { createKv, snapshotKv } from '../../engine/kv/index.ts';
 import { encodeSnapshotFile, type ServerOptions as MemberOptions, type StateSnapshot } from '../../engine/server/index.ts';
-import type { SavedRun } from '../../runs/index.ts';
+import type { SavedRun, SettingValues } from '../../runs/index.ts';
 import {
   advanceInline,
   createInlineRun,
@@ -14,7 +14,7 @@ import {
   TICK,
 } from '../../sim/index.ts';
 import { exceedsRunFile } from './encodeRunFile.ts';
-import type { ClusterSettings } from './memberFlags.ts';
+import { withSettings } from './memberFlags.ts';
 
 /** Virtual time before the ports open: a leader is elected, and members have been connected long enough to allow reconfiguration. */
 const HEAD_START = 10 * SECOND;
@@ -23,7 +23,7 @@ const HEAD_START = 10 * SECOND;
 const QUICK = { latency: 50, jitter: 10, clientLatency: 1, diskSync: 50 } as const;
 
 export interface ServedRunOptions {
-  readonly settings?: ClusterSettings | undefined;
+  readonly settings?: Partial<SettingValues> | undefined;
   readonly members: number;
   readonly seed: number;
   /** By ordinal - 1. */
@@ -34,17 +34,26 @@ export interface ServedRunOptions {
   readonly snapshot: StateSnapshot | undefined;
 }
 
-export function createServedRun({ members, seed, clientPorts, options = {}, settings, snapshot }: ServedRunOptions): InlineRun {
-  const epoch = Date.now() - HEAD_START / 1_000;
-  const scenario: Scenario = { ...freshScenario(members, seed), ...QUICK, ...settings, options, boot: 'etcd', epoch, clientPorts };
+export function createServedRun({
+  members,
+  seed,
+  clientPorts,
+  options = {},
+  settings = {},
+  snapshot,
+}: ServedRunOptions): InlineRun {
+  const configured = withSettings({ ...freshScenario(members, seed), ...QUICK, options, boot: 'etcd', clientPorts }, settings);
+  // The first election takes up to two election timeouts.
+  const headStart = HEAD_START + 2 * Math.max(0, (configured.options?.electionTimeout ?? 0) - 2 * SECOND);
+  const scenario: Scenario = { ...configured, epoch: Date.now() - headStart / 1_000 };
   if (snapshot === undefined) {
     const run = createInlineRun(scenario);
-    advanceInline(run, HEAD_START);
+    advanceInline(run, headStart);
     return run;
   }
   const run = createRestoredRun(scenario, snapshot);
   // Advances only until there is a leader, because this time counts against the leases.
-  while (leaderInline(run) === 0 && run.kernel.now < HEAD_START) advanceInline(run, run.kernel.now + TICK);
+  while (leaderInline(run) === 0 && run.kernel.now < headStart) advanceInline(run, run.kernel.now + TICK);
   advanceInline(run, run.kernel.now + TICK);
   return run;
 }

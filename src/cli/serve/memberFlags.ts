@@ -1,59 +1,66 @@
-/** etcd's flags that change how members behave. `etcdFlags.ts` handles the rest of etcd's flags. */
+/** The flags that change how members behave: the cluster settings, and further flags of etcd. `etcdFlags.ts` handles the rest of etcd's flags. */
 import { parseGoDuration } from '../../base/index.ts';
 import { type FeatureGate, type ServerOptions as MemberOptions, optionsError } from '../../engine/server/index.ts';
-import { MILLISECOND, type Scenario } from '../../sim/index.ts';
+import { applySettings, SETTINGS, type SettingError, type SettingValues } from '../../runs/index.ts';
+import type { Scenario } from '../../sim/index.ts';
 import { integerOption, type ParsedArgs, toBoolean, UsageError } from '../shared/parseArguments.ts';
 import { autoCompactionOf } from './autoCompactionFlags.ts';
 
-export const FLAGS = [
+const OPTION_FLAGS = [
   'auth-token-ttl',
   'auto-compaction-mode',
   'auto-compaction-retention',
   'bcrypt-cost',
-  'election-timeout',
   'feature-gates',
-  'heartbeat-interval',
   'max-learners',
   'max-request-bytes',
   'max-txn-ops',
-  'pre-vote',
-  'quota-backend-bytes',
-  'snapshot-catchup-entries',
-  'snapshot-count',
   'strict-reconfig-check',
   'watch-progress-notify-interval',
 ] as const;
 
-/** Those of {@link FLAGS} that need no value. */
-export const BOOLEAN_FLAGS: readonly string[] = ['pre-vote', 'strict-reconfig-check'];
+export const FLAGS: readonly string[] = [...SETTINGS.map(({ flag }) => flag), ...OPTION_FLAGS];
 
-/** The flags that a scenario holds outside its `options`. */
-export type ClusterSettings = Partial<Pick<Scenario, 'preVote' | 'quotaBytes' | 'catchUpEntries' | 'snapshotCount'>>;
+/** Those of {@link FLAGS} that need no value. */
+export const BOOLEAN_FLAGS: readonly string[] = [
+  ...SETTINGS.filter(({ domain }) => domain.kind === 'boolean').map(({ flag }) => flag),
+  'strict-reconfig-check',
+];
+
+/** The cluster settings that were given, as typed. */
+export function clusterSettingsOf({ values }: ParsedArgs): Partial<SettingValues> {
+  return Object.fromEntries(SETTINGS.filter(({ flag }) => values.has(flag)).map(({ flag }) => [flag, values.get(flag)]));
+}
 
 /** Throws {@link UsageError}. */
-export function clusterSettingsOf(words: ParsedArgs): ClusterSettings {
-  const has = (flag: (typeof FLAGS)[number]) => words.values.has(flag);
-  const integer = (flag: (typeof FLAGS)[number], min: number) => integerOption(words, flag, 0, min, Number.MAX_SAFE_INTEGER);
-  return {
-    ...(has('pre-vote') && { preVote: words.values.get('pre-vote') === 'true' }),
-    ...(has('quota-backend-bytes') && { quotaBytes: integer('quota-backend-bytes', -1) }),
-    ...(has('snapshot-catchup-entries') && { catchUpEntries: integer('snapshot-catchup-entries', 0) }),
-    // To etcd, 0 means the default.
-    ...(integer('snapshot-count', 0) > 0 && { snapshotCount: integer('snapshot-count', 0) }),
-  };
+export function withSettings(base: Scenario, settings: Partial<SettingValues>): Scenario {
+  const applied = applySettings(base, settings);
+  if (applied.ok) return applied.value;
+  throw new UsageError(applied.error.map((error) => describeError(error, settings[error.flag] ?? '')).join('; '));
+}
+
+function describeError(error: SettingError, text: string): string {
+  if (error.code === 'ratio') return error.message;
+  if (error.code === 'logs') return `--${error.flag} leaves out a member that has a preset log`;
+  const { domain } = error;
+  const expected =
+    domain.kind === 'boolean'
+      ? 'true or false'
+      : domain.kind === 'choice'
+        ? `one of ${domain.choices.join(', ')}`
+        : `${domain.kind === 'integer' ? 'an integer' : 'a number with at most 3 decimals'} from ${domain.min} to ${domain.max}`;
+  return `--${error.flag} is ${expected}, not "${text}"`;
 }
 
 /** Throws {@link UsageError}. */
 export function memberOptionsOf(words: ParsedArgs): MemberOptions {
   const autoCompaction = autoCompactionOf(words.values.get('auto-compaction-mode'), words.values.get('auto-compaction-retention'));
-  const has = (flag: (typeof FLAGS)[number]) => words.values.has(flag);
+  const has = (flag: (typeof OPTION_FLAGS)[number]) => words.values.has(flag);
   const options: MemberOptions = {
     ...(autoCompaction && { autoCompaction }),
     ...(has('auth-token-ttl') && { authTokenTtl: integerOption(words, 'auth-token-ttl', 0, 1, 2 ** 31) }),
     ...(has('bcrypt-cost') && { bcryptCost: integerOption(words, 'bcrypt-cost', 0, 4, 31) }),
     ...(has('feature-gates') && { featureGates: featureGatesOf(words.values.get('feature-gates') ?? '') }),
-    ...(has('election-timeout') && { electionTimeout: integerOption(words, 'election-timeout', 0, 1, 50_000) * MILLISECOND }),
-    ...(has('heartbeat-interval') && { heartbeatInterval: integerOption(words, 'heartbeat-interval', 0, 1, 10_000) * MILLISECOND }),
     ...(has('max-learners') && { maxLearners: integerOption(words, 'max-learners', 0, 1, 9) }),
     ...(has('max-request-bytes') && { maxRequestBytes: integerOption(words, 'max-request-bytes', 0, 1, 2 ** 28) }),
     ...(has('max-txn-ops') && { maxTxnOps: integerOption(words, 'max-txn-ops', 0, 1, 1_000_000) }),

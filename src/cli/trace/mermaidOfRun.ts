@@ -10,7 +10,7 @@ export function* mermaidOfRun(
   warn: (text: string) => void,
 ): Generator<string> {
   const run = createInlineRun(scenario, { journal });
-  const recording = createRecording(scenario.members);
+  const recording = createRecording(scenario.members, scenario);
   // Most rows are messages and timers. The model needs neither from before the range.
   const isNeeded = ({ kind, time }: Row) =>
     kind !== ROW_KIND.timer && ((kind !== ROW_KIND.send && kind !== ROW_KIND.copy) || time >= range.from);

@@ -321,5 +321,5 @@ function acks({ leader, counted, needed }: Reason<'counting' | 'firstEntry'>): s
 }
 
 function seconds(time: number): string {
-  return `${(time / 1_000_000).toFixed(1)} s`;
+  return `${(time / 1_000_000).toFixed(time < 500_000 && time % 100_000 !== 0 ? 2 : 1)} s`;
 }

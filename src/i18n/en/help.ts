@@ -5,7 +5,9 @@ export const help = {
   title: 'etcd and Raft, reimplemented in this tab',
   etcd: 'etcd is a distributed key-value store: Kubernetes keeps all of its state in it. Every member holds a replica of the data, so the cluster stays available when a minority fails. The leader orders all writes, and a write is committed once a quorum has persisted it.',
   first: 'Start here: crash the leader and watch the others elect a new one.',
-  slow: 'Playback is slowed down on purpose. A message takes about 10 ms, too short to see, so requests and elections play at 1/50 speed, and idle periods faster.',
+  /** @param latency in ms, or a range @param speed such as 1/50 */
+  slow: (latency: string, speed: string) =>
+    `Playback is slowed down on purpose. A message takes about ${latency} ms, too short to see, so requests and elections play at ${speed} speed, and idle periods faster.`,
   example: 'The keys name and color are example data written by the page.',
   see: 'Legend',
   colour: 'Colour and number show the term. Members learn of a new term from messages.',

@@ -100,8 +100,8 @@ export const quorum = {
   silenceWhy: 'Election timeouts are randomized, so that one member usually starts its election before the others.',
 
   deafBold: 'Too few responses reach it.',
-  deafWhy:
-    'Its followers still get heartbeats, so they start no election. It steps down after an election timeout without a quorum (CheckQuorum).',
+  deafWhy: (checkQuorum: boolean) =>
+    `Its followers still get heartbeats, so they start no election. ${checkQuorum ? 'It steps down after an election timeout without a quorum (CheckQuorum).' : 'CheckQuorum is off, so it does not step down.'}`,
 
   fsync: (members: readonly string[]) => `${listWithVerb(members, 'is', 'are')} blocked in fsync`,
   fsyncBold: {

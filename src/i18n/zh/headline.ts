@@ -318,7 +318,7 @@ function acks({ leader, counted, needed }: Reason<'counting' | 'firstEntry'>): s
 }
 
 function seconds(time: number): string {
-  return `${(time / 1_000_000).toFixed(1)} 秒`;
+  return `${(time / 1_000_000).toFixed(time < 500_000 && time % 100_000 !== 0 ? 2 : 1)} 秒`;
 }
 
 function list(names: readonly string[]): string {

@@ -6,6 +6,7 @@ import { annotations } from './annotations.ts';
 import { branches } from './branches.ts';
 import { chrome } from './chrome.ts';
 import { classroom } from './classroom.ts';
+import { clusterSettings } from './clusterSettings.ts';
 import { commands } from './commands.ts';
 import { compare } from './compare.ts';
 import { console } from './console.ts';
@@ -47,6 +48,7 @@ import { workload } from './workload.ts';
 export const zh: Messages = {
   actions,
   consoleHints,
+  clusterSettings,
   compare,
   branches,
   classroom,

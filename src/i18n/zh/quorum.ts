@@ -84,7 +84,8 @@ export const quorum: typeof english = {
   silenceWhy: '选举超时是随机的，所以通常只有一个节点先发起选举。',
 
   deafBold: '它收到的响应不够。',
-  deafWhy: 'Follower 还能收到心跳，不会发起选举。一个选举超时内得不到多数派响应，Leader 就会主动退位（CheckQuorum）。',
+  deafWhy: (checkQuorum) =>
+    `Follower 还能收到心跳，不会发起选举。${checkQuorum ? '一个选举超时内得不到多数派响应，Leader 就会主动退位（CheckQuorum）。' : 'CheckQuorum 已关闭，Leader 不会主动退位。'}`,
 
   fsync: (members) => `${members.join('、')} 阻塞在 fsync 上`,
   fsyncBold: {

@@ -10,10 +10,19 @@ import { flightOf } from './flights.ts';
 import { memberRaftStateOf } from './raftState.ts';
 import type { RunState } from './recording.ts';
 import { eventsOfTerm, lastRoleChange } from './termEvents.ts';
-import { createWindows, type ReplaySource, resolved, stateBefore, type Window, windowAt, windowsBetween } from './windows.ts';
+import {
+  createWindows,
+  type ReplaySource,
+  resolved,
+  searchUnit,
+  stateBefore,
+  type Window,
+  windowAt,
+  windowsBetween,
+} from './windows.ts';
 
-/** How far ahead effects are sought. It covers an election timeout. */
-const LOOKAHEAD = 2.5 * SECOND;
+/** How far ahead effects are sought, in units of `searchUnit`. It covers an election timeout. */
+const LOOKAHEAD = 2.5;
 const MAX_CHAIN = 1_000;
 
 /** @param windowLength affects only the cost of queries */
@@ -44,7 +53,7 @@ export function createEventLog<Run extends RunState>(source: ReplaySource<Run>, 
       }
       return chain;
     },
-    effectsOf(ref, until = ref.at + LOOKAHEAD) {
+    effectsOf(ref, until = ref.at + LOOKAHEAD * searchUnit(windows)) {
       const id = get(ref)?.id;
       const effects: CausalEvent[] = [];
       if (id !== undefined) for (const event of between(ref.at, until)) if (event.cause?.id === id) effects.push(event);

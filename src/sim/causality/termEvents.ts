@@ -1,13 +1,13 @@
 /** Finds changes of role, and the events of a term's election. */
 import { diskRecords } from '../environment/disk.ts';
-import { SECOND, type SimTime } from '../run/scenario.ts';
+import type { SimTime } from '../run/scenario.ts';
 import type { CausalEvent, EventOf } from './events.ts';
 import { roleVersionOf } from './memberTrace.ts';
 import { changeOf, type RunState, type SpanFilter } from './recording.ts';
-import { resolved, type Windows, windowsBetween, windowsWhere } from './windows.ts';
+import { resolved, searchUnit, type Windows, windowsBetween, windowsWhere } from './windows.ts';
 
-/** A repeated PreVote round changes no state, so it is found only this long before a change. It covers an election timeout. */
-const LOOKBACK = 2 * SECOND;
+/** A repeated PreVote round changes no state, so it is found only this many `searchUnit`s before a change. It covers an election timeout. */
+const LOOKBACK = 2;
 
 function versionOf({ kernel, hosts }: RunState, member: number): string {
   const host = hosts.get(member);
@@ -48,7 +48,11 @@ export function eventsOfTerm(windows: Windows, term: number, until: SimTime): Ca
   const events: CausalEvent[] = [];
   let searched = 0;
   for (const { number, end } of windowsWhere(windows, 0, until, termFilter(term))) {
-    for (const window of windowsBetween(windows, Math.max(searched, number * windows.length - LOOKBACK), end)) {
+    for (const window of windowsBetween(
+      windows,
+      Math.max(searched, number * windows.length - LOOKBACK * searchUnit(windows)),
+      end,
+    )) {
       for (const event of window.events) if (event.at < until && matches(event)) events.push(resolved(windows, window, event));
     }
     searched = end;

@@ -4,7 +4,7 @@
  */
 import { assert } from '../../base/index.ts';
 import { loadJournal } from '../kernel/index.ts';
-import type { SimTime } from '../run/scenario.ts';
+import { SECOND, type SimTime } from '../run/scenario.ts';
 import type { EventRef } from './eventRef.ts';
 import type { CausalEvent } from './events.ts';
 import { markOf, type Recording, type RunState, type SpanFilter } from './recording.ts';
@@ -41,6 +41,11 @@ export interface Windows {
   readonly traced: Map<number, Window>;
   /** The run at the start of a window, likewise. */
   readonly states: Map<number, RunState>;
+}
+
+/** The run's election timeout, but at least a second. Searches that must cover a timer scale with it. */
+export function searchUnit({ source }: Windows): SimTime {
+  return Math.max(SECOND, source.run.kernel.scenario.options?.electionTimeout ?? 0);
 }
 
 export function createWindows(source: ReplaySource, length: SimTime): Windows {

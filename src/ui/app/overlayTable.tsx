@@ -16,6 +16,7 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
   workload: () => import('../features/workload/WorkloadDialog.tsx').then((m) => m.WorkloadDialog),
   startClass: () => import('../features/classroom/StartClassDialog.tsx').then((m) => m.StartClassDialog),
   tutorial: () => import('../features/tutorial/TutorialDialog.tsx').then((m) => m.TutorialDialog),
+  clusterSettings: () => import('../features/clusterSettings/ClusterSettingsDialog.tsx').then((m) => m.ClusterSettingsDialog),
   unsavedWork: () => import('../features/savedRuns/UnsavedWorkBanner.tsx').then((m) => m.UnsavedWorkBanner),
   tutorialBar: () => import('../features/tutorial/TutorialBar.tsx').then((m) => m.TutorialBar),
   sceneTask: () => import('../features/scenes/SceneTaskBar.tsx').then((m) => m.SceneTaskBar),

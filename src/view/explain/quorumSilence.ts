@@ -2,12 +2,13 @@
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { canDecide, votersOf } from '../frame/membership.ts';
 
-/** Time since the latest response of the voter that completes a majority, µs, rounded down to 100 ms. */
+/** Time since the latest response of the voter that completes a majority, µs, rounded down to 100 ms, or to 10 ms if the election timeout is below 500 ms. */
 export function quorumSilence(frame: Frame, leader: MemberFrame): number {
   const heardAt = (ordinal: number) => (ordinal === leader.ordinal ? frame.time : leader.heardAt[ordinal - 1] || leader.changedAt);
   const ordinals = votersOf(frame).map(({ ordinal }) => ordinal);
   ordinals.sort((a, b) => heardAt(b) - heardAt(a));
   const last = ordinals.find((_, i) => canDecide(frame, ordinals.slice(0, i + 1)));
   const silence = frame.time - (last === undefined ? leader.changedAt : heardAt(last));
-  return Math.max(0, Math.floor(silence / 100_000) * 100_000);
+  const unit = frame.timing.electionTimeout < 500_000 ? 10_000 : 100_000;
+  return Math.max(0, Math.floor(silence / unit) * unit);
 }

@@ -1,7 +1,7 @@
 /** The main thread's append-only store of the trace: all row batches, user actions, entry texts and key changes. */
-import { electionTicks, type ServerOptions, tickIntervalOf } from '../../engine/server/index.ts';
-import type { Action, ChangeNote, EntryRecord, InitialStore, JournalEntry, Row, RowBatch, StoreNote } from '../../sim/index.ts';
-import { ROW_KIND, rowAt } from '../../sim/index.ts';
+import { electionTicks, tickIntervalOf } from '../../engine/server/index.ts';
+import type { Action, ChangeNote, EntryRecord, InitialStore, JournalEntry, Row, RowBatch, Scenario, StoreNote } from '../../sim/index.ts';
+import { freshScenario, ROW_KIND, rowAt } from '../../sim/index.ts';
 import type { EntryText, RaftTiming } from '../frame/frame.ts';
 import { addToTables, createLogTables, type Generations } from './logTables.ts';
 
@@ -36,12 +36,19 @@ export interface Recording extends Generations {
   readonly entryOfCall: Map<number, EntryText>;
 }
 
-/** @param options the scenario's server flags */
-export function createRecording(members: number, options?: ServerOptions): Recording {
+/** @param scenario gives the timing; omitted: the defaults */
+export function createRecording(members: number, scenario: Scenario = freshScenario(members, 1)): Recording {
+  const { options, latency, diskSync, checkQuorum, preVote } = scenario;
   const heartbeat = tickIntervalOf(options);
   return {
     members,
-    timing: { heartbeat, electionTimeout: heartbeat * electionTicks(options) },
+    timing: {
+      heartbeat,
+      electionTimeout: heartbeat * electionTicks(options),
+      slowestStep: Math.max(latency, diskSync),
+      checkQuorum,
+      preVote,
+    },
     begun: { index: 0, values: new Map() },
     batches: [],
     starts: [],

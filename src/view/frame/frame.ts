@@ -244,6 +244,11 @@ export interface RaftTiming {
   readonly heartbeat: number;
   /** The lower bound of the randomized timeout. */
   readonly electionTimeout: number;
+  /** The longer of the scenario's latency and its fsync time. */
+  readonly slowestStep: number;
+  /** Whether a leader steps down after an election timeout without a quorum. */
+  readonly checkQuorum: boolean;
+  readonly preVote: boolean;
 }
 
 /** The latest configuration that any member has applied. Lists hold ordinals, ascending. Raft §6. */

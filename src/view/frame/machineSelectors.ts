@@ -22,7 +22,7 @@ export function timingOf(frame: Frame, ordinal: number): RaftTiming {
   const rate = clockRateOf(frame, ordinal);
   if (rate === 1) return frame.timing;
   const scale = (time: number) => Math.max(1, Math.round(time / rate / 1000)) * 1000;
-  return { heartbeat: scale(frame.timing.heartbeat), electionTimeout: scale(frame.timing.electionTimeout) };
+  return { ...frame.timing, heartbeat: scale(frame.timing.heartbeat), electionTimeout: scale(frame.timing.electionTimeout) };
 }
 
 /** Whether etcd's Ready loop waits for an fsync on a faulty disk. The member then sends nothing, applies nothing and does not tick. */

@@ -81,5 +81,7 @@ export function leaderlessStatus(frame: Frame): QuorumStatusData | undefined {
 /** The followers hear the leader and wait, but it does not hear a quorum of them. */
 export function oneWayLeaderStatus(frame: Frame): QuorumStatusData | undefined {
   const leader = topLeader(frame);
-  return leader === undefined || leaderWithQuorum(frame) !== undefined ? undefined : { type: 'deaf', leader: leader.name };
+  return leader === undefined || leaderWithQuorum(frame) !== undefined
+    ? undefined
+    : { type: 'deaf', leader: leader.name, checkQuorum: frame.timing.checkQuorum };
 }

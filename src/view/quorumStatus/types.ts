@@ -137,7 +137,7 @@ export type QuorumStatusData =
   /** No leader and no candidate yet; `first` will time out first. `stale`: a leader without a quorum; '' = none. */
   | { readonly type: 'silence'; readonly first: string; readonly needed: number; readonly stale: string }
   /** The followers hear this leader, so their timers do not expire, but it does not hear a quorum. Thesis §6.2. */
-  | { readonly type: 'deaf'; readonly leader: string }
+  | { readonly type: 'deaf'; readonly leader: string; readonly checkQuorum: boolean }
   /** No set of members can commit anything. */
   | {
       readonly type: 'noQuorum';

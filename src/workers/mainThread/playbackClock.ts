@@ -1,5 +1,5 @@
 /** The playback clock: decides how far virtual time advances in one animation frame. Playback speed exists only here. */
-import { earliestDeadline, type Frame, SPEED_OF_MODE, speedModeOf } from '../../view/index.ts';
+import { autoSpeedOf, earliestDeadline, type Frame, speedModeOf } from '../../view/index.ts';
 import type { Pace } from './runInterface.ts';
 
 /** Upper limit on a frame's duration, for a tab that was hidden or a slow machine; ms. */
@@ -13,15 +13,20 @@ export interface Clock {
   pace: Pace;
   /** Current speed, in virtual seconds per real second. */
   factor: number;
+  /** The slowest automatic speed for the run's settings. */
+  slowest: number;
   /** Browser timestamp of the previous frame; undefined after a pause. */
   lastFrame: number | undefined;
   /** Fraction of a microsecond carried over from the previous frame. */
   remainder: number;
 }
 
+/** Until the first frame gives the run's settings. */
+const INITIAL_SPEED = 1 / 50;
+
 /** A stopped clock that starts at the slowest automatic speed. */
 export function createClock(): Clock {
-  return { pace: 'auto', factor: SPEED_OF_MODE.decide, lastFrame: undefined, remainder: 0 };
+  return { pace: 'auto', factor: INITIAL_SPEED, slowest: INITIAL_SPEED, lastFrame: undefined, remainder: 0 };
 }
 
 /** Virtual µs to advance in this frame. Also adapts the automatic speed to the cluster's activity. */
@@ -46,7 +51,7 @@ export function clampToDeadline(clock: Clock, from: number, to: number, frame: F
 
 /** Drops the automatic speed to its slowest gear immediately, because something worth watching is about to happen. */
 export function brake(clock: Clock): void {
-  if (clock.pace === 'auto') clock.factor = Math.min(clock.factor, SPEED_OF_MODE.decide);
+  if (clock.pace === 'auto') clock.factor = Math.min(clock.factor, clock.slowest);
 }
 
 /** The speed rounded for display, such as 1/12 or 1.5. It changes in steps even while the clock eases smoothly. */
@@ -61,11 +66,12 @@ export function resetFrameTiming(clock: Clock): void {
 }
 
 function setFactor(clock: Clock, frame: Frame, elapsed: number): void {
+  clock.slowest = autoSpeedOf('decide', frame.timing);
   if (clock.pace !== 'auto') {
     clock.factor = clock.pace;
     return;
   }
-  const target = SPEED_OF_MODE[speedModeOf(frame)];
+  const target = autoSpeedOf(speedModeOf(frame), frame.timing);
   if (target <= clock.factor) clock.factor = target;
   else {
     const eased = clock.factor * (target / clock.factor) ** Math.min(1, elapsed / EASE_MS);

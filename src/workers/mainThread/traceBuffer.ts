@@ -41,8 +41,8 @@ export interface TraceBuffer {
 
 /** @param names the names of all possible members, by ordinal - 1 */
 export function createTraceBuffer(setup: RunSetup, names: readonly string[], clock: Clock): TraceBuffer {
-  const { members, options } = setup.scenario;
-  const recording = createRecording(members, options);
+  const { members } = setup.scenario;
+  const recording = createRecording(members, setup.scenario);
   const frameBuilder = createFrameBuilder(recording, names);
   const history = createTimelineBuilder(members);
   const publisher = createStatePublisher(

@@ -54,11 +54,22 @@ const EXAMPLE_PUTS: readonly { readonly at: SimTime; readonly key: string; reado
 ];
 const OPEN_AT = 4_100 * MILLISECOND;
 
+/** The scenario of a fresh run. */
+export function defaultScenario(seed: number): Scenario {
+  return { ...freshScenario(DEFAULT_RUN.members, seed), boot: 'etcd', quotaBytes: 0 };
+}
+
 /** @param members 1 … 9 @param quotaBytes of each member's store; 0 = etcd's default */
 export function freshRunSetup(members: number, seed: number, quotaBytes = 0): RunSetup {
+  return exampleRunSetup({ ...freshScenario(members, seed), boot: 'etcd', quotaBytes });
+}
+
+/** A fresh run of this scenario. With a longer election timeout, its example puts wait for the first election. */
+export function exampleRunSetup(scenario: Scenario): RunSetup {
+  const delay = 2 * Math.max(0, (scenario.options?.electionTimeout ?? SECOND) - SECOND);
   const journal = EXAMPLE_PUTS.map(
     ({ at, key, value }, i): JournalEntry => ({
-      at,
+      at: at + delay,
       order: i,
       action: {
         type: 'call',
@@ -81,9 +92,9 @@ export function freshRunSetup(members: number, seed: number, quotaBytes = 0): Ru
     }),
   );
   return {
-    scenario: { ...freshScenario(members, seed), boot: 'etcd', quotaBytes },
+    scenario,
     journal,
-    openAt: OPEN_AT,
+    openAt: OPEN_AT + delay,
     nextCall: EXAMPLE_PUTS.length + 1,
     exampleCalls: EXAMPLE_PUTS.length,
     pacing: 'horizons',

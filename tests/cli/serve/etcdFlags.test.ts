@@ -27,9 +27,9 @@ test.each<[string, object]>([
   ['--strict-reconfig-check', { strictReconfigCheck: true }],
   ['--strict-reconfig-check --max-learners 2', { strictReconfigCheck: true, maxLearners: 2 }],
   ['--strict-reconfig-check false', { strictReconfigCheck: false }],
-  ['--strict-reconfig-check=0 --pre-vote=F', { strictReconfigCheck: false, preVote: false }],
-  ['-pre-vote -max-txn-ops=5 -snapshot-count 7', { preVote: true, maxTxnOps: 5, snapshotCount: 7 }],
-  ['--quota-backend-bytes -1 --auth-token-ttl 5', { quotaBytes: -1, authTokenTtl: 5 }],
+  ['--strict-reconfig-check=0 --pre-vote=F', { strictReconfigCheck: false, 'pre-vote': 'false' }],
+  ['-pre-vote -max-txn-ops=5 -snapshot-count 7', { 'pre-vote': 'true', maxTxnOps: 5, 'snapshot-count': '7' }],
+  ['--quota-backend-bytes -1 --auth-token-ttl 5', { 'quota-backend-bytes': '-1', authTokenTtl: 5 }],
   ['--experimental-watch-progress-notify-interval=1s', { watchProgressNotifyInterval: 1_000_000 }],
   ['--feature-gates=LeaseCheckpoint=true,InitialCorruptCheck=true', { featureGates: ['LeaseCheckpoint'] }],
   ['--listen-client-urls http://127.0.0.1:4001', { port: '4001' }],
@@ -77,7 +77,7 @@ test('--data-dir holds a keep file, unless it belongs to a real etcd', () => {
 });
 
 test('cluster settings reach the members, and a required port is not replaced', { tags: 'long' }, async () => {
-  const server = await startServer({ members: 1, port: 0, seed: 1, settings: { quotaBytes: 123_456 } });
+  const server = await startServer({ members: 1, port: 0, seed: 1, settings: { 'quota-backend-bytes': '123456' } });
   onTestFinished(server.close);
   const [endpoint = ''] = server.endpoints;
   expect(await (await fetch(`http://${endpoint}/metrics`)).text()).toContain('etcd_server_quota_backend_bytes 123456');

@@ -4,12 +4,36 @@ import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import { ETCD_OPTIONS } from '../../../src/cli/serve/etcdFlags.ts';
 import { createServedRun } from '../../../src/cli/serve/initialRun.ts';
-import { memberOptionsOf } from '../../../src/cli/serve/memberFlags.ts';
+import { clusterSettingsOf, memberOptionsOf } from '../../../src/cli/serve/memberFlags.ts';
 import { parseCommandLine } from '../../../src/cli/shared/parseArguments.ts';
 import type { ServerOptions, UnaryRequest } from '../../../src/engine/server/index.ts';
 import { actInline, advanceInline, type InlineRun, leaderInline, SECOND } from '../../../src/sim/index.ts';
 
 const optionsOf = (...words: string[]) => memberOptionsOf(parseCommandLine(words, ETCD_OPTIONS));
+
+function serve(...words: string[]): InlineRun {
+  const settings = clusterSettingsOf(parseCommandLine(words, ETCD_OPTIONS));
+  return createServedRun({
+    members: 3,
+    seed: 1,
+    clientPorts: [1, 2, 3],
+    options: optionsOf(...words),
+    settings,
+    snapshot: undefined,
+  });
+}
+
+test('the cluster settings reach the scenario, and there is a leader however long the election timeout is', () => {
+  const run = serve(
+    '--check-quorum=false',
+    '--network=two-sites',
+    '--fsync-time=1.5',
+    '--election-timeout=30000',
+    '--heartbeat-interval=3000',
+  );
+  expect(run.kernel.scenario).toMatchObject({ checkQuorum: false, latency: 40_000, uneven: { '1>2': 250 }, diskSync: 1_500 });
+  expect(leaderInline(run)).not.toBe(0);
+});
 
 test('flags become options, and absent flags set none', () => {
   expect(optionsOf()).toEqual({});
@@ -21,8 +45,7 @@ test('flags become options, and absent flags set none', () => {
 });
 
 test('failover is as fast as the timeout flags allow', () => {
-  const options = optionsOf('--heartbeat-interval=10', '--election-timeout=100');
-  const run = createServedRun({ members: 3, seed: 1, clientPorts: [1, 2, 3], options, snapshot: undefined });
+  const run = serve('--heartbeat-interval=10', '--election-timeout=100');
   const leader = leaderInline(run);
   actInline(run, { type: 'crash', member: leader });
   advanceInline(run, run.kernel.now + SECOND / 2);
@@ -32,12 +55,14 @@ test('failover is as fast as the timeout flags allow', () => {
 test.each([
   '--election-timeout=400',
   '--heartbeat-interval=1000',
+  '--network=moon',
+  '--fsync-time=-1',
   '--max-txn-ops=0',
   '--max-request-bytes=much',
   '--strict-reconfig-check=no',
   '--watch-progress-notify-interval=0s',
 ])('%s is refused', (word) => {
-  expect(() => optionsOf(word)).toThrow(word.slice(0, word.indexOf('=')));
+  expect(() => serve(word)).toThrow(word.slice(0, word.indexOf('=')));
 });
 
 const put = (value: string) =>

@@ -53,8 +53,6 @@ export interface BranchManager {
   compare(id: number, names: readonly [string, string]): void;
   /** Shows the current run and a saved run side by side. */
   compareWith(run: SavedRun, name: string): void;
-  /** Replays the current run's journal with and without PreVote, side by side. */
-  comparePreVote(): void;
   /** @param name '' restores the generated name */
   rename(id: number, name: string): void;
   /** Deletes a branch other than the current one, with Undo. @param name its display name */
@@ -77,6 +75,9 @@ export interface ComparedRun {
   readonly run: SavedRun;
   readonly examples: ExampleCalls;
 }
+
+/** How many actions were adapted to a cluster of another size; see `resizeJournal`. */
+export type SameActions = Readonly<Record<'skipped' | 'redirected' | 'extended', number>>;
 
 export interface Branches {
   /** Undefined: the run has only one branch. */

@@ -2,7 +2,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Result } from '../../../base/index.ts';
 import type { RunReadError, SnapshotReadError, SnapshotSummary } from '../../../workers/index.ts';
-import type { ComparedRun } from './branches.ts';
+import type { ComparedRun, SameActions } from './branches.ts';
 
 /** The dialogs that a button or menu opens. Opening one closes the others; all other overlays stay open. */
 const EXCLUSIVE_DIALOGS = [
@@ -14,6 +14,7 @@ const EXCLUSIVE_DIALOGS = [
   'workload',
   'startClass',
   'tutorial',
+  'clusterSettings',
   'help',
   'palette',
 ] as const;
@@ -34,7 +35,8 @@ export interface OverlayProps extends Readonly<Record<OverlayWithoutProps, objec
   /** `id` names the scene. */
   readonly sceneTask: { readonly id: string };
   readonly unknownLink: ContentLink;
-  readonly compare: { readonly pair: readonly [ComparedRun, ComparedRun] };
+  /** `sameActions`: the second run replays the actions of the first under other settings. */
+  readonly compare: { readonly pair: readonly [ComparedRun, ComparedRun]; readonly sameActions?: SameActions };
   /** A run link or file could not be opened. `name` is the file's name; '' for a link. */
   readonly openError: { readonly name: string; readonly error: RunReadError | UnreadableFile };
   readonly restore: { readonly file: SnapshotFile };

@@ -183,18 +183,6 @@ export function createBranchManager(app: AppServices): BranchManager {
     );
   }
 
-  function comparePreVote(): void {
-    const { preVote } = runs.getState().run.scenario;
-    void compare(
-      (messages) => compareMessages(messages).preVote(preVote),
-      (left) =>
-        comparedRun((messages) => compareMessages(messages).preVote(!preVote), {
-          ...left,
-          scenario: { ...left.scenario, preVote: !preVote },
-        }),
-    );
-  }
-
   function compareWith(run: SavedRun, name: string): void {
     const examples = { exampleCalls: 0, planned: [] };
     void compare(
@@ -238,7 +226,6 @@ export function createBranchManager(app: AppServices): BranchManager {
     attach,
     compare: compareBranch,
     compareWith,
-    comparePreVote,
     startBranch: (act = () => {}) => void goOn(act),
     switchTo: (id) => void switchTo(id),
   };

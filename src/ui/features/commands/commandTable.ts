@@ -2,9 +2,10 @@
  * The command table. Each row is an item of a menu in the top bar and a result of the palette, so a new action is one row here. Lazy-loaded
  * after the first paint. paletteEntries.ts adds the groups that have no menu.
  */
-import { commandMessages, externalClientsMessages, LANGUAGES, workloadMessages } from '../../../i18n/index.ts';
+import { clusterSettingsMessages, commandMessages, externalClientsMessages, LANGUAGES, workloadMessages } from '../../../i18n/index.ts';
 import { SCENES } from '../../../lessons/index.ts';
 import { reconfigAllowedAt } from '../../../view/index.ts';
+import { defaultScenario } from '../../../workers/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
 import { CLUSTER_SIZES } from '../../components/format/clusterSizes.ts';
 import { formatClock, formatSpeed } from '../../components/format/formatTime.ts';
@@ -16,6 +17,7 @@ import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
 import { isLocalHost } from '../../persistence/importExport/runLink.ts';
 import { distinctNames } from '../branches/branchNames.ts';
+import { describeSettings } from '../clusterSettings/describeSettings.ts';
 import { memberCommands } from './clusterCommands.ts';
 import type { Command, CommandContext, CommandGroup } from './command.ts';
 
@@ -41,6 +43,12 @@ const cluster: CommandGroup = (context) => {
         run: () => actions.restart(size),
       })),
       { id: 'reset', text: chrome.reset, run: () => actions.restart(members) },
+      {
+        id: 'clusterSettings',
+        text: clusterSettingsMessages(messages).open,
+        note: describeSettings(messages, run.scenario, { ...defaultScenario(run.scenario.seed), members }) || undefined,
+        run: () => app.overlay.getState().open('clusterSettings'),
+      },
       { id: 'restore', text: messages.snapshotRestore.choose, run: () => openFile(app) },
     ]),
     ...section(text.membership, [
@@ -96,7 +104,15 @@ const runs: CommandGroup = ({ app, messages }) => {
             run: async () => (await loadManager())?.compare(id, [presentName, name]),
           },
       ),
-      { id: 'comparePreVote', text: persistence.comparePreVote, run: async () => (await loadManager())?.comparePreVote() },
+      {
+        id: 'comparePreVote',
+        text: persistence.comparePreVote,
+        run: async () =>
+          (await import('../clusterSettings/compareSettings.ts')).compareSettings(app, {
+            ...run.scenario,
+            preVote: !run.scenario.preVote,
+          }),
+      },
     ]),
     ...section(text.goBack, [
       previous !== undefined && {

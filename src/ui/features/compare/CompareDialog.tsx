@@ -8,16 +8,17 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
 import styles from './CompareDialog.module.css';
 import { ComparePane } from './ComparePane.tsx';
+import { OutcomeSummary } from './OutcomeSummary.tsx';
 import { differencesAtPlayhead, type FrameDifferences } from './runDifferences.ts';
 import type { SyncedPlayback } from './syncedPlayback.ts';
 import { type Comparison, useComparison } from './useComparison.ts';
 
-export function CompareDialog({ pair }: OverlayProps['compare']) {
+export function CompareDialog({ pair, sameActions }: OverlayProps['compare']) {
   const allMessages = useMessages();
   const messages = compareMessages(allMessages);
   const { overlay } = useApp();
   const dialog = useRef<HTMLDialogElement>(null);
-  const opened = useComparison(pair, messages.firstMark);
+  const opened = useComparison(pair, messages.firstMark, sameActions !== undefined);
   const close = () => overlay.getState().close('compare');
   useEffect(() => dialog.current?.showModal(), []);
   const isOpen = typeof opened === 'object';
@@ -44,6 +45,9 @@ export function CompareDialog({ pair }: OverlayProps['compare']) {
           <Icon name="close" />
         </button>
       </header>
+      {isOpen && sameActions !== undefined && (
+        <OutcomeSummary comparison={opened} adapted={sameActions} names={pair.map(({ name }) => name(allMessages))} />
+      )}
       <div className={styles.halves}>
         {isOpen &&
           opened.playback.runs.map((run, i) => (

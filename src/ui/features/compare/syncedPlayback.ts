@@ -1,5 +1,5 @@
 /** Plays two recorded runs on one clock, so that seeking either moves both. Only replays: no simulation runs. */
-import { SPEED_OF_MODE, speedModeOf } from '../../../view/index.ts';
+import { autoSpeedOf, speedModeOf } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 
 export interface SyncedPlayback {
@@ -29,7 +29,9 @@ export function createSyncedPlayback(runs: readonly [Run, Run], end: number, at:
   let now = at;
   let frame: number | undefined;
   let lastMs: number | undefined;
-  let factor: number = SPEED_OF_MODE.decide;
+  // The geometric mean, so that neither run crawls or flashes by if their latencies differ.
+  const slowest = Math.sqrt(autoSpeedOf('decide', runs[0].frame().timing) * autoSpeedOf('decide', runs[1].frame().timing));
+  let factor = slowest;
 
   function setPlayhead(time: number): void {
     now = Math.max(0, Math.min(end, Math.round(time)));
@@ -43,8 +45,10 @@ export function createSyncedPlayback(runs: readonly [Run, Run], end: number, at:
 
   /** The slowest speed while either run is at a decision, otherwise the geometric mean of their automatic speeds. */
   function targetSpeed(): number {
-    const [one = 1, other = 1] = runs.map((run) => SPEED_OF_MODE[speedModeOf(run.frame())]);
-    return Math.min(one, other) === SPEED_OF_MODE.decide ? SPEED_OF_MODE.decide : Math.sqrt(one * other);
+    const frames = runs.map((run) => run.frame());
+    if (frames.some((each) => speedModeOf(each) === 'decide')) return slowest;
+    const [one = 1, other = 1] = frames.map((each) => autoSpeedOf(speedModeOf(each), each.timing));
+    return Math.sqrt(one * other);
   }
 
   function onAnimationFrame(nowMs: number): void {
@@ -82,7 +86,7 @@ export function createSyncedPlayback(runs: readonly [Run, Run], end: number, at:
     // Playing from the end restarts at the beginning.
     if (now >= end) setPlayhead(0);
     lastMs = undefined;
-    factor = SPEED_OF_MODE.decide;
+    factor = slowest;
     frame = requestAnimationFrame(onAnimationFrame);
     notify();
   }

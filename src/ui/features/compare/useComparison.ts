@@ -1,8 +1,10 @@
 /** Hook that replays two runs to the end of the longer one and puts their shared playhead at the first difference. */
 import { useEffect, useRef, useState } from 'react';
+import { outcomesOf } from '../../../view/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { ComparedRun } from '../../core/stores/branches.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
+import { firstOutcomeDifference, type OutcomeDifference } from './outcomeDifference.ts';
 import { firstDifference } from './runDifferences.ts';
 import { createSyncedPlayback, type SyncedPlayback } from './syncedPlayback.ts';
 
@@ -10,12 +12,25 @@ export interface Comparison {
   readonly playback: SyncedPlayback;
   /** Time of the first difference in µs, or undefined if there is none. */
   readonly first: number | undefined;
+  /** Only for runs of the same actions. `first` is then the time of the first action whose outcome differs. */
+  readonly outcomes: OutcomeComparison | undefined;
+}
+
+interface OutcomeComparison {
+  readonly difference: OutcomeDifference | undefined;
+  readonly firstLeaders: readonly number[];
+}
+
+function compareOutcomes(leftRun: Run, rightRun: Run): OutcomeComparison {
+  const [left, right] = [outcomesOf(leftRun.recording()), outcomesOf(rightRun.recording())];
+  return { difference: firstOutcomeDifference(left, right), firstLeaders: [left.firstLeader, right.firstLeader] };
 }
 
 /** Returns the progress (0 to 1) while replaying, then the comparison, or undefined if a run cannot be replayed. */
 export function useComparison(
   pair: readonly [ComparedRun, ComparedRun],
   captionText: { readonly en: string; readonly zh: string },
+  hasSameActions: boolean,
 ): Comparison | number | undefined {
   const [opened, setOpened] = useState<Comparison | number | undefined>(0);
   const caption = useRef(captionText);
@@ -42,12 +57,14 @@ export function useComparison(
       const [left, right] = runs;
       if (left === undefined || right === undefined || runs.some((run) => run.state().phase !== 'ready'))
         return setOpened(undefined);
-      const first = firstDifference(left.timeline(), right.timeline());
+      const outcomes = hasSameActions ? compareOutcomes(left, right) : undefined;
+      const first =
+        outcomes === undefined ? firstDifference(left.timeline(), right.timeline()) : outcomes.difference?.outcomes[0].at;
       const marks = first === undefined ? [] : [{ type: 'caption' as const, at: first, text: caption.current }];
       for (const run of runs) run.setAnnotations({ title: '', marks });
       const together = createSyncedPlayback([left, right], end, first ?? end);
       stop = together.pause;
-      setOpened({ playback: together, first });
+      setOpened({ playback: together, first, outcomes });
     })();
     return () => {
       isCancelled = true;
@@ -55,6 +72,6 @@ export function useComparison(
       stop();
       running?.dispose();
     };
-  }, [pair]);
+  }, [pair, hasSameActions]);
   return opened;
 }

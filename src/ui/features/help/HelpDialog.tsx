@@ -2,9 +2,11 @@
 
 import type { ReactNode } from 'react';
 import { helpMessages, legendMessages } from '../../../i18n/index.ts';
-import { topLeader } from '../../../view/index.ts';
+import { autoSpeedOf, topLeader } from '../../../view/index.ts';
+import type { Scenario } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
+import { formatSpeed } from '../../components/format/formatTime.ts';
 import { GlossaryList } from '../../components/glossary/GlossaryList.tsx';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { ActionBarIcon, type ActionBarIconName, Icon } from '../../components/Icon.tsx';
@@ -21,6 +23,7 @@ export function HelpDialog() {
   const help = helpMessages(messages);
   const { guide, guideUrl } = legendMessages(messages);
   const { overlay } = useApp();
+  const run = useRun();
   const close = () => overlay.getState().close('help');
   return (
     <Dialog labelledBy="help-title" size="page" onClose={close}>
@@ -48,7 +51,9 @@ export function HelpDialog() {
       <ul className={`${styles.list} ${styles.begin}`}>
         <FirstStep />
         <TutorialItem />
-        <HelpItem mark={<ClockIcon />}>{help.slow}</HelpItem>
+        <HelpItem mark={<ClockIcon />}>
+          {help.slow(latencyRange(run.scenario), formatSpeed(autoSpeedOf('decide', run.frame().timing)))}
+        </HelpItem>
         <HelpItem mark={<HelpIcon name="put" tone="ink" />}>{help.example}</HelpItem>
       </ul>
       <h3 className={styles.heading}>{help.see}</h3>
@@ -171,4 +176,10 @@ function PlayheadIcon() {
       <path d="M17.5 1H26.5V6L22 10.5L17.5 6Z" fill="var(--ink)" />
     </svg>
   );
+}
+
+/** In ms: "10", or "0.25–40" if links differ. */
+function latencyRange({ latency, uneven }: Scenario): string {
+  const all = [latency, ...Object.values(uneven)];
+  return [...new Set([Math.min(...all), Math.max(...all)])].map((time) => time / 1_000).join('–');
 }

@@ -49,7 +49,7 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
     case 'deaf':
       return (
         <QuorumCard title={messages.silenceStale(fact.leader)}>
-          <CardText bold={messages.deafBold}>{messages.deafWhy}</CardText>
+          <CardText bold={messages.deafBold}>{messages.deafWhy(fact.checkQuorum)}</CardText>
         </QuorumCard>
       );
     case 'fsync':

@@ -1,0 +1,130 @@
+/** The cluster settings dialog: starts a new cluster with the settings, or replays the current run's actions under them. */
+import { useRef, useState } from 'react';
+import { clusterSettingsMessages } from '../../../i18n/index.ts';
+import {
+  applySettings,
+  CUSTOM_NETWORK,
+  changedSettings,
+  defaultScenario,
+  openExampleRun,
+  SETTINGS,
+  type SettingError,
+  type SettingFlag,
+  settingsOf,
+} from '../../../workers/index.ts';
+import controls from '../../components/controls.module.css';
+import { Dialog } from '../../components/Dialog.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useRun } from '../../core/hooks.ts';
+import styles from './ClusterSettingsDialog.module.css';
+import { compareSettings } from './compareSettings.ts';
+import { describeSettings } from './describeSettings.ts';
+import { NetworkField } from './NetworkField.tsx';
+import { SettingField } from './SettingField.tsx';
+
+export function ClusterSettingsDialog() {
+  const app = useApp();
+  const texts = clusterSettingsMessages(useMessages());
+  const { scenario: current } = useRun();
+  const defaults = defaultScenario(current.seed);
+  const [values, setValues] = useState(() => settingsOf(current));
+  /** Why the last press of "Compare" did nothing. */
+  const [refusal, setRefusal] = useState<SettingError | 'unchanged'>();
+  const form = useRef<HTMLFormElement>(null);
+  const close = () => app.overlay.getState().close('clusterSettings');
+  // A new cluster takes only the settings from the current one, and not a scene's preset logs or pinned timeouts.
+  const { latency, jitter, uneven } = current;
+  const fresh = applySettings(values.network === CUSTOM_NETWORK ? { ...defaults, latency, jitter, uneven } : defaults, values);
+  const errors = fresh.ok ? [] : fresh.error;
+  const sized = applySettings(defaults, { members: values.members });
+
+  function change(changes: Partial<Record<SettingFlag, string>>): void {
+    setValues({ ...values, ...changes });
+    setRefusal(undefined);
+  }
+
+  function focusError(): void {
+    form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
+  }
+
+  function start(): void {
+    if (!fresh.ok) {
+      focusError();
+      return;
+    }
+    const scenario = fresh.value;
+    const run = openExampleRun(scenario);
+    close();
+    app.runs.getState().open(run);
+    const plain = { ...defaults, members: scenario.members };
+    // Chosen settings are the user's work, so the run is kept among the recent ones when it is replaced.
+    app.recent.getState().track(run, { isEdited: changedSettings(scenario, plain).length > 0 });
+    app.actions.announceReplacement((messages) =>
+      clusterSettingsMessages(messages).started(
+        messages.chrome.fresh(scenario.members),
+        describeSettings(messages, scenario, plain),
+      ),
+    );
+  }
+
+  function compare(): void {
+    if (!fresh.ok) {
+      focusError();
+      return;
+    }
+    const other = applySettings(current, values);
+    if (!other.ok) setRefusal(other.error[0]);
+    else if (changedSettings(current, other.value).length === 0) setRefusal('unchanged');
+    // The dialog stays open under the comparison, for another try or to start the cluster.
+    else void compareSettings(app, other.value);
+  }
+
+  return (
+    <Dialog labelledBy="cluster-settings-title" size="room" onClose={close}>
+      <form
+        ref={form}
+        className={styles.form}
+        noValidate
+        onSubmit={(event) => {
+          event.preventDefault();
+          start();
+        }}
+      >
+        <DialogHeader id="cluster-settings-title" title={texts.title} close={texts.close} onClose={close} />
+        <div className={styles.fields}>
+          {SETTINGS.filter(({ flag }) => flag !== 'network').map((setting) => (
+            <SettingField
+              key={setting.flag}
+              setting={setting}
+              value={values[setting.flag]}
+              error={errors.find(({ flag }) => flag === setting.flag)}
+              onChange={(value) => change({ [setting.flag]: value })}
+            />
+          ))}
+        </div>
+        <NetworkField
+          value={values.network}
+          members={sized.ok ? sized.value.members : current.members}
+          hasCustom={settingsOf(current).network === CUSTOM_NETWORK}
+          onChange={(network) => change({ network })}
+        />
+        <footer className={styles.foot}>
+          <div role="status" className={styles.warnings}>
+            {values['pre-vote'] === 'false' && values['check-quorum'] === 'false' && <p>{texts.bothOff}</p>}
+            {refusal !== undefined && <p>{refusal === 'unchanged' ? texts.unchanged : texts.refusal(refusal)}</p>}
+          </div>
+          <button type="button" className={controls.button} data-kind="quiet" onClick={() => change(settingsOf(defaults))}>
+            {texts.defaults}
+          </button>
+          <button type="button" className={controls.button} onClick={compare}>
+            {texts.compare}
+          </button>
+          <button type="submit" className={controls.button} data-kind="primary">
+            {texts.start}
+          </button>
+        </footer>
+      </form>
+    </Dialog>
+  );
+}

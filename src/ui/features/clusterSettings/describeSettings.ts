@@ -1,0 +1,17 @@
+/** Names a scenario by the settings in which it differs from another. */
+import { clusterSettingsMessages, type Messages } from '../../../i18n/index.ts';
+import { changedSettings, type Scenario } from '../../../workers/index.ts';
+
+/** Such as "PreVote off, Election timeout 500 ms"; '' if they do not differ. */
+export function describeSettings(messages: Messages, scenario: Scenario, other: Scenario): string {
+  const texts = clusterSettingsMessages(messages);
+  const parts = changedSettings(scenario, other).map(({ flag, domain, read }) => {
+    const value = read(scenario);
+    if (typeof value === 'string') return texts.networks[value] ?? value;
+    const { label } = texts.fields[flag];
+    if (typeof value === 'boolean') return texts.switched(label, value);
+    if (flag === 'quota-backend-bytes' && value <= 0) return `${label} ${value === 0 ? '2 GiB' : texts.unlimited}`;
+    return `${label} ${value}${'unit' in domain && domain.unit !== undefined ? ` ${texts.units[domain.unit]}` : ''}`;
+  });
+  return texts.join(parts);
+}

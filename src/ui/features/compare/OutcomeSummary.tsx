@@ -1,0 +1,42 @@
+/** Above a comparison of settings: the first action whose outcome differs, and how the actions were adapted to the other cluster. */
+import { compareMessages, formatAction } from '../../../i18n/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import type { SameActions } from '../../core/stores/branches.ts';
+import styles from './CompareDialog.module.css';
+import type { Comparison } from './useComparison.ts';
+
+interface OutcomeSummaryProps {
+  readonly comparison: Comparison;
+  readonly adapted: SameActions;
+  readonly names: readonly string[];
+}
+
+export function OutcomeSummary({ comparison: { outcomes, playback }, adapted, names }: OutcomeSummaryProps) {
+  const allMessages = useMessages();
+  const messages = compareMessages(allMessages);
+  if (outcomes === undefined) return undefined;
+  const { difference, firstLeaders } = outcomes;
+  const nameOf = (ordinal: number) => `${playback.runs[0].scenario.naming === 'explorer' ? 'n' : 'm'}${ordinal}`;
+  const notes = [
+    difference !== undefined && !['result', 'requestTime', 'electionTime'].includes(difference.in) && messages.untilNextAction,
+    !firstLeaders.includes(0) && firstLeaders[0] !== firstLeaders[1] && messages.otherLeader(firstLeaders.map(nameOf)),
+    adapted.skipped > 0 && messages.skipped(adapted.skipped),
+    adapted.redirected > 0 && messages.redirected(adapted.redirected, nameOf(1)),
+    adapted.extended > 0 && messages.extended,
+  ].filter((note) => note !== false);
+  return (
+    <div className={styles.summary} data-outcome={difference?.in ?? 'same'}>
+      {difference === undefined ? (
+        <p>{messages.sameOutcomes}</p>
+      ) : (
+        <p>
+          <b>{messages.differsAfter(formatAction(allMessages, difference.outcomes[0].description, nameOf).branch)}</b>{' '}
+          {difference.outcomes
+            .map((outcome, i) => messages.side(names[i] ?? '', messages.outcome[difference.in](outcome)))
+            .join(' ')}
+        </p>
+      )}
+      {notes.length > 0 && <p className={styles.notes}>{notes.join(' ')}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,79 @@
+/** Summarizes from the recorded rows what each action of a run led to, so that runs with different timing can be compared. */
+import { type Action, OUTCOME_CODE, ROLE_CODE, ROW_KIND } from '../sim/index.ts';
+import { describeAction } from './fold/faults/table.ts';
+import { type Recording, recordedRow } from './fold/traceRecording.ts';
+import type { ActionDescription } from './frame/faultTypes.ts';
+
+/** The counts cover the time from the action to the next action that has a description. */
+export interface ActionOutcome {
+  readonly at: number;
+  readonly action: Action;
+  readonly description: ActionDescription;
+  /** How its request ended, however late. `open`: it has not ended, or the action is no request. */
+  result: keyof typeof OUTCOME_CODE | 'open';
+  /** How long a request that succeeded took, µs. */
+  requestTime: number | undefined;
+  /** By how much the highest term rose. */
+  terms: number;
+  /** The running members that consider themselves leader at the end. */
+  leaders: number;
+  /** The time until a leader was elected, µs. */
+  electionTime: number | undefined;
+  /** Members whose process ended by itself. */
+  exits: number;
+  /** Whether a member installed a leader's snapshot. */
+  snapshots: boolean;
+  /** Whether a member compacted its log. */
+  compacts: boolean;
+}
+
+export interface RunOutcomes {
+  /** The leader at the first action, by ordinal; 0 = none. */
+  readonly firstLeader: number;
+  readonly actions: readonly ActionOutcome[];
+}
+
+const RESULTS = Object.keys(OUTCOME_CODE) as (keyof typeof OUTCOME_CODE)[]; // in the order of their codes
+
+export function outcomesOf(recording: Recording): RunOutcomes {
+  const actions: ActionOutcome[] = [];
+  const byCall = new Map<number, ActionOutcome>();
+  const leaders = new Set<number>();
+  let firstLeader = 0;
+  let term = 0;
+  for (let position = recording.first; position < recording.count; position++) {
+    const row = recordedRow(recording, position);
+    const action = row.kind === ROW_KIND.action ? recording.actions.get(row.ref) : undefined;
+    const description = action && describeAction(action);
+    if (action !== undefined && description !== undefined) {
+      if (actions.length === 0) firstLeader = [...leaders].at(-1) ?? 0;
+      const outcome = emptyOutcome(row.time, action, description);
+      actions.push(outcome);
+      if (action.type === 'call') byCall.set(action.call, outcome);
+    }
+    const isElected = row.kind === ROW_KIND.role && row.p === ROLE_CODE.StateLeader && !leaders.has(row.a);
+    if (isElected) leaders.add(row.a);
+    else if (row.kind === ROW_KIND.stop || (row.kind === ROW_KIND.role && row.p !== ROLE_CODE.StateLeader)) leaders.delete(row.a);
+    const rise = row.kind === ROW_KIND.role ? Math.max(0, row.term - term) : 0;
+    term += rise;
+    const request = row.kind === ROW_KIND.end ? byCall.get(row.ref) : undefined;
+    if (request !== undefined) {
+      request.result = RESULTS[row.p] ?? 'error';
+      if (request.result === 'ok') request.requestTime = row.time - request.at;
+    }
+    const last = actions.at(-1);
+    if (last === undefined) continue;
+    last.terms += rise;
+    last.leaders = leaders.size;
+    if (isElected) last.electionTime ??= row.time - last.at;
+    if (row.kind === ROW_KIND.stop && row.p !== 0) last.exits++;
+    if (row.kind === ROW_KIND.snapshot && row.p === 1) last.snapshots = true;
+    if (row.kind === ROW_KIND.compact) last.compacts = true;
+  }
+  return { firstLeader, actions };
+}
+
+function emptyOutcome(at: number, action: Action, description: ActionDescription): ActionOutcome {
+  const counts = { terms: 0, leaders: 0, exits: 0, snapshots: false, compacts: false };
+  return { at, action, description, result: 'open', requestTime: undefined, electionTime: undefined, ...counts };
+}
