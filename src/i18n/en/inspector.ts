@@ -156,7 +156,7 @@ export const inspector = {
       duplicate: 'Duplicate',
       release: (type: string) => `Release all ${type}`,
       neverDuplicated: 'etcd would act on this message twice. It relies on TCP never to duplicate it.',
-      rewinds: 'These go back to when it was sent, and start a branch.',
+      rewinds: 'These go back to when it was in flight, and start a branch.',
     },
     receivedAfter: (ms: string) => `received ${ms} ms later`,
     outcome: (name: string) => `At ${name}`,

@@ -19,6 +19,9 @@ export const quorum = {
     ackLost: 'ack lost',
     inMemory: 'writing',
     appendSent: 'in flight',
+    appendHeld: 'held',
+    appendDropped: 'dropped',
+    ackHeld: 'ack held',
     waiting: 'waiting',
     ...OFFLINE,
   },
@@ -61,6 +64,8 @@ export const quorum = {
     `${listWithVerb(names, 'is', 'are')} writing it to disk: an acked entry must survive a crash.`,
   flyingWhy: (names: readonly string[]) =>
     `${list(names)} persisted it, and the ${names.length === 1 ? 'ack is' : 'acks are'} in flight.`,
+  stoppedOnLinkWhy: (leader: string, names: readonly string[]) =>
+    `A network fault keeps ${leader}’s AppendEntries from reaching ${list(names)}.`,
   waitingWhy: (leader: string) => `${leader} retries until the followers ack.`,
   tooFew: 'Too few members are reachable.',
   tooFewWhy: (leader: string, needed: number) => `${leader} needs ${counted(needed, 'ack')}, its own included.`,

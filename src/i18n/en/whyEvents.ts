@@ -100,7 +100,7 @@ export const whyEvents: SentenceTable<EventReason> = {
     const what = `${name(from)}’s ${messageName(message)} to ${name(to)}`;
     const sentences = {
       held: `The fault injected at ${clock(since)} held back ${what}.`,
-      released: `${what} was held until it was released at ${clock(since)}.`,
+      released: `${what} had been held, and was released.`,
       delayed: `The fault injected at ${clock(since)} delayed ${what}, so later messages can overtake it.`,
       reordered: `${what} was delayed at random: the link has been reordering messages since ${clock(since)}.`,
       duplicated: `This is a duplicate of ${what}, made by the fault injected at ${clock(since)}.`,

@@ -112,7 +112,7 @@ export const inspector: typeof english = {
       duplicate: '重复',
       release: (type) => `放行所有 ${type}`,
       neverDuplicated: 'etcd 会把这条消息执行两次，它依靠 TCP 保证消息不重复。',
-      rewinds: '这些操作会回到消息发出时，并新建分支。',
+      rewinds: '这些操作会回到消息传输途中，并新建分支。',
     },
     receivedAfter: (ms) => `${ms} ms 后收到`,
     outcome: (name) => `${name} 如何处理`,

@@ -81,7 +81,7 @@ export const whyEvents: SentenceTable<EventReason> = {
     const what = `${name(from)} 发给 ${name(to)} 的${messageName(message)}`;
     const sentences = {
       held: `${clock(since)} 注入的故障扣留了 ${what}。`,
-      released: `${what}一直被扣留，到 ${clock(since)} 才放行。`,
+      released: `${what}先被扣留，后被放行。`,
       delayed: `${clock(since)} 注入的故障延迟了 ${what}，后发的消息可能先到。`,
       reordered: `这条链路从 ${clock(since)} 起乱序，随机延迟了 ${what}。`,
       duplicated: `${clock(since)} 注入的故障重复了 ${what}，这是多出来的那一条。`,

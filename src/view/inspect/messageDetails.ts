@@ -38,6 +38,8 @@ export interface MessageDetails extends MessageName {
   readonly fate: MessageFate;
   /** A user's fault has made it, or changed its arrival. */
   readonly hasFault: boolean;
+  /** When it was sent; if it was held, when it was released. */
+  readonly departedAt: SimTime;
 }
 
 /** The message as it is known just before `time`. */
@@ -48,6 +50,7 @@ export function messageDetails(flight: Flight, time: SimTime, ordinalOf: (id: Me
   return {
     ...nameOf(sent),
     hasFault,
+    departedAt: flight.faults.findLast(({ effect, at }) => effect === 'released' && at < time)?.at ?? sent.at,
     fields,
     unusedFields: sent.kind === 'message' ? unusedFields(fields) : [],
     fate: fateOf(flight, time),

@@ -11,9 +11,9 @@ export function singleMessageFault({ from, to, type, flight }: MessageDetails): 
   return { links: [[from, to]], message: RAFT_MESSAGE_TYPES.find((known) => known === type) ?? 'peer', id: flight };
 }
 
-/** The frame's time if the message is on its link then; otherwise the time just after it was sent. */
-export function timeOnLink({ time, flights }: Frame, { flight: id, sentAt }: MessageDetails): SimTime {
+/** The frame's time if the message is on its link then; otherwise the time just after it set out. */
+export function timeOnLink({ time, flights }: Frame, { flight: id, departedAt }: MessageDetails): SimTime {
   const flight = flights.find((each) => each.id === id);
-  const isOnLink = flight !== undefined && flight.lostAt === undefined && sentAt < time && time < flight.arrivesAt;
-  return isOnLink ? time : sentAt + 1;
+  const isOnLink = flight !== undefined && flight.lostAt === undefined && departedAt < time && time < flight.arrivesAt;
+  return isOnLink ? time : departedAt + 1;
 }

@@ -3,6 +3,7 @@
 import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { absenceOf, canDecide, votersOf } from '../frame/membership.ts';
+import { blockingRule } from '../frame/messageRules.ts';
 import { reaches } from '../frame/reachability.ts';
 import { isRoutineTraffic } from '../frame/workload.ts';
 import type { DiskState, Half, QuorumStatusData } from './types.ts';
@@ -14,10 +15,13 @@ const DISK_ORDER: readonly DiskState[] = [
   'landsNext',
   'ackSent',
   'onDisk',
+  'ackHeld',
   'ackLost',
   'inMemory',
   'appendSent',
   'waiting',
+  'appendHeld',
+  'appendDropped',
   'unreachable',
   'blocked',
   'stopped',
@@ -97,7 +101,8 @@ function diskState(frame: Frame, leader: MemberFrame, member: MemberFrame, index
       flight.term === leader.term &&
       flight.index >= index,
   );
-  if (acks.some((flight) => flight.lostAt === undefined)) return 'ackSent'; // even if the member has stopped since
+  const coming = acks.filter((flight) => flight.lostAt === undefined);
+  if (coming.length > 0) return coming.every(({ fault }) => fault === 'held') ? 'ackHeld' : 'ackSent'; // even if the member has stopped since
   if (member.health !== 'up') return absenceOf(member);
   const linked = reaches(frame, leader, member);
   if (logTerm(member.log, index) === logTerm(leader.log, index)) {
@@ -106,6 +111,8 @@ function diskState(frame: Frame, leader: MemberFrame, member: MemberFrame, index
     return member.durableIndex >= index ? 'onDisk' : 'inMemory';
   }
   if (!linked) return 'unreachable';
+  const rule = blockingRule(frame.faults.rules, 'MsgApp', leader.ordinal, member.ordinal);
+  if (rule !== undefined) return rule.type === 'hold' ? 'appendHeld' : 'appendDropped';
   return frame.flights.some((flight) => carriesEntry(flight, leader, member, index)) ? 'appendSent' : 'waiting';
 }
 

@@ -22,6 +22,11 @@ export type DiskState =
   /** In its memory only; the disk write is in progress. */
   | 'inMemory'
   | 'appendSent'
+  /** A message fault holds back its entry, or its acknowledgement. */
+  | 'appendHeld'
+  | 'ackHeld'
+  /** A message fault drops every append to it. */
+  | 'appendDropped'
   | 'waiting'
   | 'unreachable'
   /** It waits for an fsync that outlasts an election timeout. */

@@ -2,19 +2,11 @@
  * Indexes a recording's rows as sequence events, incrementally and only when asked. The index is a set of columns by event id, with
  * sorted id lists by kind and lane, so that any range is found by binary search. `readEvents.ts` makes records from it.
  */
-import {
-  isFault,
-  isLossEffect,
-  MESSAGE_CODE,
-  messageFaultEffect,
-  OUTCOME_CODE,
-  REPEATED_ROW,
-  ROW_KIND,
-  type RowBatch,
-} from '../../sim/index.ts';
+import { isFault, isLossEffect, messageFaultEffect, OUTCOME_CODE, REPEATED_ROW, ROW_KIND, type RowBatch } from '../../sim/index.ts';
 import type { Recording } from '../fold/traceRecording.ts';
 import { type Lane, SEQUENCE_KINDS, type SequenceKind } from './events.ts';
 import { addFault, type FaultBands } from './faultBands.ts';
+import { kindCode, messageKindCode } from './kindCodes.ts';
 
 export const FATE = { delivered: 0, cut: 1, stopped: 2, dropped: 3, lostAtRandom: 4, overflowed: 5 } as const;
 
@@ -146,40 +138,6 @@ function reserve(index: SequenceIndex, added: number): void {
   if (index.count + added <= old.at.length) return;
   index.columns = createColumns(Math.ceil(1.5 * (index.count + added)));
   for (const name of ['position', 'at', 'end', 'kind', 'from', 'to', 'fate', 'effect'] as const) index.columns[name].set(old[name]);
-}
-
-const kindCode = (kind: SequenceKind) => SEQUENCE_KINDS.indexOf(kind);
-
-const MESSAGE_KINDS: Readonly<Record<keyof typeof MESSAGE_CODE, SequenceKind>> = {
-  other: 'peer',
-  append: 'replication',
-  commit: 'replication',
-  ack: 'replication',
-  reject: 'replication',
-  forward: 'replication',
-  heartbeat: 'heartbeat',
-  heartbeatAck: 'heartbeat',
-  heartbeatRead: 'read',
-  heartbeatAckRead: 'read',
-  readIndex: 'read',
-  readIndexAnswer: 'read',
-  preVote: 'election',
-  preVoteGranted: 'election',
-  preVoteRefused: 'election',
-  vote: 'election',
-  voteGranted: 'election',
-  voteRefused: 'election',
-  timeoutNow: 'election',
-  snapshot: 'snapshot',
-};
-
-let kindsByMessageCode: readonly number[] | undefined;
-
-function messageKindCode(code: number): number {
-  kindsByMessageCode ??= Object.entries(MESSAGE_CODE)
-    .sort(([, a], [, b]) => a - b)
-    .map(([name]) => kindCode(MESSAGE_KINDS[name as keyof typeof MESSAGE_CODE])); // the names are the keys of MESSAGE_CODE
-  return kindsByMessageCode[code] ?? kindCode('peer');
 }
 
 /**

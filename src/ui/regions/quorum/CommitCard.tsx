@@ -50,7 +50,7 @@ export function describeCommit(fact: Fact<'commit'>, messages: QuorumMessages): 
   const carried = fact.carries === 0 ? '' : ` ${messages.carries(index - fact.carries, index - 1, fact.term)}`;
   if (!fact.possible) return { bold: messages.tooFew, why: messages.tooFewWhy(leader, needed) + carried };
   const [landing] = withState('landsNext');
-  const onDisk = withState('ownDisk', 'counted', 'landsNext', 'ackSent', 'onDisk', 'ackLost').length;
+  const onDisk = withState('ownDisk', 'counted', 'landsNext', 'ackSent', 'onDisk', 'ackHeld', 'ackLost').length;
   // During joint consensus the next ack may complete only one of the two majorities.
   const isLastMissing = missing === 1 && fact.joint.filter((half) => half.have < half.needed).length < 2;
   if (isLastMissing && landing !== undefined) {
@@ -74,6 +74,8 @@ export function describeCommit(fact: Fact<'commit'>, messages: QuorumMessages): 
   if (flying.length > 0) return { bold, why: messages.flyingWhy(flying) + carried };
   if (writing.length > 0) return { bold, why: messages.writingWhy(writing) + carried };
   if (sent.length > 0) return { bold, why: messages.sentWhy(leader, sent) + carried };
+  const stopped = withState('appendHeld', 'appendDropped');
+  if (stopped.length > 0) return { bold, why: messages.stoppedOnLinkWhy(leader, stopped) + carried };
   return { bold, why: messages.waitingWhy(leader) + carried };
 }
 
@@ -83,9 +85,12 @@ const DISK_STYLES = {
   landsNext: 'tint',
   ackSent: 'tint',
   onDisk: 'tint',
+  ackHeld: 'tint',
   ackLost: 'tint',
   inMemory: 'dashed',
   appendSent: 'open',
+  appendHeld: 'open',
+  appendDropped: 'off',
   waiting: 'open',
   unreachable: 'off',
   blocked: 'off',

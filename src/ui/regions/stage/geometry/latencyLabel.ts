@@ -6,19 +6,14 @@ import { along, type Point, type Rect, type Segment } from './primitives.ts';
 const HALF = { width: 21, height: 7 } as const;
 const BAR = 5;
 
-/**
- * The centre of the label.
- *
- * @param isCut the link is cut in one direction, so the label must also clear a bar
- * @param width px at scale 1
- */
-export function latencyLabelPosition(segment: Segment, layout: StageLayout, isCut: boolean, width = 2 * HALF.width): Point {
+/** The centre of the label. @param isCut the link is cut in one direction, so the label must also clear a bar */
+export function latencyLabelPosition(segment: Segment, layout: StageLayout, isCut: boolean): Point {
   const { box, scale, charWidth, glyph } = layout;
   const { x, y } = along(segment, 0.5);
   const length = Math.max(1, Math.hypot(segment.to.x - segment.from.x, segment.to.y - segment.from.y));
   const across = { x: (segment.from.y - segment.to.y) / length, y: (segment.to.x - segment.from.x) / length };
   const inwards = (box.width / 2 - x) * across.x + (box.height / 2 - y) * across.y < 0 ? -1 : 1;
-  const extent = ((width / 2) * charWidth * Math.abs(across.x) + HALF.height * Math.abs(across.y) + (isCut ? BAR : 0)) * scale;
+  const extent = (HALF.width * charWidth * Math.abs(across.x) + HALF.height * Math.abs(across.y) + (isCut ? BAR : 0)) * scale;
   const away = inwards * (extent + glyph / 2 + 1);
   return { x: x + away * across.x, y: y + away * across.y };
 }

@@ -1,6 +1,5 @@
 /** One interactive link between two members. A click cuts or heals it; the arrow beside the scissors opens its menu. */
 import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, type Ref, useRef } from 'react';
-import { estimateTextWidth } from '../../../components/format/estimateTextWidth.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { latencyLabelPosition } from '../geometry/latencyLabel.ts';
 import { linkSegment, nearestLink, type StageLayout, scissorsFraction, scissorsPosition } from '../geometry/layout.ts';
@@ -9,6 +8,7 @@ import { round } from '../geometry/svgPaths.ts';
 import { LinkLine, lengthOf, linkTransform } from './LinkLine.tsx';
 import type { LinkView } from './linkView.ts';
 import styles from './PeerLink.module.css';
+import { RuleLabel } from './RuleLabel.tsx';
 
 interface PeerLinkProps {
   readonly view: LinkView;
@@ -35,12 +35,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
   const length = lengthOf(segment);
   const fraction = scissorsFraction(layout, a, b);
   const scissors = scissorsPosition(layout, a, b);
-  const notes = [
-    ...(view.slowness === undefined ? [] : [stage.takes(view.slowness / 1_000)]),
-    ...(view.rules === '' ? [] : view.rules.split('\n')),
-  ];
-  const note = `${notes.at(-1) ?? ''}${notes.length > 1 ? ` +${notes.length - 1}` : ''}`;
-  const latencyAt = latencyTextPosition(view, segment, layout, view.rules === '' ? undefined : 7 * estimateTextWidth(note));
+  const latencyAt = latencyTextPosition(view, segment, layout);
   /** The hit areas of links overlap, so the target is the link nearest to the pointer. */
   const targetLink = ({ currentTarget, clientX, clientY }: MouseEvent<SVGGElement>) => {
     const box = currentTarget.ownerSVGElement?.getBoundingClientRect();
@@ -125,14 +120,15 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
         <path className={styles.focus} d={`M-4 -15H${round(length + 4)}V15H-4Z`} />
         <path className={styles.hit} d={`M0 0H${round(length)}`} />
       </g>
-      {note !== '' && (
+      {view.rules !== '' && !view.showsControls && <RuleLabel rules={view.rules} segment={segment} layout={layout} />}
+      {view.slowness !== undefined && (
         <text
           className={styles.slowness}
           x={round(latencyAt.x)}
           y={round(latencyAt.y + 4 * layout.scale)}
           fontSize={12 * layout.scale}
         >
-          {note}
+          {stage.takes(view.slowness / 1_000)}
         </text>
       )}
     </g>
@@ -153,13 +149,8 @@ function sameProps(a: PeerLinkProps, b: PeerLinkProps): boolean {
 }
 
 /** The latency label lies beside the middle of the link, or below the hover controls while they are shown. */
-function latencyTextPosition(
-  { a, b, cut, showsControls }: LinkView,
-  segment: Segment,
-  layout: StageLayout,
-  width: number | undefined,
-): Point {
-  if (!showsControls) return latencyLabelPosition(segment, layout, cut !== 'none', width);
+function latencyTextPosition({ a, b, cut, showsControls }: LinkView, segment: Segment, layout: StageLayout): Point {
+  if (!showsControls) return latencyLabelPosition(segment, layout, cut !== 'none');
   const { x, y } = scissorsPosition(layout, a, b);
   return { x, y: y + 26 * layout.scale };
 }
