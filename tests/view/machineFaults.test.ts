@@ -38,6 +38,7 @@ test('a blocked leader is named in the headline, the quorum card, the hint and t
   expect(textOf(frame)).toMatch(/^Leader n1 is blocked in fsync\..* n1 sends no heartbeats.* n2 times out first\.$/);
   expect(textOf(frame, ['needed'])).toContain('The followers will elect a new leader.');
   expect(textOf(frame, ['hint'])).toContain('n1 was blocked in fsync.');
+  expect(textOf(frame, ['log'])).toContain('in memory on n1, not yet persisted');
   expect(speedModeOf(frame)).toBe('wait');
   const history = createHistory(run.kernel.scenario);
   replayHistory(history, run.kernel.journal, run.kernel.now);

@@ -9,7 +9,7 @@ export function machineReason(
   switch (reason.type) {
     case 'noHeartbeats': {
       const then = reason.first === undefined ? '' : ` ${reason.first} times out first.`;
-      return `${reason.leader} sends no heartbeats or responses until its write is on disk.${then}`;
+      return `${reason.leader} sends no heartbeats and applies nothing until its write is on disk.${then}`;
     }
     case 'waitsForSync': {
       const { members, syncTime } = reason;

@@ -25,7 +25,7 @@ export const legend = {
     removed: row('Removed', 'A dashed outline labelled “removed”, until its process exits.'),
     threw: row('Internal error', 'A red cross: an exception stopped this member. That is a bug in etcdscope.'),
     paused: row('Paused', 'Its process is suspended (SIGSTOP), and keeps its role and memory.'),
-    slowDisk: row('Slow disk', 'Each fsync takes longer, and etcd sends nothing meanwhile.'),
+    slowDisk: row('Slow disk', 'Each fsync takes longer, and etcd sends no Raft messages meanwhile.'),
     stalledDisk: row('Stalled disk', 'Its next fsync does not return. The election timer stops until it does.'),
     wrongClock: row('Wrong clock', 'Its clock runs fast or slow, or its wall clock has jumped.'),
     catchingUp: row('Catching up', 'It is far behind, and receives entries from the leader.'),

@@ -5,7 +5,7 @@ import type { machineReason as english } from '../en/headlineMachines.ts';
 export const machineReason: typeof english = (reason) => {
   switch (reason.type) {
     case 'noHeartbeats':
-      return `落盘完成之前，${reason.leader} 发不出心跳和响应。${reason.first === undefined ? '' : `${reason.first} 将最先超时。`}`;
+      return `落盘完成之前，${reason.leader} 发不出心跳，也不应用日志。${reason.first === undefined ? '' : `${reason.first} 将最先超时。`}`;
     case 'waitsForSync': {
       const { members, syncTime } = reason;
       const kind = syncTime === undefined ? '' : Number.isFinite(syncTime) ? `耗时 ${durationText(syncTime)} 的` : '卡住的';

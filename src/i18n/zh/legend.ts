@@ -22,7 +22,7 @@ export const legend: typeof english = {
     removed: ['已移除', '标有“已移除”的虚线轮廓，进程退出后消失。'],
     threw: ['内部错误', '红色叉号：节点因异常退出，这是 etcdscope 的 bug。'],
     paused: ['已暂停', '进程被挂起（SIGSTOP），角色和内存状态不变。'],
-    slowDisk: ['磁盘变慢', '每次 fsync 耗时更长，其间 etcd 不发送消息。'],
+    slowDisk: ['磁盘变慢', '每次 fsync 耗时更长，其间 etcd 不发送 Raft 消息。'],
     stalledDisk: ['磁盘卡住', '下一次 fsync 不会返回，其间选举计时器停走。'],
     wrongClock: ['时钟不准', '时钟走得快或慢，或者系统时间发生过跳变。'],
     catchingUp: ['追赶中', '落后较多，正在从 Leader 同步日志。'],

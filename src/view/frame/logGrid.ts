@@ -97,8 +97,9 @@ export function fillAt(member: MemberFrame, index: number): Fill | undefined {
   if (logTerm(member.log, index) === 0) return undefined;
   if (member.health !== 'up') return index <= member.durableIndex ? 'disk' : undefined;
   if (index <= member.appliedIndex) return 'applied';
-  if (index <= member.commitIndex) return 'committed';
-  return index <= member.durableIndex ? 'disk' : 'memory';
+  // The others can commit an entry while this member's fsync is still running.
+  if (index > member.durableIndex) return 'memory';
+  return index <= member.commitIndex ? 'committed' : 'disk';
 }
 
 /** Solid for the leader with the highest term, hollow for any other member that considers itself leader. */

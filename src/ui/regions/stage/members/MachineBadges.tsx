@@ -16,11 +16,12 @@ const BADGES = {
 /** A disk at the lower left, or a clock at the upper left. */
 export function MachineBadge({ fault, layout }: { readonly fault: keyof typeof BADGES; readonly layout: StageLayout }) {
   const { x, y, path } = BADGES[fault];
-  const at = round(layout.radius * 0.82);
-  const size = layout.small ? 0.75 : Math.max(1.1, layout.radius / 40);
+  const size = layout.small ? 0.75 : Math.max(1, layout.radius / 44);
+  // Outside the timer's ring, which the canvas paints on top. A small member has no ring.
+  const at = round(layout.small ? layout.radius * 0.82 : (layout.outer + 12 * size) * Math.SQRT1_2);
   return (
     <g className={styles.badge} transform={`translate(${x * at} ${y * at}) scale(${round(size)})`} data-badge={fault}>
-      <circle className={styles.clear} r={12} />
+      <circle className={styles.clear} r={10} />
       <path className={styles.faultIcon} d={path} transform="scale(1.2) translate(-9 -9)" />
     </g>
   );
