@@ -8,6 +8,7 @@ const CLUSTER: Omit<FaultContext, 'dialect'> = {
   members: [1, 2, 3, 4, 5],
   leader: 4,
   isRunning: () => true,
+  hasClient: () => true,
   isCut: (from, to) => from === 1 && to === 3,
   isSlowed: (from, to) => from === 3 && to === 1,
 };

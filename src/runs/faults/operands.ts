@@ -33,7 +33,7 @@ export interface FaultContext {
 }
 
 export interface Operand<T> {
-  /** A regular expression without capturing groups. The `n` of `n2` and spaces around `,` and `|` have been removed. */
+  /** A regular expression without capturing groups. The `n` of `n2` and spaces around `,`, `|` and `>` have been removed. */
   readonly pattern: string;
   /** Its numbers are members, and `leader` may stand for one. */
   readonly namesMembers?: boolean;

@@ -40,7 +40,7 @@ export function parseFaultLine(text: string): Result<FaultLine, FaultText> | und
     .replace(/^ *(?=[^ ])/, ' ')
     .replace(/ +/g, ' ')
     .replace(/\bn(?=\d)/g, '')
-    .replace(/ ?([,|]) ?/g, '$1');
+    .replace(/ ?([,|>]) ?/g, '$1');
   const matches = forms.flatMap((form) => match(form, rest) ?? []);
   const line = matches.find((each) => !anyValuesOf(each).includes(undefined));
   if (line !== undefined) return ok(line);
