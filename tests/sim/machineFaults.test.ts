@@ -127,6 +127,18 @@ test('a jump of the wall clock changes timestamps and the prober’s warning, bu
   expect(followersOf(jumped).flatMap(drifts)).toEqual([]);
 });
 
+test('a clock that changes during a pause does not run backwards after it', () => {
+  const cluster = createLedCluster(3);
+  act(cluster, { type: 'pause', member: 1 });
+  act(cluster, { type: 'clock', member: 1, rate: 10, jump: SECOND });
+  pass(cluster, SECOND);
+  act(cluster, { type: 'clock', member: 1 });
+  pass(cluster, SECOND);
+  act(cluster, { type: 'resume', member: 1 });
+  pass(cluster, SECOND);
+  expect(cluster.thrown).toEqual([]);
+});
+
 test.each([
   { type: 'clock', rate: 0.5 },
   { type: 'clock', rate: 3 },
