@@ -185,6 +185,7 @@ function refresh(frameBuilder: FrameBuilder): void {
     config: fold.config,
     newCluster: fold.newCluster,
     timing: frame.timing,
+    lastPutKey: fold.lastPutKey,
     internalWrites: fold.internalWrites,
     texts: tables.texts,
     revisions: tables.revisions,

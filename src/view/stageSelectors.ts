@@ -2,7 +2,7 @@
  * Pure selectors for the stage: a member's label, votes, latest log cells, applied value, election timer and available membership
  * actions.
  */
-import { isFailedStart, presetPut } from '../sim/index.ts';
+import { isFailedStart, isWorkloadCall, presetPut, WORKLOAD_KEY_PREFIX } from '../sim/index.ts';
 import { isResponseObsolete } from './frame/election.ts';
 import { entryText } from './frame/entryTexts.ts';
 import type { CallFrame, Fill, Frame, MemberFrame } from './frame/frame.ts';
@@ -142,7 +142,10 @@ export function followedKey(frame: Frame): string | undefined {
   if (first === undefined) return undefined;
   for (let index = rank[1]; index >= Math.max(1, rank[1] - LOOK_BACK); index--) {
     const text = entryText(frame.texts, logTerm(first.log, index), index);
-    if (text?.kind === 'put' && (text.call > 0 || text.key !== presetPut(text.term, index).key)) return text.key;
+    if (text?.kind !== 'put') continue;
+    // A workload changes keys too fast to follow.
+    if (isWorkloadCall(text.call)) return frame.lastPutKey ?? `${WORKLOAD_KEY_PREFIX}1`;
+    if (text.call > 0 || text.key !== presetPut(text.term, index).key) return text.key;
   }
   return [...frame.begun.values.keys()].at(-1);
 }

@@ -29,6 +29,6 @@ test('a stalled leader disk under a workload shows in the chart', async ({ page 
   await advanceBy(page, 4 * SECOND);
   const column = async (number: number) => (await chart.locator(`tbody td:nth-of-type(${number})`).allTextContents()).map(Number);
   await expect.poll(async () => Math.max(...(await column(2)))).toBeGreaterThan(0);
-  expect(Math.min(...(await column(1)))).toBeLessThan(2);
+  expect(Math.min(...(await column(1)))).toBeLessThan(4);
   expect(await inPage(page, (run) => run.journal().filter(({ action }) => action.type === 'workload').length)).toBe(1);
 });

@@ -71,7 +71,7 @@ it('gives the same trace with either pacing, in any steps, and from copies and c
     return traceDigest(run.kernel.hash);
   };
   const expected = digestOf('oneByOne', 10 * SECOND);
-  expect([digestOf('horizons', SECOND), digestOf('horizons', 77_777)]).toEqual([expected, expected]);
+  expect([digestOf('horizons', SECOND), digestOf('horizons', 277_777)]).toEqual([expected, expected]);
 });
 
 it('decides a race between a response and its deadline the same way with either pacing', () => {

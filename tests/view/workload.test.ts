@@ -19,6 +19,7 @@ import {
   createRecording,
   createTimelineBuilder,
   explain,
+  followedKey,
   project,
   quorumStatusOf,
   record,
@@ -74,6 +75,15 @@ it('follows the user’s own request, and shows the workload’s entries once th
   expect(explain(frame).note).toMatchObject({ work: 'put' });
   expect(quorumStatusOf(project(frames, 6.6 * SECOND)).type).toBe('commit');
   expect(speedModeOf(frames.frame)).toBe('wait');
+});
+
+it('keeps showing the user’s key on the stage, and one of its own until there is one', () => {
+  expect([4, 4.5, 5.5, 8.9].map((seconds) => followedKey(project(frames, seconds * SECOND)))).toEqual([
+    'load/1',
+    'load/1',
+    'k',
+    'k',
+  ]);
 });
 
 it('counts successes, errors and latency by second, also after a checkpoint', () => {

@@ -193,7 +193,8 @@ export function drawRequest(prng: Prng, call: number): UnaryRequest {
 
 /** A read of one key. @param revision 0 = the current one */
 export function readOf(key: string, revision: number, serializable: boolean): UnaryRequest {
-  return { ...DEFAULT_RANGE_OPTIONS, type: 'range', key, rangeEnd: '', revision, serializable };
+  // V8 is much slower to add properties after a leading spread.
+  return { type: 'range', key, rangeEnd: '', serializable, ...DEFAULT_RANGE_OPTIONS, revision };
 }
 
 /** 1 … members */

@@ -156,7 +156,7 @@ export function checkRevisionOrder(history: ClientHistory): Violation[] {
   const violations: Violation[] = [];
   const answered = [...history.calls.values()].flatMap((call) => {
     const revision = strictRevisionOf(call);
-    return revision === undefined ? [] : [{ ...call, revision, writes: isEffective(call) }];
+    return revision === undefined ? [] : [{ revision, writes: isEffective(call), ...call }];
   });
   const owners = new Map<number, number>();
   for (const { call, called, revision, writes } of answered) {

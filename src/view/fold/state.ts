@@ -71,6 +71,7 @@ export interface Fold {
   /** As in `Frame`; append-only within a generation. */
   readonly committed: Chunks<number>;
   internalWrites: readonly InternalWrite[];
+  lastPutKey?: string;
   /** The latest term that had a leader, and that leader (`lastLedTerm` and `lastLeader` in `Frame`). */
   led: { readonly term: number; readonly member: number };
   /** Counts visible changes, except heartbeats and timers. */

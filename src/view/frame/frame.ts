@@ -321,6 +321,8 @@ export interface Frame {
   /** If present, the configuration, committed entries and lookup tables of this frame are those of this cluster. */
   readonly newCluster?: NewCluster | undefined;
   readonly timing: RaftTiming;
+  /** The key of the latest put that a leader appended for a client other than the workload. */
+  readonly lastPutKey?: string | undefined;
   /** The latest few, oldest first. */
   readonly internalWrites: readonly InternalWrite[];
   /** Entries by `${term}/${index}`: read with `entryText`. Grows; shared by all frames. */

@@ -21,8 +21,7 @@ export interface ChartView {
 
 export function paintChart(ctx: CanvasRenderingContext2D, view: ChartView, tokens: Tokens): void {
   const { samples, plot, playhead, live, height } = view;
-  const part = Math.floor((height - GAP - 1) / 2);
-  const [barsBase, latencyBase] = [part, 2 * part + GAP];
+  const [barsBase, latencyBase] = [Math.round(height * 0.52), height - 1];
   const maxCount = Math.max(1, ...samples.map(({ ok, errors }) => ok + errors));
   const maxLatency = Math.max(0, ...samples.map((sample) => meanLatency(sample) ?? 0));
   ctx.clearRect(0, 0, plot.right, height);
@@ -46,14 +45,14 @@ export function paintChart(ctx: CanvasRenderingContext2D, view: ChartView, token
     const left = xOf(plot, sample.second * SECOND);
     const right = xOf(plot, Math.min(live, (sample.second + 1) * SECOND));
     const width = Math.max(1, right - left - 1);
-    const okHeight = barHeight(sample.ok, maxCount, part);
-    const errorHeight = barHeight(sample.errors, maxCount, part);
+    const okHeight = barHeight(sample.ok, maxCount, barsBase);
+    const errorHeight = barHeight(sample.errors, maxCount, barsBase);
     ctx.fillStyle = tokens.mix(tokens.text('--ink-2'), tokens.text('--panel'), 0.7);
     ctx.fillRect(left, barsBase - okHeight, width, okHeight);
     if (errorHeight > 0) hatch(ctx, left, Math.max(0, barsBase - okHeight - errorHeight), width, errorHeight, tokens);
     const latency = meanLatency(sample);
     if (latency !== undefined) {
-      const y = latencyBase - 1 - (latency / maxLatency) * (part - 2);
+      const y = latencyBase - 1 - (latency / maxLatency) * (latencyBase - barsBase - GAP - 2);
       if (isLineOpen) line.lineTo(left, y);
       else line.moveTo(left, y);
       line.lineTo(right, y);
