@@ -44,13 +44,14 @@ const USER_PUT: Action = {
   text: 'put k v',
 };
 
-/** The workload starts at 3 s, the user writes at 5 s, and the leader's followers have stalled disks from 6 s on. */
+/** The workload starts at 3 s, the user writes at 5 s, and from 6 s on the leader's messages take too long. */
 function recordRun() {
   const journal = [WORKLOAD, USER_PUT].map((action, order) => ({ at: (3 + 2 * order) * SECOND, order, action }));
   const run = createInlineRun(freshScenario(3, 1), { journal });
   const recording = createRecording(3);
   const outputs = [advanceInline(run, 6 * SECOND)];
-  for (const member of [1, 2, 3]) if (member !== leaderInline(run)) actInline(run, { type: 'disk', member, syncTime: 'stall' });
+  for (const member of [1, 2, 3])
+    if (member !== leaderInline(run)) actInline(run, { type: 'slow', links: [[leaderInline(run), member]], latency: 9 * SECOND });
   outputs.push(advanceInline(run, 9 * SECOND));
   for (const output of outputs) record(recording, { ...output, rows: packRows(output.rows) }, 9 * SECOND);
   return { run, recording, outputs, frames: createFrameBuilder(recording, NAMES) };
