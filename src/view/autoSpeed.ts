@@ -95,7 +95,8 @@ function isSyncingBriefly(frame: Frame, member: MemberFrame): boolean {
 /** How long a user's call is followed in slow motion under a workload, virtual µs. A normal one takes less than half of it. */
 const FOLLOWED_CALL_TIME = 120_000;
 
-const SLOW_UNDER_LOAD: ReadonlySet<FlightKind> = new Set(['preVote', 'preVoteGranted', 'vote', 'voteGranted', 'voteRefused']);
+/** Without pre-votes, which a minority repeats for as long as a partition stands. */
+const SLOW_UNDER_LOAD: ReadonlySet<FlightKind> = new Set(['vote', 'voteGranted', 'voteRefused']);
 
 /** A workload always has entries and reads on their way, so only elections and the user's own calls slow playback down. */
 function isDecidingUnderLoad(frame: Frame): boolean {

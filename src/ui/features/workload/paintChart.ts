@@ -9,6 +9,8 @@ import { type Plot, xOf } from '../../regions/timeline/geometry.ts';
 const SECOND = 1_000_000;
 /** Between the two parts, and between two lines of the hatching, px. */
 const GAP = 4;
+/** Keeps the line of a healthy cluster low, µs. */
+const MIN_LATENCY_SCALE = 100_000;
 
 export interface ChartView {
   /** The visible seconds. */
@@ -23,7 +25,7 @@ export function paintChart(ctx: CanvasRenderingContext2D, view: ChartView, token
   const { samples, plot, playhead, live, height } = view;
   const [barsBase, latencyBase] = [Math.round(height * 0.52), height - 1];
   const maxCount = Math.max(1, ...samples.map(({ ok, errors }) => ok + errors));
-  const maxLatency = Math.max(0, ...samples.map((sample) => meanLatency(sample) ?? 0));
+  const maxLatency = Math.max(MIN_LATENCY_SCALE, ...samples.map((sample) => meanLatency(sample) ?? 0));
   ctx.clearRect(0, 0, plot.right, height);
 
   ctx.font = `500 ${tokens.px('--fs-0')}px ${tokens.text('--font-ui')}`;
@@ -31,7 +33,7 @@ export function paintChart(ctx: CanvasRenderingContext2D, view: ChartView, token
   ctx.textBaseline = 'top';
   ctx.fillStyle = tokens.text('--ink-2');
   if (samples.length > 0) ctx.fillText(`${maxCount}/s`, plot.left - 3, 0, plot.left - 3);
-  if (maxLatency > 0) ctx.fillText(formatLatency(maxLatency), plot.left - 3, barsBase + GAP, plot.left - 3);
+  ctx.fillText(formatLatency(maxLatency), plot.left - 3, barsBase + GAP, plot.left - 3);
 
   ctx.save();
   ctx.beginPath();
