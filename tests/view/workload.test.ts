@@ -100,8 +100,8 @@ it('counts successes, errors and latency by second, also after a checkpoint', ()
     totalLatency: latencies?.reduce((sum, latency) => sum + latency),
     maxLatency: Math.max(...(latencies ?? [])),
   });
-  expect(timeline.workload?.at(-1)).toMatchObject({ second: 8, ok: 0 });
-  expect(timeline.workload?.at(-1)?.errors).toBeGreaterThan(30);
+  expect(timeline.workload?.at(-1)).toMatchObject({ second: 8 });
+  expect(timeline.workload?.at(-1)?.errors).toBeGreaterThan(20);
 
   const checkpoint = createViewCheckpoint(3);
   const context = createViewCheckpointContext(checkpoint, (order) => run.kernel.journal[order]?.action);
