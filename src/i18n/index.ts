@@ -23,6 +23,7 @@ export { legendMessages } from './en/legend.ts';
 export { lessonMessages } from './en/lessons.ts';
 export { liveMessages } from './en/live.ts';
 export { progressMessages } from './en/progress.ts';
+export { recoveryMessages } from './en/recovery.ts';
 export { requestInspectorMessages } from './en/requestInspector.ts';
 export { savedRunsMessages } from './en/savedRuns.ts';
 export { sequenceMessages } from './en/sequence.ts';

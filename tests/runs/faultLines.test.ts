@@ -3,11 +3,12 @@ import { expect, test } from 'vitest';
 import { journalShape } from '../../src/runs/format/journal.ts';
 import { checkAction, FAULT_HELP, type FaultContext, faultsOfLine, parseFaultLine } from '../../src/runs/index.ts';
 
-/** Five members led by n4; the link from n1 to n3 is cut, and the one back is slow. */
+/** Five members led by n4, of which n5 is stopped, and n7 was removed; the link from n1 to n3 is cut, and the one back is slow. */
 const CLUSTER: Omit<FaultContext, 'dialect'> = {
   members: [1, 2, 3, 4, 5],
   leader: 4,
-  isRunning: () => true,
+  removed: [7],
+  isRunning: (member) => member !== 5 && member !== 7,
   hasClient: () => true,
   isCut: (from, to) => from === 1 && to === 3,
   isSlowed: (from, to) => from === 3 && to === 1,
@@ -26,6 +27,15 @@ function entriesOf(text: string, dialect: FaultContext['dialect'], leader = CLUS
 test.each<[string, unknown]>([
   ['stop n1, n2', [{ stop: 1 }, { stop: 2 }]],
   ['stop2', [{ stop: 2 }]],
+  ['crash 2', [{ stop: 2 }]],
+  ['partition 1|2|3', [{ cut: '1,2,3' }]],
+  ['shutdown leader', [{ shutdown: 4 }]],
+  ['shutdown 5', 'n5 is not running'],
+  ['wipe 2', 'n2 is running; stop it first'],
+  ['wipe 5,7', [{ wipe: 5 }, { wipe: 7 }]],
+  ['isolate 7', 'there is no n7'],
+  ['start n7 --initial-cluster-state=existing', [{ startExisting: 7 }]],
+  ['start 2 --force-new-cluster', 'n2 is running; stop it first'],
   ['pause leader', [{ pause: 4 }]],
   ['timeout 2,leader', [{ electionTimeout: [2, 4] }]],
   ['isolate 3', [{ cut: '3-1,2,4,5', cause: 'isolate:3' }]],
@@ -69,5 +79,5 @@ test('a line that names the leader fails if there is none', () => {
 });
 
 test.each(FAULT_HELP)('the example %s gives valid actions', (example) => {
-  expect(entriesOf(example, 'lesson')).toContainEqual(expect.any(Object));
+  expect(entriesOf(example.replace(/^(wipe|start) 2/, '$1 5'), 'lesson')).toContainEqual(expect.any(Object));
 });

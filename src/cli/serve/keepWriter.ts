@@ -21,8 +21,8 @@ const WRITE_BYTES = 1024 * 1024;
 
 /** Both methods throw {@link FileError}. After a failure the keeper is closed, and the file holds all that was persisted before. */
 export interface KeepWriter {
-  /** Persists what the member has applied since the last call. The first call replaces the file. */
-  persist(member: Member): void;
+  /** Persists what the member has applied since the last call. The first call of each generation replaces the file. */
+  persist(member: Member, generation?: number): void;
   close(): void;
 }
 
@@ -33,10 +33,15 @@ interface Tail {
   readonly crc: number;
 }
 
-/** The running member that has applied the most entries. Every response so far came from a state no newer than its own. */
-export function newestMember({ hosts }: InlineRun): Member | undefined {
+/**
+ * The running member that has applied the most entries, in the latest generation (`KernelMember.generation`). Every response of
+ * that cluster came from a state no newer than its own.
+ */
+export function newestMember({ hosts, kernel }: InlineRun): Member | undefined {
   let newest: Member | undefined;
-  for (const { member } of hosts.values()) if (newest === undefined || member.appliedIndex > newest.appliedIndex) newest = member;
+  for (const { member, config } of hosts.values()) {
+    if (config.generation === kernel.roster.generation && member.appliedIndex > (newest?.appliedIndex ?? -1)) newest = member;
+  }
   return newest;
 }
 
@@ -47,18 +52,21 @@ export function createKeepWriter(path: string, warn: (message: string) => void =
   let tail: Tail = { size: 0, lines: 0, crc: 0 };
   let snapshotIndex = 0;
   let keptIndex = 0;
+  let keptGeneration = 0;
   let keptMember: Member | undefined;
   /** The size limit, and the compaction that had finished when the store was measured for it. */
   let limit = { bytes: 0, compaction: 0 };
 
-  function keep(member: Member): void {
-    if (member.appliedIndex < keptIndex) return; // the members that were ahead have stopped
-    const entries = file === undefined ? undefined : appliedEntriesAfter(member, keptIndex);
+  function keep(member: Member, generation: number): void {
+    const isNewCluster = generation !== keptGeneration;
+    if (!isNewCluster && member.appliedIndex < keptIndex) return; // the members that were ahead have stopped
+    const entries = file === undefined || isNewCluster ? undefined : appliedEntriesAfter(member, keptIndex);
     if (entries?.length === 0 || !recreateIfChanged(member)) {
       if (file !== undefined && entries !== undefined && entries.length > 0) append(file, entries);
       if (entries === undefined || member.appliedIndex - snapshotIndex > MAX_ENTRIES || hasOutgrownStore(member)) rewrite(member);
     }
     keptIndex = member.appliedIndex;
+    keptGeneration = generation;
     keptMember = member;
   }
 
@@ -130,7 +138,7 @@ export function createKeepWriter(path: string, warn: (message: string) => void =
   }
 
   return {
-    persist: (member) => guarded(() => keep(member)),
+    persist: (member, generation = 0) => guarded(() => keep(member, generation)),
     close: () =>
       guarded(() => {
         if (keptMember !== undefined) recreateIfChanged(keptMember);

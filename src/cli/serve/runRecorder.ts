@@ -61,6 +61,7 @@ export function createRecorder(run: InlineRun, initialState?: StateSnapshot): Re
   let segmentBytes = 0;
   /** Stays referenced after it has crashed, so that the store is known while all members are down. */
   let newest: Member | undefined = newestMember(run);
+  let newestGeneration = kernel.roster.generation;
 
   function segmentFromNow(): Segment | undefined {
     return newest && { from: kernel.now, state: captureState(newest), faults: faultsOf(run), actions: [] };
@@ -76,7 +77,11 @@ export function createRecorder(run: InlineRun, initialState?: StateSnapshot): Re
   return {
     record(actions) {
       const running = newestMember(run);
-      if (running !== undefined && running.appliedIndex >= (newest?.appliedIndex ?? 0)) newest = running;
+      const { generation } = kernel.roster;
+      if (running !== undefined && (generation > newestGeneration || running.appliedIndex >= (newest?.appliedIndex ?? 0))) {
+        newest = running;
+        newestGeneration = generation;
+      }
       const segment = segments.at(-1);
       if (actions.length === 0 || segment === undefined) return;
       for (const entry of actions) {

@@ -22,6 +22,7 @@ import type { legend } from './legend.ts';
 import type { lessons } from './lessons.ts';
 import type { live } from './live.ts';
 import type { progress } from './progress.ts';
+import type { recovery } from './recovery.ts';
 import type { requestInspector } from './requestInspector.ts';
 import type { runReadErrors } from './runReadErrors.ts';
 import type { savedRuns } from './savedRuns.ts';
@@ -59,6 +60,7 @@ export interface LazyMessages {
   readonly runReadErrors: typeof runReadErrors;
   readonly sequence: typeof sequence;
   readonly share: typeof share;
+  readonly recovery: typeof recovery;
   readonly storeHistory: typeof storeHistory;
   readonly annotations: typeof annotations;
   readonly workload: typeof workload;

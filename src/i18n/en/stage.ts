@@ -29,6 +29,15 @@ export const stage = {
   failedToStart: 'failed to start',
   paused: 'paused',
   blocked: 'blocked in fsync',
+  lifecycle: {
+  shutdown: (name: string) => `Shut down ${name}`,
+  shutdownNote: (isLeader: boolean): string => (isLeader ? 'SIGTERM: it transfers leadership first' : 'SIGTERM'),
+  menu: 'Data and start flags',
+  wipe: 'Delete the data directory',
+  wipeNote: 'It forgets its log, term and vote',
+  startExisting: 'Start to join the cluster',
+  forceNewCluster: 'Start as a new cluster',
+  },
   machine: {
     slowDisk: 'slow disk',
     stalledDisk: 'disk stalled',

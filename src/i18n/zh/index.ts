@@ -31,6 +31,7 @@ import { panels } from './panels.ts';
 import { persistence } from './persistence.ts';
 import { progress } from './progress.ts';
 import { quorum } from './quorum.ts';
+import { recovery } from './recovery.ts';
 import { requestInspector } from './requestInspector.ts';
 import { runReadErrors } from './runReadErrors.ts';
 import { savedRuns } from './savedRuns.ts';
@@ -56,6 +57,7 @@ export const zh: Messages = {
   contentLinks,
   topbar,
   stage,
+  recovery,
   storeHistory,
   chrome,
   log,

@@ -23,6 +23,15 @@ export const stage: typeof english = {
   failedToStart: '启动失败',
   paused: '已暂停',
   blocked: '阻塞在 fsync 上',
+  lifecycle: {
+  shutdown: (name) => `关闭 ${name}`,
+  shutdownNote: (isLeader) => (isLeader ? 'SIGTERM：先转移 Leader 再退出' : 'SIGTERM'),
+  menu: '数据目录与启动参数',
+  wipe: '删除数据目录',
+  wipeNote: '日志、任期和投票记录全部丢失',
+  startExisting: '启动并加入集群',
+  forceNewCluster: '启动为新集群',
+  },
   machine: {
     slowDisk: '磁盘变慢',
     stalledDisk: '磁盘卡住',

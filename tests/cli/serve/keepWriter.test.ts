@@ -55,6 +55,27 @@ describe('the restored store', () => {
     expect(keysIn(path)).toHaveLength(120);
   });
 
+  test('follows a forced new cluster, although its log is shorter', () => {
+    const path = join(newFolder(), 'kept');
+    const { run, keeper, write } = keptRun(path, newRun(3));
+    advanceInline(run, run.kernel.now + 5 * SECOND);
+    write(put('a', '1'));
+    advanceInline(run, run.kernel.now + SECOND);
+    actInline(run, { type: 'crash', member: 1 });
+    advanceInline(run, run.kernel.now + 5 * SECOND);
+    for (let i = 0; i < 4; i++) {
+      const call = { call: 100 + i, client: 1, endpoints: [2], timeout: undefined, requireLeader: false, text: '' };
+      actInline(run, { type: 'call', ...call, request: put(`lost${i}`, '1') });
+    }
+    advanceInline(run, run.kernel.now + 5 * SECOND);
+    keeper.persist(memberOf(run));
+    expect(keysIn(path)).toHaveLength(5);
+    actInline(run, { type: 'forceNewCluster', member: 1 });
+    advanceInline(run, run.kernel.now + 3 * SECOND);
+    keeper.persist(memberOf(run), run.kernel.roster.generation);
+    expect(keysIn(path)).toEqual(['a']);
+  });
+
   test('does not go back when only a lagging member still runs', () => {
     const path = join(newFolder(), 'kept');
     const { run, keeper, write } = keptRun(path, newRun(3));

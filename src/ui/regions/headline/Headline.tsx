@@ -8,7 +8,7 @@ import { type Explanation, explain, withTimersDue } from '../../../view/index.ts
 import type { Mark } from '../../../workers/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { hasVisibleFrame, PHONE, useMedia, usePageState, usePainter, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
+import { hasVisibleFrame, PHONE, useFrame, useMedia, usePageState, usePainter, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useCurrentAnnotations } from '../../features/annotations/useCurrentAnnotations.ts';
@@ -23,6 +23,11 @@ const LazyCaption = lazyComponent(
   () => import('../../features/annotations/Annotations.tsx').then((module) => module.Annotations),
   DefaultHeadline,
   CaptionPlaceholder,
+);
+
+const LazyRecoveryNotice = lazyComponent(
+  () => import('./RecoveryNotice.tsx').then((module) => module.RecoveryNotice),
+  () => undefined,
 );
 
 /** The start of the fade-in. It is already readable, in case the animation chunk fails to load. */
@@ -42,6 +47,9 @@ export function Headline() {
     mode === 'none' ? messages.headline.why(explanation.why) : (phone ? messages.chrome.modesByTouch : messages.chrome.modes)[mode];
   const isDrawn = useRunState(() => hasVisibleFrame(run));
   const hasAnnotations = useRunState(({ about }) => about.marks.length > 0);
+  const hasLostData = useFrame(
+    ({ newCluster, members }) => newCluster !== undefined || members.some(({ isWiped, ending }) => isWiped || ending === 'panic'),
+  );
   const here = useCurrentAnnotations();
   const isWriting = usePageState((desk) => desk.editedAnnotation !== undefined);
   const guide = usePageState((desk) => desk.guide);
@@ -114,6 +122,7 @@ export function Headline() {
         <guide.Words page={page} verbs={verbs} />
       )}
       <FailureAlerts />
+      {hasLostData && phase !== 'failed' && <LazyRecoveryNotice />}
       <p className="visually-hidden" aria-live="polite">
         {messages.headline.said(said)}
       </p>

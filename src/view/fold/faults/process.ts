@@ -15,9 +15,9 @@ export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' 
     undo: ({ member }) => [{ type: 'restart', member }],
     active: ({ members }) =>
       members
-        .filter((member) => member.health !== 'up' && member.hasStarted && isPresent(member))
-        .map(({ ordinal: member }) => ({
-          description: { is: 'stop', members: [member], text: '' },
+        .filter((member) => member.health !== 'up' && member.hasStarted && member.isWiped !== true && isPresent(member))
+        .map(({ ordinal: member, ending }) => ({
+          description: { is: ending === 'shutdown' ? 'shutdown' : 'stop', members: [member], text: '' },
           undo: [{ type: 'restart', member }],
         })),
   },

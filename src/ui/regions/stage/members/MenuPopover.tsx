@@ -27,6 +27,7 @@ export interface StageMenuItem {
     | 'loss'
     | 'duplicate'
     | 'reorder'
+    | 'wipe'
     | 'put'
     | 'follow'
     | 'inspect'
@@ -138,6 +139,7 @@ const ICONS: Readonly<Record<StageMenuItem['icon'], ReactNode>> = {
   loss: <path d="M2.5 9H6M12 9H15.5M11.5 3.5L6.5 14.5" />,
   duplicate: <path d="M6.5 6.5H15V15H6.5ZM3 11.5V3H11.5" />,
   reorder: <path d="M2.5 5H5.5L11.5 13H15.5M2.5 13H5.5L11.5 5H15.5M13.5 3L15.5 5L13.5 7M13.5 11L15.5 13L13.5 15" />,
+  wipe: <path d="M3 5H15M7 5V3H11V5M4.6 5L5.4 15H12.6L13.4 5M7.6 8V12M10.4 8V12" />,
   put: (
     <>
       <path d="M3.5 2.8H14.5A1.5 1.5 0 0 1 16 4.3V10.7A1.5 1.5 0 0 1 14.5 12.2H8.5L5 15.6V12.2H3.5A1.5 1.5 0 0 1 2 10.7V4.3A1.5 1.5 0 0 1 3.5 2.8Z" />

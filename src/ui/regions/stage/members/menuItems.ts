@@ -24,6 +24,7 @@ import { SLOW_LATENCY } from '../../../core/actions/faultActions.ts';
 import { nextPutValue } from '../../../core/actions/nextPutValue.ts';
 import type { AppServices, useMessages } from '../../../core/appContext.tsx';
 import type { PromptHandle } from '../../../core/stores/pageState.ts';
+import { lifecycleMenuItems } from './lifecycleMenuItems.ts';
 import type { MemberPickerSpec } from './MemberPicker.tsx';
 import type { StageMenuItem } from './MenuPopover.tsx';
 import { machineMenuItem } from './machineMenuItems.ts';
@@ -51,7 +52,7 @@ export interface MemberMenuContext extends MenuContext {
 /** The groups of a member's menu: faults, elections, membership, and console and inspector. */
 export function memberMenuItems(member: MemberFrame, context: MemberMenuContext): readonly (readonly StageMenuItem[])[] {
   return [
-    [...faultItems(member, context), machineMenuItem(member, context)],
+    [...faultItems(member, context), ...lifecycleMenuItems(member, context), machineMenuItem(member, context)],
     electionItems(member, context),
     membershipItems(member, context),
     [...consoleItems(member, context), ...inspectorItems(member, context)],

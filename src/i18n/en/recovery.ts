@@ -1,0 +1,35 @@
+/** Messages of the notice that shows how to recover from a wipe or a forced new cluster. */
+import type { Recovery } from '../../view/index.ts';
+import { lazyGroup } from './lazyGroup.ts';
+
+type Texts = Readonly<Record<Recovery['problem'], (recovery: Recovery) => string>>;
+
+const what: Texts = {
+  wiped: ({ name }) => `${name} has lost its data, including its votes and the entries that it acknowledged.`,
+  alreadyBootstrapped: ({ name }) => `${name} exited with status 1: it has run before, but its data is gone.`,
+  noPeers: ({ name }) => `${name} exited with status 1: no peer responded with the member list.`,
+  notListed: ({ name }) => `${name} exited with status 1: it is not in the member list.`,
+  panic: ({ name }) => `${name} panicked, as etcd does, and exited with status 2.`,
+  former: ({ forced }) =>
+    `${forced?.name} forced a new cluster and removed the other members. ${lost(forced?.lost ?? 0)}`,
+  rejected: ({ name }) => `${name} exited: the new cluster has removed it, so its old data is of no use.`,
+};
+
+function lost(count: number): string {
+  return count === 0 ? 'It kept every committed entry.' : `It lost ${count} committed ${count === 1 ? 'entry' : 'entries'}.`;
+}
+
+export const recovery = {
+  title: 'Recovery',
+  what,
+  steps: (name: string) => `To bring ${name} back:`,
+  remove: (name: string) => `Remove ${name}`,
+  add: (name: string) => `Add ${name} again`,
+  start: 'It starts with no data and a new id',
+  done: 'done',
+  noQuorum: 'Removing and adding a member needs a quorum. If it is lost for good, start a member that has data with --force-new-cluster.',
+  startOld: (name: string) => `Start ${name} with its old data`,
+  dismiss: 'Dismiss',
+};
+
+export const recoveryMessages = lazyGroup('recovery', recovery);

@@ -1,0 +1,24 @@
+/** Chinese messages of the recovery notice. */
+import type { recovery as english } from '../en/recovery.ts';
+
+export const recovery: typeof english = {
+  title: '恢复',
+  what: {
+    wiped: ({ name }) => `${name} 的数据已丢失，包括它投过的票和确认过的条目。`,
+    alreadyBootstrapped: ({ name }) => `${name} 以状态码 1 退出：它曾经运行过，数据却已丢失。`,
+    noPeers: ({ name }) => `${name} 以状态码 1 退出：没有节点返回成员列表。`,
+    notListed: ({ name }) => `${name} 以状态码 1 退出：它不在成员列表中。`,
+    panic: ({ name }) => `${name} 和真实的 etcd 一样发生 panic，以状态码 2 退出。`,
+    former: ({ forced }) =>
+      `${forced?.name} 强制建立了新集群，移除了其他节点，${forced?.lost ? `丢失了 ${forced.lost} 条已提交的条目` : '已提交的条目全部保留'}。`,
+    rejected: ({ name }) => `${name} 已退出：新集群已将它移除，旧数据不能再用。`,
+  },
+  steps: (name) => `恢复 ${name} 的步骤：`,
+  remove: (name) => `移除 ${name}`,
+  add: (name) => `重新添加 ${name}`,
+  start: '它以空数据目录和新 ID 启动',
+  done: '已完成',
+  noQuorum: '移除和添加节点都需要多数派。如果多数派无法恢复，请用 --force-new-cluster 启动一个还有数据的节点。',
+  startOld: (name) => `用旧数据启动 ${name}`,
+  dismiss: '关闭提示',
+};

@@ -1,0 +1,76 @@
+/** The notice below the headline after a wipe or a forced new cluster: what happened, etcd's last log line, and the steps to recover. */
+import { type ReactNode, useState } from 'react';
+import { deepEqual } from '../../../base/index.ts';
+import { recoveryMessages } from '../../../i18n/index.ts';
+import { nameMembers, type Recovery, reconfigAllowedAt, recoveryOf } from '../../../view/index.ts';
+import controls from '../../components/controls.module.css';
+import { formatClock } from '../../components/format/formatTime.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useFrame, useFrameValue } from '../../core/hooks.ts';
+import { useHistoryQuery } from '../panels/shared/useHistoryQuery.ts';
+import styles from './RecoveryNotice.module.css';
+
+export function RecoveryNotice() {
+  const texts = recoveryMessages(useMessages());
+  const recovery = useFrame(recoveryOf, deepEqual);
+  const [dismissed, dismiss] = useState('');
+  const key = `${recovery?.member} ${recovery?.problem} ${recovery?.since}`;
+  if (recovery === undefined || key === dismissed) return undefined;
+  const { problem, step } = recovery;
+  return (
+    <section className={styles.notice} aria-label={texts.title} data-recovery={problem}>
+      <button type="button" className={styles.dismiss} aria-label={texts.dismiss} title={texts.dismiss} onClick={() => dismiss(key)}>
+        <Icon name="close" />
+      </button>
+      <p role="status">{texts.what[problem](recovery)}</p>
+      {problem !== 'wiped' && problem !== 'former' && <ExitLine key={key} recovery={recovery} />}
+      {step === 'quorum' ? <p>{texts.noQuorum}</p> : <Steps recovery={recovery} />}
+    </section>
+  );
+}
+
+/** The line of the server log that gives the reason for the exit. */
+function ExitLine({ recovery: { member, since } }: { readonly recovery: Recovery }) {
+  const answer = useHistoryQuery(`${member} ${since}`, (run) => run.query('logLines', since + 1, member, { level: 'warn', text: '' }));
+  const line = answer?.lines.findLast(({ level, message }) => level === 'panic' || level === 'fatal' || message === 'server error');
+  if (answer === undefined || line === undefined) return undefined;
+  const error = line.fields.find(([name]) => name === 'error')?.[1];
+  const text = error === undefined ? `${line.level}: ${line.message}` : `${line.message}: ${error}`;
+  // The list of members in an error would fill the notice; the server log has it.
+  return <samp className={styles.line}>{nameMembers(text.replace(/\{ClusterID.*\}/, '{…}'), answer.names)}</samp>;
+}
+
+function Steps({ recovery: { member, name, problem, step } }: { readonly recovery: Recovery }) {
+  const messages = useMessages();
+  const texts = recoveryMessages(messages);
+  const { actions } = useApp();
+  const allowedAt = useFrameValue((frame) => reconfigAllowedAt(frame, step === 'remove' ? { type: 'remove', member } : { type: 'add' }));
+  const button = (text: string, act: () => void): ReactNode => (
+    <>
+      <button type="button" className={controls.button} onClick={act}>
+        {text}
+      </button>
+      {allowedAt !== undefined && <span className={styles.aside}>{messages.stage.notBefore(formatClock(allowedAt))}</span>}
+    </>
+  );
+  const removed = (
+    <span className={styles.aside}>
+      {texts.remove(name)} <span role="img" aria-label={texts.done}>✓</span>
+    </span>
+  );
+  return (
+    <div className={styles.steps}>
+      <ol aria-label={texts.steps(name)}>
+        <li>{step === 'remove' ? button(texts.remove(name), () => actions.remove(member)) : removed}</li>
+        <li>{step === 'add' ? button(texts.add(name), () => actions.addMember(false, member)) : texts.add(name)}</li>
+        <li>{texts.start}</li>
+      </ol>
+      {problem === 'former' && (
+        <button type="button" className={styles.link} onClick={() => actions.start(member)}>
+          {texts.startOld(name)}
+        </button>
+      )}
+    </div>
+  );
+}

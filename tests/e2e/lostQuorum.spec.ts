@@ -1,0 +1,40 @@
+/** Recovery from a lost quorum: a new cluster is forced on the survivor, and the page's notice brings an old member back. */
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
+import { advanceBy, advanceUntil, advanceUntilAnswered, inPage, memberState, openPage, SECOND, stageMember } from './helpers.ts';
+
+async function choose(page: Page, member: number, ...path: readonly string[]): Promise<void> {
+  await stageMember(page, member).click();
+  for (const name of path) await page.getByRole('menuitem', { name }).click();
+}
+
+test('a lost quorum is recovered with --force-new-cluster, and an old member joins again', async ({ page }) => {
+  await openPage(page);
+  await advanceUntilAnswered(page);
+  await advanceBy(page, SECOND / 5);
+  const value = await memberState(page, 1).getAttribute('data-value');
+  await inPage(page, (run) => [2, 3, 4, 5].map((member) => run.act({ type: 'crash', member })));
+  await advanceBy(page, 2 * SECOND);
+  const headline = page.locator('[data-region="statement"]');
+  await expect(headline).toContainText('No quorum');
+
+  await choose(page, 1, 'Shut down n1');
+  await advanceBy(page, SECOND / 5);
+  await choose(page, 1, 'Data and start flags', '--force-new-cluster');
+  await advanceBy(page, 2 * SECOND);
+  await expect(headline).toContainText('n1 leads term');
+  const notice = page.getByRole('region', { name: 'Recovery' });
+  await expect(notice).toContainText('n1 forced a new cluster and removed the other members. It kept every committed entry.');
+
+  await notice.getByRole('button', { name: 'Start n2 with its old data' }).click();
+  await advanceBy(page, 2 * SECOND);
+  await expect(notice).toContainText('the member has been permanently removed from the cluster');
+  await notice.getByRole('button', { name: 'Add n2 again' }).click();
+  await advanceUntil(page, (run) => {
+    const { members, flag } = run.frame();
+    return members[1]?.health === 'up' && members[1].appliedIndex === flag;
+  });
+  await expect(memberState(page, 2)).toHaveAttribute('data-standing', 'voter');
+  await expect(memberState(page, 2)).toHaveAttribute('data-value', value ?? 'a value');
+  await expect(page.locator('[data-failure]')).toHaveCount(0);
+});
