@@ -21,7 +21,10 @@ export const legend = {
     preCandidate: row('Pre-candidate', 'One arc per voter; a hollow arc is a granted pre-vote.'),
     candidate: row('Candidate', 'One arc per voter: thick granted, thin pending, cross rejected, dotted unreachable.'),
     learner: row('Learner', 'A dotted ring. It receives the log but does not vote.'),
-    crashed: row('Crashed or not started', 'A dashed outline. Only what is on its disk survives a crash. A label names any other cause: shut down, wiped, panicked, failed to start.'),
+    crashed: row(
+      'Crashed or not started',
+      'A dashed outline. Only what is on its disk survives a crash. A label names any other cause: shut down, wiped, panicked, failed to start.',
+    ),
     removed: row('Removed', 'A dashed outline labelled “removed”, until its process exits.'),
     threw: row('Internal error', 'A red cross: an exception stopped this member. That is a bug in etcdscope.'),
     paused: row('Paused', 'Its process is suspended (SIGSTOP), and keeps its role and memory.'),

@@ -10,8 +10,7 @@ const what: Texts = {
   noPeers: ({ name }) => `${name} exited with status 1: no peer responded with the member list.`,
   notListed: ({ name }) => `${name} exited with status 1: it is not in the member list.`,
   panic: ({ name }) => `${name} panicked, as etcd does, and exited with status 2.`,
-  former: ({ forced }) =>
-    `${forced?.name} forced a new cluster and removed the other members. ${lost(forced?.lost ?? 0)}`,
+  former: ({ forced }) => `${forced?.name} forced a new cluster and removed the other members. ${lost(forced?.lost ?? 0)}`,
   rejected: ({ name }) => `${name} exited: the new cluster has removed it, so its old data is of no use.`,
 };
 
@@ -27,7 +26,8 @@ export const recovery = {
   add: (name: string) => `Add ${name} again`,
   start: 'It starts with no data and a new id',
   done: 'done',
-  noQuorum: 'Removing and adding a member needs a quorum. If it is lost for good, start a member that has data with --force-new-cluster.',
+  noQuorum:
+    'Removing and adding a member needs a quorum. If it is lost for good, start a member that has data with --force-new-cluster.',
   startOld: (name: string) => `Start ${name} with its old data`,
   dismiss: 'Dismiss',
 };

@@ -3,7 +3,18 @@ import { expect, test } from 'vitest';
 import { createPrng, pick } from '../../../src/base/index.ts';
 import { raftLastIndex } from '../../../src/engine/raft/index.ts';
 import { checkRows, createSafetyChecker, eventLogOf, memberAt, packRows, SECOND } from '../../../src/sim/index.ts';
-import { appliedValue, createFrameBuilder, createRecording, explain, type Frame, logEnd, project, quorumStatusOf, record, recoveryOf } from '../../../src/view/index.ts';
+import {
+  appliedValue,
+  createFrameBuilder,
+  createRecording,
+  explain,
+  type Frame,
+  logEnd,
+  project,
+  quorumStatusOf,
+  record,
+  recoveryOf,
+} from '../../../src/view/index.ts';
 import { CASES, type PlayedCase, playCase } from './playCase.ts';
 
 function framesOf({ history, released }: PlayedCase): (time?: number) => Frame {
@@ -41,14 +52,26 @@ function violationsOf({ released }: PlayedCase): readonly unknown[] {
   return checker.violations;
 }
 
-test.each(Object.entries(CASES).filter(([name]) => /^forced|^wiped, (old flags|existing|removed, added)/.test(name)))('%s', (_, steps) => {
-  const played = playCase(steps);
-  expectTrueFrame(played);
-  expect(violationsOf(played)).toEqual([]);
-});
+test.each(Object.entries(CASES).filter(([name]) => /^forced|^wiped, (old flags|existing|removed, added)/.test(name)))(
+  '%s',
+  (_, steps) => {
+    const played = playCase(steps);
+    expectTrueFrame(played);
+    expect(violationsOf(played)).toEqual([]);
+  },
+);
 
 test('a forced new cluster counts the entries that it lost, and earlier frames keep them', () => {
-  const played = playCase(['stop 3', 'put lost 1', 'stop 1', 'stop 2', 'wait 1', 'start 3 --force-new-cluster', 'wait 2', 'put b 3']);
+  const played = playCase([
+    'stop 3',
+    'put lost 1',
+    'stop 1',
+    'stop 2',
+    'wait 1',
+    'start 3 --force-new-cluster',
+    'wait 2',
+    'put b 3',
+  ]);
   const frameAt = framesOf(played);
   expect(recoveryOf(frameAt())).toMatchObject({ member: 1, problem: 'former', step: 'add', forced: { name: 'n3', lost: 1 } });
   expect(explain(frameAt()).said).toMatchObject({ type: 'leads', leader: 'n3' });
@@ -94,11 +117,23 @@ const SEEDS = Array.from({ length: 5 * Number(process.env.TEST_SCALE ?? 1) }, (_
 
 test.each(SEEDS)('random steps of seed %i throw nowhere', (seed) => {
   const prng = createPrng(seed, 'lifecycle');
-  const lines = ['stop N', 'stop N;wipe N', 'stop N;start N;shutdown N', 'start N', 'start N', 'stop N;start N --force-new-cluster', 'stop N;start N --initial-cluster-state existing', 'put b N'];
-  const steps = Array.from({ length: 10 }, () => `${pick(prng, lines).replaceAll('N', pick(prng, ['1', '2', '3']))};wait ${pick(prng, [0.05, 2])}`);
-  const played = playCase(steps.join(';').split(';'), seed);
+  const lines = [
+    'stop N',
+    'stop N;wipe N',
+    'start N',
+    'start N',
+    'stop N;start N --force-new-cluster',
+    'stop N;start N --initial-cluster-state existing',
+    'put b N',
+  ];
+  const steps = Array.from(
+    { length: 10 },
+    () => `${pick(prng, lines).replaceAll('N', pick(prng, ['1', '2', '3']))};wait ${pick(prng, [0.05, 2])}`,
+  );
+  const played = playCase(['shutdown leader', ...steps.join(';').split(';')], seed);
   violationsOf(played);
   const frameAt = framesOf(played);
-  for (let time = 0; time < played.history.run.kernel.now; time += SECOND / 4) [explain, quorumStatusOf, recoveryOf].map((view) => view(frameAt(time)));
+  for (let time = 0; time < played.history.run.kernel.now; time += SECOND / 4)
+    [explain, quorumStatusOf, recoveryOf].map((view) => view(frameAt(time)));
   expect(played.released.flatMap(({ thrown }) => thrown)).toEqual([]);
 });

@@ -8,7 +8,17 @@ import { type Explanation, explain, withTimersDue } from '../../../view/index.ts
 import type { Mark } from '../../../workers/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { hasVisibleFrame, PHONE, useFrame, useMedia, usePageState, usePainter, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
+import {
+  hasVisibleFrame,
+  PHONE,
+  useFrame,
+  useMedia,
+  usePageState,
+  usePainter,
+  useRun,
+  useRunState,
+  useStageTool,
+} from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useCurrentAnnotations } from '../../features/annotations/useCurrentAnnotations.ts';

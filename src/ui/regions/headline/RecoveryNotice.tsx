@@ -20,7 +20,13 @@ export function RecoveryNotice() {
   const { problem, step } = recovery;
   return (
     <section className={styles.notice} aria-label={texts.title} data-recovery={problem}>
-      <button type="button" className={styles.dismiss} aria-label={texts.dismiss} title={texts.dismiss} onClick={() => dismiss(key)}>
+      <button
+        type="button"
+        className={styles.dismiss}
+        aria-label={texts.dismiss}
+        title={texts.dismiss}
+        onClick={() => dismiss(key)}
+      >
         <Icon name="close" />
       </button>
       <p role="status">{texts.what[problem](recovery)}</p>
@@ -32,7 +38,9 @@ export function RecoveryNotice() {
 
 /** The line of the server log that gives the reason for the exit. */
 function ExitLine({ recovery: { member, since } }: { readonly recovery: Recovery }) {
-  const answer = useHistoryQuery(`${member} ${since}`, (run) => run.query('logLines', since + 1, member, { level: 'warn', text: '' }));
+  const answer = useHistoryQuery(`${member} ${since}`, (run) =>
+    run.query('logLines', since + 1, member, { level: 'warn', text: '' }),
+  );
   const line = answer?.lines.findLast(({ level, message }) => level === 'panic' || level === 'fatal' || message === 'server error');
   if (answer === undefined || line === undefined) return undefined;
   const error = line.fields.find(([name]) => name === 'error')?.[1];
@@ -45,7 +53,9 @@ function Steps({ recovery: { member, name, problem, step } }: { readonly recover
   const messages = useMessages();
   const texts = recoveryMessages(messages);
   const { actions } = useApp();
-  const allowedAt = useFrameValue((frame) => reconfigAllowedAt(frame, step === 'remove' ? { type: 'remove', member } : { type: 'add' }));
+  const allowedAt = useFrameValue((frame) =>
+    reconfigAllowedAt(frame, step === 'remove' ? { type: 'remove', member } : { type: 'add' }),
+  );
   const button = (text: string, act: () => void): ReactNode => (
     <>
       <button type="button" className={controls.button} onClick={act}>
@@ -56,7 +66,10 @@ function Steps({ recovery: { member, name, problem, step } }: { readonly recover
   );
   const removed = (
     <span className={styles.aside}>
-      {texts.remove(name)} <span role="img" aria-label={texts.done}>✓</span>
+      {texts.remove(name)}{' '}
+      <span role="img" aria-label={texts.done}>
+        ✓
+      </span>
     </span>
   );
   return (
