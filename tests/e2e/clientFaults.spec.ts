@@ -4,7 +4,7 @@ import { test } from './fixtures.ts';
 import { ACTIVE_PANE, advanceBy, openPage, SECOND, sessionTab, typeLine } from './helpers.ts';
 
 /** Writes only if the lock's key still exists, with the revision at which it was acquired. */
-const FENCED_WRITE = `printf 'create("%s") = "%s"\\n\\nput data late\\n\\n\\n' $ETCD_LOCK_KEY $ETCD_LOCK_REV | etcdctl txn`;
+const FENCED_WRITE = String.raw`printf "create(\"%s\") = \"%s\"\n\nput data late\n\n\n" $ETCD_LOCK_KEY $ETCD_LOCK_REV | etcdctl txn`;
 
 test('a paused lock holder loses its lock, and a fencing txn rejects its late write', async ({ page }) => {
   await openPage(page);
@@ -14,7 +14,7 @@ test('a paused lock holder loses its lock, and a fencing txn rejects its late wr
       await advanceBy(page, SECOND / 10);
       expect(await log.innerText()).toMatch(text);
     }).toPass({ intervals: [0] });
-  await typeLine(page, `work() { echo locked; sleep 3; ${FENCED_WRITE}; }; lock job --ttl 2 work`);
+  await typeLine(page, `lock job --ttl 2 -- sh -c 'echo locked; sleep 3; ${FENCED_WRITE}'`);
   await advanceUntilPrinted(/^locked$/m);
   await page.locator('[data-menu="endpoint"] > button').click();
   await page.getByRole('menuitem', { name: /Pause this client/ }).click();

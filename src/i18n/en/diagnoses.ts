@@ -38,7 +38,7 @@ export const diagnoses = {
   trouble: {
     nowhere: (address: string, members: readonly string[]) =>
       `No member listens on ${address}. The endpoints are ${members.join(', ')}.`,
-    isolatedClient: (client: number) => `This client was cut off from all members. To reconnect it: fault rejoin client ${client}`,
+    isolatedClient: (client: number) => `This client was cut off from all members. “fault rejoin client ${client}” reconnects it.`,
     https: (address: string) => `The members do not use TLS: use ${address.replaceAll('https://', 'http://')}`,
     removed: (name: string, ask: string | undefined) => `${name} had been removed from the cluster.${advice([], ask)}`,
     stopped: (name: string, ask: string | undefined) => `${name} was not running.${advice(['start it'], ask)}`,

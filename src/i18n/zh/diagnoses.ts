@@ -28,7 +28,7 @@ export const diagnoses: typeof english = {
   gap: '',
   trouble: {
     nowhere: (address, members) => `没有节点监听 ${address}，可用的地址有 ${members.join('、')}。`,
-    isolatedClient: (client) => `当时此客户端已断网，连不上任何节点。恢复网络：fault rejoin client ${client}`,
+    isolatedClient: (client) => `当时此客户端已断网，连不上任何节点。输入“fault rejoin client ${client}”可恢复。`,
     https: (address) => `节点未启用 TLS，请改用 ${address.replaceAll('https://', 'http://')}`,
     removed: (name, ask) => `当时 ${name} 已从集群中移除${could([], ask)}。`,
     stopped: (name, ask) => `当时 ${name} 未运行${could(['启动它'], ask)}。`,
