@@ -141,6 +141,7 @@ describe('leases and lines', () => {
     const line: PastLine = {
       number: 1,
       time: 5,
+      wallTime: 5,
       level: 'warn',
       logger: '',
       message: 'apply request took too long',
@@ -162,7 +163,7 @@ describe('leases and lines', () => {
   it('replaces ids with member names in lines, and finds members by name and by id', () => {
     const names = new Map([['8211f1d0f64f3269', 'n1']]);
     const message = '8211f1d0f64f3269 received MsgVoteResp from 91bc3c398fb3c146 at term 2';
-    const line: PastLine = { number: 1, time: 5, level: 'info', logger: 'raft', message, fields: [] };
+    const line: PastLine = { number: 1, time: 5, wallTime: 5, level: 'info', logger: 'raft', message, fields: [] };
     expect(nameMembers(message, names)).toBe('n1 received MsgVoteResp from 91bc3c398fb3c146 at term 2');
     const found = ['n1 received', '8211f1', 'n2'].map((text) => passesFilter(line, { level: 'info', text }, names));
     expect(found).toEqual([true, true, false]);

@@ -1,7 +1,7 @@
 /** The menu item that shuts down a running member, or the submenu for a stopped member's data directory and start flags. */
 import type { MemberFrame } from '../../../../view/index.ts';
 import type { StageMenuItem } from './MenuPopover.tsx';
-import type { MenuContext } from './menuItems.ts';
+import type { MenuContext } from './menuContext.ts';
 
 export function lifecycleMenuItems(
   { ordinal: member, name, health, role, ending, hasStarted, isWiped }: MemberFrame,

@@ -2,7 +2,7 @@
 import { clockRateOf, type MemberFrame, syncTimeOf, wallClockErrorOf } from '../../../../view/index.ts';
 import type { Fault } from '../../../../workers/index.ts';
 import type { StageMenuItem } from './MenuPopover.tsx';
-import type { MenuContext } from './menuItems.ts';
+import type { MenuContext } from './menuContext.ts';
 
 /** µs: long enough to delay heartbeats, but shorter than an election timeout. */
 const SLOW_SYNC = 200_000;

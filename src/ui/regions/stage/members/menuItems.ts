@@ -19,7 +19,6 @@ import {
 } from '../../../../view/index.ts';
 import type { Run } from '../../../../workers/index.ts';
 import { formatClock } from '../../../components/format/formatTime.ts';
-import type { AppActions } from '../../../core/actions/appActions.ts';
 import { SLOW_LATENCY } from '../../../core/actions/faultActions.ts';
 import { nextPutValue } from '../../../core/actions/nextPutValue.ts';
 import type { AppServices, useMessages } from '../../../core/appContext.tsx';
@@ -28,17 +27,10 @@ import { lifecycleMenuItems } from './lifecycleMenuItems.ts';
 import type { MemberPickerSpec } from './MemberPicker.tsx';
 import type { StageMenuItem } from './MenuPopover.tsx';
 import { machineMenuItem } from './machineMenuItems.ts';
+import type { MenuContext } from './menuContext.ts';
 import { messageFaultItems } from './messageFaultItems.tsx';
 
 export type StageMessages = ReturnType<typeof useMessages>['stage'];
-
-export interface MenuContext {
-  readonly frame: Frame;
-  readonly messages: StageMessages;
-  readonly actions: AppActions;
-  /** Called after an item's action, to close the popover. */
-  readonly onDone: () => void;
-}
 
 export interface MemberMenuContext extends MenuContext {
   readonly run: Run;
