@@ -1,13 +1,12 @@
 /** `etcdscope sim`: runs seeded random workloads under random faults, and checks all invariants. */
-import { SECOND, type SimTime } from '../sim/index.ts';
+import { CHAOS_KINDS, SECOND } from '../sim/index.ts';
 import { invocationOf } from './shared/installation.ts';
 import { type ParsedArgs, runCommand } from './shared/parseArguments.ts';
-import type { Report } from './sim/checkedRun.ts';
 import { describeViolation } from './sim/describeViolation.ts';
-import { runExperiment } from './sim/executePlan.ts';
-import { initialSizeOf, runChurn } from './sim/membershipChurn.ts';
-import { readSimConfig, SIM_OPTIONS, type SimConfig } from './sim/parseSimArguments.ts';
-import { planRun } from './sim/randomPlan.ts';
+import { MAX_LISTED_RUNS, readSimConfig, SIM_OPTIONS, type SimConfig } from './sim/parseSimArguments.ts';
+import { FAULT_KINDS } from './sim/randomPlan.ts';
+import type { RunResult } from './sim/runSeed.ts';
+import { isChildProcess, runSeeds, serveSeeds } from './sim/runSeeds.ts';
 
 const HELP = `usage: ${invocationOf('sim')} [OPTIONS]
 
@@ -18,21 +17,22 @@ back from every member. Runs are deterministic: the same options give exactly th
   --seeds A..B       one run for each of these seeds
   --members N        cluster size, 1 to 9 (default 5)
   --duration T       virtual duration of the workload and faults, such as 500ms or 2m (default 20s)
-  --faults LIST      any of crash, cut, partition, pause, uneven; or none (default crash,cut,partition)
+  --faults LIST      names from --list, separated by commas; all; or none (default crash,cut,partition)
+  --faults chaos     the seed chooses a mix of faults, the snapshot count and, unless given, --members (3 to 7) and --storage
+  --list             print the names of the faults
   --clients N        number of clients, 1 to 50 (default 4)
   --rate N           total calls per virtual second, 0 to 1000 (default 10)
   --storage MODE     disk writes: sync, as in etcd, or async (default sync)
   --quota BYTES      storage quota per member, like etcd's --quota-backend-bytes; -1: none (default 2147483648)
   --lives            also add, promote and remove members, transfer leadership, and take frequent snapshots; the seed
                      decides everything but --members (default 3, 5 or 7, by seed) and --duration (default 30s)
+  --jobs N           processes that run seeds (default: one for each core if there are more than ${MAX_LISTED_RUNS} seeds, else 1)
   --json             print one JSON object, with a traceHash and counts for each run
   --help             print this help
 
 Exit code: 0 all invariants held, 1 one was violated, 2 invalid arguments.
 `;
 
-/** More runs than this are summarized in batches. */
-const MAX_LISTED_RUNS = 50;
 const BATCH = 100;
 
 /** Labels of the counts, in print order. */
@@ -57,32 +57,40 @@ const COUNT_LABELS: Readonly<Record<string, string>> = {
   compactions: 'log compactions',
 };
 
-/** A run's result; `again` holds the arguments that reproduce it. */
-interface RunResult {
-  readonly report: Report;
-  readonly counts: Readonly<Record<string, number>>;
-  readonly again: string;
-}
-
 process.exitCode = runCommand({ name: 'sim', help: HELP, known: SIM_OPTIONS }, process.argv.slice(2), main);
 
 function main(args: ParsedArgs): number {
   const config = readSimConfig(args);
+  if (args.flags.has('list')) process.stdout.write(`${config.isJson ? JSON.stringify({ faults: FAULT_KINDS }) : FAULT_KINDS.join('\n')}\n`);
+  else if (isChildProcess()) serveSeeds(config);
+  else {
+    void runAndPrint(config).then((exitCode) => {
+      process.exitCode = exitCode;
+    });
+  }
+  return 0;
+}
+
+/** @returns the exit code */
+async function runAndPrint(config: SimConfig): Promise<number> {
   const { first, last } = config.seeds;
   const isMany = last - first >= MAX_LISTED_RUNS;
   const results: RunResult[] = [];
   let batch: RunResult[] = [];
-  for (let seed = first; seed <= last; seed++) {
-    const one = runOne(config, seed, progressOf(seed, last));
-    clearProgress();
+  await runSeeds(config, (one) => {
+    const { seed } = one.report;
     results.push(one);
     batch.push(one);
-    if (config.isJson) continue;
+    if (config.isJson) return;
     if (!isMany || one.report.violations.length > 0) print(one);
     if (isMany && (seed % BATCH === 0 || seed === last)) {
       process.stdout.write(`seeds ${batch[0]?.report.seed}..${seed}: ${formatCounts(sumOf(batch))}\n`);
       batch = [];
     }
+  });
+  if (!config.isJson && config.type === 'chaos') {
+    const injected = sumOf(results, 'injected');
+    process.stdout.write(`faults: ${CHAOS_KINDS.map((kind) => `${injected[kind] ?? 0} ${kind}`).join(', ')}\n`);
   }
   const broken = results.filter(({ report }) => report.violations.length > 0).length;
   if (config.isJson) process.stdout.write(`${JSON.stringify(toJson(results, config))}\n`);
@@ -93,35 +101,16 @@ function main(args: ParsedArgs): number {
   return broken > 0 ? 1 : 0;
 }
 
-function runOne(config: SimConfig, seed: number, onProgress: (now: SimTime) => void): RunResult {
-  if (config.type === 'plans') {
-    const options = { ...config.common, seed };
-    const report = runExperiment(planRun(options), { onProgress });
-    const { members, duration, faults, clients, rate, storage, quotaBytes } = options;
-    const kinds = faults.size === 0 ? 'none' : [...faults].join(',');
-    const work = `--faults ${kinds} --clients ${clients} --rate ${rate} --storage ${storage}${quotaBytes === undefined ? '' : ` --quota ${quotaBytes}`}`;
-    return { report, counts: { ...report.counts }, again: `--seed ${seed} --members ${members} ${durationFlag(duration)} ${work}` };
-  }
-  const members = config.members ?? initialSizeOf(seed);
-  const { report, counts } = runChurn({ seed, members, duration: config.duration, onProgress });
-  const again = `--lives --seed ${seed} --members ${members} ${durationFlag(config.duration)}`;
-  return { report, counts: { ...report.counts, ...counts }, again };
-}
-
-function durationFlag(duration: SimTime): string {
-  return `--duration ${duration / 1_000}ms`;
-}
-
 /** A single run's fields are at the top level; several runs are listed in `runs`. */
 function toJson(results: readonly RunResult[], config: SimConfig): Record<string, unknown> {
-  const runs = results.map(({ report: { ran, ...report }, counts }) => ({ ...report, counts, ranMicroseconds: ran }));
+  const runs = results.map(({ report: { ran, ...report }, counts, injected }) => ({ ...report, counts, injected, ranMicroseconds: ran }));
   const [only] = runs;
   const settings =
     config.type === 'lives'
       ? { lives: true, duration: config.duration }
       : {
           duration: config.common.duration,
-          faults: [...config.common.faults],
+          faults: config.type === 'chaos' ? FAULT_KINDS : [...config.common.faults],
           clients: config.common.clients,
           rate: config.common.rate,
           storage: config.common.storage,
@@ -149,17 +138,9 @@ function formatCounts(counts: Readonly<Record<string, number>>): string {
     .join(', ');
 }
 
-function sumOf(results: readonly RunResult[]): Record<string, number> {
+function sumOf(results: readonly RunResult[], field: 'counts' | 'injected' = 'counts'): Record<string, number> {
   const sum: Record<string, number> = {};
-  for (const { counts } of results) for (const [name, count] of Object.entries(counts)) sum[name] = (sum[name] ?? 0) + count;
+  for (const result of results) for (const [name, count] of Object.entries(result[field] ?? {})) sum[name] = (sum[name] ?? 0) + count;
   return sum;
 }
 
-function progressOf(seed: number, last: number): (now: SimTime) => void {
-  if (process.stderr.isTTY !== true) return () => {};
-  return (now) => void process.stderr.write(`\rseed ${seed} of ${last}, ${(now / SECOND).toFixed(0)} virtual seconds `);
-}
-
-function clearProgress(): void {
-  if (process.stderr.isTTY === true) process.stderr.write('\r\x1b[K');
-}

@@ -1,6 +1,8 @@
 /** Public API of the simulation. */
 
 export * from './causality/index.ts';
+export * from './chaos/randomFaults.ts';
+export { drawLinks, drawPartition, linksAmong, shuffled } from './chaos/targets.ts';
 export * from './checkers/index.ts';
 export { type Caller, type Callers, createCallers } from './consoleClients.ts';
 export {

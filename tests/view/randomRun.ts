@@ -4,7 +4,7 @@
  * always of the same instant.
  */
 import { below, chance, createPrng, type Prng, pick, ZERO_ID } from '../../src/base/index.ts';
-import { drawLinks, drawPartition, healAll } from '../../src/cli/sim/randomPlan.ts';
+import { healAll, ordinalsUpTo } from '../../src/cli/sim/randomPlan.ts';
 import { rangeRequest } from '../../src/console/program/defaultRequests.ts';
 import {
   type Action,
@@ -17,6 +17,8 @@ import {
   MILLISECOND,
   type Scenario,
   SECOND,
+  drawLinks,
+  drawPartition,
 } from '../../src/sim/index.ts';
 import { leaders, meet, type Truth } from './groundTruth.ts';
 import { type Moment, observe } from './observedRun.ts';
@@ -106,10 +108,10 @@ function drawActs(run: InlineRun, prng: Prng, calls: { next: number }): readonly
     case 3:
       return places.filter((member) => !hosts.has(member)).map((member) => ({ type: 'restart', member }));
     case 4:
-      return [{ type: 'cut', cause: 'hand', links: drawLinks(prng, places.length) }];
+      return [{ type: 'cut', cause: 'hand', links: drawLinks(prng, ordinalsUpTo(places.length)) }];
     case 5:
       // With a write at the old leader, which may never be committed.
-      return [{ type: 'cut', cause: 'wall:1', links: drawPartition(prng, places.length), wall: LINE }, ask(put, leader || 1)];
+      return [{ type: 'cut', cause: 'wall:1', links: drawPartition(prng, ordinalsUpTo(places.length)), wall: LINE }, ask(put, leader || 1)];
     case 6:
     case 7:
       return [healAll(MAX_MEMBERS)];

@@ -21,9 +21,11 @@ import {
   type Scenario,
   SECOND,
   type SimTime,
+  drawLinks,
+  drawPartition,
 } from '../../sim/index.ts';
 import { advanceAndCheck, type CheckedRun, conclude, observe, type Report } from './checkedRun.ts';
-import { drawLinks, drawPartition, drawRequest, healAll, restoreAll } from './randomPlan.ts';
+import { drawRequest, healAll, ordinalsUpTo, restoreAll } from './randomPlan.ts';
 
 export interface ChurnOptions {
   readonly seed: number;
@@ -165,10 +167,10 @@ function takeRandomAction(run: InlineRun, calls: { next: number }, prng: Prng): 
       act({ type: 'crash', member: pick(prng, ordinals) });
       return;
     case 9:
-      act({ type: 'cut', cause: 'hand', links: drawLinks(prng, ordinals.length) });
+      act({ type: 'cut', cause: 'hand', links: drawLinks(prng, ordinalsUpTo(ordinals.length)) });
       return;
     case 10:
-      act({ type: 'cut', cause: 'wall:1', links: drawPartition(prng, ordinals.length) });
+      act({ type: 'cut', cause: 'wall:1', links: drawPartition(prng, ordinalsUpTo(ordinals.length)) });
       return;
     case 11:
       act(healAll(MAX_MEMBERS));

@@ -1,4 +1,5 @@
 /** Parses and validates the arguments of `etcdscope sim`. */
+import { availableParallelism } from 'node:os';
 import { SECOND, type SimTime } from '../../sim/index.ts';
 import { integerOption, type KnownOptions, type ParsedArgs, quotaOption, toInteger, UsageError } from '../shared/parseArguments.ts';
 import { FAULT_KINDS, type FaultKind, type PlanOptions } from './randomPlan.ts';
@@ -7,16 +8,22 @@ export type SimConfig = {
   /** Both included. */
   readonly seeds: { readonly first: number; readonly last: number };
   readonly isJson: boolean;
+  /** Number of processes that run seeds. */
+  readonly jobs: number;
 } & (
   | { readonly type: 'plans'; readonly common: Omit<PlanOptions, 'seed'> }
+  /** The seed chooses the faults, and what is omitted here. */
+  | { readonly type: 'chaos'; readonly common: Omit<PlanOptions, 'seed' | 'faults' | 'members'> & { readonly members?: number } }
   /** `members` undefined: chosen by the seed. */
   | { readonly type: 'lives'; readonly members: number | undefined; readonly duration: SimTime }
 );
 
 export const SIM_OPTIONS: KnownOptions = {
-  flags: ['json', 'help', 'lives'],
-  values: ['seed', 'seeds', 'members', 'duration', 'faults', 'clients', 'rate', 'storage', 'quota'],
+  flags: ['json', 'help', 'lives', 'list'],
+  values: ['seed', 'seeds', 'members', 'duration', 'faults', 'clients', 'rate', 'storage', 'quota', 'jobs'],
 };
+/** More runs than this are summarized in batches, and use all cores. */
+export const MAX_LISTED_RUNS = 50;
 const MAX_SEED = 2 ** 32 - 1;
 const MAX_DURATION = 3_600 * SECOND;
 
@@ -24,26 +31,28 @@ const MAX_DURATION = 3_600 * SECOND;
 export function readSimConfig(args: ParsedArgs): SimConfig {
   const [extra] = args.operands;
   if (extra !== undefined) throw new UsageError(`unexpected word ${extra}`);
-  const shared = { seeds: seedsOf(args), isJson: args.flags.has('json') };
+  const seeds = seedsOf(args);
+  const count = seeds.last - seeds.first + 1;
+  const jobs = integerOption(args, 'jobs', count > MAX_LISTED_RUNS ? availableParallelism() : 1, 1, 1_024);
+  const shared = { seeds, isJson: args.flags.has('json'), jobs: Math.min(jobs, count) };
   if (args.flags.has('lives')) {
     const drawn = ['faults', 'clients', 'rate', 'storage', 'quota'].find((option) => args.values.has(option));
     if (drawn !== undefined) throw new UsageError(`--lives cannot be combined with --${drawn}`);
     const members = args.values.has('members') ? integerOption(args, 'members', 5, 1, 9) : undefined;
     return { ...shared, type: 'lives', members, duration: durationOf(args.values.get('duration') ?? '30s') };
   }
-  return {
-    ...shared,
-    type: 'plans',
-    common: {
-      members: integerOption(args, 'members', 5, 1, 9),
-      duration: durationOf(args.values.get('duration') ?? '20s'),
-      storage: storageOf(args.values.get('storage') ?? 'sync'),
-      faults: faultsOf(args.values.get('faults') ?? 'crash,cut,partition'),
-      clients: integerOption(args, 'clients', 4, 1, 50),
-      rate: integerOption(args, 'rate', 10, 0, 1_000),
-      quotaBytes: quotaOption(args),
-    },
+  const members = integerOption(args, 'members', 5, 1, 9);
+  const storage = storageOf(args.values.get('storage') ?? 'sync');
+  const faults = args.values.get('faults') ?? 'crash,cut,partition';
+  const common = {
+    duration: durationOf(args.values.get('duration') ?? '20s'),
+    clients: integerOption(args, 'clients', 4, 1, 50),
+    rate: integerOption(args, 'rate', 10, 0, 1_000),
+    quotaBytes: quotaOption(args),
   };
+  if (faults !== 'chaos') return { ...shared, type: 'plans', common: { ...common, members, storage, faults: faultsOf(faults) } };
+  const given = { ...(args.values.has('members') && { members }), ...(args.values.has('storage') && { storage }) };
+  return { ...shared, type: 'chaos', common: { ...common, ...given } };
 }
 
 function seedsOf(args: ParsedArgs): { readonly first: number; readonly last: number } {
@@ -78,10 +87,11 @@ function storageOf(text: string): 'sync' | 'async' {
 
 function faultsOf(text: string): ReadonlySet<FaultKind> {
   if (text === 'none') return new Set();
+  if (text === 'all') return new Set(FAULT_KINDS);
   return new Set(
     text.split(',').map((word) => {
       const kind = FAULT_KINDS.find((known) => known === word);
-      if (kind === undefined) throw new UsageError(`--faults knows ${FAULT_KINDS.join(', ')} and none, not "${word}"`);
+      if (kind === undefined) throw new UsageError(`--faults is all, chaos, none, or a list of ${FAULT_KINDS.join(', ')}; not "${word}"`);
       return kind;
     }),
   );

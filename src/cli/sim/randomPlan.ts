@@ -1,19 +1,24 @@
 /** Generates a random run in advance from its seed: a scenario, and a journal with all faults and calls. */
-import { below, between, chance, createPrng, type Prng, pick, ZERO_ID } from '../../base/index.ts';
+import { below, chance, createPrng, type Prng, pick, ZERO_ID } from '../../base/index.ts';
 import { DEFAULT_RANGE_OPTIONS } from '../../engine/kv/index.ts';
 import type { UnaryRequest } from '../../engine/server/index.ts';
 import {
   type Action,
-  type CutCause,
+  CHAOS_KINDS,
+  type ChaosKind,
+  drawChaos,
   freshScenario,
   type JournalEntry,
+  linksAmong,
   MILLISECOND,
   type Scenario,
   SECOND,
   type SimTime,
+  shuffled,
 } from '../../sim/index.ts';
 
-export const FAULT_KINDS = ['crash', 'cut', 'partition', 'uneven', 'pause'] as const;
+/** `uneven` is part of the scenario; the others are actions. */
+export const FAULT_KINDS = [...CHAOS_KINDS, 'uneven'] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
 export interface PlanOptions {
@@ -29,6 +34,8 @@ export interface PlanOptions {
   readonly storage?: Scenario['storageWrites'];
   /** Storage quota per member; omitted: etcd's default. */
   readonly quotaBytes?: number | undefined;
+  /** Entries between snapshots, half of which are retained; omitted: etcd's defaults. */
+  readonly snapshotCount?: number | undefined;
 }
 
 export interface Plan {
@@ -38,27 +45,30 @@ export interface Plan {
   readonly healedAt: SimTime;
   /** The first unused call number. */
   readonly nextCall: number;
+  /** The kind of each fault. */
+  readonly faults: readonly ChaosKind[];
 }
 
 /** Faults and calls start once a leader could have been elected. */
 const BEGIN = 2 * SECOND;
 const KEYS = 6;
-/** Mean time between two faults. */
-const FAULT_GAP = 1_000 * MILLISECOND;
 const CALL_TIMEOUT = 5 * SECOND;
 
 /** Faults and each client have their own random stream, so that adding a client does not change the faults. */
 export function planRun(options: PlanOptions): Plan {
-  const { seed, members, duration } = options;
+  const { seed, members, duration, snapshotCount } = options;
   const end = BEGIN + duration;
   const scenario = {
     ...freshScenario(members, seed),
     storageWrites: options.storage ?? 'sync',
     ...(options.quotaBytes === undefined ? {} : { quotaBytes: options.quotaBytes }),
+    ...(snapshotCount === undefined ? {} : { snapshotCount, catchUpEntries: Math.floor(snapshotCount / 2) }),
     ...(options.faults.has('uneven') ? { uneven: drawUneven(seed, members) } : {}),
   };
+  const kinds = CHAOS_KINDS.filter((kind) => options.faults.has(kind));
+  const chaos = drawChaos({ seed, members: ordinalsUpTo(members), clients: ordinalsUpTo(options.clients), kinds, start: BEGIN, end });
   const actions: { readonly at: SimTime; readonly action: Action }[] = [
-    ...drawFaults(options, end),
+    ...chaos.actions,
     ...drawCalls(options, end),
     ...restoreAll(members, end),
   ];
@@ -66,7 +76,18 @@ export function planRun(options: PlanOptions): Plan {
   actions.sort((a, b) => a.at - b.at);
   const journal = actions.map(({ at, action }, order) => ({ at, order, action }));
   const nextCall = 1 + journal.reduce((last, { action }) => (action.type === 'call' ? Math.max(last, action.call) : last), 0);
-  return { scenario, journal, healedAt: end, nextCall };
+  return { scenario, journal, healedAt: end, nextCall, faults: chaos.kinds };
+}
+
+/** The options that a seed chooses under `--faults chaos`. A mix that omits some faults reaches states that all of them together rarely do. */
+export function drawMix(seed: number): Required<Pick<PlanOptions, 'members' | 'faults' | 'storage' | 'snapshotCount'>> {
+  const prng = createPrng(seed, 'mix');
+  return {
+    members: 3 + below(prng, 5),
+    storage: chance(prng, 1, 4) ? 'async' : 'sync',
+    snapshotCount: pick(prng, [undefined, 10, 40]),
+    faults: new Set(shuffled(prng, FAULT_KINDS).slice(0, 2 + below(prng, FAULT_KINDS.length - 1))),
+  };
 }
 
 /** A random latency for each link, from 3 to about 120 ms. */
@@ -81,65 +102,9 @@ function drawUneven(seed: number, members: number): Record<string, SimTime> {
   return uneven;
 }
 
-function drawFaults({ seed, members, faults }: PlanOptions, end: SimTime): { at: SimTime; action: Action }[] {
-  const prng = createPrng(seed, 'faults');
-  const kinds = FAULT_KINDS.filter((kind) => kind !== 'uneven' && faults.has(kind));
-  const actions: { at: SimTime; action: Action }[] = [];
-  if (kinds.length === 0) return actions;
-  let walls = 0;
-  for (let at = BEGIN + below(prng, FAULT_GAP); at < end; at += 1 + below(prng, 2 * FAULT_GAP)) {
-    const until = Math.min(end, at + between(prng, 50 * MILLISECOND, 3_500 * MILLISECOND));
-    const kind = pick(prng, kinds);
-    if (kind === 'crash') {
-      for (const member of drawMembers(prng, members)) {
-        actions.push({ at, action: { type: 'crash', member } }, { at: until, action: { type: 'restart', member } });
-      }
-    } else if (kind === 'pause') {
-      for (const member of drawMembers(prng, members)) {
-        actions.push({ at, action: { type: 'pause', member } }, { at: until, action: { type: 'resume', member } });
-      }
-    } else {
-      const links = kind === 'cut' ? drawLinks(prng, members) : drawPartition(prng, members);
-      const cause: CutCause = `wall:${++walls}`;
-      actions.push({ at, action: { type: 'cut', cause, links } }, { at: until, action: { type: 'heal', cause, links } });
-    }
-  }
-  return actions;
-}
-
-/** Usually one member; otherwise any number up to all. */
-function drawMembers(prng: Prng, members: number): number[] {
-  const count = chance(prng, 3, 4) ? 1 : 1 + below(prng, members);
-  return shuffled(prng, ordinalsUpTo(members)).slice(0, count);
-}
-
-/** One direction of a link, or both, of up to three pairs. */
-export function drawLinks(prng: Prng, members: number): (readonly [number, number])[] {
-  const links = new Map<string, readonly [number, number]>();
-  for (let i = below(prng, 3); i >= 0 && members > 1; i--) {
-    const [a = 1, b = 2] = shuffled(prng, ordinalsUpTo(members));
-    links.set(`${a} ${b}`, [a, b]);
-    if (chance(prng, 1, 2)) links.set(`${b} ${a}`, [b, a]);
-  }
-  return [...links.values()];
-}
-
-/** The links between two random groups. */
-export function drawPartition(prng: Prng, members: number): (readonly [number, number])[] {
-  const order = shuffled(prng, ordinalsUpTo(members));
-  const size = members < 2 ? 0 : between(prng, 1, members - 1);
-  const island = new Set(order.slice(0, size));
-  return ordinalsUpTo(members).flatMap((from) =>
-    ordinalsUpTo(members).flatMap((to) => (island.has(from) === island.has(to) ? [] : [[from, to] as const])),
-  );
-}
-
 /** The action that heals every link. */
 export function healAll(members: number): Action {
-  const links = ordinalsUpTo(members).flatMap((from) =>
-    ordinalsUpTo(members).flatMap((to) => (from === to ? [] : [[from, to] as const])),
-  );
-  return { type: 'heal', cause: 'all', links };
+  return { type: 'heal', cause: 'all', links: linksAmong(ordinalsUpTo(members)) };
 }
 
 /** Actions that heal all links, and resume and restart all members. */
@@ -202,13 +167,3 @@ export function ordinalsUpTo(members: number): number[] {
   return Array.from({ length: members }, (_, i) => i + 1);
 }
 
-function shuffled<T>(prng: Prng, items: readonly T[]): T[] {
-  const order = items.slice();
-  for (let i = order.length - 1; i > 0; i--) {
-    const j = below(prng, i + 1);
-    const item = order[i] as T; // both are positions of the list
-    order[i] = order[j] as T;
-    order[j] = item;
-  }
-  return order;
-}
