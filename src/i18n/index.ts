@@ -30,6 +30,7 @@ export { sequenceMessages } from './en/sequence.ts';
 export { shareMessages } from './en/share.ts';
 export { storeHistoryMessages } from './en/storeHistory.ts';
 export { tutorialMessages } from './en/tutorial.ts';
+export { chaosMessages } from './en/chaos.ts';
 export { workloadMessages } from './en/workload.ts';
 export { formatAction } from './formatAction.ts';
 export { formatCurrentDiagnosis } from './formatDiagnosis.ts';

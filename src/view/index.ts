@@ -3,7 +3,9 @@
 export type { EventRef } from '../sim/index.ts';
 export {
   canDuplicate,
+  CHAOS_KINDS,
   DEFAULT_WORKLOAD,
+  drawChaos,
   isWorkloadCall,
   type LinkMessageType,
   linksWithRules,

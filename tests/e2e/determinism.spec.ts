@@ -2,7 +2,7 @@
 // same member states, also with actions during playback and with a member that throws.
 import { expect, type Page } from '@playwright/test';
 import type { Bytes, Id64 } from '../../src/base/index.ts';
-import type { JournalEntry, Pacing, Scenario } from '../../src/sim/index.ts';
+import { CHAOS_KINDS, drawChaos, type JournalEntry, type Pacing, type Scenario } from '../../src/sim/index.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, inPage, memberState, memberWorkers, openPage, SECOND } from './helpers.ts';
 import { actionButton } from './navigation.ts';
@@ -59,6 +59,34 @@ test('a minute of cuts, crashes, uneven links and requests gives the same result
   }
   const terms = await inPage(page, (run) => run.frame().members.map((member) => member.term));
   expect(Math.max(...terms)).toBeGreaterThan(2);
+});
+
+test('chaos injects the faults of its seed, and the workers agree with Node on every kind', async ({ page }) => {
+  const [seed, duration] = [4330, 18];
+  await openPage(page);
+  const start = await inPage(page, (run) => run.live());
+  const popup = page.locator('[data-popup="faults"]');
+  await page.locator('[data-action="faults"]').click();
+  await popup.getByLabel('Seed').fill(`${seed}`);
+  await popup.getByLabel('Duration').fill(`${duration}`);
+  await popup.getByRole('button', { name: 'Start chaos' }).click();
+  const end = start + duration * SECOND;
+  const { actions, kinds } = drawChaos({ seed, members: [1, 2, 3, 4, 5], clients: [1], kinds: CHAOS_KINDS, start, end });
+  expect(new Set(kinds).size).toBe(CHAOS_KINDS.length);
+  const last = actions.findLast(({ action }) => action.type === 'cut') ?? { at: 0 };
+  await page.evaluate((until) => window.etcdscope?.run().advanceTo(until), last.at + 1);
+
+  await page.locator('[data-action="faults"]').click();
+  await popup.getByRole('button', { name: 'Stop chaos' }).click();
+  await popup.getByRole('button', { name: 'Heal all faults' }).click();
+  await advanceBy(page, 2 * SECOND);
+  await expect(page.locator('[data-action="faults"]')).toHaveText('Faults');
+  const { at, plan, proof, hash, digests } = await liveOf(page);
+  const injected = plan.journal.filter((entry) => entry.at <= last.at && entry.action.type !== 'call');
+  expect(injected.length).toBeGreaterThan(2 * CHAOS_KINDS.length);
+  expect(actions).toEqual(expect.arrayContaining(injected.map((entry) => ({ at: entry.at, action: entry.action }))));
+  expect(proof).toBe('same');
+  expect(replayInNode(plan, at)).toEqual({ hash, digests });
 });
 
 test('actions during playback replay identically from the journal', async ({ page }) => {

@@ -44,6 +44,7 @@ import { topbar } from './topbar.ts';
 import { tutorial } from './tutorial.ts';
 import { why } from './why.ts';
 import { workbench } from './workbench.ts';
+import { chaos } from './chaos.ts';
 import { workload } from './workload.ts';
 
 export const zh: Messages = {
@@ -89,6 +90,7 @@ export const zh: Messages = {
   share,
   annotations,
   workload,
+  chaos,
   tutorial,
   why,
 };

@@ -1,5 +1,5 @@
 /** Sends user actions to the bus: immediately during playback, and on the next play or step while paused. */
-import type { Action, JournalEntry } from '../../sim/index.ts';
+import type { Action, Fault, JournalEntry, SimTime, TimedFault } from '../../sim/index.ts';
 import type { BusClient } from './busClient.ts';
 import { createPendingActions } from './pendingActions.ts';
 import { brake, type Clock } from './playbackClock.ts';
@@ -20,6 +20,11 @@ export interface ActionSender {
   release(): void;
   /** Removes held actions. Returns false if any of them has already been sent. */
   takeBack(actions: readonly Action[]): boolean;
+  schedule(faults: readonly TimedFault[], isNeeded?: (fault: Fault) => boolean): void;
+  /** The time of the next scheduled fault, which no advance may pass; infinite if there is none. */
+  nextScheduled(): SimTime;
+  /** Sends the scheduled faults that are due, also while paused. */
+  sendDue(live: SimTime): void;
   markExecuted(entries: readonly JournalEntry[]): void;
   waiting(): readonly Action[];
   unexecuted(): readonly Action[];
@@ -31,6 +36,8 @@ export function createActionSender({ clock, publisher, bus, afterOpening }: Depe
   const { state, update } = publisher;
   const pending = createPendingActions();
   let hasActed = false;
+  let scheduled: TimedFault[] = [];
+  let isScheduledNeeded: ((fault: Fault) => boolean) | undefined;
 
   function send(action: Action): void {
     hasActed = true;
@@ -67,6 +74,21 @@ export function createActionSender({ clock, publisher, bus, afterOpening }: Depe
       for (const action of pending.release()) send(action);
     },
     takeBack,
+    schedule(faults, isNeeded) {
+      scheduled = [...faults];
+      isScheduledNeeded = isNeeded;
+      update({ scheduledUntil: faults.at(-1)?.at });
+    },
+    nextScheduled: () => scheduled[0]?.at ?? Number.POSITIVE_INFINITY,
+    sendDue(live) {
+      for (let next = scheduled[0]; next !== undefined && next.at <= live; next = scheduled[0]) {
+        scheduled.shift();
+        if (scheduled.length === 0) update({ scheduledUntil: undefined });
+        if (isScheduledNeeded?.(next.action) === false) continue;
+        pending.trackSent(next.action);
+        send(next.action);
+      }
+    },
     markExecuted: pending.markExecuted,
     waiting: pending.waiting,
     unexecuted: pending.unexecuted,

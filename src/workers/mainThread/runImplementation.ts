@@ -188,12 +188,13 @@ export function openPageRun(
       ...(batch.thrown.length > 0 ? { thrown: [...state().thrown, ...batch.thrown] } : {}),
     });
     callers.dispatch(batch.news, batch.now, batch.actions);
+    actions.sendDue(batch.now);
     pauseAtMark(before);
   }
 
-  /** Limits `goal` to the next instant at which a console program's timer fires. */
+  /** Limits `goal` to the next instant at which a console program's timer fires, or a scheduled fault is due. */
   function clampToNextWake(goal: number): number {
-    return Math.min(goal, callers.nextWake(recording.live));
+    return Math.min(goal, callers.nextWake(recording.live), actions.nextScheduled());
   }
 
   /** Advances by this frame's share of virtual time. If the bus is busy, the next call makes up the difference. */
@@ -257,7 +258,7 @@ export function openPageRun(
         const { stop, until } = isQuiet ? stepLimitOf(frameBuilder.frame) : { stop: unit, until: Number.POSITIVE_INFINITY };
         release();
         // An advance excludes its end time, hence `until + 1`.
-        void bus.whenActionsRecorded().then(() => bus.advance(Math.min(mark, until + 1, recording.live + MAX_STEP), stop));
+        void bus.whenActionsRecorded().then(() => bus.advance(Math.min(mark, until + 1, recording.live + MAX_STEP, actions.nextScheduled()), stop));
       }
     },
     stepBack() {
@@ -279,6 +280,10 @@ export function openPageRun(
     },
     act: perform,
     takeBack: actions.takeBack,
+    schedule(faults, isNeeded) {
+      actions.schedule(faults, isNeeded);
+      actions.sendDue(recording.live);
+    },
     target: callers.of,
     resume(client, calls, begin) {
       const first = journal.find(({ action }) => action.type === 'call' && action.call === calls[0]);

@@ -1,7 +1,7 @@
 /** The user's faults and repairs. Toasts and inverses come from `view/fold/faults/table.ts`, unless an action combines several faults. */
 import { formatAction } from '../../../i18n/index.ts';
 import { cutState, describeFault, isCut, linksWithRules, undoFault } from '../../../view/index.ts';
-import type { Fault, Links } from '../../../workers/index.ts';
+import type { Fault, Links, Run } from '../../../workers/index.ts';
 import { allLinks, bothWays, causesPartition, linksOf, pendingOnLink } from '../run/linkLists.ts';
 import type { FirstRunHintId } from '../stores/settings.ts';
 import type { WallPlan } from '../stores/stageTool.ts';
@@ -48,6 +48,8 @@ interface WallActions {
 }
 
 export interface FaultActions extends MemberActions, LinkActions, WallActions {
+  /** Calls `schedule` with the run to inject into, which in the past is a new branch, and shows `text`. */
+  scheduleFaults(schedule: (run: Run) => void, text: LocalizedText): void;
   /** Applies any fault or repair, with its toast and Undo. Several are one step, and the toast describes the first. */
   inject(...faults: [Fault, ...Fault[]]): void;
 }
@@ -74,6 +76,10 @@ export function createFaultActions(dispatcher: Dispatcher): FaultActions {
   };
   return {
     inject: (...faults) => injector.inject(faults, 'meanwhile'),
+    scheduleFaults(schedule, text) {
+      schedule(dispatcher.run());
+      dispatcher.showToast(text, undefined);
+    },
     ...memberActions(injector),
     ...linkActions(injector),
     ...wallActions(injector),

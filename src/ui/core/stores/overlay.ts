@@ -12,6 +12,7 @@ const EXCLUSIVE_DIALOGS = [
   'imageExport',
   'goCode',
   'workload',
+  'chaos',
   'startClass',
   'tutorial',
   'clusterSettings',

@@ -2,7 +2,7 @@
  * The command table. Each row is an item of a menu in the top bar and a result of the palette, so a new action is one row here. Lazy-loaded
  * after the first paint. paletteEntries.ts adds the groups that have no menu.
  */
-import { clusterSettingsMessages, commandMessages, externalClientsMessages, LANGUAGES, workloadMessages } from '../../../i18n/index.ts';
+import { clusterSettingsMessages, chaosMessages, commandMessages, externalClientsMessages, LANGUAGES, workloadMessages } from '../../../i18n/index.ts';
 import { SCENES } from '../../../lessons/index.ts';
 import { reconfigAllowedAt } from '../../../view/index.ts';
 import { defaultScenario } from '../../../workers/index.ts';
@@ -59,6 +59,7 @@ const cluster: CommandGroup = (context) => {
         return submenu.length > 0 && { id, text: text.memberChanges[id], submenu };
       }),
     ]),
+    ...section(chrome.faults, [chaos(context)]),
     ...section(text.clients, [workload(context), realClients(context)]),
   ];
 };
@@ -224,6 +225,11 @@ function isPhone({ media }: AppServices): boolean {
 /** The file's content decides whether it opens as a run or as a snapshot. */
 function openFile(app: AppServices): void {
   chooseFile((file) => void openUserFile(app, file));
+}
+
+function chaos({ app, messages }: CommandContext): Command {
+  const { command, commandNote } = chaosMessages(messages);
+  return { id: 'chaos', text: command, note: commandNote, run: () => app.overlay.getState().open('chaos') };
 }
 
 function workload({ app, messages }: CommandContext): Command {

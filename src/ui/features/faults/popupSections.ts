@@ -1,6 +1,7 @@
 /** The sections that follow the list of active faults in the Faults popup, from top to bottom. */
 
 import type { ComponentType } from 'react';
+import { ChaosSection } from '../chaos/ChaosSection.tsx';
 import { WorkloadSection } from '../workload/WorkloadSection.tsx';
 
 interface PopupSection {
@@ -9,4 +10,4 @@ interface PopupSection {
   readonly Section: ComponentType<{ readonly close: () => void }>;
 }
 
-export const POPUP_SECTIONS: readonly PopupSection[] = [{ id: 'workload', Section: WorkloadSection }];
+export const POPUP_SECTIONS: readonly PopupSection[] = [{ id: 'chaos', Section: ChaosSection }, { id: 'workload', Section: WorkloadSection }];

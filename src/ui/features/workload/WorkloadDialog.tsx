@@ -14,6 +14,7 @@ import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
+import { parseWholeNumber } from '../../components/format/parseWholeNumber.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun, useRunState } from '../../core/hooks.ts';
 import styles from './WorkloadDialog.module.css';
@@ -88,11 +89,4 @@ export function WorkloadDialog() {
       </form>
     </Dialog>
   );
-}
-
-/** Accepts the full-width digits of a Chinese input method. */
-function parseWholeNumber(text: string, least: number, most: number): number | undefined {
-  const digits = text.normalize('NFKC').trim();
-  const value = Number(digits);
-  return /^\d+$/.test(digits) && value >= least && value <= most ? value : undefined;
 }

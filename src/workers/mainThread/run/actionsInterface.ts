@@ -1,12 +1,20 @@
 /** `Run`'s interface for changing the cluster: faults, client requests, and the journal that records them. */
 import type { ConsoleTarget } from '../../../console/index.ts';
-import type { Action, JournalEntry } from '../../../sim/index.ts';
+import type { Action, Fault, JournalEntry, TimedFault } from '../../../sim/index.ts';
 
 export interface RunActions {
   /** Performs an action at live. Returns false, and does nothing, while the playhead is in the past. */
   act(action: Action): boolean;
   /** Removes actions that are waiting for playback. Returns false, and removes none, if any of them has already been sent. */
   takeBack(actions: readonly Action[]): boolean;
+  /**
+   * Performs each fault when live reaches its time, and cancels those that were scheduled before. Only performed faults are in the
+   * journal, so a schedule is not saved, shared or branched.
+   *
+   * @param faults in time order
+   * @param isNeeded asked when a fault is due; it is skipped if false
+   */
+  schedule(faults: readonly TimedFault[], isNeeded?: (fault: Fault) => boolean): void;
   /** The target through which a console session sends its requests; one per client. */
   target(client: number): ConsoleTarget;
   /**

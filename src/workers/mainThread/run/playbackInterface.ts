@@ -21,6 +21,8 @@ export interface RunState {
   readonly factor: number;
   /** Actions that were accepted while paused and run on play or step. */
   readonly waiting: readonly Action[];
+  /** The time of the last fault that `schedule` has yet to perform. Undefined: there is none. */
+  readonly scheduledUntil?: number | undefined;
   /** Members that threw: their message and stack. */
   readonly thrown: readonly { readonly member: number; readonly message: string; readonly stack: string }[];
   /** Whether the historian's replay from seed and journal produced the same trace. */
