@@ -50,7 +50,7 @@ test(`${SEEDS} seeds`, () => {
   expect(total('undecidedKeys')).toBe(0);
 });
 
-test('every kind of fault at once, 1 to 7 members', () => {
+test('pauses and uneven links as well, 1 to 7 members', () => {
   const complaints: string[] = [];
   for (let seed = 1; seed <= scaled(7); seed++) {
     const faults = new Set<FaultKind>(['crash', 'cut', 'partition', 'pause', 'uneven']);
