@@ -61,7 +61,8 @@ process.exitCode = runCommand({ name: 'sim', help: HELP, known: SIM_OPTIONS }, p
 
 function main(args: ParsedArgs): number {
   const config = readSimConfig(args);
-  if (args.flags.has('list')) process.stdout.write(`${config.isJson ? JSON.stringify({ faults: FAULT_KINDS }) : FAULT_KINDS.join('\n')}\n`);
+  if (args.flags.has('list'))
+    process.stdout.write(`${config.isJson ? JSON.stringify({ faults: FAULT_KINDS }) : FAULT_KINDS.join('\n')}\n`);
   else if (isChildProcess()) serveSeeds(config);
   else {
     void runAndPrint(config).then((exitCode) => {
@@ -103,7 +104,12 @@ async function runAndPrint(config: SimConfig): Promise<number> {
 
 /** A single run's fields are at the top level; several runs are listed in `runs`. */
 function toJson(results: readonly RunResult[], config: SimConfig): Record<string, unknown> {
-  const runs = results.map(({ report: { ran, ...report }, counts, injected }) => ({ ...report, counts, injected, ranMicroseconds: ran }));
+  const runs = results.map(({ report: { ran, ...report }, counts, injected }) => ({
+    ...report,
+    counts,
+    injected,
+    ranMicroseconds: ran,
+  }));
   const [only] = runs;
   const settings =
     config.type === 'lives'
@@ -140,7 +146,7 @@ function formatCounts(counts: Readonly<Record<string, number>>): string {
 
 function sumOf(results: readonly RunResult[], field: 'counts' | 'injected' = 'counts'): Record<string, number> {
   const sum: Record<string, number> = {};
-  for (const result of results) for (const [name, count] of Object.entries(result[field] ?? {})) sum[name] = (sum[name] ?? 0) + count;
+  for (const result of results)
+    for (const [name, count] of Object.entries(result[field] ?? {})) sum[name] = (sum[name] ?? 0) + count;
   return sum;
 }
-

@@ -2,8 +2,8 @@
 
 export type { EventRef } from '../sim/index.ts';
 export {
-  canDuplicate,
   CHAOS_KINDS,
+  canDuplicate,
   DEFAULT_WORKLOAD,
   drawChaos,
   isWorkloadCall,

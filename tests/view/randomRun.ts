@@ -10,6 +10,8 @@ import {
   type Action,
   actInline,
   createInlineRun,
+  drawLinks,
+  drawPartition,
   freshScenario,
   type InlineRun,
   leaderInline,
@@ -17,8 +19,6 @@ import {
   MILLISECOND,
   type Scenario,
   SECOND,
-  drawLinks,
-  drawPartition,
 } from '../../src/sim/index.ts';
 import { leaders, meet, type Truth } from './groundTruth.ts';
 import { type Moment, observe } from './observedRun.ts';
@@ -111,7 +111,10 @@ function drawActs(run: InlineRun, prng: Prng, calls: { next: number }): readonly
       return [{ type: 'cut', cause: 'hand', links: drawLinks(prng, ordinalsUpTo(places.length)) }];
     case 5:
       // With a write at the old leader, which may never be committed.
-      return [{ type: 'cut', cause: 'wall:1', links: drawPartition(prng, ordinalsUpTo(places.length)), wall: LINE }, ask(put, leader || 1)];
+      return [
+        { type: 'cut', cause: 'wall:1', links: drawPartition(prng, ordinalsUpTo(places.length)), wall: LINE },
+        ask(put, leader || 1),
+      ];
     case 6:
     case 7:
       return [healAll(MAX_MEMBERS)];

@@ -9,6 +9,8 @@ import {
   type Action,
   actInline,
   createInlineRun,
+  drawLinks,
+  drawPartition,
   ETCD_RULES,
   freshScenario,
   type InlineRun,
@@ -21,8 +23,6 @@ import {
   type Scenario,
   SECOND,
   type SimTime,
-  drawLinks,
-  drawPartition,
 } from '../../sim/index.ts';
 import { advanceAndCheck, type CheckedRun, conclude, observe, type Report } from './checkedRun.ts';
 import { drawRequest, healAll, ordinalsUpTo, restoreAll } from './randomPlan.ts';

@@ -91,7 +91,8 @@ function faultsOf(text: string): ReadonlySet<FaultKind> {
   return new Set(
     text.split(',').map((word) => {
       const kind = FAULT_KINDS.find((known) => known === word);
-      if (kind === undefined) throw new UsageError(`--faults is all, chaos, none, or a list of ${FAULT_KINDS.join(', ')}; not "${word}"`);
+      if (kind === undefined)
+        throw new UsageError(`--faults is all, chaos, none, or a list of ${FAULT_KINDS.join(', ')}; not "${word}"`);
       return kind;
     }),
   );

@@ -66,7 +66,14 @@ export function planRun(options: PlanOptions): Plan {
     ...(options.faults.has('uneven') ? { uneven: drawUneven(seed, members) } : {}),
   };
   const kinds = CHAOS_KINDS.filter((kind) => options.faults.has(kind));
-  const chaos = drawChaos({ seed, members: ordinalsUpTo(members), clients: ordinalsUpTo(options.clients), kinds, start: BEGIN, end });
+  const chaos = drawChaos({
+    seed,
+    members: ordinalsUpTo(members),
+    clients: ordinalsUpTo(options.clients),
+    kinds,
+    start: BEGIN,
+    end,
+  });
   const actions: { readonly at: SimTime; readonly action: Action }[] = [
     ...chaos.actions,
     ...drawCalls(options, end),
@@ -166,4 +173,3 @@ export function readOf(key: string, revision: number, serializable: boolean): Un
 export function ordinalsUpTo(members: number): number[] {
   return Array.from({ length: members }, (_, i) => i + 1);
 }
-

@@ -28,7 +28,10 @@ export function runSeed(config: SimConfig, seed: number, onProgress: (now: SimTi
   const { members, duration, faults, clients, rate, storage, quotaBytes } = options;
   const kinds = config.type === 'chaos' ? 'chaos' : faults.size === 0 ? 'none' : [...faults].join(',');
   const work = `--faults ${kinds} --clients ${clients} --rate ${rate} --storage ${storage}${quotaBytes === undefined ? '' : ` --quota ${quotaBytes}`}`;
-  const injected = CHAOS_KINDS.filter((kind) => faults.has(kind)).map((kind) => [kind, plan.faults.filter((each) => each === kind).length]);
+  const injected = CHAOS_KINDS.filter((kind) => faults.has(kind)).map((kind) => [
+    kind,
+    plan.faults.filter((each) => each === kind).length,
+  ]);
   return {
     report,
     counts: { ...report.counts },

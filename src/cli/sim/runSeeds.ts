@@ -21,7 +21,9 @@ export async function runSeeds(config: SimConfig, onResult: (result: RunResult) 
   if (config.jobs > 1) return runInChildren(config, onResult);
   const { first, last } = config.seeds;
   for (let seed = first; seed <= last; seed++) {
-    const result = runSeed(config, seed, (now) => showProgress(`seed ${seed} of ${last}, ${(now / SECOND).toFixed(0)} virtual seconds `));
+    const result = runSeed(config, seed, (now) =>
+      showProgress(`seed ${seed} of ${last}, ${(now / SECOND).toFixed(0)} virtual seconds `),
+    );
     showProgress('');
     onResult(result);
   }

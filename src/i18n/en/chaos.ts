@@ -11,7 +11,8 @@ export const chaos = {
   invalid: (field: string, least: number, most: number) => `${field}: enter a whole number from ${least} to ${most}.`,
   start: 'Start chaos',
   stop: 'Stop chaos',
-  started: (seed: number, seconds: number) => `Started chaos with seed ${seed} for ${seconds} virtual seconds. Stop it under Faults.`,
+  started: (seed: number, seconds: number) =>
+    `Started chaos with seed ${seed} for ${seconds} virtual seconds. Stop it under Faults.`,
   running: (seconds: number) => `Running: ${seconds} s left`,
   stopped: 'Chaos has stopped.',
   faultsRemain: 'Chaos has stopped, but faults are still active.',

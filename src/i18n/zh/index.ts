@@ -4,6 +4,7 @@ import type { Messages } from '../en/messages.ts';
 import { actions } from './actions.ts';
 import { annotations } from './annotations.ts';
 import { branches } from './branches.ts';
+import { chaos } from './chaos.ts';
 import { chrome } from './chrome.ts';
 import { classroom } from './classroom.ts';
 import { clusterSettings } from './clusterSettings.ts';
@@ -44,7 +45,6 @@ import { topbar } from './topbar.ts';
 import { tutorial } from './tutorial.ts';
 import { why } from './why.ts';
 import { workbench } from './workbench.ts';
-import { chaos } from './chaos.ts';
 import { workload } from './workload.ts';
 
 export const zh: Messages = {

@@ -127,7 +127,9 @@ const DRAW: Readonly<Record<ChaosKind, (draw: Draw) => TimedFault[]>> = {
     }),
   clock: ({ prng, members, span }) =>
     drawMembers(prng, members).flatMap((member) => {
-      const change = chance(prng, 2, 3) ? { rate: pick(prng, [0.1, 0.5, 1.5, 3, 10]) } : { jump: pick(prng, [-3_600, -5, 5, 3_600]) * SECOND };
+      const change = chance(prng, 2, 3)
+        ? { rate: pick(prng, [0.1, 0.5, 1.5, 3, 10]) }
+        : { jump: pick(prng, [-3_600, -5, 5, 3_600]) * SECOND };
       return span({ type: 'clock', member, ...change }, { type: 'clock', member });
     }),
   // A process that has not exited by then is killed, as by systemd after its stop timeout.
@@ -161,5 +163,8 @@ function drawPercentage(type: 'loss' | 'duplicate', { prng, members, span }: Dra
 
 /** Mostly a type that a cluster sends all the time, so that the fault has an effect. */
 function drawMessageType(prng: Prng): LinkMessageType {
-  return pick<LinkMessageType>(prng, chance(prng, 1, 2) ? ['MsgApp', 'MsgAppResp', 'MsgHeartbeat', 'MsgHeartbeatResp'] : RAFT_MESSAGE_TYPES);
+  return pick<LinkMessageType>(
+    prng,
+    chance(prng, 1, 2) ? ['MsgApp', 'MsgAppResp', 'MsgHeartbeat', 'MsgHeartbeatResp'] : RAFT_MESSAGE_TYPES,
+  );
 }

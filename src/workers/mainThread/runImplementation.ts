@@ -258,7 +258,9 @@ export function openPageRun(
         const { stop, until } = isQuiet ? stepLimitOf(frameBuilder.frame) : { stop: unit, until: Number.POSITIVE_INFINITY };
         release();
         // An advance excludes its end time, hence `until + 1`.
-        void bus.whenActionsRecorded().then(() => bus.advance(Math.min(mark, until + 1, recording.live + MAX_STEP, actions.nextScheduled()), stop));
+        void bus
+          .whenActionsRecorded()
+          .then(() => bus.advance(Math.min(mark, until + 1, recording.live + MAX_STEP, actions.nextScheduled()), stop));
       }
     },
     stepBack() {

@@ -2,7 +2,14 @@
  * The command table. Each row is an item of a menu in the top bar and a result of the palette, so a new action is one row here. Lazy-loaded
  * after the first paint. paletteEntries.ts adds the groups that have no menu.
  */
-import { clusterSettingsMessages, chaosMessages, commandMessages, externalClientsMessages, LANGUAGES, workloadMessages } from '../../../i18n/index.ts';
+import {
+  chaosMessages,
+  clusterSettingsMessages,
+  commandMessages,
+  externalClientsMessages,
+  LANGUAGES,
+  workloadMessages,
+} from '../../../i18n/index.ts';
 import { SCENES } from '../../../lessons/index.ts';
 import { reconfigAllowedAt } from '../../../view/index.ts';
 import { defaultScenario } from '../../../workers/index.ts';

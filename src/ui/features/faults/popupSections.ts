@@ -10,4 +10,7 @@ interface PopupSection {
   readonly Section: ComponentType<{ readonly close: () => void }>;
 }
 
-export const POPUP_SECTIONS: readonly PopupSection[] = [{ id: 'chaos', Section: ChaosSection }, { id: 'workload', Section: WorkloadSection }];
+export const POPUP_SECTIONS: readonly PopupSection[] = [
+  { id: 'chaos', Section: ChaosSection },
+  { id: 'workload', Section: WorkloadSection },
+];
