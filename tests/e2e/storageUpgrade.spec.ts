@@ -1,6 +1,6 @@
 /** Another tab with a different release holds or upgrades the databases. `released.spec.ts` opens the data of released versions. */
-import type { Page } from '@playwright/test';
-import { expect, test } from './fixtures.ts';
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import { inPage, ready, storedKeys } from './helpers.ts';
 
 const versions = (page: Page) =>

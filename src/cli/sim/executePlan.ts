@@ -14,7 +14,7 @@ export interface ExperimentOptions {
 const QUIET = 8 * SECOND;
 
 /** Runs a plan to its end. Deterministic: the same plan gives the same report. */
-export function runExperiment(plan: Plan, options: ExperimentOptions = {}): Report {
+export function runExperiment(plan: Omit<Plan, 'faults'>, options: ExperimentOptions = {}): Report {
   const { rules, pacing, onProgress } = options;
   const { scenario, journal, healedAt } = plan;
   const run = createInlineRun(scenario, {

@@ -2,6 +2,7 @@
 
 import type { annotations } from './annotations.ts';
 import type { branches } from './branches.ts';
+import type { chaos } from './chaos.ts';
 import type { classroom } from './classroom.ts';
 import type { clusterSettings } from './clusterSettings.ts';
 import type { commands } from './commands.ts';
@@ -64,6 +65,7 @@ export interface LazyMessages {
   readonly storeHistory: typeof storeHistory;
   readonly annotations: typeof annotations;
   readonly workload: typeof workload;
+  readonly chaos: typeof chaos;
   readonly tutorial: typeof tutorial;
   readonly why: typeof why;
 }

@@ -108,7 +108,7 @@ const DRAW: Readonly<Record<ChaosKind, (draw: Draw) => TimedFault[]>> = {
   },
   drop({ prng, members, span }) {
     const rule = { links: drawScope(prng, members), message: drawMessageType(prng) };
-    return span({ type: chance(prng, 1, 3) ? 'dropNext' : 'drop', ...rule }, { type: 'release', ...rule });
+    return span(chance(prng, 1, 3) ? { type: 'dropNext', ...rule } : { type: 'drop', ...rule }, { type: 'release', ...rule });
   },
   hold({ prng, members, span }) {
     const rule = { links: drawScope(prng, members), message: drawMessageType(prng) };
