@@ -24,7 +24,7 @@ import type { Batch } from '../../src/workers/shared/protocol.ts';
 
 type Script = readonly (readonly [seconds: number, action: Action])[];
 
-function put(call: number, member: number, key: string, value: string): Action {
+export function put(call: number, member: number, key: string, value: string): Action {
   const flags = { lease: ZERO_ID, prevKv: false, ignoreValue: false, ignoreLease: false };
   const request = { type: 'put', key: utf8Encode(key), value: utf8Encode(value), ...flags } as const;
   return {

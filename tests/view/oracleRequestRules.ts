@@ -219,7 +219,7 @@ const CALLS: readonly Rule[] = [
     recent(truth, work).some(({ result }) => result === (said === 'succeeded' ? 'ok' : 'error')),
   ),
   rule('A txn’s compare failed\\.', (truth) => recent(truth, 'txn').some(({ result }) => result === 'compareFailed')),
-  rule(`Entry ${I} is committed, but its compare was false, so the failure branch ran\\.`, (truth, index) =>
+  rule(`Entry ${I} is committed, but a compare was false, so the failure branch ran\\.`, (truth, index) =>
     recent(truth, 'txn').some(({ result, entry }) => result === 'compareFailed' && entry?.index === Number(index)),
   ),
   ...Object.entries(RESULTS).map(([said, result]) =>

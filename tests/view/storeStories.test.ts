@@ -47,7 +47,7 @@ it('names a txn’s branch and its keys, for long enough to be read', () => {
     ) ?? [];
   expect(to - from).toBeGreaterThan(300);
   expect(said).toContain(
-    'A txn’s compare failed. Entry 17 is committed, but its compare was false, so the failure branch ran. Entry 17: It deleted key b.',
+    'A txn’s compare failed. Entry 17 is committed, but a compare was false, so the failure branch ran. Entry 17: It deleted key b.',
   );
 });
 

@@ -175,7 +175,7 @@ function why(reason: Rationale): string {
     case 'onMajority':
       return onMajority(reason);
     case 'compareFailed':
-      return `Entry ${reason.index} is committed, but its compare was false, so the failure branch ran. ${describeChanges(reason.changes)}`;
+      return `Entry ${reason.index} is committed, but a compare was false, so the failure branch ran. ${describeChanges(reason.changes)}`;
     case 'compareHeld':
       return `No compare in entry ${reason.index} was false, so the success branch ran. ${describeChanges(reason.changes)}`;
     case 'revoked':

@@ -127,7 +127,7 @@ export const inspector = {
     notInPaper: 'not in the paper',
     unused: (names: readonly string[]) => `Not set: ${names.join(', ')}.`,
     peerCall: 'A call between members over etcd’s peer HTTP API. It is not part of Raft.',
-    /** The paper's name of each type that has one. */
+    /** Each type's name: the paper's, if it has one. */
     names: {
       MsgApp: 'AppendEntries',
       MsgAppResp: 'AppendEntries response',
@@ -143,6 +143,9 @@ export const inspector = {
       MsgReadIndex: 'ReadIndex request',
       MsgReadIndexResp: 'ReadIndex response',
       MsgTransferLeader: 'Leadership transfer request',
+      leaderRequest: 'Forwarded lease request',
+      leaderOutcome: 'Lease response',
+      snapshotReceived: 'Snapshot transfer confirmation',
     },
     otherName: 'Peer call',
     title: (name: string, type: string) => `${name} (${type})`,
@@ -171,6 +174,7 @@ export const inspector = {
     replies: 'Sent in response:',
     reply: (name: string, to: string) => `${name} to ${to}`,
     accepted: 'accepted',
+    granted: 'granted',
     rejected: 'rejected',
     sentLater: (clock: string) => `leaves at ${clock}`,
     noReply: 'No message is sent in response.',

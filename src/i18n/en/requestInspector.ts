@@ -55,7 +55,7 @@ export const requestInspector = {
     title: 'Transaction',
     succeeded: 'Every compare held, so it took the then branch.',
     unconditional: 'It has no compares, so it took the then branch.',
-    failed: (position: number) => `Compare ${position} failed, so it took the else branch.`,
+    failed: (position: number) => `Compare ${position} failed, so it took the else (failure) branch.`,
     notRun: 'Neither branch has run.',
     taken: 'taken',
     notTaken: 'not taken',
@@ -75,7 +75,7 @@ export const requestInspector = {
     untitled: 'Request',
     notYet: 'This request has not been sent yet.',
     state: {
-      waiting: (time: string) => `Waiting for ${time}`,
+      waiting: (time: string) => `Waiting, ${time} so far`,
       streaming: (time: string) => `Stream opened in ${time}`,
       ok: (time: string) => `Completed in ${time}`,
       error: (time: string) => `Failed after ${time}`,

@@ -74,7 +74,7 @@ export const whyStates: SentenceTable<StateReason> = {
     'Entries flow only from the leader, which overwrites those that conflict with its log.',
   ],
   superseded: ({ index, term, byTerm, isOfCall }) => [
-    `${isOfCall ? 'The write is lost: its entry' : 'Entry'} ${index} of term ${term} will never be committed, because ${byTerm === 0 ? 'another entry' : `an entry of term ${byTerm}`} is committed at that index.`,
+    `${isOfCall ? 'The write is lost: its entry' : 'Entry'} ${index} of term ${term} will never be committed, because ${byTerm === 0 ? 'another entry' : `an entry of term ${byTerm}`} is committed at that index.${isOfCall ? ' etcd does not tell the client this.' : ''}`,
   ],
   noLeaderForEntry: ({ index, term }) => [
     `Only a leader commits entries, and no running member leads term ${term} or a later one.`,

@@ -54,7 +54,7 @@ export const requestInspector: typeof english = {
     title: '事务',
     succeeded: '所有条件都成立，走 then 分支。',
     unconditional: '没有比较条件，走 then 分支。',
-    failed: (position) => `第 ${position} 个条件不成立，走 else 分支。`,
+    failed: (position) => `第 ${position} 个条件不成立，走 else（failure）分支。`,
     notRun: '两个分支都没有执行。',
     taken: '已执行',
     notTaken: '未执行',

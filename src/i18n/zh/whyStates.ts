@@ -67,7 +67,7 @@ export const whyStates: SentenceTable<StateReason> = {
     '日志只从 Leader 流向 Follower，与 Leader 冲突的日志会被覆盖。',
   ],
   superseded: ({ index, term, byTerm, isOfCall }) => [
-    `${isOfCall ? '这次写入已丢失：它对应的' : ''}日志 ${index}（任期 ${term}）再也不会提交，因为同一索引处已提交了${byTerm === 0 ? '另一条' : `任期 ${byTerm} 的`}日志。`,
+    `${isOfCall ? '这次写入已丢失：它对应的' : ''}日志 ${index}（任期 ${term}）再也不会提交，因为同一索引处已提交了${byTerm === 0 ? '另一条' : `任期 ${byTerm} 的`}日志。${isOfCall ? 'etcd 不会把这一点告知客户端。' : ''}`,
   ],
   noLeaderForEntry: ({ index, term }) => [
     `只有 Leader 能提交日志，而运行中的节点里没有任期 ${term} 或更高任期的 Leader。`,

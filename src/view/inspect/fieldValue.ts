@@ -1,6 +1,6 @@
 /** The values that the inspector lists for messages and events. Each type is formatted, and linked, in its own way. */
-import type { RaftRole } from '../../engine/raft/index.ts';
-import type { LogPosition } from '../../sim/index.ts';
+import type { Entry, RaftRole } from '../../engine/raft/index.ts';
+import { type EntryNote, type LogPosition, noteOf } from '../../sim/index.ts';
 import type { Role } from '../frame/frame.ts';
 
 export type FieldValue =
@@ -11,7 +11,9 @@ export type FieldValue =
   /** Ordinals. */
   | { readonly type: 'members'; readonly value: readonly number[] }
   /** The first of `count` entries. */
-  | { readonly type: 'entries'; readonly value: readonly LogPosition[]; readonly count: number };
+  | { readonly type: 'entries'; readonly value: readonly LogPosition[]; readonly count: number }
+  /** The first of `count` entries that have no index or term yet. */
+  | { readonly type: 'proposals'; readonly value: readonly EntryNote[]; readonly count: number };
 
 /** A message may carry thousands of entries. */
 const MAX_ENTRIES = 12;
@@ -30,6 +32,10 @@ export const textValue = (value: string): FieldValue => ({ type: 'text', value }
 /** Omits the ordinal 0, which stands for no member. */
 export function membersValue(...ordinals: readonly number[]): FieldValue {
   return { type: 'members', value: ordinals.filter((ordinal) => ordinal !== 0) };
+}
+
+export function proposalsValue(entries: readonly Entry[]): FieldValue {
+  return { type: 'proposals', value: entries.slice(0, MAX_ENTRIES).map(noteOf), count: entries.length };
 }
 
 export function entriesValue(entries: readonly LogPosition[]): FieldValue {

@@ -1,7 +1,7 @@
 /** Lists a Raft message's fields by etcd's names and by those of the paper's Figures 2 and 13. */
 import type { Bytes } from '../../base/index.ts';
 import { decodePosition, type MemberId, type Message } from '../../engine/raft/index.ts';
-import { entriesValue, type FieldValue, membersValue, numberValue, termValue, textValue } from './fieldValue.ts';
+import { entriesValue, type FieldValue, membersValue, numberValue, proposalsValue, termValue, textValue } from './fieldValue.ts';
 
 /** The key of a field's explanation in `i18n`. */
 export type FieldMeaning =
@@ -86,7 +86,7 @@ export function messageFields(message: Message, ordinalOf: OrdinalOf): readonly 
     case 'MsgSnap':
       return [term, from('leaderId'), ...snapshotFields(message, ordinalOf)];
     case 'MsgProp':
-      return [from(''), field('', 'entries', numberValue(entries.length), 'proposals')];
+      return [from(''), field('', 'entries', proposalsValue(entries), 'proposals')];
     case 'MsgReadIndex':
       return [from(''), readId()];
     case 'MsgReadIndexResp':

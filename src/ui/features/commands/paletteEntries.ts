@@ -47,6 +47,7 @@ const panels: CommandGroup = ({ app, messages }) =>
   PANELS.map((id) => ({
     id,
     text: messages.panels.names[id],
+    ...(id === 'inspector' && { note: messages.panels.why }),
     keys: PANEL_KEYS[id],
     run: () => {
       const state = app.panels.getState();

@@ -10,7 +10,7 @@ import { EndpointMenu } from './EndpointMenu.tsx';
 import { type MemberSummary, RoleGlyph } from './RoleGlyph.tsx';
 
 export function SessionTabs({ store, tabs, active, standings, panel, canClose, onFocus, onPick }: SessionTabsProps) {
-  const messages = useMessages().console;
+  const { console: messages, panels } = useMessages();
   const atLive = useRunState((state) => state.atLive);
   const phone = useMedia(PHONE);
   const onKeyDown = (event: KeyboardEvent) => {
@@ -51,6 +51,7 @@ export function SessionTabs({ store, tabs, active, standings, panel, canClose, o
             >
               {standing !== undefined && <RoleGlyph standing={standing} />}
               <span className={styles.tabName}>{name}</span>
+              <span className={styles.client}>{panels.watches.tab(tab.client)}</span>
               <ClientFaults client={tab.client} />
               {atLive && tab.session.nextLine > tab.seen && (
                 <span className={styles.unread}>

@@ -123,14 +123,14 @@ it('marks unread output on a background tab, but only at live time', { tags: 'lo
     throw new Error('the prompt has made it');
   });
   const tab = () => page.querySelector<HTMLElement>('[role="tab"][data-client="2"]');
-  expect(tab()?.textContent).toBe('n2');
+  expect(tab()?.textContent).toBe('n2client 2');
   await act(async () => shelf.storeFor(run).getState().submit(2, 'version'));
-  expect(tab()?.textContent).toBe('n2new output');
+  expect(tab()?.textContent).toBe('n2client 2new output');
   await act(async () => run.seek(1_000_000));
-  expect(tab()?.textContent).toBe('n2');
+  expect(tab()?.textContent).toBe('n2client 2');
   await act(async () => run.backToLive());
   await act(async () => tab()?.click());
-  expect(tab()?.textContent).toBe('n2');
+  expect(tab()?.textContent).toBe('n2client 2');
 });
 
 it('Tab completes a unique match and lists ambiguous ones', { tags: 'long' }, async () => {

@@ -11,7 +11,7 @@ import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/Insp
 import { headlineSubject, voteSubject } from '../../../../src/ui/regions/panels/inspector/subjects.ts';
 import { type Flight, linkFaultsAt } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
-import { createSceneRun, type Scene } from '../../inlineRun.ts';
+import { createSceneRun, put, type Scene } from '../../inlineRun.ts';
 
 let opened: { readonly run: Run; readonly root: Root } | undefined;
 
@@ -37,6 +37,8 @@ async function open(scene: Scene) {
       await shows(text);
       [...page.querySelectorAll('button')].find((button) => button.textContent?.includes(text))?.click();
     },
+    announces: (text: string) =>
+      vi.waitFor(() => expect(page.querySelector('.visually-hidden[aria-live]')?.textContent).toBe(text), { timeout: 20_000 }),
     text: () => page.textContent,
   };
 }
@@ -95,6 +97,17 @@ it('opens a vote on the quorum card as its request, and the headline as the cand
   select(await voteSubject(run, run.frame(), 2));
   await shows('n4 → n2');
   await shows('lastLogIndex');
+});
+
+it('announces each new selection, and names the command in a forwarded proposal', async () => {
+  const { run, select, announces, cells } = await open('open');
+  select({ type: 'member', member: 2 });
+  await announces('n2 · follower in term 2');
+  run.act(put(3, 2, 'a', '1'));
+  await run.advanceTo(run.frame().time + 3_000);
+  select(flightItem(run, ({ from }) => from === 2));
+  await announces('Forwarded proposal (MsgProp)');
+  expect(cells('[data-field="entries"]')[2]).toContain('put a = 1');
 });
 
 it('blames a link’s fault only on the actions that are still in effect', () => {

@@ -1,5 +1,5 @@
 /** The inspector: shows the view for the selected item, or an overview while nothing is selected. */
-import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { unreachable } from '../../../../base/index.ts';
 import controls from '../../../components/controls.module.css';
 import { useApp } from '../../../core/appContext.tsx';
@@ -21,6 +21,7 @@ export function InspectorPanel() {
   const texts = useInspectorTexts();
   const { selection } = useApp();
   const selected = useSelection((state) => state.selected);
+  const [announcement, setAnnouncement] = useState('');
   const tools = (
     <>
       <WhyBack />
@@ -42,9 +43,12 @@ export function InspectorPanel() {
   return (
     <Panel panel="inspector" tools={tools}>
       {/* The key discards the previous item's query results and scroll position. */}
-      <Body key={JSON.stringify(selected)} type={selected?.type}>
+      <Body key={JSON.stringify(selected)} type={selected?.type} onTitle={setAnnouncement}>
         {viewOf(selected)}
       </Body>
+      <p className="visually-hidden" aria-live="polite">
+        {announcement}
+      </p>
     </Panel>
   );
 }
@@ -73,8 +77,15 @@ function viewOf(item: Selectable | undefined): ReactNode {
   }
 }
 
+interface BodyProps {
+  readonly type: Selectable['type'] | undefined;
+  /** Called once, when the view's title has loaded. Later changes are not reported, so that playback stays silent. */
+  readonly onTitle: (title: string) => void;
+  readonly children: ReactNode;
+}
+
 /** The scrolling part. A link in it replaces it, so the panel takes over the focus. */
-function Body({ type, children }: { readonly type: Selectable['type'] | undefined; readonly children: ReactNode }) {
+function Body({ type, onTitle, children }: BodyProps) {
   const body = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = body.current;
@@ -82,6 +93,20 @@ function Body({ type, children }: { readonly type: Selectable['type'] | undefine
       if (element?.contains(document.activeElement)) focusPanel(element);
     };
   }, []);
+  useEffect(() => {
+    const element = body.current;
+    if (element === null) return;
+    const reportTitle = () => {
+      const title = element.querySelector('h3')?.textContent;
+      if (!title) return;
+      observer.disconnect();
+      onTitle(title);
+    };
+    const observer = new MutationObserver(reportTitle);
+    observer.observe(element, { childList: true, subtree: true });
+    reportTitle();
+    return () => observer.disconnect();
+  }, [onTitle]);
   return (
     <div ref={body} className={styles.body} data-inspected={type ?? 'nothing'}>
       <div className={styles.view}>{children}</div>

@@ -3,8 +3,9 @@ import { useState } from 'react';
 import { storeHistoryMessages } from '../../../../i18n/index.ts';
 import { type ExpiredLease, expiredLeases } from '../../../../view/index.ts';
 import { formatClock } from '../../../components/format/formatTime.ts';
-import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useMessages } from '../../../core/appContext.tsx';
 import { useFrameValue, useRun } from '../../../core/hooks.ts';
+import { useFollowCause } from '../../../features/why/useFollowCause.ts';
 import { ExpandedWhy } from '../explanation/ExpandedWhy.tsx';
 import shared from '../shared/List.module.css';
 import styles from './Leases.module.css';
@@ -36,7 +37,7 @@ export function ExpiredLeases({ leases }: { readonly leases: readonly ExpiredLea
 
 function ExpiredLeaseItem({ lease: { id, term, index, at, keys, keyCount } }: { readonly lease: ExpiredLease }) {
   const text = storeHistoryMessages(useMessages()).expired;
-  const { inspect } = useApp();
+  const follow = useFollowCause();
   const [isExplained, setExplained] = useState(false);
   return (
     <li className={shared.item} data-expired-lease={id}>
@@ -54,7 +55,7 @@ function ExpiredLeaseItem({ lease: { id, term, index, at, keys, keyCount } }: { 
         </p>
         <p className={shared.first}>
           <span className={shared.why}>{text.at(formatClock(at))}</span>
-          <button type="button" className={shared.link} onClick={() => inspect({ type: 'entry', term, index })}>
+          <button type="button" className={shared.link} onClick={() => follow({ type: 'entry', term, index })}>
             {text.entry(index)}
           </button>
           <button type="button" className={shared.link} aria-expanded={isExplained} onClick={() => setExplained(!isExplained)}>

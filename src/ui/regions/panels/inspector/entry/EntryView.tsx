@@ -22,6 +22,7 @@ const MAX_LINK_LENGTH = 80;
 
 export function EntryView({ term, index }: EntryId) {
   const messages = requestInspectorMessages(useMessages());
+  const { asking } = useMessages().panels;
   const status = useFrame((frame) => entryStatus(frame, { term, index }), deepEqual);
   const rivals = useFrame((frame) => rivalTerms(frame, { term, index }), deepEqual);
   const result = useHistoryQuery(JSON.stringify([status, rivals]), async (run, time) => ({
@@ -29,7 +30,7 @@ export function EntryView({ term, index }: EntryId) {
   }));
   const report = result?.report;
   const title = messages.entry.title(index, term);
-  if (report === undefined) return <ViewHeader title={title}>{result && messages.entry.notYet}</ViewHeader>;
+  if (report === undefined) return <ViewHeader title={title}>{result ? messages.entry.notYet : asking}</ViewHeader>;
   const isCommitted = status.state === 'committed';
   const others = report.otherTerms.length > 0 && (
     <Section title={messages.entry.others(index)}>

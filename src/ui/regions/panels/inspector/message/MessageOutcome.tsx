@@ -133,7 +133,7 @@ function Reply({
   const item = { type: 'flight', flight, sentAt } as const;
   const label = texts.reply(messageNameOf(texts, type), nameOf(to));
   const notes = [
-    isRejection !== undefined && (isRejection ? texts.rejected : texts.accepted),
+    isRejection !== undefined && (isRejection ? texts.rejected : type === 'MsgAppResp' ? texts.accepted : texts.granted),
     !isSent && texts.sentLater(formatClock(sentAt)),
   ];
   return (

@@ -13,7 +13,7 @@ import styles from './Value.module.css';
 
 export function Value({ value }: { readonly value: FieldValue }): ReactNode {
   const texts = useInspectorTexts();
-  const roles = useMessages().stage.role;
+  const messages = useMessages();
   switch (value.type) {
     case 'number':
     case 'boolean':
@@ -26,7 +26,7 @@ export function Value({ value }: { readonly value: FieldValue }): ReactNode {
     case 'duration':
       return texts.ms(formatMs(value.value));
     case 'role':
-      return roles[value.value];
+      return messages.stage.role[value.value];
     case 'call':
       return <InspectLink item={{ type: 'call', call: value.value }}>{texts.showRequest}</InspectLink>;
     case 'revision':
@@ -46,6 +46,15 @@ export function Value({ value }: { readonly value: FieldValue }): ReactNode {
         <ul className={styles.entries} data-many={value.count > 3 || undefined}>
           {value.value.map((entry) => (
             <EntryLink key={entry.index} term={entry.term} index={entry.index} showsCommand={value.count <= 3} />
+          ))}
+          {value.count > value.value.length && <li>{texts.moreEntries(value.count - value.value.length)}</li>}
+        </ul>
+      );
+    case 'proposals':
+      return (
+        <ul className={styles.entries}>
+          {value.value.map((proposal) => (
+            <li key={proposal.requestId}>{describeEntry(messages, proposal)}</li>
           ))}
           {value.count > value.value.length && <li>{texts.moreEntries(value.count - value.value.length)}</li>}
         </ul>

@@ -16,6 +16,7 @@ const MAX_TITLE_LENGTH = 80;
 
 export function RequestView({ call }: { readonly call: number }) {
   const { request: messages, entry: entryMessages } = requestInspectorMessages(useMessages());
+  const { asking } = useMessages().panels;
   const run = useRun();
   /** When the call ended, once that is known. Later, only its entry's fate can change the report. */
   const endedAt = useRef(Number.POSITIVE_INFINITY);
@@ -45,7 +46,11 @@ export function RequestView({ call }: { readonly call: number }) {
     <>
       <ViewHeader title={title}>
         {report === undefined ? (
-          result && messages.notYet
+          result ? (
+            messages.notYet
+          ) : (
+            asking
+          )
         ) : (
           <span data-request-state={report.state}>
             {messages.state[report.state](formatDuration(report.total))}
