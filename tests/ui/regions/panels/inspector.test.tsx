@@ -71,7 +71,7 @@ it('shows a message by both sets of names, and its handling only once the playhe
   await click('Back');
   await shows('AppendEntries (MsgApp)');
   run.seek(time);
-  await shows('in flight');
+  await shows('· in flight');
   expect(text()).not.toContain('accepts');
 });
 
