@@ -1,5 +1,5 @@
 /** Summarizes from the recorded rows what each action of a run led to, so that runs with different timing can be compared. */
-import { type Action, OUTCOME_CODE, ROLE_CODE, ROW_KIND } from '../sim/index.ts';
+import { type Action, isWorkloadCall, OUTCOME_CODE, ROLE_CODE, ROW_KIND } from '../sim/index.ts';
 import { describeAction } from './fold/faults/table.ts';
 import { type Recording, recordedRow } from './fold/traceRecording.ts';
 import type { ActionDescription } from './frame/faultTypes.ts';
@@ -25,6 +25,10 @@ export interface ActionOutcome {
   snapshots: boolean;
   /** Whether a member compacted its log. */
   compacts: boolean;
+  /** Whether a request of the background workload failed or timed out. */
+  workloadFails: boolean;
+  /** The mean duration of the workload's requests that succeeded, µs. */
+  workloadTime: number | undefined;
 }
 
 export interface RunOutcomes {
@@ -39,6 +43,9 @@ export function outcomesOf(recording: Recording): RunOutcomes {
   const actions: ActionOutcome[] = [];
   const byCall = new Map<number, ActionOutcome>();
   const leaders = new Set<number>();
+  /** The start times of the workload's open requests, and the number that have succeeded since the last action. */
+  const begunAt = new Map<number, number>();
+  let successes = 0;
   let firstLeader = 0;
   let term = 0;
   for (let position = recording.first; position < recording.count; position++) {
@@ -49,6 +56,7 @@ export function outcomesOf(recording: Recording): RunOutcomes {
       if (actions.length === 0) firstLeader = [...leaders].at(-1) ?? 0;
       const outcome = emptyOutcome(row.time, action, description);
       actions.push(outcome);
+      successes = 0;
       if (action.type === 'call') byCall.set(action.call, outcome);
     }
     const isElected = row.kind === ROW_KIND.role && row.p === ROLE_CODE.StateLeader && !leaders.has(row.a);
@@ -69,11 +77,27 @@ export function outcomesOf(recording: Recording): RunOutcomes {
     if (row.kind === ROW_KIND.stop && row.p !== 0) last.exits++;
     if (row.kind === ROW_KIND.snapshot && row.p === 1) last.snapshots = true;
     if (row.kind === ROW_KIND.compact) last.compacts = true;
+    if (row.kind === ROW_KIND.call && isWorkloadCall(row.ref) && !begunAt.has(row.ref)) begunAt.set(row.ref, row.time);
+    if (row.kind !== ROW_KIND.end || !isWorkloadCall(row.ref)) continue;
+    if (row.p === OUTCOME_CODE.ok) {
+      const mean = last.workloadTime ?? 0;
+      last.workloadTime = mean + (row.time - (begunAt.get(row.ref) ?? row.time) - mean) / ++successes;
+    } else if (row.p !== OUTCOME_CODE.canceled) last.workloadFails = true;
+    begunAt.delete(row.ref);
   }
   return { firstLeader, actions };
 }
 
 function emptyOutcome(at: number, action: Action, description: ActionDescription): ActionOutcome {
-  const counts = { terms: 0, leaders: 0, exits: 0, snapshots: false, compacts: false };
-  return { at, action, description, result: 'open', requestTime: undefined, electionTime: undefined, ...counts };
+  const counts = { terms: 0, leaders: 0, exits: 0, snapshots: false, compacts: false, workloadFails: false };
+  return {
+    at,
+    action,
+    description,
+    result: 'open',
+    requestTime: undefined,
+    electionTime: undefined,
+    workloadTime: undefined,
+    ...counts,
+  };
 }

@@ -22,7 +22,7 @@ export const compare = {
   calls: 'requests',
 
   differsAfter: (action: string) => `The outcomes first differ after “${action}”.`,
-  side: (name: string, outcome: string) => `${name}: ${outcome}.`,
+  side: (isCurrent: boolean, outcome: string) => `With the ${isCurrent ? 'current' : 'other'} settings, ${outcome}.`,
   outcome: {
     result: ({ result }: ActionOutcome) => `the request ${RESULTS[result]}`,
     terms: ({ terms }: ActionOutcome) => (terms === 0 ? 'no new term begins' : `the highest term rises by ${terms}`),
@@ -30,6 +30,9 @@ export const compare = {
     exits: ({ exits }: ActionOutcome) => ['no member exits', 'one member exits'][exits] ?? `${exits} members exit`,
     snapshots: ({ snapshots }: ActionOutcome) => `${snapshots ? 'a' : 'no'} member receives a snapshot`,
     compacts: ({ compacts }: ActionOutcome) => `${compacts ? 'a' : 'no'} log is compacted`,
+    workloadFails: ({ workloadFails }: ActionOutcome): string =>
+      workloadFails ? 'requests of the workload fail' : 'no request of the workload fails',
+    workloadTime: ({ workloadTime = 0 }: ActionOutcome) => `the workload’s requests take ${duration(workloadTime)} on average`,
     requestTime: ({ requestTime = 0 }: ActionOutcome) => `the request takes ${duration(requestTime)}`,
     electionTime: ({ electionTime = 0 }: ActionOutcome) => `a leader is elected after ${duration(electionTime)}`,
   },
@@ -42,6 +45,7 @@ export const compare = {
     `${count === 1 ? 'One action is' : `${count} actions are`} left out of the smaller cluster, which lacks the members concerned.`,
   redirected: (count: number, name: string) =>
     `${count === 1 ? 'One request goes' : `${count} requests go`} to ${name} in the smaller cluster, which lacks the endpoint.`,
+  singleMessage: 'An action on a single message has no effect where that message does not exist.',
   extended: 'In a partition, the additional members are on the largest side.',
 };
 

@@ -19,7 +19,7 @@ export const compare: typeof english = {
   calls: '请求',
 
   differsAfter: (action) => `“${action}”之后，两边的结果首次不同。`,
-  side: (name, outcome) => `${name}：${outcome}。`,
+  side: (isCurrent, outcome) => `${isCurrent ? '当前设置' : '新设置'}：${outcome}。`,
   outcome: {
     result: ({ result }) => `请求${RESULTS[result]}`,
     terms: ({ terms }) => (terms === 0 ? '没有产生新任期' : `最高任期增加 ${terms}`),
@@ -27,6 +27,8 @@ export const compare: typeof english = {
     exits: ({ exits }) => (exits === 0 ? '没有节点退出' : `${exits} 个节点退出`),
     snapshots: ({ snapshots }) => `${snapshots ? '有' : '没有'}节点收到快照`,
     compacts: ({ compacts }) => `日志${compacts ? '被' : '没有'}压缩`,
+    workloadFails: ({ workloadFails }) => `后台负载${workloadFails ? '有' : '没有'}请求失败`,
+    workloadTime: ({ workloadTime = 0 }) => `后台负载的请求平均耗时 ${duration(workloadTime)}`,
     requestTime: ({ requestTime = 0 }) => `请求耗时 ${duration(requestTime)}`,
     electionTime: ({ electionTime = 0 }) => `${duration(electionTime)} 后选出 Leader`,
   },
@@ -35,5 +37,6 @@ export const compare: typeof english = {
   otherLeader: (names) => `两个集群最初的 Leader 不同，分别是 ${names.join(' 和 ')}；操作在两边作用于同名节点。`,
   skipped: (count) => `较小的集群没有相关节点，已跳过 ${count} 个操作。`,
   redirected: (count, name) => `较小的集群没有对应端点，${count} 个请求改发给 ${name}。`,
+  singleMessage: '针对单条消息的操作，在没有这条消息的一边不生效。',
   extended: '网络分区时，多出的节点归入节点最多的一侧。',
 };

@@ -6,6 +6,7 @@ import { changedSettings, type Scenario } from '../../../workers/index.ts';
 export function describeSettings(messages: Messages, scenario: Scenario, other: Scenario): string {
   const texts = clusterSettingsMessages(messages);
   const parts = changedSettings(scenario, other).map(({ flag, domain, read }) => {
+    if (flag === 'members') return messages.chrome.scene(scenario.members);
     const value = read(scenario);
     if (typeof value === 'string') return texts.networks[value] ?? value;
     const { label } = texts.fields[flag];

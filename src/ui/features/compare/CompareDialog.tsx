@@ -45,9 +45,7 @@ export function CompareDialog({ pair, sameActions }: OverlayProps['compare']) {
           <Icon name="close" />
         </button>
       </header>
-      {isOpen && sameActions !== undefined && (
-        <OutcomeSummary comparison={opened} adapted={sameActions} names={pair.map(({ name }) => name(allMessages))} />
-      )}
+      {isOpen && sameActions !== undefined && <OutcomeSummary comparison={opened} adapted={sameActions} />}
       <div className={styles.halves}>
         {isOpen &&
           opened.playback.runs.map((run, i) => (

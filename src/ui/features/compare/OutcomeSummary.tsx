@@ -8,10 +8,9 @@ import type { Comparison } from './useComparison.ts';
 interface OutcomeSummaryProps {
   readonly comparison: Comparison;
   readonly adapted: SameActions;
-  readonly names: readonly string[];
 }
 
-export function OutcomeSummary({ comparison: { outcomes, playback }, adapted, names }: OutcomeSummaryProps) {
+export function OutcomeSummary({ comparison: { outcomes, playback }, adapted }: OutcomeSummaryProps) {
   const allMessages = useMessages();
   const messages = compareMessages(allMessages);
   if (outcomes === undefined) return undefined;
@@ -23,6 +22,7 @@ export function OutcomeSummary({ comparison: { outcomes, playback }, adapted, na
     adapted.skipped > 0 && messages.skipped(adapted.skipped),
     adapted.redirected > 0 && messages.redirected(adapted.redirected, nameOf(1)),
     adapted.extended > 0 && messages.extended,
+    playback.runs[0].journal().some(({ action }) => 'id' in action) && messages.singleMessage,
   ].filter((note) => note !== false);
   return (
     <div className={styles.summary} data-outcome={difference?.in ?? 'same'}>
@@ -30,10 +30,8 @@ export function OutcomeSummary({ comparison: { outcomes, playback }, adapted, na
         <p>{messages.sameOutcomes}</p>
       ) : (
         <p>
-          <b>{messages.differsAfter(formatAction(allMessages, difference.outcomes[0].description, nameOf).branch)}</b>{' '}
-          {difference.outcomes
-            .map((outcome, i) => messages.side(names[i] ?? '', messages.outcome[difference.in](outcome)))
-            .join(' ')}
+          <b>{messages.differsAfter(formatAction(allMessages, difference.outcomes[0].description, nameOf).label[0] ?? '')}</b>{' '}
+          {difference.outcomes.map((outcome, i) => messages.side(i === 0, messages.outcome[difference.in](outcome))).join(' ')}
         </p>
       )}
       {notes.length > 0 && <p className={styles.notes}>{notes.join(' ')}</p>}

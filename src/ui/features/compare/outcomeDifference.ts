@@ -5,13 +5,13 @@
 import type { ActionOutcome, RunOutcomes } from '../../../view/index.ts';
 
 export interface OutcomeDifference {
-  /** What differs; `requestTime` and `electionTime` are reported only if no action differs in anything else. */
+  /** What differs; a duration is reported only if no action differs in anything else. */
   readonly in: (typeof RESULTS)[number] | (typeof DURATIONS)[number];
   readonly outcomes: readonly [ActionOutcome, ActionOutcome];
 }
 
-const RESULTS = ['result', 'terms', 'leaders', 'exits', 'snapshots', 'compacts'] as const;
-const DURATIONS = ['requestTime', 'electionTime'] as const;
+const RESULTS = ['result', 'terms', 'leaders', 'exits', 'snapshots', 'compacts', 'workloadFails'] as const;
+const DURATIONS = ['requestTime', 'electionTime', 'workloadTime'] as const;
 /** Jitter alone changes a duration by less than this factor. */
 const NOTABLE_RATIO = 1.5;
 

@@ -1,7 +1,15 @@
 // Runs under other settings than the defaults: how they open, what the page says of them, and where a comparison finds a difference.
 import { expect, test } from 'vitest';
 import { applySettings, type SettingValues } from '../../../../src/runs/index.ts';
-import { type Action, advanceInline, createInlineRun, type Links, packRows, SECOND } from '../../../../src/sim/index.ts';
+import {
+  type Action,
+  advanceInline,
+  createInlineRun,
+  DEFAULT_WORKLOAD,
+  type Links,
+  packRows,
+  SECOND,
+} from '../../../../src/sim/index.ts';
 import { firstOutcomeDifference } from '../../../../src/ui/features/compare/outcomeDifference.ts';
 import {
   autoSpeedOf,
@@ -69,6 +77,14 @@ test.each<[Partial<SettingValues>, string]>([
   [{ 'fsync-time': '50' }, 'requestTime'],
 ])('with %o the example puts differ in %s', (settings, field) => {
   expect(differenceOf(settings)?.in).toBe(field);
+});
+
+test('the requests of a workload count towards its outcome', () => {
+  const [plain, slow] = [{}, { 'fsync-time': '50' }].map((settings) => {
+    const { outcomes } = play(settings, { type: 'workload', ...DEFAULT_WORKLOAD, rate: 5 });
+    return { ...outcomes, actions: outcomes.actions.slice(-1) };
+  });
+  expect(plain && slow && firstOutcomeDifference(plain, slow)?.in).toBe('workloadTime');
 });
 
 test('the automatic speed follows the settings', () => {
