@@ -22,6 +22,7 @@ export const stage = {
   ignored: (name: string) => `ignored ${name}`,
   stopped: 'crashed',
   threw: 'internal error',
+  down: 'down',
   shuttingDown: 'shutting down',
   shutDown: 'shut down',
   wiped: 'wiped',

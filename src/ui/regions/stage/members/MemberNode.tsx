@@ -42,7 +42,9 @@ export const MemberNode = memo(function MemberMark(props: MemberNodeProps) {
   // Text is at least 16 px in presentation mode.
   const termSize = Math.max(scale === 1 ? 12 : 13 * scale, radius * 0.25);
   const hasTermText = radius >= MIN_TERM_TEXT_RADIUS * scale;
-  const term = isUp ? messages.term(view.term) : view.standing === 'joining' ? messages.joining : messages.stopped;
+  // The label names any cause other than a crash.
+  const down = view.word === '' ? messages.stopped : messages.down;
+  const term = isUp ? messages.term(view.term) : view.standing === 'joining' ? messages.joining : down;
   // That a member is down is written inside it, or in its label if it does not fit there.
   const word = view.word === '' && !isUp && !hasTermText ? term : view.word;
   const onKeyDown = (event: KeyboardEvent) => {
