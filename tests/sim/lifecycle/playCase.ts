@@ -27,7 +27,7 @@ export const CASES: Readonly<Record<string, readonly string[]>> = JSON.parse(
   readFileSync(new URL('../../recorded/lifecycle/cases.json', import.meta.url), 'utf8'),
 );
 
-/** A member as `record.mjs` observes it, with the reason for its exit in place of the status. */
+/** A member as `tests/recorded/lifecycle/record.mjs` observes it, with the reason for its exit in place of the status. */
 export interface Observation {
   readonly exit?: StopReason;
   readonly members?: readonly string[];
