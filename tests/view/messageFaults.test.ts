@@ -20,7 +20,16 @@ import {
   traceDigest,
 } from '../../src/sim/index.ts';
 import { undoFault } from '../../src/view/fold/faults/table.ts';
-import { createFrameBuilder, createRecording, explain, project, record, sequenceEvents, sequenceOf } from '../../src/view/index.ts';
+import {
+  activityAt,
+  createFrameBuilder,
+  createRecording,
+  explain,
+  project,
+  record,
+  sequenceEvents,
+  sequenceOf,
+} from '../../src/view/index.ts';
 import { act, ask, type Cluster, createLedCluster, endOf, pass, put } from '../sim/support.ts';
 import { why } from './why/answerLines.ts';
 
@@ -35,7 +44,7 @@ function viewOf({ run: { kernel }, rows }: Cluster) {
   const recording = createRecording(3);
   record(recording, { rows: packRows(rows), actions: kernel.journal, entries: [], changes: [], stores: [] }, kernel.now);
   const events = sequenceEvents(sequenceOf(recording), { from: 0, to: kernel.now }, { hidden: [] });
-  return { events, frame: project(createFrameBuilder(recording, ['n1', 'n2', 'n3']), kernel.now) };
+  return { events, index: sequenceOf(recording), frame: project(createFrameBuilder(recording, ['n1', 'n2', 'n3']), kernel.now) };
 }
 
 /** A put whose AppendEntries to n3 is in flight. */
@@ -94,6 +103,9 @@ it('held appends stall a write until they are released, and the headline and Why
   expect(endOf(cluster, call)).toBeUndefined();
   expect(explain(viewOf(cluster).frame).why).toMatchObject({ type: 'messageRule', rule: 'hold' });
   expect(why(cluster, { type: 'call', call }).at(-1)).toBe('← User action: Holding every MsgApp on links of n1.');
+  expect(activityAt(viewOf(cluster).index, cluster.run.kernel.now, { hidden: [] })?.to).toBeLessThan(
+    cluster.run.kernel.now + SECOND,
+  );
   for (const action of undo) act(cluster, action);
   pass(cluster, 50 * MILLISECOND);
   expect(endOf(cluster, call)?.outcome.type).toBe('ok');
@@ -176,4 +188,19 @@ it.each([1, 2])('random faults give the same run with any pacing, and each messa
     expect(flight?.loss?.reason).toBe(event.loss?.by);
     if (event.effect !== undefined && event.effect !== 'duplicated') expect(flight?.faults.at(-1)?.effect).toBe(event.effect);
   }
+});
+
+it('late messages for a member that has been restarted give the same run with any pacing', () => {
+  const cluster = ledByN1();
+  act(cluster, { type: 'reorder', links: TO_N3, delay: 2 * SECOND });
+  act(cluster, { type: 'duplicate', links: TO_N3, percent: 100 });
+  for (let restarts = 0; restarts < 4; restarts++) {
+    pass(cluster, 2 * SECOND);
+    act(cluster, { type: 'crash', member: 3 });
+    act(cluster, { type: 'restart', member: 3 });
+  }
+  const { scenario, journal, now, hash } = cluster.run.kernel;
+  const slow = createInlineRun(scenario, { journal, pacing: 'oneByOne' });
+  advanceInline(slow, now);
+  expect(traceDigest(slow.kernel.hash)).toBe(traceDigest(hash));
 });

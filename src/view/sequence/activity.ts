@@ -20,10 +20,12 @@ const MAX_EVENTS = 200;
 export function activityAt(index: SequenceIndex, time: number, filter: SequenceFilter): Activity | undefined {
   const active = { hidden: SEQUENCE_KINDS.filter((kind) => !ACTIVE_KINDS.includes(kind) || filter.hidden.includes(kind)) };
   const { at, end } = index.columns;
+  /** A held message has no end, and counts only with its sending. */
+  const endOf = (id: number) => (Number.isFinite(end[id]) ? end[id] : at[id]) ?? 0;
   const latest = adjacentSequenceId(index, firstIdAfter(index, time), -1, active);
   if (latest === undefined) return undefined;
   let from = at[latest] ?? 0;
-  let to = end[latest] ?? 0;
+  let to = endOf(latest);
   let isTruncated = false;
   let isSilent = to === from;
   for (const direction of [-1, 1] as const) {
@@ -31,7 +33,7 @@ export function activityAt(index: SequenceIndex, time: number, filter: SequenceF
     for (let count = 0; ; count++) {
       id = adjacentSequenceId(index, id, direction, active);
       if (id === undefined) break;
-      const [begins, ends] = [at[id] ?? 0, end[id] ?? 0];
+      const [begins, ends] = [at[id] ?? 0, endOf(id)];
       if (ends < from - MAX_PAUSE || begins > to + MAX_PAUSE) break;
       isTruncated ||= count === MAX_EVENTS;
       if (count === MAX_EVENTS) break;
