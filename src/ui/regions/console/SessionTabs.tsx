@@ -51,7 +51,7 @@ export function SessionTabs({ store, tabs, active, standings, panel, canClose, o
             >
               {standing !== undefined && <RoleGlyph standing={standing} />}
               <span className={styles.tabName}>{name}</span>
-              <span className={styles.client}>{panels.watches.tab(tab.client)}</span>
+              {!phone && <span className={styles.client}>{panels.watches.tab(tab.client)}</span>}
               <ClientFaults client={tab.client} />
               {atLive && tab.session.nextLine > tab.seen && (
                 <span className={styles.unread}>
