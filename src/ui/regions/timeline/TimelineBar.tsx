@@ -40,7 +40,7 @@ const Tracks = lazyComponent(
 
 /** Lazy-loaded with the first workload. */
 const LazyWorkloadChart = lazyComponent(
-  () => import('../../features/workload/WorkloadChart.tsx').then((module) => module.WorkloadChart),
+  () => import('./WorkloadChart.tsx').then((module) => module.WorkloadChart),
   () => undefined,
 );
 

@@ -7,8 +7,8 @@ import { workloadMessages } from '../../../i18n/index.ts';
 import { meanLatency, type WorkloadSample, workloadSamples } from '../../../view/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun } from '../../core/hooks.ts';
-import type { Plot } from '../../regions/timeline/geometry.ts';
-import { formatLatency, paintChart } from './paintChart.ts';
+import type { Plot } from './geometry.ts';
+import { formatLatency, paintChart } from './paintWorkloadChart.ts';
 import styles from './WorkloadChart.module.css';
 
 const SECOND = 1_000_000;

@@ -4,7 +4,7 @@
  */
 import { meanLatency, type WorkloadSample } from '../../../view/index.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
-import { type Plot, xOf } from '../../regions/timeline/geometry.ts';
+import { type Plot, xOf } from './geometry.ts';
 
 const SECOND = 1_000_000;
 /** Between the two parts, and between two lines of the hatching, px. */
