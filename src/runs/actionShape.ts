@@ -1,6 +1,6 @@
 /** Validates an action in memory, as a script or another thread passes it. */
 import { MAX_MEMBERS } from '../sim/index.ts';
-import { UNLIMITED } from './faults/fields.ts';
+import { UNLIMITED } from './faults/row/fields.ts';
 import { FAULT_ACTIONS } from './faults/shapes.ts';
 import { list, optional, record, required, variants } from './validation/containers.ts';
 import { integer, pattern, text } from './validation/scalars.ts';

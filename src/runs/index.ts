@@ -1,6 +1,6 @@
 export { checkAction } from './actionShape.ts';
 export { FAULT_NOTES, formatFaultHelp, nextFaultWords, readFaultCommand } from './faults/command.ts';
-export { type FaultContext, type FaultText, parseDuration } from './faults/operands.ts';
+export { type FaultContext, type FaultText, parseDuration } from './faults/row/operands.ts';
 export { FAULTS, refusalOf } from './faults/table.ts';
 export { FAULT_HELP, FAULT_WORDS, type FaultLine, faultsOfLine, parseFaultLine } from './faults/text.ts';
 export { readRun, writeRun } from './format/run.ts';

@@ -4,6 +4,7 @@ export { readRestoreOptions } from '../engine/server/index.ts';
 export type {
   ConsoleLine as KeptLine,
   ConsoleTab as KeptTab,
+  FaultContext,
   Mark,
   MarkText,
   ReadRun,

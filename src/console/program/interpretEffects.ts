@@ -13,7 +13,9 @@ import type { ProgramExit, ProgramIo, RunningProgram, Waiting } from './programI
  * program may exit before this returns. An exception in a program is a bug and propagates to the caller.
  */
 export function runProgram(program: Program, target: ConsoleTarget, io: ProgramIo): RunningProgram {
-  return startRunner(new Runner(program, target, io));
+  const runner = new Runner(program, target, io);
+  runner.advance({ type: 'done' });
+  return runner;
 }
 
 function baseName(path: string): string {
@@ -394,9 +396,4 @@ class Runner implements RunningProgram {
     this.#setWaiting(undefined);
     this.#io.exited(exit);
   }
-}
-
-function startRunner(runner: Runner): RunningProgram {
-  runner.advance({ type: 'done' });
-  return runner;
 }

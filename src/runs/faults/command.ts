@@ -1,6 +1,6 @@
 /** `fault LINE` at a prompt: its help, its errors and its completion. The lines are those of `text.ts`. */
 import type { Fault } from '../../sim/index.ts';
-import type { FaultContext, FaultText, LineForm } from './operands.ts';
+import type { FaultContext, FaultText, LineForm } from './row/operands.ts';
 import { FAULT_HELP, FAULT_WORDS, FORMS, faultsOfLine, parseFaultLine, wordsOf } from './text.ts';
 
 /** The faults to inject, and what to print besides their descriptions. */

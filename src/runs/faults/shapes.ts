@@ -3,8 +3,8 @@ import type { Fault, SimTime } from '../../sim/index.ts';
 import { ENTRY_TIME } from '../notation/sharedShapes.ts';
 import { type Field, record } from '../validation/containers.ts';
 import type { Shape } from '../validation/shape.ts';
-import type { FaultField } from './fields.ts';
-import type { FaultRow } from './row.ts';
+import type { FaultField } from './row/fields.ts';
+import type { FaultRow } from './row/row.ts';
 import { FAULT_ROWS } from './table.ts';
 
 export interface FaultEntry {

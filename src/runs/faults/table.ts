@@ -12,8 +12,8 @@ import { MACHINE_FAULTS } from './families/machine.ts';
 import { MESSAGE_FAULTS } from './families/messages.ts';
 import { PROCESS_FAULTS } from './families/process.ts';
 import { WORKLOAD_FAULTS } from './families/workload.ts';
-import type { FaultContext, FaultText } from './operands.ts';
-import type { FaultRow, FaultRows } from './row.ts';
+import type { FaultContext, FaultText } from './row/operands.ts';
+import type { FaultRow, FaultRows } from './row/row.ts';
 
 /** The order of the rows and of their fields is that of the JSON Schema and of run files. */
 export const FAULTS: FaultRows<Fault['type']> = {

@@ -1,7 +1,7 @@
 /** The text grammar of faults, shared by `serve` and lessons: `stop 1,2`, `slow leader 200ms`, `split 1,2 | 3,4,5`. */
 import { fail, ok, type Result } from '../../base/index.ts';
 import { type Fault, MAX_MEMBERS } from '../../sim/index.ts';
-import type { FaultContext, FaultText, LineForm } from './operands.ts';
+import type { FaultContext, FaultText, LineForm } from './row/operands.ts';
 import { FAULT_ROWS, refusalOf } from './table.ts';
 
 /** A line whose syntax is valid. Its meaning depends on the cluster: see {@link faultsOfLine}. */

@@ -1,9 +1,9 @@
 /** Faults of a console's client: a paused process, and a lost network. */
 import type { ClientFault } from '../../../sim/index.ts';
 import { CLIENT } from '../../notation/sharedShapes.ts';
-import { requiredField } from '../fields.ts';
-import { type FaultText, lineForm, type Operand } from '../operands.ts';
-import type { FaultRow, FaultRows } from '../row.ts';
+import { requiredField } from '../row/fields.ts';
+import { type FaultText, lineForm, type Operand } from '../row/operands.ts';
+import type { FaultRow, FaultRows } from '../row/row.ts';
 
 const CLIENT_NUMBER: Operand<number> = { pattern: 'client ?[1-9]\\d{0,5}', read: (text) => Number(text.slice('client'.length)) };
 

@@ -1,8 +1,8 @@
 /** Faults of whole links: cuts, partitions and latency. */
 import { type CutCause, type Fault, type Links, linksWithRules, type WallLine } from '../../../sim/index.ts';
-import { causeField, DURATION_FIELD, defaultField, LINKS_FIELD, optionalField, requiredField, WALL_FIELD } from '../fields.ts';
-import { DURATION, type FaultContext, GROUPS, LINKS, LINKS_OR_ALL, lineForm, MEMBERS } from '../operands.ts';
-import type { FaultRows } from '../row.ts';
+import { causeField, DURATION_FIELD, defaultField, LINKS_FIELD, optionalField, requiredField, WALL_FIELD } from '../row/fields.ts';
+import { DURATION, type FaultContext, GROUPS, LINKS, LINKS_OR_ALL, lineForm, MEMBERS } from '../row/operands.ts';
+import type { FaultRows } from '../row/row.ts';
 
 /** A vertical line through the stage; the page moves it between the two sides. */
 const WALL: WallLine = { x1: 0.5, y1: 0, x2: 0.5, y2: 1 };

@@ -3,9 +3,9 @@ import { SECOND, type SimTime } from '../../../sim/index.ts';
 import { MAX_DURATION } from '../../notation/sharedShapes.ts';
 import { fraction, integer, scaled, word } from '../../validation/scalars.ts';
 import type { Shape } from '../../validation/shape.ts';
-import { MEMBER_FIELD, optionalField, requiredField } from '../fields.ts';
-import { DURATION, lineForm, MEMBERS, type Operand, parseDuration } from '../operands.ts';
-import type { FaultRows } from '../row.ts';
+import { MEMBER_FIELD, optionalField, requiredField } from '../row/fields.ts';
+import { DURATION, lineForm, MEMBERS, type Operand, parseDuration } from '../row/operands.ts';
+import type { FaultRows } from '../row/row.ts';
 
 /** Limited so that the election timers, which a sync delays, fit the trace's 32-bit columns. */
 const MAX_SYNC_TIME = 60 * SECOND;

@@ -9,9 +9,9 @@ import {
 } from '../../../sim/index.ts';
 import { fraction, integer, scaled, word } from '../../validation/scalars.ts';
 import type { Shape } from '../../validation/shape.ts';
-import { LINKS_FIELD, optionalField, requiredField, UNLIMITED } from '../fields.ts';
-import { DURATION, type FaultText, LINKS_OR_ALL, lineForm, type Operand, parseDuration } from '../operands.ts';
-import type { FaultRow, FaultRows } from '../row.ts';
+import { LINKS_FIELD, optionalField, requiredField, UNLIMITED } from '../row/fields.ts';
+import { DURATION, type FaultText, LINKS_OR_ALL, lineForm, type Operand, parseDuration } from '../row/operands.ts';
+import type { FaultRow, FaultRows } from '../row/row.ts';
 
 /** A trace row has 32 bits for a message's time in flight. */
 const MAX_DELAY: SimTime = 60 * SECOND;

@@ -1,7 +1,7 @@
 /** Faults of a member's process: crash, restart, pause, resume, and a triggered election timeout. */
-import { MEMBER_FIELD, MEMBERS_FIELD, requiredField } from '../fields.ts';
-import { lineForm, MEMBERS, MEMBERS_OR_REMOVED } from '../operands.ts';
-import { type FaultRows, forEachMember } from '../row.ts';
+import { MEMBER_FIELD, MEMBERS_FIELD, requiredField } from '../row/fields.ts';
+import { lineForm, MEMBERS, MEMBERS_OR_REMOVED } from '../row/operands.ts';
+import { type FaultRows, forEachMember } from '../row/row.ts';
 
 export const PROCESS_FAULTS: FaultRows<'crash' | 'restart' | 'pause' | 'resume' | 'electionTimeout'> = {
   crash: {

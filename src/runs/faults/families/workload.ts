@@ -1,9 +1,9 @@
 /** The background workload: `workload 20/s reads 50% keys 10` and `workload stop`. */
 import { DEFAULT_WORKLOAD, MAX_WORKLOAD_KEYS, MAX_WORKLOAD_RATE } from '../../../sim/index.ts';
 import { integer } from '../../validation/scalars.ts';
-import { defaultField, type FaultField, requiredField } from '../fields.ts';
-import { type FaultText, lineForm, type Operand } from '../operands.ts';
-import type { FaultRows } from '../row.ts';
+import { defaultField, type FaultField, requiredField } from '../row/fields.ts';
+import { type FaultText, lineForm, type Operand } from '../row/operands.ts';
+import type { FaultRows } from '../row/row.ts';
 
 /** Wider than any valid value, so that a wrong number is refused with its rule. */
 const NUMBER = '-?[\\d.]+';

@@ -1,6 +1,7 @@
 /** The cluster state that fault lines and refusals refer to on the page. */
-import type { FaultContext } from '../../../runs/index.ts';
+
 import { type Frame, isCut, isPresent, presentOrdinals, topLeader } from '../../../view/index.ts';
+import type { FaultContext } from '../../../workers/index.ts';
 
 export function faultContextOf(frame: Frame): FaultContext {
   return {

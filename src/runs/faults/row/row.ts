@@ -1,6 +1,6 @@
 /** The type of a row in the table of faults. */
-import type { Fault, FaultOf } from '../../sim/index.ts';
-import type { FormatVersion } from '../model/savedRun.ts';
+import type { Fault, FaultOf } from '../../../sim/index.ts';
+import type { FormatVersion } from '../../model/savedRun.ts';
 import type { FaultField } from './fields.ts';
 import { type FaultContext, type FaultText, type LineForm, lineForm, MEMBERS } from './operands.ts';
 

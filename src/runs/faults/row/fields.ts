@@ -1,11 +1,11 @@
 /** The types of a fault's fields. Each has a shape in a run file, and one in memory, by which actions from scripts are validated. */
-import type { CutCause, Links, SimTime, WallLine } from '../../sim/index.ts';
-import { MAX_MEMBERS } from '../../sim/index.ts';
-import { LINKS } from '../notation/links.ts';
-import { duration, MEMBER } from '../notation/sharedShapes.ts';
-import { type Field, list, optional, record, required } from '../validation/containers.ts';
-import { fraction, integer, pattern, text } from '../validation/scalars.ts';
-import { errorAt, type Shape } from '../validation/shape.ts';
+import type { CutCause, Links, SimTime, WallLine } from '../../../sim/index.ts';
+import { MAX_MEMBERS } from '../../../sim/index.ts';
+import { LINKS } from '../../notation/links.ts';
+import { duration, MEMBER } from '../../notation/sharedShapes.ts';
+import { type Field, list, optional, record, required } from '../../validation/containers.ts';
+import { fraction, integer, pattern, text } from '../../validation/scalars.ts';
+import { errorAt, type Shape } from '../../validation/shape.ts';
 
 interface FieldType<T> {
   readonly file: Shape<T>;
