@@ -29,11 +29,11 @@ test('a blocked upgrade is explained and resumes; a tab that is locked out keeps
 
   // From here on, this page's version is too low, as after an upgrade by a later release.
   await page.evaluate(() => {
-    const fail = () => {
-      throw new DOMException('the stored version is higher', 'VersionError');
+    const open = indexedDB.open.bind(indexedDB);
+    indexedDB.open = (name) => open(name, 1);
+    IDBDatabase.prototype.transaction = () => {
+      throw new DOMException('the connection is closed', 'InvalidStateError');
     };
-    IDBDatabase.prototype.transaction = fail;
-    IDBFactory.prototype.open = fail;
   });
   await inPage(page, async (run) => {
     run.act({ type: 'disk', member: 2, syncTime: 'stall' });
