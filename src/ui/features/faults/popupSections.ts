@@ -11,6 +11,7 @@ interface PopupSection {
 }
 
 export const POPUP_SECTIONS: readonly PopupSection[] = [
-  { id: 'chaos', Section: ChaosSection },
   { id: 'workload', Section: WorkloadSection },
+  // Not first: the popup focuses its first control, and a text field would open a phone's keyboard.
+  { id: 'chaos', Section: ChaosSection },
 ];
