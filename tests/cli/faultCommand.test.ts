@@ -58,8 +58,8 @@ test('a command sees the effect of the one before it', async () => {
 test('a client that is cut off reaches no member, and its lease expires', async () => {
   const { output } = await enter(
     'lease keep-alive $(lease grant 3 | cut -d" " -f2) >/dev/null 2>&1 & ' +
-    'watch k & sleep 1; fault isolate client 1; put k lost 2>/dev/null || echo failed; ' +
-    'fault rejoin client 1; sleep 9; lease list; put k found >/dev/null; sleep 1; kill %2',
+      'watch k & sleep 1; fault isolate client 1; put k lost 2>/dev/null || echo failed; ' +
+      'fault rejoin client 1; sleep 9; lease list; put k found >/dev/null; sleep 1; kill %2',
   );
   expect(output).toContain('failed\nClient 1 may connect again\nfound 0 leases\nPUT\nk\nfound\n');
 });

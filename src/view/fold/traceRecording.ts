@@ -1,6 +1,16 @@
 /** The main thread's append-only store of the trace: all row batches, user actions, entry texts and key changes. */
 import { electionTicks, tickIntervalOf } from '../../engine/server/index.ts';
-import type { Action, ChangeNote, EntryRecord, InitialStore, JournalEntry, Row, RowBatch, Scenario, StoreNote } from '../../sim/index.ts';
+import type {
+  Action,
+  ChangeNote,
+  EntryRecord,
+  InitialStore,
+  JournalEntry,
+  Row,
+  RowBatch,
+  Scenario,
+  StoreNote,
+} from '../../sim/index.ts';
 import { freshScenario, ROW_KIND, rowAt } from '../../sim/index.ts';
 import type { EntryText, RaftTiming } from '../frame/frame.ts';
 import { addToTables, createLogTables, type Generations } from './logTables.ts';

@@ -22,7 +22,8 @@ export function* checkFaults(events: readonly CausalEvent[], log: EventLog): Gen
     if (event.kind === 'response' && event.response?.type === 'watch' && event.response.events.length > 0) {
       const cause = event.cause && log.get(event.cause);
       const revision = event.response.events.at(-1)?.kv.modRevision ?? 0;
-      const isSource = cause?.kind === 'apply' && (cause.entry === undefined ? cause.revision >= revision : cause.revision === revision);
+      const isSource =
+        cause?.kind === 'apply' && (cause.entry === undefined ? cause.revision >= revision : cause.revision === revision);
       if (!isSource) yield `${event.id} has revision ${revision} from ${cause?.id}`;
     }
   }
@@ -62,13 +63,18 @@ function isTrue({ message, check, before, after, replies }: EventOf<'receive'>):
     case 'snapshotIgnored':
       return after.lastIndex === before.lastIndex && reply?.index === after.commit;
     case 'ackCounted':
-      return check.after.matchIndex === message.index && (check.quorumAt.term === after.term ? check.quorumAt.index <= after.commit : isUnchanged);
+      return (
+        check.after.matchIndex === message.index &&
+        (check.quorumAt.term === after.term ? check.quorumAt.index <= after.commit : isUnchanged)
+      );
     case 'staleAck':
       return message.index <= check.matchIndex && replies.length === 0;
     case 'backedOff':
     case 'staleRejection': {
       const { state, matchIndex, nextIndex } = check.type === 'backedOff' ? check.before : check.progress;
-      return (state === 'StateReplicate' ? message.index > matchIndex : message.index === nextIndex - 1) === (check.type === 'backedOff');
+      return (
+        (state === 'StateReplicate' ? message.index > matchIndex : message.index === nextIndex - 1) === (check.type === 'backedOff')
+      );
     }
     case 'voteCounted':
       return (check.result === 'pending') === (before.role === after.role) && check.isGranted === !message.reject;

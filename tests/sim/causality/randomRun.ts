@@ -1,15 +1,7 @@
 /** Seeded random runs with faults, snapshots, membership changes, transactions, watches and leases, for the causal oracles. */
 import { below, chance, createPrng, type Prng, pick, toId64 } from '../../../src/base/index.ts';
 import type { ApiRequest } from '../../../src/engine/server/index.ts';
-import {
-  createHistory,
-  type History,
-  MILLISECOND,
-  type Row,
-  replayHistory,
-  SECOND,
-  type SimTime,
-} from '../../../src/sim/index.ts';
+import { createHistory, type History, MILLISECOND, type Row, replayHistory, SECOND, type SimTime } from '../../../src/sim/index.ts';
 import { act, ask, type Cluster, createCluster, get, healAll, isolate, leaderOf, pass, put, watch } from '../support.ts';
 
 export interface RandomRun {
@@ -63,7 +55,9 @@ function injectFault(cluster: Cluster, prng: Prng): void {
 function sendRequest(cluster: Cluster, prng: Prng): void {
   const { members, roster } = cluster.run.kernel;
   const running = members.filter(({ incarnation }) => incarnation > 0).map(({ ordinal }) => ordinal);
-  const endpoints = chance(prng, 1, 2) ? [leaderOf(cluster) || 1] : [...new Set([pick(prng, running), pick(prng, members).ordinal])];
+  const endpoints = chance(prng, 1, 2)
+    ? [leaderOf(cluster) || 1]
+    : [...new Set([pick(prng, running), pick(prng, members).ordinal])];
   const key = `k${below(prng, 3)}`;
   const write = put(key, `v${cluster.calls}`);
   const lease = toId64(BigInt(1 + below(prng, 2)));
