@@ -1,5 +1,5 @@
 /** The sentences and short labels of sequence events, and the event list's controls. */
-import type { FlightKind, Role } from '../../view/index.ts';
+import { type FlightKind, type Role, WORKLOAD_CLIENT } from '../../view/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
 import { list } from './lists.ts';
 
@@ -46,12 +46,15 @@ const message: Readonly<Record<FlightKind, (subject: MessageSubject) => string>>
   other: ({ from, to }) => `${from} sends a peer message to ${to}`,
 };
 
+const clientSubject = (client: number): string => (client === WORKLOAD_CLIENT ? 'The workload' : `Client ${client}`);
+const clientObject = (client: number): string => (client === WORKLOAD_CLIENT ? 'the workload' : `client ${client}`);
+
 export const events = {
   /** Ends a sentence, and joins the sentences of one event. */
   sentences: (parts: readonly string[]) => `${parts.join('. ')}.`,
   withDetails: (text: string, details: readonly string[]) => `${text} (${details.join(', ')})`,
   term: (term: number) => `term ${term}`,
-  client: (client: number) => `Client ${client}`,
+  client: (client: number) => (client === WORKLOAD_CLIENT ? 'Workload' : `Client ${client}`),
 
   message,
   lost: {
@@ -68,17 +71,18 @@ export const events = {
     reordered: 'It is delayed at random, so others may overtake it',
     duplicated: 'This is a duplicate that the network made',
   },
-  request: (client: number, text: string, to: string) => `Client ${client} sends “${text}” to ${to}`,
+  request: (client: number, text: string, to: string) => `${clientSubject(client)} sends “${text}” to ${to}`,
   response: {
-    ok: (from: string, client: number, text: string) => `${from} returns OK to client ${client} for “${text}”`,
+    ok: (from: string, client: number, text: string) => `${from} returns OK to ${clientObject(client)} for “${text}”`,
     compareFailed: (from: string, client: number, text: string) =>
-      `${from} returns FAILURE to client ${client} for “${text}”, because a compare failed`,
-    error: (from: string, client: number, text: string) => `${from} returns an error to client ${client} for “${text}”`,
-    stream: (from: string, client: number, text: string) => `${from} sends client ${client} a message on the stream of “${text}”`,
+      `${from} returns FAILURE to ${clientObject(client)} for “${text}”, because a compare failed`,
+    error: (from: string, client: number, text: string) => `${from} returns an error to ${clientObject(client)} for “${text}”`,
+    stream: (from: string, client: number, text: string) =>
+      `${from} sends ${clientObject(client)} a message on the stream of “${text}”`,
   },
   abort: {
-    timeout: (client: number, text: string) => `Client ${client} times out waiting for “${text}”`,
-    canceled: (client: number, text: string) => `Client ${client} cancels “${text}”`,
+    timeout: (client: number, text: string) => `${clientSubject(client)} times out waiting for “${text}”`,
+    canceled: (client: number, text: string) => `${clientSubject(client)} cancels “${text}”`,
   },
 
   /** The predicates of a role event, which `changes` joins. */

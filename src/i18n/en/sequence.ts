@@ -55,7 +55,8 @@ export const sequence = {
   playhead: 'playhead',
   causalPast: 'causal past',
   causalFuture: 'causal future',
-  workload: 'workload',
+  /** The lane's label, and a shorter one. */
+  workload: ['workload', 'load'],
   client: (client: number) => `client ${client}`,
   clients: (count: number) => `${count} clients`,
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', preCandidate: 'pre-candidate', stopped: 'stopped' },

@@ -18,7 +18,7 @@ export function diagramLabels(messages: Messages, names: readonly string[]): Dia
   const texts = sequenceMessages(messages);
   const nameOf = (member: number) => names[member - 1] ?? `n${member}`;
   return {
-    lane: (lane) => (lane > 0 ? [nameOf(lane)] : [-lane === WORKLOAD_CLIENT ? texts.workload : texts.client(-lane), `c${-lane}`]),
+    lane: (lane) => (lane > 0 ? [nameOf(lane)] : -lane === WORKLOAD_CLIENT ? texts.workload : [texts.client(-lane), `c${-lane}`]),
     moreClients: texts.clients,
     term: eventMessages(messages).term,
     role: (role) => texts.roles[role],
