@@ -305,7 +305,7 @@ const HINTS: readonly Rule[] = [
       !leaders(truth).some((one) => one === top(truth) && canCommit(truth, one.ordinal)) &&
       canCommit(truth, member(truth, name).ordinal),
   ),
-  rule(`The request was lost before ${N} had a leader and a quorum again\\.`, (truth, name) => {
+  rule(`By then, ${N} had a leader and a quorum again\\.`, (truth, name) => {
     const leader = top(truth);
     return leader !== undefined && canCommit(truth, leader.ordinal) && meet(truth, member(truth, name).ordinal, leader.ordinal);
   }),

@@ -50,7 +50,7 @@ const MISTAKES: readonly (readonly [what: string, place: Place, plant: (frame: F
     /may fail|A quorum is/,
   ],
   ['links that are whole though they are cut', 'statement', (frame) => ({ ...frame, cut: [] }), /^Any \d of/],
-  ['a member that reaches its leader through others', 'hint', (frame) => ({ ...frame, cut: [] }), /^The request was lost before/],
+  ['a member that reaches its leader through others', 'hint', (frame) => ({ ...frame, cut: [] }), /^By then, n\d had a leader/],
   [
     'a commit that is missing from the frame',
     'log',

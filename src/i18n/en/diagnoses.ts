@@ -59,7 +59,7 @@ export const diagnoses = {
     blocked: (name: string, message: string, isHeld: boolean) =>
       `The network ${isHeld ? 'held' : 'dropped'} ${message || 'all'} messages on links that ${name} depended on.${advice(['heal those links'], undefined)}`,
     election: (name: string) => `No leader could commit at that point, but ${name} could reach a quorum. Retry.`,
-    over: (name: string) => `The request was lost before ${name} had a leader and a quorum again. Retry.`,
+    over: (name: string) => `By then, ${name} had a leader and a quorum again. Retry.`,
     short: (name: string, seconds: string) =>
       `${name} had a leader and a quorum, but ${seconds} s is too short: try --command-timeout=5s.`,
   },

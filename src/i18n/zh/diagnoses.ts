@@ -46,7 +46,7 @@ export const diagnoses: typeof english = {
     blocked: (name, message, isHeld) =>
       `当时 ${name} 依赖的链路${isHeld ? '扣留' : '丢弃'}了${message === '' ? '所有' : ` ${message} `}消息${could(['修复这些链路'], undefined)}。`,
     election: (name) => `当时 ${name} 能连通多数派，但还没有可提交日志的 Leader，请重试。`,
-    over: (name) => `${name} 重新连上 Leader 和多数派时，请求已被丢弃，请重试。`,
+    over: (name) => `当时 ${name} 已重新连上 Leader 和多数派，请重试。`,
     short: (name, seconds) => `${name} 与 Leader 和多数派的连接正常，只是 ${seconds} 秒的超时太短，请改用 --command-timeout=5s。`,
   },
   now: {

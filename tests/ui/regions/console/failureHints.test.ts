@@ -81,9 +81,7 @@ it('explains a member that is stopped, was removed or never existed', async () =
 });
 
 it('explains a fault that is over, a missing leader and a very short timeout', () => {
-  expect(say(timeout(quietFrame(3, 1), ['n2:2379']))).toMatch(
-    /^The request was lost before n2 had a leader and a quorum again\. Retry\./,
-  );
+  expect(say(timeout(quietFrame(3, 1), ['n2:2379']))).toMatch(/^By then, n2 had a leader and a quorum again\. Retry\./);
   expect(say(timeout(quietFrame(3, 0), ['n2:2379']))).toMatch(/^No leader could commit at that point, but n2 could reach a quorum/);
   expect(say(timeout(quietFrame(3, 1), ['n2:2379'], { timeout: 1_000 }))).toMatch(
     /0\.001 s is too short: try --command-timeout=5s/,
