@@ -26,6 +26,7 @@ export type RoleLabel =
         | 'shutDown'
         | 'wiped'
         | 'panicked'
+        | 'exited'
         | 'failedToStart'
         | 'learner'
         | 'removed'
@@ -63,10 +64,11 @@ export function roleLabelOf(frame: Frame, member: MemberFrame): RoleLabel | unde
 export function stopLabelOf({
   ending,
   isWiped,
-}: MemberFrame): { readonly type: 'failedToStart' | 'wiped' | 'panicked' | 'shutDown' } | undefined {
+}: MemberFrame): { readonly type: 'failedToStart' | 'wiped' | 'panicked' | 'exited' | 'shutDown' } | undefined {
   if (isFailedStart(ending)) return { type: 'failedToStart' };
   if (isWiped === true) return { type: 'wiped' };
   if (ending === 'panic') return { type: 'panicked' };
+  if (ending === 'removed') return { type: 'exited' };
   return ending === 'shutdown' ? { type: 'shutDown' } : undefined;
 }
 

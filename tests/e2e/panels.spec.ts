@@ -153,7 +153,7 @@ test('a stopped member has no store to show, but its earlier state is available'
   await openPanel(page, 'keys');
   const keys = panel(page, 'keys');
   await keys.getByRole('button', { name: 'Member to inspect' }).click();
-  await page.getByRole('menuitemradio', { name: `n${leader}, crashed` }).click();
+  await page.getByRole('menuitemradio', { name: `n${leader}, down` }).click();
   await expect(keys.locator('[data-empty]')).toContainText(`n${leader} is down`);
   await openPanel(page, 'memberLog');
   await expect(panel(page, 'memberLog').getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();

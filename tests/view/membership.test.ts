@@ -115,5 +115,5 @@ it('labels members in menus as on the stage: one that never ran is not stopped, 
     const standing = { ...member, crown: crownOf(frame, member), state: memberState(member) };
     return roleName(ENGLISH, standing);
   });
-  expect(said).toEqual(['stale leader', 'follower', 'crashed', 'learner', 'not started', 'removed', 'leader']);
+  expect(said).toEqual(['stale leader', 'follower', 'down', 'learner', 'not started', 'removed', 'leader']);
 });

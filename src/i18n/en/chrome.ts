@@ -127,7 +127,7 @@ export const chrome = {
     leader: 'leader',
     stale: 'stale leader',
     learner: 'learner',
-    stopped: 'crashed',
+    stopped: 'down',
     joining: 'not started',
     removed: 'removed',
   },

@@ -23,7 +23,7 @@ export const legend = {
     learner: row('Learner', 'A dotted ring. It receives the log but does not vote.'),
     crashed: row(
       'Crashed or not started',
-      'A dashed outline. Only what is on its disk survives a crash. A label names any other cause: shut down, wiped, panicked, failed to start.',
+      'A dashed outline. Only what is on its disk survives a crash. A label names any other cause: shut down, wiped, exited, panicked, failed to start.',
     ),
     removed: row('Removed', 'A dashed outline labelled “removed”, until its process exits.'),
     threw: row('Internal error', 'A red cross: an exception stopped this member. That is a bug in etcdscope.'),

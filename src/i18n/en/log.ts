@@ -27,7 +27,7 @@ export const log = {
     follower: 'follower',
     candidate: 'candidate',
     preCandidate: 'pre-cand.',
-    stopped: 'crashed',
+    stopped: 'down',
   },
   crown: { solid: 'leader', hollow: 'stale leader' },
   entry: {

@@ -27,6 +27,7 @@ export const stage = {
   shutDown: 'shut down',
   wiped: 'wiped',
   panicked: 'panicked',
+  exited: 'exited',
   failedToStart: 'failed to start',
   paused: 'paused',
   blocked: 'blocked in fsync',

@@ -119,7 +119,7 @@ export const chrome: typeof english = {
     leader: 'Leader',
     stale: '旧 Leader',
     learner: 'Learner',
-    stopped: '已宕机',
+    stopped: '已停止',
     joining: '未启动',
     removed: '已移除',
   },

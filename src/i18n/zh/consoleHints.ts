@@ -132,7 +132,7 @@ export const consoleHints: typeof english = {
     leaseNotFound: '租约不存在，可能已过期或被撤销。',
     noLeader: '当时没有 Leader，请在选举完成后重试。',
     leaderChanged: '请求等待期间发生了 Leader 切换。',
-    stopped: '当时该节点已宕机，可以启动它或改连其他节点。',
+    stopped: '当时该节点未运行，可以启动它或改连其他节点。',
     timeout: '未能及时得到多数派的响应。',
     timeoutDueToLeaderFail: '请求处理期间 Leader 发生故障。',
     timeoutDueToConnectionLost: '请求处理期间，该节点与 Leader 的连接中断。',

@@ -47,7 +47,7 @@ function describeLeader(status: LeaderStatus): string {
     case 'nobodyYet':
       return '尚未选出 Leader';
     case 'nobody':
-      return status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} 已${status.isPaused ? '暂停' : '宕机'}`;
+      return status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} 已${status.isPaused ? '暂停' : '停止'}`;
     case 'noQuorum':
       return '凑不齐多数派，选不出 Leader';
     default:
@@ -99,7 +99,7 @@ function describeActivity(note: ClusterActivity): string {
     case 'joint':
       return '处于联合共识阶段';
     case 'stopped':
-      return `${list(note.members)} 已宕机`;
+      return `${list(note.members)} 已停止`;
     case 'paused':
       return `${list(note.members)} 已暂停`;
     case 'blocked':

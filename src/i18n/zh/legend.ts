@@ -18,7 +18,10 @@ export const legend: typeof english = {
     preCandidate: ['PreCandidate', '每个投票节点一段弧；空心弧表示已获得预投票。'],
     candidate: ['Candidate', '每个投票节点一段弧：粗线同意，细线等待，叉号拒绝，点线不可达。'],
     learner: ['Learner', '点状圆环。只同步日志，不参与投票。'],
-    crashed: ['已宕机或未启动', '虚线轮廓。宕机后只保留已落盘的数据。其他原因会标注出来：已关闭、数据已删除、已 panic、启动失败。'],
+    crashed: [
+      '已宕机或未启动',
+      '虚线轮廓。宕机后只保留已落盘的数据。其他原因会标注出来：已关闭、数据已删除、已退出、已 panic、启动失败。',
+    ],
     removed: ['已移除', '标有“已移除”的虚线轮廓，进程退出后消失。'],
     threw: ['内部错误', '红色叉号：节点因异常退出，这是 etcdscope 的 bug。'],
     paused: ['已暂停', '进程被挂起（SIGSTOP），角色和内存状态不变。'],

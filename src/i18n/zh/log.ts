@@ -26,7 +26,7 @@ export const log: typeof english = {
     follower: 'Follower',
     candidate: 'Candidate',
     preCandidate: 'PreCand.',
-    stopped: '已宕机',
+    stopped: '已停止',
   },
   crown: { solid: 'Leader', hollow: '旧 Leader' },
   entry: {

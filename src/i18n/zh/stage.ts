@@ -21,6 +21,7 @@ export const stage: typeof english = {
   shutDown: '已关闭',
   wiped: '数据已删除',
   panicked: '已 panic',
+  exited: '已退出',
   failedToStart: '启动失败',
   paused: '已暂停',
   blocked: '阻塞在 fsync 上',

@@ -9,6 +9,12 @@ export interface FaultBands {
   readonly bands: FaultBand[];
   /** The active effects, such as `pause/3` or `cut/1>2/hand`, each with the index of its band. A band ends with its last effect. */
   readonly active: Map<string, number>;
+  /** When each member was last started, unless it has been stopped since. A start may fail, so only its boot ends a band. */
+  readonly startedAt: Map<number, number>;
+}
+
+export function addBoot(state: FaultBands, member: number, time: number): void {
+  if (state.startedAt.get(member) === time) endEffects(state, [`crash/${member}/`], time);
 }
 
 export function addFault(state: FaultBands, fault: Fault, id: number, time: number): void {
@@ -21,21 +27,24 @@ export function addFault(state: FaultBands, fault: Fault, id: number, time: numb
   const end = (prefixes: readonly string[]) => endEffects(state, prefixes, time);
   switch (fault.type) {
     case 'crash':
+      state.startedAt.delete(fault.member);
       end([`pause/${fault.member}/`]);
       begin([`crash/${fault.member}/`], [fault.member]);
       return;
     case 'restart':
     case 'startExisting':
     case 'forceNewCluster':
-      end([`crash/${fault.member}/`]);
+      state.startedAt.set(fault.member, time);
       return;
     case 'shutdown':
+      state.startedAt.delete(fault.member);
       begin([`crash/${fault.member}/`], [fault.member]);
       return;
     case 'wipe':
       return;
     case 'pause':
-      if (!state.active.has(`crash/${fault.member}/`)) begin([`pause/${fault.member}/`], [fault.member]);
+      if (!state.active.has(`crash/${fault.member}/`) || state.startedAt.get(fault.member) === time)
+        begin([`pause/${fault.member}/`], [fault.member]);
       return;
     case 'resume':
       end([`pause/${fault.member}/`]);

@@ -5,7 +5,7 @@
 import { isFault, isLossEffect, messageFaultEffect, OUTCOME_CODE, REPEATED_ROW, ROW_KIND, type RowBatch } from '../../sim/index.ts';
 import type { Recording } from '../fold/traceRecording.ts';
 import { type Lane, SEQUENCE_KINDS, type SequenceKind } from './events.ts';
-import { addFault, type FaultBands } from './faultBands.ts';
+import { addBoot, addFault, type FaultBands } from './faultBands.ts';
 import { kindCode, messageKindCode } from './kindCodes.ts';
 
 export const FATE = { delivered: 0, cut: 1, stopped: 2, dropped: 3, lostAtRandom: 4, overflowed: 5 } as const;
@@ -109,7 +109,7 @@ function createIndex(recording: Recording): SequenceIndex {
     count: 0,
     columns: createColumns(recording.count - recording.first),
     kinds: SEQUENCE_KINDS.map(() => ({ ids: [], latestEnd: [], byLane: new Map(), lostByLane: new Map() })),
-    faults: { bands: [], active: new Map() },
+    faults: { bands: [], active: new Map(), startedAt: new Map() },
     previousRole: new Map(),
     requestOfCall: new Map(),
     orderOfCall,
@@ -245,6 +245,7 @@ function addRow(index: SequenceIndex, rows: RowBatch, i: number): void {
       return;
     }
     default: {
+      if (kind === ROW_KIND.boot) addBoot(index.faults, a, time);
       const markKind = markKindOf(index, rows, i);
       if (markKind !== undefined) addEvent(index, kindCode(markKind), time, a, 0, time);
     }
