@@ -2,7 +2,9 @@
 import { raftLastIndex, raftTermAt } from '../../engine/raft/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { LogPosition } from './checks.ts';
+import type { EventRef } from './eventRef.ts';
 import type { CausalEvent } from './events.ts';
+import { eventsWithGeneration, forcedBoots, originOf } from './generations.ts';
 import type { RunState, SpanFilter } from './recording.ts';
 import { resolved, type Windows, windowsWhere } from './windows.ts';
 
@@ -34,17 +36,25 @@ export function entryMatcher({ term, index }: LogPosition): (event: CausalEvent)
   };
 }
 
-export function eventsOfEntry(windows: Windows, entry: LogPosition, until: SimTime): CausalEvent[] {
-  const matches = entryMatcher(entry);
-  const events: CausalEvent[] = [];
-  for (const window of windowsWhere(windows, 0, until, entryFilter(entry))) {
-    for (const event of window.events) if (event.at < until && matches(event)) events.push(resolved(windows, window, event));
+export function eventsOfEntry(windows: Windows, entry: LogPosition, until: SimTime, known?: EventRef): CausalEvent[] {
+  const boots = forcedBoots(windows, until);
+  /** By the generation that wrote the entry. */
+  const found = new Map<number, { readonly matches: (event: CausalEvent) => boolean; readonly events: CausalEvent[] }>();
+  for (const window of windowsWhere(windows, 0, until, entryFilter(entry, boots.size > 0))) {
+    for (const [event, generation] of eventsWithGeneration(windows, window, until)) {
+      const origin = originOf(boots, generation, entry.index);
+      const own = found.get(origin) ?? { matches: entryMatcher(entry), events: [] };
+      found.set(origin, own);
+      if (own.matches(event)) own.events.push(resolved(windows, window, event));
+    }
   }
-  return events;
+  const current = originOf(boots, Math.max(0, ...boots.keys()), entry.index);
+  const candidates = [current, ...[...found.keys()].sort((a, b) => b - a)].map((origin) => found.get(origin)?.events ?? []);
+  return candidates.find((events) => events.some(({ id }) => known === undefined || id === known.id)) ?? [];
 }
 
-/** For a forward search. A member is ignored once it has applied the index, so its later restarts cost nothing. */
-function entryFilter({ term, index }: LogPosition): SpanFilter {
+/** For a forward search. Unless indexes are reused, a member is ignored once it has applied the index, so its restarts cost nothing. */
+function entryFilter({ term, index }: LogPosition, isReused: boolean): SpanFilter {
   const finished = new Set<number>();
   const standing = ({ kernel, hosts }: RunState, ordinal: number) => {
     const host = hosts.get(ordinal);
@@ -61,8 +71,10 @@ function entryFilter({ term, index }: LogPosition): SpanFilter {
     return leader !== undefined && (leader.term < term || (leader.term === term && raftLastIndex(leader) < index));
   };
   return (before, after) => {
-    for (const [ordinal, { member }] of before.hosts) if (member.appliedIndex >= index) finished.add(ordinal);
-    if (before.kernel.hasStarted && isStillToCome(after)) return false;
+    if (!isReused) {
+      for (const [ordinal, { member }] of before.hosts) if (member.appliedIndex >= index) finished.add(ordinal);
+      if (before.kernel.hasStarted && isStillToCome(after)) return false;
+    }
     return after.kernel.members.some(
       ({ ordinal }) => !finished.has(ordinal) && standing(before, ordinal) !== standing(after, ordinal),
     );

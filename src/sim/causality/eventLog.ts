@@ -61,9 +61,10 @@ export function createEventLog<Run extends RunState>(source: ReplaySource<Run>, 
     },
     flightOf: (flight, sentAt) => flightOf(windows, flight, sentAt),
     eventsOfCall: (call, until = Number.POSITIVE_INFINITY) => eventsOfCall(windows, call, until),
-    eventsOfEntry: (term, index, until = Number.POSITIVE_INFINITY) => eventsOfEntry(windows, { term, index }, until),
+    eventsOfEntry: (term, index, until = Number.POSITIVE_INFINITY, known = undefined) =>
+      eventsOfEntry(windows, { term, index }, until, known),
     lastRoleChange: (member, time, of) => lastRoleChange(windows, member, time, of),
-    eventsOfTerm: (term, until = Number.POSITIVE_INFINITY) => eventsOfTerm(windows, term, until),
+    eventsOfTerm: (term, until = Number.POSITIVE_INFINITY, member = undefined) => eventsOfTerm(windows, term, until, member),
     stateAt(member, time) {
       const { hosts, kernel } = stateBefore(windows, time);
       const host = hosts.get(member);

@@ -19,12 +19,18 @@ export interface EventLog {
    * and the entry's events up to the call's end. Of a stream, the first events and the latest are returned.
    */
   eventsOfCall(call: number, until?: SimTime): CausalEvent[];
-  /** The appends, truncations, fsyncs, commits and applies of an entry on all members, before `until`. */
-  eventsOfEntry(term: number, index: number, until?: SimTime): CausalEvent[];
+  /**
+   * The appends, truncations, fsyncs, commits and applies of an entry on all members, before `until`. If a forced new cluster has
+   * reused its term and index, the entry is the one that `known` is an event of, or else the latest cluster's.
+   */
+  eventsOfEntry(term: number, index: number, until?: SimTime, known?: EventRef): CausalEvent[];
   /** The last change of a member's role or term before `time` (for `role`, also of its term), or the last change of any kind. */
   lastRoleChange(member: number, time: SimTime, of: 'role' | 'term' | 'any'): EventOf<'role'> | undefined;
-  /** The role changes into, within and out of a term, the votes and pre-votes for it, and its campaigns' timers, before `until`. */
-  eventsOfTerm(term: number, until?: SimTime): CausalEvent[];
+  /**
+   * The role changes into, within and out of a term, the votes and pre-votes for it, and its campaigns' timers, before `until`. If a
+   * forced new cluster has reused the term, they are those of `member`'s cluster, or else of the latest one that elected a leader in it.
+   */
+  eventsOfTerm(term: number, until?: SimTime, member?: number): CausalEvent[];
   /** A member's Raft state just before `time`; undefined if it was not running. */
   stateAt(member: number, time: SimTime): MemberRaftState | undefined;
 }

@@ -7,6 +7,7 @@ import type { Compare, KeyValue } from '../../engine/kv/index.ts';
 import type { Entry, Message, RaftRole } from '../../engine/raft/index.ts';
 import type { ApiError, ApiErrorCode, ApiRequest, ApiResponse, PeerMessage, StreamResponse } from '../../engine/server/index.ts';
 import type { CallEnd } from '../environment/client/state.ts';
+import type { HostConfig } from '../host/index.ts';
 import type { Action, CallAction } from '../run/action.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { LossEffect, StopReason } from '../run/trace.ts';
@@ -36,7 +37,12 @@ type RunEvent =
   /** `isIneffective`: the message that it names was not in flight. */
   | { readonly kind: 'action'; readonly order: number; readonly action: Action; readonly isIneffective?: true }
   /** Cause: the start or a restart action. `state` is the member's after it has read its disk. */
-  | (AtMember & { readonly kind: 'boot'; readonly isJoining: boolean; readonly state: RaftState })
+  | (AtMember &
+      Pick<HostConfig, 'generation' | 'forcedFrom'> & {
+        readonly kind: 'boot';
+        readonly isJoining: boolean;
+        readonly state: RaftState;
+      })
   /** Cause: the crash action, the shutdown action, the start that failed, the news of its removal, or the input that threw. Entries after `state.durable` are lost. */
   | (AtMember & { readonly kind: 'stop'; readonly reason: StopReason; readonly state: RaftState | undefined });
 

@@ -2,9 +2,10 @@
 import { diskRecords } from '../environment/disk.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { CausalEvent, EventOf } from './events.ts';
+import { eventsWithGeneration, hasGenerations } from './generations.ts';
 import { roleVersionOf } from './memberTrace.ts';
 import { changeOf, type RunState, type SpanFilter } from './recording.ts';
-import { resolved, searchUnit, type Windows, windowsBetween, windowsWhere } from './windows.ts';
+import { resolved, searchUnit, stateBefore, type Windows, windowsBetween, windowsWhere } from './windows.ts';
 
 /** A repeated PreVote round changes no state, so it is found only this many `searchUnit`s before a change. It covers an election timeout. */
 const LOOKBACK = 2;
@@ -36,7 +37,7 @@ export function lastRoleChange(
   return undefined;
 }
 
-export function eventsOfTerm(windows: Windows, term: number, until: SimTime): CausalEvent[] {
+export function eventsOfTerm(windows: Windows, term: number, until: SimTime, member?: number): CausalEvent[] {
   const matches = (event: CausalEvent) => {
     if (event.kind === 'vote') return event.term === term;
     if (event.kind === 'timer') return event.timer === 'election' && event.term === term - 1;
@@ -45,29 +46,36 @@ export function eventsOfTerm(windows: Windows, term: number, until: SimTime): Ca
     const isPreCampaign = before.term === term - 1 && (before.role === 'StatePreCandidate' || after.role === 'StatePreCandidate');
     return before.term === term || after.term === term || isPreCampaign;
   };
-  const events: CausalEvent[] = [];
+  const byGeneration: CausalEvent[][] = [];
   let searched = 0;
-  for (const { number, end } of windowsWhere(windows, 0, until, termFilter(term))) {
+  for (const { number, end } of windowsWhere(windows, 0, until, termFilter(term, hasGenerations(windows)))) {
     for (const window of windowsBetween(
       windows,
       Math.max(searched, number * windows.length - LOOKBACK * searchUnit(windows)),
       end,
     )) {
-      for (const event of window.events) if (event.at < until && matches(event)) events.push(resolved(windows, window, event));
+      for (const [event, generation] of eventsWithGeneration(windows, window, until)) {
+        byGeneration[generation] ??= [];
+        if (matches(event)) byGeneration[generation].push(resolved(windows, window, event));
+      }
     }
     searched = end;
   }
-  return events;
+  if (member !== undefined && hasGenerations(windows))
+    return byGeneration[stateBefore(windows, until).kernel.members[member - 1]?.generation ?? 0] ?? [];
+  const found = byGeneration.filter((events) => events.length > 0);
+  const isWin = (event: CausalEvent) => event.kind === 'role' && event.reason === 'elected' && event.after.term === term;
+  return found.findLast((events) => events.some(isWin)) ?? found.at(-1) ?? [];
 }
 
-/** The spans in which a member that is in the term, or enters or passes it, changes its role. */
-function termFilter(term: number): SpanFilter {
+/** The spans in which a member that is in the term, or enters or passes it, changes its role. If terms are reused, they also fall at a boot. */
+function termFilter(term: number, isReused: boolean): SpanFilter {
   return (before, after) =>
     after.kernel.members.some(
-      ({ ordinal }) =>
+      ({ ordinal, generation }) =>
         versionOf(before, ordinal) !== versionOf(after, ordinal) &&
-        termOf(before, ordinal) <= term &&
-        termOf(after, ordinal) >= term - 1,
+        ((termOf(before, ordinal) <= term && termOf(after, ordinal) >= term - 1) ||
+          (isReused && before.kernel.members[ordinal - 1]?.generation !== generation)),
     );
 }
 

@@ -20,10 +20,13 @@ export function traceBoot(trace: MemberTrace, cause: EventRef): EventRef {
   const state = raftStateOf(host);
   const isNew = host.config.incarnation === 1 || host.member.replayTo === 0;
   const isJoining = host.config.member.isJoining && state.lastIndex === 0 && state.term === 0;
-  const boot = emit(trace, cause, { kind: 'boot', member, isJoining, state });
+  const { generation, forcedFrom } = host.config;
+  const boot = emit(trace, cause, { kind: 'boot', member, isJoining, state, generation, ...(forcedFrom && { forcedFrom }) });
   mark(trace, 'boot', boot);
   traceRole(trace, boot, 'boot', roleStateOf(state), roleStateOf(state));
-  if (host.config.incarnation === 1) traceCopiedEntries(trace, entriesOf(trace, state.firstIndex, state.lastIndex), boot);
+  // The entries that the boot itself wrote: those of a bootstrap, or a forced member's configuration changes.
+  if (host.config.incarnation === 1 || forcedFrom !== undefined || (isNew && generation > 0))
+    traceCopiedEntries(trace, entriesOf(trace, Math.max(state.firstIndex, (forcedFrom?.commit ?? 0) + 1), state.lastIndex), boot);
   traceConfig(trace, boot);
   if (isNew) seen.commit = 0;
   const commit = traceCommit(trace, () => boot);

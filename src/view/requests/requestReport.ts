@@ -62,7 +62,7 @@ export function requestReport(history: History, time: SimTime, call: number): Re
   const { request: sentRequest } = start.action;
   // The entry may be applied after its client has given up.
   const applied =
-    append && sentRequest.type === 'txn' ? first(log.eventsOfEntry(append.term, append.index, time), 'apply') : undefined;
+    append && sentRequest.type === 'txn' ? first(log.eventsOfEntry(append.term, append.index, time, append), 'apply') : undefined;
   const txnOutcome = applied === undefined ? response?.txn : applied.error === undefined ? applied.txn : undefined;
   return {
     workloadCall: start.kind === 'timer' ? start.action : undefined,

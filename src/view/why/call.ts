@@ -57,7 +57,7 @@ function decisiveEvent(log: EventLog, end: EventOf<'end'>): CausalEvent {
 function laterFate({ history, log, time }: WhyContext, events: readonly CausalEvent[], decisive: CausalEvent): Reason[] {
   const entry = entryOf(events);
   if (entry === undefined || causeOf(log, decisive)?.kind === 'apply') return [];
-  const commit = firstCommit(log.eventsOfEntry(entry.term, entry.index, time));
+  const commit = firstCommit(log.eventsOfEntry(entry.term, entry.index, time, entry));
   if (commit !== undefined) return [{ type: 'committedAnyway', index: entry.index, at: commit.at }];
   return [lostWrite(clusterStateAt(history, time), entry) ?? { type: 'mayStillCommit' }];
 }
@@ -126,7 +126,7 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
 
   const entry = entryOf(attempt);
   if (entry !== undefined) {
-    const history = log.eventsOfEntry(entry.term, entry.index, cluster.time);
+    const history = log.eventsOfEntry(entry.term, entry.index, cluster.time, entry);
     const commit = firstCommit(history);
     if (commit !== undefined) return lagging(entry.index, commit);
     const { reasons, cause } = uncommittedStatus(log, cluster, entry, history);

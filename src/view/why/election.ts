@@ -64,7 +64,7 @@ export function explainTerm({ log, time }: WhyContext, member: number): Finding 
 function latestElection({ log, time }: WhyContext, cluster: ClusterState, own: MemberRaftState | undefined): Finding['election'] {
   const led = [...cluster.members.values()].filter(({ lead }) => lead !== 0);
   const known = own?.role === 'StateLeader' ? own : led.sort((a, b) => b.term - a.term)[0];
-  const won = known && log.eventsOfTerm(known.term, time).find((event) => isWin(event, known.term));
+  const won = known && log.eventsOfTerm(known.term, time, known.member).find((event) => isWin(event, known.term));
   return won && electionOf(won);
 }
 

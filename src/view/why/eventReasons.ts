@@ -249,7 +249,7 @@ export function responseReason(
 export function earlierVote(log: EventLog, { member, at, check }: EventOf<'vote'>): CausalEvent | undefined {
   if (check.type !== 'alreadyVoted') return undefined;
   return log
-    .eventsOfTerm(check.term, at + 1)
+    .eventsOfTerm(check.term, at + 1, member)
     .filter((event) => event.kind === 'role')
     .find(
       (event) => event.member === member && event.after.term === check.term && event.after.vote !== 0 && event.reason !== 'boot',
