@@ -144,7 +144,7 @@ test('a new leader extends leases to their full TTL, until they are renewed', ()
   expect(leaseAt(now)).toMatchObject({ isExtended: false });
 });
 
-test('leases follow the leader’s clock, and log lines come from the process that was running then', () => {
+test('leases follow the leader’s clock, and log lines come from the member’s latest process', () => {
   const cluster = createLedCluster(3);
   const leader = leaderOf(cluster);
   ask(cluster, { type: 'leaseGrant', id: toId64(7), ttl: 60 }, [leader]);
@@ -176,7 +176,8 @@ test('leases follow the leader’s clock, and log lines come from the process th
   const anew = linesAt(history, leader, now);
   expect(anew.every((line) => line.time > led)).toBe(true);
   expect(anew.some((line) => line.logger === 'raft' && line.level === 'info')).toBe(true);
-  expect(linesAt(history, leader, led + SECOND)).toEqual([]);
+  // While it is stopped, its last process's log remains.
+  expect(linesAt(history, leader, led + SECOND).map((line) => line.message)).toEqual(lines);
 });
 
 test('lines of level debug come from the same run, with the others around them', () => {

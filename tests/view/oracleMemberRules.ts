@@ -128,6 +128,10 @@ const MENU: readonly Rule[] = [
     },
   ),
   rule(`${N}, Pause n\\d: Freezes the process \\(kill -STOP\\)`, (truth, name) => member(truth, name).isUp),
+  rule(`${N}, Shut down n\\d: SIGTERM(: it transfers leadership first)?`, (truth, name, transfers) => {
+    const one = member(truth, name);
+    return one.isUp && (transfers !== undefined) === (leaders(truth).includes(one) && allVoters(truth).length > 1);
+  }),
   rule(`${N}, .*: There is no leader`, (truth) => leaders(truth).length === 0),
   rule(`${N}, .*: ${N} is not running`, (truth, _name, other) => !member(truth, other).isUp),
   rule(

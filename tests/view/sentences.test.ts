@@ -25,7 +25,7 @@ const REACHED: readonly RegExp[] = [
   /so it sends n\d a snapshot at index/,
   /^n\d sends n\d a snapshot at index/,
   /^A txn is being replicated/,
-  /its compare was false/,
+  /a compare was false/,
   /returns FAILURE/,
   /the success branch ran/,
   /etcd jumps to just after the hint/,

@@ -91,8 +91,7 @@ function faultsOf(text: string): ReadonlySet<FaultKind> {
   return new Set(
     text.split(',').map((word) => {
       const kind = FAULT_KINDS.find((known) => known === word);
-      if (kind === undefined)
-        throw new UsageError(`--faults is all, chaos, none, or a list of ${FAULT_KINDS.join(', ')}; not "${word}"`);
+      if (kind === undefined) throw new UsageError(`--faults knows ${FAULT_KINDS.join(', ')}, all, chaos and none, not "${word}"`);
       return kind;
     }),
   );

@@ -56,5 +56,6 @@ export function healthyStatus(frame: Frame, leader: MemberFrame): QuorumStatusDa
     learners: frame.members.filter((member) => member.isLearner).length,
     spare: Math.max(0, spare),
     vital,
+    isUnreliable: frame.faults.rules.length > 0,
   };
 }

@@ -232,6 +232,8 @@ export type QuorumStatusData =
       readonly spare: number;
       /** If `spare` is 0, the members whose loss would prevent any leader. */
       readonly vital: readonly string[];
+      /** Message faults are active, so `spare` may be too high. */
+      readonly isUnreliable: boolean;
     }
   | { readonly type: 'starting' };
 

@@ -74,7 +74,10 @@ describe('sim', () => {
     [['--duration', '20'], '--duration is like 20s, 500ms or 2m, up to an hour, not "20"'],
     [['--duration', '0s'], '--duration is like 20s, 500ms or 2m, up to an hour, not "0s"'],
     [['--duration', '61m'], '--duration is like 20s, 500ms or 2m, up to an hour, not "61m"'],
-    [['--faults', 'crash,fire'], '--faults knows crash, cut, partition, uneven, pause and none, not "fire"'],
+    [
+      ['--faults', 'crash,fire'],
+      '--faults knows crash, cut, partition, pause, slow, drop, hold, loss, duplicate, reorder, disk, clock, shutdown, election, client, uneven, all, chaos and none, not "fire"',
+    ],
     [['--frob'], 'unknown option --frob'],
     [['extra'], 'unexpected word extra'],
   ])('%j is refused', (args, text) => {

@@ -49,7 +49,3 @@ export interface ConfirmedReads {
 export function createReads(): Reads {
   return { waiting: [], round: undefined, confirmed: [], staleContext: undefined };
 }
-
-export function cloneReads(reads: Reads): Reads {
-  return { ...reads, waiting: reads.waiting.slice() };
-}

@@ -29,7 +29,7 @@ import type { Lessor } from '../localState/lessorState.ts';
 import type { Logins } from '../localState/loginState.ts';
 import type { Counters } from '../localState/metricCounters.ts';
 import type { Links } from '../localState/peerConnections.ts';
-import { cloneReads, type PendingRead, type Reads } from '../localState/readState.ts';
+import type { PendingRead, Reads } from '../localState/readState.ts';
 import type { Clock } from '../localState/tickState.ts';
 import type { Writes } from '../localState/writeState.ts';
 import type { CallId, MemberOutput } from '../process/inputsAndOutputs.ts';
@@ -86,7 +86,7 @@ export function cloneMember(member: Member): Member {
     disk: copyFlat,
     calls: copyFlat,
     writes: copyFlat,
-    reads: cloneReads,
+    reads: copyFlat,
     logins: copyFlat,
     lessor: copyFlat,
     changes: copyFlat,

@@ -220,8 +220,7 @@ function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
 function IdleCard({ fact, messages }: FactProps<'calm'>) {
   const { leader, index, agree, members, learners, spare, vital } = fact;
   const title = index === 0 ? messages.calmEmpty : messages.calm(index, agree, members, learners > 0);
-  const isUnreliable = useFrame(({ faults }) => faults.rules.length > 0);
-  if (isUnreliable)
+  if (fact.isUnreliable)
     return (
       <QuorumCard title={title}>
         <CardText bold={messages.unreliable}>{messages.unreliableWhy}</CardText>
