@@ -21,17 +21,18 @@ export function formatDiagnosis(
     case 'isolatedClient':
       return texts.isolatedClient(trouble.client);
     case 'removed':
+      return texts.removed(trouble.name, trouble.ask);
     case 'stopped':
-      return texts[trouble.is](trouble.name, trouble.ask);
+      return texts[trouble.isPaused ? 'paused' : 'stopped'](trouble.name, trouble.ask);
     case 'fsync':
       return texts.fsync(trouble.blocked, trouble.ask);
     case 'link':
       return texts[trouble.lost === 'to' ? 'linkTo' : 'linkFrom'](trouble.name, trouble.leader, trouble.ask, trouble.isSplit);
     case 'quorum': {
-      const { name, reached, isHeard, voters, needed, stopped, cut, ask, isSplit } = trouble;
+      const { name, reached, isHeard, voters, needed, stopped, paused = [], cut, ask, isSplit } = trouble;
       return [
         texts[isHeard ? 'answers' : 'quorum'](name, reached, voters, needed),
-        texts.remedy(stopped, cut, ask, needed - reached, isSplit),
+        texts.remedy({ stopped: stopped.filter((one) => !paused.includes(one)), paused, cut }, ask, needed - reached, isSplit),
       ]
         .filter((part) => part !== '')
         .join(gap);

@@ -21,7 +21,7 @@ import { quorumSilence } from './explain/quorumSilence.ts';
 import { explainFailedCampaign, mainVoteRejection } from './explain/voteRejections.ts';
 import { alarmAt } from './frame/alarms.ts';
 import { isCampaigning } from './frame/election.ts';
-import { withPausedHealth } from './frame/faultSelectors.ts';
+import { withFormerStopped, withPausedHealth } from './frame/faultSelectors.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { timingOf, withBlockedHealth } from './frame/machineSelectors.ts';
 import { firstTimer, votersOf } from './frame/membership.ts';
@@ -46,7 +46,7 @@ export function explain(current: Frame): Explanation {
   const forced = current.members[(current.newCluster?.member ?? 0) - 1];
   if (old !== undefined && forced !== undefined)
     return { said: { type: 'splitBrain' }, note: undefined, why: { type: 'splitBrain', old: old.name, forced: forced.name } };
-  const frame = withBlockedHealth(withPausedHealth(current));
+  const frame = withBlockedHealth(withPausedHealth(withFormerStopped(current)));
   return withMessageFaults(frame, withDiskReason(frame, explainLeadership(frame)));
 }
 

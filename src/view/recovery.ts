@@ -1,5 +1,5 @@
 /** Derives from a frame what a wipe or a forced new cluster has left to repair, and the next step of the repair. */
-import { withPausedHealth } from './frame/faultSelectors.ts';
+import { withFormerStopped, withPausedHealth } from './frame/faultSelectors.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { isPresent } from './frame/membership.ts';
 import { canLead } from './frame/reachability.ts';
@@ -27,7 +27,7 @@ export function recoveryOf(frame: Frame): Recovery | undefined {
   const member = broken.find(isPresent) ?? broken.find(({ ending }) => ending === 'removed') ?? broken[0];
   const problem = member && problemOf(frame, member);
   if (member === undefined || problem === undefined) return undefined;
-  const active = withPausedHealth(frame);
+  const active = withPausedHealth(withFormerStopped(frame));
   const hasQuorum = active.members.some((other) => other.health === 'up' && canLead(active, other));
   const { newCluster } = frame;
   return {

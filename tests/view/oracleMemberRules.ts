@@ -28,11 +28,11 @@ const TREE: readonly Rule[] = [
     },
   ),
   rule(
-    `${N}, (crashed|not started), last index ${I} on disk(?:, (?:learner|removed))?`,
+    `${N}, (crashed|exited|not started), last index ${I} on disk(?:, (?:learner|removed))?`,
     (truth, name, state, last) =>
       !member(truth, name).isUp &&
       member(truth, name).last === Number(last) &&
-      truth.life.ran.has(member(truth, name).ordinal) === (state === 'crashed'),
+      truth.life.ran.has(member(truth, name).ordinal) === (state !== 'not started'),
   ),
   rule(`Link ${N}–${N}, cut`, (truth, a, b) => isLost(truth, a, b) && isLost(truth, b, a)),
   rule(`Link ${N}–${N}: ${N} cannot reach ${N}`, (truth, _a, _b, from, to) => isLost(truth, from, to) && !isLost(truth, to, from)),

@@ -11,7 +11,7 @@ export type Diagnosis =
   /** The member has been removed from the cluster. */
   | { readonly is: 'removed'; readonly name: string; readonly ask: string | undefined }
   /** The member's process is not running. */
-  | { readonly is: 'stopped'; readonly name: string; readonly ask: string | undefined }
+  | { readonly is: 'stopped'; readonly name: string; readonly ask: string | undefined; readonly isPaused?: true }
   /** It is blocked in fsync, or the leader or the voters that it needs are. `blocked` names them. */
   | { readonly is: 'fsync'; readonly name: string; readonly blocked: readonly string[]; readonly ask: string | undefined }
   /** The leader has a quorum, but messages to it (`to`) or only those from it (`from`) are lost. */
@@ -37,6 +37,8 @@ export type Diagnosis =
       readonly voters: number;
       readonly needed: number;
       readonly stopped: readonly string[];
+      /** Those of `stopped` that are only paused. */
+      readonly paused?: readonly string[];
       readonly cut: readonly string[];
       /** A partition cuts some of those links, and there would be a quorum without the cuts. */
       readonly isSplit: boolean;

@@ -21,14 +21,18 @@ function repairing(members: readonly string[]): string {
   return members.length === 1 ? 'repair its disk' : 'repair their disks';
 }
 
+/** The names of the voters that a member does not reach, by cause. */
+export type UnreachedVoters = Readonly<Record<'stopped' | 'paused' | 'cut', readonly string[]>>;
+
 /** Lists the actions that would restore a quorum. */
-function remedies(stopped: readonly string[], cut: readonly string[], missing: number, isSplit: boolean): readonly string[] {
-  if (isSplit) return [...(stopped.length === 0 || missing > 1 ? [] : [`start ${stopped.join(' or ')}`]), healing(true)];
-  if (missing > 1) return [`restore ${missing} of ${[...stopped, ...cut].sort().join(', ')}`];
-  return [
+function remedies({ stopped, paused, cut }: UnreachedVoters, missing: number, isSplit: boolean): readonly string[] {
+  const reviving = [
     ...(stopped.length === 0 ? [] : [`start ${stopped.join(' or ')}`]),
-    ...(cut.length === 0 ? [] : [`heal the link to ${cut.join(' or ')}`]),
+    ...(paused.length === 0 ? [] : [`resume ${paused.join(' or ')}`]),
   ];
+  if (isSplit) return [...(missing > 1 ? [] : reviving), healing(true)];
+  if (missing > 1) return [`restore ${missing} of ${[...stopped, ...paused, ...cut].sort().join(', ')}`];
+  return [...reviving, ...(cut.length === 0 ? [] : [`heal the link to ${cut.join(' or ')}`])];
 }
 
 export const diagnoses = {
@@ -42,6 +46,7 @@ export const diagnoses = {
     https: (address: string) => `The members do not use TLS: use ${address.replaceAll('https://', 'http://')}`,
     removed: (name: string, ask: string | undefined) => `${name} had been removed from the cluster.${advice([], ask)}`,
     stopped: (name: string, ask: string | undefined) => `${name} was not running.${advice(['start it'], ask)}`,
+    paused: (name: string, ask: string | undefined) => `${name} was paused.${advice(['resume it'], ask)}`,
     fsync: (blocked: readonly string[], ask: string | undefined) =>
       `${listWithVerb(blocked, 'was', 'were')} blocked in fsync.${advice([repairing(blocked)], ask)}`,
     linkTo: (name: string, leader: string, ask: string | undefined, isSplit: boolean) =>
@@ -54,8 +59,8 @@ export const diagnoses = {
     answers: (name: string, answering: number, voters: number, needed: number) =>
       `${name} could send, but got responses from ${answering} of ${voters} voters, including itself; quorum is ${needed}.`,
     /** Follows `quorum` or `answers`. */
-    remedy: (stopped: readonly string[], cut: readonly string[], ask: string | undefined, missing: number, isSplit: boolean) =>
-      advice(remedies(stopped, cut, missing, isSplit), ask).trim(),
+    remedy: (voters: UnreachedVoters, ask: string | undefined, missing: number, isSplit: boolean) =>
+      advice(remedies(voters, missing, isSplit), ask).trim(),
     blocked: (name: string, message: string, isHeld: boolean) =>
       `The network ${isHeld ? 'held' : 'dropped'} ${message || 'all'} messages on links that ${name} depended on.${advice(['heal those links'], undefined)}`,
     election: (name: string) => `No leader could commit at that point, but ${name} could reach a quorum. Retry.`,
@@ -66,6 +71,7 @@ export const diagnoses = {
   /** Present-tense variants of `trouble`, for a fault that still lasts. */
   now: {
     stopped: (name: string, ask: string | undefined) => `${name} is not running: start it${orAsk(ask)}.`,
+    paused: (name: string, ask: string | undefined) => `${name} is paused: resume it${orAsk(ask)}.`,
     fsync: (blocked: readonly string[], ask: string | undefined) =>
       `${listWithVerb(blocked, 'is', 'are')} blocked in fsync: ${repairing(blocked)}${orAsk(ask)}.`,
     linkTo: (name: string, leader: string, ask: string | undefined, isSplit: boolean) =>
@@ -76,8 +82,8 @@ export const diagnoses = {
       `${name} reaches ${reached} of ${voters} voters, including itself; quorum is ${needed}.`,
     answers: (name: string, answering: number, voters: number, needed: number) =>
       `${name} can send, but gets responses from ${answering} of ${voters} voters, including itself; quorum is ${needed}.`,
-    remedy: (stopped: readonly string[], cut: readonly string[], ask: string | undefined, missing: number, isSplit: boolean) => {
-      const text = [...remedies(stopped, cut, missing, isSplit), ...(ask === undefined ? [] : [`connect to ${ask}`])].join(', or ');
+    remedy: (voters: UnreachedVoters, ask: string | undefined, missing: number, isSplit: boolean) => {
+      const text = [...remedies(voters, missing, isSplit), ...(ask === undefined ? [] : [`connect to ${ask}`])].join(', or ');
       return text === '' ? '' : `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
     },
     blocked: (name: string, message: string, isHeld: boolean) =>

@@ -165,7 +165,7 @@ function why(reason: Rationale): string {
     case 'lostOnWay':
       return `${reason.member} forwarded the request, but it was lost. It is not sent again.`;
     case 'notRunning':
-      return `${reason.member} is not running, so it cannot respond.`;
+      return `${reason.member} is ${reason.isPaused ? 'paused' : 'not running'}, so it cannot respond.`;
     case 'knowsNoLeader':
       return `${reason.member} knows no leader, so the request waits there.`;
     case 'counting':

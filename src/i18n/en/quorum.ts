@@ -122,8 +122,9 @@ export const quorum = {
 
   noQuorum: 'No quorum',
   nothingCommits: 'Nothing new can be committed.',
-  stoppedWhy: (needed: number, have: number, stopped: readonly string[]) =>
-    `A quorum is ${needed}, with ${have} running. Start ${needed - have === 1 ? list(stopped, 'or') : `${needed - have} more`}.`,
+  revive: { start: 'Start', resume: 'Resume', either: 'Start or resume' },
+  stoppedWhy: (needed: number, have: number, stopped: readonly string[], verb: string) =>
+    `A quorum is ${needed}, with ${have} running. ${verb} ${needed - have === 1 ? list(stopped, 'or') : `${needed - have} more`}.`,
   splitWhy: (needed: number, have: number) => `A quorum is ${needed}, with at most ${have} connected. Heal the cut links.`,
   callWaits: (call: string, asked: string, ends: boolean) =>
     `${call} waits until ${asked} is part of a quorum${ends ? ' or the client times out' : ''}.`,

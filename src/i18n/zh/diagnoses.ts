@@ -1,5 +1,5 @@
 /** Chinese messages that explain why a member does not respond. */
-import type { diagnoses as english } from '../en/diagnoses.ts';
+import type { diagnoses as english, UnreachedVoters } from '../en/diagnoses.ts';
 
 function orAsk(name: string | undefined, before = '，或'): string {
   return name === undefined ? '' : `${before}改连 ${name}`;
@@ -15,13 +15,14 @@ function healing(isSplit: boolean): string {
   return isSplit ? '修复分区' : '修复这条链路';
 }
 
-function remedies(stopped: readonly string[], cut: readonly string[], missing: number, isSplit: boolean): readonly string[] {
-  if (isSplit) return [...(stopped.length === 0 || missing > 1 ? [] : [`启动 ${stopped.join(' 或 ')}`]), healing(true)];
-  if (missing > 1) return [`恢复 ${[...stopped, ...cut].sort().join('、')} 中的 ${missing} 个`];
-  return [
+function remedies({ stopped, paused, cut }: UnreachedVoters, missing: number, isSplit: boolean): readonly string[] {
+  const reviving = [
     ...(stopped.length === 0 ? [] : [`启动 ${stopped.join(' 或 ')}`]),
-    ...(cut.length === 0 ? [] : [`修复到 ${cut.join(' 或 ')} 的链路`]),
+    ...(paused.length === 0 ? [] : [`恢复运行 ${paused.join(' 或 ')}`]),
   ];
+  if (isSplit) return [...(missing > 1 ? [] : reviving), healing(true)];
+  if (missing > 1) return [`恢复 ${[...stopped, ...paused, ...cut].sort().join('、')} 中的 ${missing} 个`];
+  return [...reviving, ...(cut.length === 0 ? [] : [`修复到 ${cut.join(' 或 ')} 的链路`])];
 }
 
 export const diagnoses: typeof english = {
@@ -32,6 +33,7 @@ export const diagnoses: typeof english = {
     https: (address) => `节点未启用 TLS，请改用 ${address.replaceAll('https://', 'http://')}`,
     removed: (name, ask) => `当时 ${name} 已从集群中移除${could([], ask)}。`,
     stopped: (name, ask) => `当时 ${name} 未运行${could(['启动它'], ask)}。`,
+    paused: (name, ask) => `当时 ${name} 已暂停${could(['让它恢复运行'], ask)}。`,
     fsync: (blocked, ask) => `当时 ${blocked.join('、')} 阻塞在 fsync 上${could(['恢复磁盘'], ask)}。`,
     linkTo: (name, leader, ask, isSplit) => `当时 ${name} 连不上 Leader ${leader}${could([healing(isSplit)], ask)}。`,
     linkFrom: (name, leader, ask, isSplit) => `当时 ${name} 收不到 Leader ${leader} 的消息${could([healing(isSplit)], ask)}。`,
@@ -39,8 +41,8 @@ export const diagnoses: typeof english = {
       `当时 ${name} 只能连通 ${voters} 个投票节点中的 ${reached} 个（含自己），多数派需要 ${needed} 个。`,
     answers: (name, answering, voters, needed) =>
       `当时 ${name} 的消息能发出，但只能收到 ${voters} 个投票节点中 ${answering} 个（含自己）的响应，多数派需要 ${needed} 个。`,
-    remedy: (stopped, cut, ask, missing, isSplit) => {
-      const text = could(remedies(stopped, cut, missing, isSplit), ask);
+    remedy: (voters, ask, missing, isSplit) => {
+      const text = could(remedies(voters, missing, isSplit), ask);
       return text === '' ? '' : `${text.slice(1)}。`;
     },
     blocked: (name, message, isHeld) =>
@@ -51,6 +53,7 @@ export const diagnoses: typeof english = {
   },
   now: {
     stopped: (name, ask) => `${name} 未运行：请启动它${orAsk(ask)}。`,
+    paused: (name, ask) => `${name} 已暂停：请让它恢复运行${orAsk(ask)}。`,
     fsync: (blocked, ask) => `${blocked.join('、')} 阻塞在 fsync 上：请恢复磁盘${orAsk(ask)}。`,
     linkTo: (name, leader, ask, isSplit) => `${name} 连不上 Leader ${leader}：请${healing(isSplit)}${orAsk(ask)}。`,
     linkFrom: (name, leader, ask, isSplit) => `${name} 收不到 Leader ${leader} 的消息：请${healing(isSplit)}${orAsk(ask)}。`,
@@ -58,8 +61,8 @@ export const diagnoses: typeof english = {
       `${name} 只能连通 ${voters} 个投票节点中的 ${reached} 个（含自己），多数派需要 ${needed} 个。`,
     answers: (name, answering, voters, needed) =>
       `${name} 的消息能发出，但只能收到 ${voters} 个投票节点中 ${answering} 个（含自己）的响应，多数派需要 ${needed} 个。`,
-    remedy: (stopped, cut, ask, missing, isSplit) => {
-      const ways = [...remedies(stopped, cut, missing, isSplit), ...(ask === undefined ? [] : [`改连 ${ask}`])];
+    remedy: (voters, ask, missing, isSplit) => {
+      const ways = [...remedies(voters, missing, isSplit), ...(ask === undefined ? [] : [`改连 ${ask}`])];
       return ways.length === 0 ? '' : `请${ways.join('，或')}。`;
     },
     blocked: (name, message, isHeld) =>

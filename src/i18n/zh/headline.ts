@@ -169,7 +169,7 @@ function why(reason: Rationale): string {
     case 'lostOnWay':
       return `${reason.member} 转发的请求在途中丢失，不会重发。`;
     case 'notRunning':
-      return `${reason.member} 没在运行，无法响应。`;
+      return `${reason.member} ${reason.isPaused ? '已暂停' : '没在运行'}，无法响应。`;
     case 'knowsNoLeader':
       return `${reason.member} 不知道谁是 Leader，请求只能先等着。`;
     case 'counting':

@@ -105,8 +105,9 @@ export const quorum: typeof english = {
 
   noQuorum: '凑不齐多数派',
   nothingCommits: '新的写入无法提交。',
-  stoppedWhy: (needed, have, stopped) =>
-    `多数派需要 ${needed} 个节点，目前 ${have} 个在运行。请${needed - have === 1 ? `启动 ${stopped.join(' 或 ')}` : `再启动 ${needed - have} 个`}。`,
+  revive: { start: '启动', resume: '恢复运行', either: '启动或恢复运行' },
+  stoppedWhy: (needed, have, stopped, verb) =>
+    `多数派需要 ${needed} 个节点，目前 ${have} 个在运行。请${needed - have === 1 ? `${verb} ${stopped.join(' 或 ')}` : `再${verb} ${needed - have} 个`}。`,
   splitWhy: (needed, have) => `多数派需要 ${needed} 个节点，目前最多 ${have} 个连通。请恢复断开的链路。`,
   callWaits: (call, asked, ends) => `${call} 要等 ${asked} 连上多数派${ends ? '，否则会超时' : ''}。`,
 

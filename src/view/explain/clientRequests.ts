@@ -29,7 +29,10 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
     return { note: { type: 'copied', work }, why: { type: 'counting', ...acksOf(frame, leader, call.index) } };
   }
   if (asked === undefined || asked.health !== 'up')
-    return { note: { type: 'waits', work }, why: { type: 'notRunning', member: name } };
+    return {
+      note: { type: 'waits', work },
+      why: { type: 'notRunning', member: name, ...(asked?.health === 'paused' && { isPaused: true }) },
+    };
   if (call.index > 0) {
     // A leader that has since been deposed appended the entry, and no member forwards the request again.
     return {

@@ -181,7 +181,7 @@ export type Rationale =
   /** The forwarded request never reached a leader. */
   | { readonly type: 'lostOnWay'; readonly member: string }
   /** The member that was contacted is not running. */
-  | { readonly type: 'notRunning'; readonly member: string }
+  | { readonly type: 'notRunning'; readonly member: string; readonly isPaused?: true }
   /** The member that was contacted knows no leader. */
   | { readonly type: 'knowsNoLeader'; readonly member: string }
   | { readonly type: 'counting'; readonly leader: string; readonly counted: number; readonly needed: number }

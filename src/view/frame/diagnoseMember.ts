@@ -3,6 +3,7 @@
  * respond.
  */
 import type { MessageRule } from '../../sim/index.ts';
+import { withPausedHealth } from './faultSelectors.ts';
 import type { Frame, MemberFrame } from './frame.ts';
 import { isCut, isWalled } from './links.ts';
 import { blockedMembers, withBlockedHealth } from './machineSelectors.ts';
@@ -15,7 +16,7 @@ export type MemberDiagnosis =
   /** It has been removed from the cluster. */
   | { readonly is: 'removed'; readonly name: string; readonly ask: string | undefined }
   /** Its process is not running. */
-  | { readonly is: 'stopped'; readonly name: string; readonly ask: string | undefined }
+  | { readonly is: 'stopped'; readonly name: string; readonly ask: string | undefined; readonly isPaused?: true }
   /** It is blocked in fsync, or the leader or the voters that it needs are. `blocked` names them. */
   | { readonly is: 'fsync'; readonly name: string; readonly blocked: readonly string[]; readonly ask: string | undefined }
   /** The leader has a quorum, but messages to it are lost (`to`), or only those from it (`from`). */
@@ -38,6 +39,8 @@ export type MemberDiagnosis =
       readonly voters: number;
       readonly needed: number;
       readonly stopped: readonly string[];
+      /** Those of `stopped` that are only paused. */
+      readonly paused?: readonly string[];
       readonly cut: readonly string[];
       /** A partition cuts some of those links, and without cuts there would be a quorum. */
       readonly isSplit: boolean;
@@ -61,7 +64,7 @@ export function diagnoseMember(
   tried: readonly number[] = [member],
   need?: 'read' | 'write',
 ): MemberDiagnosis | undefined {
-  const frame = withBlockedHealth(current);
+  const frame = withBlockedHealth(withPausedHealth(current));
   const target = frame.members[member - 1];
   if (target === undefined) return undefined;
   const { name } = target;
@@ -73,6 +76,7 @@ export function diagnoseMember(
   const ask = (others.find((one) => one !== leader) ?? others[0])?.name;
   if (membershipStatusOf(target) === 'removed') return { is: 'removed', name, ask };
   if (target.health === 'blocked') return { is: 'fsync', name, blocked: [name], ask };
+  if (target.health === 'paused') return { is: 'stopped', name, ask, isPaused: true };
   if (target.health !== 'up') return { is: 'stopped', name, ask };
   if (leader !== undefined && reaches(frame, target, leader)) {
     const kinds = need === undefined ? [false, true] : [need === 'read'];
@@ -108,6 +112,7 @@ export function diagnoseMember(
     voters: voters.length + config.unplacedVoters,
     needed,
     ...unreachable,
+    paused: voters.filter((one) => one.health === 'paused').map((one) => one.name),
     isSplit: isPartitioned && reached + unreachable.cut.length >= needed,
     ask,
   };

@@ -21,6 +21,7 @@ export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
     needed: frame.quorum,
     have: split ? Math.max(0, ...running.map((member) => votersReached(frame, member))) : running.length,
     stopped: voters.filter((member) => member.health !== 'up').map((member) => member.name),
+    paused: voters.filter((member) => member.health === 'paused').length,
     split,
     call: call === undefined ? undefined : stuckCall(call),
     asked: frame.members[(call?.member ?? 0) - 1]?.name ?? '',

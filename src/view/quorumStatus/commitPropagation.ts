@@ -51,7 +51,7 @@ export function healthyStatus(frame: Frame, leader: MemberFrame): QuorumStatusDa
     leader: leader.name,
     term: leader.term,
     index,
-    agree: voters.filter((member) => member.health === 'up' && member.appliedIndex >= index).length,
+    agree: voters.filter((member) => member.health !== 'stopped' && member.appliedIndex >= index).length,
     members: voters.length,
     learners: frame.members.filter((member) => member.isLearner).length,
     spare: Math.max(0, spare),

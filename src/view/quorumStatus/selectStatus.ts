@@ -3,7 +3,7 @@
  * up, or a healthy cluster.
  */
 
-import { withPausedHealth } from '../frame/faultSelectors.ts';
+import { withFormerStopped, withPausedHealth } from '../frame/faultSelectors.ts';
 import type { Frame } from '../frame/frame.ts';
 import { withBlockedHealth } from '../frame/machineSelectors.ts';
 import { leaderWithQuorum } from '../frame/reachability.ts';
@@ -19,7 +19,7 @@ import type { QuorumStatusData } from './types.ts';
 
 /** The most important status. Decisions in progress come first; a lasting fault is shown again once they are over. */
 export function quorumStatusOf(current: Frame): QuorumStatusData {
-  const frame = withBlockedHealth(withPausedHealth(current));
+  const frame = withBlockedHealth(withPausedHealth(withFormerStopped(current)));
   const leader = leaderWithQuorum(frame);
   return (
     splitVoteStatus(frame) ??

@@ -150,6 +150,8 @@ export type QuorumStatusData =
       /** Number of running voters; if cut links are the cause, the most voters that any one of them reaches. */
       readonly have: number;
       readonly stopped: readonly string[];
+      /** How many of `stopped` are only paused. */
+      readonly paused: number;
       /** True if cut links are the cause. */
       readonly split: boolean;
       /** The oldest call that is blocked. */

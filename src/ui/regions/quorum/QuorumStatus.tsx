@@ -171,8 +171,9 @@ function ReadIndexCard({ fact, messages }: FactProps<'read'>) {
 }
 
 function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
-  const { needed, have, stopped, split, call, asked } = fact;
-  const why = split ? messages.splitWhy(needed, have) : messages.stoppedWhy(needed, have, stopped);
+  const { needed, have, stopped, paused, split, call, asked } = fact;
+  const verb = messages.revive[paused === 0 ? 'start' : paused === stopped.length ? 'resume' : 'either'];
+  const why = split ? messages.splitWhy(needed, have) : messages.stoppedWhy(needed, have, stopped, verb);
   return (
     <QuorumCard
       title={messages.noQuorum}

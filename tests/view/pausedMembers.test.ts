@@ -1,0 +1,29 @@
+/** Starting a paused member does nothing, so the page calls it paused and advises resuming it. */
+import { expect, test } from 'vitest';
+import { formatDiagnosis } from '../../src/i18n/formatDiagnosis.ts';
+import { ENGLISH, loadMessages } from '../../src/i18n/index.ts';
+import { diagnoseMember, type Frame } from '../../src/view/index.ts';
+import { callOf, quietFrame } from './buildFrame.ts';
+import { pageSentences } from './pageSentences.tsx';
+
+function pausing(...paused: number[]): Frame {
+  const frame = quietFrame(3, 1, { calls: [callOf(2)] });
+  return { ...frame, time: 1_000_000, faults: { ...frame.faults, paused } };
+}
+
+const textOf = (frame: Frame) => pageSentences(frame, ['statement', 'needed']).map(([, sentence]) => sentence);
+
+test('the headline and the quorum card', () => {
+  expect(textOf(pausing(2))).toEqual(
+    expect.arrayContaining(['n2 is paused, so it cannot respond.', 'n2 is paused: resume it, or connect to n3.']),
+  );
+  expect(textOf({ ...pausing(2), calls: [] })).toContain('Entry 3 applied on 3 of 3 members');
+  expect(textOf(pausing(2, 3))).toContain('Resume n2 or n3.');
+});
+
+test('the hint after a timeout', async () => {
+  const hints = ({ diagnoses }: typeof ENGLISH) =>
+    [diagnoseMember(pausing(2), 2), diagnoseMember(pausing(2, 3), 1)].map((trouble) => formatDiagnosis(diagnoses, trouble));
+  expect(hints(ENGLISH)).toEqual([expect.stringMatching(/^n2 was paused\..*resume it/), expect.stringMatching(/resume n2 or n3/)]);
+  expect(hints(await loadMessages('zh'))).toEqual([expect.stringMatching(/n2 已暂停/), expect.stringMatching(/恢复运行 n2 或 n3/)]);
+});
