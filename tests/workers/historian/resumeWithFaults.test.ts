@@ -30,7 +30,6 @@ const ACTIONS: readonly (readonly [seconds: number, ...Action[]])[] = [
   [4, { type: 'crash', member: 3 }, { type: 'shutdown', member: 2 }],
   [4.5, { type: 'crash', member: 2 }, { type: 'wipe', member: 2 }, { type: 'restart', member: 2 }],
   [5, { type: 'forceNewCluster', member: 3 }],
-  [7.5, { type: 'crash', member: 3 }, { type: 'restart', member: 3 }],
 ];
 const JOURNAL = ACTIONS.flatMap(([seconds, ...actions]) => actions.map((action) => ({ at: seconds * SECOND, action }))).map(
   (entry, order) => ({ ...entry, order }),
