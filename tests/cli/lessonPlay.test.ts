@@ -36,6 +36,12 @@ it('resolves leader when a fault line runs, and fails if there is none', async (
   await expect(play('- do: [stop leader, wait 1ms, pause leader]')).rejects.toThrow('FILE:5: do: there is no leader now');
 });
 
+it('counts a crash or a start in the same instant when it checks whether a member is running', async () => {
+  const { scenes } = await play('- do: [stop 2, wipe 2, stop 1, start 1 --force-new-cluster]');
+  expect(scenes[0]?.journal.map(({ action }) => action.type)).toEqual(['crash', 'wipe', 'crash', 'forceNewCluster']);
+  await expect(play('- do: stop 2', '- do: [start 2, wipe 2]')).rejects.toThrow('n2 is running; stop it first');
+});
+
 it('reports each failed expectation with its line and the actual value', async () => {
   const { report } = await play(
     '- until: leader() == n2',

@@ -1,6 +1,6 @@
 /** The cluster state that control lines refer to: members, leader, and cut or slowed links. */
 import type { FaultContext } from '../../runs/index.ts';
-import { type InlineRun, type Kernel, leaderInline } from '../../sim/index.ts';
+import { type InlineRun, isStart, type Kernel, leaderInline } from '../../sim/index.ts';
 
 type Link = Kernel['network']['links'][number];
 
@@ -12,7 +12,7 @@ export function controlContextOf(run: InlineRun): FaultContext {
     members: roster.members.map(({ id }) => places.get(id) ?? 0).filter((place) => place > 0),
     removed: [...places].filter(([id]) => !roster.members.some((member) => member.id === id)).map(([, place]) => place),
     leader: leaderInline(run),
-    isRunning: (member) => run.kernel.members[member - 1]?.isUp ?? false,
+    isRunning: (member) => isRunning(run.kernel, member),
     rules: run.kernel.messageFaults.rules,
     isCut: (from, to) => (linkOf(from, to)?.causes.length ?? 0) > 0,
     isSlowed(from, to) {
@@ -20,6 +20,14 @@ export function controlContextOf(run: InlineRun): FaultContext {
       return link !== undefined && isSlowedLink(link, scenario);
     },
   };
+}
+
+/** Counts the crashes and starts of this instant that are not executed yet, so that `wipe 2` can follow `stop 2` at once. */
+function isRunning({ journal, done, now, members }: Kernel, member: number): boolean {
+  const last = journal
+    .slice(done)
+    .findLast(({ at, action }) => at <= now && (action.type === 'crash' || isStart(action)) && action.member === member);
+  return last === undefined ? (members[member - 1]?.isUp ?? false) : isStart(last.action);
 }
 
 export function isSlowedLink({ from, to, latency }: Link, scenario: Kernel['scenario']): boolean {
