@@ -10,7 +10,7 @@ import { describeHelp, ENGLISH, formatHint } from '../../i18n/index.ts';
 import type { Signature, Value } from '../../lessons/index.ts';
 import { createScripts } from '../../shell/index.ts';
 import { type Callers, MILLISECOND, type SimTime } from '../../sim/index.ts';
-import { describeFullWidth } from './fullWidthPunctuation.ts';
+import { describeFullWidth } from '../shared/fullWidthPunctuation.ts';
 import type { CommandLine } from './parseDoLines.ts';
 
 /** The functions that conditions can call on a named command. */

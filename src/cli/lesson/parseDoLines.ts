@@ -4,7 +4,7 @@ import { describeUnknown } from '../../lessons/index.ts';
 import { FAULT_WORDS, type FaultLine, faultsOfLine, parseDuration, parseFaultLine } from '../../runs/index.ts';
 import type { Action, InlineRun, SimTime } from '../../sim/index.ts';
 import { controlContextOf } from '../serve/controlContext.ts';
-import { describeFullWidth } from './fullWidthPunctuation.ts';
+import { describeFullWidth } from '../shared/fullWidthPunctuation.ts';
 import type { YamlNode } from './yaml.ts';
 
 export interface CommandLine {

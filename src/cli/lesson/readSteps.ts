@@ -2,8 +2,8 @@
 import { CLUSTER_FUNCTIONS, compileCondition, describeUnknown, type Expression, type Scope } from '../../lessons/index.ts';
 import type { Json, JsonObject, Mark, MarkText } from '../../runs/index.ts';
 import { MAX_MEMBERS, SECOND, type SimTime } from '../../sim/index.ts';
+import { describeFullWidth } from '../shared/fullWidthPunctuation.ts';
 import { COMMAND_FUNCTIONS } from './commandRunner.ts';
-import { describeFullWidth } from './fullWidthPunctuation.ts';
 import { type ActionLine, membersIn, readActionLines, readDuration } from './parseDoLines.ts';
 import { readRunPart } from './validateRunFields.ts';
 import type { YamlNode } from './yaml.ts';

@@ -5,8 +5,8 @@
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, LineCounter, type Node, parseDocument, Scalar, visit } from 'yaml';
 import { describeUnknown } from '../../lessons/index.ts';
 import type { Json } from '../../runs/index.ts';
+import { asciiOf, describeFullWidth } from '../shared/fullWidthPunctuation.ts';
 import { UsageError } from '../shared/parseArguments.ts';
-import { asciiOf, describeFullWidth } from './fullWidthPunctuation.ts';
 
 /** Replaces `!` during parsing, so that `!ok(w)` is a text and not a tag. It is a Unicode noncharacter, which no text contains. */
 const EXCLAMATION = '\ufdd0';

@@ -10,6 +10,7 @@ import {
   parseFaultLine,
 } from '../../runs/index.ts';
 import type { Action } from '../../sim/index.ts';
+import { describeFullWidth } from '../shared/fullWidthPunctuation.ts';
 
 export type ControlCommand =
   | { readonly type: 'act'; readonly actions: readonly Action[] }
@@ -35,7 +36,10 @@ const MAX_SEED = 2 ** 32 - 1;
 export function parseControlLine(line: string, context: FaultContext): Result<ControlCommand, string> {
   const [command = '', ...rest] = line.trim().split(/\s+/);
   const argument = rest.join(' ');
-  const fault = parseFaultLine([command, ...rest].join(' '));
+  const text = [command, ...rest].join(' ');
+  const fullWidth = describeFullWidth(text);
+  if (fullWidth !== undefined) return fail(fullWidth);
+  const fault = parseFaultLine(text);
   if (fault !== undefined) {
     const actions = fault.ok ? faultsOfLine(fault.value, context) : fault;
     return actions.ok ? ok({ type: 'act', actions: actions.value }) : fail(actions.error.en);

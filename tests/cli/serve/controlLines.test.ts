@@ -102,3 +102,7 @@ test('the error for an unknown command lists the valid ones', () => {
   expect(order.ok).toBe(false);
   for (const name of [...names, 'start', 'seed']) expect(order).toMatchObject({ error: expect.stringContaining(name) });
 });
+
+test('names a full-width character', () => {
+  expect(parseControlLine('loss 1-3 20％', SCENE)).toEqual({ ok: false, error: '“％” (U+FF05) is not ASCII: write % instead' });
+});
