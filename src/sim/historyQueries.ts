@@ -256,7 +256,7 @@ function knowsLeasesBetter({ member: a }: Host, { member: b }: Host): boolean {
   return a.lessor.isPrimary ? a.raft.term > b.raft.term : a.appliedIndex > b.appliedIndex;
 }
 
-function toServerLine(line: HostLine['line']): ServerLine {
+export function toServerLine(line: HostLine['line']): ServerLine {
   if ('message' in line) return line;
   return { level: RAFT_LEVELS[line.level], logger: 'raft', message: formatLogLine(line, 'v3.6'), fields: [] };
 }

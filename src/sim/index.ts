@@ -80,6 +80,7 @@ export {
 } from './replayHistory.ts';
 export * from './run/action.ts';
 export { callText } from './run/callText.ts';
+export { exitErrorOf } from './run/exitError.ts';
 export * from './run/initialCluster.ts';
 export * from './run/messageFaults.ts';
 export * from './run/scenario.ts';

@@ -6,6 +6,7 @@ export {
   canDuplicate,
   DEFAULT_WORKLOAD,
   drawChaos,
+  exitErrorOf,
   isWorkloadCall,
   type LinkMessageType,
   linksWithRules,

@@ -1,6 +1,6 @@
 /** Assembles a served cluster: member ports, the control port, the keep file and the recording of the run. */
 import type { ServerOptions as MemberOptions, StateSnapshot } from '../../engine/server/index.ts';
-import { type InlineRun, MAX_MEMBERS, SECOND } from '../../sim/index.ts';
+import { exitErrorOf, type InlineRun, MAX_MEMBERS, SECOND, toServerLine } from '../../sim/index.ts';
 import { UsageError } from '../shared/parseArguments.ts';
 import { readRun } from '../shared/readRunFile.ts';
 import { controlContextOf } from './controlContext.ts';
@@ -203,11 +203,12 @@ function statusOf({ cluster, recorder }: Instance, endpoints: readonly string[])
   const { leader, members: places } = controlContextOf(run);
   // The kernel also has slots for ordinals that an action only mentioned.
   const current = run.kernel.members.filter(({ ordinal }) => places.includes(ordinal));
-  const members = current.map(({ ordinal, isUp, isPaused }) => ({
+  const members = current.map(({ ordinal, isUp, isPaused, lastStop }) => ({
     name: `n${ordinal}`,
     endpoint: endpoints[ordinal - 1],
     state: !isUp ? 'stopped' : isPaused ? 'paused' : 'running',
     term: run.hosts.get(ordinal)?.member.raft.term,
+    error: isUp ? undefined : exitErrorOf(lastStop?.lines.map(({ line }) => toServerLine(line)) ?? []),
   }));
   return {
     seed: run.kernel.scenario.seed,

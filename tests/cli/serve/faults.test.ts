@@ -109,6 +109,14 @@ describe('a control script', () => {
     expect(run.ok && run.value.run.journal.map(({ action }) => action.type)).toEqual(['cut', 'heal']);
   });
 
+  it('starts a wiped member: status gives the reason for its exit', async () => {
+    const server = await start();
+    for (const line of ['stop 2', 'wipe 2', 'start 2']) expect(await server.execute(line)).toMatchObject({ ok: true });
+    expect(await server.execute('status')).toMatchObject({
+      members: [{ error: undefined }, { state: 'stopped', error: expect.stringContaining('has already been bootstrapped') }, {}],
+    });
+  });
+
   it('freezes time: nothing happens after the response, and clients wait', async () => {
     const server = await start();
     const asker = client(server, 1);

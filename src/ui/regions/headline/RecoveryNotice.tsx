@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { recoveryMessages } from '../../../i18n/index.ts';
-import { nameMembers, type Recovery, reconfigAllowedAt, recoveryOf } from '../../../view/index.ts';
+import { exitErrorOf, nameMembers, type Recovery, reconfigAllowedAt, recoveryOf } from '../../../view/index.ts';
 import controls from '../../components/controls.module.css';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -41,10 +41,8 @@ function ExitLine({ recovery: { member, since } }: { readonly recovery: Recovery
   const answer = useHistoryQuery(`${member} ${since}`, (run) =>
     run.query('logLines', since + 1, member, { level: 'warn', text: '' }),
   );
-  const line = answer?.lines.findLast(({ level, message }) => level === 'panic' || level === 'fatal' || message === 'server error');
-  if (answer === undefined || line === undefined) return undefined;
-  const error = line.fields.find(([name]) => name === 'error')?.[1];
-  const text = error === undefined ? `${line.level}: ${line.message}` : `${line.message}: ${error}`;
+  const text = exitErrorOf(answer?.lines ?? []);
+  if (answer === undefined || text === undefined) return undefined;
   // The list of members in an error would fill the notice; the server log has it.
   return <samp className={styles.line}>{nameMembers(text.replace(/\{ClusterID.*\}/, '{…}'), answer.names)}</samp>;
 }
