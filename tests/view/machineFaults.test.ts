@@ -10,7 +10,7 @@ import {
   replayHistory,
   SECOND,
 } from '../../src/sim/index.ts';
-import { activeFaultsOf, type Frame, leaseClock, speedModeOf, undoFault } from '../../src/view/index.ts';
+import { activeFaultsOf, catchUp, type Frame, leaseClock, speedModeOf, undoFault } from '../../src/view/index.ts';
 import { answerWhy } from '../../src/view/why/answerWhy.ts';
 import { observe, putAt } from './observedRun.ts';
 import { pageSentences } from './pageSentences.tsx';
@@ -56,6 +56,11 @@ test('blocked followers are not reported as down or cut off, and a restart ends 
   expect(textOf(frame, ['needed'])).toContain('The others have no quorum.');
   for (const action of [{ type: 'crash', member: 2 } as const, { type: 'restart', member: 2 } as const]) actInline(run, action);
   expect(textOf(at(301), ['statement', 'hint'])).not.toMatch(/n2, n3 and n4/);
+});
+
+test('a blocked follower is not shown as catching up', () => {
+  const frame = sceneOf(stall(2), ...[1, 2, 3, 4, 5, 6].map((call) => putAt(1, call, 'a', '1'))).at(500);
+  expect(frame.members.map((member) => catchUp(frame, member))).not.toContain('log');
 });
 
 test.each<readonly [Action, string, string]>([

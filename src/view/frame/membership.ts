@@ -2,6 +2,7 @@
 
 import type { Frame, MemberFrame } from './frame.ts';
 import { matchingIndex, topLeader } from './lookup.ts';
+import { isBlocked } from './machineSelectors.ts';
 import { hasQuorum } from './quorum.ts';
 import { hears, reaches } from './reachability.ts';
 
@@ -90,12 +91,12 @@ const CATCH_UP_LAG = 4;
 
 /**
  * How a lagging member catches up: 'snapshot' if the leader has compacted the missing entries or a snapshot is in flight,
- * otherwise 'log'. Undefined if it is up to date or no leader reaches it.
+ * otherwise 'log'. Undefined if it is up to date, blocked in fsync, or no leader reaches it.
  */
 export function catchUp(frame: Frame, member: MemberFrame): 'snapshot' | 'log' | undefined {
   const leader = topLeader(frame);
   if (leader === undefined || leader === member || !reaches(frame, leader, member)) return undefined;
-  if (membershipStatusOf(member) === 'removed') return undefined;
+  if (membershipStatusOf(member) === 'removed' || isBlocked(frame, member)) return undefined;
   const matched = matchingIndex(frame, member, leader);
   if (matched + 1 < leader.firstIndex || snapshotInFlight(frame, leader, member) !== undefined) return 'snapshot';
   return leader.commitIndex - matched >= CATCH_UP_LAG ? 'log' : undefined;
