@@ -18,6 +18,9 @@ const SUPERSEDED_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   'nothingFound',
 ]);
 
+/** `fault` reads full-width characters as ASCII, so they need no hint if it succeeds. */
+const FAULT_LINE = /^\s*fault\s/;
+
 /** Wraps `io` if the line contains a lookalike character. @param line the line as typed */
 export function withLookalikeHint(line: string, io: ProgramIo): ProgramIo {
   const lookalike = lookalikeIn(line);
@@ -37,7 +40,7 @@ export function withLookalikeHint(line: string, io: ProgramIo): ProgramIo {
       io.waiting?.(waiting);
     },
     exited: (exit) => {
-      emitOnce();
+      if (exit.code !== 0 || !FAULT_LINE.test(line)) emitOnce();
       io.exited(exit);
     },
   };

@@ -26,9 +26,11 @@ const USAGE: FaultText = {
 const UNCHANGED: FaultText = { en: 'Nothing to change.\n', zh: '无需更改。\n' };
 const EXAMPLE_WIDTH = 24;
 
-/** One line for each example and its explanation. */
+/** One line for each example and its explanation; two if the example is longer than its column. */
 export function formatFaultHelp(rows: readonly (readonly [string, string])[]): string {
-  return rows.map(([example, help]) => `${example.padEnd(EXAMPLE_WIDTH)} ${help}\n`).join('');
+  const column = (example: string) =>
+    example.length > EXAMPLE_WIDTH ? `${example}\n${' '.repeat(EXAMPLE_WIDTH)}` : example.padEnd(EXAMPLE_WIDTH);
+  return rows.map(([example, help]) => `${column(example)} ${help}\n`).join('');
 }
 
 /** @param line the arguments, joined by spaces */
