@@ -95,7 +95,8 @@ test('the partition scenario by keyboard only', async ({ page }) => {
       ['Reset latency', link],
     ] as const) {
       await page.keyboard.press('m');
-      await page.keyboard.press('ArrowUp');
+      await expect(page.getByRole('menuitem', { name: 'Cut both directions' })).toBeFocused();
+      for (let item = 0; item < 3; item++) await page.keyboard.press('ArrowDown');
       await expect(page.getByRole('menuitem', { name: label })).toBeFocused();
       await page.keyboard.press('Enter');
       await advanceBy(page, 1_000);

@@ -20,7 +20,13 @@ export function ActionBar() {
   const mode = useStageTool((verbs) => verbs.mode);
   const verbs = useFrame(actionBarItems, sameItems);
   return (
-    <div className={styles.verbs} role="toolbar" aria-label={messages.chrome.verbs} data-past={!atLive}>
+    <div
+      className={styles.verbs}
+      role="toolbar"
+      aria-label={messages.chrome.verbs}
+      data-past={!atLive}
+      data-crowded={verbs.some(undoesFault)}
+    >
       {verbs.map((verb, i) => {
         const isDisabled = verb.type === 'stop' && verb.member === 0;
         const isActiveTool = verb.type === mode;

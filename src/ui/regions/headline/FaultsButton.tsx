@@ -26,6 +26,7 @@ export function FaultsButton() {
         className={styles.verb}
         data-action="faults"
         data-tone="fault"
+        aria-label={count > 0 ? `${chrome.faults} ${count}` : chrome.faults}
         aria-haspopup="dialog"
         aria-expanded={popup !== undefined}
         title={chrome.faultsTitle}
@@ -35,7 +36,7 @@ export function FaultsButton() {
         }}
       >
         <ActionBarIcon name="faults" />
-        {chrome.faults} {count > 0 && <span className={styles.count}>{count}</span>}
+        <span className={styles.faultsLabel}>{chrome.faults}</span> {count > 0 && <span className={styles.count}>{count}</span>}
       </button>
       {popup !== undefined && <popup.FaultsPopup anchor={popup.anchor} onClose={close} />}
     </>
