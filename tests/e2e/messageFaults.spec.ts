@@ -1,7 +1,8 @@
 /** Dropping a single message from the inspector. */
 import { expect } from '@playwright/test';
+import { MESSAGE_CODE, ROW_KIND } from '../../src/sim/index.ts';
 import { test } from './fixtures.ts';
-import { advanceUntil, allAgree, inPage, leaderOf, openPage, typeLine } from './helpers.ts';
+import { advanceBy, advanceUntil, allAgree, inPage, leaderOf, openPage, typeLine } from './helpers.ts';
 
 test('one AppendEntries is dropped in the past, and the leader repairs the log', async ({ page }) => {
   await openPage(page);
@@ -22,14 +23,15 @@ test('one AppendEntries is dropped in the past, and the leader repairs the log',
   await inPage(page, (run) => run.pause());
   expect(await inPage(page, (run) => run.journal().at(-1)?.action)).toMatchObject({ type: 'dropMessage', message: 'MsgApp', id });
 
-  await advanceUntil(
+  // The branch has played for an unknown time, so the rejection is looked up in the trace.
+  await advanceBy(page, 300_000);
+  const rejecters = await inPage(
     page,
-    (run, follower) => run.frame().flights.some(({ kind, from }) => kind === 'reject' && from === follower),
-    {
-      stride: 5_000,
-      given: to,
-    },
+    (run, [send, reject]) =>
+      run.recording().batches.flatMap(({ kind, p, a }) => [...a].filter((_, row) => kind[row] === send && p[row] === reject)),
+    [ROW_KIND.send, MESSAGE_CODE.reject],
   );
-  await advanceUntil(page, allAgree, { within: 500_000 });
+  expect([...new Set(rejecters)]).toEqual([to]);
+  expect(await inPage(page, allAgree)).toBe(true);
   await expect(page.getByText(/The fault injected at .* dropped it/)).toBeVisible();
 });

@@ -2,7 +2,7 @@
 import { Icon } from '../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../components/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrame } from '../../core/hooks.ts';
+import { PHONE, useFrame, useMedia } from '../../core/hooks.ts';
 import styles from './EndpointMenu.module.css';
 import { type MemberSummary, RoleGlyph, roleName } from './RoleGlyph.tsx';
 
@@ -17,13 +17,14 @@ interface EndpointMenuProps {
 export function EndpointMenu({ standings, client, member, onChoose }: EndpointMenuProps) {
   const messages = useMessages();
   const { actions } = useApp();
+  const isPhone = useMedia(PHONE);
   const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(client));
   const isIsolated = useFrame(({ faults }) => faults.isolatedClients.includes(client));
   const faultItem = (type: keyof typeof messages.console.clientFaults, note?: string): MenuItem => ({
     id: type,
     verb: type,
     text: messages.console.clientFaults[type],
-    note,
+    note: isPhone ? undefined : note, // the menu must fit above the keyboard
     chosen: undefined,
     choose: () => actions.inject({ type, client }),
   });
