@@ -26,7 +26,6 @@ async function recordFirstFrames(page: Page, address: string, settings: object):
   await page.addInitScript((stored) => {
     localStorage.setItem('etcdscope.settings', JSON.stringify(stored));
     const seen: Seen = { pictures: [], jumps: [] };
-    window.seen = seen;
     new PerformanceObserver((list) => {
       for (const entry of list.getEntries() as LayoutShift[]) {
         // The top bar is excluded, because its speed label changes when playback starts.
@@ -52,14 +51,14 @@ async function recordFirstFrames(page: Page, address: string, settings: object):
         };
         if (JSON.stringify(picture) !== JSON.stringify(seen.pictures.at(-1))) seen.pictures.push(picture);
       }
-      if (run === undefined || run.state().phase !== 'ready' || run.playhead() <= 4_100_000) requestAnimationFrame(look);
+      const isPlaying = run?.state().phase === 'ready' && run.playhead() > 4_100_000;
+      if (isPlaying && document.getElementById('opening') === null) window.seen = seen;
+      else requestAnimationFrame(look);
     };
     requestAnimationFrame(look);
   }, settings);
   await page.goto(address);
-  await page.waitForFunction(
-    () => (window.etcdscope?.run().playhead() ?? 0) > 4_100_000 && window.etcdscope?.run().state().phase === 'ready',
-  );
+  await page.waitForFunction(() => window.seen !== undefined);
   await pause(page);
   return page.evaluate(() => window.seen);
 }

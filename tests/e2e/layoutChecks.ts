@@ -127,7 +127,8 @@ function measure(page: Page, minFontSize: number): Promise<Measurements> {
         if (size < minFontSize - 0.05) small.push(`${text}: ${size} px`);
         // A line that ends in an ellipsis is reported twice: whole, and truncated.
         const isOneLine = style.textOverflow === 'ellipsis' && style.whiteSpace === 'nowrap';
-        for (const rect of [...range.getClientRects()].slice(0, isOneLine ? 1 : undefined)) {
+        const lines = [...range.getClientRects()].filter(({ x, y }, i, all) => x !== all[i - 1]?.x || y !== all[i - 1]?.y);
+        for (const rect of lines.slice(0, isOneLine ? 1 : undefined)) {
           let visible = { left: rect.left, top: rect.top, right: rect.right, bottom: rect.bottom };
           let mayScroll = false;
           let hasEllipsis = false;

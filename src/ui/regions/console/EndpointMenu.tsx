@@ -17,6 +17,7 @@ interface EndpointMenuProps {
 export function EndpointMenu({ standings, client, member, onChoose }: EndpointMenuProps) {
   const messages = useMessages();
   const { actions } = useApp();
+  // On a phone the menu must fit above the keyboard, so it has no notes and no first heading.
   const isPhone = useMedia(PHONE);
   const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(client));
   const isIsolated = useFrame(({ faults }) => faults.isolatedClients.includes(client));
@@ -24,7 +25,7 @@ export function EndpointMenu({ standings, client, member, onChoose }: EndpointMe
     id: type,
     verb: type,
     text: messages.console.clientFaults[type],
-    note: isPhone ? undefined : note, // the menu must fit above the keyboard
+    note: isPhone ? undefined : note,
     chosen: undefined,
     choose: () => actions.inject({ type, client }),
   });
@@ -48,7 +49,7 @@ export function EndpointMenu({ standings, client, member, onChoose }: EndpointMe
           text: messages.panels.member(status.name, roleName(messages, status)),
           chosen: index + 1 === member,
           choose: () => onChoose(index + 1),
-          ...(index === 0 && { heading: messages.console.endpoints }),
+          ...(index === 0 && !isPhone && { heading: messages.console.endpoints }),
         })),
         ...faultItems,
       ]}
