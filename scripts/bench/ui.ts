@@ -266,7 +266,7 @@ async function tenMinutes(browser: Browser, url: string): Promise<Figure[]> {
   ];
 }
 
-/** The sequence diagram and the inspector after ten virtual minutes at 5 puts a second, which send over 100,000 messages. */
+/** The sequence diagram and the inspector after ten virtual minutes at 5 puts a second, which send about 100,000 messages. */
 async function inspection(browser: Browser, url: string): Promise<Figure[]> {
   const page = await open(browser, url);
   const end = 600 * SECOND;
