@@ -72,7 +72,10 @@ function questionsAbout(event: CausalEvent, later: number): readonly [kind: stri
 function drawQuestions(events: readonly CausalEvent[], end: number, seed: number): Question[] {
   const prng = createPrng(seed, 'questions');
   const byKind = new Map<string, Question[][]>();
-  for (const event of events) {
+  for (const [i, event] of events.entries()) {
+    // A leader that resumes can append an entry and lose it in one instant, so there is nothing to ask about just before.
+    const isOwnAppend = (other: CausalEvent) => other.kind === 'append' && other.isLeader && other.at === event.at;
+    if (event.kind === 'truncate' && events.slice(0, i).some(isOwnAppend)) continue;
     const later = Math.min(end, event.at + 1 + below(prng, 10 ** (4 + below(prng, 3))));
     const [kind, ...questions] = questionsAbout(event, later);
     byKind
@@ -102,14 +105,14 @@ function refute(reason: Reason, asOf: number, runAt: (time: number) => InlineRun
   }
 }
 
-/** The instants, as `member:time`, in which a member handled several inputs. Its state between them cannot be read from outside. */
+/** The instants, as `member:time`, in which a member handled several inputs or stopped. Its state within them cannot be read from outside. */
 function crowdedInstants(events: readonly CausalEvent[]): Set<string> {
   const [once, twice] = [new Set<string>(), new Set<string>()];
   for (const event of events) {
     const isLocal = event.kind === 'fsync' || event.kind === 'arrival' || event.kind === 'stop';
     const member = event.kind === 'receive' ? event.to : isLocal ? event.member : 0;
     const key = `${member}:${event.at}`;
-    if (member !== 0) (once.has(key) ? twice : once).add(key);
+    if (member !== 0) (once.has(key) || event.kind === 'stop' ? twice : once).add(key);
   }
   return twice;
 }
