@@ -3,7 +3,7 @@
 const QUOTED = String.raw`'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]`;
 const HERE_DOCUMENT = String.raw`(?<!<)<<-?[ \t]*['"\\]?(?<end>\w+)[^]*?\n\t*\k<end>(?=\n|$)`;
 const COMMENT = String.raw`(?<![^\s;&|()])#.*`;
-/** What may precede the name of a command. */
+/** The tokens that may precede a command name. */
 const COMMAND_START = String.raw`(?<=(?:^|[\n;&|({)\x60])[ \t]*(?:(?:do|then|else|elif|if|while|until|time|sudo|!|\w+=\S*)[ \t]+)*)`;
 /** A member that follows an operator: a number that is not the start of a file name such as `3.log`, `leader` or `all`. */
 const MEMBER = String.raw`["']?(?:n?[\d０-９]+|leader|all)(?![\w./])`;

@@ -131,7 +131,7 @@ export type Effect =
   /** Offers the user a new cluster restored from a snapshot file. */
   | { readonly type: 'offerRestore'; readonly path: string };
 
-/** What became of a `fault` line. */
+/** The result of a `fault` line. */
 export interface FaultResult {
   /** For standard output if `exit` is 0, otherwise for standard error. */
   readonly output: string;

@@ -88,7 +88,7 @@ function leastCutMember({ links, cause }: { readonly links: Links; readonly caus
   return ordinalsBetween(0, members).reduce((best, ordinal) => (cuts(ordinal) <= cuts(best) ? ordinal : best));
 }
 
-/** Cuts the additional members off from whoever `model` is cut off from. */
+/** Gives the additional members the same cut links as `model`. */
 function copiesOf(links: Links, model: number, additional: readonly number[]): readonly LinkCopy[] {
   return links
     .filter((link) => link.includes(model))

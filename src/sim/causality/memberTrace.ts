@@ -10,7 +10,7 @@ import { type EventRef, memberRef } from './eventRef.ts';
 import type { TxnOutcome } from './events.ts';
 import { changeOf, type EventBody, type Recording, recall, record, type SpanFilter } from './recording.ts';
 
-/** What is known of an output when the member produces it. It becomes an event when the kernel sends it. */
+/** A member's output, recorded when it is produced. It becomes an event when the kernel sends it. */
 export interface Attribution {
   readonly order: number;
   readonly cause: EventRef;

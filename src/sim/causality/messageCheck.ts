@@ -9,7 +9,7 @@ import { clockOf, type Host, ordinalOf, tickLengthOf } from '../host/index.ts';
 import type { Check, LogPosition, ProgressMark, VoteCheck } from './checks.ts';
 import { configurationOf, type RaftState, raftStateOf, tallyOf } from './raftState.ts';
 
-/** What a step may change, read before it. */
+/** The state that a step may change, read before the step. */
 export interface StepStart {
   readonly state: RaftState;
   readonly lead: MemberId;

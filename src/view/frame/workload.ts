@@ -1,4 +1,4 @@
-/** What the view knows of the background workload: its results per second, and which log entries are its routine traffic. */
+/** The view state of the background workload: its results per second, and which log entries are its routine traffic. */
 import { isWorkloadCall, OUTCOME_CODE, ROW_KIND, type Row, SECOND, workloadCallStart } from '../../sim/index.ts';
 import { entryText } from './entryTexts.ts';
 import type { Frame, MemberFrame, WorkloadSample } from './frame.ts';

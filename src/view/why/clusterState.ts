@@ -17,7 +17,7 @@ import {
 import { describeMessageFault, type RaftRequest, ruleAgainstRequest } from '../frame/messageRules.ts';
 import type { QuorumCount, Reason } from './reasons.ts';
 
-/** What every explanation reads. It covers the events before `time`. */
+/** The context of every explanation. It covers the events before `time`. */
 export interface WhyContext {
   readonly history: History;
   readonly log: EventLog;

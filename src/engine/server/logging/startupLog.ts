@@ -27,7 +27,7 @@ export function commandLineOf(config: MemberConfig): readonly string[] {
   return config.isJoining ? [...args, '--initial-cluster-state=existing'] : args;
 }
 
-/** What `--force-new-cluster` found on the disk: the commit index, and the number of entries after it. */
+/** The disk state at `--force-new-cluster`: the commit index, and the number of entries after it. */
 export interface ForcedStart {
   readonly commit: number;
   readonly discarded: number;

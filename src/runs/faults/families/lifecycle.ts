@@ -1,4 +1,4 @@
-/** What an operator does to a member: a graceful shutdown, deleting its data directory, and a start with one of etcd's flags. */
+/** Member lifecycle faults: a graceful shutdown, deleting its data directory, and a start with one of etcd's flags. */
 import { MEMBER_FIELD, requiredField } from '../row/fields.ts';
 import { type FaultContext, type FaultText, type LineForm, lineForm, MEMBERS_OR_REMOVED, type Operand } from '../row/operands.ts';
 import { type FaultRows, forEachMember } from '../row/row.ts';

@@ -2,7 +2,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { SequenceFilter, SequenceKind, TimeRange } from '../../../view/index.ts';
 
-/** What moves the range: the latest activity up to the playhead, the playhead itself, or only the user. */
+/** The follow mode of the range: the latest activity up to the playhead, the playhead itself, or only the user. */
 export type FollowMode = 'activity' | 'playhead' | 'off';
 
 export interface SequenceView {

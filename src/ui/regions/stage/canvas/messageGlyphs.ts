@@ -205,7 +205,7 @@ export function drawSlash(pen: Pen, kind: GlyphKind, size: number, fault: string
   line(pen, [-12.5 * k, 11 * k], [12.5 * k, -11 * k]);
 }
 
-/** What a fault has done to a message that is still on its way. */
+/** A fault's effect on a message in flight. */
 export type FaultBadge = 'held' | 'delayed' | 'duplicated';
 
 export function faultBadgeOf({ fault, lostAt }: Pick<Flight, 'fault' | 'lostAt'>): FaultBadge | undefined {

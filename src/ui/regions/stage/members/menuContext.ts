@@ -1,4 +1,4 @@
-/** What the items of a member's or link's menu are built from. */
+/** The context from which member and link menu items are built. */
 import type { Frame } from '../../../../view/index.ts';
 import type { AppActions } from '../../../core/actions/appActions.ts';
 import type { useMessages } from '../../../core/appContext.tsx';

@@ -1,4 +1,4 @@
-/** What has become of a message at the playhead: unsent, in flight, or handled, with the deciding check and the replies. `Why` explains a loss. */
+/** A message's status at the playhead: unsent, in flight, or handled, with the deciding check and the replies. `Why` explains a loss. */
 import type { inspectorMessages } from '../../../../../i18n/index.ts';
 import { type Check, isPaused, type MessageDetails, type MessageFate, type MessageName } from '../../../../../view/index.ts';
 import { formatClock } from '../../../../components/format/formatTime.ts';
