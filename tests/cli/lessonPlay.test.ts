@@ -36,6 +36,12 @@ it('resolves leader when a fault line runs, and fails if there is none', async (
   await expect(play('- do: [stop leader, wait 1ms, pause leader]')).rejects.toThrow('FILE:5: do: there is no leader now');
 });
 
+it('refuses a fault of a client that has run no command', async () => {
+  await expect(play('- do: [n1$ watch x, pause client 2]')).rejects.toThrow('there is no client 2');
+  const { scenes } = await play('- do: [n1$ watch x, pause client 1]');
+  expect(scenes[0]?.journal.at(-1)?.action).toEqual({ type: 'pauseClient', client: 1 });
+});
+
 it('counts a crash or a start in the same instant when it checks whether a member is running', async () => {
   const { scenes } = await play('- do: [stop 2, wipe 2, stop 1, start 1 --force-new-cluster]');
   expect(scenes[0]?.journal.map(({ action }) => action.type)).toEqual(['crash', 'wipe', 'crash', 'forceNewCluster']);

@@ -68,6 +68,11 @@ export class CommandRunner {
     this.#epochMs = epochMs;
   }
 
+  /** Each command has its own client, numbered from 1. */
+  hasClient(client: number): boolean {
+    return client <= this.#clients;
+  }
+
   /** Starts a command; call {@link settle} next. @param memberIds hex ids by member name, for `$n1` */
   start(line: CommandLine, memberIds: Readonly<Record<string, string>>): void {
     const caller = this.#callers.of(++this.#clients);

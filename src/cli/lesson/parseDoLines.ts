@@ -84,8 +84,8 @@ export function membersIn(line: CommandLine | LessonFault): readonly number[] {
 }
 
 /** The simulation's actions for a fault, at the run's current state. */
-export function actionsOf({ node, fault }: LessonFault, run: InlineRun): readonly Action[] {
+export function actionsOf({ node, fault }: LessonFault, run: InlineRun, hasClient: (client: number) => boolean): readonly Action[] {
   const members = run.kernel.members.map(({ ordinal }) => ordinal);
-  const actions = faultsOfLine(fault, { ...controlContextOf(run), dialect: 'lesson', members, hasClient: () => true });
+  const actions = faultsOfLine(fault, { ...controlContextOf(run), dialect: 'lesson', members, hasClient });
   return actions.ok ? actions.value : node.refuse(actions.error.en);
 }

@@ -140,7 +140,8 @@ export class ScenePlayer {
     // The reader assumed that every earlier `member add` succeeds.
     const missing = membersIn(line).find((member) => !this.#isMember(member));
     if (missing !== undefined) line.node.refuse(`n${missing} is not a member: no member add for it has succeeded yet`);
-    if (line.type === 'fault') for (const action of actionsOf(line, this.run)) actInline(this.run, action);
+    if (line.type === 'fault')
+      for (const action of actionsOf(line, this.run, (client) => this.commands.hasClient(client))) actInline(this.run, action);
     else {
       this.commands.start(line, Object.fromEntries(members.map(({ ordinal, id }) => [`n${ordinal}`, formatHex(id)])));
       await this.commands.settle();
