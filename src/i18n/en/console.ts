@@ -44,6 +44,7 @@ export const console = {
   standsWith: ([line = '', next, ...more]: readonly string[]) =>
     `On play: ${line}${next === undefined ? '' : `, then ${next}`}${more.length === 0 ? '' : ` and ${more.length} more`}`,
   /** Shown beside the button that cancels the command. */
+  pausedPlaceholder: 'This client is paused. Resume it in its menu.',
   waitsShort: (line: string) => `waiting: ${line}`,
   watchesShort: (line: string) => `running: ${line}`,
   watches: (line: string) => `${line} is running. Ctrl-C stops it.`,

@@ -146,6 +146,8 @@ export const stage = {
     full: 'The limit is nine members',
   },
   /** Shown below a membership change that etcd does not accept yet. */
+  clientsPaused: (numbers: string) => `client ${numbers} paused`,
+  clientsIsolated: (numbers: string) => `client ${numbers} cut off`,
   notBefore: (clock: string) => `Available from ${clock}, 5 s after the members connected`,
   memberVerbs: (name: string) => `Actions for ${name}`,
 

@@ -41,6 +41,7 @@ export const console: typeof english = {
   waits: (line) => `${line} 等待响应中，按 Ctrl-C 取消。`,
   standsWith: ([line = '', next, ...more]) =>
     `播放后继续：${line}${next === undefined ? '' : `，然后 ${next}`}${more.length === 0 ? '' : `，还有 ${more.length} 行`}`,
+  pausedPlaceholder: '此客户端已暂停，可在它的菜单中恢复。',
   waitsShort: (line) => `等待中：${line}`,
   watchesShort: (line) => `运行中：${line}`,
   watches: (line) => `${line} 运行中，按 Ctrl-C 结束。`,

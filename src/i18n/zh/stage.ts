@@ -129,6 +129,8 @@ export const stage: typeof english = {
     lastVoter: '它是唯一的投票节点',
     full: '最多支持 9 个节点',
   },
+  clientsPaused: (numbers) => `客户端 ${numbers} 已暂停`,
+  clientsIsolated: (numbers) => `客户端 ${numbers} 已断网`,
   notBefore: (clock) => `${clock} 起可用（节点需连接满 5 秒）`,
   memberVerbs: (name) => `${name} 的操作`,
 

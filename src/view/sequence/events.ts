@@ -120,7 +120,7 @@ export interface FaultBand {
   readonly to: number;
   readonly description: ActionDescription;
   /** The lanes that it covers. For a partition: the smaller side. */
-  readonly members: readonly number[];
+  readonly members: readonly Lane[];
 }
 
 /** A lane is a member's ordinal, or the negated ordinal of a client. 0 is no lane. */

@@ -87,14 +87,20 @@ export function addFault(state: FaultBands, fault: Fault, id: number, time: numb
     case 'healMessages':
       end(linkEffects('rule', fault.links, ''));
       return;
+    case 'pauseClient':
+    case 'isolateClient':
+      begin([`${fault.type}/${fault.client}/`], [-fault.client]);
+      return;
+    case 'resumeClient':
+      end([`pauseClient/${fault.client}/`]);
+      return;
+    case 'rejoinClient':
+      end([`isolateClient/${fault.client}/`]);
+      return;
     case 'dropMessage':
     case 'delayMessage':
     case 'duplicateMessage':
     case 'dropNext':
-    case 'pauseClient':
-    case 'resumeClient':
-    case 'isolateClient':
-    case 'rejoinClient':
     case 'electionTimeout':
       return;
     default:

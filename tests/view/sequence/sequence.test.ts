@@ -15,6 +15,7 @@ import {
   sequenceEvents,
   sequenceOf,
 } from '../../../src/view/index.ts';
+import { addFault } from '../../../src/view/sequence/faultBands.ts';
 import { createSceneRun } from '../../ui/inlineRun.ts';
 
 const ALL = { hidden: [] };
@@ -82,6 +83,14 @@ describe('the sequence model', { tags: 'long' }, () => {
       { description: { is: 'isolate' }, members: [5], to: Number.POSITIVE_INFINITY },
     ]);
     expect(faultBandsIn(index, { from: 0, to: 2_000_000 })).toEqual([]);
+  });
+
+  it('has a band on the lane of a paused client', () => {
+    const state = { bands: [], active: new Map(), startedAt: new Map() };
+    addFault(state, { type: 'pauseClient', client: 2 }, 0, 10);
+    addFault(state, { type: 'rejoinClient', client: 2 }, 1, 20);
+    addFault(state, { type: 'resumeClient', client: 2 }, 2, 30);
+    expect(state.bands).toMatchObject([{ members: [-2], from: 10, to: 30 }]);
   });
 
   it('finds a write whole, also during the idle time after it', async () => {

@@ -1,6 +1,6 @@
 /** A pane's bottom row: the prompt sign, the input and the buttons beside it. */
 import { useMessages } from '../../core/appContext.tsx';
-import { PHONE, useMedia, usePageState, useRun, useRunState } from '../../core/hooks.ts';
+import { PHONE, useFrame, useMedia, usePageState, useRun, useRunState } from '../../core/hooks.ts';
 import { type ConsoleStore, type ConsoleTab, unreadError } from '../../core/stores/consoles.ts';
 import type { CompletionList } from './Completions.tsx';
 import styles from './ConsolePane.module.css';
@@ -48,10 +48,12 @@ export function CommandLine({
   const followedKey = usePageState((state) => state.followedKey);
   // A request that has been sent by stepping no longer waits for play.
   const isHeld = useRunState((state) => !state.playing && state.waiting.some((action) => action.type === 'call'));
+  const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(tab.client));
   const busy = atLive && tab.session.running !== undefined;
 
   const placeholder = (): string => {
     if (removed !== undefined && atLive && !busy) return phone ? messages.console.removedShort : messages.console.removed(name);
+    if (isPaused && busy) return messages.console.pausedPlaceholder;
     const error = open || busy || !atLive ? undefined : unreadError(tab);
     const time = !atLive ? 'past' : isHeld ? 'stands' : 'live';
     return error ?? placeholderOf(messages, tab, time, followedKey, phone ? (open ? 'sheet' : 'line') : 'desk');

@@ -5,6 +5,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState, useRun, useRunState, useScreenReaderFrame, useSelection, useStageTool } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { CallLabel } from './canvas/CallLabel.tsx';
+import { ClientFaultLabels } from './canvas/ClientFaultLabels.tsx';
 import { FlightTooltip, useFlightTooltip } from './canvas/FlightTooltip.tsx';
 import { StageCanvas } from './canvas/StageCanvas.tsx';
 import { useCallClick } from './canvas/useCallClick.ts';
@@ -127,6 +128,7 @@ function Cluster({ box }: { readonly box: Box }) {
       <StageCanvas className={styles.canvas} layout={layout} sunk={partitions.sunk} lit={lit} />
       <IslandLabels islands={partitions.islands} />
       <IslandLetters letters={partitions.letters} layout={layout} />
+      <ClientFaultLabels />
       {mode === 'none' && !isOverLink && (
         <WithFrame>
           {(now) => <CallLabel frame={now} layout={layout} captions={partitions.captions} walls={partitions.walls} />}
