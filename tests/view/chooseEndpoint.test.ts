@@ -25,9 +25,10 @@ import {
   type MemberFrame,
   project,
   type RequestNeed,
+  reconfigAllowedAt,
   record,
 } from '../../src/view/index.ts';
-import { cutBetween, frameOf, memberOf } from './buildFrame.ts';
+import { cutBetween, frameOf, memberOf, quietFrame } from './buildFrame.ts';
 
 const NAMES = Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`);
 
@@ -139,3 +140,10 @@ function isRefused(run: InlineRun, member: number, wish: RequestNeed): boolean {
   const { news } = advanceInline(copy, copy.kernel.now + 50 * MILLISECOND);
   return JSON.stringify(news).includes('unhealthyCluster');
 }
+
+it('predicts no time for a membership change while a link is slow', () => {
+  const frame = { ...quietFrame(3, 1), time: SECOND };
+  expect(reconfigAllowedAt(frame, { type: 'add' })).toBeGreaterThan(5 * SECOND);
+  const slow = { ...frame, faults: { ...frame.faults, latencies: { '1>2': 400 * MILLISECOND } } };
+  expect(reconfigAllowedAt(slow, { type: 'add' })).toBeUndefined();
+});

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { formatDiagnosis } from '../../src/i18n/formatDiagnosis.ts';
 import { ENGLISH, loadMessages } from '../../src/i18n/index.ts';
-import { diagnoseMember, type Frame } from '../../src/view/index.ts';
-import { callOf, quietFrame } from './buildFrame.ts';
+import { diagnoseMember, type Frame, type MemberFrame, quorumStatusOf } from '../../src/view/index.ts';
+import { callOf, logOf, quietFrame } from './buildFrame.ts';
 import { pageSentences } from './pageSentences.tsx';
 
 function pausing(...paused: number[]): Frame {
@@ -19,6 +19,13 @@ test('the headline and the quorum card', () => {
   );
   expect(textOf({ ...pausing(2), calls: [] })).toContain('Entry 3 applied on 3 of 3 members');
   expect(textOf(pausing(2, 3))).toContain('Resume n2 or n3.');
+});
+
+test('a voter’s row on the quorum card', () => {
+  const frame = { ...pausing(3), calls: [] };
+  const leader = { ...(frame.members[0] as MemberFrame), log: logOf('1 1 1 1') };
+  const status = quorumStatusOf({ ...frame, members: frame.members.with(0, leader) });
+  expect(JSON.stringify(status)).toContain('"name":"n3","state":"paused"');
 });
 
 test('the hint after a timeout', async () => {

@@ -12,7 +12,9 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
   },
   start: {
     label: ({ who }) => [`start ${who}`, who],
-    done: ({ who }) => `${who} started`,
+    // A start can fail, and this text is shown before the outcome is known.
+    done: ({ who }) => `Starting ${who}`,
+    branch: ({ who }) => `${who} started`,
     leftOut: ({ who }) => `${who} not started`,
   },
   shutdown: {
@@ -30,13 +32,13 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
   },
   startExisting: {
     label: ({ who }) => [`start ${who} (existing)`, `start ${who}`, who],
-    done: ({ who }) => `${who} started with --initial-cluster-state existing`,
+    done: ({ who }) => `Starting ${who} with --initial-cluster-state existing`,
     branch: ({ who }) => `${who} started (existing)`,
     leftOut: ({ who }) => `${who} not started`,
   },
   forceNewCluster: {
     label: ({ who }) => [`force new cluster on ${who}`, `force ${who}`, who],
-    done: ({ who }) => `${who} started with --force-new-cluster`,
+    done: ({ who }) => `Starting ${who} with --force-new-cluster`,
     branch: ({ who }) => `new cluster on ${who}`,
     leftOut: ({ who }) => `no new cluster on ${who}`,
   },

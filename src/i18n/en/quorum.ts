@@ -3,7 +3,7 @@ import { list, listWithVerb } from './lists.ts';
 
 const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 const entries = (from: number, to: number) => (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
-const OFFLINE = { unreachable: 'cut off', blocked: 'in fsync', stopped: 'down', joining: 'not started' };
+const OFFLINE = { unreachable: 'cut off', blocked: 'in fsync', paused: 'paused', stopped: 'down', joining: 'not started' };
 
 export const quorum = {
   region: 'Quorum',

@@ -12,7 +12,7 @@ export const actions: typeof english = {
   },
   start: {
     label: ({ who }) => [`启动 ${who}`, who],
-    done: ({ who }) => `${who} 已启动`,
+    done: ({ who }) => `正在启动 ${who}`,
     branch: ({ who }) => `${who} 启动`,
     leftOut: ({ who }) => `${who} 未启动`,
   },
@@ -31,13 +31,13 @@ export const actions: typeof english = {
   },
   startExisting: {
     label: ({ who }) => [`启动 ${who}（existing）`, `启动 ${who}`, who],
-    done: ({ who }) => `已用 --initial-cluster-state existing 启动 ${who}`,
+    done: ({ who }) => `正在用 --initial-cluster-state existing 启动 ${who}`,
     branch: ({ who }) => `${who} 启动（existing）`,
     leftOut: ({ who }) => `${who} 未启动`,
   },
   forceNewCluster: {
     label: ({ who }) => [`${who} 强制建立新集群`, `${who} 新集群`, who],
-    done: ({ who }) => `已用 --force-new-cluster 启动 ${who}`,
+    done: ({ who }) => `正在用 --force-new-cluster 启动 ${who}`,
     branch: ({ who }) => `${who} 强制建立新集群`,
     leftOut: ({ who }) => `${who} 未建立新集群`,
   },

@@ -4,7 +4,7 @@ import type { quorum as english } from '../en/quorum.ts';
 const list = (names: readonly string[]) => names.join('、');
 const range = (from: number, to: number) => (from === to ? String(from) : `${from}–${to}`);
 const nodes = (hasLearners: boolean) => (hasLearners ? '投票节点' : '节点');
-const OFFLINE = { unreachable: '不可达', blocked: '等待 fsync', stopped: '已停止', joining: '未启动' };
+const OFFLINE = { unreachable: '不可达', blocked: '等待 fsync', paused: '已暂停', stopped: '已停止', joining: '未启动' };
 
 export const quorum: typeof english = {
   region: '多数派',

@@ -1,5 +1,6 @@
 /** Chooses the member to which the UI sends a request, and predicts when etcd will accept a membership change. */
 import { isLinked, PEER_TIMEOUT, pairIndex } from '../../sim/index.ts';
+import { linkDelayOf } from './faultSelectors.ts';
 import type { Frame, MemberFrame } from './frame.ts';
 import { topLeader } from './lookup.ts';
 import { canLead, leaderWithQuorum, reaches } from './reachability.ts';
@@ -45,10 +46,15 @@ export function betterEndpoint(frame: Frame, member: number, need: RequestNeed =
 /** The earliest time at which any serving member accepts a membership change, virtual µs; undefined if now, or unknown. */
 export function reconfigAllowedAt(frame: Frame, need: RequestNeed): number | undefined {
   const leader = leaderWithQuorum(frame);
-  if (leader === undefined || hasUnnoticedRestart(frame)) return undefined;
+  if (leader === undefined || hasUnnoticedRestart(frame) || hasSlowLink(frame)) return undefined;
   const serving = frame.members.filter((one) => one.isVoter && reaches(frame, one, leader));
   const opens = Math.min(...serving.map((one) => memberAcceptsReconfigAt(frame, one, need) ?? Number.POSITIVE_INFINITY));
   return opens > frame.time && Number.isFinite(opens) ? opens : undefined;
+}
+
+/** On a slow link the handshake takes longer than `MIN_CONNECTED_TIME` allows for. */
+function hasSlowLink(frame: Frame): boolean {
+  return frame.members.some((one) => frame.members.some((other) => linkDelayOf(frame, one.ordinal, other.ordinal) !== undefined));
 }
 
 /**

@@ -23,12 +23,22 @@ export type BallotState =
   | 'ignored'
   | 'unreachable'
   | 'blocked'
+  | 'paused'
   | 'stopped'
   /** It has never run. */
   | 'joining';
 
 /** States from which no vote can come any more. */
-const CLOSED: readonly BallotState[] = ['refusalSent', 'refused', 'ignored', 'unreachable', 'blocked', 'stopped', 'joining'];
+const CLOSED: readonly BallotState[] = [
+  'refusalSent',
+  'refused',
+  'ignored',
+  'unreachable',
+  'blocked',
+  'paused',
+  'stopped',
+  'joining',
+];
 /** The voter received the request and did not grant it. */
 const REFUSED: readonly BallotState[] = ['refusalSent', 'refused', 'ignored'];
 /** Votes that the candidate has, or will have unless a message is lost. */

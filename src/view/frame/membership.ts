@@ -21,8 +21,8 @@ export function idleState({ hasStarted }: MemberFrame): 'stopped' | 'joining' {
 }
 
 /** Why a member that is not up takes no part in a quorum. */
-export function absenceOf(member: MemberFrame): 'stopped' | 'joining' | 'blocked' {
-  return member.health === 'blocked' ? 'blocked' : idleState(member);
+export function absenceOf(member: MemberFrame): 'stopped' | 'joining' | 'blocked' | 'paused' {
+  return member.health === 'blocked' || member.health === 'paused' ? member.health : idleState(member);
 }
 
 /** A member's state in one word. */

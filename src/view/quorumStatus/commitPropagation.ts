@@ -8,7 +8,16 @@ import { isRoutineTraffic } from '../frame/workload.ts';
 import type { QuorumStatusData, SpreadState } from './types.ts';
 import { nameEntry, sortVoters } from './voterLists.ts';
 
-const SPREAD_ORDER: readonly SpreadState[] = ['applied', 'committed', 'behind', 'unreachable', 'blocked', 'stopped', 'joining'];
+const SPREAD_ORDER: readonly SpreadState[] = [
+  'applied',
+  'committed',
+  'behind',
+  'unreachable',
+  'blocked',
+  'paused',
+  'stopped',
+  'joining',
+];
 
 export function propagationStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const index = leader.commitIndex;

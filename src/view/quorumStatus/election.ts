@@ -21,6 +21,7 @@ const BALLOT_ORDER: readonly BallotState[] = [
   'ignored',
   'unreachable',
   'blocked',
+  'paused',
   'stopped',
   'joining',
 ];

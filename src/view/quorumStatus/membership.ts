@@ -42,7 +42,7 @@ export function transferStatus(frame: Frame): QuorumStatusData | undefined {
     : { type: 'transfer', leader: leader.name, to: to.name, term: leader.term };
 }
 
-const REACH_ORDER: readonly ReachState[] = ['reached', 'unreachable', 'blocked', 'stopped', 'joining'];
+const REACH_ORDER: readonly ReachState[] = ['reached', 'unreachable', 'blocked', 'paused', 'stopped', 'joining'];
 
 export function jointStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const reach = (member: MemberFrame): ReachState => {

@@ -24,12 +24,13 @@ const DISK_ORDER: readonly DiskState[] = [
   'appendDropped',
   'unreachable',
   'blocked',
+  'paused',
   'stopped',
   'joining',
 ];
 
 /** States from which no acknowledgement can come. */
-const OUT_OF_REACH: readonly DiskState[] = ['unreachable', 'blocked', 'stopped', 'joining'];
+const OUT_OF_REACH: readonly DiskState[] = ['unreachable', 'blocked', 'paused', 'stopped', 'joining'];
 
 export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const end = logEnd(leader.log);

@@ -31,15 +31,16 @@ export type DiskState =
   | 'unreachable'
   /** It waits for an fsync that outlasts an election timeout. */
   | 'blocked'
+  | 'paused'
   | 'stopped'
   /** It has never run. */
   | 'joining';
 
 /** How far a commit has propagated to one member. */
-export type SpreadState = 'applied' | 'committed' | 'behind' | 'unreachable' | 'blocked' | 'stopped' | 'joining';
+export type SpreadState = 'applied' | 'committed' | 'behind' | 'unreachable' | 'blocked' | 'paused' | 'stopped' | 'joining';
 
 /** Whether a leader reaches a voter. */
-export type ReachState = 'reached' | 'unreachable' | 'blocked' | 'stopped' | 'joining';
+export type ReachState = 'reached' | 'unreachable' | 'blocked' | 'paused' | 'stopped' | 'joining';
 
 export interface Voter<State> {
   readonly member: number;
@@ -134,7 +135,7 @@ export type QuorumStatusData =
       /** The highest vote count of any candidate. */
       readonly best: number;
       /** `vote`: the candidate that each voted for; '' = none. */
-      readonly voters: readonly (Voter<'itself' | 'other' | 'none' | 'blocked' | 'stopped' | 'joining'> & {
+      readonly voters: readonly (Voter<'itself' | 'other' | 'none' | 'blocked' | 'paused' | 'stopped' | 'joining'> & {
         readonly vote: string;
       })[];
       readonly next: string;

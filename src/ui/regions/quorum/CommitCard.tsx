@@ -94,6 +94,7 @@ const DISK_STYLES = {
   waiting: 'open',
   unreachable: 'off',
   blocked: 'off',
+  paused: 'off',
   stopped: 'off',
   joining: 'off',
 } as const;

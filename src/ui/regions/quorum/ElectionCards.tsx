@@ -88,7 +88,15 @@ export function SplitVoteCard({ fact, messages }: FactProps<'tie'>) {
   );
 }
 
-const SPLIT_VOTE_STYLES = { itself: 'full', other: 'tint', none: 'open', blocked: 'off', stopped: 'off', joining: 'off' } as const;
+const SPLIT_VOTE_STYLES = {
+  itself: 'full',
+  other: 'tint',
+  none: 'open',
+  blocked: 'off',
+  paused: 'off',
+  stopped: 'off',
+  joining: 'off',
+} as const;
 
 const BALLOT_STYLES = {
   itself: 'full',
@@ -103,6 +111,7 @@ const BALLOT_STYLES = {
   ignored: 'crossed',
   unreachable: 'off',
   blocked: 'off',
+  paused: 'off',
   stopped: 'off',
   joining: 'off',
 } as const;

@@ -95,7 +95,7 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
 }
 
 function reachAppearance(
-  state: 'reached' | 'unreachable' | 'blocked' | 'stopped' | 'joining',
+  state: 'reached' | 'unreachable' | 'blocked' | 'paused' | 'stopped' | 'joining',
   messages: QuorumMessages,
 ): VoterAppearance {
   if (state === 'reached') return { label: '', look: 'full' };
@@ -108,6 +108,7 @@ const SPREAD_STYLES = {
   behind: 'tint',
   unreachable: 'off',
   blocked: 'off',
+  paused: 'off',
   stopped: 'off',
   joining: 'off',
 } as const;
