@@ -1,5 +1,5 @@
 /** `etcdscope sim`: runs seeded random workloads under random faults, and checks all invariants. */
-import { CHAOS_KINDS, SECOND } from '../sim/index.ts';
+import { CHAOS_KINDS, SECOND, UNSAFE_SWITCHES } from '../sim/index.ts';
 import { invocationOf } from './shared/installation.ts';
 import { type ParsedArgs, runCommand } from './shared/parseArguments.ts';
 import { describeViolation } from './sim/describeViolation.ts';
@@ -19,7 +19,8 @@ back from every member. Runs are deterministic: the same options give exactly th
   --duration T       virtual duration of the workload and faults, such as 500ms or 2m (default 20s)
   --faults LIST      names from --list, separated by commas; all; or none (default crash,cut,partition)
   --faults chaos     the seed chooses a mix of faults, the snapshot count and, unless given, --members (3 to 7) and --storage
-  --list             print the names of the faults
+  --unsafe LIST      switch off safety rules, by names separated by commas, such as no-fsync
+  --list             print the names of the faults; with --json also those of the unsafe switches
   --clients N        number of clients, 1 to 50 (default 4)
   --rate N           total calls per virtual second, 0 to 1000 (default 10)
   --storage MODE     disk writes: sync, as in etcd, or async (default sync)
@@ -62,7 +63,9 @@ process.exitCode = runCommand({ name: 'sim', help: HELP, known: SIM_OPTIONS }, p
 function main(args: ParsedArgs): number {
   const config = readSimConfig(args);
   if (args.flags.has('list'))
-    process.stdout.write(`${config.isJson ? JSON.stringify({ faults: FAULT_KINDS }) : FAULT_KINDS.join('\n')}\n`);
+    process.stdout.write(
+      `${config.isJson ? JSON.stringify({ faults: FAULT_KINDS, unsafe: UNSAFE_SWITCHES }) : FAULT_KINDS.join('\n')}\n`,
+    );
   else if (isChildProcess()) serveSeeds(config);
   else {
     void runAndPrint(config).then((exitCode) => {
@@ -121,6 +124,7 @@ function toJson(results: readonly RunResult[], config: SimConfig): Record<string
           rate: config.common.rate,
           storage: config.common.storage,
           quota: config.common.quotaBytes, // JSON omits it if undefined
+          unsafe: config.common.unsafe?.length ? config.common.unsafe : undefined,
         };
   const options = { ...settings, ok: results.every(({ report }) => report.violations.length === 0) };
   return runs.length === 1 && only !== undefined ? { ...options, ...only } : { ...options, runs };

@@ -17,8 +17,7 @@ import {
 } from '../base/index.ts';
 import { compress, decompress } from './compression/arithmeticCoder.ts';
 import { primedModel } from './compression/primingText.ts';
-import { formatVersionOf } from './format/journal.ts';
-import { writeRun } from './format/run.ts';
+import { formatVersionOf, writeRun } from './format/run.ts';
 import type { RunReadError } from './model/errors.ts';
 import { MAX_LINK_CHARACTERS, MAX_LINK_JSON_BYTES } from './model/limits.ts';
 import { LATEST_FORMAT_VERSION, type SavedRun } from './model/savedRun.ts';
@@ -29,7 +28,7 @@ export function encodeRunLink(run: SavedRun): Result<string, Extract<RunReadErro
   const text = utf8Encode(JSON.stringify(writeRun(run)));
   if (text.length > MAX_LINK_JSON_BYTES)
     return fail({ code: 'long', unit: 'bytes', count: text.length, most: MAX_LINK_JSON_BYTES });
-  const payload = `${formatVersionOf(run.journal)}${toBase64Url(compress(text, primedModel()))}`;
+  const payload = `${formatVersionOf(run)}${toBase64Url(compress(text, primedModel()))}`;
   const address = payload + checksum(payload);
   const [count, most] = [address.length, MAX_LINK_CHARACTERS];
   return count > most ? fail({ code: 'long', unit: 'characters', count, most }) : ok(address);

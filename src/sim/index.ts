@@ -51,9 +51,7 @@ export {
   type ClientNotification,
   createKernel,
   type EntryRecord,
-  ETCD_RULES,
   type Kernel,
-  type KernelRules,
   loadJournal,
   type MemberException,
   memberCount,
@@ -85,6 +83,7 @@ export * from './run/initialCluster.ts';
 export * from './run/messageFaults.ts';
 export * from './run/scenario.ts';
 export * from './run/trace.ts';
+export * from './run/unsafeSwitches.ts';
 export {
   DEFAULT_WORKLOAD,
   isWorkloadCall,
@@ -106,3 +105,4 @@ export {
   serializeCluster,
   serializeHost,
 } from './serializeCluster.ts';
+export { ETCD_RULES, type KernelRules, type PlainMemberConfig, withRules } from './unsafe/brokenRules.ts';

@@ -7,7 +7,6 @@ import {
   cloneKernel,
   createKernel,
   type Kernel,
-  type KernelRules,
   loadJournal,
   memberCount,
   type Pacing,
@@ -18,6 +17,7 @@ import {
 import type { Action, JournalEntry } from './run/action.ts';
 import type { Scenario, SimTime } from './run/scenario.ts';
 import type { StopAt } from './run/trace.ts';
+import type { KernelRules } from './unsafe/brokenRules.ts';
 
 export interface InlineRun {
   readonly kernel: Kernel;

@@ -1,29 +1,28 @@
 /**
  * Serializes a run in mid-execution as plain data, from which it continues identically elsewhere. It omits what the receiver
- * already has: the scenario, the journal, and etcd's rules, which are functions.
+ * already has: the scenario, the journal, and the rules, which are functions and follow from the scenario's switches.
  */
 import { assert, deepEqual } from '../base/index.ts';
 import type { DiskRecord } from '../engine/server/index.ts';
 import type { Disk } from './environment/disk.ts';
 import type { Host } from './host/index.ts';
 import type { InlineRun } from './inlineDriver.ts';
-import { ETCD_RULES, type Kernel } from './kernel/index.ts';
+import type { Kernel } from './kernel/index.ts';
 import type { JournalEntry } from './run/action.ts';
 import type { Scenario } from './run/scenario.ts';
+import { type PlainMemberConfig, rulesOf, withRules } from './unsafe/brokenRules.ts';
 
 export type SerializedKernel = Omit<Kernel, 'scenario' | 'rules' | 'journal'>;
 
-type WithoutRules<T> = Omit<T, 'raftRules' | 'serverRules' | 'rules'>;
-
 export interface SerializedHost extends Omit<Host, 'config' | 'member'> {
-  readonly config: Omit<Host['config'], 'member'> & { readonly member: WithoutRules<Host['config']['member']> };
-  readonly member: Omit<Host['member'], 'config' | 'raft'> & { readonly raft: WithoutRules<Host['member']['raft']> };
+  readonly config: Omit<Host['config'], 'member'> & { readonly member: PlainMemberConfig };
+  readonly member: Omit<Host['member'], 'config' | 'raft'> & { readonly raft: Omit<Host['member']['raft'], 'rules'> };
 }
 
 /** Call only between two advances. The result shares the kernel's state, so pack or post it before the kernel continues. */
 export function serializeKernel(kernel: Kernel): SerializedKernel {
-  const { scenario: _scenario, rules, journal: _journal, ...stored } = kernel;
-  assert(rules === ETCD_RULES, 'a serialized cluster uses the default rules');
+  const { scenario, rules, journal: _journal, ...stored } = kernel;
+  assert(deepEqual(rules, rulesOf(scenario.unsafe)), 'a serialized cluster has the rules of its scenario');
   const share = sharedSnapshots();
   return { ...stored, members: stored.members.map((member) => ({ ...member, disk: share(member.disk) })) };
 }
@@ -52,7 +51,7 @@ export function deserializeKernel(stored: SerializedKernel, scenario: Scenario, 
   // Executed entries that are not given remain holes, so that `order` stays valid.
   const whole = new Array<JournalEntry>(stored.done);
   for (const entry of journal) whole[entry.order] = entry;
-  return { ...stored, scenario, rules: ETCD_RULES, journal: whole };
+  return { ...stored, scenario, rules: rulesOf(scenario.unsafe), journal: whole };
 }
 
 /** The result shares the host's state, as with {@link serializeKernel}. */
@@ -64,11 +63,11 @@ export function serializeHost({ config, member, ...host }: Host): SerializedHost
 }
 
 export function deserializeHost({ config, member, ...host }: SerializedHost): Host {
-  const memberConfig = { ...config.member, raftRules: ETCD_RULES.raft, serverRules: ETCD_RULES.server };
+  const memberConfig = withRules(config.member, config.unsafe);
   return {
     ...host,
     config: { ...config, member: memberConfig },
-    member: { ...member, config: memberConfig, raft: { ...member.raft, rules: ETCD_RULES.raft } },
+    member: { ...member, config: memberConfig, raft: { ...member.raft, rules: memberConfig.raftRules } },
   };
 }
 

@@ -1,6 +1,6 @@
 /** Parses and validates the arguments of `etcdscope sim`. */
 import { availableParallelism } from 'node:os';
-import { SECOND, type SimTime } from '../../sim/index.ts';
+import { isUnsafeSwitch, SECOND, type SimTime, UNSAFE_SWITCHES, type UnsafeSwitch } from '../../sim/index.ts';
 import { integerOption, type KnownOptions, type ParsedArgs, quotaOption, toInteger, UsageError } from '../shared/parseArguments.ts';
 import { FAULT_KINDS, type FaultKind, type PlanOptions } from './randomPlan.ts';
 
@@ -20,7 +20,7 @@ export type SimConfig = {
 
 export const SIM_OPTIONS: KnownOptions = {
   flags: ['json', 'help', 'lives', 'list'],
-  values: ['seed', 'seeds', 'members', 'duration', 'faults', 'clients', 'rate', 'storage', 'quota', 'jobs'],
+  values: ['seed', 'seeds', 'members', 'duration', 'faults', 'clients', 'rate', 'storage', 'quota', 'jobs', 'unsafe'],
 };
 /** More runs than this are summarized in batches, and use all cores. */
 export const MAX_LISTED_RUNS = 50;
@@ -36,7 +36,7 @@ export function readSimConfig(args: ParsedArgs): SimConfig {
   const jobs = integerOption(args, 'jobs', count > MAX_LISTED_RUNS ? availableParallelism() : 1, 1, 1_024);
   const shared = { seeds, isJson: args.flags.has('json'), jobs: Math.min(jobs, count) };
   if (args.flags.has('lives')) {
-    const drawn = ['faults', 'clients', 'rate', 'storage', 'quota'].find((option) => args.values.has(option));
+    const drawn = ['faults', 'clients', 'rate', 'storage', 'quota', 'unsafe'].find((option) => args.values.has(option));
     if (drawn !== undefined) throw new UsageError(`--lives cannot be combined with --${drawn}`);
     const members = args.values.has('members') ? integerOption(args, 'members', 5, 1, 9) : undefined;
     return { ...shared, type: 'lives', members, duration: durationOf(args.values.get('duration') ?? '30s') };
@@ -49,6 +49,7 @@ export function readSimConfig(args: ParsedArgs): SimConfig {
     clients: integerOption(args, 'clients', 4, 1, 50),
     rate: integerOption(args, 'rate', 10, 0, 1_000),
     quotaBytes: quotaOption(args),
+    unsafe: unsafeOption(args),
   };
   if (faults !== 'chaos') return { ...shared, type: 'plans', common: { ...common, members, storage, faults: faultsOf(faults) } };
   const given = { ...(args.values.has('members') && { members }), ...(args.values.has('storage') && { storage }) };
@@ -78,6 +79,14 @@ function durationOf(text: string): SimTime {
     throw new UsageError(`--duration is like 20s, 500ms or 2m, up to an hour, not "${text}"`);
   }
   return duration;
+}
+
+/** The switches that `--unsafe` names. */
+function unsafeOption(args: ParsedArgs): readonly UnsafeSwitch[] {
+  return (args.values.get('unsafe')?.split(',') ?? []).map((name) => {
+    if (!isUnsafeSwitch(name)) throw new UsageError(`--unsafe knows ${UNSAFE_SWITCHES.join(', ')}, not "${name}"`);
+    return name;
+  });
 }
 
 function storageOf(text: string): 'sync' | 'async' {

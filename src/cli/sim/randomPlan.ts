@@ -15,6 +15,8 @@ import {
   SECOND,
   type SimTime,
   shuffled,
+  type UnsafeSwitch,
+  withSwitches,
 } from '../../sim/index.ts';
 
 /** `uneven` is part of the scenario; the others are actions. */
@@ -36,6 +38,8 @@ export interface PlanOptions {
   readonly quotaBytes?: number | undefined;
   /** Entries between snapshots, half of which are retained; omitted: etcd's defaults. */
   readonly snapshotCount?: number | undefined;
+  /** Omitted: none. */
+  readonly unsafe?: readonly UnsafeSwitch[];
 }
 
 export interface Plan {
@@ -59,7 +63,7 @@ export function planRun(options: PlanOptions): Plan {
   const { seed, members, duration, snapshotCount } = options;
   const end = BEGIN + duration;
   const scenario = {
-    ...freshScenario(members, seed),
+    ...withSwitches(freshScenario(members, seed), options.unsafe ?? []),
     storageWrites: options.storage ?? 'sync',
     ...(options.quotaBytes === undefined ? {} : { quotaBytes: options.quotaBytes }),
     ...(snapshotCount === undefined ? {} : { snapshotCount, catchUpEntries: Math.floor(snapshotCount / 2) }),

@@ -25,7 +25,7 @@ export function runSeed(config: SimConfig, seed: number, onProgress: (now: SimTi
   const options: PlanOptions = config.type === 'chaos' ? { ...drawMix(seed), ...config.common, seed } : { ...config.common, seed };
   const plan = planRun(options);
   const report = runExperiment(plan, { onProgress });
-  const { members, duration, faults, clients, rate, storage, quotaBytes } = options;
+  const { members, duration, faults, clients, rate, storage, quotaBytes, unsafe = [] } = options;
   const kinds = config.type === 'chaos' ? 'chaos' : faults.size === 0 ? 'none' : [...faults].join(',');
   const work = `--faults ${kinds} --clients ${clients} --rate ${rate} --storage ${storage}${quotaBytes === undefined ? '' : ` --quota ${quotaBytes}`}`;
   const injected = CHAOS_KINDS.filter((kind) => faults.has(kind)).map((kind) => [
@@ -36,7 +36,7 @@ export function runSeed(config: SimConfig, seed: number, onProgress: (now: SimTi
     report,
     counts: { ...report.counts },
     injected: Object.fromEntries(injected),
-    again: `--seed ${seed} --members ${members} ${durationFlag(duration)} ${work}`,
+    again: `--seed ${seed} --members ${members} ${durationFlag(duration)} ${work}${unsafe.length === 0 ? '' : ` --unsafe ${unsafe.join(',')}`}`,
   };
 }
 

@@ -1,6 +1,6 @@
 /**
- * Raft's safety rules as small pure functions, injected when a node is created. {@link etcdRules} is the correct set. Tests inject
- * sets with one rule deliberately broken; the engine does not know which set it has.
+ * Raft's safety rules as small pure functions, injected when a node is created. {@link etcdRules} is the correct set. The
+ * simulation's unsafe switches replace single rules; the engine does not know which set it has.
  */
 import { ZERO_ID } from '../../base/index.ts';
 import type { ConfChangeV2, Entry, HardState, LogIndex, MemberId, MessageType, ReadOnlyOption, Term } from './types.ts';

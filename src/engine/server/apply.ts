@@ -90,7 +90,7 @@ function applyEntry(member: Member, entry: Entry): void {
   }
   const command = decodeCommand(entry.data);
   if (isDebugEnabled(member)) logRequest(member, commandText(command));
-  applyCommand(member, command, entry.index);
+  if (member.config.lostChanges?.includes(entry.index) !== true) applyCommand(member, command, entry.index);
 }
 
 function logRequest(member: Member, text: string): void {

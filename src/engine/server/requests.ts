@@ -230,7 +230,8 @@ function defersAuth(request: IncomingRequest['request']): boolean {
 }
 
 function read(member: Member, pending: PendingRead, isLinearizable: boolean): undefined {
-  if (isLinearizable) beginRead(member, pending);
+  const isLeader = member.raft.role === 'StateLeader';
+  if (isLinearizable && member.config.serverRules.needsReadIndex({ isLeader })) beginRead(member, pending);
   else answerRead(member, pending);
 }
 

@@ -41,7 +41,7 @@ export const runReadErrors = {
   act: (words: readonly string[]) => `Expected exactly one of these fields: ${words.join(', ')}.`,
   order: 'Out of order: this time is earlier than the previous one.',
   twice: (value: string) => `Duplicate value: ${value}.`,
-  version: (version: number) => `This action needs version ${version} of the format. Write “"format": "etcdscope run ${version}"”.`,
+  version: (version: number) => `This needs version ${version} of the format. Write “"format": "etcdscope run ${version}"”.`,
   latency: 'The latency must be greater than the jitter.',
   logs: 'Invalid preset logs: they need a lean boot, terms must not decrease, and committed entries must match on all members.',
   flags: (why: string) => `A member cannot start with these flags: ${why}.`,

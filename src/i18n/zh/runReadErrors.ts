@@ -40,7 +40,7 @@ export const runReadErrors: typeof english = {
   act: (words) => `以下字段必须有且只有一个：${words.join('、')}。`,
   order: '顺序错误：时间早于上一项。',
   twice: (value) => `${value} 重复。`,
-  version: (version) => `这个操作需要第 ${version} 版格式，请改为“"format": "etcdscope run ${version}"”。`,
+  version: (version) => `此项需要第 ${version} 版格式，请改为“"format": "etcdscope run ${version}"”。`,
   latency: '延迟必须大于抖动。',
   logs: '预置日志无效：仅 lean 启动方式支持预置，任期不能递减，且各节点已提交的部分必须一致。',
   flags: (why) => `节点无法用这些参数启动：${why}。`,

@@ -12,7 +12,7 @@ import { shorthandKeyOf } from './shorthand.ts';
 type Call = Extract<Action, { type: 'call' }>;
 
 /** The oldest version of the format that has all of these actions. */
-export function formatVersionOf(journal: readonly JournalEntry[]): FormatVersion {
+export function journalVersionOf(journal: readonly JournalEntry[]): FormatVersion {
   const versions = journal.map(({ action }) => (isFault(action) ? FAULTS[action.type].version : 1));
   return versions.reduce((newest, version) => (version > newest ? version : newest), 1);
 }

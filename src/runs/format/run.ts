@@ -26,8 +26,8 @@ import {
 } from '../validation/shape.ts';
 import { MARKS } from './annotations.ts';
 import { CONSOLE_LINES, MAX_CALLS } from './consoleLines.ts';
-import { formatVersionOf, journalShape } from './journal.ts';
-import { SCENARIO } from './scenario.ts';
+import { journalShape, journalVersionOf } from './journal.ts';
+import { scenarioShape } from './scenario.ts';
 
 /** Identifies the file type and the format version. */
 const formatName = (version: FormatVersion) => `etcdscope run ${version}`;
@@ -71,12 +71,13 @@ const PLACE = record<RunFields['place']>(
 type RunFile = RunFields & { readonly format: string; readonly $schema?: string | undefined };
 
 function runShape(version: FormatVersion): Shape<RunFile> {
+  const scenario = scenarioShape(version);
   return record<RunFile>(
     {
       $schema: optional(TEXT, 'URL of this schema'),
       format: required(word(formatName(version)), 'File type and version'),
       title: withDefault(text(MAX_TITLE_LENGTH), ''),
-      scenario: withDefault(SCENARIO, SCENARIO.read({}), 'The cluster; omitted fields have their defaults'),
+      scenario: withDefault(scenario, scenario.read({}), 'The cluster; omitted fields have their defaults'),
       journal: withDefault(journalShape(version), [], 'Actions, in time order'),
       end: optional(MOMENT, 'How far it was played, in seconds; default: the last action or place'),
       place: withDefault(PLACE, { isPlaying: false }, 'Where the page opens'),
@@ -99,9 +100,14 @@ export type FormatError =
   | { readonly code: 'newer'; readonly version: number; readonly known: number }
   | ({ readonly code: 'content' } & ShapeError);
 
+/** The oldest version that can express the run. */
+export function formatVersionOf({ scenario, journal }: Pick<SavedRun, 'scenario' | 'journal'>): FormatVersion {
+  return scenario.unsafe === undefined ? journalVersionOf(journal) : 2;
+}
+
 /** Writes the oldest version that can express the run. @param schemaUrl gives the URL of a JSON Schema in `public/`, for editors */
 export function writeRun(run: SavedRun, schemaUrl?: (fileName: string) => string): Json {
-  const version = formatVersionOf(run.journal);
+  const version = formatVersionOf(run);
   const { end, place, ...rest } = run;
   const lastAction = lastActionTime(run);
   return RUN_SHAPES[version].write({

@@ -9,12 +9,23 @@ import {
   readRestoreOptions,
   type ServerOptions,
 } from '../../engine/server/index.ts';
-import { areLogsPossible, MAX_MEMBERS, MILLISECOND, type PresetLog, type Scenario } from '../../sim/index.ts';
+import {
+  areLogsPossible,
+  MAX_MEMBERS,
+  MILLISECOND,
+  type PresetLog,
+  type Scenario,
+  switchesOf,
+  UNSAFE_SWITCHES,
+  type UnsafeSwitch,
+  withSwitches,
+} from '../../sim/index.ts';
 import { MAX_BCRYPT_COST } from '../model/limits.ts';
+import type { FormatVersion } from '../model/savedRun.ts';
 import { BYTES, duration, MEMBER, NUMBER, TEXT } from '../notation/sharedShapes.ts';
-import { list, optional, record, required, variants, withDefault } from '../validation/containers.ts';
+import { type Fields, list, optional, record, required, variants, withDefault } from '../validation/containers.ts';
 import { flag, integer, scaled, word } from '../validation/scalars.ts';
-import { type CheckContext, errorAt, inside, type Shape, type ShapeError } from '../validation/shape.ts';
+import { type CheckContext, errorAt, inside, isObject, type Json, type Shape, type ShapeError } from '../validation/shape.ts';
 import { byLink, byMember } from './perMemberSettings.ts';
 
 const COUNT = integer(1, Number.MAX_SAFE_INTEGER);
@@ -53,7 +64,7 @@ const OPTIONS = record<ServerOptions>({
 
 const RESTORE = record<RestoreOptions>({ bumpRevision: withDefault(NUMBER, 0), markCompacted: withDefault(flag, false) });
 
-const FIELDS = record<Scenario>({
+const VERSION_1_FIELDS: Fields<Omit<Scenario, 'unsafe'>> = {
   seed: withDefault(integer(1 - 2 ** 32, 2 ** 32 - 1), 1, 'Seed of all randomness'),
   members: withDefault(MEMBER, 5, 'Number of founding members'),
   epoch: withDefault(scaled(1_000, 0, 2 ** 52), 1_767_225_600_000, 'Wall time at the start, in seconds since 1970'),
@@ -81,12 +92,30 @@ const FIELDS = record<Scenario>({
   clientPorts: optional(list(integer(1, 65_535), { most: MAX_MEMBERS }), 'The members’ client ports on 127.0.0.1, in order'),
   snapshot: optional(BYTES, 'A file from snapshot save that the members start from'),
   restoreOptions: optional(RESTORE),
-});
-
-export const SCENARIO: Shape<Scenario> = {
-  ...FIELDS,
-  check: (json, spot) => FIELDS.check(json, spot) ?? checkConsistency(FIELDS.read(json), spot),
 };
+
+/** In a file, `unsafe` may also name `no-check-quorum`, and have any order. */
+type WrittenScenario = Omit<Scenario, 'unsafe'> & { readonly unsafe?: readonly UnsafeSwitch[] };
+
+const UNSAFE = optional(list(word(...UNSAFE_SWITCHES), { most: UNSAFE_SWITCHES.length }), 'Safety rules that are switched off');
+
+export function scenarioShape(version: FormatVersion): Shape<Scenario> {
+  const fields: Shape<WrittenScenario> =
+    version === 1 ? record(VERSION_1_FIELDS) : record<WrittenScenario>({ ...VERSION_1_FIELDS, unsafe: UNSAFE });
+  const read = (json: Json): Scenario => {
+    const { unsafe = [], ...scenario } = fields.read(json);
+    return withSwitches(scenario, [...switchesOf(scenario), ...unsafe]);
+  };
+  return {
+    ...fields,
+    read,
+    check(json, spot) {
+      if (version === 1 && isObject(json) && 'unsafe' in json)
+        return errorAt(inside(spot, 'unsafe'), { code: 'version', version: 2 });
+      return fields.check(json, spot) ?? checkConsistency(read(json), spot);
+    },
+  };
+}
 
 /** Checks the constraints that span several fields. */
 function checkConsistency(scenario: Scenario, spot: CheckContext): ShapeError | undefined {

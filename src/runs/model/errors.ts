@@ -35,7 +35,7 @@ export type Problem =
   | { readonly code: 'twice'; readonly value: number | string }
   /** A journal entry or console line must have exactly one of these keys. */
   | { readonly code: 'act'; readonly words: readonly string[] }
-  /** The file's `format` is older than the `version` that introduced this action. */
+  /** The file's `format` is older than the `version` that introduced this action or field. */
   | { readonly code: 'version'; readonly version: number }
   /** A link's latency is not greater than the jitter. */
   | { readonly code: 'latency' }

@@ -13,7 +13,9 @@ import {
   cloneChunks,
   createChunks,
 } from '../../base/index.ts';
+import type { LogIndex } from '../../engine/raft/index.ts';
 import type { DiskRecord } from '../../engine/server/index.ts';
+import type { SimTime } from '../run/scenario.ts';
 
 export interface Disk {
   readonly records: Chunks<DiskRecord>;
@@ -21,6 +23,11 @@ export interface Disk {
   synced: number;
   /** Once the records in [start, end) are durable, all records before `start` are dropped. */
   replacing: { readonly start: number; readonly end: number } | undefined;
+  /** With `no-fsync`: the latest syncs, oldest first, each with the position of its first record. */
+  cached?: readonly { readonly time: SimTime; readonly start: number }[];
+  /** With `applied-index-without-data`: the last entry that changed the store, and those whose changes were lost in crashes. */
+  newestChange?: LogIndex;
+  lostChanges?: readonly LogIndex[];
 }
 
 /** An empty disk. */
@@ -62,5 +69,5 @@ export function diskRecords(disk: Disk): DiskRecord[] {
 
 /** A copy that shares its chunks. */
 export function cloneDisk(disk: Disk): Disk {
-  return { records: cloneChunks(disk.records), synced: disk.synced, replacing: disk.replacing };
+  return { ...disk, records: cloneChunks(disk.records) };
 }

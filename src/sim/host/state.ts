@@ -5,6 +5,7 @@ import type { Member, MemberConfig, MemberInput, MemberOutput, PutHeadroom } fro
 import type { Machines } from '../environment/machine.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { Row } from '../run/trace.ts';
+import type { ListedSwitch } from '../run/unsafeSwitches.ts';
 
 /** The configuration with which a member's process is started. */
 export interface HostConfig {
@@ -24,6 +25,8 @@ export interface HostConfig {
   readonly diskSync: SimTime;
   /** The disk and clock faults at the time of the boot. */
   readonly machines?: Machines;
+  /** The scenario's switches, from which another thread derives the member's rules. */
+  readonly unsafe?: readonly ListedSwitch[];
 }
 
 /** An external input to a member. Ordered by (time, source, sequence). */

@@ -3,6 +3,7 @@ import { assert, type Id64 } from '../../base/index.ts';
 import { diskSynced, diskWrite } from '../environment/disk.ts';
 import type { ChangeNote, Delivery, HostResult, TimedOutput } from '../host/index.ts';
 import { makeRow, ROW_KIND, STOP_REASONS, type StopReason } from '../run/trace.ts';
+import { noteChange, noteSync } from '../unsafe/crashDamage.ts';
 import { notifyClient, ownerOf } from './clients.ts';
 import { settleConnections } from './connections.ts';
 import { updateRoster } from './memberSlots.ts';
@@ -36,9 +37,13 @@ export function* performWork(kernel: Kernel, work: readonly Work[]): WorkGenerat
   }
 }
 
-function stopReason({ hasLostData }: Kernel, { isShuttingDown }: KernelMember, { thrown, isPanic }: HostResult): StopReason {
+function stopReason(
+  { hasLostData, scenario }: Kernel,
+  { isShuttingDown }: KernelMember,
+  { thrown, isPanic }: HostResult,
+): StopReason {
   if (thrown === undefined) return isShuttingDown ? 'shutdown' : 'removed';
-  return isPanic === true && hasLostData ? 'panic' : 'threw';
+  return isPanic === true && (hasLostData || scenario.unsafe !== undefined) ? 'panic' : 'threw';
 }
 
 /** Always true for a round's deliveries, which come from an inbox; narrows the type. */
@@ -95,6 +100,7 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
       );
       return;
     case 'safe':
+      noteSync(kernel.scenario, member.disk, time);
       diskSynced(member.disk, output.position);
       return;
     case 'proposed':
@@ -113,7 +119,9 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
       notifyClient(kernel, owner.client, arrival, member.ordinal, sequence, { ...output, attempt: owner.attempt });
       return;
     }
-    case 'applied': // already covered by rows
+    case 'applied':
+      noteChange(kernel.scenario, member.disk, output.index);
+      return;
     case 'exit':
     case 'log':
       return;

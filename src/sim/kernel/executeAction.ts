@@ -6,6 +6,7 @@ import { cutLink, healLink, linkOf, setLatency } from '../environment/network.ts
 import type { JournalEntry } from '../run/action.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
+import { loseUnsavedData } from '../unsafe/crashDamage.ts';
 import { applyClientEffects, setClientIsolated } from './clients.ts';
 import { settleConnections } from './connections.ts';
 import { loseSnapshot } from './lostSnapshots.ts';
@@ -30,7 +31,7 @@ export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerat
       if (!member.isUp) return;
       killProcess(kernel, member, at);
       settleConnections(kernel, at);
-      row(ROW_KIND.stop, { a: member.ordinal });
+      row(ROW_KIND.stop, { a: member.ordinal, index: loseUnsavedData(member.disk, at) });
       yield [{ type: 'stop', member: member.ordinal }];
       return;
     }

@@ -31,6 +31,7 @@ export function hostConfigOf(kernel: Kernel, member: KernelMember): HostConfig {
     peerUrls: Array.from({ length: MAX_MEMBERS }, (_, i) => addressOf(scenario, i + 1).peerUrls[0] ?? ''),
     diskSync: scenario.diskSync,
     ...(kernel.machines === undefined ? {} : { machines: kernel.machines }),
+    ...(scenario.unsafe === undefined ? {} : { unsafe: scenario.unsafe }),
     member: {
       id: member.id,
       cluster,
@@ -43,6 +44,7 @@ export function hostConfigOf(kernel: Kernel, member: KernelMember): HostConfig {
       ...(scenario.oneEntry === undefined ? {} : { oneEntry: scenario.oneEntry }),
       ...(scenario.options === undefined ? {} : { options: scenario.options }),
       ...(scenario.quotaBytes === undefined ? {} : { quotaBytes: scenario.quotaBytes }),
+      ...(member.disk.lostChanges === undefined ? {} : { lostChanges: member.disk.lostChanges }),
       diskStart: member.disk.records.start,
       seed: (scenario.seed * 64 + member.ordinal) * 1024 + member.incarnation,
       storageWrites: scenario.storageWrites,

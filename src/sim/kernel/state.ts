@@ -1,7 +1,7 @@
 /** The kernel's state, which is plain data between two advances. All queues are ordered by (time, source, sequence). */
 import { assert, clonePrng, type Id64, type Prng, ZERO_ID } from '../../base/index.ts';
-import { etcdRules, type MemberId, type RaftRules } from '../../engine/raft/index.ts';
-import { type DiskRecord, etcdServerRules, type MemberInfo, type ServerRules } from '../../engine/server/index.ts';
+import type { MemberId } from '../../engine/raft/index.ts';
+import type { DiskRecord, MemberInfo } from '../../engine/server/index.ts';
 import {
   type CallEnd,
   type Client,
@@ -22,6 +22,7 @@ import type { MessageRule } from '../run/messageFaults.ts';
 import { MAX_MEMBERS, type Scenario, type SimTime } from '../run/scenario.ts';
 import { createTraceHash, type Row, type TraceHash } from '../run/trace.ts';
 import type { RunningWorkload } from '../run/workload.ts';
+import { type KernelRules, rulesOf } from '../unsafe/brokenRules.ts';
 import { compareOrder, createEventQueue, type EventQueue } from './eventQueue.ts';
 
 /** Display summary of an appended entry, with the call that proposed it. */
@@ -67,14 +68,6 @@ export interface ReleasedOutput {
   readonly news: readonly ClientNotification[];
   readonly thrown: readonly MemberException[];
 }
-
-export interface KernelRules {
-  readonly raft: RaftRules;
-  readonly server: ServerRules;
-}
-
-/** etcd's own rules. Workers always use these, because functions cannot be posted to them. */
-export const ETCD_RULES: KernelRules = { raft: etcdRules, server: etcdServerRules };
 
 export interface Queued {
   readonly time: SimTime;
@@ -232,8 +225,8 @@ export const ADDRESS_SOURCE = 1_000;
 /** A message's id is its sender's ordinal times this, plus the number of its earlier messages. */
 export const MESSAGE_IDS_PER_MEMBER = 1_000_000_000;
 
-/** A cluster at time 0. */
-export function createKernel(scenario: Scenario, rules: KernelRules = ETCD_RULES): Kernel {
+/** A cluster at time 0. @param rules only an inline run can have others than its scenario's */
+export function createKernel(scenario: Scenario, rules: KernelRules = rulesOf(scenario.unsafe)): Kernel {
   const cluster = clusterOf(scenario);
   const initialRecords = initialDiskRecords(scenario);
   return {

@@ -1,6 +1,7 @@
 /** The scenario: a run's initial configuration and its defaults. With the journal it reproduces every message, on any machine. */
 import { assert, type Bytes } from '../../base/index.ts';
 import { type MemberAddress, optionsError, type RestoreOptions, type ServerOptions } from '../../engine/server/index.ts';
+import type { SwitchFields } from './unsafeSwitches.ts';
 
 /** Virtual time: an integer number of microseconds since the run's start. */
 export type SimTime = number;
@@ -24,7 +25,7 @@ export interface PresetLog {
   readonly commit: number;
 }
 
-export interface Scenario {
+export interface Scenario extends SwitchFields {
   /** Feeds every random stream of the run. */
   readonly seed: number;
   /** Number of initial members, 1 … 9; others can join later. */
@@ -43,7 +44,6 @@ export interface Scenario {
   /** How Raft writes to the disk (`engine/server/disk/storageWrites.ts`). etcd's server writes synchronously. */
   readonly storageWrites: 'sync' | 'async';
   readonly preVote: boolean;
-  readonly checkQuorum: boolean;
   /**
    * 'lean': the membership is preset and the log empty, so the first leader has term 1 and its no-op entry index 1.
    * 'etcd': like the real server, one entry per member at term 1, the first leader at term 2, then one entry in which each member

@@ -13,7 +13,7 @@ import type { SimTime } from './scenario.ts';
  * | action | | | | | | | | journal order |
  * | link | from | to | | | 1 cut, 0 open | | | |
  * | boot | member | | if forced: its previous generation | if forced: the last entry kept | commit | 1 = it joins, 2 = it forces a new cluster | generation | |
- * | stop | member | | | | position in {@link STOP_REASONS} | | | |
+ * | stop | member | | | with `no-fsync`: the first entry lost | position in {@link STOP_REASONS} | | | |
  * | wipe | member | | | | | | | |
  * | role | member | | term | | role code | vote | leader | |
  * | timer | member | | | | µs until it fires; 0 = none | µs it was set for | | |
@@ -72,7 +72,7 @@ export const ROW_KIND = {
 
 /**
  * Why a process ended, by `p` of its stop row. `threw` is a bug; `panic` is Raft's, after data was lost by a wipe or a forced new
- * cluster. The last three are failed starts with an empty data directory, and have no boot row.
+ * cluster, or with an unsafe switch. The last three are failed starts with an empty data directory, and have no boot row.
  */
 export const STOP_REASONS = [
   'crash',

@@ -37,6 +37,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: Fo
       break;
     case ROW_KIND.stop:
       member.ending = stopReasonOf(row);
+      if (row.index > 0) member.durableIndex = Math.min(member.durableIndex, row.index - 1);
       stopMember(fold, member, row.time, member.ending === 'threw' ? 'threw' : 'stopped');
       if (isFailedStart(member.ending)) {
         member.startedAt = undefined;

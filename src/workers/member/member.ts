@@ -1,17 +1,8 @@
 /** The member worker: runs one host and serves requests from the bus. It knows only its own config and disk. */
 import { unpack } from '../../base/index.ts';
-import {
-  bootHost,
-  deserializeHost,
-  ETCD_RULES,
-  type Host,
-  type HostConfig,
-  hostDigest,
-  runHost,
-  type SerializedHost,
-} from '../../sim/index.ts';
+import { bootHost, deserializeHost, type Host, hostDigest, runHost, type SerializedHost, withRules } from '../../sim/index.ts';
 import { readCheckpoint } from '../shared/checkpoint.ts';
-import type { MemberRequest, MemberResponse, SentHostConfig } from '../shared/protocol.ts';
+import type { MemberRequest, MemberResponse } from '../shared/protocol.ts';
 import { formatValue, validateTime } from '../shared/validateMessages.ts';
 
 /**
@@ -25,7 +16,8 @@ export function startMember(respond: (message: MemberResponse) => void): (messag
     const { number } = request;
     switch (request.type) {
       case 'boot': {
-        const boot = bootHost(withRules(request.config), request.records, request.at);
+        const { config, records, at } = request;
+        const boot = bootHost({ ...config, member: withRules(config.member, config.unsafe) }, records, at);
         host = boot.host;
         return { type: 'result', number, result: boot.result };
       }
@@ -64,8 +56,4 @@ export function startMember(respond: (message: MemberResponse) => void): (messag
 function numberOf(message: unknown): number | undefined {
   const number = typeof message === 'object' && message !== null && 'number' in message ? message.number : undefined;
   return typeof number === 'number' ? number : undefined;
-}
-
-function withRules(config: SentHostConfig): HostConfig {
-  return { ...config, member: { ...config.member, raftRules: ETCD_RULES.raft, serverRules: ETCD_RULES.server } };
 }

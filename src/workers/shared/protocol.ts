@@ -13,6 +13,7 @@ import type {
   JournalEntry,
   MemberException,
   Pacing,
+  PlainMemberConfig,
   RowBatch,
   Scenario,
   SimTime,
@@ -99,10 +100,8 @@ export interface HistorianControl {
   query(name: string, time: SimTime, args: readonly unknown[]): Promise<unknown>;
 }
 
-/** A host's config without its rules, which are functions and cannot be cloned. A worker always uses etcd's rules. */
-export type SentHostConfig = Omit<HostConfig, 'member'> & {
-  readonly member: Omit<HostConfig['member'], 'raftRules' | 'serverRules'>;
-};
+/** A host's config without its rules, which are functions and cannot be cloned. A worker derives them from `unsafe`. */
+export type SentHostConfig = Omit<HostConfig, 'member'> & { readonly member: PlainMemberConfig };
 
 /** Bus → member; each is answered by one {@link MemberResponse} with the same number. */
 export type MemberRequest =

@@ -84,7 +84,7 @@ function recordInternalOutcome(
   member.writes.ownOutcomes = [...member.writes.ownOutcomes, { requestId, request, startedAt, error }];
 }
 
-/** Responds before the write is committed. Only reached when tests inject a broken `mayAnswerWrite` rule. */
+/** Responds before the write is committed. Only reached with a broken `mayAnswerWrite` rule. */
 function answerEarly(member: Member, { requestId, request }: PendingWrite): void {
   const header = { ...headerOf(member), revision: currentRevision(member.kv) + 1 };
   if (request.type === 'put') answerWrite(member, requestId, { type: 'put', header, prevKv: undefined });

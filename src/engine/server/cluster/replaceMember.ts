@@ -79,6 +79,8 @@ function enterJoint(member: Member, change: ConfChangeV2): void {
     applyConfChange(member.raft, change);
     member.membership = changeMembers(before, add, memberContext);
     logMembershipChange(member, before, add, memberContext);
+    // Rules that need no joint configuration have removed the old voter in the same step.
+    if (member.raft.tracker.config.votersOutgoing.length === 0) removeMember(member, remove.nodeId);
   }
   finishMembershipChange(member, add, refusal);
 }
@@ -87,14 +89,16 @@ function leaveJoint(member: Member, change: ConfChangeV2): void {
   const { voters, votersOutgoing } = member.raft.tracker.config;
   const removed = votersOutgoing.filter((id) => !voters.includes(id));
   applyConfChange(member.raft, change);
-  for (const nodeId of removed) {
-    const remove: ConfChangeV1 = { version: 1, type: 'ConfChangeRemoveNode', nodeId, context: undefined, id: undefined };
-    const before = member.membership;
-    if (findMember(before, nodeId) === undefined) continue;
-    member.membership = changeMembers(before, remove, EMPTY_CONTEXT);
-    logMembershipChange(member, before, remove, EMPTY_CONTEXT);
-    disconnectRemovedMember(member, remove);
-  }
+  for (const nodeId of removed) removeMember(member, nodeId);
+}
+
+function removeMember(member: Member, nodeId: Id64): void {
+  const remove: ConfChangeV1 = { version: 1, type: 'ConfChangeRemoveNode', nodeId, context: undefined, id: undefined };
+  const before = member.membership;
+  if (findMember(before, nodeId) === undefined) return;
+  member.membership = changeMembers(before, remove, EMPTY_CONTEXT);
+  logMembershipChange(member, before, remove, EMPTY_CONTEXT);
+  disconnectRemovedMember(member, remove);
 }
 
 const EMPTY_CONTEXT = { peerUrls: [], isLearner: false, isPromote: false };

@@ -1,5 +1,5 @@
 /** The startup configuration of a member. */
-import type { MemberId, RaftRules } from '../../raft/index.ts';
+import type { LogIndex, MemberId, RaftRules } from '../../raft/index.ts';
 import type { ClusterIdentity } from '../stateMachine/memberAndClusterIds.ts';
 import type { ServerRules } from './safetyRules.ts';
 import type { ServerOptions } from './serverFlags.ts';
@@ -42,6 +42,8 @@ export interface MemberConfig {
   readonly electionTimeouts?: readonly number[];
   /** Limits each MsgApp to one entry. Default: as many as fit. */
   readonly oneEntry?: boolean;
+  /** Entries that the store on disk counts as applied although it lacks their changes. They are not executed. Default: none. */
+  readonly lostChanges?: readonly LogIndex[];
   readonly raftRules: RaftRules;
   readonly serverRules: ServerRules;
 }
