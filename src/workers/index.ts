@@ -26,7 +26,8 @@ export {
   settingsOf,
   zoneOf,
 } from '../runs/index.ts';
-export type { Action, CutCause, Fault, JournalEntry, Links, Scenario, WallLine } from '../sim/index.ts';
+export type { Action, CutCause, Fault, JournalEntry, Links, Scenario, UnsafeSwitch, WallLine } from '../sim/index.ts';
+export { isUnsafeSwitch, switchesOf, UNSAFE_SWITCHES, withSwitches } from '../sim/index.ts';
 export type { ClientBridgeState } from './mainThread/externalClients/clientBridge.ts';
 export { prestartBus } from './mainThread/prestartBus.ts';
 export type { EditedAs, SnapshotReadError, SnapshotSummary } from './mainThread/readSnapshot.ts';
