@@ -82,9 +82,11 @@ export function varintSize(value: number): number {
 
 /** The encoded size of a 64-bit id as a varint. */
 export function varint64Size(id: Id64): number {
-  const high = wordAt(id, 0);
-  if (high === 0) return varintSize(wordAt(id, 8));
-  return Math.ceil((64 - Math.clz32(high)) / 7);
+  if (id === ZERO_ID) return 1;
+  let at = 0;
+  while (digitAt(id, at) === 0) at++;
+  const bits = 4 * (15 - at) + 32 - Math.clz32(digitAt(id, at));
+  return Math.ceil(bits / 7);
 }
 
 /** Formats a 32-bit word as 8 hex digits. */
@@ -119,9 +121,11 @@ export function varint64(id: Id64): Bytes {
 /** Parses 8 hex digits of an id. `parseInt` takes twice as long, and this runs for every log entry. */
 function wordAt(id: Id64, start: number): number {
   let word = 0;
-  for (let at = start; at < start + 8; at++) {
-    const code = id.charCodeAt(at);
-    word = (word << 4) | (code > 0x39 ? code - 0x57 : code - 0x30); // a letter, or a digit
-  }
+  for (let at = start; at < start + 8; at++) word = (word << 4) | digitAt(id, at);
   return word >>> 0;
+}
+
+function digitAt(id: Id64, at: number): number {
+  const code = id.charCodeAt(at);
+  return code > 0x39 ? code - 0x57 : code - 0x30; // a letter, or a digit
 }

@@ -151,9 +151,10 @@ export function visitVersionsFrom(log: VersionLog, from: number, visit: (version
   }
   // The previous chunk may end with versions in range.
   for (let i = Math.max(0, low - 1); i < log.chunks.length; i++) {
-    for (const version of chunkAt(log, i).versions) {
-      if (version.kv.modRevision >= from && !visit(version)) return;
-    }
+    const { versions } = chunkAt(log, i);
+    // Searching from the end is quick for the newest revisions, which most callers want.
+    const start = i < low ? versions.findLastIndex(({ kv }) => kv.modRevision < from) + 1 : 0;
+    for (let j = start; j < versions.length; j++) if (!visit(versions[j] as Version)) return; // j < length
   }
 }
 

@@ -72,13 +72,12 @@ export function linkOf(network: Network, from: number, to: number): Link {
 }
 
 /**
- * The minimum time before an event at one member can affect another, µs; for the same member, a round trip.
+ * Link table of the minimum time before an event at one member can affect another, µs; for the same member, a round trip.
  *
  * @param mayReact the path may lead through an active client
  */
-export function lookahead(network: Network, from: number, to: number, mayReact: boolean): SimTime {
-  const paths = mayReact ? network.clientPaths : network.memberPaths;
-  return paths[linkIndex(from, to)] ?? Number.POSITIVE_INFINITY;
+export function lookaheadTable(network: Network, mayReact: boolean): readonly SimTime[] {
+  return mayReact ? network.clientPaths : network.memberPaths;
 }
 
 export function isLinkCut({ causes }: Link): boolean {

@@ -29,6 +29,7 @@ export function noteChanges(index: number, changes: readonly KeyValue[], notes: 
  * store.
  */
 export function noteStore({ config, member, told }: Host, time: SimTime, notes: StoreNote[]): void {
+  if (member.alarms.length === 0 && told.store === undefined) return;
   const alarm = (['corrupt', 'nospace'] as const).find((type) => member.alarms.some((raised) => raised.alarm === type));
   const { file } = member.disk;
   if (alarm === told.store?.alarm && (alarm === undefined || file === told.file)) return;

@@ -3,7 +3,6 @@ import { assert, ZERO_ID } from '../../base/index.ts';
 import { currentRevision } from '../../engine/kv/index.ts';
 import {
   type MemberId,
-  progressViews,
   type Raft,
   raftFirstIndex,
   raftLastIndex,
@@ -23,6 +22,11 @@ export function emitRow(host: Host, effects: Effects, row: Row): void {
   effects.rows.push({ sequence: host.sequence++, row });
 }
 
+/** Emits a row that gives only an index of this member's log. */
+function emitLogRow(host: Host, effects: Effects, time: SimTime, kind: number, index: number): void {
+  emitRow(host, effects, { time, kind, a: host.config.ordinal, b: 0, term: 0, index, p: 0, q: 0, r: 0, ref: 0 });
+}
+
 /** Emits the log that a process read back from its disk, as one row per run of equal terms. */
 export function emitRestoredLog(host: Host, effects: Effects, time: SimTime): void {
   const { raft } = host.member;
@@ -40,7 +44,7 @@ export function emitRestoredLog(host: Host, effects: Effects, time: SimTime): vo
   host.told.last = last;
   host.told.commit = raft.storage.hardState.commit;
   host.told.durable = last;
-  if (last > 0) emitRow(host, effects, makeRow(time, ROW_KIND.durable, { a, index: last }));
+  if (last > 0) emitLogRow(host, effects, time, ROW_KIND.durable, last);
 }
 
 /** Emits a row for every part of the member's state that has changed since the last call. */
@@ -69,7 +73,7 @@ export function emitStateRows(host: Host, effects: Effects, time: SimTime): void
   emitRefusals(host, effects, time);
   if (raft.log.committed !== told.commit) {
     told.commit = raft.log.committed;
-    emitRow(host, effects, makeRow(time, ROW_KIND.commit, { a, index: told.commit }));
+    emitLogRow(host, effects, time, ROW_KIND.commit, told.commit);
   }
   emitApplied(host, effects, time);
   emitFaultySync(host, effects, time);
@@ -82,16 +86,17 @@ function emitApplied(host: Host, effects: Effects, time: SimTime): void {
   const { member, told } = host;
   const a = host.config.ordinal;
   const r = host.config.generation;
-  const steps = effects.steps.splice(0);
+  const { steps } = effects;
   for (let from = 0; from < steps.length; ) {
     const first = steps[from] as Effects['steps'][number]; // from < steps.length
     let to = from + 1;
     while (steps[to]?.index === first.index + to - from && steps[to]?.revision === first.revision + to - from) to++;
     told.applied = first.index + to - from - 1;
     const p = first.revision + to - from - 1;
-    emitRow(host, effects, makeRow(time, ROW_KIND.apply, { a, index: told.applied, p, q: to - from, r }));
+    emitRow(host, effects, { time, kind: ROW_KIND.apply, a, b: 0, term: 0, index: told.applied, p, q: to - from, r, ref: 0 });
     from = to;
   }
+  if (steps.length > 0) effects.steps = [];
   if (member.appliedIndex === told.applied) return;
   told.applied = member.appliedIndex;
   emitRow(host, effects, makeRow(time, ROW_KIND.apply, { a, index: told.applied, p: currentRevision(member.kv), r }));
@@ -105,7 +110,7 @@ function emitLog(host: Host, effects: Effects, time: SimTime): void {
   if (truncated !== undefined && truncated <= told.last) {
     told.last = truncated - 1;
     told.durable = Math.min(told.durable, told.last);
-    emitRow(host, effects, makeRow(time, ROW_KIND.truncate, { a, index: truncated }));
+    emitLogRow(host, effects, time, ROW_KIND.truncate, truncated);
   }
   const pending = raft.log.unstable.snapshot;
   if (pending !== undefined && pending.index !== told.snapshot) {
@@ -118,7 +123,7 @@ function emitLog(host: Host, effects: Effects, time: SimTime): void {
   if (last > told.last) {
     if (raft.role === 'StateLeader') noteEntries(raft, told.last + 1, last, effects.notes);
     forEachTermRun(raft, told.last + 1, last, (index, count, term) => {
-      emitRow(host, effects, makeRow(time, ROW_KIND.append, { a, term, index, p: count }));
+      emitRow(host, effects, { time, kind: ROW_KIND.append, a, b: 0, term, index, p: count, q: 0, r: 0, ref: 0 });
     });
     told.last = last;
   }
@@ -126,12 +131,12 @@ function emitLog(host: Host, effects: Effects, time: SimTime): void {
   const durable = pending === undefined ? Math.min(told.last, raft.log.unstable.offset - 1) : 0;
   if (durable !== told.durable) {
     told.durable = durable;
-    emitRow(host, effects, makeRow(time, ROW_KIND.durable, { a, index: durable }));
+    emitLogRow(host, effects, time, ROW_KIND.durable, durable);
   }
   const compacted = raftFirstIndex(raft) - 1;
   if (compacted <= told.compacted) return;
   told.compacted = compacted;
-  emitRow(host, effects, makeRow(time, ROW_KIND.compact, { a, index: compacted }));
+  emitLogRow(host, effects, time, ROW_KIND.compact, compacted);
 }
 
 /** Emits the configuration that this member has applied. Members without a slot are only counted. */
@@ -223,11 +228,8 @@ function emitTimer(host: Host, effects: Effects, time: SimTime): void {
   if (isRestart || wasStalled || told.timerFrom === 0) told.timerFrom = time;
   told.timerAt = timerAt;
   const p = timerAt === 0 ? 0 : timerAt - time;
-  emitRow(
-    host,
-    effects,
-    makeRow(time, ROW_KIND.timer, { a: host.config.ordinal, p, q: timerAt === 0 ? 0 : timerAt - told.timerFrom }),
-  );
+  const q = timerAt === 0 ? 0 : timerAt - told.timerFrom;
+  emitRow(host, effects, { time, kind: ROW_KIND.timer, a: host.config.ordinal, b: 0, term: 0, index: 0, p, q, r: 0, ref: 0 });
 }
 
 function emitProgress(host: Host, effects: Effects, time: SimTime): void {
@@ -237,16 +239,16 @@ function emitProgress(host: Host, effects: Effects, time: SimTime): void {
     if (told.progress.length > 0) told.progress = [];
     return;
   }
-  const progress: (readonly [number, number, number] | undefined)[] = [];
-  for (const view of progressViews(raft)) {
-    const b = ordinalOf(host, view.id);
-    if (b === config.ordinal || b === 0) continue;
-    const now = [view.matchIndex, view.nextIndex, PROGRESS_STATE_CODE[view.state]] as const;
-    progress[b - 1] = now;
+  const a = config.ordinal;
+  const progress = new Array<(typeof told.progress)[number]>(config.ids.length);
+  for (const { id, matchIndex: index, nextIndex: p, state } of raft.tracker.progress) {
+    const b = ordinalOf(host, id);
+    if (b === a || b === 0) continue;
+    const q = PROGRESS_STATE_CODE[state];
     const before = told.progress[b - 1];
-    if (before?.[0] === now[0] && before[1] === now[1] && before[2] === now[2]) continue;
-    const fields = { a: config.ordinal, b, index: view.matchIndex, p: view.nextIndex, q: PROGRESS_STATE_CODE[view.state] };
-    emitRow(host, effects, makeRow(time, ROW_KIND.progress, fields));
+    const isSame = before !== undefined && before[0] === index && before[1] === p && before[2] === q;
+    progress[b - 1] = isSame ? before : [index, p, q];
+    if (!isSame) emitRow(host, effects, { time, kind: ROW_KIND.progress, a, b, term: 0, index, p, q, r: 0, ref: 0 });
   }
   told.progress = progress;
 }

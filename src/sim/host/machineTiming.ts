@@ -1,4 +1,5 @@
 /** The timing of a host's ticks and disk syncs, under the disk and clock faults of its machine. */
+import type { MemberId } from '../../engine/raft/index.ts';
 import { type MemberInput, tickIntervalOf } from '../../engine/server/index.ts';
 import { type Machine, type MachineClock, type Machines, machineOf, wallClockError } from '../environment/machine.ts';
 import type { SimTime } from '../run/scenario.ts';
@@ -61,9 +62,14 @@ export function tickInput(host: Host, time: SimTime): MemberInput {
   const { machines, config, added } = host;
   if (machines === undefined) return { type: 'tick' };
   const own = wallClockError(clockOf(host), time);
-  const slots = [...config.ids.map((id, i) => [id, i + 1] as const), ...added];
-  const wallClockLeads = slots
-    .map(([peer, ordinal]) => ({ peer, lead: own - wallClockError(machineOf(machines, ordinal).clock, time) }))
-    .filter(({ lead }) => lead !== 0);
+  const wallClockLeads: { peer: MemberId; lead: number }[] = [];
+  const measure = (ordinal: number, peer: MemberId) => {
+    const lead = own - wallClockError(machineOf(machines, ordinal).clock, time);
+    if (lead !== 0) wallClockLeads.push({ peer, lead });
+  };
+  config.ids.forEach((id, i) => {
+    measure(i + 1, id);
+  });
+  added.forEach(measure);
   return { type: 'tick', wallClockLeads };
 }

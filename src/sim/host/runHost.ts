@@ -213,22 +213,23 @@ function resultOf(
 
 function handleOutputs(host: Host, effects: Effects, outputs: readonly MemberOutput[], time: SimTime): void {
   for (const output of outputs) {
-    if (output.type === 'log') {
+    const { type } = output;
+    if (type === 'log') {
       appendLine(host, time, output.line); // log lines stay in the host until they are queried
       continue;
     }
-    if (output.type === 'exit') {
+    if (type === 'exit') {
       effects.hasExited = true;
       continue;
     }
-    if (output.type === 'members') recordAddedMembers(host, output.members);
-    if (output.type === 'applied') {
+    if (type === 'members') recordAddedMembers(host, output.members);
+    if (type === 'applied') {
       effects.steps.push(output);
       noteChanges(output.index, output.changes, effects.changes);
       continue;
     }
     effects.outputs.push({ time, sequence: host.sequence++, output });
-    if (output.type !== 'write') continue;
+    if (type !== 'write') continue;
     const { position } = output;
     if (host.sync !== undefined) {
       if (output.sync) host.nextSync = position;

@@ -196,7 +196,7 @@ interface EmittedState {
 export interface Effects {
   hasExited: boolean;
   /** Applied entries that raised the store's revision and have no row yet, in order. */
-  readonly steps: { readonly index: number; readonly revision: number }[];
+  steps: { readonly index: number; readonly revision: number }[];
   readonly outputs: TimedOutput[];
   readonly rows: TimedRow[];
   readonly notes: EntryNote[];

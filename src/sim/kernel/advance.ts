@@ -7,14 +7,14 @@ import type { JournalEntry } from '../run/action.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { StopAt } from '../run/trace.ts';
 import { runClient } from './clients.ts';
-import { performWork } from './commitWork.ts';
+import { commitResults, performWork } from './commitWork.ts';
 import { settleConnections } from './connections.ts';
 import { executeAction } from './executeAction.ts';
 import { nextEvent, planHorizons } from './horizons.ts';
 import { horizonBeforeRefusal, takeDeliveries } from './messageTransport.ts';
 import { bootWork } from './processLifecycle.ts';
 import { hasStopRow, releaseRows } from './releaseRows.ts';
-import { CLIENT_SOURCE, type Kernel } from './state.ts';
+import type { Kernel } from './state.ts';
 import type { Work, WorkGenerator } from './workItems.ts';
 
 /** How work is scheduled: each node up to its horizon, or one microsecond at a time. Both produce the same run. */
@@ -57,11 +57,16 @@ export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: 
       }
       return kernel.now;
     }
-    yield* round(kernel, next, bound, pacing === 'oneByOne' || stop !== undefined);
+    const work = planRound(kernel, next, bound, pacing === 'oneByOne' || stop !== undefined);
+    if (work.length > 0) {
+      // `performWork`, without a generator for each round.
+      const stops = commitResults(kernel, work, yield work);
+      if (stops.length > 0) yield stops;
+    }
+    if (stop === undefined) continue; // rows are then released together, at `bound`
     const released = kernel.released.rows.length;
-    const open = nextEvent(kernel);
-    releaseRows(kernel, Math.min(open, bound));
-    if (stop !== undefined && hasStopRow(kernel, released, stop)) {
+    releaseRows(kernel, Math.min(nextEvent(kernel), bound));
+    if (hasStopRow(kernel, released, stop)) {
       kernel.now = next + 1;
       return kernel.now;
     }
@@ -69,17 +74,16 @@ export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: 
   return kernel.now;
 }
 
-/** Runs one set of deliveries that cannot affect each other. */
-function* round(kernel: Kernel, next: SimTime, bound: SimTime, isOneByOne: boolean): WorkGenerator {
+/** Runs the clients, and returns the members' next set of deliveries that cannot affect each other. */
+function planRound(kernel: Kernel, next: SimTime, bound: SimTime, isOneByOne: boolean): Work[] {
   const horizons = isOneByOne ? undefined : planHorizons(kernel, bound);
-  const horizonOf = (source: number) => horizons?.get(source) ?? next + 1;
-  for (const [ordinal, client] of kernel.clients) runClient(kernel, client, horizonOf(CLIENT_SOURCE + ordinal), next);
+  for (const client of kernel.clients.values()) runClient(kernel, client, horizons?.clients ?? next + 1, next);
   const work: Work[] = [];
   for (const member of kernel.members) {
-    const until = horizonBeforeRefusal(member, horizonOf(member.ordinal));
+    const until = horizonBeforeRefusal(member, horizons?.members[member.ordinal - 1] ?? next + 1);
     const deliveries = takeDeliveries(kernel, member, until);
     if (!member.isUp || member.isPaused || (deliveries.length === 0 && member.nextLocal >= until)) continue;
     work.push({ type: 'run', member: member.ordinal, until, deliveries });
   }
-  if (work.length > 0) yield* performWork(kernel, work);
+  return work;
 }

@@ -64,8 +64,19 @@ export function applyClientEffects(kernel: Kernel, client: KernelClient, time: S
         const { call, attempt, request, requireLeader, token } = effect;
         const member = memberOf(kernel, effect.member);
         const index = isWorkloadCall(call) ? encodeWorkloadRequest(request) : 0;
-        const fields = { a: ordinal, b: member.ordinal, index, r: arrival - time, ref: call };
-        addRow(kernel, source, sequence, makeRow(time, ROW_KIND.call, fields));
+        const r = arrival - time;
+        addRow(kernel, source, sequence, {
+          time,
+          kind: ROW_KIND.call,
+          a: ordinal,
+          b: member.ordinal,
+          term: 0,
+          index,
+          p: 0,
+          q: 0,
+          r,
+          ref: call,
+        });
         if (member.isPaused) {
           const type = effect.hasChoice ? 'unreachable' : 'pending';
           notifyClient(kernel, ordinal, arrival, source, sequence, { type, call, attempt });
@@ -117,7 +128,8 @@ export function applyClientEffects(kernel: Kernel, client: KernelClient, time: S
       }
       case 'end': {
         const { call, outcome } = effect;
-        const row = makeRow(time, ROW_KIND.end, { a: ordinal, p: OUTCOME_CODE[outcome.type], ref: call });
+        const p = OUTCOME_CODE[outcome.type];
+        const row = { time, kind: ROW_KIND.end, a: ordinal, b: 0, term: 0, index: 0, p, q: 0, r: 0, ref: call };
         addRow(kernel, source, sequence, row, { type: 'end', time, client: ordinal, call, outcome });
         break;
       }
@@ -144,11 +156,11 @@ export function ownerOf(
   call: number,
   time: SimTime,
 ): { readonly client: number; readonly attempt: number } | undefined {
-  for (const [ordinal, { client, inbox }] of kernel.clients) {
+  for (const { client, inbox } of kernel.clients.values()) {
     const open = client.calls.get(call);
     if (open === undefined) continue;
     const hasExpired = hasEventBy(inbox, time, ({ event }) => event.type === 'deadline' && event.call === call);
-    return hasExpired || client.isIsolated ? undefined : { client: ordinal, attempt: open.attempt };
+    return hasExpired || client.isIsolated ? undefined : { client: client.ordinal, attempt: open.attempt };
   }
   return undefined;
 }

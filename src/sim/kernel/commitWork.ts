@@ -14,8 +14,15 @@ import { enqueue, type Kernel, type KernelMember, memberOf, type Queued } from '
 import type { Work, WorkGenerator } from './workItems.ts';
 
 export function* performWork(kernel: Kernel, work: readonly Work[]): WorkGenerator {
-  const results = yield work;
-  for (const [i, item] of work.entries()) {
+  const stops = commitResults(kernel, work, yield work);
+  if (stops.length > 0) yield stops;
+}
+
+/** @returns the work that removes the hosts of processes that have ended */
+export function commitResults(kernel: Kernel, work: readonly Work[], results: readonly (HostResult | undefined)[]): Work[] {
+  const stops: Work[] = [];
+  for (let i = 0; i < work.length; i++) {
+    const item = work[i] as Work; // i < length
     const result = results[i];
     if (item.type === 'stop') continue;
     assert(result !== undefined, 'work that runs a member has a result', { type: item.type });
@@ -32,9 +39,10 @@ export function* performWork(kernel: Kernel, work: readonly Work[]): WorkGenerat
       addRow(kernel, ordinal, Number.MAX_SAFE_INTEGER, stopped); // ordered after everything else that it did
       for (const delivery of unhandled) if (isQueued(delivery)) enqueue(member, delivery);
       if (result.thrown !== undefined && reason === 'threw') kernel.released.thrown.push({ member: ordinal, ...result.thrown });
-      yield [{ type: 'stop', member: ordinal }];
+      stops.push({ type: 'stop', member: ordinal });
     }
   }
+  return stops;
 }
 
 function stopReason(
@@ -55,14 +63,13 @@ function commit(kernel: Kernel, member: KernelMember, result: HostResult): void 
   member.nextLocal = result.nextLocal;
   for (const { sequence, row } of result.rows) addRow(kernel, member.ordinal, sequence, row);
   for (const timed of result.outputs) commitOutput(kernel, member, timed);
-  for (const note of result.notes) {
-    const { requestId, ...summary } = note;
+  for (const { term, index, kind, key, value, requestId } of result.notes) {
     const call = kernel.calls.get(requestId as Id64) ?? 0; // '' is not an id and matches nothing
     kernel.calls.delete(requestId as Id64);
-    kernel.released.entries.push(inGeneration({ ...summary, call }, member));
+    kernel.released.entries.push(inGeneration({ term, index, kind, key, value, call }, member));
   }
   releaseChanges(kernel, member, result.changes);
-  kernel.released.stores.push(...result.stores);
+  for (const store of result.stores) kernel.released.stores.push(store);
 }
 
 /** Releases each key change once, when the first member applies its entry. */
@@ -114,9 +121,21 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
       const arrival = time + kernel.scenario.clientLatency;
       const p = output.type === 'answer' ? 1 : output.type === 'refuse' ? 0 : 2;
       const q = output.type === 'answer' && output.response.type === 'txn' && !output.response.succeeded ? 1 : 0;
-      const fields = { a: owner.client, b: member.ordinal, p, q, r: arrival - time, ref: output.call };
-      addRow(kernel, member.ordinal, sequence, makeRow(time, ROW_KIND.answer, fields));
-      notifyClient(kernel, owner.client, arrival, member.ordinal, sequence, { ...output, attempt: owner.attempt });
+      const { client: a, attempt } = owner;
+      const b = member.ordinal;
+      addRow(kernel, b, sequence, {
+        time,
+        kind: ROW_KIND.answer,
+        a,
+        b,
+        term: 0,
+        index: 0,
+        p,
+        q,
+        r: arrival - time,
+        ref: output.call,
+      });
+      notifyClient(kernel, a, arrival, b, sequence, { attempt, ...output }); // a field after a spread is several times slower
       return;
     }
     case 'applied':

@@ -4,12 +4,19 @@
  */
 
 import { isActive } from '../environment/client/state.ts';
-import { lookahead } from '../environment/network.ts';
+import { linkIndex } from '../environment/linkTable.ts';
+import { lookaheadTable } from '../environment/network.ts';
 import type { SimTime } from '../run/scenario.ts';
-import { CLIENT_SOURCE, type Kernel, type KernelClient, type KernelMember } from './state.ts';
+import type { Kernel, KernelClient, KernelMember } from './state.ts';
 
-/** The horizon of each node, by source number. No other node can affect it earlier. */
-export function planHorizons(kernel: Kernel, bound: SimTime): Map<number, SimTime> {
+/** No other node can affect a node before its horizon. */
+export interface Horizons {
+  /** By ordinal - 1. */
+  readonly members: readonly SimTime[];
+  readonly clients: SimTime;
+}
+
+export function planHorizons(kernel: Kernel, bound: SimTime): Horizons {
   const { clientLatency } = kernel.scenario;
   let mayReact = false;
   let clientsNext = Number.POSITIVE_INFINITY;
@@ -17,20 +24,20 @@ export function planHorizons(kernel: Kernel, bound: SimTime): Map<number, SimTim
     mayReact ||= isActive(client.client);
     clientsNext = Math.min(clientsNext, nextOfClient(client));
   }
-  const horizons = new Map<number, SimTime>();
+  const paths = lookaheadTable(kernel.network, mayReact);
+  const members = kernel.members.map(() => Math.min(bound, clientsNext + clientLatency));
   let membersNext = Number.POSITIVE_INFINITY;
   for (const member of kernel.members) {
-    let horizon = Math.min(bound, clientsNext + clientLatency);
-    for (const other of kernel.members) {
-      horizon = Math.min(horizon, nextOfMember(other) + lookahead(kernel.network, other.ordinal, member.ordinal, mayReact));
+    const next = nextOfMember(member);
+    membersNext = Math.min(membersNext, next);
+    for (let i = 0; i < members.length; i++) {
+      // The table covers all slots, and i < length.
+      const reached = next + (paths[linkIndex(member.ordinal, i + 1)] as SimTime);
+      if (reached < (members[i] as SimTime)) members[i] = reached;
     }
-    horizons.set(member.ordinal, horizon);
-    membersNext = Math.min(membersNext, nextOfMember(member));
   }
   // A request to a member that is down is refused after a round trip, without any member event.
-  const clientHorizon = Math.min(bound, membersNext + clientLatency, clientsNext + 2 * clientLatency);
-  for (const ordinal of kernel.clients.keys()) horizons.set(CLIENT_SOURCE + ordinal, clientHorizon);
-  return horizons;
+  return { members, clients: Math.min(bound, membersNext + clientLatency, clientsNext + 2 * clientLatency) };
 }
 
 /** Time of the next member or client event, ignoring the journal; Infinity if there is none. */

@@ -25,6 +25,8 @@ import {
 /** Matches no process, so that a message for a member that no longer occupies its slot is refused. */
 const NO_INCARNATION = -1;
 
+const NO_DELIVERIES: readonly Queued[] = [];
+
 export function sendMessage(
   kernel: Kernel,
   member: KernelMember,
@@ -135,14 +137,13 @@ export function horizonBeforeRefusal(member: KernelMember, until: SimTime): SimT
 }
 
 /** Dequeues a member's deliveries before `until`. Those addressed to a process that is no longer running are refused here. */
-export function takeDeliveries(kernel: Kernel, member: KernelMember, until: SimTime): Queued[] {
-  if (member.isPaused) return [];
+export function takeDeliveries(kernel: Kernel, member: KernelMember, until: SimTime): readonly Queued[] {
+  const { inbox } = member;
+  if (member.isPaused) return NO_DELIVERIES;
   let count = 0;
-  while (count < member.inbox.length && (member.inbox[count] as Queued).time < until) count++; // count < length
-  if (count === 0) return [];
-  const due = member.inbox.slice(0, count);
-  member.inbox = member.inbox.slice(count);
-  return due.filter((delivery) => {
+  while (count < inbox.length && (inbox[count] as Queued).time < until) count++; // count < length
+  if (count === 0) return NO_DELIVERIES;
+  return inbox.splice(0, count).filter((delivery) => {
     const { connection } = delivery;
     if (connection !== undefined && kernel.connections[connection.index]?.version !== connection.version) return false;
     const isListening = member.isUp && !(member.isShuttingDown && delivery.input.type === 'request');

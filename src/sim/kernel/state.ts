@@ -346,8 +346,8 @@ function createMember(ordinal: number, id: MemberId, records: readonly DiskRecor
 export function enqueue(member: KernelMember, queued: Queued): void {
   const { inbox } = member;
   let at = inbox.length;
-  while (at > 0 && compareOrder(inbox[at - 1] as Queued, queued) > 0) at--; // at - 1 is in range
-  inbox.splice(at, 0, queued);
+  for (; at > 0 && compareOrder(inbox[at - 1] as Queued, queued) > 0; at--) inbox[at] = inbox[at - 1] as Queued; // in range
+  inbox[at] = queued;
 }
 
 /** Queues an input that comes from the simulation itself, not from a member or a client. */

@@ -204,7 +204,7 @@ export interface RowBatch {
   readonly ref: Float64Array;
 }
 
-/** A row with 0 in every omitted column. */
+/** A row with 0 in every omitted column. Frequent rows are literals instead, because reading `fields` of many shapes is slow. */
 export function makeRow(time: SimTime, kind: number, fields: Partial<Omit<Row, 'time' | 'kind'>>): Row {
   return {
     time,

@@ -34,10 +34,21 @@ export function encodeCommand({ requestId, request, auth }: Command): Bytes {
   return encodeField(entryField(request.type), request) + encodeHeader(requestId, auth);
 }
 
+/** Recently decoded commands, by entry data. In one thread, every member would otherwise decode the same entry again. */
+const decoded = new Map<Bytes, Command>();
+const MAX_DECODED = 256;
+const MAX_DECODED_BYTES = 1_024;
+
 /** Decodes entry data that {@link encodeCommand} produced. */
 export function decodeCommand(data: Bytes): Command {
+  const isCached = data.length <= MAX_DECODED_BYTES;
+  const known = isCached ? decoded.get(data) : undefined;
+  if (known !== undefined) return known;
   const [{ requestId, user, revision }, request] = decodeEntry(data);
-  return { requestId, request: request as LoggedRequest, auth: { user, revision } }; // cluster commands are decoded separately
+  const command = { requestId, request: request as LoggedRequest, auth: { user, revision } }; // cluster commands are decoded separately
+  if (decoded.size === MAX_DECODED) decoded.clear();
+  if (isCached) decoded.set(data, command);
+  return command;
 }
 
 /** A cluster command is encoded header first and a client request header last, which tells the two apart. */

@@ -70,10 +70,18 @@ export function boundsOf(name: HistogramName): readonly number[] {
 
 /** Adds to a counter. Adding 0 creates the series. */
 export function addCount(meters: Meters, name: string, labels: Labels, value: number): void {
+  counterOf(meters, name, labels).value += value;
+}
+
+/** A counter, which is created on first use. */
+export function counterOf({ counts }: Meters, name: string, labels: Labels): LabelledCount {
   const key = keyOf(name, labels);
-  const count = meters.counts.get(key);
-  if (count === undefined) meters.counts.set(key, { name, labels, value });
-  else count.value += value;
+  let count = counts.get(key);
+  if (count === undefined) {
+    count = { name, labels, value: 0 };
+    counts.set(key, count);
+  }
+  return count;
 }
 
 /** Sets a gauge. */
