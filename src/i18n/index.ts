@@ -20,6 +20,7 @@ export { goCodeMessages } from './en/goCode.ts';
 export { helpMessages } from './en/help.ts';
 export { imageExportMessages } from './en/imageExport.ts';
 export { inspectorMessages } from './en/inspector.ts';
+export { labMessages } from './en/lab.ts';
 export { legendMessages } from './en/legend.ts';
 export { lessonMessages } from './en/lessons.ts';
 export { liveMessages } from './en/live.ts';

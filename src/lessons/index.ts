@@ -1,5 +1,6 @@
 /** The built-in lessons and scenes (lazy-loaded), and the condition language. */
 import type { SavedRun } from '../runs/index.ts';
+import type { UnsafeSwitch } from '../sim/index.ts';
 import heads from './compiled/heads.json';
 import type { Lesson, LessonHead, SceneHead } from './types.ts';
 
@@ -28,4 +29,9 @@ export async function loadLesson(id: string): Promise<Lesson> {
 /** Loads the scene's chunk. Rejects if `id` is not in {@link SCENES}. */
 export async function loadScene(id: string): Promise<SavedRun> {
   return (await import('./load.ts')).loadScene(id);
+}
+
+/** Loads the chunk with the prepared run that shows what a switch breaks. */
+export async function loadLabRun(name: UnsafeSwitch): Promise<SavedRun> {
+  return (await import('./load.ts')).loadLabRun(name);
 }

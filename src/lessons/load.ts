@@ -1,6 +1,7 @@
-/** Lazy-loads the compiled lessons and scenes, one chunk each. */
+/** Lazy-loads the compiled lessons and scenes, one chunk each, and the lab's runs, which share one. */
 import { assert } from '../base/index.ts';
 import { type Json, readRun, type SavedRun } from '../runs/index.ts';
+import type { UnsafeSwitch } from '../sim/index.ts';
 import type { BilingualText, Challenge, Lesson, LessonHead } from './types.ts';
 
 /** A lesson in `compiled/`, with its runs in the run file format. */
@@ -41,6 +42,11 @@ export async function loadScene(id: string): Promise<SavedRun> {
   const chunk = SCENE_CHUNKS[id];
   assert(chunk !== undefined, 'a scene is one of the list', { id });
   return runOf((await chunk()).default as Json); // as above
+}
+
+export async function loadLabRun(name: UnsafeSwitch): Promise<SavedRun> {
+  const runs: unknown = (await import('./compiled/lab.json')).default;
+  return runOf((runs as Readonly<Record<UnsafeSwitch, Json>>)[name]); // as above
 }
 
 /** Throws if one of its runs is invalid. */

@@ -1,3 +1,4 @@
+export type { UnsafeSwitch } from '../sim/index.ts';
 export { checkAction } from './actionShape.ts';
 export { FAULT_NOTES, formatFaultHelp, nextFaultWords, readFaultCommand } from './faults/command.ts';
 export { type FaultContext, type FaultText, parseDuration } from './faults/row/operands.ts';

@@ -6,7 +6,11 @@ export const contentLinks = {
   hideTask: 'Hide the task',
   copy: 'Copy link',
   copied: 'Copied',
-  unknown: { lesson: (id: string) => `There is no lesson “${id}”`, scene: (id: string) => `There is no scene “${id}”` },
+  unknown: {
+    lesson: (id: string) => `There is no lesson “${id}”`,
+    scene: (id: string) => `There is no scene “${id}”`,
+    lab: (id: string) => `There is no switch “${id}”`,
+  },
   choose: 'The link may be mistyped or out of date. Choose from this list, or later from the Learn menu.',
   close: 'Close',
 };

@@ -19,6 +19,7 @@ import type { help } from './help.ts';
 import type { imageExport } from './imageExport.ts';
 import type { en } from './index.ts';
 import type { inspector } from './inspector.ts';
+import type { lab } from './lab.ts';
 import type { legend } from './legend.ts';
 import type { lessons } from './lessons.ts';
 import type { live } from './live.ts';
@@ -66,6 +67,7 @@ export interface LazyMessages {
   readonly annotations: typeof annotations;
   readonly workload: typeof workload;
   readonly chaos: typeof chaos;
+  readonly lab: typeof lab;
   readonly tutorial: typeof tutorial;
   readonly why: typeof why;
 }

@@ -5,6 +5,7 @@ export const topbar = {
   runs: 'Runs',
   view: 'View',
   search: 'Search',
+  unsafe: { label: (names: string) => `Unsafe: ${names}`, notEtcd: 'etcd does not behave like this', lab: 'Lab' },
   welcome: {
     label: 'Welcome',
     text: 'A simulated etcd cluster: crash members, cut links, and watch Raft respond.',

@@ -24,6 +24,7 @@ import { headline } from './headline.ts';
 import { help } from './help.ts';
 import { imageExport } from './imageExport.ts';
 import { inspector } from './inspector.ts';
+import { lab } from './lab.ts';
 import { legend } from './legend.ts';
 import { lessons } from './lessons.ts';
 import { live } from './live.ts';
@@ -91,6 +92,7 @@ export const zh: Messages = {
   annotations,
   workload,
   chaos,
+  lab,
   tutorial,
   why,
 };

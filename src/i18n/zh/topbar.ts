@@ -7,6 +7,7 @@ export const topbar: typeof english = {
   runs: '运行记录',
   view: '视图',
   search: '搜索',
+  unsafe: { label: (names) => `不安全：${names}`, notEtcd: '这不是 etcd 的真实行为', lab: '实验室' },
   welcome: {
     label: '欢迎',
     text: '这是一个模拟的 etcd 集群：让节点宕机、切断链路，看 Raft 如何应对。',

@@ -29,6 +29,7 @@ import { visibleDockView } from '../core/stores/workbench.ts';
 import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK } from '../core/theme/mediaQueries.ts';
 import { useDoubleClickGuard } from '../core/useDoubleClickGuard.ts';
+import { UnsafeBanner } from '../features/lab/UnsafeBanner.tsx';
 import { FileDropTarget } from '../features/openRun/FileDropTarget.tsx';
 import { WelcomeBar } from '../features/welcome/WelcomeBar.tsx';
 import { Dock } from '../regions/dock/Dock.tsx';
@@ -86,6 +87,7 @@ function Layout({ first }: { readonly first: Messages }) {
     <MessagesProvider messages={messages}>
       <LazyMotion features={loadMotion} strict>
         <MotionConfig reducedMotion="user">
+          <UnsafeBanner hasLab={embed === undefined} />
           <WelcomeBar />
           {embed !== undefined ? (
             <EmbedPage key={generation} embed={embed} />

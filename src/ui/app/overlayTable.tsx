@@ -14,6 +14,7 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
   imageExport: () => import('../features/imageExport/ImageExportDialog.tsx').then((m) => m.ImageExportDialog),
   goCode: () => import('../regions/console/GoCodeDialog.tsx').then((m) => m.GoCodeDialog),
   chaos: () => import('../features/chaos/ChaosDialog.tsx').then((m) => m.ChaosDialog),
+  lab: () => import('../features/lab/LabDialog.tsx').then((m) => m.LabDialog),
   workload: () => import('../features/workload/WorkloadDialog.tsx').then((m) => m.WorkloadDialog),
   startClass: () => import('../features/classroom/StartClassDialog.tsx').then((m) => m.StartClassDialog),
   tutorial: () => import('../features/tutorial/TutorialDialog.tsx').then((m) => m.TutorialDialog),

@@ -76,8 +76,9 @@ export async function openLinkedContent(app: AppServices, link: ContentLink): Pr
   await openContentLink(app, link);
 }
 
-/** Removes the link from the URL, so that a reload continues the run instead of reopening the link. */
+/** Removes the link and the names of its switches from the URL, so that a reload continues the run instead of reopening the link. */
 function removeLinkFromUrl(): void {
   const { pathname, search } = window.location;
-  window.history.replaceState(window.history.state, '', `${pathname}${search}`);
+  const others = search.replace(/([?&])unsafe=[^&]*&?/, '$1').replace(/[?&]$/, '');
+  window.history.replaceState(window.history.state, '', `${pathname}${others}`);
 }

@@ -9,6 +9,8 @@ export interface SavedRunSummary {
   /** Duration, virtual µs. */
   readonly length: number;
   readonly members: number;
+  /** The names of its unsafe switches. Omitted: none. */
+  readonly unsafe?: readonly string[];
   /** The cluster at the run's opening time. Undefined: an imported run that has not been opened yet. */
   readonly sketch: ThumbnailData | undefined;
 }
@@ -27,7 +29,7 @@ export function normalizeName(typed: string): string {
 /** Undefined if the record has no id, without which its file cannot be found. Other invalid fields get defaults. */
 export function parseSavedRunSummary(stored: unknown): SavedRunSummary | undefined {
   if (!isRecord(stored)) return undefined;
-  const { id, name, savedAt, length, members, sketch } = stored;
+  const { id, name, savedAt, length, members, unsafe, sketch } = stored;
   if (typeof id !== 'number') return undefined;
   return {
     id,
@@ -35,6 +37,7 @@ export function parseSavedRunSummary(stored: unknown): SavedRunSummary | undefin
     savedAt: isCount(savedAt) ? savedAt : 0,
     length: isCount(length) ? length : 0,
     members: isCount(members) ? members : 0,
+    ...(Array.isArray(unsafe) && unsafe.length > 0 && { unsafe: unsafe.map(String) }),
     sketch: isSketch(sketch) ? sketch : undefined,
   };
 }

@@ -13,6 +13,7 @@ const EXCLUSIVE_DIALOGS = [
   'goCode',
   'workload',
   'chaos',
+  'lab',
   'startClass',
   'tutorial',
   'clusterSettings',
@@ -45,9 +46,9 @@ export interface OverlayProps extends Readonly<Record<OverlayWithoutProps, objec
 
 export type OverlayId = keyof OverlayProps;
 
-/** The lesson or scene that a URL names, with its id as given. */
+/** The lesson, scene or lab run that a URL names, with its id as given. */
 export interface ContentLink {
-  readonly kind: 'lesson' | 'scene';
+  readonly kind: 'lesson' | 'scene' | 'lab';
   readonly id: string;
 }
 

@@ -34,6 +34,8 @@ export interface RecentRun {
   readonly leftAt: number;
   readonly title: string;
   readonly members: number;
+  /** The names of its unsafe switches. Omitted by earlier releases. */
+  readonly unsafe?: readonly string[];
   /** Virtual µs. */
   readonly length: number;
   /** The last command typed in the active console, or ''. */

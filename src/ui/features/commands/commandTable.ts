@@ -8,6 +8,7 @@ import {
   commandMessages,
   externalClientsMessages,
   LANGUAGES,
+  labMessages,
   workloadMessages,
 } from '../../../i18n/index.ts';
 import { SCENES } from '../../../lessons/index.ts';
@@ -74,6 +75,12 @@ const cluster: CommandGroup = (context) => {
 const learn: CommandGroup = ({ app, language, messages }) => [
   { id: 'lessons', text: messages.persistence.lessons, run: () => app.overlay.getState().open('lessons') },
   { id: 'tutorial', text: messages.persistence.tutorial, run: () => app.overlay.getState().open('tutorial') },
+  {
+    id: 'lab',
+    text: labMessages(messages).command,
+    note: labMessages(messages).commandNote,
+    run: () => app.overlay.getState().open('lab'),
+  },
   !isPhone(app) && { id: 'class', text: messages.chrome.inClass, run: () => app.overlay.getState().open('startClass') },
   ...section(
     commandMessages(messages).scenes,

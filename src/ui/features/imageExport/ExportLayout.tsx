@@ -1,6 +1,7 @@
 /** Lays out the page's regions for an exported image, without their interactive controls. */
 import { useMemo } from 'react';
 import type { Frame, IndexRange } from '../../../view/index.ts';
+import { switchesOf } from '../../../workers/index.ts';
 import { useRun } from '../../core/hooks.ts';
 import { Headline } from '../../regions/headline/Headline.tsx';
 import { Legend } from '../../regions/log/Legend.tsx';
@@ -9,6 +10,7 @@ import { QuorumStatus } from '../../regions/quorum/QuorumStatus.tsx';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
 import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
+import { UnsafeLabel } from '../lab/UnsafeLabel.tsx';
 import { AnnotationLabel } from './AnnotationLabel.tsx';
 import styles from './ExportLayout.module.css';
 import { LOG_WIDTHS, logWidth } from './logRange.ts';
@@ -46,6 +48,7 @@ export function ExportLayout({ part, range }: { readonly part: ImageLayout; read
   const hasAnnotation = useCurrentAnnotations().length > 0;
   return (
     <div className={styles.scene} data-part={part}>
+      <UnsafeLabel names={switchesOf(run.scenario)} isExplained />
       {part === 'whole' && (
         <>
           <div className={styles.left}>

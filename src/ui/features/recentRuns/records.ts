@@ -1,5 +1,6 @@
 /** Reads and writes recent runs. Each is two records in the branch store: the run with its branches and consoles, and its summary. */
 
+import { switchesOf } from '../../../workers/index.ts';
 import type { SerializedTree } from '../../core/stores/branches.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
@@ -48,6 +49,7 @@ export function writeRecent(
     ...head,
     title: about.title,
     members: head.sketch?.members.length ?? scenario.members,
+    unsafe: switchesOf(scenario),
     length: live,
     lastCommand:
       sessions?.tabs

@@ -5,6 +5,7 @@ import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useOverlay, useSettings } from '../../core/hooks.ts';
+import { UnsafeLabel } from '../lab/UnsafeLabel.tsx';
 import { RECENT_LIMIT } from '../recentRuns/retentionPolicy.ts';
 import { ClusterThumbnail } from './ClusterThumbnail.tsx';
 import { formatDate } from './SavedRunItem.tsx';
@@ -30,6 +31,7 @@ export function RecentRunList({ library }: { readonly library: SavedRuns }) {
                 <ClusterThumbnail sketch={run.sketch} members={run.members} />
                 <span className={styles.words}>
                   <span className={styles.name}>{name}</span>
+                  <UnsafeLabel names={run.unsafe} />
                   {run.lastCommand !== '' && <code className={styles.command}>{run.lastCommand}</code>}
                   <span className={styles.about}>
                     {formatDate(run.leftAt, language)} · <span>{messages.lasts(formatClock(run.length).replace(/\..*/, ''))}</span>

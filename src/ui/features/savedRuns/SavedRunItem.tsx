@@ -8,6 +8,7 @@ import { Menu, type MenuItem } from '../../components/Menu.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useSettings } from '../../core/hooks.ts';
 import { MAX_NAME_LENGTH, type SavedRunSummary } from '../../persistence/savedRunSummary.ts';
+import { UnsafeLabel } from '../lab/UnsafeLabel.tsx';
 import { ClusterThumbnail } from './ClusterThumbnail.tsx';
 import styles from './SavedRunsDialog.module.css';
 import type { SavedRuns } from './useSavedRuns.ts';
@@ -60,6 +61,7 @@ export function SavedRunItem({ note, library }: SavedRunProps) {
           <ClusterThumbnail sketch={note.sketch} members={note.members} />
           <span className={styles.words}>
             <span className={styles.name}>{name}</span>
+            <UnsafeLabel names={note.unsafe} />
             <span className={styles.about}>
               {formatDate(note.savedAt, language)} · <span>{length}</span>
             </span>

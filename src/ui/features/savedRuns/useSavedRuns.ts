@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Bytes } from '../../../base/index.ts';
 import { savedRunsMessages } from '../../../i18n/index.ts';
-import { loadRunFormat, type RunReadError } from '../../../workers/index.ts';
+import { loadRunFormat, type RunReadError, switchesOf } from '../../../workers/index.ts';
 import { type AppServices, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { download } from '../../core/stores/downloadFile.ts';
@@ -193,7 +193,10 @@ export function useSavedRuns(app: AppServices): SavedRuns {
       const { title: name, end: length } = kept;
       const { run } = runs.getState();
       run.setAnnotations({ ...run.state().about, title: name });
-      const saved = await write({ name, savedAt: Date.now(), length, members: sketch?.members.length ?? 0, sketch }, file);
+      const saved = await write(
+        { name, savedAt: Date.now(), length, members: sketch?.members.length ?? 0, unsafe: switchesOf(run.scenario), sketch },
+        file,
+      );
       const { tree, loadManager } = branches.getState();
       if (saved !== undefined && tree !== undefined) writeTree(savedKey(saved.id), (await loadManager())?.snapshot(run));
     }),
@@ -266,7 +269,10 @@ export function useSavedRuns(app: AppServices): SavedRuns {
         if (!read.ok) return overlay.getState().open('openError', { name: file.name, error: read.error });
         const { title, end: length, scenario } = read.value.run;
         const name = normalizeName(title === '' ? file.name.replace(/(\.etcdscope)?\.json$/, '') : title);
-        await write({ name, savedAt: Date.now(), length, members: scenario.members, sketch: undefined }, data);
+        await write(
+          { name, savedAt: Date.now(), length, members: scenario.members, unsafe: switchesOf(scenario), sketch: undefined },
+          data,
+        );
       }
     }),
     close: () => {

@@ -1,7 +1,9 @@
-/** Opens the lesson or scene that `?lesson=` or `?scene=` names. */
+/** Opens the lesson, scene or prepared run that `?lesson=`, `?scene=` or `?lab=` names. */
 import { LESSONS, SCENES } from '../../../lessons/index.ts';
+import { isUnsafeSwitch } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { ContentLink } from '../../core/stores/overlay.ts';
+import { openLabRun } from '../lab/openLabRun.ts';
 import { startLesson } from '../lessons/openLesson.ts';
 import { startScene } from './openScene.ts';
 
@@ -11,7 +13,8 @@ export async function openContentLink(app: AppServices, link: ContentLink): Prom
   const isWanted = ({ id }: { readonly id: string }) => id.toLowerCase() === wanted;
   const lesson = link.kind === 'lesson' ? LESSONS.find(isWanted) : undefined;
   const scene = link.kind === 'scene' ? SCENES.find(isWanted) : undefined;
-  if (lesson !== undefined) await startLesson(app, lesson.id);
+  if (link.kind === 'lab' && isUnsafeSwitch(wanted)) await openLabRun(app, wanted);
+  else if (lesson !== undefined) await startLesson(app, lesson.id);
   else if (scene !== undefined) await startScene(app, scene);
   else app.overlay.getState().open('unknownLink', link);
 }

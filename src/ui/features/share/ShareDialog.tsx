@@ -1,7 +1,7 @@
 /** The share dialog: offers the current state of the run as a link, a QR code and a file. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { formatRunReadError, shareMessages } from '../../../i18n/index.ts';
-import { loadRunFormat, type RunReadError, type SavedRun } from '../../../workers/index.ts';
+import { loadRunFormat, type RunReadError, type SavedRun, switchesOf } from '../../../workers/index.ts';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -45,7 +45,8 @@ export function ShareDialog() {
     if (networkUrls === undefined) return;
     Promise.all([loadRunFormat(), addResultDigests(run, moment, DIGEST_TIMEOUT_MS.link)]).then(
       ([format, digested]) => {
-        const linkWith = (address: string) => runLinkUrl(window.location, address, networkUrl ?? canonicalUrl(document));
+        const linkWith = (address: string) =>
+          runLinkUrl(window.location, address, networkUrl ?? canonicalUrl(document), switchesOf(run.scenario));
         setLink(buildShareLink(format, digested, linkWith) ?? 'tooLong');
       },
       () => {

@@ -1,6 +1,6 @@
 /** The embed page, for an iframe in a slide or article: the selected regions, playback controls and a link to the full app. */
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { loadRunFormat } from '../../../workers/index.ts';
+import { loadRunFormat, switchesOf } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -68,7 +68,7 @@ function OpenInAppButton() {
   const open = () => {
     if (format === undefined) return actions.reportChunkError();
     setOpening(true);
-    const linkWith = (address: string) => runLinkUrl(window.location, address, canonicalUrl(document));
+    const linkWith = (address: string) => runLinkUrl(window.location, address, canonicalUrl(document), switchesOf(run.scenario));
     const moment = exportToPlayhead(run, sessions(run), messages);
     window.open(buildShareLink(format, moment, linkWith) ?? window.location.pathname, '_blank', 'noopener');
     setOpening(false);

@@ -8,9 +8,15 @@ export function pageUrl({ origin, pathname, hostname }: PageLocation, published:
   return isLocalHost(hostname) ? (published ?? here) : here;
 }
 
-/** @param address from `encodeRunLink` */
-export function runLinkUrl(location: PageLocation, address: string, published: string | undefined): string {
-  return `${pageUrl(location, published)}#run=${address}`;
+/** @param address from `encodeRunLink` @param unsafe the run's switches, which the link names only for its readers */
+export function runLinkUrl(
+  location: PageLocation,
+  address: string,
+  published: string | undefined,
+  unsafe: readonly string[] = [],
+): string {
+  const query = unsafe.length === 0 ? '' : `?unsafe=${unsafe.join(',')}`;
+  return `${pageUrl(location, published)}${query}#run=${address}`;
 }
 
 /** The page's public URL, which `vite.config.ts` writes into the document. Undefined: the build has none. */

@@ -1,0 +1,121 @@
+/** Messages of the lab, where safety rules are switched off. */
+import type { UnsafeSwitch } from '../../runs/index.ts';
+import { lazyGroup } from './lazyGroup.ts';
+
+interface SwitchTexts {
+  /** What the cluster does with the switch on. */
+  readonly title: string;
+  /** What etcd does. */
+  readonly rule: string;
+  /** What the rule prevents. */
+  readonly purpose: string;
+}
+
+const switches: Readonly<Record<UnsafeSwitch, SwitchTexts>> = {
+  'count-only-own-vote': {
+    title: 'Count only your own vote',
+    rule: 'A candidate needs the votes of a majority (Raft §5.2).',
+    purpose: 'Any two majorities share a member, and that member votes once per term, so a term has at most one leader.',
+  },
+  'skip-up-to-date-check': {
+    title: 'Skip the up-to-date check',
+    rule: 'A member rejects a candidate whose log is less up-to-date than its own (Raft §5.4.1).',
+    purpose: 'A majority has every committed entry, so a candidate that lacks one cannot win and overwrite it.',
+  },
+  'commit-old-term-entries': {
+    title: 'Commit old-term entries by counting replicas',
+    rule: 'A leader counts replicas only for entries of its own term (Raft §5.4.2).',
+    purpose: 'An entry of an earlier term can be on a majority and still be overwritten, as in Figure 8 of the paper.',
+  },
+  'forget-vote': {
+    title: 'Forget the vote on restart',
+    rule: 'A member writes its vote to disk before it responds (Raft Figure 2).',
+    purpose: 'Otherwise it could restart and vote again in the same term, and two candidates could both win.',
+  },
+  'no-fsync': {
+    title: 'Skip fsync',
+    rule: 'A member syncs entries to disk before it acknowledges them.',
+    purpose: 'Committed writes then survive a power failure. With this switch, a crash loses the last second of writes.',
+  },
+  'half-is-quorum': {
+    title: 'Take half of the members as a quorum',
+    rule: 'A quorum is more than half of the voters.',
+    purpose:
+      'Two halves share no member, so both could elect a leader and commit. This matters only with an even number of voters.',
+  },
+  'local-read': {
+    title: 'Serve reads from the leader’s memory',
+    rule: 'A leader confirms with a majority that it still leads before it serves a read (ReadIndex, Raft §8).',
+    purpose: 'A partitioned leader may not know that it has been replaced, and would return old values.',
+  },
+  'answer-before-commit': {
+    title: 'Respond before the commit',
+    rule: 'A write gets its response only after it is committed and applied.',
+    purpose: 'Until a majority has the entry, one crash can lose it. Asynchronous replication takes that risk.',
+  },
+  'lease-read': {
+    title: 'Serve reads on the leader’s lease',
+    rule: 'etcd confirms reads with a round of heartbeats, and does not use Raft’s lease-based reads (thesis §6.4.1).',
+    purpose: 'Reads then do not depend on clocks. A leader with a slow clock trusts its lease long after it has been replaced.',
+  },
+  'no-joint-consensus': {
+    title: 'Replace a member without joint consensus',
+    rule: 'A change of more than one voter goes through a joint configuration (Raft §6).',
+    purpose: 'Members switch configuration at different times, and an old and a new majority may share no member.',
+  },
+  'skip-prev-log-check': {
+    title: 'Skip the prevLogTerm check',
+    rule: 'A follower accepts entries only if its preceding entry has the same term as the leader’s (Raft §5.3).',
+    purpose: 'By induction, two logs that share an entry are identical up to it. Otherwise stale entries stay and get applied.',
+  },
+  'raw-heartbeat-commit': {
+    title: 'Send the full commit index in heartbeats',
+    rule: 'The commit index in a heartbeat is at most the follower’s matchIndex.',
+    purpose: 'Heartbeats have no log check, so a follower would commit stale entries that the leader has yet to overwrite.',
+  },
+  'always-truncate': {
+    title: 'Truncate the log on every append',
+    rule: 'A follower deletes entries only if they conflict with the new ones (Raft §5.3).',
+    purpose: 'A delayed or duplicated AppendEntries must not remove entries that the follower has acknowledged since.',
+  },
+  'applied-index-without-data': {
+    title: 'Save the applied index without the data',
+    rule: 'The store saves the applied index and the changes in one transaction.',
+    purpose:
+      'Otherwise a restarted member skips an entry whose change was never saved, as in etcd 3.5.0 to 3.5.2. With this switch, every crash loses the last change.',
+  },
+  'read-before-first-commit': {
+    title: 'Serve reads before the term’s first commit',
+    rule: 'A new leader serves no reads until it has committed an entry of its own term (Raft §8).',
+    purpose: 'It has every committed entry, but until then does not know which ones are committed.',
+  },
+  'no-check-quorum': {
+    title: 'Turn off CheckQuorum',
+    rule: 'A leader steps down if it does not hear from a majority for an election timeout (thesis §6.2).',
+    purpose: 'This protects availability, not safety: a leader that cannot commit must make way for one that can.',
+  },
+  'revoke-without-quorum': {
+    title: 'Revoke leases without checking leadership',
+    rule: 'A member checks that it still leads before it revokes an expired lease.',
+    purpose: 'Only the current leader sees keep-alives, so a former leader would revoke leases that are still being renewed.',
+  },
+};
+
+export const lab = {
+  title: 'Lab: break a safety rule',
+  command: 'Lab: break a safety rule…',
+  commandNote: 'See what goes wrong without it',
+  close: 'Close',
+  about: 'Each switch removes one rule of Raft or etcd. Watch a prepared run, or select switches and cause the failure yourself.',
+  groups: { elections: 'Elections', replication: 'Log replication', storage: 'Storage', clients: 'Reads, writes and leases' },
+  rule: 'Rule',
+  purpose: 'Why',
+  showDamage: 'Show the damage',
+  showDamageOf: (title: string) => `Show the damage: ${title}`,
+  selected: (count: number) =>
+    count === 0 ? 'No switch selected' : count === 1 ? '1 switch selected' : `${count} switches selected`,
+  start: 'Start a new cluster',
+  switches,
+};
+
+export const labMessages = lazyGroup('lab', lab);

@@ -1,0 +1,63 @@
+/** The lab: lists the unsafe switches with their rules, opens their prepared runs, and starts a cluster with the selected ones. */
+import { useState } from 'react';
+import { labMessages } from '../../../i18n/index.ts';
+import { defaultScenario, openExampleRun, switchesOf, type UnsafeSwitch, withSwitches } from '../../../workers/index.ts';
+import controls from '../../components/controls.module.css';
+import { Dialog } from '../../components/Dialog.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import content from '../../components/dialogContent.module.css';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useRun } from '../../core/hooks.ts';
+import styles from './LabDialog.module.css';
+import { openLabRun } from './openLabRun.ts';
+import { SwitchRow } from './SwitchRow.tsx';
+import { SWITCH_GROUPS } from './switchGroups.ts';
+
+export function LabDialog() {
+  const app = useApp();
+  const texts = labMessages(useMessages());
+  const { scenario: current } = useRun();
+  const [selected, setSelected] = useState(() => switchesOf(current));
+  const close = () => app.overlay.getState().close('lab');
+
+  function select(name: UnsafeSwitch, isSelected: boolean): void {
+    setSelected(isSelected ? [...selected, name] : selected.filter((other) => other !== name));
+  }
+
+  function showDamage(name: UnsafeSwitch): void {
+    close();
+    void openLabRun(app, name);
+  }
+
+  function start(): void {
+    // With an odd number of members, `half-is-quorum` would change nothing.
+    const members = selected.includes('half-is-quorum') && current.members % 2 === 1 ? 4 : current.members;
+    const run = openExampleRun(withSwitches({ ...defaultScenario(current.seed), members }, selected));
+    close();
+    app.runs.getState().open(run);
+    app.actions.announceReplacement((messages) => messages.chrome.fresh(members));
+  }
+
+  return (
+    <Dialog labelledBy="lab-title" size="page" onClose={close}>
+      <DialogHeader id="lab-title" title={texts.title} close={texts.close} onClose={close} />
+      <p className={content.lead}>{texts.about}</p>
+      {SWITCH_GROUPS.map(({ id, names }) => (
+        <section key={id} className={styles.group} aria-labelledby={`lab-${id}`}>
+          <h3 id={`lab-${id}`}>{texts.groups[id]}</h3>
+          <ul>
+            {names.map((name) => (
+              <SwitchRow key={name} name={name} isSelected={selected.includes(name)} onSelect={select} onShowDamage={showDamage} />
+            ))}
+          </ul>
+        </section>
+      ))}
+      <footer className={styles.foot}>
+        <p role="status">{texts.selected(selected.length)}</p>
+        <button type="button" className={controls.button} data-kind="primary" onClick={start}>
+          {texts.start}
+        </button>
+      </footer>
+    </Dialog>
+  );
+}

@@ -1,0 +1,37 @@
+/** Marks a run with unsafe switches, so that nobody takes it for etcd: in a banner above the page, and in the document's title. */
+import { useEffect } from 'react';
+import { switchesOf } from '../../../workers/index.ts';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useRun } from '../../core/hooks.ts';
+import styles from './UnsafeBanner.module.css';
+
+/** @param hasLab false in an embed, which has no dialogs */
+export function UnsafeBanner({ hasLab }: { readonly hasLab: boolean }) {
+  const { topbar } = useMessages();
+  const { overlay } = useApp();
+  const names = switchesOf(useRun().scenario);
+  const label = names.length === 0 ? '' : topbar.unsafe.label(names.join(', '));
+  useEffect(() => {
+    if (label === '') return;
+    const { title } = document;
+    document.title = `${label} – etcdscope`;
+    return () => {
+      document.title = title;
+    };
+  }, [label]);
+  if (label === '') return undefined;
+  return (
+    <section className={styles.bar} aria-label={label} data-region="unsafe">
+      <p className={styles.notice}>
+        <span title={label}>
+          <b>{label}</b> · {topbar.unsafe.notEtcd}
+        </span>
+        {hasLab && (
+          <button type="button" onClick={() => overlay.getState().open('lab')}>
+            {topbar.unsafe.lab}
+          </button>
+        )}
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,17 @@
+/** Opens the prepared run of an unsafe switch. */
+import { loadLabRun } from '../../../lessons/index.ts';
+import type { UnsafeSwitch } from '../../../workers/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import { importRun } from '../../persistence/importExport/importRun.ts';
+import { endTutorial } from '../recentRuns/endTutorial.ts';
+
+/** Replaces the current run, with Undo. */
+export async function openLabRun(app: AppServices, name: UnsafeSwitch): Promise<void> {
+  try {
+    const run = await loadLabRun(name);
+    endTutorial(app, 'scene');
+    importRun(app, '', { ok: true, value: { run, ignored: [] } }, { isScene: true });
+  } catch {
+    app.actions.reportChunkError();
+  }
+}
