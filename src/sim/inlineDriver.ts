@@ -1,6 +1,6 @@
 /** The single-threaded driver of the kernel, used in Node, in tests and by the historian. */
 import { assert } from '../base/index.ts';
-import { bootHost, cloneHost, type Host, type HostResult, hostDigest, runHost } from './host/index.ts';
+import { bootHost, cloneHost, type Host, type HostProbe, type HostResult, hostDigest, runHost } from './host/index.ts';
 import {
   act,
   advance,
@@ -23,6 +23,8 @@ export interface InlineRun {
   readonly kernel: Kernel;
   readonly hosts: Map<number, Host>;
   readonly pacing: Pacing;
+  /** Set by the invariant monitor. A clone does not inherit it. */
+  probe?: HostProbe;
 }
 
 /**
@@ -85,7 +87,8 @@ function execute(run: InlineRun, work: Work): HostResult | undefined {
   const { observer } = run.kernel;
   switch (work.type) {
     case 'boot': {
-      const { host, result } = bootHost(work.config, work.records, work.at);
+      const { host, result } = bootHost(work.config, work.records, work.at, run.probe);
+      if (result.thrown !== undefined) run.probe?.onThrown(work.config.ordinal, result.thrown.message);
       if (host === undefined) return result;
       run.hosts.set(work.config.ordinal, host);
       observer?.onBoot(host, work.at);
@@ -95,7 +98,8 @@ function execute(run: InlineRun, work: Work): HostResult | undefined {
     case 'run': {
       const host = run.hosts.get(work.member);
       assert(host !== undefined, 'the member is running', { member: work.member });
-      const result = runHost(host, work.until, work.deliveries, observer);
+      const result = runHost(host, work.until, work.deliveries, observer, run.probe);
+      if (result.thrown !== undefined) run.probe?.onThrown(work.member, result.thrown.message);
       observer?.onResult(work.member, result);
       return result;
     }

@@ -26,8 +26,31 @@ export {
   settingsOf,
   zoneOf,
 } from '../runs/index.ts';
-export type { Action, CutCause, Fault, JournalEntry, Links, Scenario, UnsafeSwitch, WallLine } from '../sim/index.ts';
-export { isUnsafeSwitch, switchesOf, UNSAFE_SWITCHES, withSwitches } from '../sim/index.ts';
+export type {
+  Action,
+  Baseline,
+  CutCause,
+  Fact,
+  Fault,
+  Invariant,
+  InvariantReport,
+  JournalEntry,
+  Links,
+  MemberPanic,
+  Scenario,
+  UnsafeSwitch,
+  Violation,
+  WallLine,
+} from '../sim/index.ts';
+export {
+  INVARIANTS,
+  invariantOf,
+  isSupportingRule,
+  isUnsafeSwitch,
+  switchesOf,
+  UNSAFE_SWITCHES,
+  withSwitches,
+} from '../sim/index.ts';
 export type { ClientBridgeState } from './mainThread/externalClients/clientBridge.ts';
 export { prestartBus } from './mainThread/prestartBus.ts';
 export type { EditedAs, SnapshotReadError, SnapshotSummary } from './mainThread/readSnapshot.ts';

@@ -79,7 +79,7 @@ describe('Figure 8', () => {
     advanceAndCheck(observed, 2_012 * MILLISECOND + 1);
     const onMajority = termsOf(run);
     advanceAndCheck(observed, 14 * SECOND);
-    return { onMajority, broken: observed.safety.violations.map(({ rule }) => rule), after: termsOf(run) };
+    return { onMajority, broken: observed.monitor.findings.violations.map(({ rule }) => rule), after: termsOf(run) };
   };
 
   it('an entry on a majority is replaced, and no invariant is violated', { tags: 'long' }, () => {

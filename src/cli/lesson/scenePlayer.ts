@@ -9,24 +9,22 @@ import {
   actInline,
   advanceInline,
   type Callers,
-  checkLogs,
-  checkRows,
-  checkStores,
+  checkReleased,
   createCallers,
   createInlineRun,
-  createSafetyChecker,
+  createMonitor,
   type InlineRun,
   MAX_MEMBERS,
   MILLISECOND,
-  makeViolation,
+  type Monitor,
   packRows,
-  type SafetyChecker,
   type Scenario,
   SECOND,
   type SimTime,
   type Violation,
 } from '../../sim/index.ts';
 import { createFrameBuilder, createRecording, type FrameBuilder, project, record } from '../../view/index.ts';
+import { violationsOf } from '../sim/checkedRun.ts';
 import { CommandRunner } from './commandRunner.ts';
 import { type ActionLine, actionsOf, type CommandLine, type LessonFault, membersIn } from './parseDoLines.ts';
 import type { Condition } from './readSteps.ts';
@@ -43,8 +41,7 @@ export class ScenePlayer {
   readonly commands: CommandRunner;
   readonly #callers: Callers;
   readonly #projector: FrameBuilder;
-  readonly #safety: SafetyChecker;
-  readonly #exceptions: Violation[] = [];
+  readonly #monitor: Monitor;
   #goal: Condition | undefined;
   at: SimTime = 0;
   /** Whether the watched goal has held at any moment. */
@@ -60,7 +57,7 @@ export class ScenePlayer {
   private constructor(scenario: Scenario) {
     this.run = createInlineRun(scenario);
     this.#projector = createFrameBuilder(createRecording(scenario.members, scenario), NAMES);
-    this.#safety = createSafetyChecker(scenario.members, scenario.logs);
+    this.#monitor = createMonitor(this.run);
     this.#callers = createCallers({
       live: () => this.run.kernel.now,
       act: (action) => {
@@ -129,10 +126,9 @@ export class ScenePlayer {
     return describeActual(condition.expression, this.#vocabulary());
   }
 
-  /** Violated Raft invariants. Any of them is a bug in the engine. */
+  /** Violated invariants. Any of them is a bug in the engine. */
   violations(): readonly Violation[] {
-    const members = new Map([...this.run.hosts].map(([ordinal, { member }]) => [ordinal, member]));
-    return [...this.#exceptions, ...this.#safety.violations, ...checkLogs(members, this.at), ...checkStores(members, this.at)];
+    return violationsOf(this.#monitor);
   }
 
   async #performLine(line: CommandLine | LessonFault): Promise<void> {
@@ -170,8 +166,7 @@ export class ScenePlayer {
     const isWatched = this.#goal !== undefined || this.#callers.isWaiting();
     const released = advanceInline(this.run, next, isWatched ? 'row' : stop);
     record(this.#projector.recording, { ...released, rows: packRows(released.rows) }, kernel.now);
-    checkRows(this.#safety, released.rows);
-    for (const { member, time } of released.thrown) this.#exceptions.push(makeViolation('threw', time, { members: [member] }));
+    checkReleased(this.#monitor, released);
     if (this.#goal !== undefined && !this.isReached)
       this.isReached = holds(this.#goal.expression, factsOf(this.#seenAt(kernel.now - 1)));
     this.#callers.dispatch(released.news, kernel.now, released.actions);

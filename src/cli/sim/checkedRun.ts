@@ -7,20 +7,18 @@ import {
   type ClientHistory,
   checkAgreement,
   checkLinearizability,
-  checkLogs,
   checkReadsByRevision,
+  checkReleased,
   checkRevisionOrder,
-  checkRows,
-  checkStores,
   createClientHistory,
-  createSafetyChecker,
+  createMonitor,
   digestsInline,
   type InlineRun,
   isWorkloadCall,
+  type Monitor,
   makeViolation,
   type Row,
   recordClientCalls,
-  type SafetyChecker,
   SECOND,
   type SimTime,
   traceDigest,
@@ -62,9 +60,8 @@ export interface Report {
 
 export interface CheckedRun {
   readonly run: InlineRun;
-  readonly safety: SafetyChecker;
+  readonly monitor: Monitor;
   readonly history: ClientHistory;
-  readonly violations: Violation[];
   readonly thrown: string[];
   /** Called at least once per virtual second. */
   readonly onProgress: ((now: SimTime) => void) | undefined;
@@ -76,25 +73,24 @@ const STRIDE = 1 * SECOND;
 
 /** Attaches the checkers. Call it before the run advances. */
 export function observe(run: InlineRun, onProgress?: CheckedRun['onProgress'], onRows?: CheckedRun['onRows']): CheckedRun {
-  const { members, logs } = run.kernel.scenario;
-  const safety = createSafetyChecker(members, logs);
-  return { run, safety, history: createClientHistory(logs), violations: [], thrown: [], onProgress, onRows };
+  return {
+    run,
+    monitor: createMonitor(run),
+    history: createClientHistory(run.kernel.scenario.logs),
+    thrown: [],
+    onProgress,
+    onRows,
+  };
 }
 
 /** Advances the run to `until`, checking each trace row. */
-export function advanceAndCheck(
-  { run, safety, history, violations, thrown, onProgress, onRows }: CheckedRun,
-  until: SimTime,
-): void {
+export function advanceAndCheck({ run, monitor, history, thrown, onProgress, onRows }: CheckedRun, until: SimTime): void {
   while (run.kernel.now < until) {
     const released = advanceInline(run, Math.min(until, run.kernel.now + STRIDE));
-    checkRows(safety, released.rows);
+    checkReleased(monitor, released);
     onRows?.(released.rows);
     recordClientCalls(history, released.actions, released.news);
-    for (const { member, time, stack } of released.thrown) {
-      violations.push(makeViolation('threw', time, { members: [member] }));
-      thrown.push(stack);
-    }
+    for (const { stack } of released.thrown) thrown.push(stack);
     onProgress?.(run.kernel.now);
   }
 }
@@ -106,11 +102,11 @@ export function advanceAndCheck(
  * @param ordinals the members that are read and must agree; empty if the quorum is lost for good
  */
 export function conclude(checked: CheckedRun, nextCall: number, ordinals: readonly number[]): Report {
-  const { run, safety, history, violations, thrown } = checked;
+  const { run, monitor, history, thrown } = checked;
   const { kernel } = run;
-  violations.push(...checkLogs(membersOf(run), kernel.now), ...checkStores(membersOf(run), kernel.now));
   const expected = sendReadBacks(run, ordinals, [...history.calls.values()], nextCall);
   advanceAndCheck(checked, kernel.now + 6 * SECOND);
+  const violations = violationsOf(monitor);
   if (ordinals.length > 0) {
     const compared = new Map([...membersOf(run)].filter(([ordinal]) => ordinals.includes(ordinal)));
     violations.push(...checkAgreement(compared, ordinals.length, kernel.now));
@@ -121,12 +117,11 @@ export function conclude(checked: CheckedRun, nextCall: number, ordinals: readon
   }
   const linearizability = checkLinearizability(history);
   violations.push(...linearizability.violations, ...checkReadsByRevision(history), ...checkRevisionOrder(history));
-  violations.push(...safety.violations);
 
   const work = [...history.calls.values()].filter((call) => call.call < nextCall || isWorkloadCall(call.call));
   const answered = work.filter((call) => call.outcome?.type === 'ok');
   const writes = answered.filter(({ request }) => request.type !== 'range').length;
-  const { leaderChanges, crashes, committed, overwritten, lost, snapshots } = safety.seen;
+  const { elections, crashes, committed, overwritten, lost, snapshots } = monitor.cluster.seen;
   return {
     seed: kernel.scenario.seed,
     members: kernel.scenario.members,
@@ -142,7 +137,7 @@ export function conclude(checked: CheckedRun, nextCall: number, ordinals: readon
       readsAnswered: answered.length - writes,
       unanswered: work.length - answered.length,
       readBack: expected.size,
-      leaderChanges,
+      leaderChanges: Math.max(0, elections - 1),
       crashes,
       committed,
       overwritten,
@@ -151,6 +146,12 @@ export function conclude(checked: CheckedRun, nextCall: number, ordinals: readon
       undecidedKeys: linearizability.undecided,
     },
   };
+}
+
+/** The monitor's violations, and one for each member that threw because of a bug. */
+export function violationsOf({ findings, panics }: Monitor): Violation[] {
+  const bugs = panics.filter(({ isBug }) => isBug).map(({ time, member }) => makeViolation('threw', time, { members: [member] }));
+  return [...findings.violations, ...bugs].sort((a, b) => a.time - b.time);
 }
 
 interface Expected {

@@ -1,4 +1,6 @@
 /** Public API of the invariant checkers. */
+
+export type { Availability, WaitingRequest } from './availability.ts';
 export {
   type ClientCall,
   type ClientHistory,
@@ -8,7 +10,17 @@ export {
   createClientHistory,
   recordClientCalls,
 } from './clientHistory.ts';
+export type { AcknowledgedWrite, Baseline, EntrySummary, Fact, FactOf, Loss, StoreSummary } from './facts.ts';
+export { checkAgreement } from './finalAgreement.ts';
 export { isLinearizable, type RegisterOperation } from './linearizability.ts';
-export { checkRows, createSafetyChecker, type SafetyChecker } from './raftSafety.ts';
-export { checkAgreement, checkLogs, checkStores, type RunningMembers } from './replicaConsistency.ts';
-export { type CheckedInvariant, makeViolation, type Violation } from './violation.ts';
+export { checkReleased, createMonitor, type MemberPanic, type Monitor, watchRun } from './monitor.ts';
+export { type InvariantReport, type InvariantStatus, invariantReport } from './report.ts';
+export {
+  type CheckedInvariant,
+  INVARIANTS,
+  type Invariant,
+  invariantOf,
+  isSupportingRule,
+  makeViolation,
+  type Violation,
+} from './violation.ts';

@@ -1,6 +1,25 @@
 /** The invariants that the checkers verify, and the record of a violation. */
 import type { SimTime } from '../run/scenario.ts';
+import type { ClientRule } from './clients/findings.ts';
+import type { Fact } from './facts.ts';
 
+/** The invariants as the page lists them: the five of Raft's Figure 3, then etcd's guarantees. */
+export const INVARIANTS = [
+  'electionSafety',
+  'leaderAppendOnly',
+  'logMatching',
+  'leaderCompleteness',
+  'stateMachineSafety',
+  'durability',
+  'replicaAgreement',
+  'linearizability',
+  'watches',
+  'leases',
+] as const;
+
+export type Invariant = (typeof INVARIANTS)[number];
+
+/** The individual rules that are checked. */
 export type CheckedInvariant =
   /** At most one leader can be elected in a given term. Raft Figure 3. */
   | 'electionSafety'
@@ -20,22 +39,62 @@ export type CheckedInvariant =
   | 'committedStays'
   /** A restarted member has every entry that it had reported as durable. */
   | 'durability'
+  /** No leader commits another entry in place of an acknowledged write. */
+  | 'lostWrite'
+  /** Members that have applied the same index have the same store. */
+  | 'replicaAgreement'
   /** A member applies only committed entries. */
   | 'applyCommitted'
   /** A member does not throw. */
   | 'threw'
-  /** Reads and writes of a key take effect at one instant between call and return. */
-  | 'linearizability'
-  /** Revisions respect the real-time order of responses, and no two writes share one. */
-  | 'revisionOrder'
-  /** A read returns the latest write of its key at the response's revision. */
-  | 'readsByRevision'
+  | ClientRule
   /** Acknowledged writes can be read back from every member. */
   | 'readBack'
   /** After healing and settling, all members have the same state. */
   | 'agreement'
   /** After healing and settling, the cluster serves requests. */
   | 'recovery';
+
+const INVARIANT_OF: Readonly<Record<CheckedInvariant, Invariant | undefined>> = {
+  electionSafety: 'electionSafety',
+  oneVote: 'electionSafety',
+  leaderAppendOnly: 'leaderAppendOnly',
+  logMatching: 'logMatching',
+  leaderCompleteness: 'leaderCompleteness',
+  stateMachineSafety: 'stateMachineSafety',
+  committedStays: 'stateMachineSafety',
+  applyCommitted: 'stateMachineSafety',
+  quorumCommit: 'durability',
+  durability: 'durability',
+  lostWrite: 'durability',
+  readBack: 'durability',
+  replicaAgreement: 'replicaAgreement',
+  agreement: 'replicaAgreement',
+  linearizability: 'linearizability',
+  revisionOrder: 'linearizability',
+  readsByRevision: 'linearizability',
+  monotonicReads: 'linearizability',
+  watchOrdered: 'watches',
+  watchUnique: 'watches',
+  watchReliable: 'watches',
+  watchAtomic: 'watches',
+  watchResumable: 'watches',
+  watchProgress: 'watches',
+  leaseNeverEarly: 'leases',
+  leaseAllOrNothing: 'leases',
+  threw: undefined,
+  recovery: undefined,
+};
+
+/** The listed invariant that a rule belongs to. Undefined for the two rules that only `sim` reports: `threw` and `recovery`. */
+export function invariantOf(rule: CheckedInvariant): Invariant | undefined {
+  return INVARIANT_OF[rule];
+}
+
+/** Whether the rule only supports its invariant: breaking it makes damage possible, but none need have happened yet. */
+export function isSupportingRule(rule: CheckedInvariant): boolean {
+  return rule === 'oneVote' || rule === 'quorumCommit' || rule === 'durability' || rule === 'applyCommitted';
+}
 
 /** Where an invariant was violated. Fields that do not apply are 0 or ''. */
 export interface Violation {
@@ -47,6 +106,8 @@ export interface Violation {
   readonly index: number;
   readonly key: string;
   readonly call: number;
+  /** The two facts that contradict each other; the second is the event at `time`. Undefined for the final checks of `sim`. */
+  readonly facts: readonly [Fact, Fact] | undefined;
 }
 
 /** A violation with defaults for the omitted fields. */
@@ -55,5 +116,5 @@ export function makeViolation(
   time: SimTime,
   fields: Partial<Omit<Violation, 'rule' | 'time'>> = {},
 ): Violation {
-  return { rule, time, members: [], term: 0, index: 0, key: '', call: 0, ...fields };
+  return { rule, time, members: [], term: 0, index: 0, key: '', call: 0, facts: undefined, ...fields };
 }

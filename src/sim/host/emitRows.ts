@@ -27,6 +27,11 @@ function emitLogRow(host: Host, effects: Effects, time: SimTime, kind: number, i
   emitRow(host, effects, { time, kind, a: host.config.ordinal, b: 0, term: 0, index, p: 0, q: 0, r: 0, ref: 0 });
 }
 
+function emitAppendRow(host: Host, effects: Effects, row: Row): void {
+  emitRow(host, effects, row);
+  effects.probe?.onAppend(row, host.member);
+}
+
 /** Emits the log that a process read back from its disk, as one row per run of equal terms. */
 export function emitRestoredLog(host: Host, effects: Effects, time: SimTime): void {
   const { raft } = host.member;
@@ -39,7 +44,7 @@ export function emitRestoredLog(host: Host, effects: Effects, time: SimTime): vo
     host.told.compacted = compactedIndex;
   }
   forEachTermRun(raft, compactedIndex + 1, last, (index, count, term) => {
-    emitRow(host, effects, makeRow(time, ROW_KIND.append, { a, term, index, p: count, q: 1 }));
+    emitAppendRow(host, effects, makeRow(time, ROW_KIND.append, { a, term, index, p: count, q: 1 }));
   });
   host.told.last = last;
   host.told.commit = raft.storage.hardState.commit;
@@ -93,13 +98,17 @@ function emitApplied(host: Host, effects: Effects, time: SimTime): void {
     while (steps[to]?.index === first.index + to - from && steps[to]?.revision === first.revision + to - from) to++;
     told.applied = first.index + to - from - 1;
     const p = first.revision + to - from - 1;
-    emitRow(host, effects, { time, kind: ROW_KIND.apply, a, b: 0, term: 0, index: told.applied, p, q: to - from, r, ref: 0 });
+    const row = { time, kind: ROW_KIND.apply, a, b: 0, term: 0, index: told.applied, p, q: to - from, r, ref: 0 };
+    emitRow(host, effects, row);
+    effects.probe?.onApply(row, member, steps.slice(from, to));
     from = to;
   }
   if (steps.length > 0) effects.steps = [];
   if (member.appliedIndex === told.applied) return;
   told.applied = member.appliedIndex;
-  emitRow(host, effects, makeRow(time, ROW_KIND.apply, { a, index: told.applied, p: currentRevision(member.kv), r }));
+  const row = makeRow(time, ROW_KIND.apply, { a, index: told.applied, p: currentRevision(member.kv), r });
+  emitRow(host, effects, row);
+  effects.probe?.onApply(row, member, []);
 }
 
 function emitLog(host: Host, effects: Effects, time: SimTime): void {
@@ -123,7 +132,7 @@ function emitLog(host: Host, effects: Effects, time: SimTime): void {
   if (last > told.last) {
     if (raft.role === 'StateLeader') noteEntries(raft, told.last + 1, last, effects.notes);
     forEachTermRun(raft, told.last + 1, last, (index, count, term) => {
-      emitRow(host, effects, { time, kind: ROW_KIND.append, a, b: 0, term, index, p: count, q: 0, r: 0, ref: 0 });
+      emitAppendRow(host, effects, { time, kind: ROW_KIND.append, a, b: 0, term, index, p: count, q: 0, r: 0, ref: 0 });
     });
     told.last = last;
   }

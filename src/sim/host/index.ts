@@ -10,6 +10,7 @@ export type {
   Host,
   HostConfig,
   HostLine,
+  HostProbe,
   HostResult,
   InputObserver,
   StoreNote,

@@ -28,6 +28,7 @@ import {
   type Host,
   type HostConfig,
   type HostLine,
+  type HostProbe,
   type HostResult,
   type InputObserver,
 } from './state.ts';
@@ -40,8 +41,9 @@ export function bootHost(
   config: HostConfig,
   records: readonly DiskRecord[],
   now: SimTime,
+  probe?: HostProbe,
 ): { host: Host | undefined; result: HostResult } {
-  const effects = createEffects();
+  const effects = createEffects(probe);
   let host: Host | undefined;
   try {
     const phases = createPrng(config.member.seed, `phase ${config.ordinal} ${config.incarnation}`);
@@ -110,8 +112,14 @@ export function bootHost(
  *
  * @param deliveries in order, all before `until`
  */
-export function runHost(host: Host, until: SimTime, deliveries: readonly Delivery[], observer?: InputObserver): HostResult {
-  const effects = createEffects();
+export function runHost(
+  host: Host,
+  until: SimTime,
+  deliveries: readonly Delivery[],
+  observer?: InputObserver,
+  probe?: HostProbe,
+): HostResult {
+  const effects = createEffects(probe);
   const handle = (input: MemberInput, time: SimTime, delivery?: Delivery) => {
     observer?.beforeInput(host, input, time, delivery);
     const outputs = handleInput(host.member, input, monotonicTime(clockOf(host), time));

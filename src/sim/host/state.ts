@@ -55,6 +55,16 @@ export interface InputObserver {
   afterInput(host: Host, outputs: readonly MemberOutput[]): void;
 }
 
+/** Reads what a row omits from the member, at the moment when the row is emitted. It must change nothing. */
+export interface HostProbe {
+  onAppend(row: Row, member: Member): void;
+  /** @param steps the row's last entries, each of which raised the revision */
+  onApply(row: Row, member: Member, steps: readonly AppliedOutput[]): void;
+  onThrown(member: number, message: string): void;
+}
+
+type AppliedOutput = Extract<MemberOutput, { type: 'applied' }>;
+
 /** An output with its sequence number. Outputs and rows share one sequence per member. */
 export interface TimedOutput {
   readonly time: SimTime;
@@ -196,7 +206,8 @@ interface EmittedState {
 export interface Effects {
   hasExited: boolean;
   /** Applied entries that raised the store's revision and have no row yet, in order. */
-  steps: { readonly index: number; readonly revision: number }[];
+  steps: AppliedOutput[];
+  readonly probe: HostProbe | undefined;
   readonly outputs: TimedOutput[];
   readonly rows: TimedRow[];
   readonly notes: EntryNote[];
@@ -204,6 +215,6 @@ export interface Effects {
   readonly stores: StoreNote[];
 }
 
-export function createEffects(): Effects {
-  return { hasExited: false, steps: [], outputs: [], rows: [], notes: [], changes: [], stores: [] };
+export function createEffects(probe: HostProbe | undefined): Effects {
+  return { hasExited: false, steps: [], probe, outputs: [], rows: [], notes: [], changes: [], stores: [] };
 }

@@ -6,6 +6,7 @@ import {
   debugLevelHistory,
   type History,
   packRows,
+  type ReleasedOutput,
   type Row,
   replayHistory,
   type SimTime,
@@ -14,6 +15,7 @@ import type { HistorianControl, WorkerInit } from '../shared/protocol.ts';
 import { validateTime } from '../shared/validateMessages.ts';
 import { type CheckpointWriter, createCheckpointWriter, prependEarlierHistory } from './checkpointWriter.ts';
 import { createDigestTracker, type DigestTracker } from './digestTracker.ts';
+import { type InvariantTracker, loadInvariantTracker } from './invariantTracker.ts';
 import { runQuery } from './queries.ts';
 
 /** Exposes the historian's RPC interface on the control port. */
@@ -30,10 +32,19 @@ export function startHistorian(init: WorkerInit): void {
   /** A second history with debug-level log lines, created on the first request for them. */
   let detailed: History | undefined;
   let digests: DigestTracker = createDigestTracker();
+  /** Loaded before anything is replayed from time 0. */
+  let tracker: InvariantTracker | undefined;
+  let trackerLoaded: Promise<InvariantTracker> | undefined;
 
   function startedWriter(): CheckpointWriter {
     if (writer === undefined) throw new Error('the historian has not been started');
     return writer;
+  }
+
+  async function loadedTracker(): Promise<InvariantTracker> {
+    trackerLoaded ??= loadInvariantTracker((earlier ?? startedWriter()).history.run);
+    tracker = await trackerLoaded;
+    return tracker;
   }
 
   async function whenBackfilled(): Promise<void> {
@@ -51,41 +62,51 @@ export function startHistorian(init: WorkerInit): void {
     return detailed;
   }
 
+  /** Receives the run's output in order, from time 0. */
+  function observe(released: ReleasedOutput): void {
+    digests.record(released.news);
+    tracker?.check(released);
+  }
+
   const control: HistorianControl = {
     start(scenario, from) {
-      const tracker = createDigestTracker();
-      digests = tracker;
+      digests = createDigestTracker();
+      tracker = undefined;
+      trackerLoaded = undefined;
       bufferedEvents = [];
-      writer = createCheckpointWriter(scenario, from, ({ news }) =>
-        earlier === undefined ? tracker.record(news) : bufferedEvents.push(news),
+      writer = createCheckpointWriter(scenario, from, (released) =>
+        earlier === undefined ? observe(released) : bufferedEvents.push(released.news),
       );
       earlier =
         from &&
-        createCheckpointWriter(scenario, undefined, ({ rows, news }) => {
-          backfilledRows = backfilledRows.concat(rows);
-          tracker.record(news);
+        createCheckpointWriter(scenario, undefined, (released) => {
+          backfilledRows = backfilledRows.concat(released.rows);
+          observe(released);
         });
       startedAt = from?.at ?? 0;
       detailed = undefined;
     },
-    replay(entries, until) {
+    async replay(entries, until) {
+      const invariants = await loadedTracker();
       const { history } = startedWriter();
       const problem = validateTime(until, history.run.kernel.now);
       if (problem !== undefined) throw new Error(problem);
-      return replayHistory(history, entries, until);
+      return { hash: replayHistory(history, entries, until), update: invariants.takeUpdate() };
     },
-    backfill(entries, until) {
+    async backfill(entries, until) {
+      const invariants = await loadedTracker();
       if (earlier === undefined) throw new Error('there is nothing to backfill');
       const hash = replayHistory(earlier.history, entries, until);
       const rows = packRows(backfilledRows);
       backfilledRows = [];
       if (until === startedAt) {
         prependEarlierHistory(startedWriter(), earlier);
+        invariants.catchUp(earlier.history.run, startedWriter().history.run);
         earlier = undefined;
         for (const news of bufferedEvents.splice(0)) digests.record(news);
         for (const resolve of backfillWaiters.splice(0)) resolve();
       }
-      return transfer({ rows, hash }, batchBuffers(rows));
+      return transfer({ rows, hash, update: invariants.takeUpdate() }, batchBuffers(rows));
     },
     async checkpointAt(time, calls) {
       const checkpoint = (await writerCovering(time)).checkpointAt(time, calls);
@@ -94,7 +115,7 @@ export function startHistorian(init: WorkerInit): void {
     },
     async query(name, time, args) {
       const { history } = await writerCovering(time);
-      return runQuery({ history, digests, whenBackfilled, debugHistory }, name, time, args);
+      return runQuery({ history, digests, whenBackfilled, debugHistory, invariants: loadedTracker }, name, time, args);
     },
   };
   expose(control, init.control);

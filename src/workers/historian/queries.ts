@@ -8,11 +8,13 @@ import type { WatchRequest } from '../../engine/server/index.ts';
 import {
   digestsAt,
   type History,
+  type InvariantReport,
   leasesAt,
   linesAt,
   memberAt,
   memberNames,
   namesAt,
+  runAt,
   type SimTime,
   storeAt,
   watchesAt,
@@ -34,6 +36,7 @@ import {
 import { locksOf, watchEventsOf } from './coordinationQueries.ts';
 import type { DigestTracker } from './digestTracker.ts';
 import { EVENT_QUERIES } from './eventQueries.ts';
+import type { InvariantTracker } from './invariantTracker.ts';
 import { queryMessage } from './messageQuery.ts';
 
 /** Limit on the keys in a response; the user finds others by prefix. */
@@ -54,6 +57,8 @@ export interface QueryContext {
   whenBackfilled(): Promise<void>;
   /** The same run replayed with --log-level debug. Needs a backfilled history. */
   debugHistory(): History;
+  /** The invariant monitor. It covers the whole history once that is backfilled. */
+  invariants(): Promise<InvariantTracker>;
 }
 
 /** Reports the state just before `time`. Its further arguments and its result must survive structured cloning. */
@@ -157,6 +162,11 @@ const QUERIES = {
   async request({ history, whenBackfilled }, time, call: number) {
     await whenBackfilled();
     return requestReport(history, time, call);
+  },
+  /** The state of each invariant, availability, baselines and panics. */
+  async invariants({ history, whenBackfilled, invariants }, time): Promise<InvariantReport> {
+    const [{ monitor, invariantReport }] = await Promise.all([invariants(), whenBackfilled()]);
+    return invariantReport(monitor, runAt(history, time));
   },
   /** Each member's state digest, by ordinal - 1; '' for a stopped one. */
   digests: ({ history }, time): readonly string[] => digestsAt(history, time),

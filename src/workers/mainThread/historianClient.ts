@@ -6,7 +6,7 @@ import { type Remote, releaseProxy, wrap } from 'comlink';
 import type { JournalEntry, RowBatch, Scenario, SimTime } from '../../sim/index.ts';
 import type { QueryArgs, QueryName, QueryResult } from '../historian/queries.ts';
 import type { Checkpoint } from '../shared/checkpoint.ts';
-import type { Batch, HistorianControl, WorkerFailure, WorkerInit } from '../shared/protocol.ts';
+import type { Batch, HistorianControl, MonitorUpdate, WorkerFailure, WorkerInit } from '../shared/protocol.ts';
 import { failureOf, failureOfEvent } from '../shared/workerFailure.ts';
 import type { Run, RunState } from './runInterface.ts';
 
@@ -43,6 +43,8 @@ interface Connection {
 interface Listener {
   /** Called with the result of comparing the bus's trace digest with the historian's. */
   onCompared(proof: Exclude<RunState['proof'], 'pending'>): void;
+  /** Called after each replay, with the monitor's lists that it has changed. */
+  onChecked(update: MonitorUpdate): void;
   onFailure(failure: WorkerFailure): void;
 }
 
@@ -50,7 +52,7 @@ interface Listener {
 export function createHistorianClient(
   scenario: Scenario,
   startWorker: () => Worker,
-  { onCompared, onFailure }: Listener,
+  { onCompared, onChecked, onFailure }: Listener,
 ): HistorianClient {
   /** The historian's starting checkpoint, if any. The run counts as verified only after the part before it has been replayed. */
   let from: Checkpoint | undefined;
@@ -105,14 +107,16 @@ export function createHistorianClient(
   /** Replays the events since the last sync and compares the two digests. */
   async function replayQueued(): Promise<void> {
     const goal = newest;
-    if (goal === undefined || goal.now <= replayedUntil) return;
+    if (goal === undefined || goal.now <= replayedUntil || isDisposed) return;
     const replayed = entries;
     entries = [];
     const { control, started } = historian();
     await started;
-    const hash = await unlessFailed(control.replay(replayed, goal.now));
+    const { hash, update } = await unlessFailed(control.replay(replayed, goal.now));
     replayedUntil = goal.now;
-    if (!isDisposed) reportProof(hash === goal.hash);
+    if (isDisposed) return;
+    reportProof(hash === goal.hash);
+    onChecked(update);
   }
 
   function reportProof(isSame: boolean): void {
@@ -144,7 +148,8 @@ export function createHistorianClient(
     async backfill(replayed, until) {
       const { control, started } = historian();
       await started;
-      const { rows, hash } = await unlessFailed(control.backfill(replayed, until));
+      const { rows, hash, update } = await unlessFailed(control.backfill(replayed, until));
+      if (!isDisposed) onChecked(update);
       if (until === from?.at) {
         isVerified = true;
         reportProof(wasSame && hash === from.hash);

@@ -78,6 +78,7 @@ export function openPageRun(
   });
   const historian = createHistorianClient(scenario, () => startWorker('historian'), {
     onCompared: (proof) => update({ proof }),
+    onChecked: update,
     onFailure: fail,
   });
   const actions = createActionSender({ clock, bus, publisher: trace.publisher, afterOpening: (act) => void opened.then(act) });
@@ -180,6 +181,8 @@ export function openPageRun(
     journal.push(...batch.actions);
     traceHash = batch.hash;
     historian.enqueue(batch);
+    // With a rule switched off, a violation may come at any moment, and the clock is to stop at it.
+    if (scenario.unsafe !== undefined) void historian.sync();
     actions.markExecuted(batch.actions);
     // Calls do not force a publish: they are animated immediately anyway, and programs send hundreds.
     if (batch.actions.some(({ action }) => action.type !== 'call')) trace.publisher.forceTick();
@@ -236,7 +239,9 @@ export function openPageRun(
       if (trace.publisher.isWithholding()) return false;
       trace.publisher.onAnimationFrame(nowMs);
       passTime(nowMs);
-      if (state().playing && state().phase === 'ready') historian.syncThrottled(nowMs);
+      // A paused page that nobody has used does not start the historian.
+      const isUsed = state().playing || recording.live > setup.openAt;
+      if (isUsed && state().phase === 'ready') historian.syncThrottled(nowMs);
       return trace.hasMoved();
     },
     passTime,

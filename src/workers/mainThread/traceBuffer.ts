@@ -56,6 +56,8 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       factor: displayFactor(clock),
       waiting: [],
       thrown: [],
+      violations: [],
+      panics: [],
       proof: 'pending',
       about: setup.about ?? { title: '', marks: [] },
       revision: 0,

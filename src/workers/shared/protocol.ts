@@ -12,6 +12,7 @@ import type {
   InitialStore,
   JournalEntry,
   MemberException,
+  MemberPanic,
   Pacing,
   PlainMemberConfig,
   RowBatch,
@@ -19,6 +20,7 @@ import type {
   SimTime,
   StopAt,
   StoreNote,
+  Violation,
 } from '../../sim/index.ts';
 import type { Checkpoint } from './checkpoint.ts';
 
@@ -77,6 +79,18 @@ export interface BusControl {
   digests(): Promise<readonly string[]>;
 }
 
+/** The invariant monitor's lists, each only if it has changed. */
+export interface MonitorUpdate {
+  readonly violations?: readonly Violation[];
+  readonly panics?: readonly MemberPanic[];
+}
+
+export interface Replayed {
+  /** The trace digest so far, which equals the bus's unless determinism is broken. */
+  readonly hash: string;
+  readonly update: MonitorUpdate;
+}
+
 /** Page → historian, by comlink. */
 export interface HistorianControl {
   /** @param from the checkpoint to start from; {@link backfill} replays the part before it */
@@ -85,11 +99,10 @@ export interface HistorianControl {
    * Replays the run up to `until`.
    *
    * @param entries the journal entries since the previous call
-   * @returns the trace digest up to `until`, which equals the bus's unless determinism is broken
    */
-  replay(entries: readonly JournalEntry[], until: SimTime): string;
+  replay(entries: readonly JournalEntry[], until: SimTime): Promise<Replayed>;
   /** Like {@link replay}, but replays the next slice of the part before the starting checkpoint. */
-  backfill(entries: readonly JournalEntry[], until: SimTime): { readonly rows: RowBatch; readonly hash: string };
+  backfill(entries: readonly JournalEntry[], until: SimTime): Promise<Replayed & { readonly rows: RowBatch }>;
   /**
    * The whole run just before `time`.
    *

@@ -3,12 +3,13 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   checkAgreement,
-  checkLogs,
-  checkRows,
-  checkStores,
-  createSafetyChecker,
+  checkReleased,
+  createInlineRun,
+  createMonitor,
+  freshScenario,
   isLinearizable,
   MESSAGE_CODE,
+  type Monitor,
   makeRow,
   type RegisterOperation,
   ROLE_CODE,
@@ -94,11 +95,15 @@ describe('linearizability of one key', () => {
   });
 });
 
+function monitorOf(rows: readonly Row[]): Monitor {
+  const monitor = createMonitor(createInlineRun(freshScenario(3, 1)));
+  checkReleased(monitor, { rows, actions: [], entries: [], changes: [], stores: [], news: [], thrown: [] });
+  return monitor;
+}
+
 /** The invariants that these rows violate in a three-member cluster. */
 function brokenBy(rows: readonly Row[]): string[] {
-  const checker = createSafetyChecker(3);
-  checkRows(checker, rows);
-  return [...new Set(checker.violations.map(({ rule }) => rule))];
+  return [...new Set(monitorOf(rows).findings.violations.map(({ rule }) => rule))];
 }
 
 const row = (time: number, kind: keyof typeof ROW_KIND, fields: Partial<Row>) => makeRow(time, ROW_KIND[kind], fields);
@@ -176,25 +181,20 @@ describe('Raft safety, checked from rows', () => {
         follow(41, 2, 1),
       ],
     ],
-    [
-      'an apply ahead of the commit',
-      ['applyCommitted', 'stateMachineSafety'],
-      [...beginning, row(20, 'apply', { a: 2, index: 1 })],
-    ],
+    ['an apply ahead of the commit', ['applyCommitted'], [...beginning, row(20, 'apply', { a: 2, index: 1 })]],
   ])('%s', (_, expected, rows) => {
     expect(brokenBy(rows)).toEqual(expected);
   });
 
   test('counts the events that it has seen', () => {
-    const checker = createSafetyChecker(3);
-    checkRows(checker, [
+    const { cluster } = monitorOf([
       ...beginning,
       commit(20, 1, 1),
       row(30, 'truncate', { a: 3, index: 1 }),
       lead(35, 2, 2),
       row(40, 'stop', { a: 1 }),
     ]);
-    expect(checker.seen).toEqual({ leaderChanges: 1, crashes: 1, overwritten: 0, committed: 1, lost: 0, snapshots: 0 });
+    expect(cluster.seen).toEqual({ elections: 2, crashes: 1, overwritten: 0, committed: 1, lost: 0, snapshots: 0 });
   });
 });
 
@@ -215,17 +215,5 @@ describe('replica consistency', () => {
     act(cluster, { type: 'crash', member: 2 });
     pass(cluster, 1);
     expect(check()).toEqual(['agreement']);
-  });
-
-  test('members of two different histories differ in log and store', { tags: 'long' }, () => {
-    const [one, other] = [told('v'), told('w')];
-    const mixed = membersOf(one);
-    expect([checkLogs(mixed, 0), checkStores(mixed, 0)]).toEqual([[], []]);
-    const stranger = membersOf(other).get(3);
-    if (stranger === undefined) throw new Error('there are three members');
-    mixed.set(3, stranger);
-    expect(checkLogs(mixed, 0)).toMatchObject([{ rule: 'logMatching', members: [1, 3], index: 2 }]);
-    expect(checkStores(mixed, 0)).toMatchObject([{ rule: 'stateMachineSafety', members: [1, 3], index: 2 }]);
-    expect(checkAgreement(mixed, 3, 0).map(({ rule }) => rule)).toEqual(['agreement']);
   });
 });

@@ -7,11 +7,14 @@ import { faultsOfLine, parseFaultLine } from '../../../src/runs/index.ts';
 import {
   type Action,
   addressOf,
+  checkReleased,
   createHistory,
+  createMonitor,
   freshScenario,
   type History,
   linesAt,
   MILLISECOND,
+  type Monitor,
   memberNames,
   namesAt,
   type ReleasedOutput,
@@ -37,6 +40,7 @@ export interface Observation {
 
 export interface PlayedCase {
   readonly history: History;
+  readonly monitor: Monitor;
   readonly released: readonly ReleasedOutput[];
   /** All three members at each `look`, and at the end. */
   readonly looks: readonly (readonly Observation[])[];
@@ -45,7 +49,12 @@ export interface PlayedCase {
 export function playCase(steps: readonly string[], seed = 1): PlayedCase {
   const released: ReleasedOutput[] = [];
   const scenario = { ...freshScenario(3, seed), boot: 'etcd' as const };
-  const history = createHistory(scenario, { onRelease: (output) => released.push(output), onCheckpoint() {} });
+  const history = createHistory(scenario, { onRelease, onCheckpoint() {} });
+  const monitor = createMonitor(history.run);
+  function onRelease(output: ReleasedOutput): void {
+    released.push(output);
+    checkReleased(monitor, output);
+  }
   const { kernel, hosts } = history.run;
   const wait = (time: number) => replayHistory(history, [], kernel.now + time);
   const act = (action: Action) =>
@@ -100,7 +109,7 @@ export function playCase(steps: readonly string[], seed = 1): PlayedCase {
       for (const fault of faults.value) act(fault);
     }
   }
-  return { history, released, looks };
+  return { history, monitor, released, looks };
 }
 
 const WATCH = { key: 'a', rangeEnd: '', startRevision: 0, prevKv: false, progressNotify: false, noPut: false, noDelete: false };

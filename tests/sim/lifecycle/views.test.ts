@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createPrng, pick } from '../../../src/base/index.ts';
 import { raftLastIndex } from '../../../src/engine/raft/index.ts';
-import { checkRows, createSafetyChecker, eventLogOf, memberAt, packRows, SECOND } from '../../../src/sim/index.ts';
+import { eventLogOf, memberAt, packRows, SECOND } from '../../../src/sim/index.ts';
 import {
   appliedValue,
   createFrameBuilder,
@@ -46,18 +46,12 @@ function expectTrueFrame(played: PlayedCase): void {
   expect(released.flatMap(({ thrown }) => thrown)).toEqual([]);
 }
 
-function violationsOf({ released }: PlayedCase): readonly unknown[] {
-  const checker = createSafetyChecker(3);
-  for (const { rows } of released) checkRows(checker, rows);
-  return checker.violations;
-}
-
 test.each(Object.entries(CASES).filter(([name]) => /^forced|^wiped, (old flags|existing|removed, added)/.test(name)))(
   '%s',
   (_, steps) => {
     const played = playCase(steps);
     expectTrueFrame(played);
-    expect(violationsOf(played)).toEqual([]);
+    expect(played.monitor.findings.violations).toEqual([]);
   },
 );
 
@@ -88,7 +82,7 @@ test('a forced member behind a partition is a split brain', () => {
 test('members that were all wiped form a new cluster', () => {
   const played = playCase(['stop 1,2,3', 'wipe 1,2,3', 'start 1,2,3', 'wait 3', 'put b 1', 'wait 1']);
   expectTrueFrame(played);
-  expect(violationsOf(played)).toEqual([]);
+  expect(played.monitor.findings.violations).toEqual([]);
   expect(recoveryOf(framesOf(played)())).toBeUndefined();
 });
 
@@ -131,7 +125,7 @@ test.each(SEEDS)('random steps of seed %i throw nowhere', (seed) => {
     () => `${pick(prng, lines).replaceAll('N', pick(prng, ['1', '2', '3']))};wait ${pick(prng, [0.05, 2])}`,
   );
   const played = playCase(['shutdown leader', ...steps.join(';').split(';')], seed);
-  violationsOf(played);
+  played.monitor.findings.violations;
   const frameAt = framesOf(played);
   for (let time = 0; time < played.history.run.kernel.now; time += SECOND / 4)
     [explain, quorumStatusOf, recoveryOf].map((view) => view(frameAt(time)));

@@ -1,5 +1,5 @@
 /** `Run`'s playback interface: its state, the frame at the playhead, and the controls that move the playhead. */
-import type { Action } from '../../../sim/index.ts';
+import type { Action, MemberPanic, Violation } from '../../../sim/index.ts';
 import type { Frame, Timeline } from '../../../view/index.ts';
 import type { RunAnnotations } from '../../shared/runSetup.ts';
 
@@ -25,6 +25,13 @@ export interface RunState {
   readonly scheduledUntil?: number | undefined;
   /** Members that threw: their message and stack. */
   readonly thrown: readonly { readonly member: number; readonly message: string; readonly stack: string }[];
+  /**
+   * The first few violations of each rule up to live, in time order. They arrive from the historian: after each advance in an unsafe
+   * run, otherwise within half a second, and in a resumed run when the backfill reaches them.
+   */
+  readonly violations: readonly Violation[];
+  /** The latest panics of members up to live, with their messages. They arrive like `violations`. */
+  readonly panics: readonly MemberPanic[];
   /** Whether the historian's replay from seed and journal produced the same trace. */
   readonly proof: 'pending' | 'same' | 'differs';
   /** Title and annotations. Playback pauses at each annotation. */

@@ -1,0 +1,151 @@
+/** Checks that synced entries survive a restart, that commits rest on a majority of disks, and that acknowledged writes stay. */
+import { chunkAt } from '../../base/index.ts';
+import { callRef } from '../causality/eventRef.ts';
+import type { ClientNotification, EntryRecord } from '../kernel/index.ts';
+import type { Row } from '../run/trace.ts';
+import { contradict } from './baselines.ts';
+import {
+  type ClusterModel,
+  factAt,
+  isSameEntry,
+  type LogSlot,
+  type MemberModel,
+  RETAINED_ENTRIES,
+  summaryOf,
+  type VoterSets,
+} from './clusterModel.ts';
+import type { AcknowledgedWrite, EntrySummary, FactOrigin } from './facts.ts';
+import { count } from './findings.ts';
+
+/** The log read back at boot must have every entry that was durable. */
+export function compareRestored(model: ClusterModel, { log }: MemberModel, booting: NonNullable<MemberModel['booting']>): void {
+  const { row, expected, syncRow } = booting;
+  if (expected.end > 1) count(model.findings.checks.durability, row.time);
+  for (let index = Math.max(expected.start, log.start); index < expected.end; index++) {
+    const slot = chunkAt(expected, index);
+    if (slot === undefined || isSameEntry(slot, chunkAt(log, index))) continue;
+    const facts = () =>
+      [factAt(syncRow, { type: 'synced', index: syncRow.index }), factAt(row, { type: 'restartedWithout', index })] as const;
+    contradict(model, { rule: 'durability', row, term: slot.term, index, oldestTerm: Number.POSITIVE_INFINITY, facts });
+    return;
+  }
+}
+
+/** An entry that a leader commits must be on the disks of a majority, in both halves of a joint configuration. */
+export function requireQuorum(model: ClusterModel, leader: MemberModel, index: number, slot: LogSlot, row: Row): void {
+  count(model.findings.checks.durability, row.time);
+  let holding = 0;
+  for (const { ordinal, durable, log } of model.members)
+    if (durable >= index && (index < log.start || isSameEntry(slot, chunkAt(log, index)))) holding |= 1 << (ordinal - 1);
+  const short = withoutMajority(leader.config, holding);
+  if (short === undefined || (leader.configAt === row.time && withoutMajority(leader.configBefore, holding) === undefined)) return;
+  const facts = () => {
+    const holders = model.members.map(({ ordinal }) => ordinal).filter((ordinal) => ((holding & short.mask) >> (ordinal - 1)) & 1);
+    return [
+      factAt(row, { type: 'copies', index, holders, voters: short.size }),
+      factAt(row, { type: 'committed', entry: summaryOf(index, slot) }),
+    ] as const;
+  };
+  contradict(model, { rule: 'quorumCommit', row, term: slot.term, index, oldestTerm: slot.term, facts });
+}
+
+/** The set of voters of which `holding` is no majority, if there is one. */
+function withoutMajority(config: VoterSets, holding: number): { readonly mask: number; readonly size: number } | undefined {
+  const check = (mask: number, unplaced: number) => {
+    const size = bitCount(mask) + unplaced;
+    return 2 * bitCount(mask & holding) > size ? undefined : { mask, size };
+  };
+  return (
+    check(config.voters, config.unplaced) ?? (config.outgoing === 0 ? undefined : check(config.outgoing, config.unplacedOutgoing))
+  );
+}
+
+function bitCount(mask: number): number {
+  let bits = 0;
+  for (let rest = mask; rest !== 0; rest &= rest - 1) bits++;
+  return bits;
+}
+
+/** Notes which call an entry belongs to. A login is an entry of its call too, and is left out with the kind `other`. */
+export function recordProposal(model: ClusterModel, record: EntryRecord): void {
+  const { call, kind } = record;
+  if (call === 0 || kind === 'other') return;
+  const early = model.earlyAcknowledgements.get(call);
+  if (early === undefined) setBounded(model.proposals, call, [...(model.proposals.get(call) ?? []), record]);
+  else {
+    model.earlyAcknowledgements.delete(call);
+    acknowledge(model, early, record);
+  }
+}
+
+/** Notes that a call has ended. If it was a successful write, its entry must stay in the log. */
+export function recordOutcome(model: ClusterModel, { call, time, client, outcome }: ClientNotification & { type: 'end' }): void {
+  const records = model.proposals.get(call);
+  model.proposals.delete(call);
+  if (outcome.type !== 'ok' || (records === undefined && outcome.response.type !== 'put')) return;
+  const origin: FactOrigin = { time, member: 0, client, event: callRef('end', call, time) };
+  if (records === undefined) {
+    setBounded(model.earlyAcknowledgements, call, origin);
+    return;
+  }
+  // A call that was retried has several entries, and the response is that of a committed one.
+  const record =
+    records.length === 1 ? records[0] : records.find((each) => isEntry(model, each, chunkAt(model.committed, each.index)?.slot));
+  if (record !== undefined) acknowledge(model, origin, record);
+}
+
+function acknowledge(model: ClusterModel, origin: FactOrigin, record: EntryRecord): void {
+  const { call, index, term, kind, key, value, generation = 0 } = record;
+  if (generation !== model.generation || index < model.committed.start) return;
+  count(model.findings.checks.durability, origin.time);
+  const write: AcknowledgedWrite = { ...origin, type: 'acknowledged', call, entry: { index, term, kind, key, value } };
+  const known = chunkAt(model.committed, index);
+  if (known === undefined || isEntry(model, write.entry, known.slot)) {
+    model.acknowledged.set(index, write);
+    return;
+  }
+  const facts = () => [factAt(known.row, { type: 'committed', entry: summaryOf(index, known.slot) }), write] as const;
+  contradict(model, { rule: 'lostWrite', row: origin, term, index, oldestTerm: Math.min(term, known.slot.term), facts });
+}
+
+/**
+ * An entry that a leader commits displaces an acknowledged write at its index. It also displaces those of older terms after it,
+ * because terms never decrease along a log.
+ */
+export function requireWritesKept(model: ClusterModel, leader: MemberModel, index: number, slot: LogSlot, row: Row): void {
+  const { acknowledged } = model;
+  let lost = acknowledged.get(index);
+  if (lost !== undefined && isEntry(model, lost.entry, slot)) lost = undefined;
+  if (lost === undefined && chunkAt(leader.log, index - 1)?.term !== slot.term)
+    lost = [...acknowledged.values()].find(({ entry }) => entry.index > index && entry.term < slot.term);
+  if (lost === undefined) return;
+  const write = lost;
+  const facts = () => [write, factAt(row, { type: 'committed', entry: summaryOf(index, slot) })] as const;
+  const { entry } = write;
+  contradict(model, {
+    rule: 'lostWrite',
+    row,
+    term: entry.term,
+    index: entry.index,
+    oldestTerm: Math.min(entry.term, slot.term),
+    facts,
+  });
+}
+
+export function forgetOldWrites({ acknowledged, committed }: ClusterModel): void {
+  for (const index of acknowledged.keys()) if (index < committed.start) acknowledged.delete(index);
+}
+
+/** Index and term identify an entry until some check has failed. Only then is the entry decoded. */
+function isEntry(model: ClusterModel, entry: EntrySummary, slot: LogSlot | undefined): boolean {
+  if (entry.term !== slot?.term) return false;
+  if (!model.hasContradiction || slot.content === undefined) return true;
+  const { kind, key, value } = summaryOf(entry.index, slot);
+  return kind === entry.kind && key === entry.key && value === entry.value;
+}
+
+/** Sets a key, and forgets all others if there are too many: an entry may be appended after its call has ended. */
+function setBounded<T>(map: Map<number, T>, key: number, value: T): void {
+  if (map.size >= 4 * RETAINED_ENTRIES) map.clear();
+  map.set(key, value);
+}

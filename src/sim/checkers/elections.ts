@@ -1,0 +1,86 @@
+/** Checks Election Safety, one vote per term, Leader Append-Only and Leader Completeness. Raft Figure 3. */
+import { chunkAt } from '../../base/index.ts';
+import { ROLE_CODE, type Row } from '../run/trace.ts';
+import { contradict } from './baselines.ts';
+import { type ClusterModel, type CommittedEntry, factAt, isSameEntry, type MemberModel, summaryOf } from './clusterModel.ts';
+import { count } from './findings.ts';
+
+export function changeRole(model: ClusterModel, member: MemberModel, row: Row): void {
+  const isLeader = row.p === ROLE_CODE.StateLeader;
+  const staysLeader = isLeader && member.elected?.term === row.term;
+  if (staysLeader) settleSuspect(model, member);
+  member.suspect = undefined;
+  member.term = row.term;
+  member.highestTerm = Math.max(member.highestTerm, row.term);
+  if (row.q !== 0) recordVote(model, member, row, row.q);
+  if (staysLeader) return;
+  member.elected = isLeader ? row : undefined;
+  if (isLeader) elect(model, member, row);
+}
+
+function elect(model: ClusterModel, member: MemberModel, row: Row): void {
+  const { term } = row;
+  const { committed, findings } = model;
+  model.seen.elections++;
+  count(findings.checks.electionSafety, row.time);
+  count(findings.checks.leaderCompleteness, row.time);
+  const first = model.leaders.get(term);
+  if (first === undefined) model.leaders.set(term, row);
+  else if (first.a !== row.a) {
+    const facts = () => [factAt(first, { type: 'elected', term }), factAt(row, { type: 'elected', term })] as const;
+    contradict(model, { rule: 'electionSafety', row, term, index: 0, oldestTerm: term, facts });
+  }
+  for (let index = Math.max(committed.start, member.log.start); index < committed.end; index++) {
+    const entry = chunkAt(committed, index);
+    if (entry !== undefined && !requireInLeader(model, member, index, entry, row)) return;
+  }
+}
+
+/**
+ * A leader must have every entry that was committed in an earlier term.
+ *
+ * @param row its election or the entry's commit, whichever came later
+ * @returns false if it lacks the entry
+ */
+export function requireInLeader(model: ClusterModel, member: MemberModel, index: number, entry: CommittedEntry, row: Row): boolean {
+  const { elected, log, term } = member;
+  if (elected === undefined || entry.inTerm >= term || index < log.start) return true;
+  const slot = chunkAt(log, index);
+  if (isSameEntry(entry.slot, slot)) return true;
+  const facts = () => {
+    const commit = factAt(entry.row, { type: 'committed', entry: summaryOf(index, entry.slot) });
+    const leader = factAt(elected, { type: 'leaderLacks', term, index, found: slot && summaryOf(index, slot) });
+    return row === elected ? ([commit, leader] as const) : ([leader, commit] as const);
+  };
+  contradict(model, { rule: 'leaderCompleteness', row, term, index, oldestTerm: entry.slot.term, facts });
+  return false;
+}
+
+export function recordVote(model: ClusterModel, voter: MemberModel, row: Row, candidate: number): void {
+  const { term } = row;
+  const first = voter.votes.get(term);
+  if (first === undefined) voter.votes.set(term, { candidate, row });
+  else if (first.candidate !== candidate) {
+    const facts = () =>
+      [
+        factAt(first.row, { type: 'voted', term, candidate: first.candidate }),
+        factAt(row, { type: 'voted', term, candidate }),
+      ] as const;
+    contradict(model, { rule: 'oneVote', row, term, index: 0, oldestTerm: Number.POSITIVE_INFINITY, facts });
+  }
+}
+
+/** Reports the leaders that truncated their logs in the last instant, and did not step down in it. */
+export function settleSuspects(model: ClusterModel): void {
+  model.suspectAt = Number.POSITIVE_INFINITY;
+  for (const member of model.members) settleSuspect(model, member);
+}
+
+function settleSuspect(model: ClusterModel, member: MemberModel): void {
+  const { suspect: row, elected, term } = member;
+  member.suspect = undefined;
+  if (row === undefined || elected === undefined) return;
+  const { index } = row;
+  const facts = () => [factAt(elected, { type: 'elected', term }), factAt(row, { type: 'truncated', index })] as const;
+  contradict(model, { rule: 'leaderAppendOnly', row, term, index, oldestTerm: term, facts });
+}

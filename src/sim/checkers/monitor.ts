@@ -1,0 +1,97 @@
+/**
+ * The incremental invariant monitor, which `sim`, the counterexample search and the historian share. It checks each event as the
+ * kernel releases it, so a violation is pinned to its event and does not depend on how the run is cut into advances.
+ */
+import type { EventRef } from '../causality/eventRef.ts';
+import { memberRef } from '../causality/eventRef.ts';
+import type { InlineRun } from '../inlineDriver.ts';
+import type { ReleasedOutput } from '../kernel/index.ts';
+import type { Scenario, SimTime } from '../run/scenario.ts';
+import { ROW_KIND, type Row, stopReasonOf } from '../run/trace.ts';
+import { type LeaderlessPeriod, recordLeadership } from './availability.ts';
+import { beginRestored } from './baselines.ts';
+import { type ClusterModel, createClusterModel } from './clusterModel.ts';
+import { probeOf } from './contents.ts';
+import { recordOutcome, recordProposal } from './durability.ts';
+import { settleSuspects } from './elections.ts';
+import { createFindings, type Findings } from './findings.ts';
+import { checkRow } from './raftSafety.ts';
+
+const MAX_PANICS = 64;
+
+/** An exception that ended a member's process. */
+export interface MemberPanic {
+  readonly member: number;
+  readonly time: SimTime;
+  readonly event: EventRef;
+  readonly message: string;
+  /** False if etcd would panic too, because a rule was switched off or data was discarded. */
+  readonly isBug: boolean;
+}
+
+export interface Monitor {
+  readonly scenario: Scenario;
+  /** `findings.violations` holds the first few violations of each rule. */
+  readonly findings: Findings;
+  readonly cluster: ClusterModel;
+  readonly leaderless: LeaderlessPeriod[];
+  /** The latest ones, in time order. Replaced when one is added. */
+  panics: readonly MemberPanic[];
+}
+
+/** A monitor of a run that has not advanced yet. Pass it the output of every advance with {@link checkReleased}. */
+export function createMonitor(run: InlineRun): Monitor {
+  const { scenario } = run.kernel;
+  const findings = createFindings();
+  const monitor: Monitor = {
+    scenario,
+    findings,
+    cluster: createClusterModel(scenario.members, findings),
+    leaderless: [{ from: 0, to: Number.POSITIVE_INFINITY }],
+    panics: [],
+  };
+  watchRun(monitor, run);
+  return monitor;
+}
+
+/** Continues with another instance of the same run, which must be at the time up to which the monitor has checked. */
+export function watchRun(monitor: Monitor, run: InlineRun): void {
+  run.probe = probeOf(monitor.cluster.contents);
+}
+
+/** Checks the output of one advance. */
+export function checkReleased(monitor: Monitor, released: ReleasedOutput): void {
+  const { cluster } = monitor;
+  const { rows, news } = released;
+  for (const record of released.entries) recordProposal(cluster, record);
+  let next = 0;
+  const recordOutcomesBefore = (time: SimTime) => {
+    for (let item = news[next]; item !== undefined && item.time < time; item = news[++next])
+      if (item.type === 'end') recordOutcome(cluster, item);
+  };
+  for (const row of rows) {
+    if (next < news.length) recordOutcomesBefore(row.time);
+    checkRow(cluster, row);
+    observeRow(monitor, row);
+  }
+  recordOutcomesBefore(Number.POSITIVE_INFINITY);
+  settleSuspects(cluster);
+}
+
+function observeRow(monitor: Monitor, row: Row): void {
+  const { cluster } = monitor;
+  if (row.kind === ROW_KIND.role || row.kind === ROW_KIND.stop) {
+    const hasLeader = cluster.members.some(({ elected }) => elected !== undefined);
+    recordLeadership(monitor.leaderless, row.time, hasLeader);
+    if (row.kind === ROW_KIND.stop) recordPanic(monitor, row);
+  } else if (row.time === 0 && row.kind === ROW_KIND.apply && monitor.scenario.snapshot !== undefined) beginRestored(cluster, row);
+}
+
+function recordPanic(monitor: Monitor, row: Row): void {
+  const reason = stopReasonOf(row);
+  if (reason !== 'threw' && reason !== 'panic') return;
+  const { a: member, time } = row;
+  const message = monitor.cluster.contents.thrown.get(member)?.shift() ?? '';
+  const panic = { member, time, event: memberRef('stop', member, time), message, isBug: reason === 'threw' };
+  monitor.panics = [...monitor.panics.slice(1 - MAX_PANICS), panic];
+}

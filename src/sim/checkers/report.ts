@@ -1,0 +1,42 @@
+/** Reports what the monitor knew at any past time. */
+import type { InlineRun } from '../inlineDriver.ts';
+import { type Availability, availabilityAt, oldestWaitingRequest, type WaitingRequest } from './availability.ts';
+import type { Baseline } from './facts.ts';
+import { countBefore } from './findings.ts';
+import type { MemberPanic, Monitor } from './monitor.ts';
+import { INVARIANTS, type Invariant, invariantOf, type Violation } from './violation.ts';
+
+export interface InvariantStatus {
+  readonly invariant: Invariant;
+  /** How often it was checked. For a past time in a long run, this may be a little too low. */
+  readonly checks: number;
+  /** Checks that could not be decided, such as a contradiction that a wipe explains. They are not violations. */
+  readonly undecided: number;
+  /** The first few of each of its rules, in time order; empty if it holds. */
+  readonly violations: readonly Violation[];
+}
+
+export interface InvariantReport {
+  /** In the order of {@link INVARIANTS}. */
+  readonly invariants: readonly InvariantStatus[];
+  readonly availability: Availability & { readonly oldestWaiting: WaitingRequest | undefined };
+  readonly baselines: readonly Baseline[];
+  readonly panics: readonly MemberPanic[];
+}
+
+/** @param run the monitored run, or a copy of it at an earlier time; the report covers everything before its time */
+export function invariantReport({ findings, cluster, leaderless, panics }: Monitor, run: InlineRun): InvariantReport {
+  const { now } = run.kernel;
+  const isPast = ({ time }: { readonly time: number }) => time < now;
+  return {
+    invariants: INVARIANTS.map((invariant) => ({
+      invariant,
+      checks: countBefore(findings.checks[invariant], now),
+      undecided: countBefore(findings.undecided[invariant], now),
+      violations: findings.violations.filter((violation) => invariantOf(violation.rule) === invariant && isPast(violation)),
+    })),
+    availability: { ...availabilityAt(leaderless, now), oldestWaiting: oldestWaitingRequest(run) },
+    baselines: cluster.baselines.filter(isPast),
+    panics: panics.filter(isPast),
+  };
+}
