@@ -2,6 +2,7 @@
 import { CHAOS_KINDS, SECOND, UNSAFE_SWITCHES } from '../sim/index.ts';
 import { invocationOf } from './shared/installation.ts';
 import { type ParsedArgs, runCommand } from './shared/parseArguments.ts';
+import { checkRunFile } from './sim/checkRunFile.ts';
 import { describeViolation } from './sim/describeViolation.ts';
 import { MAX_LISTED_RUNS, readSimConfig, SIM_OPTIONS, type SimConfig } from './sim/parseSimArguments.ts';
 import { FAULT_KINDS } from './sim/randomPlan.ts';
@@ -27,11 +28,12 @@ back from every member. Runs are deterministic: the same options give exactly th
   --quota BYTES      storage quota per member, like etcd's --quota-backend-bytes; -1: none (default 2147483648)
   --lives            also add, promote and remove members, transfer leadership, and take frequent snapshots; the seed
                      decides everything but --members (default 3, 5 or 7, by seed) and --duration (default 30s)
+  --run FILE         replay a saved run instead, and name the invariants that it violates; takes no option but --json
   --jobs N           processes that run seeds (default: one for each core if there are more than ${MAX_LISTED_RUNS} seeds, else 1)
   --json             print one JSON object, with a traceHash and counts for each run
   --help             print this help
 
-Exit code: 0 all invariants held, 1 one was violated, 2 invalid arguments.
+Exit code: 0 all invariants held, 1 one was violated, 2 invalid arguments or an invalid file.
 `;
 
 const BATCH = 100;
@@ -61,6 +63,12 @@ const COUNT_LABELS: Readonly<Record<string, string>> = {
 process.exitCode = runCommand({ name: 'sim', help: HELP, known: SIM_OPTIONS }, process.argv.slice(2), main);
 
 function main(args: ParsedArgs): number {
+  const path = args.values.get('run');
+  if (path !== undefined) {
+    const { exitCode, output } = checkRunFile(path, args);
+    process.stdout.write(output);
+    return exitCode;
+  }
   const config = readSimConfig(args);
   if (args.flags.has('list'))
     process.stdout.write(

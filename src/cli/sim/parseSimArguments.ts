@@ -20,7 +20,7 @@ export type SimConfig = {
 
 export const SIM_OPTIONS: KnownOptions = {
   flags: ['json', 'help', 'lives', 'list'],
-  values: ['seed', 'seeds', 'members', 'duration', 'faults', 'clients', 'rate', 'storage', 'quota', 'jobs', 'unsafe'],
+  values: ['seed', 'seeds', 'members', 'duration', 'faults', 'clients', 'rate', 'storage', 'quota', 'jobs', 'run', 'unsafe'],
 };
 /** More runs than this are summarized in batches, and use all cores. */
 export const MAX_LISTED_RUNS = 50;

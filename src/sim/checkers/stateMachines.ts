@@ -68,7 +68,7 @@ function reportUncommitted(model: ClusterModel, { commitRow, commit, log }: Memb
 function compare(model: ClusterModel, member: MemberModel, index: number, known: AppliedEntry, entry: AppliedEntry): void {
   const { row, slot } = entry;
   if (known.slot !== undefined && slot !== undefined && !isSameEntry(known.slot, slot)) {
-    const factOf = (each: AppliedEntry) => factAt(each.row, { type: 'applied', entry: summaryOf(index, each.slot) });
+    const factOf = (each: AppliedEntry) => factAt({ ...each.row, index }, { type: 'applied', entry: summaryOf(index, each.slot) });
     const facts = () => [factOf(known), factOf(entry)] as const;
     const oldestTerm = Math.min(known.slot.term, slot.term);
     if (!contradict(model, { rule: 'stateMachineSafety', row, term: slot.term, index, oldestTerm, facts }))
@@ -88,7 +88,7 @@ function compare(model: ClusterModel, member: MemberModel, index: number, known:
       ...(totals && !isCompactionSame && { compactRevision: totals.compactRevision }),
       ...(totals && !areLeasesSame && { leaseCount: totals.leaseCount }),
     };
-    return factAt(at, { type: 'store', index, store });
+    return factAt({ ...at, index }, { type: 'store', index, store });
   };
   const facts = () => [factOf(known), factOf(entry)] as const;
   contradict(model, { rule: 'replicaAgreement', row, term: slot?.term ?? 0, index, oldestTerm: Number.POSITIVE_INFINITY, facts });

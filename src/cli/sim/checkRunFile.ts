@@ -1,0 +1,101 @@
+/** `etcdscope sim --run FILE`: replays a saved run under the invariant monitor, and reports what was violated. */
+import type { SavedRun } from '../../runs/index.ts';
+import {
+  advanceInline,
+  type Baseline,
+  checkReleased,
+  createInlineRun,
+  createMonitor,
+  type InvariantReport,
+  invariantOf,
+  invariantReport,
+  SECOND,
+  type SimTime,
+  switchesOf,
+  traceDigest,
+  type Violation,
+} from '../../sim/index.ts';
+import { type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
+import { readRun } from '../shared/readRunFile.ts';
+import { violationsOf } from './checkedRun.ts';
+import { describeViolation } from './describeViolation.ts';
+
+/** A file without `end` ends at its last action, which has then not happened yet. Such a run is played for this much longer. */
+const TIME_AFTER_LAST_ACTION = 10 * SECOND;
+
+export interface CheckedFile extends InvariantReport {
+  readonly ran: SimTime;
+  readonly traceHash: string;
+  readonly violations: readonly Violation[];
+}
+
+export function checkSavedRun({ scenario, journal, end }: SavedRun): CheckedFile {
+  const run = createInlineRun(scenario, { journal });
+  const monitor = createMonitor(run);
+  const ran = (journal.at(-1)?.at ?? 0) < end ? end : end + TIME_AFTER_LAST_ACTION;
+  while (run.kernel.now < ran) checkReleased(monitor, advanceInline(run, Math.min(ran, run.kernel.now + SECOND)));
+  return { ...invariantReport(monitor, run), ran, traceHash: traceDigest(run.kernel.hash), violations: violationsOf(monitor) };
+}
+
+/** Throws {@link UsageError} for a bad file. @returns the exit code and what to print */
+export function checkRunFile(path: string, args: ParsedArgs): { readonly exitCode: number; readonly output: string } {
+  const other = [...args.values.keys(), ...args.flags].find((option) => option !== 'run' && option !== 'json');
+  if (other !== undefined) throw new UsageError(`--run cannot be combined with --${other}: the file describes the whole run`);
+  if (args.operands.length > 0) throw new UsageError(`one run file at a time, not also ${args.operands[0]}`);
+  const saved = readRun(path, 'sim');
+  const checked = checkSavedRun(saved);
+  const output = args.flags.has('json') ? JSON.stringify(toJson(saved, checked)) : describe(path, saved, checked).join('\n');
+  return { exitCode: checked.violations.length > 0 ? 1 : 0, output: `${output}\n` };
+}
+
+/** The listed invariants that were violated, in order of their first violation. */
+function violatedIn({ violations }: CheckedFile): string[] {
+  return [...new Set(violations.map(({ rule }) => invariantOf(rule) ?? rule))];
+}
+
+function toJson({ scenario }: SavedRun, checked: CheckedFile): object {
+  const { ran, invariants, ...report } = checked;
+  return {
+    ok: report.violations.length === 0,
+    seed: scenario.seed,
+    members: scenario.members,
+    unsafe: switchesOf(scenario),
+    ranMicroseconds: ran,
+    violated: violatedIn(checked),
+    invariants: invariants.map(({ invariant, checks, undecided }) => ({ invariant, checks, undecided })),
+    ...report,
+  };
+}
+
+const seconds = (time: SimTime): string => `${(time / SECOND).toFixed(3)} s`;
+
+function describe(path: string, { scenario }: SavedRun, checked: CheckedFile): string[] {
+  const { ran, traceHash, invariants, violations, availability, baselines, panics } = checked;
+  const unsafe = switchesOf(scenario);
+  const violated = violatedIn(checked);
+  const checks = invariants.reduce((sum, each) => sum + each.checks, 0);
+  const undecided = invariants.reduce((sum, each) => sum + each.undecided, 0);
+  const { leaderlessTotal, leaderlessLongest, oldestWaiting } = availability;
+  const waiting =
+    oldestWaiting === undefined ? '' : `; call ${oldestWaiting.call} has waited for ${seconds(ran - oldestWaiting.since)}`;
+  return [
+    `${path}: ${scenario.members} members, ${(ran / SECOND).toFixed(1)} virtual seconds, trace ${traceHash}`,
+    ...(unsafe.length > 0 ? [`  unsafe: ${unsafe.join(', ')}`] : []),
+    `  ${checks} checks, ${undecided} undecided`,
+    `  no leader for ${seconds(leaderlessTotal)}, at most ${seconds(leaderlessLongest)} at a time${waiting}`,
+    ...baselines.map((baseline) => `  ${describeBaseline(baseline)}`),
+    ...panics.map(({ member, time, message }) => `  member ${member} panicked at ${seconds(time)}: ${message}`),
+    ...violations.map((violation) => `  BROKEN ${describeViolation(violation)}`),
+    violated.length > 0 ? `violated: ${violated.join(', ')}` : 'all invariants hold',
+  ];
+}
+
+function describeBaseline({ cause, time, member, loss, revision }: Baseline): string {
+  if (cause === 'restore') return `baseline: a restored snapshot at revision ${revision}`;
+  const reason = `${cause === 'wipe' ? 'a wipe' : '--force-new-cluster'} of member ${member}`;
+  const lost =
+    loss === undefined
+      ? ''
+      : `; lost from index ${loss.fromIndex} on: committed entries ${loss.entryCount}, acknowledged writes ${loss.writeCount}`;
+  return `new baseline at ${seconds(time)} after ${reason}${lost}`;
+}
