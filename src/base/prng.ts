@@ -42,7 +42,8 @@ export function below(prng: Prng, bound: number): number {
   const limit = 0x1_0000_0000 - (0x1_0000_0000 % bound);
   for (;;) {
     const value = next(prng);
-    if (value < limit) return value % bound;
+    // Without the shift V8 boxes the result, and with it every time that is computed from it.
+    if (value < limit) return (value % bound) >>> 0;
   }
 }
 

@@ -214,7 +214,9 @@ export function newestVersions(log: VersionLog): Version[] {
 
 /** All stored versions, in order. */
 export function listVersions(log: VersionLog): Version[] {
-  return log.chunks.flatMap((chunk) => chunk.versions);
+  const all: Version[] = [];
+  for (const { versions } of log.chunks) all.push(...versions); // `flatMap` is many times slower
+  return all;
 }
 
 /** One digest for each chunk, computed once as long as the chunk does not change. */

@@ -94,8 +94,9 @@ function accept(
   clearArray(raft.messages);
   clearArray(raft.messagesAfterAppend);
   acceptInProgress(raft.log.unstable);
-  const last = committedEntries[committedEntries.length - 1];
-  if (last !== undefined) acceptApplying(raft.log, last.index, encodedSize(committedEntries), appliesUnstable(raft));
+  if (committedEntries.length === 0) return;
+  const last = committedEntries[committedEntries.length - 1] as Entry; // not empty
+  acceptApplying(raft.log, last.index, encodedSize(committedEntries), appliesUnstable(raft));
 }
 
 /**

@@ -95,7 +95,23 @@ function send(client: Client, before: OpenCall): ClientEffect[] {
   const { spec } = before;
   if (spec.request.type === 'watchProgress') return sendOnStream(client, before, spec.request);
   const member = client.isIsolated ? 0 : (spec.endpoints[before.at] ?? 0);
-  const call = { ...before, attempt: before.attempt + 1, member, isPausing: false, isPending: false, isSettled: false };
+  const { at, reached, reconnectWait, failures, peer, isLoggingIn, nextRevision } = before;
+  // A literal, because a spread of objects with several shapes is ten times slower.
+  const call: OpenCall = {
+    spec,
+    attempt: before.attempt + 1,
+    at,
+    reached,
+    reconnectWait,
+    member,
+    failures,
+    peer,
+    isPausing: false,
+    isLoggingIn,
+    isPending: false,
+    isSettled: false,
+    nextRevision,
+  };
   client.calls.set(spec.call, call);
   const { attempt } = call;
   if (member === 0) return [{ type: 'wait', delay: MILLISECOND, event: { type: 'unreachable', call: spec.call, attempt } }];
@@ -244,7 +260,7 @@ function tryNext(client: Client, call: OpenCall): ClientEffect[] {
     isSettled: false,
   };
   client.calls.set(call.spec.call, next);
-  const delay = wait + between(client.prng, -jitter, jitter);
+  const delay = between(client.prng, wait - jitter, wait + jitter);
   return [{ type: 'wait', delay, event: { type: 'retry', call: call.spec.call, attempt: call.attempt } }];
 }
 

@@ -276,5 +276,7 @@ function forEachTermRun(raft: Raft, from: number, to: number, onRun: (index: num
 /** 0 = no member, or one without a slot. */
 export function ordinalOf(host: Host, id: MemberId): number {
   if (id === ZERO_ID) return 0;
-  return host.added.get(id) ?? host.config.ids.indexOf(id) + 1;
+  const { ids } = host.config;
+  for (let i = 0; i < ids.length; i++) if (ids[i] === id) return i + 1; // `indexOf` compares the characters of unequal ids
+  return host.added.get(id) ?? 0;
 }

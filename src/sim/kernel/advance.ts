@@ -20,6 +20,9 @@ import type { Work, WorkGenerator } from './workItems.ts';
 /** How work is scheduled: each node up to its horizon, or one microsecond at a time. Both produce the same run. */
 export type Pacing = 'horizons' | 'oneByOne';
 
+/** Sorting a few rows after every round is slower, and many pending rows burden the garbage collector. */
+const ROWS_PER_RELEASE = 64;
+
 /**
  * Simulates every event before `until`. Yields work, and expects the results in the same order.
  *
@@ -63,10 +66,10 @@ export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: 
       const stops = commitResults(kernel, work, yield work);
       if (stops.length > 0) yield stops;
     }
-    if (stop === undefined) continue; // rows are then released together, at `bound`
+    if (stop === undefined && kernel.pendingRows.length < ROWS_PER_RELEASE) continue;
     const released = kernel.released.rows.length;
     releaseRows(kernel, Math.min(nextEvent(kernel), bound));
-    if (hasStopRow(kernel, released, stop)) {
+    if (stop !== undefined && hasStopRow(kernel, released, stop)) {
       kernel.now = next + 1;
       return kernel.now;
     }

@@ -44,7 +44,13 @@ export function runClient(kernel: Kernel, client: KernelClient, until: SimTime, 
     removeFirstEvent(client.inbox);
     kernel.observer?.onClientEvent(client.client, head);
     if (event.type === 'begin') {
-      const news: ClientNotification = { ...event, time, client: client.client.ordinal };
+      const news: ClientNotification = {
+        type: 'begin',
+        call: event.call,
+        action: event.action,
+        time,
+        client: client.client.ordinal,
+      };
       kernel.pendingRows.push({ source: head.source, sequence: client.sequence++, time, row: undefined, news });
       scheduleWorkloadCall(kernel, time + 1);
     }

@@ -25,7 +25,8 @@ export function planHorizons(kernel: Kernel, bound: SimTime): Horizons {
     clientsNext = Math.min(clientsNext, nextOfClient(client));
   }
   const paths = lookaheadTable(kernel.network, mayReact);
-  const members = kernel.members.map(() => Math.min(bound, clientsNext + clientLatency));
+  const members: SimTime[] = [];
+  while (members.length < kernel.members.length) members.push(Math.min(bound, clientsNext + clientLatency));
   let membersNext = Number.POSITIVE_INFINITY;
   for (const member of kernel.members) {
     const next = nextOfMember(member);

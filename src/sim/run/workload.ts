@@ -32,7 +32,7 @@ export function isWorkloadCall(call: number): boolean {
 }
 
 export function workloadCallStart(call: number): SimTime {
-  return (call - FIRST_CALL) * MILLISECOND;
+  return Math.round(call - FIRST_CALL) * MILLISECOND; // rounding makes it a small integer again, which V8 does not box
 }
 
 /**

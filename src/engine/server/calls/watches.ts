@@ -113,7 +113,7 @@ export function isLeaderless(member: Member): boolean {
 
 /** Sends periodic progress notifications to watchers that requested them and had no events during the interval. */
 function notifyProgress(member: Member): void {
-  for (const [call, watch] of [...member.calls.watches]) {
+  for (const [call, watch] of member.calls.watches) {
     if (watch.notifyAt === undefined || member.now < watch.notifyAt) continue;
     member.calls.watches.set(call, { ...watch, notifyAt: member.now + notifyInterval(member), isQuiet: true });
     if (watch.isQuiet) sendWatchProgress(member, [call]);

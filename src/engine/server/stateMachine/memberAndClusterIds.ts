@@ -1,5 +1,5 @@
 /** Derives member and cluster ids from the initial configuration, as etcd does (etcd-io/etcd:server/etcdserver/api/membership). */
-import { byText, hexEncode, type Id64, sha1, utf8Encode } from '../../../base/index.ts';
+import { byText, hexEncode, type Id64, sha1, toId64, utf8Encode } from '../../../base/index.ts';
 import type { MemberInfo } from '../api/index.ts';
 
 /** The name and URLs of a member of a new cluster. */
@@ -34,7 +34,7 @@ export function identifyCluster(addresses: readonly MemberAddress[], token: stri
 
 /** Converts the first 8 bytes of a hash to an id. */
 export function firstEightBytes(bytes: string): Id64 {
-  return hexEncode(bytes.slice(0, 8)) as Id64; // 16 hex digits
+  return toId64(BigInt(`0x${hexEncode(bytes.slice(0, 8))}`));
 }
 
 function bytesOfId(id: Id64): string {
