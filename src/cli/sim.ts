@@ -3,11 +3,13 @@ import { CHAOS_KINDS, SECOND, UNSAFE_SWITCHES } from '../sim/index.ts';
 import { invocationOf } from './shared/installation.ts';
 import { type ParsedArgs, runCommand } from './shared/parseArguments.ts';
 import { checkRunFile } from './sim/checkRunFile.ts';
+import { isChildProcess } from './sim/childProcesses.ts';
 import { describeViolation } from './sim/describeViolation.ts';
 import { MAX_LISTED_RUNS, readSimConfig, SIM_OPTIONS, type SimConfig } from './sim/parseSimArguments.ts';
 import { FAULT_KINDS } from './sim/randomPlan.ts';
 import type { RunResult } from './sim/runSeed.ts';
-import { isChildProcess, runSeeds, serveSeeds } from './sim/runSeeds.ts';
+import { runSeeds, serveSeeds } from './sim/runSeeds.ts';
+import { readSearchConfig, searchAndPrint, serveSearchTasks } from './sim/searchCommand.ts';
 
 const HELP = `usage: ${invocationOf('sim')} [OPTIONS]
 
@@ -32,6 +34,13 @@ back from every member. Runs are deterministic: the same options give exactly th
   --jobs N           processes that run seeds (default: one for each core if there are more than ${MAX_LISTED_RUNS} seeds, else 1)
   --json             print one JSON object, with a traceHash and counts for each run
   --help             print this help
+
+With --search, it tries short random fault schedules until one violates an invariant, and shrinks that run. The same seed finds the
+same counterexample. It takes --unsafe, --seed, --json, --jobs (default: one for each core, up to 8) and these:
+
+  --search           search for a counterexample: --unsafe no-fsync --search --out lost.etcdscope.json
+  --timeout T        real time after which no more schedules are tried (default 120s)
+  --out FILE         write the counterexample as a run file; nothing is written if none is found
 
 Exit code: 0 all invariants held, 1 one was violated, 2 invalid arguments or an invalid file.
 `;
@@ -69,18 +78,24 @@ function main(args: ParsedArgs): number {
     process.stdout.write(output);
     return exitCode;
   }
+  const search = readSearchConfig(args);
+  if (search !== undefined) {
+    if (isChildProcess()) serveSearchTasks();
+    else void searchAndPrint(search).then(setExitCode);
+    return 0;
+  }
   const config = readSimConfig(args);
   if (args.flags.has('list'))
     process.stdout.write(
       `${config.isJson ? JSON.stringify({ faults: FAULT_KINDS, unsafe: UNSAFE_SWITCHES }) : FAULT_KINDS.join('\n')}\n`,
     );
   else if (isChildProcess()) serveSeeds(config);
-  else {
-    void runAndPrint(config).then((exitCode) => {
-      process.exitCode = exitCode;
-    });
-  }
+  else void runAndPrint(config).then(setExitCode);
   return 0;
+}
+
+function setExitCode(exitCode: number): void {
+  process.exitCode = exitCode;
 }
 
 /** @returns the exit code */

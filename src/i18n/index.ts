@@ -12,6 +12,7 @@ export { clusterSettingsMessages } from './en/clusterSettings.ts';
 export { commandMessages } from './en/commands.ts';
 export { compareMessages } from './en/compare.ts';
 export { contentLinkMessages } from './en/contentLinks.ts';
+export { counterexampleSearchMessages } from './en/counterexampleSearch.ts';
 export { eventMessages } from './en/events.ts';
 export { externalClientsMessages } from './en/externalClients.ts';
 export { externalClientsBarMessages } from './en/externalClientsBar.ts';

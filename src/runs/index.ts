@@ -1,5 +1,6 @@
 export type { UnsafeSwitch } from '../sim/index.ts';
 export { checkAction } from './actionShape.ts';
+export { runOfCounterexample } from './counterexampleRun.ts';
 export { FAULT_NOTES, formatFaultHelp, nextFaultWords, readFaultCommand } from './faults/command.ts';
 export { type FaultContext, type FaultText, parseDuration } from './faults/row/operands.ts';
 export { FAULTS, refusalOf } from './faults/table.ts';

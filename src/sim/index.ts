@@ -95,6 +95,7 @@ export {
   workloadCallStart,
   workloadCallText,
 } from './run/workload.ts';
+export * from './search/index.ts';
 export {
   deserializeCluster,
   deserializeHost,

@@ -1,5 +1,5 @@
 /**
- * The entry point of the bus, member and historian workers. The worker's name selects its role, whose code is imported on demand,
+ * The entry point of the bus, member, historian and search workers. The worker's name selects its role, whose code is imported on demand,
  * so that all workers share the same chunks. Messages that arrive before the role has loaded are buffered.
  */
 import type { WorkerFailure, WorkerInit, WorkerRole } from './shared/protocol.ts';
@@ -51,6 +51,10 @@ async function loadRole(role: WorkerRole): Promise<(message: unknown) => void> {
   if (role === 'historian') {
     const { startHistorian } = await import('./historian/historian.ts');
     return (message) => startHistorian(message as WorkerInit); // the page sends the init message first
+  }
+  if (role === 'search') {
+    const { startSearchWorker } = await import('./search/searchWorker.ts');
+    return startSearchWorker((report) => scope.postMessage(report));
   }
   const { startMember } = await import('./member/member.ts');
   return startMember((message) => scope.postMessage(message));

@@ -38,6 +38,7 @@ export type {
   Links,
   MemberPanic,
   Scenario,
+  SearchState,
   UnsafeSwitch,
   Violation,
   WallLine,
@@ -63,6 +64,9 @@ export { DEFAULT_RUN, defaultScenario, type ExampleCalls, plannedEntries, type R
 
 /** Lazy-loads the reader for files written by `snapshot save`. */
 export const loadSnapshotReader = () => import('./mainThread/readSnapshot.ts');
+
+/** Lazy-loads the counterexample search. */
+export const loadSearch = () => import('./mainThread/searchClient.ts');
 
 /** Lazy-loads the run format, for files and links. */
 export const loadRunFormat = () => import('../runs/index.ts');

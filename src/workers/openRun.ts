@@ -3,12 +3,11 @@ import type { Bytes } from '../base/index.ts';
 import type { RestoreOptions } from '../engine/server/index.ts';
 import type { SavedRun } from '../runs/index.ts';
 import { assertScenario, freshScenario, type JournalEntry, type Pacing, type Scenario } from '../sim/index.ts';
-import { takePrestartedBus } from './mainThread/prestartBus.ts';
 import { openPageRun } from './mainThread/runImplementation.ts';
 import type { Run } from './mainThread/runInterface.ts';
+import { startWorker } from './mainThread/startWorker.ts';
 import { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
 import type { Checkpoint } from './shared/checkpoint.ts';
-import type { WorkerRole } from './shared/protocol.ts';
 import {
   DEFAULT_RUN,
   type ExampleCalls,
@@ -17,7 +16,6 @@ import {
   restoredRunSetup,
   savedRunSetup,
 } from './shared/runSetup.ts';
-import { installTrustedTypesPolicy } from './shared/trustedTypes.ts';
 
 /** Describes a scripted run. */
 export interface RunPlan {
@@ -75,11 +73,4 @@ export function openPlannedRun({ scenario: overrides = {}, journal = [], openAt 
   assertScenario(scenario);
   const nextCall = 1 + journal.reduce((last, { action }) => (action.type === 'call' ? Math.max(last, action.call) : last), 0);
   return openPageRun({ scenario, journal, openAt, nextCall, exampleCalls: 0, pacing }, startWorker);
-}
-
-function startWorker(role: WorkerRole): Worker {
-  const prestarted = role === 'bus' ? takePrestartedBus() : undefined;
-  if (prestarted !== undefined) return prestarted;
-  installTrustedTypesPolicy();
-  return new Worker(new URL('./entry.ts', import.meta.url), { type: 'module', name: role });
 }

@@ -1,5 +1,6 @@
 /** Parses and validates the arguments of `etcdscope sim`. */
 import { availableParallelism } from 'node:os';
+import { suggestName } from '../../base/index.ts';
 import { isUnsafeSwitch, SECOND, type SimTime, UNSAFE_SWITCHES, type UnsafeSwitch } from '../../sim/index.ts';
 import { integerOption, type KnownOptions, type ParsedArgs, quotaOption, toInteger, UsageError } from '../shared/parseArguments.ts';
 import { FAULT_KINDS, type FaultKind, type PlanOptions } from './randomPlan.ts';
@@ -19,12 +20,27 @@ export type SimConfig = {
 );
 
 export const SIM_OPTIONS: KnownOptions = {
-  flags: ['json', 'help', 'lives', 'list'],
-  values: ['seed', 'seeds', 'members', 'duration', 'faults', 'clients', 'rate', 'storage', 'quota', 'jobs', 'run', 'unsafe'],
+  flags: ['json', 'help', 'lives', 'list', 'search'],
+  values: [
+    'seed',
+    'seeds',
+    'members',
+    'duration',
+    'faults',
+    'clients',
+    'rate',
+    'storage',
+    'quota',
+    'jobs',
+    'run',
+    'unsafe',
+    'timeout',
+    'out',
+  ],
 };
 /** More runs than this are summarized in batches, and use all cores. */
 export const MAX_LISTED_RUNS = 50;
-const MAX_SEED = 2 ** 32 - 1;
+export const MAX_SEED = 2 ** 32 - 1;
 const MAX_DURATION = 3_600 * SECOND;
 
 /** Throws {@link UsageError}. */
@@ -71,21 +87,23 @@ function seedsOf(args: ParsedArgs): { readonly first: number; readonly last: num
   return { first, last };
 }
 
-function durationOf(text: string): SimTime {
+export function durationOf(text: string, option = '--duration'): SimTime {
   const match = /^(\d+(?:\.\d+)?)(ms|s|m)$/.exec(text);
   const unit = { ms: SECOND / 1_000, s: SECOND, m: 60 * SECOND }[match?.[2] ?? ''];
   const duration = unit === undefined ? Number.NaN : Math.round(Number(match?.[1]) * unit);
   if (!(duration > 0 && duration <= MAX_DURATION)) {
-    throw new UsageError(`--duration is like 20s, 500ms or 2m, up to an hour, not "${text}"`);
+    throw new UsageError(`${option} is like 20s, 500ms or 2m, up to an hour, not "${text}"`);
   }
   return duration;
 }
 
 /** The switches that `--unsafe` names. */
-function unsafeOption(args: ParsedArgs): readonly UnsafeSwitch[] {
+export function unsafeOption(args: ParsedArgs): readonly UnsafeSwitch[] {
   return (args.values.get('unsafe')?.split(',') ?? []).map((name) => {
-    if (!isUnsafeSwitch(name)) throw new UsageError(`--unsafe knows ${UNSAFE_SWITCHES.join(', ')}, not "${name}"`);
-    return name;
+    if (isUnsafeSwitch(name)) return name;
+    const suggestion = suggestName(name, UNSAFE_SWITCHES);
+    if (suggestion !== undefined) throw new UsageError(`--unsafe does not know "${name}"; did you mean ${suggestion}?`);
+    throw new UsageError(`--unsafe knows ${UNSAFE_SWITCHES.join(', ')}, not "${name}"`);
   });
 }
 

@@ -1,20 +1,13 @@
 /** Runs the seeds of `etcdscope sim`, in this process or in `--jobs` child processes. The results are the same, and in seed order. */
-import { type ChildProcess, fork } from 'node:child_process';
-import { parse } from 'node:path';
+import type { ChildProcess } from 'node:child_process';
 import { SECOND } from '../../sim/index.ts';
+import { forkChildren, sendToParent, showProgress } from './childProcesses.ts';
 import type { SimConfig } from './parseSimArguments.ts';
 import { type RunResult, runSeed } from './runSeed.ts';
 
-/** Set in a child process, which gets the same arguments as its parent. */
-const CHILD_VARIABLE = 'ETCDSCOPE_SIM_CHILD';
-
-export function isChildProcess(): boolean {
-  return process.env[CHILD_VARIABLE] !== undefined && process.send !== undefined;
-}
-
 /** Runs each seed that the parent sends, until it disconnects. */
 export function serveSeeds(config: SimConfig): void {
-  process.on('message', (seed: number) => process.send?.(runSeed(config, seed), () => {})); // fails only if the parent has exited
+  process.on('message', (seed: number) => sendToParent(runSeed(config, seed)));
 }
 
 export async function runSeeds(config: SimConfig, onResult: (result: RunResult) => void): Promise<void> {
@@ -30,10 +23,7 @@ export async function runSeeds(config: SimConfig, onResult: (result: RunResult) 
 }
 
 async function runInChildren({ seeds: { first, last }, jobs }: SimConfig, onResult: (result: RunResult) => void): Promise<void> {
-  const [, script = '', ...args] = process.argv;
-  // `etcdscope` has removed the subcommand from the arguments; `npm run sim` has none.
-  const childArgs = parse(script).name === 'sim' ? args : ['sim', ...args];
-  const children = Array.from({ length: jobs }, () => fork(script, childArgs, { env: { ...process.env, [CHILD_VARIABLE]: '1' } }));
+  const children = forkChildren(jobs);
   const finished = new Map<number, RunResult>();
   let nextToRun = first;
   let nextToReport = first;
@@ -65,8 +55,4 @@ function runInChild(child: ChildProcess, seed: number): Promise<RunResult> {
     });
     child.send(seed);
   });
-}
-
-function showProgress(text: string): void {
-  if (process.stderr.isTTY === true) process.stderr.write(`\r\x1b[K${text}`);
 }

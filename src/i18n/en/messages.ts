@@ -9,6 +9,7 @@ import type { commands } from './commands.ts';
 import type { compare } from './compare.ts';
 import type { consoleHints } from './consoleHints.ts';
 import type { contentLinks } from './contentLinks.ts';
+import type { counterexampleSearch } from './counterexampleSearch.ts';
 import type { etcdctlHelp } from './etcdctlHelp.ts';
 import type { events } from './events.ts';
 import type { externalClients } from './externalClients.ts';
@@ -68,6 +69,7 @@ export interface LazyMessages {
   readonly workload: typeof workload;
   readonly chaos: typeof chaos;
   readonly lab: typeof lab;
+  readonly counterexampleSearch: typeof counterexampleSearch;
   readonly tutorial: typeof tutorial;
   readonly why: typeof why;
 }

@@ -13,6 +13,7 @@ import { compare } from './compare.ts';
 import { console } from './console.ts';
 import { consoleHints } from './consoleHints.ts';
 import { contentLinks } from './contentLinks.ts';
+import { counterexampleSearch } from './counterexampleSearch.ts';
 import { diagnoses } from './diagnoses.ts';
 import { etcdctlHelp } from './etcdctlHelp.ts';
 import { events } from './events.ts';
@@ -93,6 +94,7 @@ export const zh: Messages = {
   workload,
   chaos,
   lab,
+  counterexampleSearch,
   tutorial,
   why,
 };

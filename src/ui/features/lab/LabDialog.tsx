@@ -11,6 +11,7 @@ import { useRun } from '../../core/hooks.ts';
 import styles from './LabDialog.module.css';
 import { openLabRun } from './openLabRun.ts';
 import { SwitchRow } from './SwitchRow.tsx';
+import { CounterexampleSearch } from './search/CounterexampleSearch.tsx';
 import { SWITCH_GROUPS } from './switchGroups.ts';
 
 export function LabDialog() {
@@ -53,6 +54,7 @@ export function LabDialog() {
         </section>
       ))}
       <footer className={styles.foot}>
+        <CounterexampleSearch unsafe={selected} onOpen={close} />
         <p role="status">{texts.selected(selected.length)}</p>
         <button type="button" className={controls.button} data-kind="primary" onClick={start}>
           {texts.start}

@@ -1,0 +1,117 @@
+/** `etcdscope sim --search`: searches for a counterexample in child processes, and writes it as a run file. */
+import { availableParallelism } from 'node:os';
+import { runOfCounterexample, writeRunFile } from '../../runs/index.ts';
+import {
+  MILLISECOND,
+  runSearchTask,
+  SECOND,
+  type SearchOptions,
+  type SearchReport,
+  type SearchState,
+  type SearchTask,
+  type SimTime,
+  startCoordinator,
+  UNSAFE_SWITCHES,
+} from '../../sim/index.ts';
+import { checkWritable, saveRun } from '../serve/outputFiles.ts';
+import { invocationOf } from '../shared/installation.ts';
+import { integerOption, type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
+import { forkChildren, sendToParent, showProgress } from './childProcesses.ts';
+import { describeViolation } from './describeViolation.ts';
+import { durationOf, MAX_SEED, unsafeOption } from './parseSimArguments.ts';
+
+export interface SearchConfig {
+  readonly options: SearchOptions;
+  /** Real time, µs. */
+  readonly timeout: SimTime;
+  readonly out: string | undefined;
+  readonly jobs: number;
+  readonly isJson: boolean;
+}
+
+const SEARCH_ONLY = ['timeout', 'out'];
+const ALLOWED = [...SEARCH_ONLY, 'search', 'unsafe', 'seed', 'jobs', 'json'];
+/** More processes take longer to start than most searches take. */
+const MAX_DEFAULT_JOBS = 8;
+
+/** Undefined without `--search`. Throws {@link UsageError}. */
+export function readSearchConfig(args: ParsedArgs): SearchConfig | undefined {
+  const given = [...args.flags, ...args.values.keys()];
+  if (!args.flags.has('search')) {
+    const stray = given.find((option) => SEARCH_ONLY.includes(option));
+    if (stray !== undefined) throw new UsageError(`--${stray} needs --search`);
+    return undefined;
+  }
+  const other = given.find((option) => !ALLOWED.includes(option));
+  if (other !== undefined) throw new UsageError(`--search cannot be combined with --${other}`);
+  const [extra] = args.operands;
+  if (extra !== undefined) throw new UsageError(`unexpected word ${extra}`);
+  const unsafe = unsafeOption(args);
+  const out = args.values.get('out');
+  if (out !== undefined) checkWritable(out);
+  return {
+    options: { unsafe: UNSAFE_SWITCHES.filter((name) => unsafe.includes(name)), seed: integerOption(args, 'seed', 1, 0, MAX_SEED) },
+    timeout: durationOf(args.values.get('timeout') ?? '120s', '--timeout'),
+    out,
+    jobs: integerOption(args, 'jobs', Math.min(MAX_DEFAULT_JOBS, availableParallelism()), 1, 1_024),
+    isJson: args.flags.has('json'),
+  };
+}
+
+/** In a child process: runs each task that the parent sends, until it disconnects. */
+export function serveSearchTasks(): void {
+  process.on('message', (task: SearchTask) => runSearchTask(task, sendToParent));
+}
+
+/** @returns the exit code */
+export async function searchAndPrint(config: SearchConfig): Promise<number> {
+  const { options, isJson } = config;
+  const state = await search(config);
+  const { tries, duration } = state;
+  const subject = options.unsafe.length === 0 ? 'no unsafe switch' : options.unsafe.join(', ');
+  const print = (json: object, lines: readonly string[]) =>
+    process.stdout.write(`${isJson ? JSON.stringify({ ...options, ...json }) : lines.join('\n')}\n`);
+  if (state.phase !== 'found') {
+    const tried = `${tries} schedules (${Math.round(duration / SECOND)} virtual seconds)`;
+    print({ ok: true, tries, ranMicroseconds: duration }, [`${subject}, seed ${options.seed}: no violation in ${tried}`]);
+    return 0;
+  }
+  const { found, counterexample } = state;
+  const { scenario, journal, violation } = counterexample;
+  const file = writeRunFile(runOfCounterexample(counterexample, `Counterexample: ${subject}`));
+  const failure = config.out === undefined ? undefined : saveRun(config.out, Buffer.from(file, 'latin1'));
+  const out = failure === undefined ? config.out : undefined;
+  const size = `${journal.length} ${journal.length === 1 ? 'action' : 'actions'} on ${scenario.members} members`;
+  print({ ok: false, tries: found, members: scenario.members, actions: journal.length, violations: [violation], out }, [
+    `${subject}, seed ${options.seed}: schedule ${found} violates an invariant; shrunk to ${size}`,
+    `  BROKEN ${describeViolation(violation)}`,
+    ...(config.out === undefined ? ['  --out FILE saves the run'] : []),
+    ...(out === undefined ? [] : [`  saved as ${out}: drop it on the page, or check it with ${invocationOf('sim')} --run`]),
+  ]);
+  if (failure !== undefined) process.stderr.write(`sim: ${failure}\n`);
+  return 1;
+}
+
+/** Resolves with the last state. */
+async function search({ options, timeout, jobs }: SearchConfig): Promise<SearchState> {
+  const children = forkChildren(jobs);
+  let timer: NodeJS.Timeout | undefined;
+  try {
+    return await new Promise((resolve, reject) => {
+      const posts = children.map((child) => (task: SearchTask) => child.send(task));
+      const coordinator = startCoordinator(options, posts, (state) => {
+        if (state.phase === 'found' || state.phase === 'notFound') resolve(state);
+        else showProgress(state.phase === 'shrinking' ? `shrinking schedule ${state.found} ` : `${state.tries} schedules tried `);
+      });
+      timer = setTimeout(coordinator.stop, timeout / MILLISECOND);
+      for (const [index, child] of children.entries()) {
+        child.on('message', (report) => coordinator.receive(index, report as SearchReport)); // sent by `serveSearchTasks`
+        child.on('exit', () => reject(new Error('a search process exited')));
+      }
+    });
+  } finally {
+    clearTimeout(timer);
+    showProgress('');
+    for (const child of children) child.kill();
+  }
+}

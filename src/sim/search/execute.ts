@@ -1,0 +1,142 @@
+/** Executes a schedule or a journal under the monitor, up to the first violation. */
+import { createPrng, type Prng, pick } from '../../base/index.ts';
+import { checkReleased, createMonitor, type Monitor } from '../checkers/monitor.ts';
+import { isSupportingRule, makeViolation, type Violation } from '../checkers/violation.ts';
+import { actInline, advanceInline, createInlineRun, type InlineRun, leaderInline } from '../inlineDriver.ts';
+import type { Action, JournalEntry } from '../run/action.ts';
+import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../run/scenario.ts';
+import { MESSAGE_CODE, REPEATED_ROW, ROLE_CODE, ROW_KIND, type Row, type StopAt } from '../run/trace.ts';
+import { switchesOf } from '../run/unsafeSwitches.ts';
+import { OPERATIONS } from './operations.ts';
+import type { Schedule, Step, Target, Trigger } from './schedule.ts';
+
+export interface Execution {
+  readonly scenario: Scenario;
+  /** The actions that were executed. */
+  readonly journal: readonly JournalEntry[];
+  /** Virtual time simulated, µs. */
+  readonly duration: SimTime;
+  /** The earliest one. */
+  readonly violation: Violation | undefined;
+}
+
+interface MonitoredRun {
+  readonly run: InlineRun;
+  readonly monitor: Monitor;
+}
+
+/** The members that the targets of steps refer to; 0 = none yet. */
+interface Roles {
+  trigger: number;
+  same: number;
+  leader: number;
+  formerLeader: number;
+}
+
+/** How long a step waits for its event: an election, or a few round trips. */
+const MAX_WAIT: Readonly<Record<Trigger, SimTime>> = {
+  elected: 2_500 * MILLISECOND,
+  voted: 2_500 * MILLISECOND,
+  committed: 250 * MILLISECOND,
+  answered: 250 * MILLISECOND,
+  reconfigured: 250 * MILLISECOND,
+};
+/** Time after the last step. */
+const TAIL = 300 * MILLISECOND;
+
+/** The member at which the event happened, if the row is one; otherwise 0. Each of these rows is a decision (`StopAt`). */
+const TRIGGER_MEMBER: Readonly<Record<Trigger, (row: Row) => number>> = {
+  elected: ({ kind, p, ref, a }) => (kind === ROW_KIND.role && p === ROLE_CODE.StateLeader && ref !== REPEATED_ROW ? a : 0),
+  voted: ({ kind, p, a }) => (kind === ROW_KIND.send && p === MESSAGE_CODE.voteGranted ? a : 0),
+  committed: ({ kind, a }) => (kind === ROW_KIND.commit ? a : 0),
+  answered: ({ kind, b }) => (kind === ROW_KIND.answer ? b : 0),
+  reconfigured: ({ kind, index, a }) => (kind === ROW_KIND.config && index > 0 ? a : 0),
+};
+
+/** Resolves each step against the state of the run, and records it as plain actions. */
+export function executeSchedule({ scenario, steps }: Schedule): Execution {
+  const monitored = start(scenario, []);
+  const { run, monitor } = monitored;
+  const roles: Roles = { trigger: 0, same: 0, leader: 0, formerLeader: 0 };
+  for (const step of steps) {
+    waitFor(monitored, step.wait, roles);
+    if (firstViolation(monitor) !== undefined) break;
+    for (const action of actionsOf(run, step, roles)) actInline(run, action);
+  }
+  advanceTo(monitored, run.kernel.now + TAIL);
+  return executionOf(monitored);
+}
+
+export function executeJournal(scenario: Scenario, journal: readonly JournalEntry[], until: SimTime): Execution {
+  const monitored = start(scenario, journal);
+  advanceTo(monitored, until);
+  return executionOf(monitored);
+}
+
+function start(scenario: Scenario, journal: readonly JournalEntry[]): MonitoredRun {
+  const run = createInlineRun(scenario, { journal });
+  return { run, monitor: createMonitor(run) };
+}
+
+function executionOf({ run: { kernel }, monitor }: MonitoredRun): Execution {
+  const violation = firstViolation(monitor);
+  const journal = kernel.journal.filter(({ at }) => at <= (violation?.time ?? kernel.now));
+  return { scenario: kernel.scenario, journal, duration: kernel.now, violation };
+}
+
+/** With a switch on, only damage counts: the breach of a supporting rule would merely restate what the switch does. */
+function firstViolation({ scenario, findings: { violations }, panics }: Monitor): Violation | undefined {
+  if (violations.length === 0 && panics.length === 0) return undefined;
+  if (switchesOf(scenario).length > 0) return violations.find(({ rule }) => !isSupportingRule(rule));
+  const bug = panics.find(({ isBug }) => isBug);
+  return violations[0] ?? (bug && makeViolation('threw', bug.time, { members: [bug.member] }));
+}
+
+function advanceOnce({ run, monitor }: MonitoredRun, until: SimTime, stop?: StopAt): readonly Row[] {
+  const released = advanceInline(run, until, stop);
+  checkReleased(monitor, released);
+  return released.rows;
+}
+
+function advanceTo(monitored: MonitoredRun, until: SimTime): void {
+  const { kernel } = monitored.run;
+  while (kernel.now < until && firstViolation(monitored.monitor) === undefined)
+    advanceOnce(monitored, Math.min(until, kernel.now + SECOND));
+}
+
+function waitFor(monitored: MonitoredRun, wait: Step['wait'], roles: Roles): void {
+  const { kernel } = monitored.run;
+  if (typeof wait === 'number') {
+    // At least a microsecond, so that the previous step has been executed.
+    advanceTo(monitored, kernel.now + Math.max(1, wait));
+    return;
+  }
+  for (const until = kernel.now + MAX_WAIT[wait]; kernel.now < until && firstViolation(monitored.monitor) === undefined; ) {
+    const member = advanceOnce(monitored, until, 'decision').map(TRIGGER_MEMBER[wait]).find(Boolean);
+    if (member === undefined) continue;
+    roles.trigger = member;
+    return;
+  }
+}
+
+function actionsOf(run: InlineRun, { operation, target, seed }: Step, roles: Roles): Action[] {
+  const leader = leaderInline(run);
+  if (leader !== 0 && leader !== roles.leader) [roles.formerLeader, roles.leader] = [roles.leader, leader];
+  const prng = createPrng(seed, 'step');
+  const members = [...run.kernel.places.values()].filter((ordinal) => ordinal > 0);
+  roles.same = memberFor(target, roles, members, prng);
+  const actions = OPERATIONS[operation]({ run, prng, members, member: roles.same });
+  // A member that has been added is started at the next step.
+  const added = members.filter(
+    (member) => (run.kernel.members[member - 1]?.incarnation ?? 0) === 0 && member > run.kernel.scenario.members,
+  );
+  return [...added.map((member): Action => ({ type: 'restart', member })), ...actions];
+}
+
+function memberFor(target: Target, roles: Roles, members: readonly number[], prng: Prng): number {
+  const follower = pick(
+    prng,
+    members.filter((member) => member !== roles.leader),
+  );
+  return target === 'follower' ? follower : roles[target] || roles.leader || follower;
+}

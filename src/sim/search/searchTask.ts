@@ -1,0 +1,43 @@
+/** What a worker of the search does: a batch of tries, or the shrinking of one. Tasks and reports are plain data. */
+import type { SimTime } from '../run/scenario.ts';
+import type { UnsafeSwitch } from '../run/unsafeSwitches.ts';
+import { type Counterexample, counterexampleOf } from './counterexample.ts';
+import { executeSchedule } from './execute.ts';
+import { drawSchedule } from './schedule.ts';
+import { shrink } from './shrink.ts';
+
+export interface SearchOptions {
+  readonly unsafe: readonly UnsafeSwitch[];
+  readonly seed: number;
+}
+
+/** A try is a function of the options and its number. */
+export type SearchTask = SearchOptions &
+  (
+    | { readonly type: 'batch'; readonly first: number; readonly count: number }
+    | { readonly type: 'shrink'; readonly found: number }
+  );
+
+export type SearchReport =
+  /** `found` is the number of the try that found a counterexample and ended the batch. */
+  | { readonly type: 'batch'; readonly tries: number; readonly duration: SimTime; readonly found: number | undefined }
+  | { readonly type: 'shrinking'; readonly actions: number }
+  | { readonly type: 'shrunk'; readonly counterexample: Counterexample };
+
+export function runSearchTask(task: SearchTask, report: (report: SearchReport) => void): void {
+  const scheduleOf = (tryNumber: number) => drawSchedule(task.seed, tryNumber, task.unsafe);
+  if (task.type === 'shrink') {
+    const counterexample = shrink(scheduleOf(task.found), ({ journal }) => report({ type: 'shrinking', actions: journal.length }));
+    report({ type: 'shrunk', counterexample });
+    return;
+  }
+  let tries = 0;
+  let duration = 0;
+  let found: number | undefined;
+  for (; tries < task.count && found === undefined; tries++) {
+    const execution = executeSchedule(scheduleOf(task.first + tries));
+    duration += execution.duration;
+    if (counterexampleOf(execution) !== undefined) found = task.first + tries;
+  }
+  report({ type: 'batch', tries, duration, found });
+}

@@ -1,0 +1,52 @@
+/** Runs a counterexample search in workers of its own, which end with it. */
+import { type SearchOptions, type SearchReport, type SearchState, type SearchTask, startCoordinator } from '../../sim/index.ts';
+import type { WorkerFailure } from '../shared/protocol.ts';
+import { failureOfEvent, isFailure } from '../shared/workerFailure.ts';
+import { startWorker } from './startWorker.ts';
+
+export { runOfCounterexample } from '../../runs/index.ts';
+
+export interface SearchListener {
+  onState(state: SearchState): void;
+  onFailure(failure: WorkerFailure): void;
+}
+
+const MIN_WORKERS = 2;
+const MAX_WORKERS = 4;
+
+/**
+ * @param timeoutMs after this time, no more schedules are started
+ * @returns a function that cancels the search; the listener is not called after it
+ */
+export function startSearch(options: SearchOptions, timeoutMs: number, { onState, onFailure }: SearchListener): () => void {
+  // Where there are enough cores, one is left to the page.
+  const count = Math.min(MAX_WORKERS, Math.max(MIN_WORKERS, navigator.hardwareConcurrency - 1));
+  const workers = Array.from({ length: count }, () => startWorker('search'));
+  const posts = workers.map((worker) => (task: SearchTask) => worker.postMessage(task));
+  const coordinator = startCoordinator(options, posts, (state) => {
+    if (state.phase === 'found' || state.phase === 'notFound') cancel();
+    onState(state);
+  });
+  const timer = setTimeout(coordinator.stop, timeoutMs);
+
+  function cancel(): void {
+    clearTimeout(timer);
+    for (const worker of workers) {
+      worker.onmessage = null;
+      worker.onerror = null;
+      worker.terminate();
+    }
+  }
+
+  function fail(failure: WorkerFailure): void {
+    cancel();
+    onFailure(failure);
+  }
+
+  for (const [index, worker] of workers.entries()) {
+    worker.onmessage = ({ data }: MessageEvent<SearchReport | WorkerFailure>) =>
+      isFailure(data) ? fail(data) : coordinator.receive(index, data);
+    worker.onerror = (event) => fail(failureOfEvent('search', event));
+  }
+  return cancel;
+}

@@ -1,0 +1,11 @@
+/** Starts a worker from the main thread. */
+import type { WorkerRole } from '../shared/protocol.ts';
+import { installTrustedTypesPolicy } from '../shared/trustedTypes.ts';
+import { takePrestartedBus } from './prestartBus.ts';
+
+export function startWorker(role: WorkerRole): Worker {
+  const prestarted = role === 'bus' ? takePrestartedBus() : undefined;
+  if (prestarted !== undefined) return prestarted;
+  installTrustedTypesPolicy();
+  return new Worker(new URL('../entry.ts', import.meta.url), { type: 'module', name: role });
+}
