@@ -2,8 +2,18 @@
 import { writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { writeRunFile } from '../runs/index.ts';
+import { UNSAFE_SWITCHES } from '../sim/index.ts';
 import { compile } from './lesson/compile.ts';
-import { compiledFiles, compiledPath, compileLesson, compileScene, LESSON_IDS, SCENE_IDS } from './lesson/compileBuiltIn.ts';
+import {
+  compiledFiles,
+  compiledLabFile,
+  compiledPath,
+  compileLabRun,
+  compileLesson,
+  compileScene,
+  LESSON_IDS,
+  SCENE_IDS,
+} from './lesson/compileBuiltIn.ts';
 import { readSource } from './lesson/readLessonFile.ts';
 import { formatReport } from './lesson/report.ts';
 import { invocationOf } from './shared/installation.ts';
@@ -58,7 +68,9 @@ async function compileBuiltIn(): Promise<boolean> {
   const lessons = await Promise.all(LESSON_IDS.map(compileLesson));
   const scenes = await Promise.all(SCENE_IDS.map(compileScene));
   for (const [name, text] of compiledFiles(lessons, scenes)) writeOutput(compiledPath(name), text);
-  const results = [...lessons.map(({ id, compiled: { report } }) => ({ id, report })), ...scenes];
+  const lab = await Promise.all(UNSAFE_SWITCHES.map(compileLabRun));
+  writeOutput(compiledPath('lab.json'), compiledLabFile(lab));
+  const results = [...[...lessons, ...lab].map(({ id, compiled: { report } }) => ({ id, report })), ...scenes];
   for (const { id, report } of results) process.stdout.write(formatReport(id, report));
   return results.some(({ report }) => report.some(({ isFailure }) => isFailure));
 }

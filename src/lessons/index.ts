@@ -2,7 +2,7 @@
 import type { SavedRun } from '../runs/index.ts';
 import type { UnsafeSwitch } from '../sim/index.ts';
 import heads from './compiled/heads.json';
-import type { Lesson, LessonHead, SceneHead } from './types.ts';
+import type { LabRun, Lesson, LessonHead, SceneHead } from './types.ts';
 
 export { CLUSTER_FUNCTIONS, factsOf, type RunMoment } from './conditions/clusterFunctions.ts';
 export { describeActual, type Expression, holds, type Value, type Vocabulary } from './conditions/evaluate.ts';
@@ -32,6 +32,6 @@ export async function loadScene(id: string): Promise<SavedRun> {
 }
 
 /** Loads the chunk with the prepared run that shows what a switch breaks. */
-export async function loadLabRun(name: UnsafeSwitch): Promise<SavedRun> {
+export async function loadLabRun(name: UnsafeSwitch): Promise<LabRun> {
   return (await import('./load.ts')).loadLabRun(name);
 }

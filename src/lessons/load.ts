@@ -2,7 +2,7 @@
 import { assert } from '../base/index.ts';
 import { type Json, readRun, type SavedRun } from '../runs/index.ts';
 import type { UnsafeSwitch } from '../sim/index.ts';
-import type { BilingualText, Challenge, Lesson, LessonHead } from './types.ts';
+import type { BilingualText, Challenge, LabRun, Lesson, LessonHead } from './types.ts';
 
 /** A lesson in `compiled/`, with its runs in the run file format. */
 export interface CompiledLesson extends LessonHead {
@@ -44,9 +44,10 @@ export async function loadScene(id: string): Promise<SavedRun> {
   return runOf((await chunk()).default as Json); // as above
 }
 
-export async function loadLabRun(name: UnsafeSwitch): Promise<SavedRun> {
+export async function loadLabRun(name: UnsafeSwitch): Promise<LabRun> {
   const runs: unknown = (await import('./compiled/lab.json')).default;
-  return runOf((runs as Readonly<Record<UnsafeSwitch, Json>>)[name]); // as above
+  const { title, run } = (runs as Readonly<Record<UnsafeSwitch, Omit<LabRun, 'run'> & { readonly run: Json }>>)[name]; // as above
+  return { title, run: runOf(run) };
 }
 
 /** Throws if one of its runs is invalid. */

@@ -41,6 +41,12 @@ export interface Miss {
   readonly text: BilingualText;
 }
 
+/** The prepared run that shows what an unsafe switch breaks. */
+export interface LabRun {
+  readonly title: BilingualText;
+  readonly run: SavedRun;
+}
+
 /** The menu entry of a scene: a prepared cluster state. */
 export interface SceneHead {
   /** For example `twoLeaders`. */

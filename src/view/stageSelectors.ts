@@ -159,8 +159,20 @@ export interface AppliedValue {
   readonly index: number;
 }
 
-/** A key's value at a member: its last change up to the member's applied index. Applied entries never change (Raft §5.4.3). */
-export function appliedValue({ changes, begun }: Frame, { appliedIndex, former }: MemberFrame, key: string): AppliedValue {
+/** A key's value at a member. */
+export function appliedValue(frame: Frame, member: MemberFrame, key: string): AppliedValue {
+  if (frame.ownChanges.size === 0) return valueAtIndex(frame, member, member.appliedIndex, key);
+  // With unsafe switches members can diverge. What a process has not applied itself has come from a snapshot.
+  const { ordinal, appliedIndex, firstIndex, startedAt = 0 } = member;
+  const own = frame.ownChanges
+    .get(`${ordinal}/${key}`)
+    ?.findLast(({ index, applied }) => index <= appliedIndex && applied && applied.time >= startedAt && applied.time <= frame.time);
+  const inSnapshot = valueAtIndex(frame, member, Math.min(appliedIndex, firstIndex - 1), key);
+  return own !== undefined && own.index >= inSnapshot.index ? { value: own.value, index: own.index } : inSnapshot;
+}
+
+/** A key's last change up to an applied index. Applied entries never change (Raft §5.4.3). */
+function valueAtIndex({ changes, begun }: Frame, { former }: MemberFrame, appliedIndex: number, key: string): AppliedValue {
   const ofKey = (former?.changes ?? changes).get(key) ?? [];
   let low = 0;
   let high = ofKey.length;

@@ -83,6 +83,7 @@ export function frameOf(members: readonly MemberFrame[], more: Partial<Frame> = 
     timing: { heartbeat: 100_000, electionTimeout: 1_000_000, slowestStep: 10_000, checkQuorum: true, preVote: true },
     internalWrites: [],
     changesAt: new Map(),
+    ownChanges: new Map(),
     texts: new Map(),
     revisions: new Map(),
     revisionAt: new Map(),

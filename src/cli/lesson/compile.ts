@@ -97,8 +97,10 @@ async function playScene({ node, scenario, steps }: SceneSource, report: ReportE
   await playSteps(player, opening, report);
   const opensAt = player.at;
   const marks = await playSteps(player, steps.slice(opening.length), report);
+  // With an unsafe switch, a violation is what the lesson shows.
+  const isFailure = scenario.unsafe === undefined;
   for (const violation of player.violations())
-    report.push({ line: node.line, at: violation.time, text: describeViolation(violation), notes: [], isFailure: true });
+    report.push({ line: node.line, at: violation.time, text: describeViolation(violation), notes: [], isFailure });
   return { player, opensAt, marks };
 }
 

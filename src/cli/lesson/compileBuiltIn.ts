@@ -1,7 +1,8 @@
-/** Compiles the built-in lessons and scenes from `src/lessons/sources/` into the files of `src/lessons/compiled/`. */
-import { join } from 'node:path';
+/** Compiles the built-in lessons, scenes and lab runs from `src/lessons/sources/` into the files of `src/lessons/compiled/`. */
+import { basename, join } from 'node:path';
 import type { BilingualText, Challenge, CompiledLesson, LessonHead, SceneHead } from '../../lessons/index.ts';
 import { writeRun } from '../../runs/index.ts';
+import type { UnsafeSwitch } from '../../sim/index.ts';
 import { readTextFile } from '../shared/parseArguments.ts';
 import { type Compiled, compile, compileChallenge } from './compile.ts';
 import { type ChallengeSource, type LessonSource, readMenuScene, readSource } from './readLessonFile.ts';
@@ -28,6 +29,7 @@ export interface BuiltInScene {
   readonly report: readonly ReportEntry[];
 }
 
+/** @param id the path below `sources/`, without `.yaml` */
 export async function compileLesson(id: string): Promise<BuiltInLesson> {
   const source = readSource(readTextFile(join(FOLDER, 'sources', `${id}.yaml`)), `src/lessons/sources/${id}.yaml`);
   return { id, source, compiled: await compile(source) };
@@ -51,6 +53,20 @@ export function compiledFiles(lessons: readonly BuiltInLesson[], scenes: readonl
     ...scenes.map(({ id, compiled }) => [id, writeRun(compiled.run)] as const),
   ];
   return new Map(files.map(([name, json]) => [`${name}.json`, `${JSON.stringify(json, undefined, 1)}\n`]));
+}
+
+export function compileLabRun(name: UnsafeSwitch): Promise<BuiltInLesson> {
+  return compileLesson(`lab/${name}`);
+}
+
+/** The contents of `compiled/lab.json`. Each run opens at its first caption. */
+export function compiledLabFile(runs: readonly BuiltInLesson[]): string {
+  const entries = runs.map(({ id, source: { node, title }, compiled }) => {
+    const run = compiled.scenes[0] ?? node.refuse('has no steps');
+    const place = { at: run.marks[0]?.at ?? run.place.at, isPlaying: false };
+    return [basename(id), { title, run: writeRun({ ...run, place }) }];
+  });
+  return `${JSON.stringify(Object.fromEntries(entries), undefined, 1)}\n`;
 }
 
 export function compiledPath(name: string): string {

@@ -1,4 +1,4 @@
-/** Parses the lines of a `do` step: commands (`n1$ put x 1`), faults (`stop n2`) and `wait`. */
+/** Parses the lines of a `do` step: commands (`n1$ put x 1`), faults (`stop n2`), `replace` and `wait`. */
 import { lookalikeIn } from '../../console/index.ts';
 import { describeUnknown } from '../../lessons/index.ts';
 import { FAULT_WORDS, type FaultLine, faultsOfLine, parseDuration, parseFaultLine } from '../../runs/index.ts';
@@ -22,9 +22,20 @@ export interface LessonFault {
   readonly fault: FaultLine;
 }
 
-export type ActionLine = CommandLine | LessonFault | { readonly type: 'wait'; readonly node: YamlNode; readonly duration: SimTime };
+/** Replaces a voter with a new member, for which etcdctl has no command. */
+export interface ReplaceLine {
+  readonly type: 'replace';
+  readonly node: YamlNode;
+  readonly removed: number;
+  readonly added: number;
+}
 
-const WORDS = [...FAULT_WORDS, 'wait'];
+/** A line that takes effect at one instant. */
+export type InstantLine = CommandLine | LessonFault | ReplaceLine;
+
+export type ActionLine = InstantLine | { readonly type: 'wait'; readonly node: YamlNode; readonly duration: SimTime };
+
+const WORDS = [...FAULT_WORDS, 'replace', 'wait'];
 const COMMAND = /^(?:(\w+) *= *)?n(\d+)\$ *(.*)$/s;
 
 export function readActionLines(step: YamlNode): readonly ActionLine[] {
@@ -63,6 +74,11 @@ function readActionLine(node: YamlNode): ActionLine {
   }
   const [, word = '', rest = ''] = /^([A-Za-z]*) *(.*)$/s.exec(text) ?? [];
   if (word === 'wait') return { type: 'wait', node, duration: readDuration(node, rest) };
+  if (word === 'replace') {
+    const [, removed, added] =
+      /^n?([1-9]) +n?([1-9])$/.exec(rest) ?? node.refuseSyntax('expected the old and the new member: replace n3 n4');
+    return { type: 'replace', node, removed: Number(removed), added: Number(added) };
+  }
   const fault = parseFaultLine(text);
   if (fault === undefined) {
     const unknown = describeUnknown('action', text.split(' ')[0] ?? '', WORDS);
@@ -76,8 +92,9 @@ export function readDuration(node: YamlNode, text = node.text()): SimTime {
   return parseDuration(text) ?? node.refuseSyntax(`expected a time with the unit ms or s, such as 300ms or 5s, not “${text}”`);
 }
 
-/** Ordinals of the members that a line names, including the variables `$n1` to `$n9` of a command. */
-export function membersIn(line: CommandLine | LessonFault): readonly number[] {
+/** Ordinals of the existing members that a line names, including the variables `$n1` to `$n9` of a command. */
+export function membersIn(line: InstantLine): readonly number[] {
+  if (line.type === 'replace') return [line.removed];
   if (line.type === 'fault') return line.fault.members;
   const variables = line.command.replace(/'[^']*'/g, '').matchAll(/\$\{?n(\d)\b/g);
   return [line.member, ...[...variables].map(([, ordinal]) => Number(ordinal))];

@@ -104,6 +104,10 @@ export class StepReader {
       return line;
     }
     for (const member of membersIn(line)) checkMember(line.node, member, this.members);
+    if (line.type === 'replace') {
+      if (this.members.has(line.added)) line.node.refuse(`n${line.added} is a member already`);
+      this.members.add(line.added);
+    }
     if (line.type === 'command') {
       this.#commands.add(line.name);
       for (const member of membersAddedBy(line.command)) this.members.add(member);

@@ -2,11 +2,12 @@
  * Plays one scene on an inline cluster. The clock moves in whole milliseconds: the frame at `at` includes everything up to and including
  * that instant, and the next action comes a millisecond later, so a mark never shows the action that follows it.
  */
-import { formatHex } from '../../base/index.ts';
-import { memberAt } from '../../console/index.ts';
+import { formatHex, ZERO_ID } from '../../base/index.ts';
+import { describeApiError, memberAt } from '../../console/index.ts';
 import { describeActual, factsOf, holds, type RunMoment, type Vocabulary } from '../../lessons/index.ts';
 import {
   actInline,
+  addressOf,
   advanceInline,
   type Callers,
   checkReleased,
@@ -14,6 +15,7 @@ import {
   createInlineRun,
   createMonitor,
   type InlineRun,
+  leaderInline,
   MAX_MEMBERS,
   MILLISECOND,
   type Monitor,
@@ -26,10 +28,12 @@ import {
 import { createFrameBuilder, createRecording, type FrameBuilder, project, record } from '../../view/index.ts';
 import { violationsOf } from '../sim/checkedRun.ts';
 import { CommandRunner } from './commandRunner.ts';
-import { type ActionLine, actionsOf, type CommandLine, type LessonFault, membersIn } from './parseDoLines.ts';
+import { type ActionLine, actionsOf, type InstantLine, membersIn, type ReplaceLine } from './parseDoLines.ts';
 import type { Condition } from './readSteps.ts';
 
 const NAMES = Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`);
+/** The client of `replace` lines: the one that the page uses for its menus. */
+const REPLACE_CLIENT = 90;
 /** Enough for several round trips. */
 const DRAIN_TIME = SECOND;
 /** Limits on following a script's sleeps and timeouts past the end of its scene, because it may loop forever. */
@@ -131,17 +135,33 @@ export class ScenePlayer {
     return violationsOf(this.#monitor);
   }
 
-  async #performLine(line: CommandLine | LessonFault): Promise<void> {
+  async #performLine(line: InstantLine): Promise<void> {
     const { members } = this.run.kernel;
     // The reader assumed that every earlier `member add` succeeds.
     const missing = membersIn(line).find((member) => !this.#isMember(member));
     if (missing !== undefined) line.node.refuse(`n${missing} is not a member: no member add for it has succeeded yet`);
     if (line.type === 'fault')
       for (const action of actionsOf(line, this.run, (client) => this.commands.hasClient(client))) actInline(this.run, action);
+    else if (line.type === 'replace') this.#replace(line);
     else {
       this.commands.start(line, Object.fromEntries(members.map(({ ordinal, id }) => [`n${ordinal}`, formatHex(id)])));
       await this.commands.settle();
     }
+  }
+
+  /** Sends the request to the leader. If it is refused, the lesson fails. */
+  #replace({ node, removed, added }: ReplaceLine): void {
+    const { members, scenario } = this.run.kernel;
+    const leader = leaderInline(this.run) || node.refuse('there is no leader');
+    const request = {
+      type: 'memberReplace',
+      id: members[removed - 1]?.id ?? ZERO_ID,
+      peerUrls: addressOf(scenario, added).peerUrls,
+    } as const;
+    const call = { endpoints: [`n${leader}:2379`], request, timeout: undefined, token: undefined };
+    this.#callers.of(REPLACE_CLIENT).request(call, (outcome) => {
+      if (!outcome.ok) node.refuse(`cannot replace n${removed}: ${describeApiError(outcome.error).text}`);
+    });
   }
 
   #isMember(ordinal: number): boolean {

@@ -2,6 +2,7 @@
 import { assert } from '../../base/index.ts';
 import type { JournalEntry } from '../../sim/index.ts';
 import {
+  appliedValue,
   type CallFrame,
   committedTerm,
   type Frame,
@@ -165,9 +166,8 @@ function termAt(member: MemberFrame | undefined, index: number): number {
 }
 
 function valueAt(seen: RunMoment, ordinal: number, key: string): string | undefined {
-  const applied = memberOf(seen, ordinal)?.appliedIndex ?? 0;
-  const change = seen.frame.changes.get(key)?.findLast(({ index }) => index <= applied);
-  return change === undefined ? seen.frame.begun.values.get(key) : change.value;
+  const member = memberOf(seen, ordinal);
+  return member && appliedValue(seen.frame, member, key).value;
 }
 
 /** Serializable reads that have just been answered, grouped by key and start time. */

@@ -18,9 +18,17 @@ export function noteEntries(raft: Raft, from: number, to: number, notes: EntryNo
 /** Values in change notes are truncated to this length, which is more than the stage shows. */
 const MAX_VALUE_BYTES = 128;
 
-export function noteChanges(index: number, changes: readonly KeyValue[], notes: ChangeNote[]): void {
+export function noteChanges(
+  { config }: Host,
+  time: SimTime,
+  index: number,
+  changes: readonly KeyValue[],
+  notes: ChangeNote[],
+): void {
   for (const { key, version, value } of changes) {
-    notes.push({ index, key: utf8Decode(key), value: version === 0 ? undefined : utf8Decode(value.slice(0, MAX_VALUE_BYTES)) });
+    const note = { index, key: utf8Decode(key), value: version === 0 ? undefined : utf8Decode(value.slice(0, MAX_VALUE_BYTES)) };
+    notes.push(note);
+    if (config.unsafe !== undefined) notes.push({ ...note, applied: { member: config.ordinal, time } });
   }
 }
 

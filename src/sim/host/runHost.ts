@@ -233,7 +233,7 @@ function handleOutputs(host: Host, effects: Effects, outputs: readonly MemberOut
     if (type === 'members') recordAddedMembers(host, output.members);
     if (type === 'applied') {
       effects.steps.push(output);
-      noteChanges(output.index, output.changes, effects.changes);
+      noteChanges(host, time, output.index, output.changes, effects.changes);
       continue;
     }
     effects.outputs.push({ time, sequence: host.sequence++, output });

@@ -92,8 +92,10 @@ export interface EntryNote {
   readonly generation?: number;
 }
 
-/** Display summary of an applied entry's change to one key. It is the same on every member. */
+/** Display summary of an applied entry's change to one key. Without unsafe switches it is the same on every member. */
 export interface ChangeNote {
+  /** With unsafe switches, every member also reports its own changes, in further notes that have this field. */
+  readonly applied?: { readonly member: number; readonly time: SimTime };
   readonly index: number;
   readonly key: string;
   /** The start of the value; undefined = the key was deleted. */

@@ -66,17 +66,22 @@ function commit(kernel: Kernel, member: KernelMember, result: HostResult): void 
   for (const { term, index, kind, key, value, requestId } of result.notes) {
     const call = kernel.calls.get(requestId as Id64) ?? 0; // '' is not an id and matches nothing
     kernel.calls.delete(requestId as Id64);
-    kernel.released.entries.push(inGeneration({ term, index, kind, key, value, call }, member));
+    const record = inGeneration({ term, index, kind, key, value, call }, member);
+    kernel.released.entries.push(kernel.scenario.unsafe === undefined ? record : { ...record, leader: member.ordinal });
   }
   releaseChanges(kernel, member, result.changes);
   for (const store of result.stores) kernel.released.stores.push(store);
 }
 
-/** Releases each key change once, when the first member applies its entry. */
+/** Releases each key change once, when the first member applies its entry, and all of a member's own notes. */
 function releaseChanges(kernel: Kernel, member: KernelMember, changes: readonly ChangeNote[]): void {
   const releasedIndex = kernel.changesTold[member.generation] ?? 0;
   for (const change of changes) {
-    if (change.index <= releasedIndex) continue;
+    if (change.applied !== undefined) {
+      noteChange(kernel.scenario, member.disk, change.index);
+      kernel.released.changes.push(change);
+    }
+    if (change.applied !== undefined || change.index <= releasedIndex) continue;
     kernel.released.changes.push(inGeneration(change, member));
     kernel.changesTold[member.generation] = change.index;
   }
@@ -138,9 +143,7 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
       notifyClient(kernel, a, arrival, b, sequence, { attempt, ...output }); // a field after a spread is several times slower
       return;
     }
-    case 'applied':
-      noteChange(kernel.scenario, member.disk, output.index);
-      return;
+    case 'applied': // already covered by rows
     case 'exit':
     case 'log':
       return;

@@ -29,6 +29,8 @@ import { compareOrder, createEventQueue, type EventQueue } from './eventQueue.ts
 export type EntryRecord = Omit<EntryNote, 'requestId'> & {
   /** 0 = none. */
   readonly call: number;
+  /** With unsafe switches, where a term can have two leaders: the ordinal of the one that appended it. */
+  readonly leader?: number;
 };
 
 /** A client's report to its caller: a stream message, a failed attempt, or the end of a call. */
@@ -61,7 +63,7 @@ export interface ReleasedOutput {
   /** Executed user actions. Rows refer to them by `order`. */
   readonly actions: readonly JournalEntry[];
   readonly entries: readonly EntryRecord[];
-  /** Key changes, from the first member that applied each entry, by ascending index. */
+  /** Key changes, from the first member that applied each entry, by ascending index; see also `ChangeNote.applied`. */
   readonly changes: readonly ChangeNote[];
   /** In time order for each member. */
   readonly stores: readonly StoreNote[];

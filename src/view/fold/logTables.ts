@@ -21,6 +21,8 @@ export interface LogTables {
 /** The tables of generation 0, and those of the later ones. */
 export interface Generations extends LogTables {
   readonly later: LogTables[];
+  /** See `Frame.ownChanges`. */
+  readonly ownChanges: Map<string, ChangeNote[]>;
 }
 
 export function createLogTables(): LogTables {
@@ -38,12 +40,13 @@ export function addToTables(
   changes: readonly ChangeNote[],
   rows: readonly Row[],
 ): void {
+  for (const change of changes) if (change.applied) append(all.ownChanges, `${change.applied.member}/${change.key}`, change);
   const forcedBoots = rows.filter(isForcedBoot);
   for (let generation = 0; generation <= all.later.length; generation++) {
     const tables = tablesOf(all, generation);
     const isOwn = (note: EntryRecord | ChangeNote) => (note.generation ?? 0) === generation;
     addEntryTexts(tables.texts, entries.filter(isOwn));
-    for (const change of changes) if (isOwn(change)) addChange(tables, change);
+    for (const change of changes) if (isOwn(change) && !change.applied) addChange(tables, change);
     for (const { kind, index, p, q, r } of rows) {
       if (kind === ROW_KIND.apply && r === generation)
         for (let back = 0; back < q; back++) addRevision(tables, p - back, index - back);

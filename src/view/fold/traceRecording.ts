@@ -68,6 +68,7 @@ export function createRecording(members: number, scenario: Scenario = freshScena
     actions: new Map(),
     ...createLogTables(),
     later: [],
+    ownChanges: new Map(),
     stores: [],
     entryOfCall: new Map(),
   };

@@ -11,12 +11,27 @@ export function entryText(texts: ReadonlyMap<string, EntryText>, term: number, i
   return texts.get(entryKey(term, index));
 }
 
+/** An entry in one member's log. If two leaders of one term have used the index, each has its own text, and the others the first. */
+export function entryTextOn(
+  texts: ReadonlyMap<string, EntryText>,
+  term: number,
+  index: number,
+  member: number,
+): EntryText | undefined {
+  const first = entryText(texts, term, index);
+  return first?.leader === undefined ? first : (texts.get(`${entryKey(term, index)}/${member}`) ?? first);
+}
+
 /** Whether the entry revokes a lease at the leader's own request. Its `key` is the lease's id. */
 export function isLeaseExpiry({ kind, value, call }: EntryText): boolean {
   return kind === 'lease' && value === 'leaseRevoke' && call === 0;
 }
 
-/** Adds entries' texts. An entry has the same text on every member. */
+/** Adds entries' texts. */
 export function addEntryTexts(texts: Map<string, EntryText>, records: readonly EntryRecord[]): void {
-  for (const record of records) texts.set(entryKey(record.term, record.index), record);
+  for (const record of records) {
+    const key = entryKey(record.term, record.index);
+    const isRival = record.leader !== undefined && (texts.get(key)?.leader ?? record.leader) !== record.leader;
+    texts.set(isRival ? `${key}/${record.leader}` : key, record);
+  }
 }

@@ -89,6 +89,8 @@ export interface MemberFrame {
   readonly durableIndex: number;
   /** The first index still in its log; earlier entries are in its snapshot. 1 = nothing is compacted. */
   readonly firstIndex: number;
+  /** When its process started; undefined while it is stopped. */
+  readonly startedAt?: number | undefined;
   readonly isVoter: boolean;
   /** Receives the log, but does not vote. */
   readonly isLearner: boolean;
@@ -230,6 +232,8 @@ export interface EntryText {
   readonly value: string;
   /** Call that caused it; 0 = none. */
   readonly call: number;
+  /** See `EntryRecord`. */
+  readonly leader?: number;
 }
 
 /** A committed entry that etcd proposed by itself: the revocation of an expired lease, or an automatic compaction. */
@@ -335,6 +339,8 @@ export interface Frame {
   readonly changes: ReadonlyMap<string, readonly ChangeNote[]>;
   /** The same changes by the index of their entry. Grows; shared by all frames. */
   readonly changesAt: ReadonlyMap<number, readonly ChangeNote[]>;
+  /** With unsafe switches: the changes that each member has applied, by `${member}/${key}`. Grows; shared by all frames. */
+  readonly ownChanges: ReadonlyMap<string, readonly ChangeNote[]>;
   /** The members' store notes during alarms. Read with `alarmAt`. Grows; shared by all frames. */
   readonly stores: readonly StoreNote[];
   /** The latest log entry of each call. Grows; shared by all frames. */

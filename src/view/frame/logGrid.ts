@@ -4,7 +4,7 @@
  */
 import type { Chunks } from '../../base/index.ts';
 import { committedTerm } from './entryFate.ts';
-import { entryText } from './entryTexts.ts';
+import { entryTextOn } from './entryTexts.ts';
 import type { EntryKind, Fill, Frame, Health, MemberFrame, Role } from './frame.ts';
 import { islandOf } from './islands.ts';
 import { isLinked } from './links.ts';
@@ -188,7 +188,7 @@ function cellAt(frame: Frame, member: MemberFrame, index: number, termIfCommitte
   const { texts, revisionAt } = member.former ?? frame;
   const fill = fillAt(member, index);
   const term = fill === undefined ? 0 : logTerm(member.log, index);
-  const text = term === 0 ? undefined : entryText(texts, term, index);
+  const text = term === 0 ? undefined : entryTextOn(texts, term, index, member.ordinal);
   return {
     index,
     term,

@@ -8,7 +8,8 @@ import { endTutorial } from '../recentRuns/endTutorial.ts';
 /** Replaces the current run, with Undo. */
 export async function openLabRun(app: AppServices, name: UnsafeSwitch): Promise<void> {
   try {
-    const run = await loadLabRun(name);
+    const loaded = await loadLabRun(name);
+    const run = { ...loaded.run, title: loaded.title[app.settings.getState().language] };
     endTutorial(app, 'scene');
     importRun(app, '', { ok: true, value: { run, ignored: [] } }, { isScene: true });
   } catch {
