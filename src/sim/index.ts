@@ -106,4 +106,4 @@ export {
   serializeCluster,
   serializeHost,
 } from './serializeCluster.ts';
-export { ETCD_RULES, type KernelRules, type PlainMemberConfig, withRules } from './unsafe/brokenRules.ts';
+export { ETCD_RULES, type KernelRules, type PlainMemberConfig, rulesOf, withRules } from './unsafe/brokenRules.ts';

@@ -9,7 +9,6 @@ import {
   type Action,
   areLogsPossible,
   createInlineRun,
-  ETCD_RULES,
   freshScenario,
   type InlineRun,
   type JournalEntry,
@@ -17,6 +16,8 @@ import {
   type PresetLog,
   type Scenario,
   SECOND,
+  type UnsafeSwitch,
+  withSwitches,
 } from '../../src/sim/index.ts';
 
 function logOf(terms: string, more: Partial<PresetLog> = {}): PresetLog {
@@ -73,8 +74,8 @@ describe('Figure 8', () => {
   ];
   const journal = story.map(([ms, action], order): JournalEntry => ({ at: ms * MILLISECOND, order, action }));
 
-  const tell = (mayCommit = ETCD_RULES.raft.mayCommit) => {
-    const run = createInlineRun(scenario, { journal, rules: { ...ETCD_RULES, raft: { ...ETCD_RULES.raft, mayCommit } } });
+  const tell = (...unsafe: UnsafeSwitch[]) => {
+    const run = createInlineRun(withSwitches(scenario, unsafe), { journal });
     const observed = observe(run);
     advanceAndCheck(observed, 2_012 * MILLISECOND + 1);
     const onMajority = termsOf(run);
@@ -90,7 +91,7 @@ describe('Figure 8', () => {
   });
 
   it('treating it as committed is caught', { tags: 'long' }, () => {
-    const { broken } = tell((quorumIndex, committed) => quorumIndex > committed);
+    const { broken } = tell('commit-old-term-entries');
     expect(broken).toContain('leaderCompleteness');
   });
 });

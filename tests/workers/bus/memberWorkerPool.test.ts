@@ -1,5 +1,6 @@
 /** Members that start inline in the bus and migrate to workers at different times behave exactly as in a single-threaded run. */
 import { expect, it } from 'vitest';
+import { loadLabRun } from '../../../src/lessons/index.ts';
 import {
   act,
   advance,
@@ -9,9 +10,11 @@ import {
   digestsInline,
   freshScenario,
   type Kernel,
+  loadJournal,
   SECOND,
   takeReleased,
   traceDigest,
+  UNSAFE_SWITCHES,
 } from '../../../src/sim/index.ts';
 import { createMemberPool, type MemberPool } from '../../../src/workers/bus/memberWorkerPool.ts';
 import { startMember } from '../../../src/workers/member/member.ts';
@@ -48,11 +51,31 @@ function slowWorkers(failing: readonly number[] = []) {
 }
 
 async function runTo(kernel: Kernel, fleet: MemberPool, seconds: number): Promise<void> {
-  const steps = advance(kernel, seconds * SECOND, 'horizons');
+  const steps = advance(kernel, Math.round(seconds * SECOND), 'horizons');
   let step = steps.next();
   while (step.done !== true) step = steps.next(await Promise.all(step.value.map((work) => fleet.execute(work))));
   takeReleased(kernel);
 }
+
+it.each(UNSAFE_SWITCHES)('has the same trace in workers as inline with %s', async (name) => {
+  const { scenario, journal, end } = (await loadLabRun(name)).run;
+  const inline = createInlineRun(scenario, { journal });
+  advanceInline(inline, end);
+  const kernel = createKernel(scenario);
+  loadJournal(kernel, journal);
+  const workers = slowWorkers();
+  const fleet = createMemberPool((member) => {
+    const worker = workers.start(member);
+    workers.read(member);
+    return worker;
+  });
+  await runTo(kernel, fleet, 0.001);
+  fleet.startWorkers();
+  for (let time = 10_000; time < end; time += 50_000) await runTo(kernel, fleet, time / SECOND);
+  await runTo(kernel, fleet, end / SECOND);
+  expect(workers.orders).toEqual(expect.arrayContaining(['run 1', 'run 2', 'run 3']));
+  expect(traceDigest(kernel.hash)).toBe(traceDigest(inline.kernel.hash));
+});
 
 it('matches the single-threaded run while its members migrate one by one', { tags: 'long' }, async () => {
   const scenario = freshScenario(5, 7);
