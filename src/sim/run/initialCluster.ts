@@ -38,6 +38,12 @@ export function initialDiskRecords(scenario: Scenario): readonly (readonly DiskR
   return members.map(() => records);
 }
 
+/** The snapshot record that the members of a restored cluster boot from; undefined for any other cluster. */
+export function restoredStateOf(scenario: Scenario): Extract<DiskRecord, { type: 'snapshot' }> | undefined {
+  if (scenario.snapshot === undefined) return undefined;
+  return initialDiskRecords(scenario)[0]?.find((record) => record.type === 'snapshot');
+}
+
 function presetRecords(members: readonly MemberInfo[], log: PresetLog | undefined): readonly DiskRecord[] {
   if (log === undefined) return [];
   const { terms, term, vote, commit } = log;

@@ -1,0 +1,172 @@
+/**
+ * Derives from the trace rows the order in which entries were first applied, and whether every member applied the same ones. That
+ * order is the witness for linearizability. It also takes a new baseline when an operator has discarded history.
+ */
+import { chunkAt, chunkPush, chunkTruncate } from '../../../base/index.ts';
+import type { ReleasedOutput } from '../../kernel/index.ts';
+import { isForcedBoot, ROLE_CODE, ROW_KIND, type Row } from '../../run/trace.ts';
+import { executeEntry, isRevocation } from './executeEntry.ts';
+import { type AppliedEntry, revisionOf, rollBack } from './modelStore.ts';
+import { type ClientChecker, createAcknowledged, createModel, type Process, type Slot } from './state.ts';
+
+/** Records appended entries and the keys that revocations deleted. Both are released before their rows. */
+export function recordProposals({ proposals }: ClientChecker, { entries, changes }: ReleasedOutput): void {
+  for (const record of entries) {
+    const others = proposals.get(record.index);
+    if (others === undefined) proposals.set(record.index, [{ record }]);
+    else others.push({ record });
+  }
+  for (const { index, key } of changes) {
+    const candidates = proposals.get(index);
+    const proposal = candidates?.length === 1 ? candidates[0] : undefined;
+    if (proposal === undefined || !isRevocation(proposal.record)) continue;
+    proposal.deleted ??= [];
+    proposal.deleted.push(key);
+  }
+}
+
+/** Follows a row about a member. */
+export function followRow(checker: ClientChecker, row: Row): void {
+  const slot = checker.slots[row.a];
+  if (slot === undefined) return;
+  const { process } = slot;
+  if (row.kind === ROW_KIND.boot) onBoot(checker, slot, row);
+  else if (row.kind === ROW_KIND.wipe) slot.isWiped = true;
+  else if (process?.baseline !== checker.baseline) return;
+  else if (row.kind === ROW_KIND.apply) onApply(checker, process, row);
+  else if (row.kind === ROW_KIND.append) onAppend(checker, process, row);
+  else if (row.kind === ROW_KIND.role) onRole(checker, process, row);
+  else if (row.kind === ROW_KIND.config) onConfig(checker, row);
+  else if (row.kind === ROW_KIND.snapshot) process.snapshotIndex = row.index;
+}
+
+function onBoot(checker: ClientChecker, slot: Slot, row: Row): void {
+  if (isForcedBoot(row)) beginGeneration(checker, row);
+  const isFollowed = row.r === checker.generation;
+  if (slot.isWiped && !slot.isRemoved && isFollowed) checker.hasWipedVoter = true;
+  if (slot.isWiped || row.q === 1) slot.isRemoved = false;
+  slot.isWiped = false;
+  slot.process = {
+    member: row.a,
+    baseline: isFollowed ? checker.baseline : -1,
+    applied: 0,
+    snapshotIndex: 0,
+    terms: [],
+    isLeader: false,
+    lastSerializableRead: undefined,
+  };
+}
+
+/** The new cluster keeps the entries up to `row.index` of the generation `row.term`. */
+function beginGeneration(checker: ClientChecker, row: Row): void {
+  takeBaseline(checker, row.index);
+  if (row.index === 0) checker.model = createModel();
+  else if (row.term !== checker.generation) checker.model.status = 'diverged';
+  checker.generation = row.r;
+  checker.hasWipedVoter = false;
+  checker.config = { ...checker.config, index: -1 };
+  checker.elections.clear();
+  for (const slot of checker.slots) slot.isWiped = false;
+  for (const [index, candidates] of checker.proposals) {
+    const kept = candidates.filter(({ record }) => index <= row.index || (record.generation ?? 0) >= row.r);
+    checker.proposals.set(index, kept);
+  }
+}
+
+/** Cuts the model back to the entry at `index`, and forgets what clients were told. */
+function takeBaseline(checker: ClientChecker, index: number): void {
+  const { model } = checker;
+  checker.baseline++;
+  checker.acknowledged = createAcknowledged();
+  for (const lease of model.leases.values()) lease.renewal = undefined;
+  if (index >= model.entries.end - 1) return;
+  const last = chunkAt(model.entries, index);
+  if (last === undefined || last.revision < model.store.revisions.start) {
+    model.status = 'diverged';
+    return;
+  }
+  chunkTruncate(model.entries, index + 1);
+  rollBack(model.store, last.revision);
+  model.isExact = false;
+}
+
+function onAppend(checker: ClientChecker, process: Process, { time, term, index, p: count }: Row): void {
+  const { terms } = process;
+  while ((terms.at(-1)?.index ?? 0) >= index) terms.pop();
+  if (terms.at(-1)?.term !== term) terms.push({ index, term });
+  if (!process.isLeader || checker.model.leases.size === 0) return;
+  for (let i = index; i < index + count; i++) {
+    const proposal = checker.proposals.get(i)?.findLast(({ record }) => record.term === term);
+    if (proposal !== undefined && isRevocation(proposal.record)) proposal.appended ??= { at: time, applied: process.applied };
+  }
+}
+
+function onRole({ elections, model }: ClientChecker, process: Process, { time, term, p: role }: Row): void {
+  const wasLeader = process.isLeader;
+  process.isLeader = role === ROLE_CODE.StateLeader;
+  if (wasLeader || !process.isLeader) return;
+  // With two leaders in one term, term and index no longer identify an entry.
+  if (elections.has(term)) model.status = 'diverged';
+  else elections.set(term, time);
+}
+
+function onConfig(checker: ClientChecker, { index, p, q, r, ref }: Row): void {
+  const slots = p | q | r | ref;
+  if (index <= checker.config.index || slots === 0) return;
+  const removed = (checker.config.slots & ~slots) << 1;
+  for (const [ordinal, slot] of checker.slots.entries()) if ((removed >> ordinal) & 1) slot.isRemoved = true;
+  checker.config = { index, slots };
+}
+
+/** The last `row.q` entries up to `row.index` raised the revision by one each, and the others that the row covers did not. */
+function onApply(checker: ClientChecker, process: Process, row: Row): void {
+  const { model } = checker;
+  const firstWrite = row.index - row.q + 1;
+  const from = Math.max(process.applied, process.snapshotIndex) + 1;
+  for (let index = from; index <= row.index && model.status !== 'diverged'; index++) {
+    const term = termAt(process, index);
+    const known = chunkAt(model.entries, index);
+    if (index < model.entries.start || known?.term === term) continue;
+    if (known !== undefined) onConflict(checker, process, index);
+    const previous = index === model.entries.end ? chunkAt(model.entries, index - 1) : undefined;
+    if (previous === undefined) model.status = 'diverged';
+    else applyFirst(checker, { time: row.time, member: row.a, term, index, call: 0 }, previous, index >= firstWrite);
+  }
+  process.applied = row.index;
+  const isKnown = row.index < model.entries.start || chunkAt(model.entries, row.index)?.revision === row.p;
+  if (!isKnown) model.status = 'diverged';
+}
+
+function termAt({ terms }: Process, index: number): number {
+  let run = terms.length - 1;
+  while (run > 0 && (terms[run]?.index ?? 0) > index) run--;
+  return terms[run]?.term ?? 0;
+}
+
+/** A member applies another entry at an applied index. After a wipe, its log becomes the one that is followed. */
+function onConflict(checker: ClientChecker, applier: Process, index: number): void {
+  if (!checker.hasWipedVoter) return;
+  const unaffected = checker.slots.flatMap(({ process }) =>
+    process?.baseline === checker.baseline && process.applied < index ? [process] : [],
+  );
+  takeBaseline(checker, index - 1);
+  for (const process of [applier, ...unaffected]) process.baseline = checker.baseline;
+}
+
+function applyFirst(checker: ClientChecker, site: Omit<AppliedEntry, 'revision'>, previous: AppliedEntry, isWrite: boolean): void {
+  const { model, proposals, generation } = checker;
+  const { time, member, term, index } = site;
+  const candidates = proposals.get(index) ?? [];
+  const proposal = candidates.findLast(({ record }) => record.term === term && (record.generation ?? 0) <= generation);
+  const later = candidates.filter(({ record }) => (record.generation ?? 0) > generation);
+  if (later.length === 0) proposals.delete(index);
+  else proposals.set(index, later);
+  const revision = previous.revision + (isWrite ? 1 : 0);
+  const entry: AppliedEntry = { time, member, term, index, revision, call: proposal?.record.call ?? 0 };
+  chunkPush(model.entries, entry);
+  if (model.status !== 'current') return;
+  const isFollowed = proposal !== undefined && executeEntry(checker, entry, proposal);
+  // A write that the member did not execute was refused, for example for lack of permission.
+  if (!isWrite) rollBack(model.store, previous.revision);
+  if (!isFollowed || revisionOf(model.store) !== revision) model.status = 'stalled';
+}

@@ -1,0 +1,82 @@
+/** Answers the `clientHistory` query: a window of operations as they stood at a past time. */
+import { type Bytes, chunkAt } from '../../../base/index.ts';
+import { type ApiError, describeApiError } from '../../../engine/server/index.ts';
+import type { SimTime } from '../../run/scenario.ts';
+import { accessOf } from './linearizability.ts';
+import { contains, firstWhere } from './modelStore.ts';
+import { rangesOf } from './modelRequests.ts';
+import type { HistoryOperation, HistoryPage, HistoryWindow, Outcome } from './operation.ts';
+import type { ClientChecker, Operation } from './state.ts';
+
+/** The operations that were called before `time`, with what was known about them then. */
+export function clientHistoryAt(checker: ClientChecker, time: SimTime, { around, key, limit }: HistoryWindow): HistoryPage {
+  const { operations } = checker;
+  const at = (position: number) => chunkAt(operations, position) as Operation; // positions are within the list
+  const end = firstWhere(operations.start, operations.end, (position) => at(position).called >= time);
+  const middle = firstWhere(operations.start, end, (position) => at(position).called > around);
+  /** One more than the limit, to tell whether there are others. */
+  const collect = (from: number, to: number, step: number) => {
+    const found: Operation[] = [];
+    for (let i = from; i !== to && found.length <= limit; i += step) if (key === '' || touches(at(i), key)) found.push(at(i));
+    return found;
+  };
+  const before = collect(middle - 1, operations.start - 1, -1);
+  const after = collect(middle, end, 1);
+  const countAfter = Math.min(after.length, Math.max(Math.floor(limit / 2), limit - before.length));
+  const countBefore = Math.min(before.length, limit - countAfter);
+  const selected = [...before.slice(0, countBefore).reverse(), ...after.slice(0, countAfter)];
+  return {
+    operations: selected.map((operation) => operationAt(operation, time)),
+    earlier: (key === '' ? middle - operations.start : before.length) - countBefore,
+    later: (key === '' ? end - middle : after.length) - countAfter,
+    conflict: conflictAt(checker, time),
+  };
+}
+
+function conflictAt({ findings, conflict }: ClientChecker, time: SimTime): HistoryPage['conflict'] {
+  const violation = findings.violations.find(({ rule }) => !rule.startsWith('watch') && !rule.startsWith('lease'));
+  if (violation === undefined || violation.time >= time) return undefined;
+  return { ...violation, operations: conflict.map((operation) => operationAt(operation, time)) };
+}
+
+function touches({ action: { request } }: Operation, prefix: Bytes): boolean {
+  if (request.type !== 'range' && request.type !== 'put' && request.type !== 'deleteRange' && request.type !== 'txn') return false;
+  return rangesOf(request).some((range) => range.key.startsWith(prefix) || contains(range, prefix));
+}
+
+function operationAt(operation: Operation, time: SimTime): HistoryOperation {
+  const { call, client, text, request } = operation.action;
+  const { called, returned, point } = operation;
+  const outcome = returned < time ? operation.outcome : undefined;
+  const status = statusOf(operation, outcome);
+  const isPlaced = point !== undefined && point.at < time && (status !== 'ok' || point.at <= returned);
+  return {
+    call,
+    client,
+    text,
+    request,
+    called,
+    returned: outcome === undefined ? undefined : returned,
+    outcome,
+    status,
+    member: outcome === undefined ? 0 : (operation.server?.member ?? 0),
+    point: isPlaced ? point : undefined,
+    staleness: outcome === undefined ? undefined : operation.staleness,
+  };
+}
+
+function statusOf({ action, point }: Operation, outcome: Outcome | undefined): HistoryOperation['status'] {
+  if (outcome === undefined) return 'open';
+  if (outcome.type === 'ok') return 'ok';
+  const access = accessOf(action.request);
+  const isRefused = outcome.type === 'error' && isRefusal(outcome.error) && point === undefined;
+  return access === 'read' || access === 'local' || isRefused ? 'failed' : 'unknown';
+}
+
+/** The gRPC codes and errors after which a write certainly has no effect. A write that exceeds the quota may have been applied. */
+const REFUSAL_CODES = ['InvalidArgument', 'NotFound', 'OutOfRange', 'FailedPrecondition', 'PermissionDenied', 'Unauthenticated'];
+const REFUSALS: readonly ApiError['code'][] = ['noLeader', 'proposalDropped', 'tooManyRequests', 'corrupt', 'receivedTooLarge'];
+
+function isRefusal(error: ApiError): boolean {
+  return REFUSALS.includes(error.code) || REFUSAL_CODES.includes(describeApiError(error).grpc);
+}

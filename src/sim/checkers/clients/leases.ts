@@ -1,0 +1,98 @@
+/** Checks lease safety: a lease never expires early, and its revocation deletes all of its keys or none. */
+import { type Bytes, type Id64, utf8Decode, utf8Encode } from '../../../base/index.ts';
+import type { UnaryResponse } from '../../../engine/server/index.ts';
+import { type Machines, machineOf, monotonicTime } from '../../environment/machine.ts';
+import { SECOND, type SimTime } from '../../run/scenario.ts';
+import { callFields, entryFact, responseFact, storeFact } from './facts.ts';
+import { type ClientFact, report } from './findings.ts';
+import { type AppliedEntry, pairAt, revisionOf } from './modelStore.ts';
+import type { ClientChecker, Lease, Operation, Proposal } from './state.ts';
+
+/** Records an acknowledged grant or keep-alive. */
+export function recordRenewal({ model }: ClientChecker, operation: Operation, response: UnaryResponse): void {
+  if ((response.type !== 'leaseGrant' && response.type !== 'leaseKeepAlive') || response.ttl <= 0) return;
+  const lease = model.leases.get(response.id);
+  if (lease === undefined) return;
+  const isGrant = response.type === 'leaseGrant';
+  // The id may have been revoked and granted again while the response was on its way.
+  if (isGrant ? lease.grant.call !== operation.action.call : lease.grant.time > operation.called) return;
+  if (operation.called < (lease.renewal?.operation.called ?? 0)) return;
+  lease.renewal = { operation, ttl: response.ttl, term: isGrant ? Number.POSITIVE_INFINITY : response.header.raftTerm };
+}
+
+/**
+ * Checks a revocation before the model executes it.
+ *
+ * @param keys the keys that are attached to the lease, in byte order
+ */
+export function checkRevocation(
+  checker: ClientChecker,
+  entry: AppliedEntry,
+  proposal: Proposal,
+  id: Id64,
+  keys: readonly Bytes[],
+): void {
+  const lease = checker.model.leases.get(id);
+  const isExpiry = entry.call === 0 && lease !== undefined;
+  const isTimeDecided = !isExpiry || checkExpiry(checker, entry, proposal, id, lease);
+  const areKeysDecided = checkDeletedKeys(checker, entry, proposal, keys);
+  checker.findings[isTimeDecided && areKeysDecided ? 'checks' : 'undecided'].leases++;
+}
+
+/** Reports a write that was executed although its lease does not exist. */
+export function checkAttachment(checker: ClientChecker, entry: AppliedEntry): void {
+  const before = storeFact(checker, entry.revision - 1, { field: 'error', key: '', value: 'leaseNotFound' });
+  report(checker.findings, 'leaseAllOrNothing', before, entryFact(checker, entry, { field: 'error', key: '', value: undefined }));
+}
+
+/** @returns false if it is undecided */
+function checkExpiry(checker: ClientChecker, entry: AppliedEntry, { appended }: Proposal, id: Id64, lease: Lease): boolean {
+  const { renewal } = lease;
+  if (renewal === undefined) return true;
+  if (appended === undefined) return false;
+  const { operation, ttl } = renewal;
+  if (appended.at - operation.called >= ttl * SECOND) return true;
+  if (fastestElapsed(operation.machines, operation.called, checker.machines, appended.at) >= ttl * SECOND) return true;
+  // A deposed leader that has not noticed it still acknowledges keep-alives, and its successor never learns of them.
+  const isKnownToLeader = renewal.term >= entry.term || operation.called <= (checker.elections.get(entry.term) ?? -1);
+  // Until the leader has applied the grant, it may be expiring an earlier lease with the same id.
+  if (!isKnownToLeader || appended.applied < lease.grant.index || checker.hasCheckpoints) return false;
+  const { time, member, term, index, revision } = entry;
+  const expiry = { ...callFields(undefined), time, member, term, index, revision, detail: undefined, proposedAt: appended.at };
+  const renewed: ClientFact = { ...responseFact(operation), type: 'leaseRenewed', lease: id, ttl };
+  report(checker.findings, 'leaseNeverEarly', renewed, { ...expiry, type: 'leaseExpired', lease: id });
+  return true;
+}
+
+/**
+ * An upper bound on the time between two instants by any faulty clock. The member that found the lease expired may have
+ * forwarded the revocation, so its identity is unknown.
+ *
+ * @param after the clocks now, which may have changed since `to`
+ */
+function fastestElapsed(before: Machines | undefined, from: SimTime, after: Machines | undefined, to: SimTime): number {
+  const elapsed = Object.keys(after ?? {}).map((member) => {
+    const { clock } = machineOf(after, Number(member));
+    return monotonicTime(clock, Math.max(to, clock.since)) - monotonicTime(machineOf(before, Number(member)).clock, from);
+  });
+  return Math.max(0, ...elapsed);
+}
+
+/** @returns false if it is undecided */
+function checkDeletedKeys(checker: ClientChecker, entry: AppliedEntry, proposal: Proposal, keys: readonly Bytes[]): boolean {
+  const { store, isExact } = checker.model;
+  const revision = revisionOf(store);
+  const isWrite = entry.revision > revision;
+  if (isWrite ? proposal.deleted === undefined : !isExact) return !isWrite && keys.length === 0;
+  const deleted = new Set(isWrite ? proposal.deleted : []);
+  const attached = new Set(keys.map(utf8Decode));
+  const survivor = keys.find((key) => !deleted.has(utf8Decode(key)));
+  const stranger = [...deleted].find((key) => !attached.has(key));
+  const key = survivor ?? (stranger === undefined ? undefined : utf8Encode(stranger));
+  if (key === undefined) return true;
+  const pair = pairAt(store, key, revision);
+  const before = storeFact(checker, revision, { field: 'lease', key, value: pair?.lease });
+  const value = survivor === undefined ? undefined : pair?.value;
+  report(checker.findings, 'leaseAllOrNothing', before, entryFact(checker, entry, { field: 'value', key, value }));
+  return true;
+}
