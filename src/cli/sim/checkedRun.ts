@@ -6,10 +6,8 @@ import {
   type ClientCall,
   type ClientHistory,
   checkAgreement,
-  checkLinearizability,
-  checkReadsByRevision,
   checkReleased,
-  checkRevisionOrder,
+  countUndecidedKeys,
   createClientHistory,
   createMonitor,
   digestsInline,
@@ -41,7 +39,7 @@ export interface Counts {
   /** Snapshots that a follower took from a leader. */
   readonly snapshots: number;
   readonly lost: number;
-  /** Keys with too many operations for the linearizability search. */
+  /** Keys with a response that could not be checked for linearizability. */
   readonly undecidedKeys: number;
 }
 
@@ -115,8 +113,6 @@ export function conclude(checked: CheckedRun, nextCall: number, ordinals: readon
     const violation = compareReadBack(history.calls.get(number), write, member);
     if (violation !== undefined) violations.push(violation);
   }
-  const linearizability = checkLinearizability(history);
-  violations.push(...linearizability.violations, ...checkReadsByRevision(history), ...checkRevisionOrder(history));
 
   const work = [...history.calls.values()].filter((call) => call.call < nextCall || isWorkloadCall(call.call));
   const answered = work.filter((call) => call.outcome?.type === 'ok');
@@ -143,7 +139,7 @@ export function conclude(checked: CheckedRun, nextCall: number, ordinals: readon
       overwritten,
       snapshots,
       lost,
-      undecidedKeys: linearizability.undecided,
+      undecidedKeys: countUndecidedKeys(monitor.clients),
     },
   };
 }

@@ -1,18 +1,12 @@
 /** Public API of the invariant checkers. */
 
 export type { Availability, WaitingRequest } from './availability.ts';
-export {
-  type ClientCall,
-  type ClientHistory,
-  checkLinearizability,
-  checkReadsByRevision,
-  checkRevisionOrder,
-  createClientHistory,
-  recordClientCalls,
-} from './clientHistory.ts';
+export { type ClientCall, type ClientHistory, createClientHistory, recordClientCalls } from './clientHistory.ts';
+export type { ClientFact, ClientRule, ClientViolation } from './clients/findings.ts';
+export { clientHistoryAt, countUndecidedKeys } from './clients/historyQuery.ts';
+export type { HistoryOperation, HistoryPage, HistoryWindow } from './clients/operation.ts';
 export type { AcknowledgedWrite, Baseline, EntrySummary, Fact, FactOf, Loss, StoreSummary } from './facts.ts';
 export { checkAgreement } from './finalAgreement.ts';
-export { isLinearizable, type RegisterOperation } from './linearizability.ts';
 export { checkReleased, createMonitor, type MemberPanic, type Monitor, watchRun } from './monitor.ts';
 export { type InvariantReport, type InvariantStatus, invariantReport } from './report.ts';
 export {

@@ -10,6 +10,8 @@ import type { Scenario, SimTime } from '../run/scenario.ts';
 import { ROW_KIND, type Row, stopReasonOf } from '../run/trace.ts';
 import { type LeaderlessPeriod, recordLeadership } from './availability.ts';
 import { beginRestored } from './baselines.ts';
+import { checkClients } from './clients/checkClients.ts';
+import { type ClientChecker, createClientChecker } from './clients/state.ts';
 import { type ClusterModel, createClusterModel } from './clusterModel.ts';
 import { probeOf } from './contents.ts';
 import { recordOutcome, recordProposal } from './durability.ts';
@@ -34,6 +36,7 @@ export interface Monitor {
   /** `findings.violations` holds the first few violations of each rule. */
   readonly findings: Findings;
   readonly cluster: ClusterModel;
+  readonly clients: ClientChecker;
   readonly leaderless: LeaderlessPeriod[];
   /** The latest ones, in time order. Replaced when one is added. */
   panics: readonly MemberPanic[];
@@ -47,6 +50,7 @@ export function createMonitor(run: InlineRun): Monitor {
     scenario,
     findings,
     cluster: createClusterModel(scenario.members, findings),
+    clients: createClientChecker(scenario, findings),
     leaderless: [{ from: 0, to: Number.POSITIVE_INFINITY }],
     panics: [],
   };
@@ -76,6 +80,7 @@ export function checkReleased(monitor: Monitor, released: ReleasedOutput): void 
   }
   recordOutcomesBefore(Number.POSITIVE_INFINITY);
   settleSuspects(cluster);
+  checkClients(monitor.clients, released);
 }
 
 function observeRow(monitor: Monitor, row: Row): void {

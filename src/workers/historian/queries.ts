@@ -8,6 +8,8 @@ import type { WatchRequest } from '../../engine/server/index.ts';
 import {
   digestsAt,
   type History,
+  type HistoryPage,
+  type HistoryWindow,
   type InvariantReport,
   leasesAt,
   linesAt,
@@ -167,6 +169,11 @@ const QUERIES = {
   async invariants({ history, whenBackfilled, invariants }, time): Promise<InvariantReport> {
     const [{ monitor, invariantReport }] = await Promise.all([invariants(), whenBackfilled()]);
     return invariantReport(monitor, runAt(history, time));
+  },
+  /** A window of the clients' operations, with their linearization points or the first set that has no valid order. */
+  async clientHistory({ whenBackfilled, invariants }, time, window: HistoryWindow): Promise<HistoryPage> {
+    const [{ monitor, clientHistoryAt }] = await Promise.all([invariants(), whenBackfilled()]);
+    return clientHistoryAt(monitor.clients, time, window);
   },
   /** Each member's state digest, by ordinal - 1; '' for a stopped one. */
   digests: ({ history }, time): readonly string[] => digestsAt(history, time),

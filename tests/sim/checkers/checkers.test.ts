@@ -1,5 +1,4 @@
-/** Tests the checkers themselves on hand-made histories and rows: valid ones pass, and each kind of violation is named. */
-import fc from 'fast-check';
+/** Tests the checkers themselves on hand-made rows: valid ones pass, and each kind of violation is named. */
 import { describe, expect, test } from 'vitest';
 import {
   checkAgreement,
@@ -7,93 +6,15 @@ import {
   createInlineRun,
   createMonitor,
   freshScenario,
-  isLinearizable,
   MESSAGE_CODE,
   type Monitor,
   makeRow,
-  type RegisterOperation,
   ROLE_CODE,
   ROW_KIND,
   type Row,
   SECOND,
 } from '../../../src/sim/index.ts';
 import { act, ask, type Cluster, createLedCluster, pass, put as putRequest } from '../support.ts';
-
-const put = (called: number, returned: number, value: string): RegisterOperation => ({ type: 'put', called, returned, value });
-const get = (called: number, returned: number, value: string | undefined): RegisterOperation => ({
-  type: 'get',
-  called,
-  returned,
-  value,
-});
-const del = (called: number, returned: number, found: boolean | undefined): RegisterOperation => ({
-  type: 'delete',
-  called,
-  returned,
-  found,
-});
-const NEVER = Number.POSITIVE_INFINITY;
-
-describe('linearizability of one key', () => {
-  test.each<[string, boolean, RegisterOperation[]]>([
-    ['nothing', true, []],
-    ['a write, then its read', true, [put(0, 1, 'a'), get(2, 3, 'a')]],
-    ['a read of what nobody wrote', false, [get(2, 3, 'a')]],
-    ['a read before the write was called', false, [get(0, 1, 'a'), put(2, 3, 'a')]],
-    ['a read beside the write, before or after it', true, [put(0, 9, 'a'), get(1, 2, undefined), get(3, 4, 'a')]],
-    ['back to the old value', false, [put(0, 9, 'a'), get(1, 2, 'a'), get(3, 4, undefined)]],
-    ['a stale read', false, [put(0, 1, 'a'), put(2, 3, 'b'), get(4, 5, 'a')]],
-    ['writes side by side, seen in both orders', false, [put(0, 9, 'a'), put(0, 9, 'b'), get(10, 11, 'a'), get(12, 13, 'b')]],
-    ['writes side by side', true, [put(0, 9, 'a'), put(0, 9, 'b'), get(10, 11, 'a')]],
-    ['an unanswered write that took effect late', true, [put(0, NEVER, 'a'), get(50, 51, undefined), get(60, 61, 'a')]],
-    ['an unanswered write that came and went', false, [put(0, NEVER, 'a'), get(1, 2, 'a'), get(3, 4, undefined)]],
-    ['a delete', true, [put(0, 1, 'a'), del(2, 3, true), get(4, 5, undefined)]],
-    ['a delete that did nothing', false, [put(0, 1, 'a'), del(2, 3, false)]],
-    ['a delete that found nothing there', false, [del(2, 3, true)]],
-    ['a delete that found an unanswered write', true, [put(0, NEVER, 'a'), del(2, 3, true)]],
-    ['an unanswered delete', true, [put(0, 1, 'a'), del(2, NEVER, undefined), get(4, 5, 'a'), get(6, 7, undefined)]],
-    ['returns and calls in one instant overlap', true, [put(0, 5, 'a'), get(5, 6, undefined)]],
-  ])('%s: %s', (_, expected, operations) => {
-    expect(isLinearizable(operations)).toBe(expected);
-  });
-
-  test('a history of atomic register operations is linearizable, and stops being so with one wrong response', {
-    tags: 'long',
-  }, () => {
-    const operation = fc.record({
-      kind: fc.constantFrom('put', 'get', 'delete'),
-      at: fc.integer({ min: 0, max: 1_000 }),
-      before: fc.integer({ min: 0, max: 60 }),
-      after: fc.integer({ min: 0, max: 60 }),
-    });
-    fc.assert(
-      fc.property(fc.array(operation, { minLength: 1, maxLength: 40 }), fc.nat(), (drawn, which) => {
-        // Makes the times unique by doubling them and adding the position.
-        const points = drawn.map((item, i) => ({ ...item, at: item.at * 100 + i })).sort((a, b) => a.at - b.at);
-        let value: string | undefined;
-        const history = points.map(({ kind, at, before, after }, i): RegisterOperation => {
-          const times = [at - before * 100, at + after * 100 + 1] as const;
-          if (kind === 'put') {
-            value = `v${i}`;
-            return put(...times, value);
-          }
-          if (kind === 'get') return get(...times, value);
-          const found = value !== undefined;
-          value = undefined;
-          return del(...times, found);
-        });
-        expect(isLinearizable(history)).toBe(true);
-        const reads = history.filter((item) => item.type === 'get');
-        const wrong = reads[which % Math.max(1, reads.length)];
-        if (wrong === undefined) return;
-        expect(isLinearizable(history.map((item) => (item === wrong ? { ...wrong, value: 'nobody wrote that' } : item)))).toBe(
-          false,
-        );
-      }),
-      { numRuns: 300 },
-    );
-  });
-});
 
 function monitorOf(rows: readonly Row[]): Monitor {
   const monitor = createMonitor(createInlineRun(freshScenario(3, 1)));

@@ -90,6 +90,7 @@ function onCall(checker: ClientChecker, action: CallAction, called: SimTime): vo
     predictions: undefined,
     point: undefined,
     staleness: undefined,
+    isUndecided: false,
   };
   checker.byCall.set(action.call, operation);
   if (request.type !== 'alarm') chunkPush(checker.operations, operation);

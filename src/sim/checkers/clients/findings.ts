@@ -1,4 +1,4 @@
-/** What the client checkers report: violations with their two facts, and counts of checks. */
+/** What the client checkers report: the rules, and the facts that a violation cites. */
 import type { Bytes, Id64 } from '../../../base/index.ts';
 import type { SimTime } from '../../run/scenario.ts';
 
@@ -27,9 +27,6 @@ export type ClientRule =
   | 'leaseNeverEarly'
   /** Revoking a lease deletes exactly its keys in one revision, and no key is attached to a missing lease. */
   | 'leaseAllOrNothing';
-
-/** The guarantee that a check belongs to. */
-export type ClientGuarantee = 'linearizability' | 'watches' | 'leases';
 
 /** The part of a response in which two facts differ. */
 export interface Detail {
@@ -81,30 +78,4 @@ export interface ClientViolation {
   readonly facts: readonly [ClientFact, ClientFact];
   /** The calls of the smallest set of operations that has no valid order. */
   readonly calls: readonly number[];
-}
-
-export interface ClientFindings {
-  /** In time order; at most {@link MAX_VIOLATIONS} of each rule. */
-  readonly violations: ClientViolation[];
-  /** Responses, watch messages and revocations that were checked. */
-  readonly checks: Record<ClientGuarantee, number>;
-  /** Those that could not be checked completely. */
-  readonly undecided: Record<ClientGuarantee, number>;
-}
-
-const MAX_VIOLATIONS = 10;
-
-export function createFindings(): ClientFindings {
-  return {
-    violations: [],
-    checks: { linearizability: 0, watches: 0, leases: 0 },
-    undecided: { linearizability: 0, watches: 0, leases: 0 },
-  };
-}
-
-/** Records a violation at the time of the later fact. */
-export function report({ violations }: ClientFindings, rule: ClientRule, first: ClientFact, second: ClientFact): void {
-  if (violations.filter((violation) => violation.rule === rule).length === MAX_VIOLATIONS) return;
-  const calls = [...new Set([first.call, second.call])].filter((call) => call > 0);
-  violations.push({ rule, time: Math.max(first.time, second.time), facts: [first, second], calls });
 }

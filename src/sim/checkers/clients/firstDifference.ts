@@ -56,7 +56,12 @@ export function pairDifference(expected: KeyValue | undefined, observed: KeyValu
   );
 }
 
-export function fieldDifference(field: string, expected: FieldValue, observed: FieldValue, key: Bytes = ''): Difference | undefined {
+export function fieldDifference(
+  field: string,
+  expected: FieldValue,
+  observed: FieldValue,
+  key: Bytes = '',
+): Difference | undefined {
   if (expected === observed) return undefined;
   return { expected: { field, key, value: expected?.toString() }, observed: { field, key, value: observed?.toString() } };
 }

@@ -3,8 +3,8 @@ import { type Bytes, chunkAt } from '../../../base/index.ts';
 import { type ApiError, describeApiError } from '../../../engine/server/index.ts';
 import type { SimTime } from '../../run/scenario.ts';
 import { accessOf } from './linearizability.ts';
-import { contains, firstWhere } from './modelStore.ts';
 import { rangesOf } from './modelRequests.ts';
+import { contains, firstWhere } from './modelStore.ts';
 import type { HistoryOperation, HistoryPage, HistoryWindow, Outcome } from './operation.ts';
 import type { ClientChecker, Operation } from './state.ts';
 
@@ -33,10 +33,9 @@ export function clientHistoryAt(checker: ClientChecker, time: SimTime, { around,
   };
 }
 
-function conflictAt({ findings, conflict }: ClientChecker, time: SimTime): HistoryPage['conflict'] {
-  const violation = findings.violations.find(({ rule }) => !rule.startsWith('watch') && !rule.startsWith('lease'));
-  if (violation === undefined || violation.time >= time) return undefined;
-  return { ...violation, operations: conflict.map((operation) => operationAt(operation, time)) };
+function conflictAt({ conflict }: ClientChecker, time: SimTime): HistoryPage['conflict'] {
+  if (conflict === undefined || conflict.time >= time) return undefined;
+  return { ...conflict, operations: conflict.operations.map((operation) => operationAt(operation, time)) };
 }
 
 function touches({ action: { request } }: Operation, prefix: Bytes): boolean {
@@ -70,7 +69,7 @@ function statusOf({ action, point }: Operation, outcome: Outcome | undefined): H
   if (outcome.type === 'ok') return 'ok';
   const access = accessOf(action.request);
   const isRefused = outcome.type === 'error' && isRefusal(outcome.error) && point === undefined;
-  return access === 'read' || access === 'local' || isRefused ? 'failed' : 'unknown';
+  return access === 'read' || access === 'serializable' || isRefused ? 'failed' : 'unknown';
 }
 
 /** The gRPC codes and errors after which a write certainly has no effect. A write that exceeds the quota may have been applied. */
@@ -79,4 +78,11 @@ const REFUSALS: readonly ApiError['code'][] = ['noLeader', 'proposalDropped', 't
 
 function isRefusal(error: ApiError): boolean {
   return REFUSALS.includes(error.code) || REFUSAL_CODES.includes(describeApiError(error).grpc);
+}
+
+/** The number of keys with a retained operation whose response could not be checked. */
+export function countUndecidedKeys({ byCall }: ClientChecker): number {
+  const keys = new Set<Bytes>();
+  for (const { isUndecided, action } of byCall.values()) if (isUndecided && 'key' in action.request) keys.add(action.request.key);
+  return keys.size;
 }

@@ -3,8 +3,9 @@ import { type Bytes, type Id64, utf8Decode, utf8Encode } from '../../../base/ind
 import type { UnaryResponse } from '../../../engine/server/index.ts';
 import { type Machines, machineOf, monotonicTime } from '../../environment/machine.ts';
 import { SECOND, type SimTime } from '../../run/scenario.ts';
-import { callFields, entryFact, responseFact, storeFact } from './facts.ts';
-import { type ClientFact, report } from './findings.ts';
+import { count } from '../findings.ts';
+import { callFields, entryFact, report, responseFact, storeFact } from './facts.ts';
+import type { ClientFact } from './findings.ts';
 import { type AppliedEntry, pairAt, revisionOf } from './modelStore.ts';
 import type { ClientChecker, Lease, Operation, Proposal } from './state.ts';
 
@@ -36,13 +37,16 @@ export function checkRevocation(
   const isExpiry = entry.call === 0 && lease !== undefined;
   const isTimeDecided = !isExpiry || checkExpiry(checker, entry, proposal, id, lease);
   const areKeysDecided = checkDeletedKeys(checker, entry, proposal, keys);
-  checker.findings[isTimeDecided && areKeysDecided ? 'checks' : 'undecided'].leases++;
+  count(checker.findings[isTimeDecided && areKeysDecided ? 'checks' : 'undecided'].leases, entry.time);
 }
 
 /** Reports a write that was executed although its lease does not exist. */
 export function checkAttachment(checker: ClientChecker, entry: AppliedEntry): void {
   const before = storeFact(checker, entry.revision - 1, { field: 'error', key: '', value: 'leaseNotFound' });
-  report(checker.findings, 'leaseAllOrNothing', before, entryFact(checker, entry, { field: 'error', key: '', value: undefined }));
+  report(checker, {
+    rule: 'leaseAllOrNothing',
+    facts: [before, entryFact(checker, entry, { field: 'error', key: '', value: undefined })],
+  });
 }
 
 /** @returns false if it is undecided */
@@ -60,7 +64,7 @@ function checkExpiry(checker: ClientChecker, entry: AppliedEntry, { appended }: 
   const { time, member, term, index, revision } = entry;
   const expiry = { ...callFields(undefined), time, member, term, index, revision, detail: undefined, proposedAt: appended.at };
   const renewed: ClientFact = { ...responseFact(operation), type: 'leaseRenewed', lease: id, ttl };
-  report(checker.findings, 'leaseNeverEarly', renewed, { ...expiry, type: 'leaseExpired', lease: id });
+  report(checker, { rule: 'leaseNeverEarly', facts: [renewed, { ...expiry, type: 'leaseExpired', lease: id }] });
   return true;
 }
 
@@ -93,6 +97,6 @@ function checkDeletedKeys(checker: ClientChecker, entry: AppliedEntry, proposal:
   const pair = pairAt(store, key, revision);
   const before = storeFact(checker, revision, { field: 'lease', key, value: pair?.lease });
   const value = survivor === undefined ? undefined : pair?.value;
-  report(checker.findings, 'leaseAllOrNothing', before, entryFact(checker, entry, { field: 'value', key, value }));
+  report(checker, { rule: 'leaseAllOrNothing', facts: [before, entryFact(checker, entry, { field: 'value', key, value })] });
   return true;
 }

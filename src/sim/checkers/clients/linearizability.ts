@@ -4,26 +4,29 @@
  */
 import { chunkAt } from '../../../base/index.ts';
 import type { ApiRequest, TxnOperation, UnaryResponse } from '../../../engine/server/index.ts';
-import { entryFact, responseFact, storeFact } from './facts.ts';
-import { report } from './findings.ts';
+import type { SimTime } from '../../run/scenario.ts';
+import { count } from '../findings.ts';
+import { type Contradiction, entryFact, report, responseFact, storeFact } from './facts.ts';
 import { type Difference, fieldDifference, resultDifference } from './firstDifference.ts';
 import { execute, type Result, rangesOf, STATE_ERRORS, type StateError } from './modelRequests.ts';
 import { changesIn, revisionOf } from './modelStore.ts';
 import type { Outcome } from './operation.ts';
-import { acknowledge, type Contradiction, checkAgainstWrites, checkRevision, missedWrite } from './realTimeOrder.ts';
+import { acknowledge, checkAgainstWrites, checkRevision, missedWrite } from './realTimeOrder.ts';
 import type { ClientChecker, Operation, Prediction } from './state.ts';
 
 type Verdict = Contradiction | 'holds' | 'undecided';
 
-/** How a request is served. `local` is a serializable read. */
-export function accessOf(request: ApiRequest): 'write' | 'read' | 'local' | undefined {
+/** How a request is served. */
+type Access = 'write' | 'read' | 'serializable';
+
+export function accessOf(request: ApiRequest): Access | undefined {
   switch (request.type) {
     case 'range':
-      return request.serializable ? 'local' : 'read';
+      return request.serializable ? 'serializable' : 'read';
     case 'txn': {
       const steps = [...request.success, ...request.failure];
       if (steps.some(({ type }) => type !== 'range')) return 'write';
-      return steps.every((step) => step.type === 'range' && step.serializable) ? 'local' : 'read';
+      return steps.every((step) => step.type === 'range' && step.serializable) ? 'serializable' : 'read';
     }
     case 'put':
     case 'deleteRange':
@@ -42,7 +45,7 @@ export function checkResponse(checker: ClientChecker, operation: Operation, outc
   const observed = observedIn(outcome);
   if (access === undefined || observed === undefined) return;
   const isFollowed = operation.server?.baseline === checker.baseline;
-  record(checker, isFollowed ? verdictOf(checker, operation, access, observed) : 'undecided');
+  record(checker, operation, operation.returned, isFollowed ? verdictOf(checker, operation, access, observed) : 'undecided');
 }
 
 /** Records the model's result for a write's entry. If the client already has its response, that is checked now. */
@@ -52,20 +55,22 @@ export function checkAppliedWrite(checker: ClientChecker, operation: Operation, 
   const owner = checker.acknowledged.writes.get(entry.revision);
   const isWrite = chunkAt(checker.model.store.revisions, entry.revision)?.entry === entry;
   if (isWrite && owner !== undefined && owner !== operation) {
-    record(checker, { rule: 'revisionOrder', facts: [responseFact(owner), entryFact(checker, entry)] });
+    record(checker, operation, entry.time, { rule: 'revisionOrder', facts: [responseFact(owner), entryFact(checker, entry)] });
   } else if (outcome === undefined) operation.predictions = [...(operation.predictions ?? []), prediction];
   else if (outcome.type === 'ok' && !operation.isRetried && action.request.type !== 'leaseGrant') {
-    record(checker, compareWrite(checker, operation, prediction, resultIn(outcome.response)) ?? 'holds');
+    record(checker, operation, entry.time, compareWrite(checker, operation, prediction, resultIn(outcome.response)) ?? 'holds');
   }
 }
 
-function record(checker: ClientChecker, verdict: Verdict): void {
+function record(checker: ClientChecker, operation: Operation, time: SimTime, verdict: Verdict): void {
   const { findings, hasWipedVoter, byCall } = checker;
-  const isExcused = typeof verdict === 'object' && hasWipedVoter;
-  findings[verdict === 'undecided' || isExcused ? 'undecided' : 'checks'].linearizability++;
-  if (typeof verdict === 'string' || isExcused) return;
-  report(findings, verdict.rule, ...verdict.facts);
-  if (checker.conflict.length === 0) checker.conflict = [...new Set(verdict.facts.flatMap(({ call }) => byCall.get(call) ?? []))];
+  operation.isUndecided = verdict === 'undecided' || (verdict !== 'holds' && hasWipedVoter);
+  count((operation.isUndecided ? findings.undecided : findings.checks).linearizability, time);
+  if (typeof verdict === 'string' || operation.isUndecided) return;
+  report(checker, verdict);
+  if (checker.conflict !== undefined) return;
+  const calls = [...new Set(verdict.facts.map(({ call }) => call))].filter((call) => call > 0);
+  checker.conflict = { ...verdict, time, calls, operations: calls.flatMap((call) => byCall.get(call) ?? []) };
 }
 
 function observedIn(outcome: Outcome): Result | StateError | undefined {
@@ -78,14 +83,14 @@ function resultIn(response: UnaryResponse): Result {
   return isKv ? response : { type: 'other' };
 }
 
-function verdictOf(checker: ClientChecker, operation: Operation, access: string, observed: Result | StateError): Verdict {
+function verdictOf(checker: ClientChecker, operation: Operation, access: Access, observed: Result | StateError): Verdict {
   // What returned under an earlier baseline may be gone.
   if (operation.after?.server?.baseline !== checker.baseline) operation.after = undefined;
   if (operation.afterCompaction?.server?.baseline !== checker.baseline) operation.afterCompaction = undefined;
   if (typeof observed === 'string') {
     return access === 'write' ? checkWrite(checker, operation, observed) : checkReadError(checker, operation, access, observed);
   }
-  if (access === 'local') return checkSerializableRead(checker, operation) ?? checkRead(checker, operation, observed);
+  if (access === 'serializable') return checkSerializableRead(checker, operation) ?? checkRead(checker, operation, observed);
   const verdict =
     checkRevision(checker, operation, observed) ??
     (access === 'write' ? checkWrite(checker, operation, observed) : checkRead(checker, operation, observed));
@@ -154,7 +159,7 @@ function checkRead(checker: ClientChecker, operation: Operation, observed: Resul
 }
 
 /** An error has no revision, so it is checked against bounds: the revision at the call, and the highest compaction so far. */
-function checkReadError(checker: ClientChecker, operation: Operation, access: string, error: StateError): Verdict {
+function checkReadError(checker: ClientChecker, operation: Operation, access: Access, error: StateError): Verdict {
   const { model } = checker;
   const { action, after } = operation;
   if (action.request.type !== 'range') return 'undecided';

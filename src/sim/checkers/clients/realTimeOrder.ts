@@ -4,16 +4,11 @@
  */
 import { ZERO_ID } from '../../../base/index.ts';
 import type { ApiRequest } from '../../../engine/server/index.ts';
-import { responseFact } from './facts.ts';
-import type { ClientFact, ClientRule, Detail } from './findings.ts';
+import { type Contradiction, responseFact } from './facts.ts';
+import type { Detail } from './findings.ts';
 import { valueDetail } from './firstDifference.ts';
 import type { Result } from './modelRequests.ts';
 import type { Acknowledged, ClientChecker, Operation } from './state.ts';
-
-export interface Contradiction {
-  readonly rule: ClientRule;
-  readonly facts: readonly [ClientFact, ClientFact];
-}
 
 /** The operation with the highest revision among those that returned before `time`. */
 export function newestBefore({ newest, newestBefore: before }: Acknowledged, time: number): Operation | undefined {

@@ -6,7 +6,8 @@ import type { EntryRecord } from '../../kernel/index.ts';
 import type { CallAction } from '../../run/action.ts';
 import { restoredStateOf } from '../../run/initialCluster.ts';
 import { MAX_MEMBERS, type Scenario, type SimTime } from '../../run/scenario.ts';
-import { type ClientFact, type ClientFindings, createFindings } from './findings.ts';
+import type { Findings } from '../findings.ts';
+import type { ClientFact, ClientViolation } from './findings.ts';
 import type { Result, StateError } from './modelRequests.ts';
 import { type AppliedEntry, createModelStore, type ModelStore } from './modelStore.ts';
 import type { LinearizationPoint, Outcome, Staleness } from './operation.ts';
@@ -33,6 +34,7 @@ export interface Operation {
   predictions: Prediction[] | undefined;
   point: LinearizationPoint | undefined;
   staleness: Staleness | undefined;
+  isUndecided: boolean;
 }
 
 export interface Prediction {
@@ -134,15 +136,15 @@ export interface Acknowledged {
 }
 
 export interface ClientChecker {
-  readonly findings: ClientFindings;
+  readonly findings: Findings;
   readonly presetLogs: Scenario['logs'];
   /** The number of operations, entries and revisions that are retained at least. */
   readonly retention: number;
   /** In call order. */
   readonly operations: Chunks<Operation>;
   readonly byCall: Map<number, Operation>;
-  /** The operations of the first violation of linearizability, which outlive the retention. */
-  conflict: readonly Operation[];
+  /** The first violation of linearizability. Its operations outlive the retention. */
+  conflict: (ClientViolation & { readonly operations: readonly Operation[] }) | undefined;
   readonly watches: Map<number, Watch>;
   /** By index. */
   readonly proposals: Map<number, Proposal[]>;
@@ -169,15 +171,15 @@ export interface ClientChecker {
 /** At the workload's highest rate this covers a quarter of an hour. */
 const RETENTION = 100_000;
 
-export function createClientChecker(scenario: Scenario, retention = RETENTION): ClientChecker {
+export function createClientChecker(scenario: Scenario, findings: Findings, retention = RETENTION): ClientChecker {
   const restored = restoredStateOf(scenario);
   return {
-    findings: createFindings(),
+    findings,
     presetLogs: scenario.logs,
     retention,
     operations: createChunks(),
     byCall: new Map(),
-    conflict: [],
+    conflict: undefined,
     watches: new Map(),
     proposals: new Map(),
     slots: Array.from({ length: MAX_MEMBERS + 1 }, () => ({ process: undefined, isWiped: false, isRemoved: false })),

@@ -3,11 +3,11 @@ import { chunkAt } from '../../../base/index.ts';
 import type { KeyValue, WatchEvent, WatchRequest, WatchResponse } from '../../../engine/server/index.ts';
 import type { CallAction } from '../../run/action.ts';
 import type { SimTime } from '../../run/scenario.ts';
-import { callFields, storeFact } from './facts.ts';
-import { type ClientFact, type Detail, report } from './findings.ts';
+import { count } from '../findings.ts';
+import { type Contradiction, callFields, report, storeFact } from './facts.ts';
+import type { ClientFact, Detail } from './findings.ts';
 import { pairDifference, valueDetail } from './firstDifference.ts';
 import { changesIn, type ModelStore, pairAt, revisionOf } from './modelStore.ts';
-import type { Contradiction } from './realTimeOrder.ts';
 import type { ClientChecker, Model, Watch } from './state.ts';
 
 /** A message with its fragments joined. */
@@ -52,15 +52,15 @@ export function checkWatchMessage(checker: ClientChecker, watch: Watch, response
   const message: Message = { watch, time, events };
   const last = events.at(-1)?.kv;
   const upTo = last?.modRevision ?? revision;
-  const isModelled = watch.baseline >= 0 && covers(checker.model, watch.next - 1, response.canceled ? undefined : upTo);
+  const isModelled = watch.baseline >= 0 && covers(checker.model, watch.next, response.canceled ? undefined : upTo);
   let contradiction = watch.baseline >= 0 ? checkOrder(message) : undefined;
   if (isModelled) {
     contradiction ??= response.canceled
       ? checkCancellation(checker, message, response.compactRevision)
       : checkEvents(checker, message, upTo);
   }
-  if (contradiction !== undefined) report(checker.findings, contradiction.rule, ...contradiction.facts);
-  checker.findings[isModelled || contradiction !== undefined ? 'checks' : 'undecided'].watches++;
+  if (contradiction !== undefined) report(checker, contradiction);
+  count(checker.findings[isModelled || contradiction !== undefined ? 'checks' : 'undecided'].watches, time);
   watch.next = Math.max(watch.next, upTo + 1);
   watch.lastServer = watch.server;
   if (last === undefined) watch.lastProgress = messageFact(message, 'progress', revision);
@@ -75,7 +75,7 @@ export function checkWatchMessage(checker: ClientChecker, watch: Watch, response
 function covers({ store, status }: Model, from: number, to: number | undefined): boolean {
   if (to === undefined) return status === 'current';
   const isComplete = status === 'current' || (status === 'stalled' && to <= revisionOf(store));
-  return isComplete && from + 1 >= store.revisions.start;
+  return isComplete && from >= store.revisions.start;
 }
 
 /** Compares the events with each other and with earlier messages. */
@@ -113,7 +113,8 @@ function checkEvents(checker: ClientChecker, message: Message, upTo: number): Co
     const isDelivered = event?.kv.key === change.key && event.kv.modRevision === change.modRevision;
     const difference = isDelivered ? pairDifference(change, event.kv) : undefined;
     // A compaction keeps only the last of a key's changes in its revision.
-    if ((!isDelivered || difference !== undefined) && change.modRevision <= compactRevision && isOverwritten(store, change)) continue;
+    if ((!isDelivered || difference !== undefined) && change.modRevision <= compactRevision && isOverwritten(store, change))
+      continue;
     if (!isDelivered) return gapBefore(checker, message, position, change, upTo);
     const wrong = difference ?? previousPairDifference(checker.model, request, event);
     if (wrong !== undefined) {
