@@ -12,6 +12,7 @@ import { type LeaderlessPeriod, recordLeadership } from './availability.ts';
 import { beginRestored } from './baselines.ts';
 import { checkClients } from './clients/checkClients.ts';
 import { type ClientChecker, createClientChecker } from './clients/state.ts';
+import { recordVerdictsIn } from './clientVerdicts.ts';
 import { type ClusterModel, createClusterModel } from './clusterModel.ts';
 import { probeOf } from './contents.ts';
 import { recordOutcome, recordProposal } from './durability.ts';
@@ -50,7 +51,7 @@ export function createMonitor(run: InlineRun): Monitor {
     scenario,
     findings,
     cluster: createClusterModel(scenario.members, findings),
-    clients: createClientChecker(scenario, findings),
+    clients: createClientChecker(scenario, recordVerdictsIn(findings)),
     leaderless: [{ from: 0, to: Number.POSITIVE_INFINITY }],
     panics: [],
   };

@@ -70,12 +70,20 @@ export type ClientFact = FactBase &
       }
   );
 
-export interface ClientViolation {
+export interface Contradiction {
   readonly rule: ClientRule;
-  /** The event that made it certain. */
-  readonly time: SimTime;
   /** What was established, and what contradicts it. */
   readonly facts: readonly [ClientFact, ClientFact];
+}
+
+export interface ClientViolation extends Contradiction {
+  /** The event that made it certain. */
+  readonly time: SimTime;
   /** The calls of the smallest set of operations that has no valid order. */
   readonly calls: readonly number[];
 }
+
+export type Verdict = Contradiction | 'holds' | 'undecided';
+
+/** Receives the verdict of every check. */
+export type VerdictListener = (guarantee: 'linearizability' | 'watches' | 'leases', time: SimTime, verdict: Verdict) => void;

@@ -3,9 +3,8 @@ import { type Bytes, type Id64, utf8Decode, utf8Encode } from '../../../base/ind
 import type { UnaryResponse } from '../../../engine/server/index.ts';
 import { type Machines, machineOf, monotonicTime } from '../../environment/machine.ts';
 import { SECOND, type SimTime } from '../../run/scenario.ts';
-import { count } from '../findings.ts';
-import { callFields, entryFact, report, responseFact, storeFact } from './facts.ts';
-import type { ClientFact } from './findings.ts';
+import { callFields, entryFact, responseFact, storeFact } from './facts.ts';
+import type { ClientFact, Verdict } from './findings.ts';
 import { type AppliedEntry, pairAt, revisionOf } from './modelStore.ts';
 import type { ClientChecker, Lease, Operation, Proposal } from './state.ts';
 
@@ -34,38 +33,35 @@ export function checkRevocation(
   keys: readonly Bytes[],
 ): void {
   const lease = checker.model.leases.get(id);
-  const isExpiry = entry.call === 0 && lease !== undefined;
-  const isTimeDecided = !isExpiry || checkExpiry(checker, entry, proposal, id, lease);
-  const areKeysDecided = checkDeletedKeys(checker, entry, proposal, keys);
-  count(checker.findings[isTimeDecided && areKeysDecided ? 'checks' : 'undecided'].leases, entry.time);
+  if (entry.call === 0 && lease !== undefined)
+    checker.onVerdict('leases', entry.time, checkExpiry(checker, entry, proposal, id, lease));
+  checker.onVerdict('leases', entry.time, checkDeletedKeys(checker, entry, proposal, keys));
 }
 
 /** Reports a write that was executed although its lease does not exist. */
 export function checkAttachment(checker: ClientChecker, entry: AppliedEntry): void {
   const before = storeFact(checker, entry.revision - 1, { field: 'error', key: '', value: 'leaseNotFound' });
-  report(checker, {
+  checker.onVerdict('leases', entry.time, {
     rule: 'leaseAllOrNothing',
     facts: [before, entryFact(checker, entry, { field: 'error', key: '', value: undefined })],
   });
 }
 
-/** @returns false if it is undecided */
-function checkExpiry(checker: ClientChecker, entry: AppliedEntry, { appended }: Proposal, id: Id64, lease: Lease): boolean {
+function checkExpiry(checker: ClientChecker, entry: AppliedEntry, { appended }: Proposal, id: Id64, lease: Lease): Verdict {
   const { renewal } = lease;
-  if (renewal === undefined) return true;
-  if (appended === undefined) return false;
+  if (renewal === undefined) return 'holds';
+  if (appended === undefined) return 'undecided';
   const { operation, ttl } = renewal;
-  if (appended.at - operation.called >= ttl * SECOND) return true;
-  if (fastestElapsed(operation.machines, operation.called, checker.machines, appended.at) >= ttl * SECOND) return true;
+  if (appended.at - operation.called >= ttl * SECOND) return 'holds';
+  if (fastestElapsed(operation.machines, operation.called, checker.machines, appended.at) >= ttl * SECOND) return 'holds';
   // A deposed leader that has not noticed it still acknowledges keep-alives, and its successor never learns of them.
   const isKnownToLeader = renewal.term >= entry.term || operation.called <= (checker.elections.get(entry.term) ?? -1);
   // Until the leader has applied the grant, it may be expiring an earlier lease with the same id.
-  if (!isKnownToLeader || appended.applied < lease.grant.index || checker.hasCheckpoints) return false;
+  if (!isKnownToLeader || appended.applied < lease.grant.index || checker.hasCheckpoints) return 'undecided';
   const { time, member, term, index, revision } = entry;
   const expiry = { ...callFields(undefined), time, member, term, index, revision, detail: undefined, proposedAt: appended.at };
   const renewed: ClientFact = { ...responseFact(operation), type: 'leaseRenewed', lease: id, ttl };
-  report(checker, { rule: 'leaseNeverEarly', facts: [renewed, { ...expiry, type: 'leaseExpired', lease: id }] });
-  return true;
+  return { rule: 'leaseNeverEarly', facts: [renewed, { ...expiry, type: 'leaseExpired', lease: id }] };
 }
 
 /**
@@ -82,21 +78,19 @@ function fastestElapsed(before: Machines | undefined, from: SimTime, after: Mach
   return Math.max(0, ...elapsed);
 }
 
-/** @returns false if it is undecided */
-function checkDeletedKeys(checker: ClientChecker, entry: AppliedEntry, proposal: Proposal, keys: readonly Bytes[]): boolean {
+function checkDeletedKeys(checker: ClientChecker, entry: AppliedEntry, proposal: Proposal, keys: readonly Bytes[]): Verdict {
   const { store, isExact } = checker.model;
   const revision = revisionOf(store);
   const isWrite = entry.revision > revision;
-  if (isWrite ? proposal.deleted === undefined : !isExact) return !isWrite && keys.length === 0;
+  if (isWrite ? proposal.deleted === undefined : !isExact) return !isWrite && keys.length === 0 ? 'holds' : 'undecided';
   const deleted = new Set(isWrite ? proposal.deleted : []);
   const attached = new Set(keys.map(utf8Decode));
   const survivor = keys.find((key) => !deleted.has(utf8Decode(key)));
   const stranger = [...deleted].find((key) => !attached.has(key));
   const key = survivor ?? (stranger === undefined ? undefined : utf8Encode(stranger));
-  if (key === undefined) return true;
+  if (key === undefined) return 'holds';
   const pair = pairAt(store, key, revision);
   const before = storeFact(checker, revision, { field: 'lease', key, value: pair?.lease });
   const value = survivor === undefined ? undefined : pair?.value;
-  report(checker, { rule: 'leaseAllOrNothing', facts: [before, entryFact(checker, entry, { field: 'value', key, value })] });
-  return true;
+  return { rule: 'leaseAllOrNothing', facts: [before, entryFact(checker, entry, { field: 'value', key, value })] };
 }

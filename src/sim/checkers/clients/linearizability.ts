@@ -5,16 +5,14 @@
 import { chunkAt } from '../../../base/index.ts';
 import type { ApiRequest, TxnOperation, UnaryResponse } from '../../../engine/server/index.ts';
 import type { SimTime } from '../../run/scenario.ts';
-import { count } from '../findings.ts';
-import { type Contradiction, entryFact, report, responseFact, storeFact } from './facts.ts';
+import { entryFact, responseFact, storeFact } from './facts.ts';
+import type { Contradiction, Verdict } from './findings.ts';
 import { type Difference, fieldDifference, resultDifference } from './firstDifference.ts';
 import { execute, type Result, rangesOf, STATE_ERRORS, type StateError } from './modelRequests.ts';
 import { changesIn, revisionOf } from './modelStore.ts';
 import type { Outcome } from './operation.ts';
 import { acknowledge, checkAgainstWrites, checkRevision, missedWrite } from './realTimeOrder.ts';
 import type { ClientChecker, Operation, Prediction } from './state.ts';
-
-type Verdict = Contradiction | 'holds' | 'undecided';
 
 /** How a request is served. */
 type Access = 'write' | 'read' | 'serializable';
@@ -63,12 +61,10 @@ export function checkAppliedWrite(checker: ClientChecker, operation: Operation, 
 }
 
 function record(checker: ClientChecker, operation: Operation, time: SimTime, verdict: Verdict): void {
-  const { findings, hasWipedVoter, byCall } = checker;
+  const { hasWipedVoter, byCall } = checker;
   operation.isUndecided = verdict === 'undecided' || (verdict !== 'holds' && hasWipedVoter);
-  count((operation.isUndecided ? findings.undecided : findings.checks).linearizability, time);
-  if (typeof verdict === 'string' || operation.isUndecided) return;
-  report(checker, verdict);
-  if (checker.conflict !== undefined) return;
+  checker.onVerdict('linearizability', time, operation.isUndecided ? 'undecided' : verdict);
+  if (typeof verdict === 'string' || operation.isUndecided || checker.conflict !== undefined) return;
   const calls = [...new Set(verdict.facts.map(({ call }) => call))].filter((call) => call > 0);
   checker.conflict = { ...verdict, time, calls, operations: calls.flatMap((call) => byCall.get(call) ?? []) };
 }

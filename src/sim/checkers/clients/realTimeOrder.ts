@@ -4,8 +4,8 @@
  */
 import { ZERO_ID } from '../../../base/index.ts';
 import type { ApiRequest } from '../../../engine/server/index.ts';
-import { type Contradiction, responseFact } from './facts.ts';
-import type { Detail } from './findings.ts';
+import { responseFact } from './facts.ts';
+import type { Contradiction, Detail } from './findings.ts';
 import { valueDetail } from './firstDifference.ts';
 import type { Result } from './modelRequests.ts';
 import type { Acknowledged, ClientChecker, Operation } from './state.ts';

@@ -1,4 +1,4 @@
-/** The state of the client checkers, as plain data. */
+/** The state of the client checkers. */
 import { type Bytes, type Chunks, chunkPush, createChunks, type Id64 } from '../../../base/index.ts';
 import type { WatchEvent, WatchRequest } from '../../../engine/server/index.ts';
 import type { Machines } from '../../environment/machine.ts';
@@ -6,8 +6,7 @@ import type { EntryRecord } from '../../kernel/index.ts';
 import type { CallAction } from '../../run/action.ts';
 import { restoredStateOf } from '../../run/initialCluster.ts';
 import { MAX_MEMBERS, type Scenario, type SimTime } from '../../run/scenario.ts';
-import type { Findings } from '../findings.ts';
-import type { ClientFact, ClientViolation } from './findings.ts';
+import type { ClientFact, ClientViolation, VerdictListener } from './findings.ts';
 import type { Result, StateError } from './modelRequests.ts';
 import { type AppliedEntry, createModelStore, type ModelStore } from './modelStore.ts';
 import type { LinearizationPoint, Outcome, Staleness } from './operation.ts';
@@ -136,7 +135,7 @@ export interface Acknowledged {
 }
 
 export interface ClientChecker {
-  readonly findings: Findings;
+  readonly onVerdict: VerdictListener;
   readonly presetLogs: Scenario['logs'];
   /** The number of operations, entries and revisions that are retained at least. */
   readonly retention: number;
@@ -171,10 +170,10 @@ export interface ClientChecker {
 /** At the workload's highest rate this covers a quarter of an hour. */
 const RETENTION = 100_000;
 
-export function createClientChecker(scenario: Scenario, findings: Findings, retention = RETENTION): ClientChecker {
+export function createClientChecker(scenario: Scenario, onVerdict: VerdictListener, retention = RETENTION): ClientChecker {
   const restored = restoredStateOf(scenario);
   return {
-    findings,
+    onVerdict,
     presetLogs: scenario.logs,
     retention,
     operations: createChunks(),

@@ -3,9 +3,8 @@ import { chunkAt } from '../../../base/index.ts';
 import type { KeyValue, WatchEvent, WatchRequest, WatchResponse } from '../../../engine/server/index.ts';
 import type { CallAction } from '../../run/action.ts';
 import type { SimTime } from '../../run/scenario.ts';
-import { count } from '../findings.ts';
-import { type Contradiction, callFields, report, storeFact } from './facts.ts';
-import type { ClientFact, Detail } from './findings.ts';
+import { callFields, storeFact } from './facts.ts';
+import type { ClientFact, Contradiction, Detail } from './findings.ts';
 import { pairDifference, valueDetail } from './firstDifference.ts';
 import { changesIn, type ModelStore, pairAt, revisionOf } from './modelStore.ts';
 import type { ClientChecker, Model, Watch } from './state.ts';
@@ -59,8 +58,7 @@ export function checkWatchMessage(checker: ClientChecker, watch: Watch, response
       ? checkCancellation(checker, message, response.compactRevision)
       : checkEvents(checker, message, upTo);
   }
-  if (contradiction !== undefined) report(checker, contradiction);
-  count(checker.findings[isModelled || contradiction !== undefined ? 'checks' : 'undecided'].watches, time);
+  checker.onVerdict('watches', time, contradiction ?? (isModelled ? 'holds' : 'undecided'));
   watch.next = Math.max(watch.next, upTo + 1);
   watch.lastServer = watch.server;
   if (last === undefined) watch.lastProgress = messageFact(message, 'progress', revision);
