@@ -37,7 +37,7 @@ interface Roles {
 const MAX_WAIT: Readonly<Record<Trigger, SimTime>> = {
   elected: 2_500 * MILLISECOND,
   voted: 2_500 * MILLISECOND,
-  committed: 250 * MILLISECOND,
+  committed: 2_500 * MILLISECOND,
   answered: 250 * MILLISECOND,
   reconfigured: 250 * MILLISECOND,
 };

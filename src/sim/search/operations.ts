@@ -63,11 +63,10 @@ export const OPERATIONS: Readonly<Record<Operation, (context: OperationContext) 
   hold: (context) => [{ type: 'hold', links: someLinks(context), message: pick(context.prng, MESSAGES) }],
   reorder: (context) => [{ type: 'reorder', links: someLinks(context), delay: pick(context.prng, [50, 200]) * MILLISECOND }],
   duplicate: (context) => [{ type: 'duplicate', links: someLinks(context), percent: 50 }],
-  /** Replaces a follower with a new member, at most once. */
+  /** Replaces a follower with a new member. */
   replace(context) {
     const { kernel } = context.run;
     const slot = kernel.scenario.members + 1;
-    if (context.members.includes(slot)) return [];
     const leader = leaderInline(context.run) || context.member;
     const id = idOf(context, anotherMember({ ...context, member: leader }));
     return call(context, leader, { type: 'memberReplace', id, peerUrls: addressOf(kernel.scenario, slot).peerUrls });
@@ -134,8 +133,9 @@ function anotherMember({ prng, members, member }: OperationContext): number {
   return shuffled(prng, members).find((other) => other !== member) ?? member;
 }
 
-/** The links from the member, those to it, or one of them. */
+/** The links from the member, those to it, one of them, or all links. */
 function someLinks({ prng, members, member }: OperationContext): Links {
+  if (chance(prng, 1, 4)) return linksAmong(members);
   const end = pick(prng, [0, 1]);
   const links = linksAmong(members).filter((link) => link[end] === member);
   return chance(prng, 1, 2) ? links : shuffled(prng, links).slice(0, 1);

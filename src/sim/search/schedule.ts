@@ -20,22 +20,23 @@ const FAULTS = [
   'partition',
   'cut',
   'heal',
+  'repair',
   'crash',
   'restart',
   'reboot',
   'rebootAll',
   'pause',
   'stall',
-  'clock',
   'electionTimeout',
   'drop',
   'hold',
-  'reorder',
-  'duplicate',
-  'replace',
   'moveLeader',
 ] as const;
-export type Operation = (typeof FAULTS)[number] | 'put' | 'get' | 'lease' | 'repair';
+
+/** Operations that only set the scene for the faults. Half of the schedules begin with one. */
+const SETUPS = ['lease', 'replace', 'reorder', 'duplicate', 'clock'] as const;
+
+export type Operation = (typeof FAULTS)[number] | (typeof SETUPS)[number] | 'put' | 'get';
 
 export interface Step {
   /** A duration in µs, or an event. */
@@ -60,11 +61,14 @@ const DELAYS: readonly Delay[] = [
   [30, 400],
   [1_000, 2_500],
 ];
+const AFTER_REQUEST: readonly Trigger[] = ['committed', 'answered'];
+const AFTER_FAULT: readonly Trigger[] = ['voted', 'elected', 'elected', 'elected', 'committed'];
 /** etcd refuses a membership change until the members have been connected for five seconds. */
 const HEALTH_DELAY = 5_200 * MILLISECOND;
 
 /** The choices that one schedule draws from. Repeated items are more likely. */
 interface Mix {
+  readonly setup: (typeof SETUPS)[number] | undefined;
   readonly requests: readonly Operation[];
   readonly faults: readonly Operation[];
   readonly targets: readonly Target[];
@@ -78,17 +82,19 @@ interface Mix {
 export function drawSchedule(seed: number, tryNumber: number, unsafe: readonly UnsafeSwitch[]): Schedule {
   const prng = createPrng(seed, `try ${tryNumber}`);
   const scenario: Scenario = {
-    ...freshScenario(pick(prng, [3, 3, 3, 3, 3, 4, 4, 5]), between(prng, 1, 99)),
-    ...(chance(prng, 1, 3) && { oneEntry: true }),
+    ...freshScenario(pick(prng, [3, 3, 3, 3, 3, 3, 4, 5]), between(prng, 1, 99)),
+    ...(chance(prng, 1, 2) && { oneEntry: true }),
   };
   return { scenario: withSwitches(scenario, unsafe), steps: drawSteps(prng, drawMix(prng)) };
 }
 
 function drawMix(prng: Prng): Mix {
+  // Most violations need a change of leader, so most mixes have one of the usual ways to lose it.
+  const usual = subset<Operation>(prng, ['isolate', 'isolate', 'partition'], chance(prng, 2, 3) ? 1 : 0, 1);
   return {
-    requests: pick<readonly Operation[]>(prng, [['put'], ['put', 'get'], ['put', 'get'], ['put', 'lease', 'lease']]),
-    // Most violations need a change of leader, so the faults that cause one are more often in the mix.
-    faults: [...subset(prng, FAULTS, 1, 2), ...subset<Operation>(prng, ['isolate', 'isolate', 'partition', 'repair'], 0, 2)],
+    setup: chance(prng, 1, 2) ? pick(prng, SETUPS) : undefined,
+    requests: pick<readonly Operation[]>(prng, [['put'], ['put', 'get']]),
+    faults: [...usual, ...subset(prng, FAULTS, 1 - usual.length, 2)],
     targets: subset<Target>(prng, [...TARGETS, 'leader', 'trigger'], 1, 4),
     delays: subset(prng, DELAYS, 1, 2),
     delayShare: between(prng, 0, 2),
@@ -99,32 +105,31 @@ function drawMix(prng: Prng): Mix {
 /** Rounds of one wait and up to three operations. */
 function drawSteps(prng: Prng, mix: Mix): Step[] {
   const steps: Step[] = [];
-  const add = (wait: Step['wait'], operation: Operation, target: Target) =>
-    steps.push({ wait, operation, target, seed: next(prng) });
-  let wait: Step['wait'] = mix.faults.includes('replace')
-    ? HEALTH_DELAY
-    : pick<Step['wait']>(prng, [0, 'elected', 'elected', 2 * SECOND]);
-  for (let rounds = between(prng, 3, 9); rounds > 0; rounds--) {
+  const addRound = (wait: Step['wait'], operations: readonly Operation[], targets: readonly Target[]) => {
+    // The holder of a lease keeps renewing it.
+    const isRenewed = mix.setup === 'lease' && steps.length > 0;
+    if (isRenewed) steps.push({ wait, operation: 'lease', target: 'leader', seed: 0 });
+    for (const [i, operation] of operations.entries())
+      steps.push({ wait: i === 0 && !isRenewed ? wait : 0, operation, target: pick(prng, targets), seed: next(prng) });
+  };
+  let wait = pick<Step['wait']>(prng, [0, 'elected', 'elected', 'committed']);
+  if (mix.setup !== undefined) {
+    addRound(mix.setup === 'replace' ? HEALTH_DELAY : 'committed', [mix.setup], ['leader']);
+    wait = mix.setup === 'replace' ? 'reconfigured' : 100 * MILLISECOND;
+  }
+  for (let rounds = between(prng, 3, 8); rounds > 0; rounds--) {
     const operations = Array.from({ length: pick(prng, [1, 1, 2, 2, 3]) }, () =>
       pick(prng, chance(prng, mix.requestShare, 4) ? mix.requests : mix.faults),
     );
-    for (const [i, operation] of operations.entries()) add(i === 0 ? wait : 0, operation, pick(prng, mix.targets));
-    wait = chance(prng, mix.delayShare, 4)
-      ? between(prng, ...pick(prng, mix.delays)) * MILLISECOND
-      : pick(prng, [...operations.flatMap((operation) => likelyEvents(operation, mix)), ...(wait === 'elected' ? COMMIT : [])]);
+    addRound(wait, operations, mix.targets);
+    // Waiting for an event that the round cannot cause would only pass idle time.
+    const events = operations.flatMap((operation) => (mix.requests.includes(operation) ? AFTER_REQUEST : AFTER_FAULT));
+    wait = chance(prng, mix.delayShare, 4) ? between(prng, ...pick(prng, mix.delays)) * MILLISECOND : pick(prng, events);
   }
   // Damage often shows only once the members meet again and a client looks.
-  add('elected', 'repair', 'leader');
-  add(SECOND / 2, 'get', 'leader');
+  addRound('elected', ['repair'], ['leader']);
+  addRound(SECOND / 2, ['get'], ['leader']);
   return steps;
-}
-
-const COMMIT: readonly Trigger[] = ['committed'];
-
-/** The events that an operation can cause. Waiting for another would mostly pass idle time. */
-function likelyEvents(operation: Operation, { requests }: Mix): readonly Trigger[] {
-  if (operation === 'replace') return ['reconfigured', 'reconfigured'];
-  return requests.includes(operation) ? ['committed', 'answered'] : ['voted', 'elected', 'elected', 'elected'];
 }
 
 function subset<T>(prng: Prng, items: readonly T[], min: number, max: number): T[] {
