@@ -1,6 +1,6 @@
 /** Checks Election Safety, one vote per term, Leader Append-Only and Leader Completeness. Raft Figure 3. */
 import { chunkAt } from '../../base/index.ts';
-import { ROLE_CODE, type Row } from '../run/trace.ts';
+import { MESSAGE_CODE, ROLE_CODE, type Row } from '../run/trace.ts';
 import { contradict } from './baselines.ts';
 import { type ClusterModel, type CommittedEntry, factAt, isSameEntry, type MemberModel, summaryOf } from './clusterModel.ts';
 import { count } from './findings.ts';
@@ -12,7 +12,6 @@ export function changeRole(model: ClusterModel, member: MemberModel, row: Row): 
   member.suspect = undefined;
   member.term = row.term;
   member.highestTerm = Math.max(member.highestTerm, row.term);
-  if (row.q !== 0) recordVote(model, member, row, row.q);
   if (staysLeader) return;
   member.elected = isLeader ? row : undefined;
   if (isLeader) elect(model, member, row);
@@ -56,7 +55,13 @@ export function requireInLeader(model: ClusterModel, member: MemberModel, index:
   return false;
 }
 
-export function recordVote(model: ClusterModel, voter: MemberModel, row: Row, candidate: number): void {
+/**
+ * Checks a sent message that carries a vote: a granted vote, or a candidate's request, which implies its vote for itself. A vote
+ * that has not been sent does not count, because a crash before its fsync may legally erase it.
+ */
+export function checkSentVote(model: ClusterModel, voter: MemberModel, row: Row): void {
+  if (row.p !== MESSAGE_CODE.voteGranted && row.p !== MESSAGE_CODE.vote) return;
+  const candidate = row.p === MESSAGE_CODE.vote ? row.a : row.b;
   const { term } = row;
   const first = voter.votes.get(term);
   if (first === undefined) voter.votes.set(term, { candidate, row });

@@ -55,10 +55,22 @@ describe('Raft safety, checked from rows', () => {
       ['oneVote'],
       [
         ...boots,
-        row(1, 'role', { a: 3, term: 4, q: 1 }),
+        row(1, 'send', { a: 3, b: 1, term: 4, p: MESSAGE_CODE.vote }),
+        row(2, 'stop', { a: 3 }),
+        row(3, 'boot', { a: 3 }),
+        row(4, 'send', { a: 3, b: 2, term: 4, p: MESSAGE_CODE.voteGranted }),
+      ],
+    ],
+    [
+      'a vote that a crash erased before it was sent',
+      [],
+      [
+        ...boots,
+        row(1, 'role', { a: 3, term: 4, q: 3 }),
         row(2, 'stop', { a: 3 }),
         row(3, 'boot', { a: 3 }),
         row(4, 'role', { a: 3, term: 4, q: 2 }),
+        row(5, 'send', { a: 3, b: 2, term: 4, p: MESSAGE_CODE.voteGranted }),
       ],
     ],
     ['a leader that cuts its log', ['leaderAppendOnly'], [...beginning, row(30, 'truncate', { a: 1, index: 1 }), commit(40, 2, 0)]],
