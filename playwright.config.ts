@@ -23,7 +23,11 @@ function withoutUndefined(env: NodeJS.ProcessEnv): Record<string, string> {
 
 /** Specs that leave behind what a reset does not clear (a service worker, a quota, storage of frames), and so need a fresh context. */
 const FRESH_CONTEXT_SPECS = /(embed|offline|tabCrash)\.spec\.ts$/;
-const DETERMINISM_SPEC = /determinism\.spec\.ts$/;
+/** The tag of tests/e2e/fixtures.ts. */
+const MEMBER_WORKERS = /@member-workers/;
+
+/** The variables are set by the global set-up, before the workers read this file. */
+const servedAt = (url: string | undefined) => (url === undefined ? {} : { baseURL: url });
 
 export default defineConfig({
   testDir: 'tests/e2e',
@@ -40,8 +44,8 @@ export default defineConfig({
   expect: { timeout: 45_000 },
   reporter: 'list',
   use: {
-    // Set by the global set-up, before the workers read this.
-    ...(process.env.ETCDSCOPE_URL === undefined ? {} : { baseURL: process.env.ETCDSCOPE_URL }),
+    // The members run in the bus worker. In their own workers, each of them would load and compile the engine for every run.
+    ...servedAt(process.env.ETCDSCOPE_INLINE_URL),
     browserName: 'chromium',
     launchOptions,
     locale: 'en-GB',
@@ -57,17 +61,24 @@ export default defineConfig({
     video: 'off',
     screenshot: 'off',
   },
+  // Each worker of each project starts a browser with an empty cache, so the small projects get one worker each, and come first.
   projects: [
-    // Optimized code must give the same results. It comes first, because it has the longest test.
-    { name: 'optimized', testMatch: DETERMINISM_SPEC, use: { launchOptions: { ...launchOptions, args: [...CHROMIUM_ARGS] } } },
-    { name: 'page', testIgnore: [FRESH_CONTEXT_SPECS, DETERMINISM_SPEC] },
-    { name: 'fresh context', testMatch: FRESH_CONTEXT_SPECS, use: { reuseContext: false } },
+    {
+      // The page as users get it: a worker for each member, and optimized code, which must give the same results.
+      name: 'member workers',
+      grep: MEMBER_WORKERS,
+      workers: 1,
+      use: { ...servedAt(process.env.ETCDSCOPE_URL), launchOptions: { ...launchOptions, args: [...CHROMIUM_ARGS] } },
+    },
+    { name: 'fresh context', testMatch: FRESH_CONTEXT_SPECS, workers: 1, use: { reuseContext: false } },
     {
       // The layout must also fit the wider system font that is used when the bundled fonts fail to load.
       name: 'fallback font',
       testMatch: 'layout.spec.ts',
       grepInvert: /@bundled-fonts/,
+      workers: 1,
       use: { launchOptions: { ...launchOptions, args: [...launchOptions.args, '--disable-remote-fonts'] } },
     },
+    { name: 'page', testIgnore: FRESH_CONTEXT_SPECS, grepInvert: MEMBER_WORKERS },
   ],
 });

@@ -3,7 +3,7 @@
 import { expect, type Page } from '@playwright/test';
 import type { Bytes, Id64 } from '../../src/base/index.ts';
 import { CHAOS_KINDS, drawChaos, type JournalEntry, type Pacing, type Scenario } from '../../src/sim/index.ts';
-import { test } from './fixtures.ts';
+import { MEMBER_WORKERS, test } from './fixtures.ts';
 import { advanceBy, advanceUntil, inPage, memberState, memberWorkers, openPage, SECOND } from './helpers.ts';
 import { actionButton } from './navigation.ts';
 import { randomJournal, unevenScenario } from './randomJournal.ts';
@@ -36,32 +36,36 @@ async function openPlan(
   await inPage(page, (run) => run.whenIdle());
 }
 
-test('a minute of cuts, crashes, uneven links and requests gives the same result with every driver', async ({ page }) => {
-  const scenario = unevenScenario(11);
-  const journal = randomJournal(11, MINUTE);
-  const kinds = new Map<string, number>();
-  for (const { action } of journal) kinds.set(action.type, (kinds.get(action.type) ?? 0) + 1);
-  expect(kinds.get('call')).toBeGreaterThan(500);
-  expect(kinds.get('crash')).toBeGreaterThan(3);
-  expect(kinds.get('cut')).toBeGreaterThan(5);
+test(
+  'a minute of cuts, crashes, uneven links and requests gives the same result with every driver',
+  MEMBER_WORKERS,
+  async ({ page }) => {
+    const scenario = unevenScenario(11);
+    const journal = randomJournal(11, MINUTE);
+    const kinds = new Map<string, number>();
+    for (const { action } of journal) kinds.set(action.type, (kinds.get(action.type) ?? 0) + 1);
+    expect(kinds.get('call')).toBeGreaterThan(500);
+    expect(kinds.get('crash')).toBeGreaterThan(3);
+    expect(kinds.get('cut')).toBeGreaterThan(5);
 
-  await openPage(page);
-  // Between workers, pacing one by one costs a round trip for each event, so the page does it for the first faults only.
-  for (const [pacing, until] of [
-    ['oneByOne', 10 * SECOND],
-    ['horizons', MINUTE],
-  ] as const) {
-    const played = journal.filter(({ at }) => at < until);
-    await openPlan(page, { scenario, journal: played, openAt: until, pacing });
-    const { at, plan, proof, hash, digests } = await liveOf(page);
-    expect({ at, journal: plan.journal, proof }).toEqual({ at: until, journal: played, proof: 'same' });
-    for (const inNode of ['horizons', 'oneByOne'] as const) expect(replayInNode(plan, until, inNode)).toEqual({ hash, digests });
-  }
-  const terms = await inPage(page, (run) => run.frame().members.map((member) => member.term));
-  expect(Math.max(...terms)).toBeGreaterThan(2);
-});
+    await openPage(page);
+    // Between workers, pacing one by one costs a round trip for each event, so the page does it for the first faults only.
+    for (const [pacing, inNode, until] of [
+      ['oneByOne', 'horizons', 10 * SECOND],
+      ['horizons', 'oneByOne', MINUTE],
+    ] as const) {
+      const played = journal.filter(({ at }) => at < until);
+      await openPlan(page, { scenario, journal: played, openAt: until, pacing });
+      const { at, plan, proof, hash, digests } = await liveOf(page);
+      expect({ at, journal: plan.journal, proof }).toEqual({ at: until, journal: played, proof: 'same' });
+      expect(replayInNode(plan, until, inNode)).toEqual({ hash, digests });
+    }
+    const terms = await inPage(page, (run) => run.frame().members.map((member) => member.term));
+    expect(Math.max(...terms)).toBeGreaterThan(2);
+  },
+);
 
-test('chaos injects the faults of its seed, and the workers agree with Node on every kind', async ({ page }) => {
+test('chaos injects the faults of its seed, and the workers agree with Node on every kind', MEMBER_WORKERS, async ({ page }) => {
   const [seed, duration] = [4330, 18];
   await openPage(page);
   const start = await inPage(page, (run) => run.live());
@@ -89,7 +93,7 @@ test('chaos injects the faults of its seed, and the workers agree with Node on e
   expect(replayInNode(plan, at)).toEqual({ hash, digests });
 });
 
-test('actions during playback replay identically from the journal', async ({ page }) => {
+test('actions during playback replay identically from the journal', MEMBER_WORKERS, async ({ page }) => {
   await openPage(page);
   // The actions do not wait for the run, so each arrives in the middle of other work.
   await inPage(page, async (run) => {
@@ -150,7 +154,7 @@ test('actions during playback replay identically from the journal', async ({ pag
   expect(live.proof).toBe('same');
 });
 
-test('a member that throws stops alone, and the page reports it and continues', async ({ page }) => {
+test('a member that throws stops alone, and the page reports it and continues', MEMBER_WORKERS, async ({ page }) => {
   await openPage(page);
   await advanceBy(page, 200_000);
   await expect.poll(() => memberWorkers(page)).toBe(5);

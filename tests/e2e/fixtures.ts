@@ -12,16 +12,36 @@ declare global {
   }
 }
 
+/** Tags a test that needs each member in a worker of its own. In the others the members run in the bus worker (playwright.config.ts). */
+export const MEMBER_WORKERS = { tag: '@member-workers' };
+
 export const test = base.extend({
   page: async ({ page, context, headless, baseURL }, use) => {
     // When Playwright resets a reused context, it does not wait until the databases are deleted.
-    const devtools = await context.newCDPSession(page);
-    await devtools.send('Storage.clearDataForOrigin', { origin: new URL(String(baseURL)).origin, storageTypes: 'indexeddb' });
-    await devtools.detach();
+    await deleteDatabases(page, String(baseURL));
     if (headless) await context.addInitScript(makeTransparent);
     await use(page);
   },
 });
+
+async function deleteDatabases(page: Page, url: string): Promise<void> {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Storage.clearDataForOrigin', { origin: new URL(url).origin, storageTypes: 'indexeddb' });
+  await devtools.detach();
+}
+
+/** Leaves the app and empties sessionStorage, so that the next visit is that of a new tab. A real tab would start another process. */
+export async function resetTab(page: Page): Promise<void> {
+  await page.goto('./run-1.schema.json'); // the same origin, without the app
+  await page.evaluate(() => sessionStorage.clear());
+}
+
+/** Like {@link resetTab}, and empties all other storage, so that the next visit is that of another browser, but with a warm cache. */
+export async function resetBrowser(page: Page): Promise<void> {
+  await resetTab(page);
+  await page.evaluate(() => localStorage.clear());
+  await deleteDatabases(page, page.url());
+}
 
 /** An init script. The page's Content-Security-Policy would block a `<style>` element. */
 function makeTransparent(): void {

@@ -1,6 +1,6 @@
 // Membership changes through the member menus and through etcdctl, as shown on the stage and in the log.
 import { expect, type Page } from '@playwright/test';
-import { test } from './fixtures.ts';
+import { MEMBER_WORKERS, test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -47,77 +47,81 @@ function row(page: Page, member: number) {
   return page.locator(`tr[data-member-row="${member}"]`);
 }
 
-test('by menu: a learner joins, catches up and is promoted; leadership is transferred; a member is removed', async ({ page }) => {
-  await openPage(page);
-  await advanceUntilAnswered(page);
-  const { leader, term } = await leaderOf(page);
-  // Too early, so etcd rejects it.
-  await openMemberMenu(page, leader);
-  const add = page.getByRole('menuitem', { name: 'Add a learner' });
-  await expect(add).toContainText('Available from 00:05.');
-  await add.click();
-  await advanceBy(page, SECOND / 4);
-  const refusal = page.getByText('Rejected: etcdserver: unhealthy cluster. Retry at 00:05.');
-  await expect(refusal).toBeVisible();
-  expect(await refusal.evaluate((text) => text.scrollHeight - text.clientHeight), 'it is not clipped').toBeLessThanOrEqual(1);
-  await advanceBy(page, HEALTHY);
-  await openMemberMenu(page, leader);
-  await expect(add).toHaveText('Add a learner');
-  await page.keyboard.press('Escape');
-  await prompt(page).focus();
-  await closeConsole(page);
-  await expect.poll(() => memberWorkers(page)).toBe(5);
+test(
+  'by menu: a learner joins, catches up and is promoted; leadership is transferred; a member is removed',
+  MEMBER_WORKERS,
+  async ({ page }) => {
+    await openPage(page);
+    await advanceUntilAnswered(page);
+    const { leader, term } = await leaderOf(page);
+    // Too early, so etcd rejects it.
+    await openMemberMenu(page, leader);
+    const add = page.getByRole('menuitem', { name: 'Add a learner' });
+    await expect(add).toContainText('Available from 00:05.');
+    await add.click();
+    await advanceBy(page, SECOND / 4);
+    const refusal = page.getByText('Rejected: etcdserver: unhealthy cluster. Retry at 00:05.');
+    await expect(refusal).toBeVisible();
+    expect(await refusal.evaluate((text) => text.scrollHeight - text.clientHeight), 'it is not clipped').toBeLessThanOrEqual(1);
+    await advanceBy(page, HEALTHY);
+    await openMemberMenu(page, leader);
+    await expect(add).toHaveText('Add a learner');
+    await page.keyboard.press('Escape');
+    await prompt(page).focus();
+    await closeConsole(page);
+    await expect.poll(() => memberWorkers(page)).toBe(5);
 
-  await pressInMenu(page, leader, 'Add a learner');
-  // Until its process starts, the timeline and the console's menu both show it as not started.
-  await advanceUntil(page, (run) => run.frame().members[5]?.isLearner === true, { stride: 1_000 });
-  await expect(page.locator('[data-twin="lanes"] [data-member="n6"]')).toHaveText('n6: not started, term 0');
-  await endpointButton(page).click();
-  await expect(page.getByRole('menuitemradio', { name: /^n6/ })).toHaveText('n6, not started');
-  await page.keyboard.press('Escape');
-  await advanceUntil(page, (run) => run.frame().members[5]?.isLearner === true && run.frame().members[5]?.health === 'up');
-  await expect(memberState(page, 6)).toHaveAttribute('data-standing', 'learner');
-  await expect(stageMember(page, 6)).toHaveAttribute('data-standing', 'learner');
-  await expect(row(page, 6)).toHaveAttribute('data-standing', 'learner');
-  await expect.poll(() => memberWorkers(page)).toBe(6);
-  // A learner does not change the quorum.
-  expect(await inPage(page, (run) => run.frame().quorum)).toBe(3);
-  await advanceUntil(page, (run) => run.frame().members[5]?.appliedIndex === run.frame().flag);
-  await advanceUntilAnswered(page);
-  expect(await lastPrinted(page)).toContain('ETCD_INITIAL_CLUSTER_STATE="existing"');
+    await pressInMenu(page, leader, 'Add a learner');
+    // Until its process starts, the timeline and the console's menu both show it as not started.
+    await advanceUntil(page, (run) => run.frame().members[5]?.isLearner === true, { stride: 1_000 });
+    await expect(page.locator('[data-twin="lanes"] [data-member="n6"]')).toHaveText('n6: not started, term 0');
+    await endpointButton(page).click();
+    await expect(page.getByRole('menuitemradio', { name: /^n6/ })).toHaveText('n6, not started');
+    await page.keyboard.press('Escape');
+    await advanceUntil(page, (run) => run.frame().members[5]?.isLearner === true && run.frame().members[5]?.health === 'up');
+    await expect(memberState(page, 6)).toHaveAttribute('data-standing', 'learner');
+    await expect(stageMember(page, 6)).toHaveAttribute('data-standing', 'learner');
+    await expect(row(page, 6)).toHaveAttribute('data-standing', 'learner');
+    await expect.poll(() => memberWorkers(page)).toBe(6);
+    // A learner does not change the quorum.
+    expect(await inPage(page, (run) => run.frame().quorum)).toBe(3);
+    await advanceUntil(page, (run) => run.frame().members[5]?.appliedIndex === run.frame().flag);
+    await advanceUntilAnswered(page);
+    expect(await lastPrinted(page)).toContain('ETCD_INITIAL_CLUSTER_STATE="existing"');
 
-  // The console is connected to the learner, which rejects this request, so the menu sends it to another member.
-  await openMemberMenu(page, 6);
-  await expect(putHereButton(page)).toContainText('A learner rejects writes');
-  await page.keyboard.press('Escape');
-  await pressInMenu(page, 6, 'Connect the console');
-  await pressInMenu(page, 6, 'Promote to voter');
-  await advanceUntil(page, (run) => run.frame().members[5]?.isVoter === true);
-  await expect(memberState(page, 6)).toHaveAttribute('data-standing', 'voter');
-  await expect(row(page, 6)).toHaveAttribute('data-standing', 'voter');
-  expect(await inPage(page, (run) => run.frame().quorum)).toBe(4);
-  await expect(page.getByRole('button', { name: 'Cluster: Six members' })).toBeVisible();
-  await advanceUntilAnswered(page);
-  expect(await lastPrinted(page)).toMatch(/^Member +[0-9a-f]+ promoted in cluster +[0-9a-f]+$/);
+    // The console is connected to the learner, which rejects this request, so the menu sends it to another member.
+    await openMemberMenu(page, 6);
+    await expect(putHereButton(page)).toContainText('A learner rejects writes');
+    await page.keyboard.press('Escape');
+    await pressInMenu(page, 6, 'Connect the console');
+    await pressInMenu(page, 6, 'Promote to voter');
+    await advanceUntil(page, (run) => run.frame().members[5]?.isVoter === true);
+    await expect(memberState(page, 6)).toHaveAttribute('data-standing', 'voter');
+    await expect(row(page, 6)).toHaveAttribute('data-standing', 'voter');
+    expect(await inPage(page, (run) => run.frame().quorum)).toBe(4);
+    await expect(page.getByRole('button', { name: 'Cluster: Six members' })).toBeVisible();
+    await advanceUntilAnswered(page);
+    expect(await lastPrinted(page)).toMatch(/^Member +[0-9a-f]+ promoted in cluster +[0-9a-f]+$/);
 
-  await pressInMenu(page, 6, 'Transfer leadership here');
-  await advanceUntil(page, (run) => run.frame().members[5]?.role === 'leader', { within: SECOND });
-  await expect(memberState(page, 6)).toHaveAttribute('data-role', 'leader');
-  await expect(memberState(page, 6)).toHaveAttribute('data-term', String(term + 1));
-  await advanceUntilAnswered(page);
-  expect(await lastPrinted(page)).toMatch(/^Leadership transferred from [0-9a-f]+ to [0-9a-f]+$/);
+    await pressInMenu(page, 6, 'Transfer leadership here');
+    await advanceUntil(page, (run) => run.frame().members[5]?.role === 'leader', { within: SECOND });
+    await expect(memberState(page, 6)).toHaveAttribute('data-role', 'leader');
+    await expect(memberState(page, 6)).toHaveAttribute('data-term', String(term + 1));
+    await advanceUntilAnswered(page);
+    expect(await lastPrinted(page)).toMatch(/^Leadership transferred from [0-9a-f]+ to [0-9a-f]+$/);
 
-  const removed = leader;
-  await pressInMenu(page, removed, 'Remove from cluster');
-  await advanceUntil(page, (run, gone) => run.frame().members[gone - 1]?.health === 'stopped', { given: removed });
-  await expect(stageMember(page, removed)).toHaveCount(0);
-  await expect(memberState(page, removed)).toHaveCount(0);
-  await expect(row(page, removed)).toHaveCount(0);
-  await expect.poll(() => memberWorkers(page)).toBe(5);
-  expect(await inPage(page, (run) => run.frame().quorum)).toBe(3);
-  await advanceUntilAnswered(page);
-  expect(await lastPrinted(page)).toMatch(/^Member +[0-9a-f]+ removed from cluster +[0-9a-f]+$/);
-});
+    const removed = leader;
+    await pressInMenu(page, removed, 'Remove from cluster');
+    await advanceUntil(page, (run, gone) => run.frame().members[gone - 1]?.health === 'stopped', { given: removed });
+    await expect(stageMember(page, removed)).toHaveCount(0);
+    await expect(memberState(page, removed)).toHaveCount(0);
+    await expect(row(page, removed)).toHaveCount(0);
+    await expect.poll(() => memberWorkers(page)).toBe(5);
+    expect(await inPage(page, (run) => run.frame().quorum)).toBe(3);
+    await advanceUntilAnswered(page);
+    expect(await lastPrinted(page)).toMatch(/^Member +[0-9a-f]+ removed from cluster +[0-9a-f]+$/);
+  },
+);
 
 test('by menu: a voter is replaced through joint consensus', async ({ page }) => {
   await openPage(page);
@@ -135,7 +139,7 @@ test('by menu: a voter is replaced through joint consensus', async ({ page }) =>
   expect(await inPage(page, (run) => run.frame().quorum)).toBe(3);
 });
 
-test('by etcdctl: a learner whose entries are compacted gets a snapshot', async ({ page }) => {
+test('by etcdctl: a learner whose entries are compacted gets a snapshot', MEMBER_WORKERS, async ({ page }) => {
   await openPage(page);
   // Frequent snapshots, and links slow enough to see one in flight.
   await page.evaluate(() => {

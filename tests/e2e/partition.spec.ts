@@ -1,7 +1,7 @@
 // The main scenario, by pointer and console: a partition, a stale leader, healing, a crash, a restart and a look at the past. Finally
 // the same journal, replayed in Node, must give identical members.
 import { expect } from '@playwright/test';
-import { test } from './fixtures.ts';
+import { MEMBER_WORKERS, test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -26,7 +26,7 @@ import { wallBetween } from './wallGeometry.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
-test('a partition, a stale leader, a crash, a restart, and the past', async ({ page }) => {
+test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WORKERS, async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
   const { leader, term } = await leaderOf(page);

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
-import { test } from './fixtures.ts';
+import { MEMBER_WORKERS, test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -70,7 +70,7 @@ async function chooseSnapshot(page: Page, name: string, buffer: Buffer): Promise
   await (await choosing).setFiles({ name, mimeType: 'application/octet-stream', buffer });
 }
 
-test('a restored cluster has the same hashes, and the previous cluster can be brought back', async ({ page }) => {
+test('a restored cluster has the same hashes, and the previous cluster can be brought back', MEMBER_WORKERS, async ({ page }) => {
   await openPage(page);
   await advanceBy(page, SECOND / 5); // the last example put starts
   await advanceUntilAnswered(page);

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
-import { test } from './fixtures.ts';
+import { MEMBER_WORKERS, test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -153,7 +153,7 @@ function keysByStore(page: Page): Promise<Readonly<Record<string, readonly unkno
   });
 }
 
-test('a reload continues from a checkpoint, and the history is rebuilt in the background', async ({ page }) => {
+test('a reload continues from a checkpoint, and the history is rebuilt in the background', MEMBER_WORKERS, async ({ page }) => {
   await openUnseeded(page);
   const puts = Array.from({ length: 500 }, (_, i) => ({ at: 4 + i / 100, client: 3 + (i % 4), put: [`k${i % 9}`, `v${i}`] }));
   const busy = { format: 'etcdscope run 1', journal: [...puts, { at: 9.5, stop: 4 }], place: { at: 10 } };
