@@ -3,7 +3,7 @@
  * command palette, the help, the share dialog, the dialogs for a rejected file and link, and the views of a phone.
  */
 import { expect } from '@playwright/test';
-import { expectAccessible } from './axe.ts';
+import { expectAccessible, expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, openPage, prompt, runLine, stageMember } from './helpers.ts';
 import {
@@ -17,20 +17,18 @@ import {
   pressShortcut,
 } from './navigation.ts';
 
-for (const { theme, hall } of [
-  { theme: 'light', hall: false },
-  { theme: 'dark', hall: false },
-  { theme: 'black', hall: true },
-] as const) {
-  // The other themes change only colours.
-  const scope = theme === 'light' ? {} : { rules: ['color-contrast'] };
-  // The page behind a dialog is inert, and has been checked already.
-  const inDialog = { ...scope, within: 'dialog[open]' };
-  test(`the first visit, a partition and the dialogs, ${theme}`, async ({ page }) => {
-    await openPage(page, { theme, hall, firstVisit: true });
+for (const theme of ['light', 'black'] as const) {
+  test(`the first visit, a partition and the dialogs, ${theme === 'light' ? 'light and dark' : 'black in presentation mode'}`, async ({
+    page,
+  }) => {
+    const checkPage = () =>
+      theme === 'light' ? expectAccessibleInBothThemes(page) : expectAccessible(page, { rules: ['color-contrast'] });
+    // The page behind a dialog is inert, and has been checked already.
+    const checkDialog = () => expectAccessibleInBothThemes(page, 'dialog[open]');
+    await openPage(page, { theme, hall: theme === 'black', firstVisit: true });
     await expect(page.locator('[data-region="welcome"]')).toBeVisible();
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme === 'light' ? 'light' : 'dark');
-    await expectAccessible(page, scope);
+    await checkPage();
 
     await prompt(page).focus();
     expect(await runLine(page, 'get color')).toContain('color');
@@ -40,7 +38,7 @@ for (const { theme, hall } of [
     await advanceBy(page, 300_000);
     await stageMember(page, 1).click();
     await expect(memberMenu(page, 1)).toBeVisible();
-    await expectAccessible(page, scope);
+    await checkPage();
 
     await page.keyboard.press('Escape');
     await page.locator('[data-action="split-console"]').click();
@@ -48,37 +46,37 @@ for (const { theme, hall } of [
     await openTimeline(page);
     await pressShortcut(page, 'ArrowLeft');
     await expect(page.locator('[data-action="goOn"]')).toBeVisible();
-    await expectAccessible(page, scope);
+    await checkPage();
 
     if (theme === 'black') return; // dialogs have the colours of the dark theme
     await page.keyboard.press('Control+k');
     await page.keyboard.type('leader');
     await expect(page.locator('[data-region="palette"] [data-definition="true"]').first()).toBeAttached();
-    await expectAccessible(page, inDialog);
+    await checkDialog();
     await page.keyboard.press('Escape');
 
     const choosing = page.waitForEvent('filechooser');
     await chooseMenuItem(page, 'cluster', 'restore');
     await (await choosing).setFiles({ name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('notes') });
     await expect(page.getByRole('dialog', { name: 'notes.txt cannot be restored' })).toBeVisible();
-    await expectAccessible(page, inDialog);
+    await checkDialog();
     await page.keyboard.press('Escape');
 
     await helpButton(page).click();
     await expect(page.getByRole('dialog')).toBeVisible();
-    await expectAccessible(page, inDialog);
+    await checkDialog();
     await page.keyboard.press('Escape');
 
     await openShare(page);
     await expect(page.getByRole('button', { name: 'Copy link' })).toBeFocused();
-    await expectAccessible(page, inDialog);
+    await checkDialog();
     await page.keyboard.press('Escape');
 
     await page.evaluate(() => {
       window.location.hash = '#run=1nothing';
     });
     await expect(page.getByRole('dialog', { name: 'This link cannot be opened' })).toBeVisible();
-    await expectAccessible(page, inDialog);
+    await checkDialog();
   });
 }
 

@@ -1,7 +1,7 @@
 /** Notes and questions on a run: added by keyboard, shared in a link and kept after a reload. Playback pauses at each of them. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { test } from './fixtures.ts';
+import { resetBrowser, test } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, ready, SECOND } from './helpers.ts';
 import { linkField, openShare, toastUndoButton } from './navigation.ts';
 
@@ -15,7 +15,7 @@ async function addNote(page: Page, text: string): Promise<void> {
 
 const playhead = (page: Page) => inPage(page, (run) => run.playhead());
 
-test('a question is added by keyboard, shared in a link, and answered in another browser', async ({ page, browser }) => {
+test('a question is added by keyboard, shared in a link, and answered in another browser', async ({ page }) => {
   await openUnseeded(page);
   await page.keyboard.press('m');
   await expect(page.getByRole('textbox', { name: 'Note' })).toBeFocused();
@@ -33,27 +33,25 @@ test('a question is added by keyboard, shared in a link, and answered in another
   await openShare(page);
   const link = await linkField(page).inputValue();
 
-  const context = await browser.newContext();
-  const other = await context.newPage();
-  await openUnseeded(other, link);
-  await expect(other.getByRole('heading', { name: 'Who leads next?' })).toBeVisible();
+  await resetBrowser(page);
+  await openUnseeded(page, link);
+  await expect(page.getByRole('heading', { name: 'Who leads next?' })).toBeVisible();
   // The page's explanation could give the answer away.
-  const needed = other.locator('[data-region="needed"] > *').first();
+  const needed = page.locator('[data-region="needed"] > *').first();
   await expect(needed).toBeHidden();
   // Exporting an image does not reveal it.
-  await openShare(other);
-  await other.getByRole('button', { name: 'Export image' }).click();
-  await expect(other.getByRole('dialog').getByRole('img')).toBeVisible();
-  await other.keyboard.press('Escape');
-  await expect(other.getByRole('dialog')).toBeHidden();
+  await openShare(page);
+  await page.getByRole('button', { name: 'Export image' }).click();
+  await expect(page.getByRole('dialog').getByRole('img')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
   await expect(needed).toBeHidden();
-  await other.getByRole('button', { name: 'A n1' }).click();
-  await expect(other.getByText('Its log is behind.')).toBeVisible();
+  await page.getByRole('button', { name: 'A n1' }).click();
+  await expect(page.getByText('Its log is behind.')).toBeVisible();
   await expect(needed).toBeHidden();
-  await other.getByRole('button', { name: 'B n2' }).click();
-  await expect(other.getByText('Correct', { exact: true })).toBeVisible();
+  await page.getByRole('button', { name: 'B n2' }).click();
+  await expect(page.getByText('Correct', { exact: true })).toBeVisible();
   await expect(needed).toBeVisible();
-  await context.close();
 });
 
 test('playback pauses at a note, also after a reload; notes can be moved and deleted, with Undo', async ({ page }) => {

@@ -29,3 +29,12 @@ export async function expectAccessible(page: Page, { within, rules }: AxeScope =
   ).toEqual([]);
   expect(passes.length, 'axe checked something').toBeGreaterThan(0);
 }
+
+/** Checks the light theme with all rules, and then the dark theme, which changes only colours, for contrast. */
+export async function expectAccessibleInBothThemes(page: Page, within?: string): Promise<void> {
+  const setTheme = (theme: string) => page.evaluate((name) => document.documentElement.setAttribute('data-theme', name), theme);
+  await expectAccessible(page, { within });
+  await setTheme('dark');
+  await expectAccessible(page, { within, rules: ['color-contrast'] });
+  await setTheme('light');
+}

@@ -2,9 +2,20 @@
  * An action in the past starts a new branch, and the old branch is kept. Branches are compared by digests of every member's whole
  * state.
  */
-import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { test } from './fixtures.ts';
-import { advanceBy, blockStoreWrites, inPage, openPage, pause, pauseWhenReady, runLine, SECOND, storedValue } from './helpers.ts';
+import { expect, type Page } from '@playwright/test';
+import { resetTab, test } from './fixtures.ts';
+import {
+  advanceBy,
+  blockStoreWrites,
+  inPage,
+  openPage,
+  openUnseeded,
+  pause,
+  pauseWhenReady,
+  runLine,
+  SECOND,
+  storedValue,
+} from './helpers.ts';
 import {
   actionButton,
   branchList,
@@ -43,18 +54,9 @@ async function waitUntilStored(page: Page, present: number): Promise<void> {
   await expect.poll(() => storedValue(page, 'etcdscope.branches', 'trees', tab)).toMatchObject({ tree: { present } });
 }
 
-/** A tab counts as open until the browser has released its Web Lock, which happens some time after `close()`. */
-async function waitUntilTabsClosed(context: BrowserContext): Promise<void> {
-  const page = await context.newPage();
-  await page.goto('./THIRD-PARTY-NOTICES.txt');
-  await expect.poll(() => page.evaluate(async () => (await navigator.locks.query()).held)).toEqual([]);
-  await page.close();
-}
-
 /** Opens an autosaved run and starts a second branch. @returns the digests of the first branch, and the branch list */
 async function openTwoBranches(page: Page, seconds = 2) {
-  await page.goto('./');
-  await pauseWhenReady(page);
+  await openUnseeded(page);
   await advanceBy(page, seconds * SECOND);
   const old = await digests(page);
   await stopInPast(page);
@@ -124,46 +126,81 @@ test('two branches are compared side by side on one clock, and the list switches
   await expect.poll(() => digests(page)).toEqual(old);
 });
 
-test('a reload keeps all branches and their names', async ({ page }) => {
+test('branches are stored with their run', async ({ page }) => {
   const { old, tree } = await openTwoBranches(page);
-  await blockStoreWrites(page, 'etcdscope.branches', 'trees');
-  await tree.getByRole('button', { name: 'Actions for “n4 not crashed”' }).click();
-  await page.getByRole('menuitem', { name: 'Rename' }).click();
-  await tree.getByRole('textbox', { name: 'Name' }).fill('All is well');
-  await page.keyboard.press('Enter');
-  await expect(tree.getByRole('button', { name: 'All is well', exact: true })).toBeVisible();
+  const stopped = await digests(page);
 
-  await page.reload();
-  await openTimeline(page);
-  await tree.getByRole('button', { name: 'All is well', exact: true }).click();
-  await expect.poll(() => digests(page)).toEqual(old);
-  await expect(tree.getByRole('listitem')).toHaveCount(2);
+  await test.step('a reload keeps all branches and their names', async () => {
+    await blockStoreWrites(page, 'etcdscope.branches', 'trees');
+    await tree.getByRole('button', { name: 'Actions for “n4 not crashed”' }).click();
+    await page.getByRole('menuitem', { name: 'Rename' }).click();
+    await tree.getByRole('textbox', { name: 'Name' }).fill('All is well');
+    await page.keyboard.press('Enter');
+    await expect(tree.getByRole('button', { name: 'All is well', exact: true })).toBeVisible();
 
-  // A page with a seed autosaves under other keys, so its branches do not overwrite these.
-  await openPage(page, { seed: 3 });
-  await advanceBy(page, 2 * SECOND);
-  await stopInPast(page);
-  await page.goto('./');
-  await openTimeline(page);
-  await expect(tree.getByRole('button', { name: /^All is well/ }).first()).toBeVisible();
+    await page.reload();
+    await openTimeline(page);
+    await tree.getByRole('button', { name: 'All is well', exact: true }).click();
+    await expect.poll(() => digests(page)).toEqual(old);
+    await expect(tree.getByRole('listitem')).toHaveCount(2);
+
+    // A page with a seed autosaves under other keys, so its branches do not overwrite these.
+    await openPage(page, { seed: 3 });
+    await advanceBy(page, 2 * SECOND);
+    await stopInPast(page);
+    await page.goto('./');
+    await openTimeline(page);
+    await expect(tree.getByRole('button', { name: /^All is well/ }).first()).toBeVisible();
+  });
+
+  await test.step('branches survive a lesson with a reload in it, and are part of a saved run', async () => {
+    await pauseWhenReady(page);
+    const others = tree.getByRole('button', { name: /^n4 crashed at/ });
+
+    await openLesson(page, /Why 2N/);
+    await expect(page.getByRole('region', { name: /^Lesson 2/ })).toBeVisible();
+    await expect(tree).toHaveCount(0);
+    await page.reload();
+    await leaveLessonButton(page).click();
+    await expect(page.getByText('2 branches')).toBeVisible();
+    await openTimeline(page);
+    await expect(others).toBeVisible();
+
+    await openMyRuns(page);
+    await page.getByRole('button', { name: 'Save', exact: true }).click();
+    const saved = savedRunList(page).getByRole('button').first();
+    await expect(saved).toBeVisible();
+    await page.getByRole('button', { name: /rename, save as a file/ }).click();
+    await page.getByRole('menuitem', { name: 'Save as a file' }).click();
+    await expect(page.getByRole('dialog').getByRole('status')).toContainText('the file contains only the active branch');
+    await page.keyboard.press('Escape');
+    await chooseMenuItem(page, 'cluster', 'reset');
+    await expect(tree).toHaveCount(0);
+    await openMyRuns(page);
+    await saved.click();
+    await expect(page.getByText('2 branches')).toBeVisible();
+    await openTimeline(page);
+    await others.click();
+    await expect.poll(() => digests(page)).toEqual(stopped);
+  });
 });
 
 test('closed tabs are recovered with all their branches, the latest first', async ({ page, context }) => {
   const other = await context.newPage();
   const first = { ...(await openTwoBranches(page)), stopped: await digests(page) };
   const second = { ...(await openTwoBranches(other, 3)), stopped: await digests(other) };
-  await page.close();
+  await resetTab(page);
   // A switch of branches is stored too.
   await second.tree.getByRole('button', { name: 'n4 not crashed', exact: true }).click();
   await expect(second.tree.locator('[aria-current]')).toHaveAccessibleName(/n4 not crashed/);
   await waitUntilStored(other, 1);
-  await other.close();
-  await waitUntilTabsClosed(context);
-  for (const { active, inactive, name } of [
-    { active: second.old, inactive: second.stopped, name: /^n4 crashed at/ },
-    { active: first.stopped, inactive: first.old, name: /^n4 not crashed/ },
+  await resetTab(other);
+  // A tab counts as open until the browser has released its Web Lock.
+  await expect.poll(() => page.evaluate(async () => (await navigator.locks.query()).held)).toEqual([]);
+  for (const { next, active, inactive, name } of [
+    { next: page, active: second.old, inactive: second.stopped, name: /^n4 crashed at/ },
+    { next: other, active: first.stopped, inactive: first.old, name: /^n4 not crashed/ },
   ]) {
-    const next = await context.newPage();
     await next.goto('./');
     await recoverButton(next).click();
     await expect(next.getByText('2 branches')).toBeVisible();
@@ -175,35 +212,4 @@ test('closed tabs are recovered with all their branches, the latest first', asyn
     await tree.getByRole('button', { name }).click();
     await expect.poll(() => digests(next)).toEqual(inactive);
   }
-});
-
-test('branches survive a lesson with a reload in it, and are part of a saved run', async ({ page }) => {
-  const { old, tree } = await openTwoBranches(page);
-  const others = tree.getByRole('button', { name: 'n4 not crashed', exact: true });
-
-  await openLesson(page, /Why 2N/);
-  await expect(page.getByRole('region', { name: /^Lesson 2/ })).toBeVisible();
-  await expect(tree).toHaveCount(0);
-  await page.reload();
-  await leaveLessonButton(page).click();
-  await expect(page.getByText('2 branches')).toBeVisible();
-  await openTimeline(page);
-  await expect(others).toBeVisible();
-
-  await openMyRuns(page);
-  await page.getByRole('button', { name: 'Save', exact: true }).click();
-  const saved = savedRunList(page).getByRole('button').first();
-  await expect(saved).toBeVisible();
-  await page.getByRole('button', { name: /rename, save as a file/ }).click();
-  await page.getByRole('menuitem', { name: 'Save as a file' }).click();
-  await expect(page.getByRole('dialog').getByRole('status')).toContainText('the file contains only the active branch');
-  await page.keyboard.press('Escape');
-  await chooseMenuItem(page, 'cluster', 'reset');
-  await expect(tree).toHaveCount(0);
-  await openMyRuns(page);
-  await saved.click();
-  await expect(page.getByText('2 branches')).toBeVisible();
-  await openTimeline(page);
-  await others.click();
-  await expect.poll(() => digests(page)).toEqual(old);
 });

@@ -7,102 +7,130 @@ import { actionButton } from './navigation.ts';
 // Tests share a context.
 test.afterEach(({ context }) => context.setOffline(false));
 
-test('the console is loaded with the first view, and works offline afterwards', async ({ page, context }) => {
-  await openPage(page);
-  await advanceUntilAnswered(page);
-  await expect(prompt(page)).toBeVisible();
-  await context.setOffline(true);
-  await typeLine(page, 'version');
-  const texts = async () => (await consoleLines(page)).map(({ text }) => text);
-  await expect.poll(texts).toEqual(['n1 $ version', 'etcdctl version: 3.6.14', 'API version: 3.6']);
-  await typeLine(page, 'help get');
-  await expect.poll(texts).toContain('  get - gets a key or a range of keys');
+test('output', async ({ page, context }) => {
+  await test.step('the console is loaded with the first view, and works offline afterwards', async () => {
+    await openPage(page);
+    await advanceUntilAnswered(page);
+    await expect(prompt(page)).toBeVisible();
+    await context.setOffline(true);
+    await typeLine(page, 'version');
+    const texts = async () => (await consoleLines(page)).map(({ text }) => text);
+    await expect.poll(texts).toEqual(['n1 $ version', 'etcdctl version: 3.6.14', 'API version: 3.6']);
+    await typeLine(page, 'help get');
+    await expect.poll(texts).toContain('  get - gets a key or a range of keys');
+  });
+
+  await test.step('a log line of the client library is dimmed, and expands on click', async () => {
+    await page.setViewportSize({ width: 900, height: 900 });
+    await context.setOffline(false);
+    await prompt(page).press('Control+l');
+    const printed = await runLine(page, 'get a --rev=99');
+    expect(printed[0]).toMatch(/^\{"level":"warn","ts":"[-0-9:.TZ]+","logger":"etcd-client",.*"peer":"Peer\{Addr: 'n1:2379'/);
+    expect(printed[1]).toBe('Error: etcdserver: mvcc: required revision is a future revision');
+    const colour = (text: RegExp) =>
+      page
+        .getByRole('log')
+        .locator('[data-kind="stderr"]')
+        .filter({ hasText: text })
+        .evaluate((line) => getComputedStyle(line).color);
+    expect(await colour(/retrying of unary invoker failed/)).not.toBe(await colour(/^Error/));
+    const aside = page.getByRole('log').locator('[data-aside]');
+    const height = async () => (await aside.boundingBox())?.height ?? 0;
+    const initialHeight = await height();
+    await aside.click();
+    expect(await height()).toBeGreaterThan(initialHeight * 1.9);
+    await aside.click();
+    expect(await height()).toBe(initialHeight);
+  });
+
+  await test.step('a description in help wraps with a hanging indent, and on a phone below its flag', async () => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await prompt(page).press('Control+l');
+    await typeLine(page, 'help get');
+    const line = page.getByRole('log').locator('[data-form="help"]').filter({ hasText: '--insecure-skip-tls-verify' });
+    /** Left offsets in px of the flag, and of the description's first and last row. */
+    const offsets = () =>
+      line.evaluate((element) => {
+        const rowsOf = (node: Node | null) => {
+          const range = document.createRange();
+          range.selectNodeContents(node ?? element);
+          return [...range.getClientRects()].map(({ left }) => left - element.getBoundingClientRect().left);
+        };
+        const [name = 0] = rowsOf(element.firstChild);
+        const rows = rowsOf(element.lastChild);
+        return { name, begins: rows[0] ?? 0, goesOn: rows.at(-1) ?? 0 };
+      });
+    const wide = await offsets();
+    expect(wide.goesOn).toBeCloseTo(wide.begins, 0);
+    expect(wide.begins).toBeGreaterThan(wide.name + 200);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect.poll(async () => (await offsets()).goesOn).toBeLessThan(wide.begins / 2);
+    const narrow = await offsets();
+    expect(narrow.goesOn).toBeGreaterThan(narrow.name);
+    expect(narrow.begins).toBeGreaterThan(narrow.goesOn);
+  });
 });
 
-test('a password is masked, and is in neither the history nor the page', async ({ page }) => {
+test('input and completion', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
-  await typeLine(page, 'user add bob');
-  await expect(prompt(page)).toHaveAttribute('type', 'password');
-  await expect(prompt(page)).toHaveAttribute('placeholder', 'Password (input is hidden).');
-  await typeLine(page, 's3cret');
-  await typeLine(page, 's3cret');
-  await expect(prompt(page)).toHaveAttribute('type', 'text');
-  await advanceBy(page, SECOND);
-  await expect
-    .poll(async () => (await consoleLines(page)).map(({ text }) => text))
-    .toEqual(['n1 $ user add bob', 'Password of bob: ', 'Type password of bob again for confirmation: ', 'User bob created']);
-  await prompt(page).press('ArrowUp');
-  await expect(prompt(page)).toHaveValue('user add bob');
-  expect(await page.content()).not.toContain('s3cret');
-});
 
-test('a log line of the client library is dimmed, and expands on click', async ({ page }) => {
-  await page.setViewportSize({ width: 900, height: 900 });
-  await openPage(page);
-  await advanceUntilAnswered(page);
-  const printed = await runLine(page, 'get a --rev=99');
-  expect(printed[0]).toMatch(/^\{"level":"warn","ts":"[-0-9:.TZ]+","logger":"etcd-client",.*"peer":"Peer\{Addr: 'n1:2379'/);
-  expect(printed[1]).toBe('Error: etcdserver: mvcc: required revision is a future revision');
-  const colour = (text: RegExp) =>
-    page
-      .getByRole('log')
-      .locator('[data-kind="stderr"]')
-      .filter({ hasText: text })
-      .evaluate((line) => getComputedStyle(line).color);
-  expect(await colour(/retrying of unary invoker failed/)).not.toBe(await colour(/^Error/));
-  const aside = page.getByRole('log').locator('[data-aside]');
-  const height = async () => (await aside.boundingBox())?.height ?? 0;
-  const initialHeight = await height();
-  await aside.click();
-  expect(await height()).toBeGreaterThan(initialHeight * 1.9);
-  await aside.click();
-  expect(await height()).toBe(initialHeight);
-});
+  await test.step('a password is masked, and is in neither the history nor the page', async () => {
+    await typeLine(page, 'user add bob');
+    await expect(prompt(page)).toHaveAttribute('type', 'password');
+    await expect(prompt(page)).toHaveAttribute('placeholder', 'Password (input is hidden).');
+    await typeLine(page, 's3cret');
+    await typeLine(page, 's3cret');
+    await expect(prompt(page)).toHaveAttribute('type', 'text');
+    await advanceBy(page, SECOND);
+    await expect
+      .poll(async () => (await consoleLines(page)).map(({ text }) => text))
+      .toEqual(['n1 $ user add bob', 'Password of bob: ', 'Type password of bob again for confirmation: ', 'User bob created']);
+    await prompt(page).press('ArrowUp');
+    await expect(prompt(page)).toHaveValue('user add bob');
+    expect(await page.content()).not.toContain('s3cret');
+  });
 
-test('Tab completes what exists in the cluster: keys, members, leases', async ({ page }) => {
-  await openPage(page);
-  await advanceUntilAnswered(page);
-  await runLine(page, "put 'two words' x");
-  const [granted = ''] = await runLine(page, 'lease grant 60');
-  const tab = async (line: string) => {
-    await prompt(page).fill(line);
+  await test.step('Tab completes what exists in the cluster: keys, members, leases', async () => {
+    await runLine(page, "put 'two words' x");
+    const [granted = ''] = await runLine(page, 'lease grant 60');
+    const tab = async (line: string) => {
+      await prompt(page).fill(line);
+      await prompt(page).press('Tab');
+    };
+    await tab('get two');
+    await expect(prompt(page)).toHaveValue("get 'two words' ");
+    await tab('lease revoke ');
+    await expect(prompt(page)).toHaveValue(`lease revoke ${granted.split(' ')[1]} `);
+    await tab('move-leader ');
+    await expect(
+      page
+        .getByRole('status')
+        .filter({ hasText: /^[0-9a-f]{10,}/ })
+        .getByRole('button'),
+    ).toHaveCount(5);
+  });
+
+  await test.step('typing in the scrollback goes to the input, and completions hide no line', async () => {
+    await typeLine(page, 'help get');
+    const log = page.getByRole('log');
+    // Long output is shown from its start.
+    await expect(log.getByText('n1 $ help get')).toBeInViewport();
+    // A hint at the end of the output is scrolled into view.
+    await typeLine(page, 'set name maya');
+    await expect(log.getByText('Use: put name maya')).toBeInViewport({ ratio: 1 });
+    await typeLine(page, 'echo done');
+    const leftBelow = () => log.evaluate((element) => element.scrollHeight - element.clientHeight - element.scrollTop);
+    await expect.poll(leftBelow).toBeLessThan(2);
+    await log.focus();
+    await page.keyboard.type('lock --');
+    await expect(prompt(page)).toHaveValue('lock --');
     await prompt(page).press('Tab');
-  };
-  await tab('get two');
-  await expect(prompt(page)).toHaveValue("get 'two words' ");
-  await tab('lease revoke ');
-  await expect(prompt(page)).toHaveValue(`lease revoke ${granted.split(' ')[1]} `);
-  await tab('move-leader ');
-  await expect(
-    page
-      .getByRole('status')
-      .filter({ hasText: /^[0-9a-f]{10,}/ })
-      .getByRole('button'),
-  ).toHaveCount(5);
-});
-
-test('typing in the scrollback goes to the input, and completions hide no line', async ({ page }) => {
-  await openPage(page);
-  await advanceUntilAnswered(page);
-  await typeLine(page, 'help get');
-  const log = page.getByRole('log');
-  // Long output is shown from its start.
-  await expect(log.getByText('n1 $ help get')).toBeInViewport();
-  // A hint at the end of the output is scrolled into view.
-  await typeLine(page, 'set name maya');
-  await expect(log.getByText('Use: put name maya')).toBeInViewport({ ratio: 1 });
-  await typeLine(page, 'echo done');
-  const leftBelow = () => log.evaluate((element) => element.scrollHeight - element.clientHeight - element.scrollTop);
-  await expect.poll(leftBelow).toBeLessThan(2);
-  await log.focus();
-  await page.keyboard.type('lock --');
-  await expect(prompt(page)).toHaveValue('lock --');
-  await prompt(page).press('Tab');
-  const completions = page.getByRole('status').filter({ hasText: '--ttl=' }).getByRole('button');
-  // The command's own flags come before the global ones.
-  await expect(completions.first()).toHaveText('--ttl=');
-  await expect.poll(leftBelow).toBeLessThan(2);
+    const completions = page.getByRole('status').filter({ hasText: '--ttl=' }).getByRole('button');
+    // The command's own flags come before the global ones.
+    await expect(completions.first()).toHaveText('--ttl=');
+    await expect.poll(leftBelow).toBeLessThan(2);
+  });
 });
 
 test('the console opens on request, keeps its height, never covers the stage, and stays open for a stage tool', async ({
@@ -149,32 +177,4 @@ test('the console opens on request, keeps its height, never covers the stage, an
   await actionButton(page, 'cutLink').click();
   await expect(region.getByRole('log')).toBeVisible();
   expect(await expectApart()).toBe(open);
-});
-
-test('a description in help wraps with a hanging indent, and on a phone below its flag', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await openPage(page);
-  await advanceUntilAnswered(page);
-  await typeLine(page, 'help get');
-  const line = page.getByRole('log').locator('[data-form="help"]').filter({ hasText: '--insecure-skip-tls-verify' });
-  /** Left offsets in px of the flag, and of the description's first and last row. */
-  const offsets = () =>
-    line.evaluate((element) => {
-      const rowsOf = (node: Node | null) => {
-        const range = document.createRange();
-        range.selectNodeContents(node ?? element);
-        return [...range.getClientRects()].map(({ left }) => left - element.getBoundingClientRect().left);
-      };
-      const [name = 0] = rowsOf(element.firstChild);
-      const rows = rowsOf(element.lastChild);
-      return { name, begins: rows[0] ?? 0, goesOn: rows.at(-1) ?? 0 };
-    });
-  const wide = await offsets();
-  expect(wide.goesOn).toBeCloseTo(wide.begins, 0);
-  expect(wide.begins).toBeGreaterThan(wide.name + 200);
-  await page.setViewportSize({ width: 390, height: 844 });
-  await expect.poll(async () => (await offsets()).goesOn).toBeLessThan(wide.begins / 2);
-  const narrow = await offsets();
-  expect(narrow.goesOn).toBeGreaterThan(narrow.name);
-  expect(narrow.begins).toBeGreaterThan(narrow.goesOn);
 });

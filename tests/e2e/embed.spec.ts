@@ -10,11 +10,16 @@ test.afterEach(() => {
   host.closeAllConnections();
 });
 
-/** The slide handles keys itself and does not scroll, because a click on a moving frame would miss. */
-async function openSlide(page: Page, baseURL: string | undefined): Promise<readonly Frame[]> {
+/** The slide handles keys itself and does not scroll, because a click on a moving frame would miss. @param count of frames */
+async function openSlide(page: Page, baseURL: string | undefined, count: number): Promise<readonly Frame[]> {
   const frame = (query: string) => `<iframe src="${baseURL}?embed=${query}" width="800" height="420"></iframe>`;
-  const slide = `<!doctype html><h1 tabindex="0">Consensus</h1>${frame('stage,log&theme=dark')}${frame('statement,stage&language=zh')}
-    <div style="height: 2000px"></div>${frame('stage')}<script>addEventListener('keydown', (event) => { document.title += event.key; event.preventDefault(); });</script>`;
+  const content = [
+    frame('stage,log&theme=dark'),
+    frame('statement,stage&language=zh'),
+    `<div style="height: 2000px"></div>${frame('stage')}`,
+  ];
+  const slide = `<!doctype html><h1 tabindex="0">Consensus</h1>${content.slice(0, count).join('')}
+    <script>addEventListener('keydown', (event) => { document.title += event.key; event.preventDefault(); });</script>`;
   host = createServer((_, response) => response.writeHead(200, { 'content-type': 'text/html' }).end(slide));
   await new Promise<void>((listening) => host.listen(0, '127.0.0.1', listening));
   const { port } = host.address() as AddressInfo;
@@ -29,7 +34,7 @@ async function openSlide(page: Page, baseURL: string | undefined): Promise<reado
 const isPlaying = (frame: Frame | undefined) => frame?.evaluate(() => window.etcdscope?.run().state().playing);
 
 test('embedded frames show their regions, leave keys to the host page, and pause off screen', async ({ page, baseURL }) => {
-  const [first, second, third] = await openSlide(page, baseURL);
+  const [first, second, third] = await openSlide(page, baseURL, 3);
   expect(first).toBeDefined();
   if (first === undefined || second === undefined) return;
   await expect(first.locator('[data-stage-member]')).toHaveCount(5);
@@ -56,7 +61,7 @@ test('embedded frames show their regions, leave keys to the host page, and pause
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 700 }, hasTouch: true, isMobile: true });
   test('touches go to the host page until the frame is tapped', async ({ page, baseURL }) => {
-    const [frame] = await openSlide(page, baseURL);
+    const [frame] = await openSlide(page, baseURL, 1);
     const [held, reached] = [
       () => frame?.locator('main').getAttribute('data-held'),
       // A point on a link or a member.

@@ -65,7 +65,7 @@ for (const [language, part] of [
     const heading = language === 'en' ? 'Part of this page failed to load' : '部分页面加载失败';
     await expect(page.getByRole('alert').getByRole('heading', { name: heading })).toBeVisible();
     await expect(page.getByText(language === 'en' ? 'Starting the cluster' : '正在启动集群')).toHaveCount(0);
-    await expectAccessible(page, { within: '[data-failure]' });
+    if (part !== 'historian') await expectAccessible(page, { within: '[data-failure]' }); // once in each language
     // Once the file is back, the suggested reload works.
     site.missing = [];
     await failure(page)

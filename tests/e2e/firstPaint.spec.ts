@@ -66,8 +66,12 @@ async function recordFirstFrames(page: Page, address: string, settings: object):
 const SETTINGS = { theme: 'light', language: 'en', visits: 9, chipsDone: [] };
 const CASES = [
   { name: 'a first visit', settings: {}, look: 'light desk', leads: 'leads' },
-  { name: 'a dark page', settings: { ...SETTINGS, theme: 'dark' }, look: 'dark desk', leads: 'leads' },
-  { name: 'a page in 中文', settings: { ...SETTINGS, language: 'zh' }, look: 'light desk', leads: '当前 Leader' },
+  {
+    name: 'a dark page in 中文',
+    settings: { ...SETTINGS, theme: 'dark', language: 'zh' },
+    look: 'dark desk',
+    leads: '当前 Leader',
+  },
   {
     name: 'presentation mode',
     settings: { ...SETTINGS, hall: true, sizes: { column: 500 } },

@@ -8,6 +8,7 @@ import {
   closeToast,
   inPage,
   openPage,
+  pause,
   prompt,
   SECOND,
   stageMember,
@@ -94,68 +95,6 @@ test('the second click of a double click is ignored if the button has changed', 
   expect(await actions()).toEqual(['crash', 'restart']);
 });
 
-test('a click outside an open menu only closes it, and so does Esc', async ({ page }) => {
-  await openQuiet(page);
-  const menus = page.getByRole('menu');
-  const openings: readonly (() => Promise<void>)[] = [
-    () => menuButton(page, 'view').click(),
-    () => endpointButton(page).click(),
-    () => stageMember(page, 3).click(),
-    () => page.locator('[data-link="1-2"]').click({ button: 'right' }),
-  ];
-  const outside = [actionButton(page, 'stopLeader'), page.locator('[data-link="2-5"]'), stageMember(page, 1), prompt(page)];
-  for (const [i, open] of openings.entries()) {
-    await open();
-    await expect(menus).toHaveCount(1);
-    const { x, y, width, height } = (await outside[i]?.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
-    await page.mouse.click(x + width / 2, y + height / 2);
-    await expect(menus).toHaveCount(0);
-    expect(await pendingActions(page)).toEqual([]);
-    await expect(prompt(page)).not.toBeFocused();
-    await open();
-    await expect(menus).toHaveCount(1);
-    await page.keyboard.press('/');
-    await page.keyboard.press('Escape');
-    await expect(menus).toHaveCount(0);
-    await expect(prompt(page), 'a menu suppresses the shortcuts').not.toBeFocused();
-  }
-  // The next click works as usual.
-  await actionButton(page, 'stopLeader').click();
-  expect(await pendingActions(page)).toEqual(['crash']);
-});
-
-test('steps stop at writes and, in an idle cluster, at heartbeats; a paused run is not shown as running', async ({ page }) => {
-  await openQuiet(page);
-  const live = page.locator('[data-live] [data-runs]');
-  await expect(live).toHaveAttribute('data-runs', 'false');
-  const quiet = await inPage(page, (run) => run.live());
-  for (let beats = 1; beats <= 3; beats++) {
-    await page.keyboard.press('ArrowRight');
-    await inPage(page, (run) => run.whenIdle());
-    const { at, sent } = await inPage(page, (run) => ({
-      at: run.live(),
-      sent: run.frame().flights.filter(({ kind, sentAt }) => kind === 'heartbeat' && sentAt === run.live() - 1).length,
-    }));
-    expect(sent).toBeGreaterThan(0);
-    expect(at - quiet).toBeLessThanOrEqual(beats * 100_000);
-    // The next step shows the heartbeats received.
-    await page.keyboard.press('ArrowRight');
-    await inPage(page, (run) => run.whenIdle());
-    expect(await inPage(page, (run) => run.frame().flights.filter(({ kind }) => kind === 'heartbeat').length)).toBe(0);
-    expect((await inPage(page, (run) => run.live())) - at).toBeLessThan(20_000);
-  }
-
-  // Step back to the start of the last example put.
-  const begins = await inPage(page, (run) => run.timeline().events.findLast(({ kind }) => kind === 'call')?.time ?? 0);
-  const playhead = () => inPage(page, (run) => run.playhead());
-  while ((await playhead()) > begins) await page.keyboard.press('ArrowLeft');
-  expect(await playhead()).toBe(begins);
-  expect(await inPage(page, (run) => run.frame().calls.at(-1)?.state)).toBe('open');
-  await page.keyboard.press('l');
-  await page.keyboard.press('Space');
-  await expect(live).toHaveAttribute('data-runs', 'true');
-});
-
 /** Advances until a message is in the middle of its link, where a click would otherwise cut the link. */
 async function messageHalfWay(page: Page): Promise<{ readonly link: Locator; readonly says: string }> {
   await advanceUntil(page, (run) => run.frame().flights.some(({ sentAt, arrivesAt }) => (sentAt + arrivesAt) / 2 > run.live()), {
@@ -201,80 +140,147 @@ test('clicking a message inspects it and does not cut its link', async ({ page }
   await expect(next.link).toHaveAttribute('data-cut', 'both');
 });
 
-test('a link is cut in one direction, then in the other; Undo says that lost messages stay lost', async ({ page }) => {
+test('menus and links', async ({ page }) => {
   await openQuiet(page);
-  const cut = () =>
-    inPage(
-      page,
-      (run) =>
-        run
-          .frame()
-          .cut.map((is, at) => (is ? at : -1))
-          .filter((at) => at >= 0).length,
-    );
-  const link = page.locator('[data-link="1-3"]');
-  await link.hover();
-  await page.locator('[data-more="1-3"]').click();
-  await page.getByRole('menuitem', { name: 'Cut only n1 → n3' }).click();
-  await advanceBy(page, 1_000);
-  await expect(link).toHaveAttribute('data-cut', 'forward');
-  await link.hover();
-  await page.locator('[data-more="1-3"]').click();
-  await page.getByRole('menuitem', { name: 'Cut only n3 → n1' }).click();
-  await advanceBy(page, 1_000);
-  await expect(link).toHaveAttribute('data-cut', 'backward');
-  expect(await cut()).toBe(1);
 
-  const toast = page.getByRole('status').filter({ hasText: 'Undone' });
-  await closeToast(page);
-  await page.keyboard.press('Control+z');
-  await expect(toast).toContainText('Cut n3 → n1. Dropped messages are not recovered.');
-  await advanceBy(page, 1_000);
-  await expect(link).toHaveAttribute('data-cut', 'forward');
-  await page.keyboard.press('Control+z');
-  await advanceBy(page, 1_000);
-  await expect(link).toHaveAttribute('data-cut', 'none');
+  await test.step('a link is cut in one direction, then in the other; Undo says that lost messages stay lost', async () => {
+    const cut = () =>
+      inPage(
+        page,
+        (run) =>
+          run
+            .frame()
+            .cut.map((is, at) => (is ? at : -1))
+            .filter((at) => at >= 0).length,
+      );
+    const link = page.locator('[data-link="1-3"]');
+    await link.hover();
+    await page.locator('[data-more="1-3"]').click();
+    await page.getByRole('menuitem', { name: 'Cut only n1 → n3' }).click();
+    await advanceBy(page, 1_000);
+    await expect(link).toHaveAttribute('data-cut', 'forward');
+    await link.hover();
+    await page.locator('[data-more="1-3"]').click();
+    await page.getByRole('menuitem', { name: 'Cut only n3 → n1' }).click();
+    await advanceBy(page, 1_000);
+    await expect(link).toHaveAttribute('data-cut', 'backward');
+    expect(await cut()).toBe(1);
 
-  // Undoing a pending action leaves nothing in the journal.
-  const done = await inPage(page, (run) => run.journal().length);
-  await actionButton(page, 'stopLeader').click();
-  expect(await pendingActions(page)).toEqual(['crash']);
-  await page.keyboard.press('Control+z');
-  expect(await pendingActions(page)).toEqual([]);
-  await advanceBy(page, SECOND);
-  expect(await inPage(page, (run) => run.journal().length)).toBe(done);
-  await page.keyboard.press('Control+z');
-  await expect(page.getByRole('status').getByText('Nothing to undo')).toBeVisible();
+    const toast = page.getByRole('status').filter({ hasText: 'Undone' });
+    await closeToast(page);
+    await page.keyboard.press('Control+z');
+    await expect(toast).toContainText('Cut n3 → n1. Dropped messages are not recovered.');
+    await advanceBy(page, 1_000);
+    await expect(link).toHaveAttribute('data-cut', 'forward');
+    await page.keyboard.press('Control+z');
+    await advanceBy(page, 1_000);
+    await expect(link).toHaveAttribute('data-cut', 'none');
+
+    // Undoing a pending action leaves nothing in the journal.
+    const done = await inPage(page, (run) => run.journal().length);
+    await actionButton(page, 'stopLeader').click();
+    expect(await pendingActions(page)).toEqual(['crash']);
+    await page.keyboard.press('Control+z');
+    expect(await pendingActions(page)).toEqual([]);
+    await advanceBy(page, SECOND);
+    expect(await inPage(page, (run) => run.journal().length)).toBe(done);
+    await page.keyboard.press('Control+z');
+    await expect(page.getByRole('status').getByText('Nothing to undo')).toBeVisible();
+  });
+
+  await test.step('a click outside an open menu only closes it, and so does Esc', async () => {
+    const menus = page.getByRole('menu');
+    const openings: readonly (() => Promise<void>)[] = [
+      () => menuButton(page, 'view').click(),
+      () => endpointButton(page).click(),
+      () => stageMember(page, 3).click(),
+      () => page.locator('[data-link="1-2"]').click({ button: 'right' }),
+    ];
+    const outside = [actionButton(page, 'stopLeader'), page.locator('[data-link="2-5"]'), stageMember(page, 1), prompt(page)];
+    for (const [i, open] of openings.entries()) {
+      await open();
+      await expect(menus).toHaveCount(1);
+      const { x, y, width, height } = (await outside[i]?.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
+      await page.mouse.click(x + width / 2, y + height / 2);
+      await expect(menus).toHaveCount(0);
+      expect(await pendingActions(page)).toEqual([]);
+      await expect(prompt(page)).not.toBeFocused();
+      await open();
+      await expect(menus).toHaveCount(1);
+      await page.keyboard.press('/');
+      await page.keyboard.press('Escape');
+      await expect(menus).toHaveCount(0);
+      await expect(prompt(page), 'a menu suppresses the shortcuts').not.toBeFocused();
+    }
+    // The next click works as usual.
+    await actionButton(page, 'stopLeader').click();
+    expect(await pendingActions(page)).toEqual(['crash']);
+  });
 });
 
-test('clicking a timeline marker or its label seeks to just before the event, and Replay shows it again', async ({ page }) => {
+test('moving through time', async ({ page }) => {
   await openQuiet(page);
-  const put = await inPage(page, (run) => run.timeline().events.findLast(({ kind }) => kind === 'call')?.time ?? 0);
-  const slider = timeline(page);
-  const box = await slider.boundingBox();
-  if (box === null) throw new Error('there is no timeline');
-  const playhead = () => inPage(page, (run) => run.playhead());
-  // The latest marker: first its line across the strip of terms, then its label.
-  for (const y of [box.height - 3, 10]) {
-    await page.keyboard.press('l');
-    let x = box.x + box.width;
-    while ((await slider.getAttribute('data-over')) !== 'mark' || x > box.x + box.width - 30) {
-      x -= 3;
-      if (x < box.x) throw new Error('there is no mark');
-      await page.mouse.move(x, box.y + y);
+
+  await test.step('clicking a timeline marker or its label seeks to just before the event, and Replay shows it again', async () => {
+    const put = await inPage(page, (run) => run.timeline().events.findLast(({ kind }) => kind === 'call')?.time ?? 0);
+    const slider = timeline(page);
+    const box = await slider.boundingBox();
+    if (box === null) throw new Error('there is no timeline');
+    const playhead = () => inPage(page, (run) => run.playhead());
+    // The latest marker: first its line across the strip of terms, then its label.
+    for (const y of [box.height - 3, 10]) {
+      await page.keyboard.press('l');
+      let x = box.x + box.width;
+      while ((await slider.getAttribute('data-over')) !== 'mark' || x > box.x + box.width - 30) {
+        x -= 3;
+        if (x < box.x) throw new Error('there is no mark');
+        await page.mouse.move(x, box.y + y);
+      }
+      await page.mouse.click(x, box.y + y);
+      expect(await playhead()).toBe(put - 1);
+      await page.mouse.move(0, 0);
+      await page.mouse.move(box.x + box.width - 5, box.y + y);
     }
-    await page.mouse.click(x, box.y + y);
-    expect(await playhead()).toBe(put - 1);
-    await page.mouse.move(0, 0);
-    await page.mouse.move(box.x + box.width - 5, box.y + y);
-  }
-  expect(await inPage(page, (run) => run.frame().calls.some(({ state }) => state === 'open'))).toBe(false);
-  await page.getByRole('button', { name: 'Replay' }).click();
-  await expect.poll(playhead).toBeGreaterThan(put);
-  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
-  expect(await inPage(page, (run) => run.state().atLive)).toBe(false);
-  await page.keyboard.press('Escape');
-  expect(await inPage(page, (run) => run.state().atLive)).toBe(true);
+    expect(await inPage(page, (run) => run.frame().calls.some(({ state }) => state === 'open'))).toBe(false);
+    await page.getByRole('button', { name: 'Replay' }).click();
+    await expect.poll(playhead).toBeGreaterThan(put);
+    await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+    expect(await inPage(page, (run) => run.state().atLive)).toBe(false);
+    await page.keyboard.press('Escape');
+    expect(await inPage(page, (run) => run.state().atLive)).toBe(true);
+  });
+
+  await test.step('steps stop at writes and, in an idle cluster, at heartbeats; a paused run is not shown as running', async () => {
+    await pause(page);
+    const live = page.locator('[data-live] [data-runs]');
+    await expect(live).toHaveAttribute('data-runs', 'false');
+    const quiet = await inPage(page, (run) => run.live());
+    for (let beats = 1; beats <= 3; beats++) {
+      await page.keyboard.press('ArrowRight');
+      await inPage(page, (run) => run.whenIdle());
+      const { at, sent } = await inPage(page, (run) => ({
+        at: run.live(),
+        sent: run.frame().flights.filter(({ kind, sentAt }) => kind === 'heartbeat' && sentAt === run.live() - 1).length,
+      }));
+      expect(sent).toBeGreaterThan(0);
+      expect(at - quiet).toBeLessThanOrEqual(beats * 100_000);
+      // The next step shows the heartbeats received.
+      await page.keyboard.press('ArrowRight');
+      await inPage(page, (run) => run.whenIdle());
+      expect(await inPage(page, (run) => run.frame().flights.filter(({ kind }) => kind === 'heartbeat').length)).toBe(0);
+      expect((await inPage(page, (run) => run.live())) - at).toBeLessThan(20_000);
+    }
+
+    // Step back to the start of the last example put.
+    const begins = await inPage(page, (run) => run.timeline().events.findLast(({ kind }) => kind === 'call')?.time ?? 0);
+    const playhead = () => inPage(page, (run) => run.playhead());
+    while ((await playhead()) > begins) await page.keyboard.press('ArrowLeft');
+    expect(await playhead()).toBe(begins);
+    expect(await inPage(page, (run) => run.frame().calls.at(-1)?.state)).toBe('open');
+    await page.keyboard.press('l');
+    await page.keyboard.press('Space');
+    await expect(live).toHaveAttribute('data-runs', 'true');
+  });
 });
 
 test.describe('by touch', () => {

@@ -149,39 +149,6 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
   await expect(question).toBeVisible();
 });
 
-test('a lesson on a phone, in Chinese, fits the screen', async ({ browser }) => {
-  const context = await browser.newContext({
-    viewport: { width: 390, height: 844 },
-    hasTouch: true,
-    isMobile: true,
-    locale: 'zh-CN',
-  });
-  const page = await context.newPage();
-  await page.goto('./');
-  await pauseWhenReady(page);
-  await menuButton(page, 'learn').tap();
-  await menuItem(page, 'lessons').tap();
-  await page.getByRole('button', { name: /一次写入，两个阶段/ }).tap();
-  const nextButton = page.getByRole('button', { name: /^(下一步|跳过)$/ });
-  await expect(heading(page, /写入提交后会收到/)).toBeInViewport({ ratio: 1 });
-  await nextButton.tap();
-  const choices = page.getByRole('group', { name: '选项' }).getByRole('button');
-  await expect(choices).toHaveCount(4);
-  for (const target of [...(await choices.all()), nextButton]) {
-    const box = await target.boundingBox();
-    expect(box?.height).toBeGreaterThanOrEqual(44);
-    expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(390);
-  }
-  await choices.first().tap();
-  await expect.poll(() => isPlaying(page)).toBe(true);
-  await nextButton.tap();
-  await expect(page.locator('li[data-verdict="right"]')).toBeInViewport({ ratio: 1 });
-  await nextButton.click(); // a tap this soon would count as a double tap
-  await expect(heading(page, /第一阶段/)).toBeInViewport({ ratio: 1 });
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-  await context.close();
-});
-
 test('a lesson exposes its name, progress and text to screen readers', async ({ page }) => {
   await openUnseeded(page);
   await openPanel(page, 'keys');
@@ -212,4 +179,33 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   // The previous run and panel are back.
   await expect.poll(() => inPage(page, (run) => run.scenario.members)).toBe(5);
   await expect(keys).toBeVisible();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, locale: 'zh-CN' });
+
+  test('a lesson in Chinese fits the screen', async ({ page }) => {
+    await page.goto('./');
+    await pauseWhenReady(page);
+    await menuButton(page, 'learn').tap();
+    await menuItem(page, 'lessons').tap();
+    await page.getByRole('button', { name: /一次写入，两个阶段/ }).tap();
+    const nextButton = page.getByRole('button', { name: /^(下一步|跳过)$/ });
+    await expect(heading(page, /写入提交后会收到/)).toBeInViewport({ ratio: 1 });
+    await nextButton.tap();
+    const choices = page.getByRole('group', { name: '选项' }).getByRole('button');
+    await expect(choices).toHaveCount(4);
+    for (const target of [...(await choices.all()), nextButton]) {
+      const box = await target.boundingBox();
+      expect(box?.height).toBeGreaterThanOrEqual(44);
+      expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(390);
+    }
+    await choices.first().tap();
+    await expect.poll(() => isPlaying(page)).toBe(true);
+    await nextButton.tap();
+    await expect(page.locator('li[data-verdict="right"]')).toBeInViewport({ ratio: 1 });
+    await nextButton.click(); // a tap this soon would count as a double tap
+    await expect(heading(page, /第一阶段/)).toBeInViewport({ ratio: 1 });
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  });
 });

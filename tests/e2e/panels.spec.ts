@@ -1,7 +1,7 @@
 // The panels for keys, watches, leases and a member's log: their shortcuts, their past states, highlighting linked with the log, the
 // stage and the console, and accessibility in each layout.
 import { expect, type Page } from '@playwright/test';
-import { expectAccessible } from './axe.ts';
+import { expectAccessible, expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, advanceUntilAnswered, inPage, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
 import { openPanel, panel, panelButton, phoneTab, pressShortcut } from './navigation.ts';
@@ -181,12 +181,20 @@ test('debug lines of Raft and the server are shown on request', async ({ page })
   await expect(debug.filter({ hasText: 'because it is unreachable' }).first()).toBeAttached();
 });
 
-test('watches and leases show their state, with and without a leader', async ({ page }) => {
+test('each panel is accessible; watches and leases show their state, with and without a leader', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 900 });
   await openPage(page);
   await prompt(page).focus();
   await runLine(page, 'lease grant 60');
   await typeLine(page, 'watch color');
   await advanceBy(page, SECOND);
+  for (const id of ['keys', 'watches', 'leases', 'memberLog'] as const) {
+    await openPanel(page, id);
+    await expect(panel(page, id)).toBeVisible();
+    await expectAccessibleInBothThemes(page, '[data-region="panel"]');
+  }
+  // The rest of the page is the same beside each panel.
+  await expectAccessible(page);
   await openPanel(page, 'watches');
   const watches = panel(page, 'watches');
   await expect(watches.locator('li[data-state="synced"]')).toContainText('color');
@@ -205,26 +213,6 @@ test('watches and leases show their state, with and without a leader', async ({ 
   await expect(watches.locator('[data-empty]')).toHaveCount(0);
 });
 
-for (const [width, theme] of [
-  [1280, 'light'],
-  [1440, 'dark'],
-] as const) {
-  test(`each panel is accessible at ${width}, ${theme}`, async ({ page }) => {
-    await page.setViewportSize({ width, height: 900 });
-    await openPage(page, { theme });
-    await prompt(page).focus();
-    await runLine(page, 'lease grant 60');
-    await typeLine(page, 'watch color');
-    await advanceBy(page, SECOND);
-    for (const id of ['keys', 'watches', 'leases', 'memberLog'] as const) {
-      await openPanel(page, id);
-      await expect(panel(page, id)).toBeVisible();
-      // The rest of the page is the same at both widths and beside each panel.
-      await expectAccessible(page, width === 1280 && id === 'memberLog' ? {} : { within: '[data-region="panel"]' });
-    }
-  });
-}
-
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   test('keys have their own tab, and the other panels share one', async ({ page }) => {
@@ -236,7 +224,7 @@ test.describe('on a phone', () => {
     for (const id of ['leases', 'memberLog', 'watches'] as const) {
       await panelButton(page, id).tap();
       await expect(panel(page, id)).toBeVisible();
-      await expectAccessible(page);
+      await expectAccessible(page, id === 'leases' ? {} : { within: '[data-region="panel"]' });
     }
   });
 });

@@ -7,32 +7,78 @@ import { actionButton, backToLiveButton, endpointButton, newSessionButton, timel
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-test('a tap on a link cuts it, and a tap heals it', async ({ page }) => {
+test('the stage, the tabs and the menu', async ({ page }) => {
   await openPage(page);
-  const link = page.locator('[data-link="1-2"]');
-  await expect(link).toHaveAttribute('data-cut', 'none');
-  // A line's box is thin, so tap its centre.
-  const middle = await link.evaluate((element) => {
-    const box = element.getBoundingClientRect();
-    return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-  });
-  await page.touchscreen.tap(middle.x, middle.y);
-  await advanceBy(page, 1_000);
-  await expect(link).toHaveAttribute('data-cut', 'both');
-  await expect(page.getByText('Cut n1 – n2')).toBeVisible();
-  await page.touchscreen.tap(middle.x, middle.y);
-  await advanceBy(page, 1_000);
-  await expect(link).toHaveAttribute('data-cut', 'none');
-});
 
-test('a tap on the empty stage cancels Partition', async ({ page }) => {
-  await openPage(page);
-  const split = actionButton(page, 'split');
-  await split.tap();
-  await expect(page.getByText('Tap the background to cancel.')).toBeVisible();
-  await page.locator('[data-region="stage"]').tap({ position: { x: 8, y: 8 } });
-  await expect(split).toHaveAttribute('aria-pressed', 'false');
-  expect(await inPage(page, (run) => run.state().waiting)).toEqual([]);
+  await test.step('a tap on the empty stage cancels Partition', async () => {
+    const split = actionButton(page, 'split');
+    await split.tap();
+    await expect(page.getByText('Tap the background to cancel.')).toBeVisible();
+    await page.locator('[data-region="stage"]').tap({ position: { x: 8, y: 8 } });
+    await expect(split).toHaveAttribute('aria-pressed', 'false');
+    expect(await inPage(page, (run) => run.state().waiting)).toEqual([]);
+  });
+
+  await test.step('the first tabs are Cluster, Log and Timeline', async () => {
+    const tabs = page.getByRole('navigation', { name: 'Views' }).getByRole('tab');
+    await expect.poll(async () => (await tabs.allTextContents()).slice(0, 3)).toEqual(['Cluster', 'Log', 'Timeline']);
+    await expect(page.locator('[data-region="stage"]')).toBeVisible();
+    await tabs.nth(1).tap();
+    await expect(page.locator('[data-region="log"]')).toBeVisible();
+    await expect(page.locator('[data-region="stage"]')).toHaveCount(0);
+    await tabs.nth(2).tap();
+    const slider = timeline(page);
+    await expect(slider).toBeVisible();
+    const box = await slider.boundingBox();
+    if (box === null) throw new Error('the timeline has no box');
+    await page.touchscreen.tap(box.x + 60, box.y + box.height / 2);
+    expect(await inPage(page, (run) => run.state().atLive)).toBe(false);
+    // Tapping an event in the list seeks to just before it.
+    await page.getByRole('button', { name: /put name etcd$/ }).tap();
+    expect(await inPage(page, (run) => run.playhead())).toBe(2_999_999);
+    await backToLiveButton(page).tap();
+    await tabs.nth(0).tap();
+    await expect(memberState(page, 1)).toHaveAttribute('data-health', 'up');
+  });
+
+  await test.step('a tap on a link cuts it, and a tap heals it', async () => {
+    const link = page.locator('[data-link="1-2"]');
+    await expect(link).toHaveAttribute('data-cut', 'none');
+    // A line's box is thin, so tap its centre.
+    const middle = await link.evaluate((element) => {
+      const box = element.getBoundingClientRect();
+      return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+    });
+    await page.touchscreen.tap(middle.x, middle.y);
+    await advanceBy(page, 1_000);
+    await expect(link).toHaveAttribute('data-cut', 'both');
+    await expect(page.getByText('Cut n1 – n2')).toBeVisible();
+    await page.touchscreen.tap(middle.x, middle.y);
+    await advanceBy(page, 1_000);
+    await expect(link).toHaveAttribute('data-cut', 'none');
+  });
+
+  await test.step('the ⋯ menu holds language, theme and help', async () => {
+    await page.getByRole('button', { name: 'More' }).tap();
+    const menu = page.getByRole('menu', { name: 'More' });
+    await menu.getByRole('menuitemradio', { name: '中文' }).tap();
+    await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+    await expect(page.getByRole('tab')).toContainText(['集群图']);
+    await page.getByRole('button', { name: '更多' }).tap();
+    await page.getByRole('menuitemradio', { name: 'English' }).tap();
+    await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+    await page.getByRole('button', { name: 'More' }).tap();
+    await page.getByRole('menuitemradio', { name: 'Dark' }).tap();
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+    await page.getByRole('button', { name: 'More' }).tap();
+    await page.getByRole('menuitem', { name: 'Help' }).tap();
+    await expect(page.getByRole('dialog')).toBeVisible();
+    await page.getByRole('dialog').getByRole('button', { name: 'Close' }).tap();
+    await expect(page.getByRole('dialog')).toBeHidden();
+    // The choice survives a reload.
+    await page.reload();
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  });
 });
 
 test('the console fits above the keyboard, with all session tabs and the member menu in reach', async ({ page }) => {
@@ -89,50 +135,4 @@ test('a put, its response and the start of the help are visible above the keyboa
   await inPage(page, (run) => void run.act({ type: 'crash', member: 1 }));
   await advanceBy(page, 10_000);
   await expect(page.getByRole('button', { name: 'Put', exact: true })).toBeInViewport({ ratio: 1 });
-});
-
-test('the first tabs are Cluster, Log and Timeline', async ({ page }) => {
-  await openPage(page);
-  const tabs = page.getByRole('navigation', { name: 'Views' }).getByRole('tab');
-  await expect.poll(async () => (await tabs.allTextContents()).slice(0, 3)).toEqual(['Cluster', 'Log', 'Timeline']);
-  await expect(page.locator('[data-region="stage"]')).toBeVisible();
-  await tabs.nth(1).tap();
-  await expect(page.locator('[data-region="log"]')).toBeVisible();
-  await expect(page.locator('[data-region="stage"]')).toHaveCount(0);
-  await tabs.nth(2).tap();
-  const slider = timeline(page);
-  await expect(slider).toBeVisible();
-  const box = await slider.boundingBox();
-  if (box === null) throw new Error('the timeline has no box');
-  await page.touchscreen.tap(box.x + 60, box.y + box.height / 2);
-  expect(await inPage(page, (run) => run.state().atLive)).toBe(false);
-  // Tapping an event in the list seeks to just before it.
-  await page.getByRole('button', { name: /put name etcd$/ }).tap();
-  expect(await inPage(page, (run) => run.playhead())).toBe(2_999_999);
-  await backToLiveButton(page).tap();
-  await tabs.nth(0).tap();
-  await expect(memberState(page, 1)).toHaveAttribute('data-health', 'up');
-});
-
-test('the ⋯ menu holds language, theme and help', async ({ page }) => {
-  await openPage(page);
-  await page.getByRole('button', { name: 'More' }).tap();
-  const menu = page.getByRole('menu', { name: 'More' });
-  await menu.getByRole('menuitemradio', { name: '中文' }).tap();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await expect(page.getByRole('tab')).toContainText(['集群图']);
-  await page.getByRole('button', { name: '更多' }).tap();
-  await page.getByRole('menuitemradio', { name: 'English' }).tap();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-  await page.getByRole('button', { name: 'More' }).tap();
-  await page.getByRole('menuitemradio', { name: 'Dark' }).tap();
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-  await page.getByRole('button', { name: 'More' }).tap();
-  await page.getByRole('menuitem', { name: 'Help' }).tap();
-  await expect(page.getByRole('dialog')).toBeVisible();
-  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).tap();
-  await expect(page.getByRole('dialog')).toBeHidden();
-  // The choice survives a reload.
-  await page.reload();
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
 });

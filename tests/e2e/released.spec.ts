@@ -6,8 +6,8 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import { type Browser, expect, type Page } from '@playwright/test';
-import { test } from './fixtures.ts';
+import { expect, type Page } from '@playwright/test';
+import { resetTab, test } from './fixtures.ts';
 import { advanceBy, consoleLines, drop, inPage, openPage, pause, ready, SECOND } from './helpers.ts';
 import { leaveLessonButton, openMyRuns, openTimeline } from './navigation.ts';
 
@@ -55,15 +55,13 @@ test.describe('7237d82', () => {
     await expectRun(page, otherBranch);
   }
 
-  /** Opens the page in a browser that has the recorded IndexedDB databases and web storage. */
-  async function openWithStorage(browser: Browser, baseURL: string | undefined, file: string, isSameTab: boolean): Promise<Page> {
+  /** Opens the page with the recorded IndexedDB databases and web storage. */
+  async function openWithStorage(page: Page, file: string, isSameTab: boolean): Promise<void> {
     const { sessionStorage: session, ...stored } = jsonOf(`7237d82/${file}`);
-    const origins = [{ ...stored, origin: new URL(baseURL ?? '').origin }];
-    const page = await browser.newPage({ storageState: { cookies: [], origins } });
-    await page.goto('./THIRD-PARTY-NOTICES.txt');
+    await resetTab(page);
+    await page.context().setStorageState({ cookies: [], origins: [{ ...stored, origin: new URL(page.url()).origin }] });
     if (isSameTab) await page.evaluate((items) => void Object.assign(sessionStorage, items), session);
     await page.goto('./');
-    return page;
   }
 
   test('a link and a run file open with their console', async ({ page }) => {
@@ -76,26 +74,23 @@ test.describe('7237d82', () => {
     await expectConsole(page);
   });
 
-  test('an autosaved run continues with its branches', async ({ browser, baseURL }) => {
-    const page = await openWithStorage(browser, baseURL, 'storage.json', true);
+  test('an autosaved run continues with its branches', async ({ page }) => {
+    await openWithStorage(page, 'storage.json', true);
     await expectBothBranches(page);
-    await page.close();
   });
 
-  test('a saved run opens with its branches', async ({ browser, baseURL }) => {
-    const page = await openWithStorage(browser, baseURL, 'storage.json', false);
+  test('a saved run opens with its branches', async ({ page }) => {
+    await openWithStorage(page, 'storage.json', false);
     await openMyRuns(page);
     await page.getByRole('button', { name: /^Saved 了 \d/ }).click();
     await expectBothBranches(page);
-    await page.close();
   });
 
-  test('a tab that was in a lesson continues it, and returns to the run before it', async ({ browser, baseURL }) => {
-    const page = await openWithStorage(browser, baseURL, 'storage-in-lesson.json', true);
+  test('a tab that was in a lesson continues it, and returns to the run before it', async ({ page }) => {
+    await openWithStorage(page, 'storage-in-lesson.json', true);
     await expect(page.getByRole('region', { name: /^Lesson 2/ })).toBeVisible();
     await leaveLessonButton(page).click();
     await expectBothBranches(page);
-    await page.close();
   });
 });
 

@@ -3,7 +3,7 @@
 // changes nothing.
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { expectAccessible } from './axe.ts';
+import { expectAccessibleInBothThemes } from './axe.ts';
 import { MEMBER_WORKERS, test } from './fixtures.ts';
 import {
   advanceBy,
@@ -129,90 +129,85 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
   });
 });
 
-test('a revision bump needs both options, as in etcdutl, and compacts all earlier revisions', async ({ page }) => {
+test('a dropped snapshot', async ({ page }) => {
   await openPage(page);
   await advanceBy(page, SECOND / 5); // the last example put starts
   await advanceUntilAnswered(page);
   const file = await saveSnapshot(page);
   await prompt(page).press('Escape');
-  await drop(page, 'cluster.db', file);
-  const dialog = page.getByRole('dialog', { name: 'Restore a cluster from cluster.db' });
-  const bump = dialog.getByRole('textbox', { name: 'Bump revision by' });
-  const mark = dialog.getByRole('checkbox', { name: 'Mark earlier revisions as compacted' });
-  const start = dialog.getByRole('button', { name: 'Start the cluster' });
-  const error = dialog.getByRole('status');
-  await expect(error).toBeEmpty();
-  await bump.fill('many');
-  await expect(error).toContainText('parsing "many": invalid syntax');
-  await bump.fill('1000');
-  await expect(error).toHaveText('Error: --mark-compacted required if --revision-bump > 0');
-  for (const theme of ['dark', 'light']) {
-    await page.evaluate((name) => document.documentElement.setAttribute('data-theme', name), theme);
-    await expectAccessible(page, { within: 'dialog' });
-  }
-  await start.click();
-  await expect(bump).toBeFocused();
-  await expect(dialog).toBeVisible();
-  await mark.press('Space');
-  await expect(error).toBeEmpty();
-  await expect(dialog.getByText('--bump-revision=1000')).toContainText('--mark-compacted');
-  await bump.press('Enter');
-  await expect(dialog).toBeHidden();
-  await pauseWhenReady(page);
-  await advanceUntil(page, (run) => run.frame().members.some((member) => member.role === 'leader'));
-  await advanceBy(page, SECOND);
-  expect(await runCommand(page, 'get color -w fields')).toEqual(expect.arrayContaining(['"Revision" : 1008', '"ModRevision" : 5']));
-  expect(await runCommand(page, 'get color --rev=8')).toContain('Error: etcdserver: mvcc: required revision has been compacted');
-  expect(await runCommand(page, 'watch color --rev=900')).toContain(
-    'watch was canceled (etcdserver: mvcc: required revision has been compacted)',
-  );
-  expect(new Set(await hashes(page)).size).toBe(1);
-  // The empty key that marks the bumped revision is not listed.
-  expect(await runCommand(page, 'get "" --from-key --keys-only')).toEqual(['color', '', 'shape', '']);
-  await prompt(page).press('Escape');
-  await expect(page.locator('li[data-key="shape"][data-value="ring"]')).toHaveCount(5);
-  await inPage(page, (run) => run.prove());
-  expect(await inPage(page, (run) => run.state().proof)).toBe('same');
-});
 
-test('an invalid or damaged snapshot is rejected with the position of the error, and the cluster is unchanged', async ({
-  page,
-}) => {
-  await openPage(page);
-  await advanceBy(page, SECOND / 5); // the last example put starts
-  await advanceUntilAnswered(page);
-  const file = await saveSnapshot(page);
-  await prompt(page).press('Escape');
-  const digests = await inPage(page, (run) => run.digests());
-  const damaged = Buffer.from(file);
-  damaged[400] = (damaged[400] ?? 0) ^ 1;
-  const wrong: readonly [string, Buffer, RegExp][] = [
-    ['damaged.db', damaged, new RegExp(`SHA-256 of bytes 1 – ${(file.length - 32).toLocaleString('en')}:`)],
-    ['half.db', file.subarray(0, 700), /Expected size \(bytes 22 – 25\): [\d,]+ bytes\.\s*Actual size: 700 bytes\./],
-    ['photo.png', Buffer.from('\x89PNG\r\n', 'latin1'), /not an etcdscope snapshot/],
-    ['empty.db', Buffer.alloc(0), /The file is empty/],
-  ];
-  for (const [name, content, message] of wrong) {
-    await drop(page, name, content);
-    const dialog = page.getByRole('dialog', { name: `${name} cannot be restored` });
-    await expect(dialog).toContainText(message);
-    await expect(dialog).toContainText('The current cluster is not affected');
-    await page.keyboard.press('Escape');
+  await test.step('an invalid or damaged snapshot is rejected with the position of the error, and the cluster is unchanged', async () => {
+    const digests = await inPage(page, (run) => run.digests());
+    const damaged = Buffer.from(file);
+    damaged[400] = (damaged[400] ?? 0) ^ 1;
+    const wrong: readonly [string, Buffer, RegExp][] = [
+      ['damaged.db', damaged, new RegExp(`SHA-256 of bytes 1 – ${(file.length - 32).toLocaleString('en')}:`)],
+      ['half.db', file.subarray(0, 700), /Expected size \(bytes 22 – 25\): [\d,]+ bytes\.\s*Actual size: 700 bytes\./],
+      ['photo.png', Buffer.from('\x89PNG\r\n', 'latin1'), /not an etcdscope snapshot/],
+      ['empty.db', Buffer.alloc(0), /The file is empty/],
+    ];
+    for (const [name, content, message] of wrong) {
+      await drop(page, name, content);
+      const dialog = page.getByRole('dialog', { name: `${name} cannot be restored` });
+      await expect(dialog).toContainText(message);
+      await expect(dialog).toContainText('The current cluster is not affected');
+      await page.keyboard.press('Escape');
+      await expect(dialog).toBeHidden();
+    }
+    expect(await inPage(page, (run) => run.digests())).toEqual(digests);
+    await runCommand(page, 'put color green');
+
+    // The intact file is accepted when dropped.
+    await prompt(page).press('Escape');
+    await drop(page, 'cluster.db', file);
+    await page
+      .getByRole('dialog', { name: 'Restore a cluster from cluster.db' })
+      .getByRole('button', { name: 'Start the cluster' })
+      .click();
+    await pauseWhenReady(page);
+    await expect(page.getByText('Restored from cluster.db')).toBeVisible();
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await pauseWhenReady(page);
+    expect(await inPage(page, (run) => run.scenario.snapshot === undefined)).toBe(true);
+  });
+
+  await test.step('a revision bump needs both options, as in etcdutl, and compacts all earlier revisions', async () => {
+    await drop(page, 'cluster.db', file);
+    const dialog = page.getByRole('dialog', { name: 'Restore a cluster from cluster.db' });
+    const bump = dialog.getByRole('textbox', { name: 'Bump revision by' });
+    const mark = dialog.getByRole('checkbox', { name: 'Mark earlier revisions as compacted' });
+    const start = dialog.getByRole('button', { name: 'Start the cluster' });
+    const error = dialog.getByRole('status');
+    await expect(error).toBeEmpty();
+    await bump.fill('many');
+    await expect(error).toContainText('parsing "many": invalid syntax');
+    await bump.fill('1000');
+    await expect(error).toHaveText('Error: --mark-compacted required if --revision-bump > 0');
+    await expectAccessibleInBothThemes(page, 'dialog');
+    await start.click();
+    await expect(bump).toBeFocused();
+    await expect(dialog).toBeVisible();
+    await mark.press('Space');
+    await expect(error).toBeEmpty();
+    await expect(dialog.getByText('--bump-revision=1000')).toContainText('--mark-compacted');
+    await bump.press('Enter');
     await expect(dialog).toBeHidden();
-  }
-  expect(await inPage(page, (run) => run.digests())).toEqual(digests);
-  await runCommand(page, 'put color green');
-
-  // The intact file is accepted when dropped.
-  await prompt(page).press('Escape');
-  await drop(page, 'cluster.db', file);
-  await page
-    .getByRole('dialog', { name: 'Restore a cluster from cluster.db' })
-    .getByRole('button', { name: 'Start the cluster' })
-    .click();
-  await pauseWhenReady(page);
-  await expect(page.getByText('Restored from cluster.db')).toBeVisible();
-  await page.getByRole('button', { name: 'Undo' }).click();
-  await pauseWhenReady(page);
-  expect(await inPage(page, (run) => run.scenario.snapshot === undefined)).toBe(true);
+    await pauseWhenReady(page);
+    await advanceUntil(page, (run) => run.frame().members.some((member) => member.role === 'leader'));
+    await advanceBy(page, SECOND);
+    expect(await runCommand(page, 'get color -w fields')).toEqual(
+      expect.arrayContaining(['"Revision" : 1008', '"ModRevision" : 5']),
+    );
+    expect(await runCommand(page, 'get color --rev=8')).toContain('Error: etcdserver: mvcc: required revision has been compacted');
+    expect(await runCommand(page, 'watch color --rev=900')).toContain(
+      'watch was canceled (etcdserver: mvcc: required revision has been compacted)',
+    );
+    expect(new Set(await hashes(page)).size).toBe(1);
+    // The empty key that marks the bumped revision is not listed.
+    expect(await runCommand(page, 'get "" --from-key --keys-only')).toEqual(['color', '', 'shape', '']);
+    await prompt(page).press('Escape');
+    await expect(page.locator('li[data-key="shape"][data-value="ring"]')).toHaveCount(5);
+    await inPage(page, (run) => run.prove());
+    expect(await inPage(page, (run) => run.state().proof)).toBe('same');
+  });
 });

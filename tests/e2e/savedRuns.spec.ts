@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntil, consoleLines, inPage, openPage, ready, runLine, SECOND } from './helpers.ts';
+import { advanceBy, advanceUntil, consoleLines, inPage, openPage, openUnseeded, ready, runLine, SECOND } from './helpers.ts';
 import { openMyRuns, openShare, runNameField, savedRunList } from './navigation.ts';
 
 function stateOf(page: Page): Promise<unknown> {
@@ -44,13 +44,15 @@ test('a run is saved under a name, deleted, undeleted and opened after a reload'
   await expect.poll(() => inPage(page, (run) => run.scenario.seed)).toBe(3);
 });
 
-test('without IndexedDB, a run is saved as a file and opened from it', async ({ page }) => {
+test('without IndexedDB the page says so and works, and a run is saved as a file and opened from it', async ({ page }) => {
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => {
       throw new DOMException('forbidden', 'SecurityError');
     };
   });
-  await openPage(page);
+  await openUnseeded(page);
+  await expect(page.getByRole('status')).toContainText('Browser storage is not available yet');
+  expect(await runLine(page, 'put color blue')).toEqual(['OK']);
   await inPage(page, (run) => run.act({ type: 'crash', member: 2 }));
   await advanceBy(page, SECOND);
   const saved = await stateOf(page);

@@ -1,11 +1,11 @@
 /**
  * Sharing a run by link or file, and restoring it after a reload. Runs are compared by digests of every member's whole state and by
- * their consoles. Over 400 lines, because these tests share their scenes and comparisons.
+ * their consoles.
  */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
-import { MEMBER_WORKERS, test } from './fixtures.ts';
+import { MEMBER_WORKERS, resetBrowser, resetTab, test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -16,10 +16,12 @@ import {
   inPage,
   openUnseeded,
   pause,
+  pauseWhenReady,
   prompt,
   ready,
   runLine,
   SECOND,
+  setInitialSettings,
   typeLine,
 } from './helpers.ts';
 import { linkField, openShare, shareLink, toastUndoButton } from './navigation.ts';
@@ -73,38 +75,9 @@ async function reload(page: Page): Promise<void> {
   await inPage(page, (run) => run.whenIdle());
 }
 
-test('a link opens the same state in another browser, with command history and watch', async ({ page, browser }) => {
+test('a link opens the same state in another browser, with command history and watch, or at the start', async ({ page }) => {
   await openUnseeded(page);
   await buildScene(page);
-  const sent = await summaryOf(page);
-  const link = await shareLink(page);
-
-  const context = await browser.newContext();
-  const other = await context.newPage();
-  await openUnseeded(other, link);
-  expect(await summaryOf(other)).toEqual(sent);
-  expect(sent.islands).toBe(2);
-  expect(new URL(other.url()).hash).toBe('');
-
-  // The second session is still active, and has its history.
-  await prompt(other).press('ArrowUp');
-  await expect(prompt(other)).toHaveValue('put color gold');
-  await prompt(other).fill('');
-  // The watch continues, and the cluster works.
-  await other.getByRole('tab', { name: 'watch color' }).click();
-  await expect.poll(async () => (await consoleLines(other)).map(({ text }) => text)).toContain('gold');
-  await inPage(other, (run) => run.act({ type: 'heal', cause: 'all', links: run.frame().walls.flatMap((wall) => wall.links) }));
-  await other.getByRole('tab').nth(1).click();
-  await advanceUntil(other, (run) => run.frame().islands.length === 1 && run.frame().members.every((m) => m.leader > 0));
-  await runLine(other, 'put color green');
-  await other.getByRole('tab', { name: 'watch color' }).click();
-  await expect.poll(async () => (await consoleLines(other)).map(({ text }) => text)).toContain('green');
-  await context.close();
-});
-
-test('a link can open at the start of its run', async ({ page, browser }) => {
-  await openUnseeded(page);
-  await advanceBy(page, SECOND);
   const sent = await summaryOf(page);
   await openShare(page);
   const field = linkField(page);
@@ -112,31 +85,101 @@ test('a link can open at the start of its run', async ({ page, browser }) => {
   await page.getByRole('checkbox', { name: 'Play from the start' }).check();
   await expect(field).not.toHaveValue(link);
   await expect(page.getByText(/plays this run from the start to \d/)).toBeVisible();
-  const context = await browser.newContext();
-  const other = await context.newPage();
-  await openUnseeded(other, await field.inputValue());
-  expect(await inPage(other, (run) => run.playhead())).toBeLessThan(sent.live);
-  expect(await summaryOf(other)).toEqual(sent);
-  await context.close();
-});
+  const fromStart = await field.inputValue();
 
-test('a reload during a partition keeps the run and the consoles', async ({ page }) => {
-  await openUnseeded(page);
-  await buildScene(page);
-  const before = await summaryOf(page);
-  const lines = await consoleLines(page);
-  await reload(page);
-  expect(await summaryOf(page)).toEqual(before);
-  expect(await consoleLines(page)).toEqual(lines);
-  await expect(page.locator('[data-wall]').first()).toBeVisible();
+  await resetBrowser(page);
+  await openUnseeded(page, link);
+  expect(await summaryOf(page)).toEqual(sent);
+  expect(sent.islands).toBe(2);
+  expect(new URL(page.url()).hash).toBe('');
+
+  // The second session is still active, and has its history.
+  await prompt(page).press('ArrowUp');
+  await expect(prompt(page)).toHaveValue('put color gold');
+  await prompt(page).fill('');
+  // The watch continues, and the cluster works.
   await page.getByRole('tab', { name: 'watch color' }).click();
   await expect.poll(async () => (await consoleLines(page)).map(({ text }) => text)).toContain('gold');
-  // Reload the restored run again, this time before IndexedDB can write.
-  await blockStoreWrites(page, 'etcdscope', 'places');
-  await advanceBy(page, SECOND);
-  const later = await summaryOf(page);
-  await reload(page);
-  expect(await summaryOf(page)).toEqual(later);
+  await inPage(page, (run) => run.act({ type: 'heal', cause: 'all', links: run.frame().walls.flatMap((wall) => wall.links) }));
+  await page.getByRole('tab').nth(1).click();
+  await advanceUntil(page, (run) => run.frame().islands.length === 1 && run.frame().members.every((m) => m.leader > 0));
+  await runLine(page, 'put color green');
+  await page.getByRole('tab', { name: 'watch color' }).click();
+  await expect.poll(async () => (await consoleLines(page)).map(({ text }) => text)).toContain('green');
+
+  await resetBrowser(page);
+  await openUnseeded(page, fromStart);
+  expect(await inPage(page, (run) => run.playhead())).toBeLessThan(sent.live);
+  expect(await summaryOf(page)).toEqual({ ...sent, islands: 1 }); // the playhead is before the partition
+});
+
+test('a partition and its consoles survive reloads and an upgrade of the database', async ({ page }) => {
+  await openUnseeded(page);
+  await buildScene(page);
+
+  await test.step('a reload during a partition keeps the run and the consoles', async () => {
+    const before = await summaryOf(page);
+    const lines = await consoleLines(page);
+    await reload(page);
+    expect(await summaryOf(page)).toEqual(before);
+    expect(await consoleLines(page)).toEqual(lines);
+    await expect(page.locator('[data-wall]').first()).toBeVisible();
+    await page.getByRole('tab', { name: 'watch color' }).click();
+    await expect.poll(async () => (await consoleLines(page)).map(({ text }) => text)).toContain('gold');
+    // Reload the restored run again, this time before IndexedDB can write.
+    await blockStoreWrites(page, 'etcdscope', 'places');
+    await advanceBy(page, SECOND);
+    const later = await summaryOf(page);
+    await reload(page);
+    expect(await summaryOf(page)).toEqual(later);
+  });
+
+  await test.step('version 1 of the database opens in full', async () => {
+    const before = await summaryOf(page);
+    const lines = await consoleLines(page);
+    await page.goto('./run-1.schema.json'); // the same origin, without autosave
+    await page.evaluate(async () => {
+      const done = <T>(request: IDBRequest<T>) =>
+        new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)));
+      const db = await done(indexedDB.open('etcdscope'));
+      const names = ['places', 'scenarios', 'journals', 'sessions'];
+      const look = db.transaction(names);
+      const stores = await Promise.all(
+        names.map(async (name) => {
+          const store = look.objectStore(name);
+          const [keys, values] = await Promise.all([done(store.getAllKeys()), done(store.getAll())]);
+          return { name, keys, values };
+        }),
+      );
+      db.close();
+      // Version 1 stored planned actions in the `places` record, also in the copy in sessionStorage.
+      const toVersion1 = (place: { live: number; examples: object; hasActed?: boolean }) => {
+        const planned = [{ at: place.live + 2_000_000, order: 99, action: { type: 'crash', member: 5 } }];
+        place.examples = { ...place.examples, planned };
+        delete place.hasActed;
+      };
+      for (const place of stores[0]?.values ?? []) toVersion1(place as Parameters<typeof toVersion1>[0]);
+      const tail = JSON.parse(sessionStorage.getItem('etcdscope.tail') ?? '{}') as { place?: Parameters<typeof toVersion1>[0] };
+      if (tail.place !== undefined) toVersion1(tail.place);
+      sessionStorage.setItem('etcdscope.tail', JSON.stringify(tail));
+      await done(indexedDB.deleteDatabase('etcdscope'));
+      const opening = indexedDB.open('etcdscope', 1);
+      opening.addEventListener('upgradeneeded', () => {
+        for (const { name, keys, values } of stores) {
+          const store = opening.result.createObjectStore(name, name === 'places' ? { keyPath: 'tab' } : {});
+          if (name === 'places') store.createIndex('savedAt', 'savedAt');
+          for (const [i, value] of values.entries()) store.put(value, name === 'places' ? undefined : keys[i]);
+        }
+      });
+      (await done(opening)).close();
+    });
+    await page.goto('./');
+    await ready(page);
+    expect(await summaryOf(page)).toEqual(before);
+    expect(await consoleLines(page)).toEqual(lines);
+    expect(Object.keys(await keysByStore(page))).toEqual(expect.arrayContaining(['checkpoints', 'plans']));
+    expect(await inPage(page, (run) => run.planned().map(({ action }) => action.type))).toEqual(['crash']);
+  });
 });
 
 /** The keys of every object store in the autosave database. */
@@ -185,58 +228,7 @@ test('a reload continues from a checkpoint, and the history is rebuilt in the ba
   expect(await inPage(page, (run) => run.frame().members.map(({ health }) => health))).toEqual(['up', 'up', 'up', 'stopped', 'up']);
 });
 
-test('version 1 of the database opens in full', async ({ page }) => {
-  await openUnseeded(page);
-  await buildScene(page);
-  const before = await summaryOf(page);
-  const lines = await consoleLines(page);
-  await page.goto('about:blank');
-  await page.goto('./run-1.schema.json'); // the same origin, without autosave
-  await page.evaluate(async () => {
-    const done = <T>(request: IDBRequest<T>) =>
-      new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)));
-    const db = await done(indexedDB.open('etcdscope'));
-    const names = ['places', 'scenarios', 'journals', 'sessions'];
-    const look = db.transaction(names);
-    const stores = await Promise.all(
-      names.map(async (name) => {
-        const store = look.objectStore(name);
-        const [keys, values] = await Promise.all([done(store.getAllKeys()), done(store.getAll())]);
-        return { name, keys, values };
-      }),
-    );
-    db.close();
-    // Version 1 stored planned actions in the `places` record, also in the copy in sessionStorage.
-    const toVersion1 = (place: { live: number; examples: object; hasActed?: boolean }) => {
-      const planned = [{ at: place.live + 2_000_000, order: 99, action: { type: 'crash', member: 5 } }];
-      place.examples = { ...place.examples, planned };
-      delete place.hasActed;
-    };
-    for (const place of stores[0]?.values ?? []) toVersion1(place as Parameters<typeof toVersion1>[0]);
-    const tail = JSON.parse(sessionStorage.getItem('etcdscope.tail') ?? '{}') as { place?: Parameters<typeof toVersion1>[0] };
-    if (tail.place !== undefined) toVersion1(tail.place);
-    sessionStorage.setItem('etcdscope.tail', JSON.stringify(tail));
-    await done(indexedDB.deleteDatabase('etcdscope'));
-    const opening = indexedDB.open('etcdscope', 1);
-    opening.addEventListener('upgradeneeded', () => {
-      for (const { name, keys, values } of stores) {
-        const store = opening.result.createObjectStore(name, name === 'places' ? { keyPath: 'tab' } : {});
-        if (name === 'places') store.createIndex('savedAt', 'savedAt');
-        for (const [i, value] of values.entries()) store.put(value, name === 'places' ? undefined : keys[i]);
-      }
-    });
-    (await done(opening)).close();
-  });
-  await page.goto('./');
-  await ready(page);
-  await inPage(page, (run) => run.whenIdle());
-  expect(await summaryOf(page)).toEqual(before);
-  expect(await consoleLines(page)).toEqual(lines);
-  expect(Object.keys(await keysByStore(page))).toEqual(expect.arrayContaining(['checkpoints', 'plans']));
-  expect(await inPage(page, (run) => run.planned().map(({ action }) => action.type))).toEqual(['crash']);
-});
-
-test('planned actions happen exactly once across reloads', async ({ page }) => {
+test('planned actions happen exactly once across reloads, and a playing run keeps playing', async ({ page }) => {
   await openUnseeded(page);
   const crashes = [2, 3, 4].map((member, order) => ({
     at: (5 + order) * SECOND,
@@ -253,6 +245,16 @@ test('planned actions happen exactly once across reloads', async ({ page }) => {
     await advanceBy(page, SECOND);
   }
   expect(await inPage(page, (run) => run.journal().map(({ at }) => at))).toEqual(crashes.map(({ at }) => at));
+
+  await inPage(page, (run) => {
+    run.setPace(1);
+    run.play();
+  });
+  await page.waitForFunction(() => (window.etcdscope?.run().live() ?? 0) > 7_700_000);
+  await reload(page);
+  const { live, playing } = await summaryOf(page);
+  expect(playing).toBe(true);
+  expect(live).toBeGreaterThan(7_700_000);
 });
 
 test('after a reload, an unanswered write keeps waiting and a script is interrupted', async ({ page }) => {
@@ -285,67 +287,58 @@ test('after a reload, an unanswered write keeps waiting and a script is interrup
   expect((await consoleLines(page)).filter(({ kind }) => kind === 'exit')).toHaveLength(1);
 });
 
-test('a playing run keeps playing after a reload', async ({ page }) => {
-  await openUnseeded(page);
-  await inPage(page, async (run) => {
-    await run.advanceTo(5_800_000);
-    run.setPace(1);
-    run.play();
-  });
-  await page.waitForFunction(() => (window.etcdscope?.run().live() ?? 0) > 6_000_000);
-  await reload(page);
-  const { live, playing } = await summaryOf(page);
-  expect(playing).toBe(true);
-  expect(live).toBeGreaterThan(6_000_000);
+// a11y.spec.ts opens the English dialog.
+test('a damaged link is rejected, and the page opens as usual', async ({ page }) => {
+  await setInitialSettings(page, { language: 'zh', visits: 9 });
+  await page.goto('./#run=1nothing');
+  await page.getByRole('dialog', { name: '无法打开此链接' }).getByRole('button', { name: '关闭' }).click();
+  await pauseWhenReady(page);
+  expect((await summaryOf(page)).live).toBeGreaterThanOrEqual(4_100_000);
+  expect(new URL(page.url()).hash).toBe('');
 });
 
-for (const [language, labels] of [
-  ['en', ['This link cannot be opened', 'Close']],
-  ['zh', ['无法打开此链接', '关闭']],
-] as const) {
-  test(`a damaged link is rejected, and the page opens as usual: ${language}`, async ({ page }) => {
-    await page.addInitScript((language) => {
-      localStorage.setItem('etcdscope.settings', JSON.stringify({ theme: 'light', language, visits: 9, chipsDone: [] }));
-    }, language);
-    await page.goto('./#run=1nothing');
-    const dialog = page.getByRole('dialog', { name: labels[0] });
-    await expect(dialog).toBeVisible();
-    await dialog.getByRole('button', { name: labels[1] }).click();
+test('a link or file replaces the run of a tab, with Undo', async ({ page }) => {
+  await openUnseeded(page);
+
+  await test.step('opening a link in the address bar of an open page can be undone', async () => {
+    await advanceBy(page, 2 * SECOND);
+    const link = await shareLink(page);
+    await advanceBy(page, SECOND);
+    const later = await summaryOf(page);
+    await page.evaluate((hash) => {
+      window.location.hash = hash;
+    }, new URL(link).hash);
+    await expect(page.getByRole('status')).toContainText('Opened a run');
     await ready(page);
-    await pause(page);
-    expect((await summaryOf(page)).live).toBeGreaterThanOrEqual(4_100_000);
-    expect(new URL(page.url()).hash).toBe('');
+    expect((await summaryOf(page)).live).toBe(later.live - SECOND);
+    await toastUndoButton(page).click();
+    expect(await summaryOf(page)).toEqual(later);
   });
-}
 
-test('opening a link in the address bar of an open page can be undone', async ({ page }) => {
-  await openUnseeded(page);
-  await advanceBy(page, 2 * SECOND);
-  const link = await shareLink(page);
-  await advanceBy(page, SECOND);
-  const later = await summaryOf(page);
-  await page.evaluate((hash) => {
-    window.location.hash = hash;
-  }, new URL(link).hash);
-  await expect(page.getByRole('status')).toContainText('Opened a run');
-  await ready(page);
-  expect((await summaryOf(page)).live).toBe(later.live - SECOND);
-  await toastUndoButton(page).click();
-  expect(await summaryOf(page)).toEqual(later);
-});
+  await test.step('a link opened in a tab that had a run keeps that run for Undo', async () => {
+    const own = await summaryOf(page);
+    await page.goto('about:blank');
+    await page.goto(preparedLink());
+    await expect(page.getByRole('status')).toContainText('Opened a run');
+    await ready(page);
+    expect(await inPage(page, (run) => [run.live(), run.scenario.members])).toEqual([6_000_000, 3]);
+    await toastUndoButton(page).click();
+    await ready(page);
+    expect(await summaryOf(page)).toEqual(own);
+  });
 
-test('a link opened in a tab that had a run keeps that run for Undo', async ({ page }) => {
-  await openUnseeded(page);
-  await advanceBy(page, 3 * SECOND);
-  const own = await summaryOf(page);
-  await page.goto('about:blank');
-  await page.goto(preparedLink());
-  await expect(page.getByRole('status')).toContainText('Opened a run');
-  await ready(page);
-  expect(await inPage(page, (run) => [run.live(), run.scenario.members])).toEqual([6_000_000, 3]);
-  await toastUndoButton(page).click();
-  await ready(page);
-  expect(await summaryOf(page)).toEqual(own);
+  await test.step('opening a long run shows progress, and can be cancelled', async () => {
+    const before = await summaryOf(page);
+    const hours = { format: 'etcdscope run 1', place: { at: 20_000 } };
+    await drop(page, 'long.json', Buffer.from(JSON.stringify(hours)));
+    const progress = page.getByRole('progressbar', { name: 'Replaying the run to its saved position' });
+    await expect(progress).toBeVisible();
+    await page.getByRole('button', { name: 'Cancel' }).click();
+    await expect(progress).toBeHidden();
+    expect(await summaryOf(page)).toEqual(before);
+    await toastUndoButton(page).click();
+    await expect(progress).toBeVisible();
+  });
 });
 
 test('a file saved in the past opens with the later history, and a damaged one is rejected with its line', async ({ page }) => {
@@ -372,20 +365,6 @@ test('a file saved in the past opens with the later history, and a damaged one i
   expect(await summaryOf(page)).toEqual(sent);
 });
 
-test('opening a long run shows progress, and can be cancelled', async ({ page }) => {
-  await openUnseeded(page);
-  const before = await summaryOf(page);
-  const hours = { format: 'etcdscope run 1', place: { at: 20_000 } };
-  await drop(page, 'long.json', Buffer.from(JSON.stringify(hours)));
-  const progress = page.getByRole('progressbar', { name: 'Replaying the run to its saved position' });
-  await expect(progress).toBeVisible();
-  await page.getByRole('button', { name: 'Cancel' }).click();
-  await expect(progress).toBeHidden();
-  expect(await summaryOf(page)).toEqual(before);
-  await toastUndoButton(page).click();
-  await expect(progress).toBeVisible();
-});
-
 test('each tab autosaves its own run, also if it is a duplicate', async ({ page, context }) => {
   await openUnseeded(page);
   await advanceBy(page, 2 * SECOND);
@@ -401,19 +380,7 @@ test('each tab autosaves its own run, also if it is a duplicate', async ({ page,
   await reload(page);
   expect(await summaryOf(page)).toEqual(first);
   expect(await summaryOf(second)).toEqual(other);
-  const third = await context.newPage();
-  await openUnseeded(third);
-  expect((await summaryOf(third)).live).toBeLessThan(first.live);
-});
-
-test('without IndexedDB the page says so, and works', async ({ page }) => {
-  await page.addInitScript(() => {
-    IDBFactory.prototype.open = () => {
-      throw new DOMException('forbidden', 'SecurityError');
-    };
-  });
-  await openUnseeded(page);
-  await expect(page.getByRole('status')).toContainText('Browser storage is not available yet');
-  await advanceUntilAnswered(page);
-  await runLine(page, 'put color blue');
+  await resetTab(second);
+  await openUnseeded(second);
+  expect((await summaryOf(second)).live, 'a new tab starts a new run').toBeLessThan(first.live);
 });

@@ -33,16 +33,66 @@ while true; do
 done
 `;
 
-test('a tutorial is pasted with its prompts and output', async ({ page }) => {
+test('pasted and typed scripts', async ({ page }) => {
   await openPage(page);
   await advanceUntilAnswered(page);
-  const tutorial = readFileSync(new URL('../shell/testdata/tutorial.txt', import.meta.url), 'utf8');
-  await paste(page, tutorial);
-  await waitForLine(page, '{...job2}');
-  const shown = (await consoleLines(page))
-    .filter(({ kind }) => kind !== 'hint')
-    .map(({ text }) => text.replace(/^n1 \$ /, 'root@ubuntu:/opt/etcd# ').trimEnd());
-  expect(shown).toEqual(tutorial.trimEnd().split('\n'));
+
+  await test.step('a tutorial is pasted with its prompts and output', async () => {
+    const tutorial = readFileSync(new URL('../shell/testdata/tutorial.txt', import.meta.url), 'utf8');
+    await paste(page, tutorial);
+    await waitForLine(page, '{...job2}');
+    const shown = (await consoleLines(page))
+      .filter(({ kind }) => kind !== 'hint')
+      .map(({ text }) => text.replace(/^n1 \$ /, 'root@ubuntu:/opt/etcd# ').trimEnd());
+    expect(shown).toEqual(tutorial.trimEnd().split('\n'));
+  });
+
+  await test.step('a command of several lines can be discarded, and is one entry in the history', async () => {
+    await prompt(page).press('Control+l');
+    const log = page.getByRole('log');
+    for (const line of ['for i in 1 2; do', 'put k$i "turn', '$i"']) await typeLine(page, line);
+    await expect(prompt(page)).toHaveAccessibleDescription('for i in 1 2; do put k$i "turn $i"');
+    await expect(prompt(page)).toHaveAttribute('placeholder', 'The command continues on this line.');
+    await typeLine(page, "put it's");
+    await expect(prompt(page)).toHaveAttribute('placeholder', "Type the closing ' to end the string.");
+    await page.getByRole('button', { name: 'Discard the command (Ctrl-C)' }).click();
+    await expect(log.getByText('for i in 1 2; do')).toHaveCount(0);
+    await expect(prompt(page)).toBeFocused();
+    for (const line of ['for i in 1 2; do', 'put k$i "turn $i"', 'done']) await typeLine(page, line);
+    await waitForLine(page, 'OK');
+    await expect(prompt(page)).not.toHaveAttribute('data-waiting', /./);
+    expect((await consoleLines(page)).map(({ text }) => text)).toEqual([
+      'n1 $ for i in 1 2; do\nput k$i "turn $i"\ndone',
+      'OK',
+      'OK',
+    ]);
+    await prompt(page).press('ArrowUp');
+    await expect(prompt(page)).toHaveValue('for i in 1 2; do⏎put k$i "turn $i"⏎done');
+    await prompt(page).fill('');
+  });
+
+  await test.step('a background watch prints events while other commands run', async () => {
+    await prompt(page).press('Control+l');
+    await paste(page, 'etcdctl watch beside | grep -v PUT &\nsleep 0.2\netcdctl put beside 1\n');
+    await waitForLine(page, '1');
+    // The job continues while the prompt is free.
+    await expect(prompt(page)).not.toHaveAttribute('data-waiting', /./);
+    await typeLine(page, 'put beside 2');
+    await waitForLine(page, '2');
+    await typeLine(page, 'kill %1');
+    await waitForLine(page, '[1]+  Terminated              etcdctl watch beside | grep -v PUT');
+  });
+
+  await test.step('during a slow script, the page points to the speed menu', async () => {
+    await prompt(page).press('Control+l');
+    await paste(page, 'for i in 1 2 3 4 5 6 7 8 9; do put k $i; done\nput k end\n');
+    const notice = page.getByRole('status').filter({ hasText: 'use the “Speed” menu beside the clock (now “Auto”).' });
+    await expect(notice).toHaveCount(0);
+    await playButton(page).click();
+    await expect(notice).toBeVisible();
+    await prompt(page).press('Control+c');
+    await expect(notice).toHaveCount(0);
+  });
 });
 
 test('a loop prints as it runs, Ctrl-C stops it, and the CSP is not violated', async ({ page }) => {
@@ -75,53 +125,4 @@ test('a loop prints as it runs, Ctrl-C stops it, and the CSP is not violated', a
   await prompt(page).press('ArrowUp');
   await prompt(page).press('Enter');
   await waitForLine(page, 'turn 6');
-});
-
-test('a command of several lines can be discarded, and is one entry in the history', async ({ page }) => {
-  await openPage(page);
-  await advanceUntilAnswered(page);
-  const log = page.getByRole('log');
-  for (const line of ['for i in 1 2; do', 'put k$i "turn', '$i"']) await typeLine(page, line);
-  await expect(prompt(page)).toHaveAccessibleDescription('for i in 1 2; do put k$i "turn $i"');
-  await expect(prompt(page)).toHaveAttribute('placeholder', 'The command continues on this line.');
-  await typeLine(page, "put it's");
-  await expect(prompt(page)).toHaveAttribute('placeholder', "Type the closing ' to end the string.");
-  await page.getByRole('button', { name: 'Discard the command (Ctrl-C)' }).click();
-  await expect(log.getByText('for i in 1 2; do')).toHaveCount(0);
-  await expect(prompt(page)).toBeFocused();
-  for (const line of ['for i in 1 2; do', 'put k$i "turn $i"', 'done']) await typeLine(page, line);
-  await waitForLine(page, 'OK');
-  await expect(prompt(page)).not.toHaveAttribute('data-waiting', /./);
-  expect((await consoleLines(page)).map(({ text }) => text)).toEqual([
-    'n1 $ for i in 1 2; do\nput k$i "turn $i"\ndone',
-    'OK',
-    'OK',
-  ]);
-  await prompt(page).press('ArrowUp');
-  await expect(prompt(page)).toHaveValue('for i in 1 2; do⏎put k$i "turn $i"⏎done');
-});
-
-test('during a slow script, the page points to the speed menu', async ({ page }) => {
-  await openPage(page);
-  await advanceUntilAnswered(page);
-  await paste(page, 'for i in 1 2 3 4 5 6 7 8 9; do put k $i; done\nput k end\n');
-  const notice = page.getByRole('status').filter({ hasText: 'use the “Speed” menu beside the clock (now “Auto”).' });
-  await expect(notice).toHaveCount(0);
-  await playButton(page).click();
-  await expect(notice).toBeVisible();
-  await prompt(page).press('Control+c');
-  await expect(notice).toHaveCount(0);
-});
-
-test('a background watch prints events while other commands run', async ({ page }) => {
-  await openPage(page);
-  await advanceUntilAnswered(page);
-  await paste(page, 'etcdctl watch beside | grep -v PUT &\nsleep 0.2\netcdctl put beside 1\n');
-  await waitForLine(page, '1');
-  // The job continues while the prompt is free.
-  await expect(prompt(page)).not.toHaveAttribute('data-waiting', /./);
-  await typeLine(page, 'put beside 2');
-  await waitForLine(page, '2');
-  await typeLine(page, 'kill %1');
-  await waitForLine(page, '[1]+  Terminated              etcdctl watch beside | grep -v PUT');
 });

@@ -1,4 +1,5 @@
-// The tutorial's etcdctl session, typed into the console, gives etcdctl's exact output, also with seeded random keys and values.
+// The tutorial's etcdctl session, typed into the console, gives etcdctl's exact output. Its keys and values are drawn from a seed;
+// shell.spec.ts pastes the tutorial's own.
 import { expect, type Page } from '@playwright/test';
 import { below, createPrng } from '../../src/base/index.ts';
 import { test } from './fixtures.ts';
@@ -14,21 +15,7 @@ interface Session {
   readonly changed: string;
 }
 
-const TUTORIAL: Session = {
-  name: 'name',
-  value: 'etcd',
-  folder: '/cron/jobs/',
-  jobs: ['job1', 'job2'],
-  values: ['{...job1}', '{...job2}'],
-  changed: '{111}',
-};
-
-test("the tutorial's session", async ({ page }) => {
-  await openPage(page);
-  await playSession(page, TUTORIAL);
-});
-
-test('the same session with keys and values drawn from a seed', async ({ page }) => {
+test('the tutorial’s session with keys and values drawn from a seed', async ({ page }) => {
   const session = drawSession(20_260_917);
   test.info().annotations.push({ type: 'session', description: JSON.stringify(session) });
   await openPage(page, { seed: 7 });
