@@ -52,7 +52,9 @@ export function unescapeBytes(piped: Bytes): Bytes {
 /** Builds a string from character codes or bytes. */
 export function join(codes: Uint8Array | Uint16Array): string {
   const parts: string[] = [];
-  for (let at = 0; at < codes.length; at += 8192) parts.push(String.fromCharCode(...codes.subarray(at, at + 8192)));
+  // Spreading a typed array goes through its iterator, which is several times slower.
+  for (let at = 0; at < codes.length; at += 8192)
+    parts.push(Reflect.apply(String.fromCharCode, undefined, codes.subarray(at, at + 8192)));
   return parts.join('');
 }
 

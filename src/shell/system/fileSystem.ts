@@ -174,7 +174,9 @@ export async function saveBytes(files: IFileSystem, folder: string, path: string
 }
 
 export function toBuffer(data: Bytes): Uint8Array {
-  return Uint8Array.from(data, (byte) => byte.charCodeAt(0));
+  const buffer = new Uint8Array(data.length);
+  for (let at = 0; at < data.length; at++) buffer[at] = data.charCodeAt(at);
+  return buffer;
 }
 
 let temporaryFiles = 0;
