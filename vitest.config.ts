@@ -48,7 +48,17 @@ export default defineConfig({
           testTimeout: scaled(120_000),
         },
       },
-      { test: { ...COMMON, name: 'mocks', include: WITH_MOCKS, testTimeout: scaled(120_000) } },
+      {
+        test: {
+          ...COMMON,
+          name: 'mocks',
+          include: WITH_MOCKS,
+          testTimeout: scaled(120_000),
+          // Node imports the engine, which is several times slower in the module runner.
+          execArgv: NATIVE.execArgv,
+          server: { deps: { external: [/\/src\/(base|engine)\//] } },
+        },
+      },
       {
         test: {
           ...NATIVE,

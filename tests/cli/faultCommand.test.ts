@@ -1,4 +1,8 @@
-/** `fault LINE` at a prompt, with a simulated cluster and the real shell. */
+/**
+ * `fault LINE` at a prompt, with a simulated cluster and the real shell.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { utf8Decode } from '../../src/base/index.ts';
 import { Terminal } from '../../src/cli/shell/terminal.ts';

@@ -1,4 +1,8 @@
-/** The hints that accompany etcdctl's output at the prompt. They never change the output itself. */
+/**
+ * The hints that accompany etcdctl's output at the prompt. They never change the output itself.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { utf8Decode } from '../../src/base/index.ts';
 import { Terminal } from '../../src/cli/shell/terminal.ts';
@@ -26,7 +30,7 @@ function openPrompt(members = 1) {
   };
 }
 
-test('common address forms reach a member, in etcdctl and curl', { tags: 'long' }, async () => {
+test('common address forms reach a member, in etcdctl and curl', async () => {
   const enter = openPrompt(3);
   await enter('put k v');
   for (const address of [
@@ -50,7 +54,7 @@ test('common address forms reach a member, in etcdctl and curl', { tags: 'long' 
   expect((await enter('--endpoints=localhost:2379 --command-timeout=1us put k v')).err).toContain('/localhost:2379"');
 });
 
-test('large values: a pipe is limited by the request size, an argument by the system limit', { tags: 'long' }, async () => {
+test('large values: a pipe is limited by the request size, an argument by the system limit', async () => {
   const enter = openPrompt();
   const limit = (await enter("head -c 2000000 /dev/zero | tr '\\0' x | etcdctl put big")).err;
   expect(limit).toContain('etcdserver: request is too large');
@@ -84,7 +88,7 @@ test('an empty result gets a hint about the query', async () => {
   expect((await enter('get a z --keys-only')).hint).toBe('');
 });
 
-test('programs and files of a real machine get a hint to their equivalent', { tags: 'long' }, async () => {
+test('programs and files of a real machine get a hint to their equivalent', async () => {
   const enter = openPrompt();
   for (const [line, err, hint] of [
     ['./etcd --name infra0', 'bash: ./etcd: No such file or directory\n', /already running.*Running:.*Server log/],
@@ -205,7 +209,7 @@ test('etcdutl reads what snapshot save wrote', async () => {
   expect((await enter('echo x > x.db; etcdutl snapshot status x.db')).err).toBe('Error: invalid database\n');
 });
 
-test('a file is saved at its path, or the missing directory is named', { tags: 'long' }, async () => {
+test('a file is saved at its path, or the missing directory is named', async () => {
   const paths = [
     '~/a.db',
     '$PWD/b.db',

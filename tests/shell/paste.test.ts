@@ -1,6 +1,8 @@
 /**
  * Pastes from tutorials, issues and scripts, at the prompt of a simulated cluster. Each case checks the output or the final
  * contents of the store. A refused paste leaves the store unchanged, wherever its error is.
+ *
+ * @module-tag long
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -13,7 +15,7 @@ async function printed(text: string, members = 1): Promise<string> {
 }
 
 describe('a session copied from a terminal', () => {
-  test('a tutorial runs as it is printed', { tags: 'long' }, async () => {
+  test('a tutorial runs as it is printed', async () => {
     const prompt = openPrompt();
     const entered = await prompt.paste(readTutorial());
     expect(entered.map(({ line }) => line)).toEqual([
@@ -201,7 +203,7 @@ describe('a shell', () => {
     expect(await printed(text)).toBe(name.startsWith('$?') ? '1\n1\n0\n' : out);
   });
 
-  test('an alias persists between lines until it is removed', { tags: 'long' }, async () => {
+  test('an alias persists between lines until it is removed', async () => {
     const prompt = openPrompt();
     await prompt.paste("alias ctl='etcdctl --endpoints=http://127.0.0.1:2379' nothing");
     expect(await prompt.paste('ctl put a 1')).toMatchObject([{ out: 'OK\n', exit: 0 }]);
@@ -224,7 +226,7 @@ describe('a shell', () => {
 });
 
 describe('virtual time', () => {
-  test('sleep, date, time and timeout', { tags: 'long' }, async () => {
+  test('sleep, date, time and timeout', async () => {
     const prompt = openPrompt();
     const began = prompt.terminal.now();
     const [loop] = await prompt.paste('for i in 1 2 3; do date +%s; sleep 10; done', 60);
@@ -243,7 +245,7 @@ describe('virtual time', () => {
     ['a loop that always asks', 'while [ 1 ]; do put k 1 || break; done', 0.3],
     ['a watch inside', 'put a 1; watch k', 0.3],
     ['a watch into a file', 'watch k > f', 0.3],
-  ])('Ctrl-C ends %s, and what was behind it does not run', { tags: 'long' }, async (_, text, seconds) => {
+  ])('Ctrl-C ends %s, and what was behind it does not run', async (_, text, seconds) => {
     const prompt = openPrompt();
     const began = prompt.terminal.now();
     const entered = await prompt.paste(`${text}\nput after 1`, 0.2);
@@ -379,7 +381,7 @@ describe('refused pastes', () => {
     expect(await prompt.store()).toEqual({});
   });
 
-  test('nothing runs, wherever the error is', { tags: 'long' }, async () => {
+  test('nothing runs, wherever the error is', async () => {
     const good = [
       'put a 1',
       'etcdctl put b 2',

@@ -1,4 +1,8 @@
-/** Line-by-line input: incomplete commands are buffered, and become one history entry. */
+/**
+ * Line-by-line input: incomplete commands are buffered, and become one history entry.
+ *
+ * @module-tag long
+ */
 import { describe, expect, test } from 'vitest';
 import { completeLine, historyOf } from '../../src/cli/shell/repl.ts';
 import { decodeNewlines, withMultilineInput } from '../../src/console/index.ts';
@@ -125,7 +129,7 @@ test('the up arrow recalls whole entries, without the input of commands', async 
   expect(decodeNewlines(kept.at(-1) ?? '')).toBe('for i in 1 2; do\nput k$i $i\ndone');
 });
 
-test('every incomplete construct prompts for another line', { tags: 'long' }, async () => {
+test('every incomplete construct prompts for another line', async () => {
   const { shell } = openTyping();
   const parts = [
     'for i in 1',

@@ -1,4 +1,8 @@
-/** Values produced by programs: a missing program refuses the whole paste, and random numbers and the clock are reproducible. */
+/**
+ * Values produced by programs: a missing program refuses the whole paste, and random numbers and the clock are reproducible.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { openPrompt } from './support.ts';
 
@@ -67,7 +71,7 @@ test('a script file with a missing program is refused too', async () => {
   expect(await prompt.store()).toEqual({});
 });
 
-test('functions defined in the paste and commands with a fallback are not missing', { tags: 'long' }, async () => {
+test('functions defined in the paste and commands with a fallback are not missing', async () => {
   const prompt = openPrompt();
   await prompt.paste(
     `make() { echo 5; }\nput a $(make)\nput b $(nosuch || echo 3)\nPOD=$(kubectl get pods -o name)\nkubectl exec $POD -- etcdctl put c 1\nnosuch\nput d 1`,
@@ -75,7 +79,7 @@ test('functions defined in the paste and commands with a fallback are not missin
   expect(await prompt.store()).toEqual({ a: '5', b: '3', c: '1', d: '1' });
 });
 
-test('random values differ between calls and repeat in the same run', { tags: 'long' }, async () => {
+test('random values differ between calls and repeat in the same run', async () => {
   const script = [
     'for i in 1 2 3; do put q/$(uuidgen) $(openssl rand -hex 8); done',
     'put r/$RANDOM$RANDOM $((RANDOM % 100 + 1000))$(shuf -i 1-100000 -n 1)',
@@ -99,13 +103,13 @@ test('random values differ between calls and repeat in the same run', { tags: 'l
 test.each([
   ['around a command', `add() { flock f bash -c 'put n $(( $(get n --print-value-only) + 1 ))'; }`],
   ['on an open file', `add() { ( flock 200; n=$(get n --print-value-only); sleep 0.1; put n $((n + 1)) ) 200>f; }`],
-])('jobs that count under a lock lose nothing: %s', { tags: 'long' }, async (_, add) => {
+])('jobs that count under a lock lose nothing: %s', async (_, add) => {
   const prompt = openPrompt();
   await prompt.paste(`put n 0\n${add}\nfor i in 1 2 3; do add & done; wait`);
   expect(await prompt.store()).toEqual({ n: '3' });
 });
 
-test('flock waits up to its timeout, and a lock is released when its job ends', { tags: 'long' }, async () => {
+test('flock waits up to its timeout, and a lock is released when its job ends', async () => {
   const prompt = openPrompt();
   await prompt.paste('( flock 9; sleep 9 ) 9>f &');
   const [late] = await prompt.paste('flock -w 1 f echo no; echo $?; flock -nE 7 f true; echo $?');

@@ -1,4 +1,8 @@
-/** Slow and stalled disks, and wrong clocks. The expected behaviour is that of etcd 3.6.14's raft.go, lessor and prober. */
+/**
+ * Slow and stalled disks, and wrong clocks. The expected behaviour is that of etcd 3.6.14's raft.go, lessor and prober.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { below, createPrng, pick, toId64 } from '../../src/base/index.ts';
 import {

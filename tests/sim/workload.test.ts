@@ -1,4 +1,8 @@
-/** The background workload in the simulation: its requests, its determinism, the checkers and the event log. */
+/**
+ * The background workload in the simulation: its requests, its determinism, the checkers and the event log.
+ *
+ * @module-tag long
+ */
 import { expect, it } from 'vitest';
 import { below, createPrng } from '../../src/base/index.ts';
 import { runExperiment } from '../../src/cli/sim/executePlan.ts';

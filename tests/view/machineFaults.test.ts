@@ -1,4 +1,8 @@
-/** What the page says and does during disk and clock faults. n1 leads the five members. */
+/**
+ * What the page says and does during disk and clock faults. n1 leads the five members.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { ENGLISH, formatAction } from '../../src/i18n/index.ts';
 import {

@@ -1,4 +1,8 @@
-/** The faults of messages: their effect on a run, and what the frame, the sequence model and the explanations say about it. */
+/**
+ * The faults of messages: their effect on a run, and what the frame, the sequence model and the explanations say about it.
+ *
+ * @module-tag long
+ */
 import { expect, it } from 'vitest';
 import { createPrng, pick } from '../../src/base/index.ts';
 import { ENGLISH, formatEvent } from '../../src/i18n/index.ts';

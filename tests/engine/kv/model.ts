@@ -64,7 +64,7 @@ export function addChange(model: Model, change: ModelChange): void {
 /** The pairs of a range at a revision, by key. */
 export function modelPairs(model: Model, keys: KeyRange, revision: number): KeyValue[] {
   const inside = keys.rangeEnd === '' ? [keys.key] : [...model.byKey.keys()].filter((key) => isInside(keys, key)).sort();
-  return inside.flatMap((key) => modelGet(model, key, revision) ?? []);
+  return inside.map((key) => modelGet(model, key, revision)).filter((pair) => pair !== undefined);
 }
 
 /** Filter, sort, limit, in this order (etcd-io/etcd:server/etcdserver/txn/range.go). `current` may include an open write. */

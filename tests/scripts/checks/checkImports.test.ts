@@ -1,4 +1,8 @@
-// Plants one violation after another in a small tree and asserts that the import check names file, line and reason.
+/**
+ * Plants one violation after another in a small tree and asserts that the import check names file, line and reason.
+ *
+ * @module-tag long
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';

@@ -19,57 +19,62 @@ beforeAll(() => {
 
 afterAll(() => rmSync(root, { recursive: true }));
 
-/** The error codes that one generated file produces. */
-function errors(project: string, file: string, text: string): string[] {
-  mkdirSync(dirname(join(root, file)), { recursive: true });
-  writeFileSync(join(root, file), text);
+/** A generated file: its folder in `src`, its text, and the codes of the errors that it must cause. */
+type Case = readonly [folder: string, text: string, ...errors: unknown[]];
+
+/** Compiles all cases at once, because starting the compiler is the main cost. */
+function expectErrors(project: string, cases: readonly Case[]): void {
+  for (const [i, [folder, text]] of cases.entries()) {
+    mkdirSync(join(root, 'src', folder), { recursive: true });
+    writeFileSync(join(root, 'src', folder, `planted${i}.ts`), `${text}\n`);
+  }
   const { code, output } = typecheck(root, project);
-  rmSync(join(root, file));
-  const found = [...output.matchAll(/error (TS\d+)/g)].map((match) => String(match[1]));
-  expect(code === 0).toBe(found.length === 0);
-  return found;
+  rmSync(join(root, 'src'), { recursive: true });
+  const errorsOf = (i: number) =>
+    [...output.matchAll(new RegExp(`planted${i}\\.ts.*?error (TS\\d+)`, 'g'))].map(([, error]) => error);
+  expect(cases.map(([folder, text], i) => [folder, text, ...errorsOf(i)])).toEqual(cases);
+  expect(code).not.toBe(0);
 }
 
-const CANNOT_FIND_NAME = /^TS2(304|552|580|584|591)$/;
+const CANNOT_FIND_NAME = expect.stringMatching(/^TS2(304|552|580|584|591)$/);
+const PLATFORM_CALLS = [
+  'setTimeout(() => undefined, 1);',
+  'console.log(1);',
+  'window.close();',
+  'process.exit();',
+  'new TextEncoder();',
+];
 
-it.each(['setTimeout(() => undefined, 1);', 'console.log(1);', 'window.close();', 'process.exit();', 'new TextEncoder();'])(
-  'refuses %s in every pure layer',
-  (statement) => {
-    for (const folder of ['engine/raft', 'lessons']) {
-      expect(errors('tsconfig.pure.json', `src/${folder}/planted.ts`, `${statement}\n`)).toEqual([
-        expect.stringMatching(CANNOT_FIND_NAME),
-      ]);
-    }
-  },
-);
+it('lets a pure layer use the language, but neither browser APIs nor Node', () => {
+  expectErrors('tsconfig.pure.json', [
+    ['engine/raft', 'export const x = new Map<string, number>().size;'],
+    ...['engine/raft', 'lessons'].flatMap((folder) => PLATFORM_CALLS.map((call): Case => [folder, call, CANNOT_FIND_NAME])),
+  ]);
+});
 
-it('lets a pure layer use the language', () => {
-  expect(errors('tsconfig.pure.json', 'src/engine/raft/planted.ts', 'export const x = new Map<string, number>().size;\n')).toEqual(
-    [],
+it('lets ui, workers and live use browser APIs but not Node', () => {
+  expectErrors(
+    'tsconfig.dom.json',
+    ['ui', 'workers', 'live'].flatMap((folder): Case[] => [
+      [folder, 'window.setTimeout(() => undefined, 1);'],
+      [folder, 'process.exit();', CANNOT_FIND_NAME],
+    ]),
   );
 });
 
-it.each(['ui', 'workers', 'live'])('lets %s use browser APIs but not Node', (folder) => {
-  expect(errors('tsconfig.dom.json', `src/${folder}/planted.ts`, 'window.setTimeout(() => undefined, 1);\n')).toEqual([]);
-  expect(errors('tsconfig.dom.json', `src/${folder}/planted.ts`, 'process.exit();\n')).toEqual([
-    expect.stringMatching(CANNOT_FIND_NAME),
-  ]);
-});
-
 it('lets cli use Node but not browser APIs', () => {
-  expect(errors('tsconfig.cli.json', 'src/cli/planted.ts', 'process.stdout.write("");\n')).toEqual([]);
-  expect(errors('tsconfig.cli.json', 'src/cli/planted.ts', 'document.title = "";\n')).toEqual([
-    expect.stringMatching(CANNOT_FIND_NAME),
+  expectErrors('tsconfig.cli.json', [
+    ['cli', 'process.stdout.write("");'],
+    ['cli', 'document.title = "";', CANNOT_FIND_NAME],
   ]);
 });
 
-it.each([
-  ['an index that may be missing', 'export const x: number = [1][0];\n', 'TS2322'],
-  ['an undefined where a field is merely optional', 'export const x: { a?: number } = { a: undefined };\n', 'TS2375'],
-  ['an enum', 'export enum Role { Leader }\n', 'TS1294'],
-  ['a type imported as a value', "import { T } from './types.ts';\nexport const x: T = 1;\n", 'TS1484'],
-])('is strict about %s', (_what, text, code) => {
-  mkdirSync(join(root, 'src/sim'), { recursive: true });
-  writeFileSync(join(root, 'src/sim/types.ts'), 'export type T = number;\n');
-  expect(errors('tsconfig.pure.json', 'src/sim/planted.ts', text)).toContain(code);
+it('is strict about missing indexes, undefined in optional fields, enums, and types imported as values', () => {
+  expectErrors('tsconfig.pure.json', [
+    ['sim', 'export type T = number;'],
+    ['sim', 'export const x: number = [1][0];', 'TS2322'],
+    ['sim', 'export const x: { a?: number } = { a: undefined };', 'TS2375'],
+    ['sim', 'export enum Role { Leader }', 'TS1294'],
+    ['sim', "import { T } from './planted0.ts';\nexport const x: T = 1;", 'TS1484'],
+  ]);
 });

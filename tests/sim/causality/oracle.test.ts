@@ -1,6 +1,8 @@
 /**
  * Checks the causal event log of random runs against a separate simulation of the same run. For 200 runs:
  * `TEST_SCALE=100 npx vitest run tests/sim/causality/oracle.test.ts`.
+ *
+ * @module-tag long
  */
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';

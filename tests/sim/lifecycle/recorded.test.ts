@@ -1,4 +1,8 @@
-/** Shutdown, wipe and the start flags end as they do in the recording of a real etcd (`tests/recorded/lifecycle`). */
+/**
+ * Shutdown, wipe and the start flags end as they do in the recording of a real etcd (`tests/recorded/lifecycle`).
+ *
+ * @module-tag long
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { StopReason } from '../../../src/sim/index.ts';

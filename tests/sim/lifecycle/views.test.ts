@@ -1,4 +1,8 @@
-/** The frames, the event log and the checkers stay true after a shutdown, a wipe and a forced new cluster. */
+/**
+ * The frames, the event log and the checkers stay true after a shutdown, a wipe and a forced new cluster.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { createPrng, pick } from '../../../src/base/index.ts';
 import { raftLastIndex } from '../../../src/engine/raft/index.ts';

@@ -3,6 +3,8 @@
  * it cites is true of the members' own state (`claims.ts`). For 200 runs:
  *
  *     TEST_SCALE=100 npm run test:unit -- tests/view/why/oracle.test.ts
+ *
+ * @module-tag long
  */
 import { expect, it } from 'vitest';
 import { assert, below, createPrng, pick } from '../../../src/base/index.ts';

@@ -1,4 +1,8 @@
-/** The answers that a student reads in the classic scenes: each question, its statements, and the root of its chain of causes. */
+/**
+ * The answers that a student reads in the classic scenes: each question, its statements, and the root of its chain of causes.
+ *
+ * @module-tag long
+ */
 import { expect, it } from 'vitest';
 import { toId64 } from '../../../src/base/index.ts';
 import { MILLISECOND, type PresetLog, SECOND } from '../../../src/sim/index.ts';

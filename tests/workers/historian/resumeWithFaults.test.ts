@@ -1,4 +1,8 @@
-/** A run that resumes from a checkpoint amid faults has the same trace, frames and timeline as one that was replayed from the start. */
+/**
+ * A run that resumes from a checkpoint amid faults has the same trace, frames and timeline as one that was replayed from the start.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { type Action, freshScenario, packRows, type ReleasedOutput, replayHistory, SECOND } from '../../../src/sim/index.ts';
 import {

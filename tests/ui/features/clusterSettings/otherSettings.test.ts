@@ -1,4 +1,8 @@
-// Runs under other settings than the defaults: how they open, what the page says of them, and where a comparison finds a difference.
+/**
+ * Runs under other settings than the defaults: how they open, what the page says of them, and where a comparison finds a difference.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { applySettings, type SettingValues } from '../../../../src/runs/index.ts';
 import {

@@ -1,5 +1,9 @@
 // @vitest-environment happy-dom
-/** The inspector's views over real runs, and the subjects of its entry points. */
+/**
+ * The inspector's views over real runs, and the subjects of its entry points.
+ *
+ * @module-tag long
+ */
 import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, expect, it, vi } from 'vitest';
