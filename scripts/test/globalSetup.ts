@@ -25,12 +25,24 @@ export default async function globalSetup(): Promise<() => Promise<void>> {
   };
 }
 
-/** Replaces `Worker` in the bus worker with one that fails to load. The bus then runs the members itself, with the same results. */
+/**
+ * Replaces `Worker` in the bus worker with one that fails to load, so that the bus runs the members itself, with the same results.
+ * A member that resumes from a checkpoint has no such fallback, and gets a real worker.
+ */
 const FAILING_WORKER = `
-self.Worker = class {
-  postMessage() { queueMicrotask(() => this.onerror(new Event('error'))); }
-  terminate() {}
-};
+{
+  const RealWorker = self.Worker;
+  self.Worker = class {
+    constructor(...args) { this.args = args; }
+    postMessage(request) {
+      if (request.type === 'resume')
+        this.real = Object.assign(new RealWorker(...this.args), { onmessage: this.onmessage, onerror: this.onerror });
+      if (this.real === undefined) queueMicrotask(() => this.onerror(new Event('error')));
+      else this.real.postMessage(request);
+    }
+    terminate() { this.real?.terminate(); }
+  };
+}
 `;
 
 /** Copies the build to a temporary folder, and returns it. Init scripts do not reach workers, so the bus's chunk is patched. */

@@ -1,31 +1,33 @@
 // The explanation of a log conflict (two entries at one index) is shown in full, in both languages.
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntil, inPage, openPage } from './helpers.ts';
-import { putHereButton, switchLanguage } from './navigation.ts';
+import { advanceBy, advanceUntil, inPage, openPage, ready } from './helpers.ts';
+import { chooseMenuItem, putHereButton, switchLanguage } from './navigation.ts';
 
-for (const { width, height, hall } of [
-  { width: 1920, height: 1080, hall: true },
-  { width: 1280, height: 720, hall: false },
-]) {
-  test(`the explanation of a conflict fits, ${width}×${height}${hall ? ' in presentation mode' : ''}`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await openPage(page, { seed: 7, hall });
-    await advanceBy(page, 350_000);
-    await inPage(page, (run) => {
-      const links = [2, 3].flatMap((a) => [1, 4, 5].flatMap((b) => [[a, b] as const, [b, a] as const]));
-      run.act({ type: 'cut', cause: 'wall:1', wall: { x1: 0.6, y1: 0, x2: 0.4, y2: 1 }, links });
-    });
-    await page.locator('[data-stage-member="3"]').click();
-    await putHereButton(page).click();
-    await advanceUntil(page, (run) =>
-      run.frame().members.some(({ role, term, commitIndex }) => role === 'leader' && term === 3 && commitIndex > 15),
-    );
-    await expectFit(page);
-    await switchLanguage(page, 'zh');
-    await expectFit(page);
+test('the explanation of a conflict fits, also in presentation mode', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page, { seed: 7 });
+  await advanceBy(page, 350_000);
+  await inPage(page, (run) => {
+    const links = [2, 3].flatMap((a) => [1, 4, 5].flatMap((b) => [[a, b] as const, [b, a] as const]));
+    run.act({ type: 'cut', cause: 'wall:1', wall: { x1: 0.6, y1: 0, x2: 0.4, y2: 1 }, links });
   });
-}
+  await page.locator('[data-stage-member="3"]').click();
+  await putHereButton(page).click();
+  await advanceUntil(page, (run) =>
+    run.frame().members.some(({ role, term, commitIndex }) => role === 'leader' && term === 3 && commitIndex > 15),
+  );
+  await expectFit(page);
+  await switchLanguage(page, 'zh');
+  await expectFit(page);
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await chooseMenuItem(page, 'view', 'hall');
+  await expect(page.locator('html')).toHaveAttribute('data-mode', 'projector');
+  await ready(page);
+  await expectFit(page);
+  await switchLanguage(page, 'en');
+  await expectFit(page);
+});
 
 async function expectFit(page: Page): Promise<void> {
   const needed = page.locator('[data-region="needed"]');

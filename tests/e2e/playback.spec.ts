@@ -50,33 +50,46 @@ test('a paused page paints nothing; steps go forward to decisions and rows, and 
   expect(await inPage(page, (run) => run.state().atLive)).toBe(true);
 });
 
-test('in the past later lines are hidden, and seeking changes nothing', async ({ page }) => {
+test('seeking and scripting', async ({ page }) => {
   await openPage(page);
-  expect(await runLine(page, 'put color green')).toEqual(['OK']);
-  const between = await inPage(page, (run) => run.live());
-  await advanceBy(page, SECOND);
-  expect(await runLine(page, 'get color')).toEqual(['color', 'green']);
-  const texts = async () => (await consoleLines(page)).filter(({ kind }) => kind !== 'hint').map(({ text }) => text);
-  expect(await texts()).toEqual(['n1 $ put color green', 'OK', 'n1 $ get color', 'color', 'green']);
 
-  const slider = timeline(page);
-  await slider.focus();
-  await slider.press('PageUp');
-  await expect.poll(() => inPage(page, (run) => run.playhead())).toBeLessThan(between + SECOND);
-  await expect.poll(texts).toEqual(['n1 $ put color green', 'OK']);
+  await test.step('in the past later lines are hidden, and seeking changes nothing', async () => {
+    expect(await runLine(page, 'put color green')).toEqual(['OK']);
+    const between = await inPage(page, (run) => run.live());
+    await advanceBy(page, SECOND);
+    expect(await runLine(page, 'get color')).toEqual(['color', 'green']);
+    const texts = async () => (await consoleLines(page)).filter(({ kind }) => kind !== 'hint').map(({ text }) => text);
+    expect(await texts()).toEqual(['n1 $ put color green', 'OK', 'n1 $ get color', 'color', 'green']);
 
-  await expect(prompt(page)).toHaveAttribute('placeholder', 'A command entered here starts a new branch.');
-  const journal = await inPage(page, (run) => run.journal().length);
-  // A script's action is rejected while the playhead is in the past.
-  expect(await inPage(page, (run) => run.act({ type: 'crash', member: 1 }))).toBe(false);
+    const slider = timeline(page);
+    await slider.focus();
+    await slider.press('PageUp');
+    await expect.poll(() => inPage(page, (run) => run.playhead())).toBeLessThan(between + SECOND);
+    await expect.poll(texts).toEqual(['n1 $ put color green', 'OK']);
 
-  await slider.press('Home');
-  await expect(slider).toHaveAttribute('aria-valuenow', '0');
-  await expect.poll(texts).toEqual([]);
-  await backToLiveButton(page).click();
-  await expect.poll(texts).toEqual(['n1 $ put color green', 'OK', 'n1 $ get color', 'color', 'green']);
-  await advanceBy(page, SECOND);
-  expect(await inPage(page, (run) => run.journal().length)).toBe(journal);
+    await expect(prompt(page)).toHaveAttribute('placeholder', 'A command entered here starts a new branch.');
+    const journal = await inPage(page, (run) => run.journal().length);
+    // A script's action is rejected while the playhead is in the past.
+    expect(await inPage(page, (run) => run.act({ type: 'crash', member: 1 }))).toBe(false);
+
+    await slider.press('Home');
+    await expect(slider).toHaveAttribute('aria-valuenow', '0');
+    await expect.poll(texts).toEqual([]);
+    await backToLiveButton(page).click();
+    await expect.poll(texts).toEqual(['n1 $ put color green', 'OK', 'n1 $ get color', 'color', 'green']);
+    await advanceBy(page, SECOND);
+    expect(await inPage(page, (run) => run.journal().length)).toBe(journal);
+  });
+
+  await test.step('a run that a script has just opened accepts actions and advances at once', async () => {
+    const seen = await page.evaluate(async () => {
+      const run = window.etcdscope?.open({ scenario: { members: 3, seed: 7 }, openAt: 3_000_000 });
+      run?.act({ type: 'crash', member: 1 });
+      await run?.advanceTo(6_000_000);
+      return { live: run?.live(), phase: run?.state().phase, health: run?.frame().members.map((member) => member.health) };
+    });
+    expect(seen).toEqual({ live: 6_000_000, phase: 'ready', health: ['stopped', 'up', 'up'] });
+  });
 });
 
 interface Count {
@@ -95,14 +108,3 @@ async function framesWithoutPaint(count: Promise<Count>): Promise<boolean> {
   const { frames, paints } = await count;
   return frames === 100 && paints === 0;
 }
-
-test('a run that a script has just opened accepts actions and advances at once', async ({ page }) => {
-  await openPage(page);
-  const seen = await page.evaluate(async () => {
-    const run = window.etcdscope?.open({ scenario: { members: 3, seed: 7 }, openAt: 3_000_000 });
-    run?.act({ type: 'crash', member: 1 });
-    await run?.advanceTo(6_000_000);
-    return { live: run?.live(), phase: run?.state().phase, health: run?.frame().members.map((member) => member.health) };
-  });
-  expect(seen).toEqual({ live: 6_000_000, phase: 'ready', health: ['stopped', 'up', 'up'] });
-});

@@ -16,37 +16,38 @@ interface Normalizer {
   readonly normalize: (session: TypedSession, options: { readonly dropClientLog: boolean }) => TypedSession;
 }
 
-for (const file of ['gateway.json', 'watch.3.json']) {
-  const session = JSON.parse(readFileSync(new URL(file, folder), 'utf8')) as TypedSession & { readonly note: string }; // our own recording
-  test(`${file.replace(/\.json$/, '')}: ${session.note}`, async ({ page }) => {
-    const { normalize }: Normalizer = await import(new URL('../recorded/etcdctl/normalize.mjs', import.meta.url).href);
-    await openPage(page);
-    await openCluster(page, session);
-    const typed = await typeSession(page, session);
-    const options = { dropClientLog: true };
-    expect(normalize(typed, options).records.map(shown)).toEqual(normalize(session, options).records.map(shown));
-  });
-}
-
-test('check perf shows a progress bar until Ctrl-C', async ({ page }) => {
+test('recorded sessions, and a progress bar', async ({ page }) => {
+  const { normalize }: Normalizer = await import(new URL('../recorded/etcdctl/normalize.mjs', import.meta.url).href);
   await openPage(page);
-  await openCluster(page, { members: 1 });
-  const printed = async () => (await consoleLines(page)).filter(({ kind }) => kind !== 'hint').map(({ text }) => text);
-  await typeLine(page, 'check perf --load=huge');
-  await expect.poll(printed).toEqual(['n1 $ check perf --load=huge', 'Error: unknown load option huge']);
-  await prompt(page).press('Control+l');
-  await typeLine(page, 'check perf');
-  await advanceBy(page, 1.2 * SECOND);
-  await expect.poll(printed).toEqual(['n1 $ check perf', expect.stringMatching(/^1 \/ 60 \[-*>_+\] 1\.67% 1 p\/s$/)]);
-  await prompt(page).press('Control+c');
-  await advanceBy(page, SECOND);
-  const [, , throughput, ...rest] = await printed();
-  expect(throughput).toMatch(/^(?:PASS|FAIL): Throughput (?:is|too low:) \d+ writes\/s$/);
-  expect(rest.map((text) => text.replace(/\d+\.\d+s/, 'TIME'))).toEqual([
-    'PASS: Slowest request took TIME',
-    'PASS: Stddev is TIME',
-    expect.stringMatching(/^(?:PASS|FAIL)$/),
-  ]);
+  for (const file of ['gateway.json', 'watch.3.json']) {
+    const session = JSON.parse(readFileSync(new URL(file, folder), 'utf8')) as TypedSession & { readonly note: string }; // our own recording
+    await test.step(`${file.replace(/\.json$/, '')}: ${session.note}`, async () => {
+      await openCluster(page, session);
+      const typed = await typeSession(page, session);
+      const options = { dropClientLog: true };
+      expect(normalize(typed, options).records.map(shown)).toEqual(normalize(session, options).records.map(shown));
+    });
+  }
+
+  await test.step('check perf shows a progress bar until Ctrl-C', async () => {
+    await openCluster(page, { members: 1 });
+    const printed = async () => (await consoleLines(page)).filter(({ kind }) => kind !== 'hint').map(({ text }) => text);
+    await typeLine(page, 'check perf --load=huge');
+    await expect.poll(printed).toEqual(['n1 $ check perf --load=huge', 'Error: unknown load option huge']);
+    await prompt(page).press('Control+l');
+    await typeLine(page, 'check perf');
+    await advanceBy(page, 1.2 * SECOND);
+    await expect.poll(printed).toEqual(['n1 $ check perf', expect.stringMatching(/^1 \/ 60 \[-*>_+\] 1\.67% 1 p\/s$/)]);
+    await prompt(page).press('Control+c');
+    await advanceBy(page, SECOND);
+    const [, , throughput, ...rest] = await printed();
+    expect(throughput).toMatch(/^(?:PASS|FAIL): Throughput (?:is|too low:) \d+ writes\/s$/);
+    expect(rest.map((text) => text.replace(/\d+\.\d+s/, 'TIME'))).toEqual([
+      'PASS: Slowest request took TIME',
+      'PASS: Stddev is TIME',
+      expect.stringMatching(/^(?:PASS|FAIL)$/),
+    ]);
+  });
 });
 
 /** The visible parts of a record, without the final newline, and with the page's member names mapped to the recording's. */

@@ -40,66 +40,69 @@ async function openSplit(page: Page): Promise<void> {
 const islands = (page: Page) =>
   page.locator('li[data-island]').evaluateAll((all) => all.map((one) => one.getAttribute('data-members')));
 
-test('a wall is dragged elsewhere, back by Undo, and away', async ({ page }) => {
+test('moving a wall', async ({ page }) => {
   await openSplit(page);
-  await expect.poll(() => islands(page)).toHaveLength(2);
-  const before = await islands(page);
-  const original = await inPage(page, (run) => run.frame().walls.map(({ id, line }) => ({ id, line })));
 
-  // Drag it across a third of the stage, so that it separates other members.
-  const width = (await page.locator('[data-region="stage"]').boundingBox())?.width ?? 0;
-  const { leader } = await leaderOf(page);
-  const x = await page.locator(`[data-stage-member="${leader}"] circle`).first().boundingBox();
-  const towards = (x?.x ?? 0) > width / 2 ? -1 : 1;
-  await dragLabel(page, { x: towards * width * 0.36, y: 0 });
-  await expect(page.locator('[data-wall]')).toHaveCount(1);
-  await expect.poll(() => islands(page)).not.toEqual(before);
-  expect(await islands(page)).toHaveLength(2);
-  await expect(page.getByText('Partition moved')).toBeVisible();
+  await test.step('a wall is moved with arrow keys; Esc cancels and Enter confirms', async () => {
+    const label = page.locator('[data-wall] [role="button"]');
+    await expect(label).toHaveCount(1);
+    const before = await inPage(page, (run) => run.frame().walls.map(({ line }) => line));
 
-  await page.getByRole('button', { name: 'Undo' }).click();
-  await advanceBy(page, 1_000);
-  await expect.poll(() => islands(page)).toEqual(before);
-  expect(await inPage(page, (run) => run.frame().walls.map(({ id, line }) => ({ id, line })))).toEqual(original);
+    await label.focus();
+    await page.keyboard.press('ArrowRight');
+    const draft = page.locator('[data-drawing="true"]');
+    await expect(draft).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(draft).toHaveCount(0);
+    expect(await inPage(page, (run) => run.frame().walls.map(({ line }) => line))).toEqual(before);
 
-  await dragLabel(page, { x: -towards * width, y: 0 });
-  await expect(page.locator('[data-wall]')).toHaveCount(0);
-  await expect.poll(() => islands(page)).toHaveLength(0); // islands are listed only during a partition
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('Enter');
+    await advanceBy(page, 1_000);
+    await expect(page.getByText('Partition moved')).toBeVisible();
+    await expect(label).toHaveCount(1);
+    // The label keeps the focus, and another Enter removes the wall.
+    await expect(label).toBeFocused();
+    expect(await inPage(page, (run) => run.frame().walls.map(({ line }) => line))).not.toEqual(before);
+    await page.keyboard.press('Enter');
+    await advanceBy(page, 1_000);
+    await expect(page.locator('[data-wall]')).toHaveCount(0);
+  });
 
-  // A click on the label still removes the wall.
-  await splitOnce(page);
-  await expect(page.locator('[data-wall]')).toHaveCount(1);
-  await page.locator('[data-wall] [role="button"]').click();
-  await advanceBy(page, 1_000);
-  await expect(page.locator('[data-wall]')).toHaveCount(0);
-});
+  await test.step('a wall is dragged elsewhere, back by Undo, and away', async () => {
+    await splitOnce(page);
+    await expect.poll(() => islands(page)).toHaveLength(2);
+    const before = await islands(page);
+    const original = await inPage(page, (run) => run.frame().walls.map(({ id, line }) => ({ id, line })));
 
-test('a wall is moved with arrow keys; Esc cancels and Enter confirms', async ({ page }) => {
-  await openSplit(page);
-  const label = page.locator('[data-wall] [role="button"]');
-  await expect(label).toHaveCount(1);
-  const before = await inPage(page, (run) => run.frame().walls.map(({ line }) => line));
+    // Drag it across a third of the stage, so that it separates other members.
+    const width = (await page.locator('[data-region="stage"]').boundingBox())?.width ?? 0;
+    const { leader } = await leaderOf(page);
+    const x = await page.locator(`[data-stage-member="${leader}"] circle`).first().boundingBox();
+    const towards = (x?.x ?? 0) > width / 2 ? -1 : 1;
+    await dragLabel(page, { x: towards * width * 0.36, y: 0 });
+    await expect(page.locator('[data-wall]')).toHaveCount(1);
+    await expect.poll(() => islands(page)).not.toEqual(before);
+    expect(await islands(page)).toHaveLength(2);
+    await expect(page.getByText('Partition moved')).toBeVisible();
 
-  await label.focus();
-  await page.keyboard.press('ArrowRight');
-  const draft = page.locator('[data-drawing="true"]');
-  await expect(draft).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(draft).toHaveCount(0);
-  expect(await inPage(page, (run) => run.frame().walls.map(({ line }) => line))).toEqual(before);
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await advanceBy(page, 1_000);
+    await expect.poll(() => islands(page)).toEqual(before);
+    expect(await inPage(page, (run) => run.frame().walls.map(({ id, line }) => ({ id, line })))).toEqual(original);
 
-  await page.keyboard.press('ArrowLeft');
-  await page.keyboard.press('ArrowLeft');
-  await page.keyboard.press('Enter');
-  await advanceBy(page, 1_000);
-  await expect(page.getByText('Partition moved')).toBeVisible();
-  await expect(label).toHaveCount(1);
-  // The label keeps the focus, and another Enter removes the wall.
-  await expect(label).toBeFocused();
-  expect(await inPage(page, (run) => run.frame().walls.map(({ line }) => line))).not.toEqual(before);
-  await page.keyboard.press('Enter');
-  await advanceBy(page, 1_000);
-  await expect(page.locator('[data-wall]')).toHaveCount(0);
+    await dragLabel(page, { x: -towards * width, y: 0 });
+    await expect(page.locator('[data-wall]')).toHaveCount(0);
+    await expect.poll(() => islands(page)).toHaveLength(0); // islands are listed only during a partition
+
+    // A click on the label still removes the wall.
+    await splitOnce(page);
+    await expect(page.locator('[data-wall]')).toHaveCount(1);
+    await page.locator('[data-wall] [role="button"]').click();
+    await advanceBy(page, 1_000);
+    await expect(page.locator('[data-wall]')).toHaveCount(0);
+  });
 });
 
 test('a wall does not cross the label of a pending request', async ({ page }) => {
