@@ -32,9 +32,9 @@ export function machineOf(machines: Machines | undefined, member: number): Machi
 }
 
 export function withMachineFault(machines: Machines | undefined, fault: FaultOf<'disk' | 'clock'>, at: SimTime): Machines {
-  const machine = machineOf(machines, fault.member);
-  const change = fault.type === 'disk' ? { syncTime: fault.syncTime } : { clock: changeClock(machine.clock, fault, at) };
-  return { ...machines, [fault.member]: { ...machine, ...change } };
+  const { syncTime, clock } = machineOf(machines, fault.member);
+  const machine = fault.type === 'disk' ? { syncTime: fault.syncTime, clock } : { syncTime, clock: changeClock(clock, fault, at) };
+  return { ...machines, [fault.member]: machine };
 }
 
 function changeClock(clock: MachineClock, { rate, jump }: FaultOf<'clock'>, at: SimTime): MachineClock {
@@ -42,7 +42,8 @@ function changeClock(clock: MachineClock, { rate, jump }: FaultOf<'clock'>, at: 
   // A monotonic clock cannot be set, so a repair corrects only the wall clock, as NTP does.
   if (rate === undefined && jump === undefined) return { since: at, reading, rate: 1, wallOffset: at - reading };
   const wallOffset = clock.wallOffset + (jump ?? 0);
-  return rate === undefined ? { ...clock, wallOffset } : { since: at, reading, rate, wallOffset };
+  if (rate === undefined) return { since: clock.since, reading: clock.reading, rate: clock.rate, wallOffset };
+  return { since: at, reading, rate, wallOffset };
 }
 
 /** The monotonic clock's reading at a virtual time. */

@@ -19,7 +19,7 @@ export function executeMessageFault(kernel: Kernel, fault: MessageFault, { at, o
     return;
   }
   const state = kernel.messageFaults;
-  state.rules = rulesAfter(state.rules, { ...fault, order });
+  state.rules = rulesAfter(state.rules, { order, ...fault }); // with `order` last, every rule would get a shape of its own
   const message = 'message' in fault ? fault.message : undefined;
   const matches = (queued: Queued) => message === undefined || typeOf(queued) === message;
   for (const [from, to] of fault.links) {

@@ -90,27 +90,26 @@ export function tickPeers(member: Member, leads: readonly WallClockLead[]): void
   const { links, membership, config, now } = member;
   for (const peer of membership.members) {
     if (peer.id === config.id) continue;
-    const {
+    let {
       nextProbe = now + PROBE_INTERVAL,
       nextLook = now + STATUS_ERROR_INTERVAL,
       roundTrip = 0,
       clockDrift,
     } = links.probes.get(peer.id) ?? {};
-    const connection = member.links.peers.get(peer.id);
-    let probe: Probe = { nextProbe, nextLook, roundTrip, clockDrift };
+    const connection = links.peers.get(peer.id);
     if (now >= nextProbe) {
-      const change = connection === undefined ? 0 : (connection.roundTrip - roundTrip) * NEWEST_WEIGHT;
-      probe = { ...probe, nextProbe: now + PROBE_INTERVAL, roundTrip: roundTrip + change };
+      nextProbe = now + PROBE_INTERVAL;
       if (connection !== undefined) {
+        roundTrip += (connection.roundTrip - roundTrip) * NEWEST_WEIGHT;
         const lead = leads.find((each) => each.peer === peer.id)?.lead;
         // The peer's timestamp is half a round trip old, for which etcd subtracts half of the average.
-        probe = { ...probe, clockDrift: lead && lead + (connection.roundTrip - probe.roundTrip) / 2 };
+        clockDrift = lead && lead + (connection.roundTrip - roundTrip) / 2;
       }
     }
-    if (now >= nextLook) {
-      reportStatus(member, peer, probe);
-      probe = { ...probe, nextLook: now + (connection === undefined ? STATUS_ERROR_INTERVAL : STATUS_INTERVAL) };
-    }
+    const isReportDue = now >= nextLook;
+    if (isReportDue) nextLook = now + (connection === undefined ? STATUS_ERROR_INTERVAL : STATUS_INTERVAL);
+    const probe: Probe = { nextProbe, nextLook, roundTrip, clockDrift };
+    if (isReportDue) reportStatus(member, peer, probe);
     links.probes.set(peer.id, probe);
   }
 }
