@@ -15,7 +15,13 @@ if (module === undefined) throw new Error('usage: buildAndRun.ts MODULE [NODE OP
 
 const folder = mkdtempSync(join(tmpdir(), 'etcdscope-bench-'));
 try {
-  await build({ configFile: false, publicDir: false, logLevel: 'error', build: { ssr: module, outDir: folder, target: 'es2022' } });
+  await build({
+    configFile: false,
+    publicDir: false,
+    logLevel: 'error',
+    ssr: { noExternal: true },
+    build: { ssr: module, outDir: folder, target: 'es2022' },
+  });
   const [file] = readdirSync(folder).filter((name) => name.endsWith('.js') || name.endsWith('.mjs'));
   if (file === undefined) throw new Error(`building ${module} produced no script`);
   const node = [...BENCH_NODE_FLAGS, ...options, join(folder, file)];

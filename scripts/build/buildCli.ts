@@ -7,7 +7,12 @@ import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { thirdPartyNotices } from './noticesPlugin.ts';
 
-const input = { etcdscope: 'src/cli/etcdscope.ts', raft: 'src/cli/bench/measured/raft.ts', kv: 'src/cli/bench/measured/kv.ts' };
+const input = {
+  etcdscope: 'src/cli/etcdscope.ts',
+  raft: 'src/cli/bench/measured/raft.ts',
+  kv: 'src/cli/bench/measured/kv.ts',
+  sim: 'src/cli/bench/measured/sim.ts',
+};
 
 export async function buildCli(): Promise<void> {
   const notices = thirdPartyNotices();

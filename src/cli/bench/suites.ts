@@ -17,6 +17,7 @@ export interface Suite {
 const ALL: readonly Suite[] = [
   { name: 'raft', about: 'the Raft engine: entries per second, quorum index, catch-up (2 min)', run: measureBuilt('raft') },
   { name: 'kv', about: 'the store at four sizes: writes, reads, watches, compaction, memory (5 min)', run: measureBuilt('kv') },
+  { name: 'sim', about: 'the simulator: virtual seconds per second, idle and under load (1 min)', run: measureBuilt('sim') },
   { name: 'serve', about: 'a served cluster: puts and gets per second, watch latency (1 min)', run: measureServe(undefined) },
   { name: 'serve-memory', about: 'memory of a served cluster after 900,000 requests (5 min)', run: measureServeMemory },
   { name: 'ui', about: 'the built page in a headless Chromium: frames, seeks, memory, startup (5 min)', run: measurePage },
