@@ -54,7 +54,7 @@ export function EventList() {
           }))}
         />
         <input
-          className={styles.find}
+          className={`${controls.field} ${styles.find}`}
           type="search"
           value={text}
           placeholder={texts.findShort}

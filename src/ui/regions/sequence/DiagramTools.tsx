@@ -1,7 +1,6 @@
 /** The diagram's controls: zoom, following, the filter and the exports. */
 import { eventMessages, type Messages, mermaidLabels, sequenceMessages } from '../../../i18n/index.ts';
 import { MERMAID_MAX_TEXT_SIZE, mermaidText, type TimeRange } from '../../../view/index.ts';
-import controls from '../../components/controls.module.css';
 import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -12,39 +11,18 @@ import { downloadBlob } from '../../core/stores/downloadFile.ts';
 import type { FollowMode } from '../../core/stores/sequence.ts';
 import type { DiagramController } from './controller.ts';
 import type { ImageFormat } from './exportDiagram.ts';
-import { ZOOM_STEP } from './gestures.ts';
 import { KindFilter } from './KindFilter.tsx';
 import styles from './SequenceDiagram.module.css';
+import { ZoomButtons } from './ZoomButtons.tsx';
 
 const FOLLOW_MODES: readonly FollowMode[] = ['activity', 'playhead', 'off'];
 
 export function DiagramTools({ controller }: { readonly controller: DiagramController }) {
   const texts = sequenceMessages(useMessages());
   const follow = useSequenceView((view) => view.follow);
-  const zoomButtons = [
-    { label: texts.zoomOut, path: 'M3.5 8h9', run: () => controller.zoom(ZOOM_STEP) },
-    { label: texts.zoomIn, path: 'M3.5 8h9M8 3.5v9', run: () => controller.zoom(1 / ZOOM_STEP) },
-    { label: texts.wholeRun, path: 'M1.5 4v8M14.5 4v8M4 8h8M6 6L4 8l2 2M10 6l2 2-2 2', run: controller.showWholeRun },
-  ];
   return (
     <div className={styles.tools}>
-      <div className={controls.group}>
-        {zoomButtons.map(({ label, path, run }) => (
-          <button
-            key={path}
-            type="button"
-            className={controls.button}
-            data-icon="only"
-            aria-label={label}
-            title={label}
-            onClick={run}
-          >
-            <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-              <path d={path} fill="none" stroke="currentColor" strokeWidth={1.5} strokeLinecap="round" strokeLinejoin="round" />
-            </svg>
-          </button>
-        ))}
-      </div>
+      <ZoomButtons controller={controller} showAllLabel={texts.wholeRun} />
       <Menu
         name="sequenceFollow"
         label={texts.follow.buttons[follow]}

@@ -13,31 +13,19 @@ import {
 import type { AppServices } from '../../core/appContext.tsx';
 import type { Selectable } from '../../core/stores/selection.ts';
 import type { FollowMode } from '../../core/stores/sequence.ts';
+import { createDiagramCanvas, fontSizeOf, type Size } from './diagramCanvas.ts';
+import type { GestureTarget } from './gestures.ts';
 import { eventAtPoint, layoutDiagram } from './layout/layoutDiagram.ts';
-import type { Diagram, DiagramInput, DiagramLabels, Highlight, Point } from './layout/primitives.ts';
-import { createMeasure, fontsOf, paintDiagram, paletteOf } from './paint.ts';
+import type { Diagram, DiagramInput, DiagramLabels, Highlight } from './layout/primitives.ts';
 import { highlightOf, idOfSelectable, selectableOf } from './selection.ts';
 import { contains, fitActivity, followPlayhead, panRange, revealTime, spanOf, wholeRun, zoomRange } from './viewport.ts';
 
-export interface DiagramController {
-  paint(canvas: HTMLCanvasElement, size: { readonly width: number; readonly height: number }, labels: DiagramLabels): void;
+export interface DiagramController extends GestureTarget<SequenceEvent> {
+  paint(canvas: HTMLCanvasElement, size: Size, labels: DiagramLabels): void;
   /** The input and result of the latest paint. */
   painted(): { readonly input: DiagramInput; readonly diagram: Diagram } | undefined;
-  timeAt(x: number): number;
-  eventAt(point: Point, reach: number): SequenceEvent | undefined;
   selectedEvent(): SequenceEvent | undefined;
-  select(event: SequenceEvent | undefined): void;
-  /** Selects the next or the previous event in time. */
-  selectAdjacent(direction: 1 | -1): void;
-  /** Selects the visible event that is nearest in time on a lower (1) or higher (-1) lane. */
-  selectAcross(direction: 1 | -1): void;
-  /** @param x the position that stays in place. Default: the selected event, the playhead, or the middle. */
-  zoom(factor: number, x?: number): void;
-  /** @param share of the width; positive towards later times */
-  pan(share: number): void;
-  showWholeRun(): void;
   follow(mode: FollowMode): void;
-  seek(time: number): void;
 }
 
 /** The selection, resolved in one index. */
@@ -52,20 +40,14 @@ interface Resolved {
 /** A burst gets at least this many link latencies of width, which is enough for a forwarded write. */
 const MIN_SPAN_IN_LATENCIES = 5;
 
-/** Text, and everything with it, grows by up to half where there is room, as in a maximized dock on a projector. */
-function fontSizeOf(least: number, width: number, rowHeight: number): number {
-  return Math.round(Math.max(least, Math.min(1.5 * least, width / 80, rowHeight / 4)));
-}
-
 export function createController({ runs, selection, sequence, scheduler, tokens }: AppServices): DiagramController {
   let painted: ReturnType<DiagramController['painted']>;
-  let paintedKey: readonly unknown[] = [];
+  const painter = createDiagramCanvas(tokens);
   let resolved: Resolved | undefined;
   /** The event that the user chose here. Several events can stand for one item, as a call's retries do. */
   let chosen: Pick<Resolved, 'item' | 'index' | 'id'> | undefined;
   /** Following is suspended for a selected event until the journal grows beyond this length. */
   let pinnedAt: number | undefined;
-  let measure: { readonly key: string; readonly of: DiagramInput['measure'] } | undefined;
 
   const run = () => runs.getState().run;
   const rangeNow = () => sequence.getState().range ?? wholeRun(run().live());
@@ -133,6 +115,11 @@ export function createController({ runs, selection, sequence, scheduler, tokens 
     if (id !== undefined) select(sequenceEventAt(index, id));
   }
 
+  function follow(mode: FollowMode): void {
+    pinnedAt = undefined;
+    move(rangeNow(), mode);
+  }
+
   function timeAt(x: number): number {
     const range = rangeNow();
     const { x: left = 0, width = 1 } = painted?.diagram.plot ?? {};
@@ -141,8 +128,7 @@ export function createController({ runs, selection, sequence, scheduler, tokens 
 
   return {
     paint(canvas, { width, height }, labels) {
-      const context = canvas.getContext('2d');
-      if (context === null || width === 0 || height === 0) return;
+      if (width === 0 || height === 0) return;
       const index = sequenceOf(run().recording());
       const { highlight } = resolveSelection(index);
       const range = followedRange(index);
@@ -152,47 +138,27 @@ export function createController({ runs, selection, sequence, scheduler, tokens 
       const pxOf = (time: number) =>
         Math.max(-1, Math.min(2 * width + 1, Math.round((2 * width * (time - range.from)) / spanOf(range))));
       const times = [range.from, range.to, pxOf(live), pxOf(playhead), firstIdAfter(index, range.to)];
-      const key = [
-        index,
-        highlight,
-        filter,
-        labels,
-        members,
-        width,
-        height,
-        devicePixelRatio,
-        tokens.version(),
-        document.fonts.status,
-        ...times,
-      ];
-      if (key.every((value, i) => value === paintedKey[i])) return;
-      paintedKey = key;
+      if (!painter.hasChanged([index, highlight, filter, labels, members, width, height, ...times])) return;
 
-      const fontSize = fontSizeOf(tokens.px('--fs-0'), width, height / (members + 1));
-      const [fonts, palette] = [fontsOf(tokens, fontSize), paletteOf(tokens)];
-      const fontKey = `${tokens.version()} ${fontSize} ${document.fonts.status}`;
-      if (measure?.key !== fontKey) measure = { key: fontKey, of: createMeasure(fonts) };
+      const style = painter.styleOf(fontSizeOf(tokens, width, height / (members + 1)));
       const { segments } = run().timeline();
       const input: DiagramInput = {
-        ...{ index, segments, range, filter, live, playhead, highlight, width, height, fontSize, palette, labels },
+        ...{ index, segments, range, filter, live, playhead, highlight, width, height, labels },
+        ...style,
         members: segments.reduce((most, { member }) => Math.max(most, member), members),
-        measure: measure.of,
       };
       painted = { input, diagram: layoutDiagram(input) };
-      const [pixelWidth, pixelHeight] = [Math.round(width * devicePixelRatio), Math.round(height * devicePixelRatio)];
-      if (canvas.width !== pixelWidth || canvas.height !== pixelHeight)
-        Object.assign(canvas, { width: pixelWidth, height: pixelHeight });
-      context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
-      context.clearRect(0, 0, width, height);
-      paintDiagram(context, painted.diagram, palette, fonts);
+      painter.paint(canvas, { width, height }, painted.diagram, style);
     },
     painted: () => painted,
+    plot: () => painted?.diagram.plot,
     timeAt,
-    eventAt(point, reach) {
+    itemAt(point, reach) {
       const id = painted && eventAtPoint(painted.diagram, point, reach);
       return painted === undefined || id === undefined ? undefined : sequenceEventAt(painted.input.index, id);
     },
     selectedEvent,
+    selectedTime: () => selectedEvent()?.at,
     select,
     selectAdjacent,
     selectAcross(direction) {
@@ -216,11 +182,9 @@ export function createController({ runs, selection, sequence, scheduler, tokens 
       move(zoomed, sequence.getState().follow !== 'off' && contains(zoomed, playhead) ? 'playhead' : 'off');
     },
     pan: (share) => move(panRange(rangeNow(), share, run().live()), 'off'),
-    showWholeRun: () => move(wholeRun(run().live()), 'off'),
-    follow(mode) {
-      pinnedAt = undefined;
-      move(rangeNow(), mode);
-    },
+    showAll: () => move(wholeRun(run().live()), 'off'),
+    showLatest: () => follow('activity'),
+    follow,
     seek(time) {
       move(rangeNow(), 'off');
       if (time >= run().live()) run().backToLive();

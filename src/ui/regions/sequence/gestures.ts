@@ -1,12 +1,33 @@
-/** The diagram's pointer and keyboard input: click, drag, pinch, wheel and keys. */
-import type { SequenceEvent } from '../../../view/index.ts';
-import type { DiagramController } from './controller.ts';
-import type { Point } from './layout/primitives.ts';
+/** Pointer and keyboard input of a diagram with lanes and a time axis: click, drag, pinch, wheel and keys. */
+import type { Box, Point } from './layout/primitives.ts';
 
-export interface GestureListeners {
-  /** An event was clicked or tapped. It is selected already. */
+/** The controller of a diagram whose selectable items are `Item`s. */
+export interface GestureTarget<Item> {
+  /** The area of the lanes in the latest paint. */
+  plot(): Box | undefined;
+  timeAt(x: number): number;
+  itemAt(point: Point, reach: number): Item | undefined;
+  /** When the selected item happened or began. */
+  selectedTime(): number | undefined;
+  select(item: Item | undefined): void;
+  /** Selects the next or the previous item in time. */
+  selectAdjacent(direction: 1 | -1): void;
+  /** Selects the item that is nearest in time on a lower (1) or higher (-1) lane. */
+  selectAcross(direction: 1 | -1): void;
+  /** @param x the position that stays in place. Default: the selected item, the playhead, or the middle. */
+  zoom(factor: number, x?: number): void;
+  /** @param share of the width; positive towards later times */
+  pan(share: number): void;
+  showAll(): void;
+  /** Follows what happens at the playhead again. */
+  showLatest(): void;
+  seek(time: number): void;
+}
+
+export interface GestureListeners<Item> {
+  /** An item was clicked or tapped. It is selected already. */
   onClick(): void;
-  onHover(event: SequenceEvent | undefined): void;
+  onHover(item: Item | undefined): void;
 }
 
 /** Hit radius for mouse and touch, px. It is also how far a pointer may move during a click. */
@@ -18,11 +39,15 @@ const KEY_PAN_SHARE = 0.25;
 const WHEEL_UNITS = [1, 16, 400];
 
 /** @returns a function that removes the listeners */
-export function attachGestures(element: HTMLElement, controller: DiagramController, listeners: GestureListeners): () => void {
+export function attachGestures<Item>(
+  element: HTMLElement,
+  controller: GestureTarget<Item>,
+  listeners: GestureListeners<Item>,
+): () => void {
   const pointers = new Map<number, Point>();
   /** A press becomes a pan once the pointer has moved. A press on the axis scrubs. */
   let gesture: 'press' | 'pan' | 'scrub' | undefined;
-  const plot = () => controller.painted()?.diagram.plot ?? { x: 0, y: 0, width: 1, height: 1 };
+  const plot = () => controller.plot() ?? { x: 0, y: 0, width: 1, height: 1 };
   const reachOf = ({ pointerType }: PointerEvent) => (pointerType === 'touch' ? TOUCH_REACH : MOUSE_REACH);
   const pointOf = ({ clientX, clientY }: MouseEvent): Point => {
     const { left, top } = element.getBoundingClientRect();
@@ -42,8 +67,8 @@ export function attachGestures(element: HTMLElement, controller: DiagramControll
     const point = pointOf(event);
     const before = pointers.get(event.pointerId);
     if (before === undefined) {
-      const hovered = point.y < plot().y ? undefined : controller.eventAt(point, MOUSE_REACH);
-      element.dataset.over = point.y < plot().y ? 'axis' : hovered === undefined ? 'plot' : 'event';
+      const hovered = point.y < plot().y ? undefined : controller.itemAt(point, MOUSE_REACH);
+      element.dataset.over = point.y < plot().y ? 'axis' : hovered === undefined ? 'plot' : 'item';
       listeners.onHover(hovered);
       return;
     }
@@ -65,7 +90,7 @@ export function attachGestures(element: HTMLElement, controller: DiagramControll
     const start = pointers.get(event.pointerId);
     pointers.delete(event.pointerId);
     if (start === undefined || gesture !== 'press' || event.type !== 'pointerup') return;
-    const clicked = controller.eventAt(start, reachOf(event));
+    const clicked = controller.itemAt(start, reachOf(event));
     controller.select(clicked);
     if (clicked !== undefined) listeners.onClick();
   }
@@ -92,7 +117,7 @@ export function attachGestures(element: HTMLElement, controller: DiagramControll
 }
 
 /** @returns whether the diagram uses the key */
-export function handleKey(controller: DiagramController, key: string, shiftKey: boolean, inspect: () => void): boolean {
+export function handleKey<Item>(controller: GestureTarget<Item>, key: string, shiftKey: boolean, inspect: () => void): boolean {
   const direction = key === 'ArrowRight' || key === 'ArrowDown' ? 1 : -1;
   switch (key) {
     case 'ArrowLeft':
@@ -110,15 +135,15 @@ export function handleKey(controller: DiagramController, key: string, shiftKey: 
       controller.zoom(key === '-' ? ZOOM_STEP : 1 / ZOOM_STEP);
       return true;
     case 'Home':
-      controller.showWholeRun();
+      controller.showAll();
       return true;
     case 'End':
-      controller.follow('activity');
+      controller.showLatest();
       return true;
     case 'Enter': {
-      const event = controller.selectedEvent();
-      if (event === undefined) return false;
-      if (shiftKey) controller.seek(event.at);
+      const time = controller.selectedTime();
+      if (time === undefined) return false;
+      if (shiftKey) controller.seek(time);
       else inspect();
       return true;
     }

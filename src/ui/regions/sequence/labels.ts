@@ -109,8 +109,12 @@ function indexRange(first: number, last: number): string {
 }
 
 function commandLabels(text: string): readonly string[] {
-  const characters = [...replaceControlChars(text.slice(0, 80))];
-  const cut = (length: number) =>
-    characters.length > length ? `${characters.slice(0, length - 1).join('')}…` : characters.join('');
-  return [cut(32), cut(16), cut(16).split(' ')[0] ?? ''];
+  const command = replaceControlChars(text.slice(0, 80));
+  return [truncate(command, 32), truncate(command, 16), truncate(command, 16).split(' ')[0] ?? ''];
+}
+
+/** Cuts a text to `length` characters, the last of which is an ellipsis. */
+export function truncate(text: string, length: number): string {
+  const characters = [...text];
+  return characters.length > length ? `${characters.slice(0, length - 1).join('')}…` : text;
 }

@@ -2,7 +2,7 @@
 import { mixColours, type Tokens } from '../../core/theme/cssTokens.ts';
 import { circle, hexagon, line, type Pen } from '../stage/canvas/glyphShapes.ts';
 import { drawGlyph, drawSlash } from '../stage/canvas/messageGlyphs.ts';
-import type { Diagram, FontStyle, MarkShape, Palette, Primitive } from './layout/primitives.ts';
+import type { FontStyle, MarkShape, Palette, Picture, Primitive } from './layout/primitives.ts';
 
 export type Fonts = Readonly<Record<FontStyle, string>>;
 
@@ -34,7 +34,7 @@ export const PRINT_PALETTE: Palette = {
 
 export function paintDiagram(
   context: CanvasRenderingContext2D,
-  { plot, clipped, frame }: Diagram,
+  { plot, clipped, frame }: Picture,
   palette: Palette,
   fonts: Fonts,
 ): void {

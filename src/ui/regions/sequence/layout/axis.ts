@@ -18,18 +18,40 @@ export function formatTick(time: number, step: number): string {
   return step >= 1_000 ? clock : `${clock}${String(time % 1_000).padStart(3, '0')}`;
 }
 
+/** The part of a layout pass that an axis needs. Its time scale need not be linear. */
+export interface AxisSheet
+  extends Pick<
+    Sheet,
+    'range' | 'live' | 'playhead' | 'plot' | 'width' | 'palette' | 'fontSize' | 'scale' | 'measure' | 'xOf' | 'frame'
+  > {
+  readonly labels: Pick<Sheet['labels'], 'playhead'>;
+  readonly layers: Pick<Sheet['layers'], 'labels'>;
+}
+
+export interface Tick {
+  readonly x: number;
+  readonly text: string;
+}
+
+/** The sequence diagram's axis, which is linear. */
 export function layoutAxis(sheet: Sheet): void {
-  const { range, plot, palette, frame, measure, fontSize } = sheet;
+  const { range, plot, measure, fontSize } = sheet;
   const timePerPx = (range.to - range.from) / plot.width;
   const fits = (step: number) => step / timePerPx >= measure(formatTick(Math.ceil(range.to), step), 'mono') + 2.5 * fontSize;
   const step = STEPS.find(fits) ?? Math.ceil((120 * timePerPx) / (3600 * SECOND)) * 3600 * SECOND;
+  const playhead = layoutPlayhead(sheet, sheet.highlight?.cone === undefined);
+  const ticks: Tick[] = [];
+  for (let time = Math.ceil(range.from / step) * step; time <= range.to; time += step)
+    ticks.push({ x: sheet.xOf(time), text: formatTick(time, step) });
+  layoutAxisTicks(sheet, ticks, [playhead, ...layoutConeCaptions(sheet, plot.y / 2, playhead)]);
+}
+
+/** The axis line and its ticks. @param taken parts of the axis that other things cover */
+export function layoutAxisTicks(sheet: AxisSheet, ticks: readonly Tick[], taken: readonly Extent[]): void {
+  const { plot, palette, frame, measure, fontSize } = sheet;
   const y = plot.y / 2;
-  const playhead = layoutPlayhead(sheet, y);
-  const taken = [playhead, ...layoutConeCaptions(sheet, y, playhead)];
   const xs: number[] = [];
-  for (let time = Math.ceil(range.from / step) * step; time <= range.to; time += step) {
-    const x = sheet.xOf(time);
-    const text = formatTick(time, step);
+  for (const { x, text } of ticks) {
     const right = x + 4 + measure(text, 'mono');
     if (!taken.some((part) => overlaps(part, [x, x]))) xs.push(x);
     if (right > sheet.width || taken.some((part) => overlaps(part, [x, right]))) continue;
@@ -71,11 +93,11 @@ function layoutConeCaptions(sheet: Sheet, y: number, playhead: Extent): Extent[]
 }
 
 /** A line, or a pointer at the edge if it is outside the range. @returns the part of the axis that it covers */
-function layoutPlayhead(sheet: Sheet, y: number): Extent {
+export function layoutPlayhead(sheet: AxisSheet, fadesFuture: boolean): Extent {
   const { playhead, range, plot, palette, frame, scale, labels, live } = sheet;
   if (playhead === undefined) return [0, 0];
-  const x = clampedX(sheet, playhead);
-  if (playhead < live && sheet.highlight?.cone === undefined) {
+  const [x, y] = [clampedX(sheet, playhead), plot.y / 2];
+  if (playhead < live && fadesFuture) {
     const width = clampedX(sheet, live) + 8 - x;
     if (playhead < range.to) sheet.layers.labels.push({ type: 'box', ...plot, x, width, colour: palette.paper, alpha: 0.5 });
   }

@@ -109,13 +109,17 @@ export interface Target {
   readonly to: Point;
 }
 
-export interface Diagram {
+/** What is painted. */
+export interface Picture {
   /** The area of the lanes, between the names and below the axis. */
   readonly plot: Box;
   /** Back to front, clipped to the plot. */
   readonly clipped: readonly Primitive[];
   /** The names, the axis and the playhead. */
   readonly frame: readonly Primitive[];
+}
+
+export interface Diagram extends Picture {
   readonly targets: readonly Target[];
   /** Some shown kinds have too many events, and are drawn as ticks. */
   readonly isFolded: boolean;

@@ -120,7 +120,7 @@ export function emphasisOf({ highlight }: Sheet, event: SequenceEvent): Emphasis
 }
 
 /** The x of a time, kept just outside the plot. At a high zoom the true value is millions of px away. */
-export function clampedX({ xOf, plot }: Sheet, time: number): number {
+export function clampedX({ xOf, plot }: Pick<Sheet, 'xOf' | 'plot'>, time: number): number {
   return Math.max(plot.x - 2, Math.min(plot.x + plot.width + 2, xOf(time)));
 }
 

@@ -1,0 +1,49 @@
+/** Paints laid-out diagrams on a canvas in the page's theme, at the screen's pixel ratio, and measures their texts. */
+import type { Tokens } from '../../core/theme/cssTokens.ts';
+import type { DiagramInput, Picture } from './layout/primitives.ts';
+import { createMeasure, fontsOf, paintDiagram, paletteOf } from './paint.ts';
+
+export type Size = Pick<DiagramInput, 'width' | 'height'>;
+type Style = Pick<DiagramInput, 'fontSize' | 'palette' | 'measure'>;
+
+export interface DiagramCanvas {
+  /** Whether the inputs, the theme, the fonts or the pixel ratio differ from those of the previous call. */
+  hasChanged(inputs: readonly unknown[]): boolean;
+  /** The same object until the size, the theme or the fonts change. */
+  styleOf(fontSize: number): Style;
+  paint(canvas: HTMLCanvasElement, size: Size, picture: Picture, style: Style): void;
+}
+
+export function createDiagramCanvas(tokens: Tokens): DiagramCanvas {
+  let previous: readonly unknown[] = [];
+  let cached: { readonly key: string; readonly style: Style } | undefined;
+  return {
+    hasChanged(inputs) {
+      const before = previous;
+      previous = [devicePixelRatio, tokens.version(), document.fonts.status, ...inputs];
+      return previous.some((value, i) => value !== before[i]);
+    },
+    styleOf(fontSize) {
+      const key = `${tokens.version()} ${fontSize} ${document.fonts.status}`;
+      if (cached?.key !== key)
+        cached = { key, style: { fontSize, palette: paletteOf(tokens), measure: createMeasure(fontsOf(tokens, fontSize)) } };
+      return cached.style;
+    },
+    paint(canvas, { width, height }, picture, { fontSize, palette }) {
+      const context = canvas.getContext('2d');
+      if (context === null) return;
+      const [pixelWidth, pixelHeight] = [Math.round(width * devicePixelRatio), Math.round(height * devicePixelRatio)];
+      if (canvas.width !== pixelWidth || canvas.height !== pixelHeight)
+        Object.assign(canvas, { width: pixelWidth, height: pixelHeight });
+      context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
+      context.clearRect(0, 0, width, height);
+      paintDiagram(context, picture, palette, fontsOf(tokens, fontSize));
+    },
+  };
+}
+
+/** Text, and everything with it, grows by up to half where there is room, as in a maximized dock on a projector. */
+export function fontSizeOf(tokens: Tokens, width: number, rowHeight: number): number {
+  const least = tokens.px('--fs-0');
+  return Math.round(Math.max(least, Math.min(1.5 * least, width / 80, rowHeight / 4)));
+}
