@@ -8,6 +8,7 @@ export { annotationMessages } from './en/annotations.ts';
 export { branchMessages } from './en/branches.ts';
 export { chaosMessages } from './en/chaos.ts';
 export { classroomMessages } from './en/classroom.ts';
+export { clientHistoryMessages } from './en/clientHistory.ts';
 export { clusterSettingsMessages } from './en/clusterSettings.ts';
 export { commandMessages } from './en/commands.ts';
 export { compareMessages } from './en/compare.ts';

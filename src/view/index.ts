@@ -20,6 +20,7 @@ export {
 } from '../sim/index.ts';
 export { type ActionOutcome, outcomesOf, type RunOutcomes } from './actionOutcomes.ts';
 export { autoSpeedOf, earliestDeadline, type SpeedMode, type StepLimit, speedModeOf, stepLimitOf } from './autoSpeed.ts';
+export * from './clientHistory/index.ts';
 export {
   leaderHeardByOthers,
   memberWithNewestLog,

@@ -99,7 +99,7 @@ export const putHereButton = (page: Page) => page.locator('[role="menuitem"][dat
 
 /** The scrubber, or the phone's timeline. */
 export const timeline = (page: Page) => page.getByRole('slider', { name: 'Timeline' });
-export const dockTab = (page: Page, tab: 'console' | 'timeline' | 'sequence' | 'events') =>
+export const dockTab = (page: Page, tab: 'console' | 'timeline' | 'sequence' | 'events' | 'history') =>
   page.locator(`[data-dock-tab="${tab}"]`);
 
 /** Opens the dock's Timeline tab, which has the lanes, the branch tracks and the annotations' texts. */

@@ -4,6 +4,7 @@ import type { annotations } from './annotations.ts';
 import type { branches } from './branches.ts';
 import type { chaos } from './chaos.ts';
 import type { classroom } from './classroom.ts';
+import type { clientHistory } from './clientHistory.ts';
 import type { clusterSettings } from './clusterSettings.ts';
 import type { commands } from './commands.ts';
 import type { compare } from './compare.ts';
@@ -39,6 +40,7 @@ import type { workload } from './workload.ts';
 /** Messages of lazy-loaded features. The English ones are absent from `en`: each is bundled with its feature, not with the page. */
 export interface LazyMessages {
   readonly consoleHints: typeof consoleHints;
+  readonly clientHistory: typeof clientHistory;
   readonly clusterSettings: typeof clusterSettings;
   readonly commands: typeof commands;
   readonly contentLinks: typeof contentLinks;

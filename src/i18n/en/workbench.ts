@@ -1,7 +1,7 @@
 /** The desktop layout: the dock's tabs, and maximizing regions. */
 export const workbench = {
   dock: 'Dock',
-  tabs: { console: 'Console', timeline: 'Timeline', sequence: 'Sequence diagram', events: 'Events' },
+  tabs: { console: 'Console', timeline: 'Timeline', sequence: 'Sequence diagram', events: 'Events', history: 'Client history' },
   branches: (count: number) => `${count} branches`,
   maximize: {
     stage: 'Maximize the cluster diagram',

@@ -7,6 +7,7 @@ import { branches } from './branches.ts';
 import { chaos } from './chaos.ts';
 import { chrome } from './chrome.ts';
 import { classroom } from './classroom.ts';
+import { clientHistory } from './clientHistory.ts';
 import { clusterSettings } from './clusterSettings.ts';
 import { commands } from './commands.ts';
 import { compare } from './compare.ts';
@@ -52,6 +53,7 @@ import { workload } from './workload.ts';
 export const zh: Messages = {
   actions,
   consoleHints,
+  clientHistory,
   clusterSettings,
   compare,
   branches,

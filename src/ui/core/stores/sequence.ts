@@ -1,4 +1,4 @@
-/** The time range and the filter that the sequence diagram and the event list share. */
+/** The time range and the filter that the sequence diagram and the event list share, and the client history's filter. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { SequenceFilter, SequenceKind, TimeRange } from '../../../view/index.ts';
 
@@ -12,6 +12,8 @@ export interface SequenceView {
   readonly filter: SequenceFilter;
   /** The event list's additional filters. `member` is an ordinal; 0 = all. */
   readonly listFilter: { readonly member: number; readonly text: string };
+  /** The key prefix that the client history is filtered by. */
+  readonly historyKey: string;
   setListFilter(listFilter: SequenceView['listFilter']): void;
   setRange(range: TimeRange | undefined, follow: FollowMode): void;
   toggleKind(kind: SequenceKind): void;
@@ -25,6 +27,7 @@ export function createSequenceStore(): SequenceStore {
     follow: 'activity',
     filter: { hidden: ['heartbeat'] },
     listFilter: { member: 0, text: '' },
+    historyKey: '',
     setListFilter: (listFilter) => set({ listFilter }),
     setRange: (range, follow) => set({ range, follow }),
     toggleKind: (kind) => {

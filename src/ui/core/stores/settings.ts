@@ -8,7 +8,7 @@ export type ThemeChoice = 'light' | 'dark' | 'black' | 'system';
 export type FirstRunHintId = 'cut' | 'split' | 'type';
 
 /** The dock's tabs other than the console. Each needs a row in `regions/dock/dockTable.ts` and a label in the translations. */
-export const DOCK_VIEWS = ['timeline', 'sequence', 'events'] as const;
+export const DOCK_VIEWS = ['timeline', 'sequence', 'events', 'history'] as const;
 export type DockView = (typeof DOCK_VIEWS)[number];
 
 /** The right column, the column of an open panel, and the open dock (stored as `console`). */

@@ -7,4 +7,5 @@ export const DOCK_TABLE: Readonly<Record<DockView, () => Promise<ComponentType>>
   timeline: async () => (await import('./TimelineLanes.tsx')).TimelineLanes,
   sequence: async () => (await import('../sequence/SequenceDiagram.tsx')).SequenceDiagram,
   events: async () => (await import('../events/EventList.tsx')).EventList,
+  history: async () => (await import('../history/ClientHistory.tsx')).ClientHistory,
 };

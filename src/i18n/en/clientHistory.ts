@@ -1,0 +1,62 @@
+/** Messages of the client history. Operations and times arrive formatted. */
+import { lazyGroup } from './lazyGroup.ts';
+
+const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+export const clientHistory = {
+  hint:
+    'Each bar is an operation, from call to return. Its dot is its linearization point, the instant at which it took effect; ' +
+    'the line joins the dots in order. Time is not to scale.',
+  keys:
+    'Left and right arrows select the previous and next operation; up and down change the client. Enter inspects the request, and ' +
+    'Shift+Enter moves the playhead to its call. Plus and minus zoom, Shift with an arrow pans, Home zooms out, and End follows the playhead.',
+  none: 'No client has read or written a key yet. Try put x 1 and get x in the console.',
+  noneForKey: (key: string) => `No operation touches a key that starts with “${key}”.`,
+  keyFilter: 'Key prefix',
+  fit: 'Zoom out fully (Home)',
+  follow: 'Follow playhead',
+  onlyConflict: 'Only the violation',
+  earlier: 'earlier operations',
+  later: 'later operations',
+
+  results: {
+    notFound: 'not found',
+    keys: (count: number) => counted(count, 'key'),
+    deleted: (count: number) => `${count} deleted`,
+    written: (revision: number) => `rev ${revision}`,
+    txn: (succeeded: boolean): string => (succeeded ? 'SUCCESS' : 'FAILURE'),
+    ok: 'OK',
+    failed: 'failed',
+    unknown: 'unknown',
+    open: 'waiting',
+  },
+  serializable: 'serializable',
+  staleAllowed: 'stale, allowed',
+  stale: 'stale',
+
+  quote: (operation: string) => `“${operation}”`,
+  sentences: (parts: readonly string[]) => parts.join(' '),
+  called: (client: string, operation: string, at: string) => `${operation} by ${client}, called at ${at}.`,
+  returned: (member: string, at: string) => `${member} answered at ${at}.`,
+  failed: (at: string) => `It failed at ${at} and had no effect.`,
+  unknown: (at: string) => `It ended at ${at} without a result, so the client cannot tell whether it takes effect.`,
+  linearized: (at: string, revision: number) => `It took effect at ${at}, at revision ${revision}.`,
+  current: 'A serializable read skips the quorum and may be stale; this one was not.',
+  staleRead: (member: string, revision: number, newest: number) =>
+    `${member} answered from its own store at revision ${revision}, ${counted(newest - revision, 'revision')} behind what clients had already seen.`,
+  missed: (write: string, ago: string) => `It missed ${write}, which had returned ${ago} earlier.`,
+  missedUnnamed: 'It missed a write that had already returned.',
+  allowed: 'This is allowed: a serializable read skips the quorum, so it need not be linearizable.',
+
+  conflict: {
+    title: 'Not linearizable.',
+    realTime: (first: string, second: string, firstRevision: number, secondRevision: number) =>
+      `${first} returned before ${second} was called, so it must come first. But its revision is ${firstRevision}, and the later operation’s is only ${secondRevision}.`,
+    sameRevision: (first: string, second: string, revision: number) =>
+      `${first} and ${second} both report revision ${revision}, but a write needs a revision after those of all operations before it.`,
+    responses: (operations: readonly string[]) => `No order of the operations explains ${operations.join(' together with ')}.`,
+    part: 'It is part of the violation.',
+  },
+};
+
+export const clientHistoryMessages = lazyGroup('clientHistory', clientHistory);

@@ -1,0 +1,142 @@
+/** The Client history tab: operations as bars on a canvas, which is a listbox for screen readers, with controls and a caption. */
+import { useCallback, useId, useMemo, useRef, useState } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
+import { clientHistoryMessages, sequenceMessages } from '../../../i18n/index.ts';
+import { firstWhere, type HistoryOperation, isStale } from '../../../view/index.ts';
+import controls from '../../components/controls.module.css';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useFrame, useFrameValue, usePainter, useRun, useSelection, useSequenceView } from '../../core/hooks.ts';
+import diagram from '../sequence/SequenceDiagram.module.css';
+import { useDiagramSurface } from '../sequence/useDiagramSurface.ts';
+import { ZoomButtons } from '../sequence/ZoomButtons.tsx';
+import styles from './ClientHistory.module.css';
+import { createHistoryController } from './historyController.ts';
+import { historyTexts } from './historyTexts.ts';
+import { useShownHistory } from './useShownHistory.ts';
+
+/** The listbox has this many options on either side of the selected operation or the playhead. */
+const OPTION_REACH = 10;
+
+export function ClientHistory() {
+  const app = useApp();
+  const run = useRun();
+  const messages = useMessages();
+  const words = clientHistoryMessages(messages);
+  const names = useFrame((frame) => frame.members.map(({ name }) => name), shallow);
+  const texts = useMemo(() => historyTexts(messages, names), [messages, names]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another run starts with a new viewport
+  const controller = useMemo(() => createHistoryController(app), [app, run]);
+  const [centre, setCentre] = useState<number>();
+  const { shown, conflict, toggleOnlyConflict } = useShownHistory(centre);
+  const key = useSequenceView((view) => view.historyKey);
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const id = useId();
+  const tooltipOf = useCallback((operation?: HistoryOperation) => (operation ? texts.describe(operation, []) : ''), [texts]);
+  const { surface, size, fillsWindow, onKeyDown } = useDiagramSurface(controller, tooltipOf);
+  usePainter(() => {
+    if (canvas.current !== null && shown !== undefined) controller.paint(canvas.current, size.current, shown, texts);
+    setCentre(controller.centre());
+  }, 'second');
+
+  const operations = shown?.operations ?? [];
+  const selectedCall = useSelection(({ selected }) => (selected?.type === 'call' ? selected.call : undefined));
+  const selected = operations.find(({ call }) => call === selectedCall);
+  const calledCount = useFrameValue(({ time }) => firstWhere(operations.length, (i) => (operations[i]?.called ?? 0) > time));
+  const middle = selected === undefined ? calledCount : operations.indexOf(selected);
+  const start = Math.max(0, middle - OPTION_REACH);
+  const isConflicting = ({ call }: HistoryOperation) => conflict?.calls.includes(call) === true;
+  const describe = (operation: HistoryOperation) =>
+    words.sentences([texts.describe(operation, operations), ...(isConflicting(operation) ? [words.conflict.part] : [])]);
+  const showsConflict = conflict !== undefined && (selected === undefined || isConflicting(selected));
+  const latest = operations[calledCount - 1];
+  const captioned = selected ?? (latest !== undefined && isStale(latest) ? latest : undefined);
+
+  return (
+    <section className={`${diagram.diagram} ${styles.history}`} data-region="history" aria-label={messages.workbench.tabs.history}>
+      <div
+        ref={surface}
+        className={diagram.surface}
+        role="listbox"
+        tabIndex={0}
+        aria-label={messages.workbench.tabs.history}
+        aria-orientation="horizontal"
+        aria-describedby={`${id}-help`}
+        aria-activedescendant={selected && `${id}-${selected.call}`}
+        data-arrows="own"
+        onKeyDown={onKeyDown}
+      >
+        <canvas ref={canvas} className={diagram.canvas} hidden={operations.length === 0} />
+        {operations.slice(start, middle + OPTION_REACH + 1).map((operation, i) => (
+          // biome-ignore lint/a11y/useFocusableInteractive lint/a11y/useKeyWithClickEvents: the listbox has the focus and the keys
+          <div
+            key={operation.call}
+            id={`${id}-${operation.call}`}
+            className="visually-hidden"
+            role="option"
+            aria-selected={operation === selected}
+            aria-posinset={start + i + 1}
+            aria-setsize={shown?.hasEarlier || shown?.hasLater ? -1 : operations.length}
+            onClick={() => controller.select(operation)}
+          >
+            {describe(operation)}
+          </div>
+        ))}
+      </div>
+      {shown !== undefined && operations.length === 0 && (
+        <p className={styles.empty}>{key === '' ? words.none : words.noneForKey(key)}</p>
+      )}
+      <div className={`${diagram.tools} ${styles.tools}`}>
+        <ZoomButtons controller={controller} showAllLabel={words.fit} />
+        <input
+          className={controls.field}
+          type="search"
+          value={key}
+          placeholder={words.keyFilter}
+          aria-label={words.keyFilter}
+          disabled={shown?.isOnlyConflict}
+          spellCheck={false}
+          autoComplete="off"
+          autoCapitalize="off"
+          onChange={(event) => app.sequence.setState({ historyKey: event.target.value })}
+        />
+        <Toggle
+          text={words.follow}
+          isOn={centre === undefined}
+          toggle={() => (centre === undefined ? controller.pan(0) : controller.showLatest())}
+        />
+        {conflict !== undefined && (
+          <Toggle text={words.onlyConflict} isOn={shown?.isOnlyConflict === true} toggle={toggleOnlyConflict} />
+        )}
+      </div>
+      <div className={`${diagram.caption} ${styles.caption}`}>
+        <p role="status">
+          {showsConflict && (
+            <>
+              <strong className={styles.violation}>{words.conflict.title}</strong> {texts.conflict(conflict)}
+            </>
+          )}
+        </p>
+        {!showsConflict && (
+          <p data-described={captioned !== undefined}>{captioned === undefined ? words.hint : describe(captioned)}</p>
+        )}
+        {fillsWindow && selected !== undefined && (
+          <button type="button" className={`${controls.button} ${diagram.inspect}`} onClick={() => app.inspect()}>
+            {sequenceMessages(messages).inspect}
+          </button>
+        )}
+      </div>
+      <p id={`${id}-help`} hidden>
+        {words.keys}
+      </p>
+    </section>
+  );
+}
+
+function Toggle({ text, isOn, toggle }: { readonly text: string; readonly isOn: boolean; toggle(): void }) {
+  return (
+    <label className={styles.toggle}>
+      <input type="checkbox" checked={isOn} onChange={toggle} />
+      {text}
+    </label>
+  );
+}

@@ -1,0 +1,170 @@
+/** Connects the client history to the page's run and selection, outside React. It repaints only when something visible has changed. */
+import {
+  chartHistory,
+  findRequest,
+  fittingZoom,
+  type HistoryBar,
+  type HistoryChart,
+  type HistoryOperation,
+  type HistoryViewport,
+  panViewport,
+  RETURN_OFFSET,
+  revealPositions,
+  sequenceOf,
+  type ViewportBounds,
+  visiblePart,
+  zoomViewport,
+} from '../../../view/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import { createDiagramCanvas, fontSizeOf, type Size } from '../sequence/diagramCanvas.ts';
+import type { GestureTarget } from '../sequence/gestures.ts';
+import type { HistoryTexts } from './historyTexts.ts';
+import { barAtPoint, type HistoryInput, type HistoryPicture, historyPlot, LABEL_PADDING, layoutHistory } from './layoutHistory.ts';
+
+/** The operations to draw: a page of the history, or only those of a violation. */
+export interface ShownHistory extends Pick<HistoryInput, 'hasEarlier' | 'hasLater' | 'conflicting'> {
+  readonly operations: readonly HistoryOperation[];
+  /** The time up to which they are known. */
+  readonly until: number;
+  readonly isOnlyConflict: boolean;
+}
+
+export interface HistoryController extends GestureTarget<HistoryOperation> {
+  paint(canvas: HTMLCanvasElement, size: Size, shown: ShownHistory, texts: HistoryTexts): void;
+  /** The time around which operations should be loaded; undefined while the view follows the playhead. */
+  centre(): number | undefined;
+}
+
+interface Painted {
+  readonly shown: ShownHistory;
+  readonly input: HistoryInput;
+  readonly bounds: ViewportBounds;
+  readonly picture: HistoryPicture;
+}
+
+const FOLLOWING: HistoryViewport = { zoom: 1, centre: undefined };
+
+export function createHistoryController({ runs, selection, scheduler, tokens }: AppServices): HistoryController {
+  const painter = createDiagramCanvas(tokens);
+  let viewport = FOLLOWING;
+  let painted: Painted | undefined;
+  /** The selected call that has been scrolled into view. */
+  let revealed: number | undefined;
+  /** The view stands still for a selected operation until the journal grows beyond this length. */
+  let pinnedAt: number | undefined;
+
+  const run = () => runs.getState().run;
+  const barOf = (chart: HistoryChart | undefined, call: number | undefined) =>
+    chart?.bars.find(({ operation }) => operation.call === call);
+  const selectedBar = () => barOf(painted?.input.chart, selectedCall());
+  const partOf = (bounds: ViewportBounds) => visiblePart(viewport, bounds, run().playhead() + RETURN_OFFSET);
+
+  function selectedCall(): number | undefined {
+    const { selected } = selection.getState();
+    return selected?.type === 'call' ? selected.call : undefined;
+  }
+
+  function move(next: HistoryViewport): void {
+    viewport = next;
+    pinnedAt = undefined;
+    scheduler.invalidate();
+  }
+
+  function pan(share: number): void {
+    if (painted !== undefined) move(panViewport(viewport, painted.bounds, partOf(painted.bounds), share));
+  }
+
+  /** Scrolls to a newly selected operation. If it is not loaded, its time becomes the centre, which loads it. */
+  function revealSelection(chart: HistoryChart, bounds: ViewportBounds): void {
+    const call = selectedCall();
+    if (pinnedAt !== undefined && (call === undefined || pinnedAt !== run().journal().length))
+      move({ ...viewport, centre: undefined });
+    if (call === revealed) return;
+    revealed = call;
+    if (call === undefined) return;
+    const [bar, before] = [barOf(chart, call), viewport];
+    if (bar !== undefined) viewport = revealPositions(viewport, bounds, partOf(bounds), bar.from, bar.to);
+    else if (bounds.hasEarlier || bounds.hasLater)
+      viewport = { ...viewport, centre: findRequest(sequenceOf(run().recording()), call)?.at ?? viewport.centre };
+    if (before.centre === undefined && viewport.centre !== undefined) pinnedAt = run().journal().length;
+  }
+
+  function positionAt(x: number): number {
+    if (painted === undefined) return 0;
+    const [{ plot }, { left, width }] = [painted.picture, partOf(painted.bounds)];
+    return left + Math.max(0, Math.min(1, (x - plot.x) / plot.width)) * width;
+  }
+
+  function select(operation: HistoryOperation | undefined): void {
+    selection.getState().select(operation && { type: 'call', call: operation.call });
+  }
+
+  function selectAdjacent(direction: 1 | -1): void {
+    if (painted === undefined) return;
+    const { bars } = painted.input.chart;
+    const current = selectedBar();
+    const next = current ? bars[bars.indexOf(current) + direction] : painted.picture.placed.at(direction === 1 ? 0 : -1)?.bar;
+    if (next !== undefined) select(next.operation);
+    else pan(direction / 2);
+  }
+
+  return {
+    paint(canvas, { width, height }, shown, texts) {
+      if (width === 0 || height === 0) return;
+      const { operations, until, isOnlyConflict, hasEarlier, hasLater } = shown;
+      const clients = new Set(operations.map(({ client }) => client));
+      const style = painter.styleOf(fontSizeOf(tokens, width, height / (clients.size + 1)));
+      const widthOf = (operation: HistoryOperation) =>
+        style.measure(texts.bar(operation)[0] ?? '', 'plain') / style.fontSize + 2 * LABEL_PADDING;
+      const isCurrent = painted?.shown === shown && painted.input.texts === texts && painted.input.measure === style.measure;
+      const chart = isCurrent && painted !== undefined ? painted.input.chart : chartHistory(operations, until, widthOf);
+      const playhead = isOnlyConflict ? undefined : Math.min(until, run().playhead());
+      const base = {
+        ...{ ...shown, ...style, chart, width, height, texts, playhead },
+        ...{ live: until, selected: selectedCall(), pointColour: tokens.text('--focus') },
+      };
+      const bounds = { scale: chart.scale, width: historyPlot(base).width / style.fontSize, hasEarlier, hasLater };
+      if (painted !== undefined && painted.shown.isOnlyConflict !== isOnlyConflict)
+        [viewport, pinnedAt, revealed] = [FOLLOWING, undefined, undefined];
+      if (isOnlyConflict && viewport === FOLLOWING) viewport = { ...FOLLOWING, zoom: fittingZoom(bounds) };
+      if (operations.length > 0) revealSelection(chart, bounds);
+      const part = partOf(bounds);
+      if (!painter.hasChanged([chart, part.left, part.width, playhead, base.selected, width, height])) return;
+      const input = { ...base, part };
+      painted = { shown, input, bounds, picture: layoutHistory(input) };
+      painter.paint(canvas, input, painted.picture, style);
+    },
+    centre: () => viewport.centre,
+    plot: () => painted?.picture.plot,
+    timeAt: (x) => Math.floor(painted?.bounds.scale.timeAt(positionAt(x)) ?? 0),
+    itemAt: (point, reach) => painted && barAtPoint(painted.picture, point, reach)?.operation,
+    selectedTime: () => selectedBar()?.operation.called,
+    select,
+    selectAdjacent,
+    selectAcross(direction) {
+      const current = selectedBar();
+      if (painted === undefined || current === undefined) return selectAdjacent(1);
+      const lanesAway = ({ operation }: HistoryBar) => direction * (operation.client - current.operation.client);
+      const distance = ({ from }: HistoryBar) => Math.abs(from - current.from);
+      const [nearest] = painted.input.chart.bars
+        .filter((bar) => lanesAway(bar) > 0)
+        .sort((a, b) => lanesAway(a) - lanesAway(b) || distance(a) - distance(b));
+      if (nearest !== undefined) select(nearest.operation);
+    },
+    zoom(factor, x) {
+      if (painted === undefined) return;
+      // A view that follows the playhead keeps doing so, unless the pointer names another place.
+      const pivot = x !== undefined ? positionAt(x) : viewport.centre === undefined ? undefined : selectedBar()?.from;
+      move(zoomViewport(viewport, painted.bounds, partOf(painted.bounds), factor, pivot));
+    },
+    pan,
+    showAll: () => painted && move({ ...viewport, zoom: fittingZoom(painted.bounds) }),
+    showLatest: () => move(FOLLOWING),
+    seek(time) {
+      pan(0);
+      if (time >= run().live()) run().backToLive();
+      else run().seek(time);
+      scheduler.wake();
+    },
+  };
+}

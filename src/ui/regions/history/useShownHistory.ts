@@ -1,0 +1,52 @@
+/** Queries the historian for the operations around a time, and chooses between them and those of a violation. */
+import { useMemo, useState } from 'react';
+import { utf8Encode } from '../../../base/index.ts';
+import type { HistoryConflict } from '../../../view/index.ts';
+import { useFrameValue, useRun, useSequenceView } from '../../core/hooks.ts';
+import { useHistoryQuery } from '../panels/shared/useHistoryQuery.ts';
+import type { ShownHistory } from './historyController.ts';
+
+/** The most operations that are loaded at a time. It bounds the cost of a query and a layout, however long the run is. */
+const PAGE_SIZE = 200;
+
+export interface HistoryState {
+  /** Undefined until the first result. */
+  readonly shown: ShownHistory | undefined;
+  /** Undefined while the playhead is before the violation. */
+  readonly conflict: HistoryConflict | undefined;
+  toggleOnlyConflict(): void;
+}
+
+/**
+ * The history is read at live, like the sequence diagram's, so that bars stand still while the playhead moves through them.
+ *
+ * @param centre undefined: the playhead
+ */
+export function useShownHistory(centre: number | undefined): HistoryState {
+  const run = useRun();
+  const key = useSequenceView((view) => view.historyKey);
+  const live = useFrameValue(() => run.live());
+  const playhead = useFrameValue((frame) => frame.time);
+  const around = Math.floor(centre ?? playhead);
+  const page = useHistoryQuery(`${live} ${around} ${key}`, async (history) => ({
+    ...(await history.query('clientHistory', live + 1, { around, key: utf8Encode(key), limit: PAGE_SIZE })),
+    until: live,
+  }));
+  const conflict = page?.conflict !== undefined && page.conflict.time <= playhead ? page.conflict : undefined;
+  const [wantsAll, setWantsAll] = useState(false);
+  const shown = useMemo((): ShownHistory | undefined => {
+    if (page === undefined) return undefined;
+    const conflicting = conflict?.calls ?? [];
+    if (conflict === undefined || wantsAll) {
+      const { operations, earlier, later } = page;
+      // The scale must not reach across operations that are not loaded.
+      const until = later > 0 ? Math.max(...operations.map(({ called, returned }) => returned ?? called)) : page.until;
+      return { operations, until, conflicting, hasEarlier: earlier > 0, hasLater: later > 0, isOnlyConflict: false };
+    }
+    const operations = conflict.operations
+      .map((operation) => ({ ...operation, point: undefined }))
+      .sort((a, b) => a.called - b.called);
+    return { operations, until: conflict.time, conflicting, hasEarlier: false, hasLater: false, isOnlyConflict: true };
+  }, [page, conflict, wantsAll]);
+  return { shown, conflict, toggleOnlyConflict: () => setWantsAll(!wantsAll) };
+}
