@@ -160,3 +160,18 @@ export function replaceControlChars(text: string): string {
 export function readableKey(key: Bytes): string {
   return key === '' || key === '\0' ? '""' : replaceControlChars(utf8Decode(key));
 }
+
+/** The first key after all keys with `prefix`; '\0' = no end. etcd-io/etcd:client/v3/op.go, `getPrefix`. */
+export function prefixEnd(prefix: Bytes): Bytes {
+  for (let i = prefix.length - 1; i >= 0; i--) {
+    const byte = prefix.charCodeAt(i);
+    if (byte < 0xff) return prefix.slice(0, i) + String.fromCharCode(byte + 1);
+  }
+  return '\0';
+}
+
+export function octetsOf(bytes: Bytes): Uint8Array<ArrayBuffer> {
+  const octets = new Uint8Array(bytes.length);
+  for (let i = 0; i < bytes.length; i++) octets[i] = bytes.charCodeAt(i);
+  return octets;
+}

@@ -1,6 +1,7 @@
 /** Public API of the shared utilities. */
 export * from './assert.ts';
 export * from './bcrypt.ts';
+export * from './binarySearch.ts';
 export type { Brand } from './brand.ts';
 export * from './bytes.ts';
 export * from './chunkedList.ts';
@@ -19,3 +20,4 @@ export * from './sha.ts';
 export * from './spelling.ts';
 export * from './stateHash.ts';
 export * from './textFile.ts';
+export * from './truncate.ts';

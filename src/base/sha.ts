@@ -2,7 +2,7 @@
 import { hmac as keyed } from '@noble/hashes/hmac.js';
 import { sha1 as sha1Of } from '@noble/hashes/legacy.js';
 import { sha256 as sha256Of, sha384, sha512 } from '@noble/hashes/sha2.js';
-import type { Bytes } from './bytes.ts';
+import { type Bytes, octetsOf } from './bytes.ts';
 
 export type HmacHash = 'SHA-256' | 'SHA-384' | 'SHA-512';
 
@@ -21,12 +21,6 @@ export function sha256(bytes: Bytes): Bytes {
 /** HMAC (RFC 2104). Returns 32, 48 or 64 bytes, depending on the hash. */
 export function hmac(name: HmacHash, key: Bytes, text: Bytes): Bytes {
   return textOf(keyed(HASHES[name], octetsOf(key), octetsOf(text)));
-}
-
-function octetsOf(bytes: Bytes): Uint8Array {
-  const octets = new Uint8Array(bytes.length);
-  for (let i = 0; i < bytes.length; i++) octets[i] = bytes.charCodeAt(i);
-  return octets;
 }
 
 function textOf(octets: Uint8Array): Bytes {

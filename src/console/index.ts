@@ -35,9 +35,9 @@ export type { ConsoleTarget, TargetCall, TargetHandle, TargetStream } from './pr
 export { defaultWatch, rangeRequest } from './program/defaultRequests.ts';
 export type { Effect, ExitCode, FaultResult, OutcomeOf, Program, Reply, StreamEvent, StreamNumber } from './program/effects.ts';
 export { diagnoseUnknownAddress, memberAt, withLocalhostAs, withoutBrackets } from './program/endpointAddress.ts';
-export { type Hint, type HintContext, type HostFeature, hintFor } from './program/hints.ts';
+export { type Hint, type HintContext, hintFor } from './program/hints.ts';
 export { runProgram } from './program/interpretEffects.ts';
-export { keyRange, prefixEnd } from './program/keyRange.ts';
+export { keyRange } from './program/keyRange.ts';
 export { type PausableTarget, pausable } from './program/pausableClient.ts';
 export type { Disk, ProgramExit, ProgramIo, RunningProgram, Waiting } from './program/programIo.ts';
 export { isLogOrProgressLine } from './program/recognizeLogLines.ts';

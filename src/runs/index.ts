@@ -2,7 +2,7 @@ export type { UnsafeSwitch } from '../sim/index.ts';
 export { checkAction } from './actionShape.ts';
 export { runOfCounterexample } from './counterexampleRun.ts';
 export { FAULT_NOTES, formatFaultHelp, nextFaultWords, readFaultCommand } from './faults/command.ts';
-export { type FaultContext, type FaultText, parseDuration } from './faults/row/operands.ts';
+export { type FaultContext, parseDuration } from './faults/row/operands.ts';
 export { FAULTS, refusalOf } from './faults/table.ts';
 export { FAULT_HELP, FAULT_WORDS, type FaultLine, faultsOfLine, parseFaultLine } from './faults/text.ts';
 export { readRun, writeRun } from './format/run.ts';

@@ -1,5 +1,5 @@
 /** Reads the stores, watches, leases and server logs of a history at any past time. */
-import { assert, type Bytes, byText, type Id64 } from '../base/index.ts';
+import { assert, type Bytes, byText, type Id64, prefixEnd } from '../base/index.ts';
 import {
   compactRevision,
   currentRevision,
@@ -263,12 +263,3 @@ export function toServerLine(line: HostLine['line']): ServerLine {
 
 /** Raft logs FATAL when it aborts on an impossible state; etcd's own lines have no such level. */
 const RAFT_LEVELS = { DEBUG: 'debug', INFO: 'info', WARN: 'warn', ERROR: 'error', FATAL: 'error', NONE: 'error' } as const;
-
-/** The first key after all keys with `prefix`; '\0' = no end. etcd-io/etcd:client/v3/op.go, `getPrefix`. */
-export function prefixEnd(prefix: Bytes): Bytes {
-  for (let i = prefix.length - 1; i >= 0; i--) {
-    const byte = prefix.charCodeAt(i);
-    if (byte < 0xff) return prefix.slice(0, i) + String.fromCharCode(byte + 1);
-  }
-  return '\0';
-}

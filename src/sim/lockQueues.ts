@@ -4,10 +4,9 @@
  *
  * @see etcd-io/etcd:client/v3/concurrency/mutex.go, election.go
  */
-import { assert, type Bytes, byText, formatHex } from '../base/index.ts';
+import { assert, type Bytes, byText, formatHex, prefixEnd } from '../base/index.ts';
 import { DEFAULT_RANGE_OPTIONS, type KeyValue, range } from '../engine/kv/index.ts';
 import type { Member } from '../engine/server/index.ts';
-import { prefixEnd } from './historyQueries.ts';
 import { type History, runAt } from './replayHistory.ts';
 import type { SimTime } from './run/scenario.ts';
 

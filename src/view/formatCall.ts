@@ -1,4 +1,5 @@
 /** Formats a call as a short etcdctl command. */
+import { truncate } from '../base/index.ts';
 import type { CallFrame } from './frame/frame.ts';
 
 /**
@@ -7,21 +8,20 @@ import type { CallFrame } from './frame/frame.ts';
  * @param maxLength a longer key or value is truncated with an ellipsis
  */
 export function formatCallFrame(call: CallFrame, maxLength = 18): string {
-  const truncate = (text: string) => (text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text);
   switch (call.kind) {
     case 'put':
-      return `put ${truncate(call.key)} ${truncate(call.value)}`;
+      return `put ${truncate(call.key, maxLength)} ${truncate(call.value, maxLength)}`;
     case 'get':
-      return `get ${truncate(call.key)}`;
+      return `get ${truncate(call.key, maxLength)}`;
     case 'delete':
-      return `del ${truncate(call.key)}`;
+      return `del ${truncate(call.key, maxLength)}`;
     case 'watch':
-      return `watch ${truncate(call.key)}`;
+      return `watch ${truncate(call.key, maxLength)}`;
     case 'memberList':
       return 'member list';
     case 'txn':
     case 'compaction':
     case 'other':
-      return truncate(call.key);
+      return truncate(call.key, maxLength);
   }
 }

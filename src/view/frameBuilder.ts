@@ -1,5 +1,5 @@
 /** Computes the `Frame` at any playhead by folding the recording forward from the nearest keyframe. */
-import { assert, cloneChunks } from '../base/index.ts';
+import { assert, cloneChunks, firstWhere } from '../base/index.ts';
 import { tablesOf } from './fold/logTables.ts';
 import { cloneFold, createFold, type Fold, type FoldedMember, isFormer } from './fold/state.ts';
 import { type Recording, recordedRow, recordedTime } from './fold/traceRecording.ts';
@@ -133,15 +133,7 @@ function loadKeyframe(frameBuilder: FrameBuilder, keyframe: Fold): void {
 
 /** Binary search for the last keyframe that satisfies `before`, which the first always does. */
 function keyframeBefore(keyframes: readonly Fold[], before: (keyframe: Fold) => boolean): number {
-  let low = 0;
-  let high = keyframes.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (before(keyframes[middle] as Fold))
-      low = middle; // middle is in range
-    else high = middle - 1;
-  }
-  return low;
+  return firstWhere(keyframes.length - 1, (i) => !before(keyframes[i + 1] as Fold)); // i + 1 is in range
 }
 
 /** Rebuilds the frame. Unchanged parts keep their object identity. */

@@ -40,7 +40,7 @@ export { type Alarm, alarmAt, nextSpaceRecoveryStep, type SpaceRecoveryStep } fr
 export { betterEndpoint, type RequestNeed, reconfigAllowedAt } from './frame/chooseEndpoint.ts';
 export { diagnoseMember, type MemberDiagnosis, unreachableVoters } from './frame/diagnoseMember.ts';
 export { committedTerm, type EntryFate, fateOf, finalFateOf, forwardingStateOf, isDoomed } from './frame/entryFate.ts';
-export { entryText, isLeaseExpiry } from './frame/entryTexts.ts';
+export { entryText } from './frame/entryTexts.ts';
 export { isPaused, linkDelayOf } from './frame/faultSelectors.ts';
 export type { MessageActionName } from './frame/faultTypes.ts';
 export { type ActionDescription, type ActiveFault, type ActiveFaults, NO_FAULTS } from './frame/faultTypes.ts';
@@ -104,7 +104,6 @@ export {
   expiredLeases,
   type LeaseClock,
   leaseClock,
-  type PastContender,
   type PastLease,
   type PastLeases,
   type PastLock,

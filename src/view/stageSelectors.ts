@@ -2,6 +2,7 @@
  * Pure selectors for the stage: a member's label, votes, latest log cells, applied value, election timer and available membership
  * actions.
  */
+import { firstWhere } from '../base/index.ts';
 import { isFailedStart, isWorkloadCall, presetPut, WORKLOAD_KEY_PREFIX } from '../sim/index.ts';
 import { isResponseObsolete } from './frame/election.ts';
 import { entryText } from './frame/entryTexts.ts';
@@ -174,15 +175,7 @@ export function appliedValue(frame: Frame, member: MemberFrame, key: string): Ap
 /** A key's last change up to an applied index. Applied entries never change (Raft §5.4.3). */
 function valueAtIndex({ changes, begun }: Frame, { former }: MemberFrame, appliedIndex: number, key: string): AppliedValue {
   const ofKey = (former?.changes ?? changes).get(key) ?? [];
-  let low = 0;
-  let high = ofKey.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((ofKey[middle] as AppliedValue).index <= appliedIndex)
-      low = middle + 1; // middle < length
-    else high = middle;
-  }
-  const last = ofKey[low - 1];
+  const last = ofKey[firstWhere(ofKey.length, (i) => (ofKey[i]?.index ?? 0) > appliedIndex) - 1];
   if (last !== undefined) return { value: last.value, index: last.index };
   // A member that joined later lacks the initial store until it has caught up.
   return { value: appliedIndex >= begun.index ? begun.values.get(key) : undefined, index: 0 };

@@ -4,9 +4,10 @@
  *
  * @module-tag long
  */
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { prefixEnd } from '../../src/console/program/keyRange.ts';
+import { prefixEnd } from '../../src/base/index.ts';
 import { answering, loadNormalize, run } from './support.ts';
 
 interface Line {

@@ -8,10 +8,14 @@ test('the client history shows a stale serializable read as allowed, and inspect
   await runLine(page, 'put x old');
   await advanceBy(page, SECOND / 5);
   const follower = (await leaderOf(page)).leader === 5 ? 4 : 5;
-  await inPage(page, (run, member) => {
-    const links = [1, 2, 3, 4, 5].filter((other) => other !== member).map((other) => [other, member] as const);
-    run.act({ type: 'cut', cause: 'hand', links });
-  }, follower);
+  await inPage(
+    page,
+    (run, member) => {
+      const links = [1, 2, 3, 4, 5].filter((other) => other !== member).map((other) => [other, member] as const);
+      run.act({ type: 'cut', cause: 'hand', links });
+    },
+    follower,
+  );
   await runLine(page, 'put x new');
   expect(await runLine(page, `get x --consistency=s --endpoints=n${follower}:2379`)).toEqual(['x', 'old']);
 

@@ -1,8 +1,7 @@
 /** Generates the etcdctl command that sends a request: the inverse of the commands' argument parsing. */
-import { type Bytes, formatHex, type Id64, quoteGo, readableBytes, utf8Encode, ZERO_ID } from '../../base/index.ts';
+import { type Bytes, formatHex, type Id64, prefixEnd, quoteGo, readableBytes, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import type { ApiRequest, Compare, RangeRequest, TxnOperation, TxnRequest } from '../../engine/server/api/index.ts';
 import { quoteWord } from '../parse/tokenize.ts';
-import { prefixEnd } from '../program/keyRange.ts';
 
 interface Invocation {
   /** Such as `lease grant`. */

@@ -1,5 +1,5 @@
 /** Generates a Go program that sends a request with etcd's client library (etcd-io/etcd:client/v3/op.go, compare.go, lease.go). */
-import { formatHex, type Id64, quoteGo, ZERO_ID } from '../../base/index.ts';
+import { formatHex, type Id64, prefixEnd, quoteGo, ZERO_ID } from '../../base/index.ts';
 import type {
   ApiRequest,
   Compare,
@@ -11,7 +11,6 @@ import type {
   TxnRequest,
   WatchRequest,
 } from '../../engine/server/api/index.ts';
-import { prefixEnd } from '../program/keyRange.ts';
 
 /** @returns undefined if the request has no simple equivalent in the library */
 export function goProgram(request: ApiRequest): string | undefined {

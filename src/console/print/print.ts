@@ -1,5 +1,5 @@
 /** Formats responses with etcdctl's output writers (`--write-out`). etcd-io/etcd:etcdctl/ctlv3/command/printer*.go */
-import { type Bytes, formatDecimal, formatHex, goSize, unreachable, utf8Encode, ZERO_ID } from '../../base/index.ts';
+import { type Bytes, formatDecimal, formatHex, goSize, prefixEnd, unreachable, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import type {
   AlarmResponse,
   HashKvResponse,
@@ -10,7 +10,6 @@ import type {
   WatchEvent,
 } from '../../engine/server/api/index.ts';
 import { hexBytes, signedHex } from '../parse/goText.ts';
-import { prefixEnd } from '../program/keyRange.ts';
 import { type EndpointHealth, type EndpointResponse, formatTook, type PrintedResponse } from './printable.ts';
 import { fieldsEndpoints, fieldsHealth, printFields } from './printFields.ts';
 import { jsonEndpoints, jsonHealth, printJson } from './printJson.ts';

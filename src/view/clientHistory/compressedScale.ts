@@ -2,7 +2,7 @@
  * A time scale that keeps only the order of events, like that of Porcupine's visualizer. Every instant gets the least position that
  * leaves the required distances, so a request of 2 ms and an idle minute take similar room. Positions are in ems.
  */
-import { firstWhere } from '../sequence/readEvents.ts';
+import { firstWhere } from '../../base/index.ts';
 
 /** The instant `to` must be at least `distance` after the earlier instant `from`. */
 export interface MinDistance {

@@ -1,4 +1,5 @@
 /** The main thread's append-only store of the trace: all row batches, user actions, entry texts and key changes. */
+import { firstWhere } from '../../base/index.ts';
 import { electionTicks, tickIntervalOf } from '../../engine/server/index.ts';
 import type {
   Action,
@@ -107,14 +108,8 @@ export function recordedTime(recording: Recording, position: number): number {
 
 /** Number of rows at or before `time`; at least `first`. */
 export function rowsUpTo(recording: Recording, time: number): number {
-  let low = recording.first;
-  let high = recording.count;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (recordedTime(recording, middle) <= time) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  const { first, count } = recording;
+  return first + firstWhere(count - first, (i) => recordedTime(recording, first + i) > time);
 }
 
 /** The rows that the log tables are built from. */

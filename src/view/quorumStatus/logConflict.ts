@@ -1,4 +1,5 @@
 /** Quorum status of a log conflict: members hold entries of different terms at the same index. */
+import { firstWhere } from '../../base/index.ts';
 import { fateOf, isOnEveryElectable } from '../frame/entryFate.ts';
 import type { Fill, Frame, MemberFrame } from '../frame/frame.ts';
 import { islandOf } from '../frame/islands.ts';
@@ -73,12 +74,5 @@ function firstDifference(a: MemberFrame, b: MemberFrame): number {
   const first = Math.max(a.firstIndex, b.firstIndex);
   if (end < first || logTerm(a.log, end) === logTerm(b.log, end)) return 0;
   // By the log matching property the logs agree up to some index and differ from there on.
-  let low = first;
-  let high = end;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (logTerm(a.log, middle) !== logTerm(b.log, middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  return first + firstWhere(end - first, (i) => logTerm(a.log, first + i) !== logTerm(b.log, first + i));
 }

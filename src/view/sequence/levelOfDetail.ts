@@ -1,6 +1,7 @@
 /** Selects what to draw of a time range, at a cost that depends on the available pixels and not on the number of events. */
+import { firstWhere } from '../../base/index.ts';
 import type { Lane, SequenceEvent, SequenceFilter, SequenceKind, TimeRange } from './events.ts';
-import { firstIdAfter, firstIdFrom, firstWhere, sequenceEventAt, shownKinds } from './readEvents.ts';
+import { firstIdAfter, firstIdFrom, sequenceEventAt, shownKinds } from './readEvents.ts';
 import { kindIndexOf, type SequenceIndex } from './sequenceIndex.ts';
 
 export interface Detail {

@@ -1,5 +1,5 @@
 /** Reads events from the index: by id, by time range and filter, and the neighbours of an event. */
-import { assert } from '../../base/index.ts';
+import { assert, firstWhere } from '../../base/index.ts';
 import {
   callText,
   isFault,
@@ -28,18 +28,6 @@ import {
   type TimeRange,
 } from './events.ts';
 import { FATE, kindIndexOf, type SequenceIndex } from './sequenceIndex.ts';
-
-/** The first of 0 … length - 1 for which `isReached` holds, or `length`. It must hold for all later ones too. */
-export function firstWhere(length: number, isReached: (i: number) => boolean): number {
-  let low = 0;
-  let high = length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (isReached(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
-}
 
 export function shownKinds({ hidden }: SequenceFilter): SequenceKind[] {
   return SEQUENCE_KINDS.filter((kind) => !hidden.includes(kind));
@@ -74,13 +62,6 @@ export function sequenceIds(
 /** The first `limit` events that begin in the range, in time order. */
 export function sequenceEvents(index: SequenceIndex, range: TimeRange, filter: SequenceFilter, limit?: number): SequenceEvent[] {
   return sequenceIds(index, range, filter, limit).map((id) => sequenceEventAt(index, id));
-}
-
-/** The number of events of one kind that begin in the range, in logarithmic time. */
-export function countSequenceEvents(index: SequenceIndex, range: TimeRange, kind: SequenceKind): number {
-  const { ids } = kindIndexOf(index, kind);
-  const before = (bound: number) => firstWhere(ids.length, (i) => (ids[i] ?? 0) >= bound);
-  return Math.max(0, before(firstIdAfter(index, range.to)) - before(firstIdFrom(index, range.from)));
 }
 
 /** The nearest shown event after (1) or before (-1) an id. */

@@ -69,7 +69,7 @@ function isActive({ members }: ClusterState, member: number): boolean {
 }
 
 /** Both are running, and messages pass in both directions. */
-export function canReach(cluster: ClusterState, one: number, other: number): boolean {
+function canReach(cluster: ClusterState, one: number, other: number): boolean {
   const { network } = cluster.run.kernel;
   if (!isActive(cluster, one) || !isActive(cluster, other)) return false;
   return one === other || !(isLinkCut(linkOf(network, one, other)) || isLinkCut(linkOf(network, other, one)));

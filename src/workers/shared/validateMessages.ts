@@ -3,6 +3,7 @@
  * rejected before it enters the journal, where it could be neither executed nor removed. Each validator returns an error message,
  * or undefined for valid input.
  */
+import { truncate } from '../../base/index.ts';
 import { checkAction, keysOf, type Problem, pathOf } from '../../runs/index.ts';
 import { SECOND, type SimTime } from '../../sim/index.ts';
 
@@ -59,7 +60,7 @@ export function formatValue(value: unknown): string {
   try {
     const text =
       typeof value === 'string' ? JSON.stringify(value) : typeof value === 'object' ? JSON.stringify(value) : String(value);
-    return text.length > 120 ? `${text.slice(0, 119)}…` : text;
+    return truncate(text, 120);
   } catch {
     return `something of type ${typeof value}`; // a circular reference or a nested bigint
   }

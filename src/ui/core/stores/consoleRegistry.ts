@@ -1,9 +1,10 @@
 /** Maps each run to its console store, which is created on first use and garbage collected with the run. */
+import { octetsOf } from '../../../base/index.ts';
 import { describeHelp, type Language, type Messages } from '../../../i18n/index.ts';
 import { loadSnapshotReader, type Run } from '../../../workers/index.ts';
 import { loadFaultCommand } from '../run/faultCommand.ts';
 import { type ConsoleOptions, type ConsoleStore, createConsoles, type Sessions } from './consoles.ts';
-import { bytesOf, download } from './downloadFile.ts';
+import { download } from './downloadFile.ts';
 
 export interface ConsoleRegistry {
   /** Always returns the same store for a run. */
@@ -48,7 +49,7 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
           })),
         save: download,
         readSnapshot: async (file) => (await loadSnapshotReader()).snapshotStatus(file),
-        offerRestore: (name, file) => options.offerRestore(new File([bytesOf(file)], name)),
+        offerRestore: (name, file) => options.offerRestore(new File([octetsOf(file)], name)),
         runInNewBranch: (act) => options.runInNewBranch((next) => act(of(next).getState())),
         firstClient: 1,
       };

@@ -1,15 +1,9 @@
 /** Saves data as a file through the browser's downloads. */
-
-/** @param data one byte per character */
-export function bytesOf(data: string): Uint8Array<ArrayBuffer> {
-  const bytes = new Uint8Array(data.length);
-  for (let i = 0; i < data.length; i++) bytes[i] = data.charCodeAt(i);
-  return bytes;
-}
+import { octetsOf } from '../../../base/index.ts';
 
 /** @param data one byte per character */
 export function download(name: string, data: string): void {
-  downloadBlob(name, new Blob([bytesOf(data)], { type: 'application/octet-stream' }));
+  downloadBlob(name, new Blob([octetsOf(data)], { type: 'application/octet-stream' }));
 }
 
 export function downloadBlob(name: string, data: Blob): undefined {

@@ -1,4 +1,5 @@
 /** Names a branch: by the user's name for it, or by the action that distinguishes it. */
+import { truncate } from '../../../base/index.ts';
 import { branchMessages, formatAction, type Messages } from '../../../i18n/index.ts';
 import type { Branch } from '../../core/stores/branches.ts';
 
@@ -10,7 +11,7 @@ export function branchName(
   const text = branchMessages(messages);
   if (difference === undefined) return text.same(secondsOf(forkAt));
   const { done, isLeftOut } = difference;
-  const action = formatAction(messages, { ...done, text: truncate(done.text) }, (member) => `n${member}`);
+  const action = formatAction(messages, { ...done, text: truncate(done.text, MAX_COMMAND_LENGTH) }, (member) => `n${member}`);
   return isLeftOut ? action.leftOut : text.at(action.branch, secondsOf(done.at));
 }
 
@@ -37,7 +38,3 @@ function secondsOf(time: number): string {
 }
 
 const MAX_COMMAND_LENGTH = 32;
-
-function truncate(line: string): string {
-  return line.length > MAX_COMMAND_LENGTH ? `${line.slice(0, MAX_COMMAND_LENGTH - 1)}…` : line;
-}

@@ -1,4 +1,5 @@
 /** Builds the run for a tutorial row, with the keys that the row needs already written. Pure. */
+import { prefixEnd } from '../../../base/index.ts';
 import type { PageTarget } from './rowTarget.ts';
 
 /** Virtual seconds, long enough for the election and for each put to be applied. */
@@ -46,9 +47,4 @@ export function preparedRun(
 /** Rounds away floating-point error. */
 function inTenths(seconds: number): number {
   return Math.round(seconds * 10) / 10;
-}
-
-/** The range end for an ASCII prefix. */
-function prefixEnd(prefix: string): string {
-  return prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
 }

@@ -1,7 +1,7 @@
 /** Tracks the watches opened by console commands, so that the live page's Watches tab can list them beside its own. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Bytes } from '../../../base/index.ts';
-import { type ConsoleTarget, prefixEnd } from '../../../console/index.ts';
+import { type Bytes, prefixEnd } from '../../../base/index.ts';
+import type { ConsoleTarget } from '../../../console/index.ts';
 import { formatValue } from './formatValue.ts';
 
 export interface ConsoleWatch {

@@ -1,6 +1,8 @@
 /** State and services of the live page: polls the real cluster's status every 2 s and routes requests through the write guard. */
+
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { type ConsoleTarget, prefixEnd } from '../../../console/index.ts';
+import { prefixEnd } from '../../../base/index.ts';
+import type { ConsoleTarget } from '../../../console/index.ts';
 import { liveMessages, type Messages } from '../../../i18n/index.ts';
 import { type ClusterStatus, fetchClusterStatus } from './clusterStatus.ts';
 import { type ClusterConnection, openConnection } from './connection.ts';

@@ -1,13 +1,7 @@
 /** Finds the events that the list shows. The search is incremental: it resumes as the run grows, and a text search runs in slices. */
+import { firstWhere } from '../../../base/index.ts';
 import { formatEvent, type Messages } from '../../../i18n/index.ts';
-import {
-  firstIdAfter,
-  firstWhere,
-  SEQUENCE_KINDS,
-  type SequenceFilter,
-  type SequenceIndex,
-  sequenceEventAt,
-} from '../../../view/index.ts';
+import { firstIdAfter, SEQUENCE_KINDS, type SequenceFilter, type SequenceIndex, sequenceEventAt } from '../../../view/index.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
 
 export interface EventQuery {

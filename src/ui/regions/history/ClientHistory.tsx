@@ -1,8 +1,10 @@
 /** The Client history tab: operations as bars on a canvas, which is a listbox for screen readers, with controls and a caption. */
+
 import { useCallback, useId, useMemo, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
+import { firstWhere } from '../../../base/index.ts';
 import { clientHistoryMessages, sequenceMessages } from '../../../i18n/index.ts';
-import { firstWhere, type HistoryOperation, isStale } from '../../../view/index.ts';
+import { type HistoryOperation, isStale } from '../../../view/index.ts';
 import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useFrameValue, usePainter, useRun, useSelection, useSequenceView } from '../../core/hooks.ts';

@@ -1,4 +1,5 @@
 /** The client history's words: the labels of the bars, and sentences about an operation or a violation. */
+import { truncate } from '../../../base/index.ts';
 import { clientHistoryMessages, type Messages, sequenceMessages } from '../../../i18n/index.ts';
 import {
   conflictReason,
@@ -9,7 +10,7 @@ import {
   operationResult,
 } from '../../../view/index.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
-import { diagramLabels, truncate } from '../sequence/labels.ts';
+import { diagramLabels } from '../sequence/labels.ts';
 
 export interface HistoryTexts {
   /** From longest to shortest, like the labels of a bar. */

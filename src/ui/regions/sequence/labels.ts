@@ -1,5 +1,5 @@
 /** The translated labels of the diagram's lanes, arrows and marks. Each list goes from the longest text to the shortest. */
-import { replaceControlChars } from '../../../base/index.ts';
+import { replaceControlChars, truncate } from '../../../base/index.ts';
 import { eventMessages, formatAction, type Messages, sequenceMessages } from '../../../i18n/index.ts';
 import { type FlightKind, type SequenceEvent, WORKLOAD_CLIENT } from '../../../view/index.ts';
 import type { DiagramLabels } from './layout/primitives.ts';
@@ -111,10 +111,4 @@ function indexRange(first: number, last: number): string {
 function commandLabels(text: string): readonly string[] {
   const command = replaceControlChars(text.slice(0, 80));
   return [truncate(command, 32), truncate(command, 16), truncate(command, 16).split(' ')[0] ?? ''];
-}
-
-/** Cuts a text to `length` characters, the last of which is an ellipsis. */
-export function truncate(text: string, length: number): string {
-  const characters = [...text];
-  return characters.length > length ? `${characters.slice(0, length - 1).join('')}…` : text;
 }

@@ -1,4 +1,5 @@
 /** The translated labels of the timeline's bands and events. */
+import { truncate } from '../../../base/index.ts';
 import { formatAction, type Messages } from '../../../i18n/index.ts';
 import type { TimelineLabels } from './timelineView.ts';
 
@@ -18,7 +19,5 @@ export function timelineLabels(messages: Messages, names: readonly string[]): Ti
 /** Labels for a command, from longest to shortest: the whole line, its first two words, its first word. */
 function shortened(text: string): readonly string[] {
   const words = text.split(' ');
-  const whole = text.length > 28 ? `${text.slice(0, 27)}…` : text;
-  const two = words.slice(0, 2).join(' ');
-  return [whole, two.length > 16 ? `${two.slice(0, 15)}…` : two, words[0] ?? ''];
+  return [truncate(text, 28), truncate(words.slice(0, 2).join(' '), 16), words[0] ?? ''];
 }

@@ -1,5 +1,7 @@
 /** One key's row in the version chart: its name, a bar per version, and the lease of the current version. */
+
 import type { KeyboardEvent } from 'react';
+import { replaceControlChars, truncate } from '../../../../base/index.ts';
 import type { KeyRibbon, PastLease, RevisionOrigin, RibbonBar } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
@@ -168,6 +170,5 @@ export function moveBarFocus(event: KeyboardEvent<HTMLElement>): void {
 /** Truncates a value to `width` px with an ellipsis, and shows control characters as a dot. */
 function valueHead(value: string, width: number): string {
   const maxLength = Math.max(1, Math.floor(width / CHARACTER));
-  const shown = [...value.slice(0, 100)].map((character) => (character < ' ' ? '·' : character));
-  return shown.length <= maxLength ? shown.join('') : `${shown.slice(0, maxLength - 1).join('')}…`;
+  return truncate(replaceControlChars(value.slice(0, 100)), maxLength);
 }

@@ -1,5 +1,7 @@
 /** A member's label (its role, mini log and value of the followed key) and a candidate's vote tally. */
+
 import { useRef } from 'react';
+import { truncate } from '../../../../base/index.ts';
 import { estimateTextWidth } from '../../../components/format/estimateTextWidth.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { usePainter } from '../../../core/hooks.ts';
@@ -92,7 +94,7 @@ export function MemberLabel({ view, layout: { scale, charWidth }, rect, word }: 
  * Shortens `key=value` to `VALUE_LENGTH` characters, keeping the end of the key and the start of the value, which are the distinctive parts.
  */
 function pairText(key: string, value: string): { readonly key: string; readonly value: string } {
-  const shortValue = value.length > 9 ? `${value.slice(0, 8)}…` : value;
+  const shortValue = truncate(value, 9);
   const maxKeyLength = VALUE_LENGTH - 1 - shortValue.length;
   return { key: key.length > maxKeyLength ? `…${key.slice(-(maxKeyLength - 1))}` : key, value: shortValue };
 }

@@ -1,6 +1,6 @@
 /** The inspector's view of a log entry: its content, its result, who holds it, and the other entries at its index. */
 
-import { deepEqual } from '../../../../../base/index.ts';
+import { deepEqual, truncate } from '../../../../../base/index.ts';
 import { describeApiError } from '../../../../../console/index.ts';
 import { requestInspectorMessages, workloadMessages } from '../../../../../i18n/index.ts';
 import { type EntryContent, type EntryReport, entryText, isWorkloadCall } from '../../../../../view/index.ts';
@@ -95,7 +95,7 @@ function Content({
         {proposer !== undefined && (
           <Field name={messages.proposedBy}>
             <InspectLink item={{ type: 'call', call }}>
-              <Code>{shorten(proposer)}</Code>
+              <Code>{truncate(proposer, MAX_LINK_LENGTH)}</Code>
             </InspectLink>
           </Field>
         )}
@@ -121,12 +121,8 @@ function OtherEntry({ term, index }: EntryId) {
   return (
     <Field name={entry.state[state]}>
       <InspectLink item={{ type: 'entry', term, index }}>
-        {entry.other(term, text === undefined ? '' : shorten(describeEntry(messages, text)))}
+        {entry.other(term, text === undefined ? '' : truncate(describeEntry(messages, text), MAX_LINK_LENGTH))}
       </InspectLink>
     </Field>
   );
-}
-
-function shorten(text: string): string {
-  return text.length > MAX_LINK_LENGTH ? `${text.slice(0, MAX_LINK_LENGTH)}…` : text;
 }

@@ -1,5 +1,7 @@
 /** The inspector's view of a client request: its outcome, where its time went, and its forms on the wire. */
+
 import { useMemo, useRef } from 'react';
+import { truncate } from '../../../../../base/index.ts';
 import { describeApiError } from '../../../../../console/index.ts';
 import { requestInspectorMessages } from '../../../../../i18n/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
@@ -40,8 +42,7 @@ export function RequestView({ call }: { readonly call: number }) {
   );
   const action = userCall ?? report?.workloadCall;
   const text = action === undefined ? '' : action.text || action.request.type;
-  const title =
-    text === '' ? messages.untitled : <Code>{text.length > MAX_TITLE_LENGTH ? `${text.slice(0, MAX_TITLE_LENGTH)}…` : text}</Code>;
+  const title = text === '' ? messages.untitled : <Code>{truncate(text, MAX_TITLE_LENGTH)}</Code>;
   return (
     <>
       <ViewHeader title={title}>
