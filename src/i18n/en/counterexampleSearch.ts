@@ -8,6 +8,7 @@ export const counterexampleSearch = {
   name: 'Counterexample search',
   about: 'Tries random faults on small clusters for up to two minutes, and shortens the first run that violates an invariant.',
   aboutNoSwitch: 'No switch is on, so a search should find nothing.',
+  aboutAvailability: 'This switch costs only availability and violates no invariant, so a search should find nothing.',
   start: 'Find a counterexample',
   again: 'Search again',
   cancel: 'Cancel',

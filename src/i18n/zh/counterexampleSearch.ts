@@ -5,6 +5,7 @@ export const counterexampleSearch: typeof english = {
   name: '反例搜索',
   about: '在小集群上随机注入故障，最多搜索两分钟；一旦违反不变式，就把那次运行尽量精简。',
   aboutNoSwitch: '没有打开任何开关，应该搜不到反例。',
+  aboutAvailability: '这个开关只影响可用性，不违反任何不变式，应该搜不到反例。',
   start: '搜索反例',
   again: '重新搜索',
   cancel: '取消',

@@ -49,7 +49,7 @@ function SearchControls({ unsafe, onOpen }: Props) {
     <section className={styles.search} aria-label={messages.name} data-phase={status.phase}>
       <div className={styles.text}>
         {/* The count changes several times a second, so it is outside the live region. */}
-        <span role="status">{describe(messages, status, unsafe.length > 0)}</span>{' '}
+        <span role="status">{describe(messages, status, unsafe)}</span>{' '}
         {status.phase === 'searching' && messages.tried(status.tries)}
         {status.phase === 'shrinking' && status.actions !== undefined && messages.actionsLeft(status.actions)}
         {status.phase === 'searching' && (
@@ -76,10 +76,11 @@ function SearchControls({ unsafe, onOpen }: Props) {
   );
 }
 
-function describe(messages: SearchMessages, status: SearchStatus, hasSwitch: boolean): string {
+function describe(messages: SearchMessages, status: SearchStatus, unsafe: Props['unsafe']): string {
   switch (status.phase) {
     case 'idle':
-      return hasSwitch ? messages.about : messages.aboutNoSwitch;
+      if (unsafe.length === 0) return messages.aboutNoSwitch;
+      return unsafe.every((name) => name === 'no-check-quorum') ? messages.aboutAvailability : messages.about;
     case 'found':
       return messages.found(status.tries, status.run.journal.length, status.run.scenario.members);
     case 'notFound':

@@ -1,0 +1,68 @@
+/** The search for counterexamples, and their shrinking. */
+import { describe, expect, it } from 'vitest';
+import { checkSavedRun } from '../../../src/cli/sim/checkRunFile.ts';
+import { readRunFile, runOfCounterexample, writeRunFile } from '../../../src/runs/index.ts';
+import { freshScenario, isSupportingRule, runSearchTask, SECOND, type SearchReport, withSwitches } from '../../../src/sim/index.ts';
+import { counterexampleOf } from '../../../src/sim/search/counterexample.ts';
+import { executeJournal, executeSchedule } from '../../../src/sim/search/execute.ts';
+import { drawSchedule, type Schedule, type Step } from '../../../src/sim/search/schedule.ts';
+import { shrink } from '../../../src/sim/search/shrink.ts';
+import { scaled } from '../../scale.ts';
+
+const step = (wait: Step['wait'], operation: Step['operation'], target: Step['target']): Step => ({ wait, operation, target, seed: 1 });
+
+/** A write is acknowledged and lost, among steps that do not matter. */
+const LOST_WRITE: Schedule = {
+  scenario: withSwitches({ ...freshScenario(5, 1), oneEntry: true }, ['answer-before-commit']),
+  steps: [
+    step(3 * SECOND, 'put', 'leader'),
+    step('answered', 'get', 'follower'),
+    step(SECOND / 2, 'isolate', 'leader'),
+    step(0, 'put', 'same'),
+    step('elected', 'get', 'trigger'),
+  ],
+};
+
+describe('a schedule', () => {
+  it('does not depend on the switches', () => {
+    const { scenario, steps } = drawSchedule(1, 5, ['no-fsync', 'no-check-quorum']);
+    expect({ scenario: withSwitches(scenario, []), steps }).toEqual(drawSchedule(1, 5, []));
+  });
+
+  it('is recorded as a journal that gives the same violation', () => {
+    const { scenario, journal, violation, duration } = executeSchedule(LOST_WRITE);
+    expect(violation?.rule).toBe('lostWrite');
+    expect(executeJournal(scenario, journal, duration).violation).toEqual(violation);
+  });
+});
+
+describe('the search', () => {
+  it('finds nothing without a switch', () => {
+    const reports: SearchReport[] = [];
+    runSearchTask({ type: 'batch', unsafe: [], seed: 1, first: 1, count: scaled(15) }, (report) => reports.push(report));
+    expect(reports).toMatchObject([{ tries: scaled(15), found: undefined }]);
+  });
+
+  it('goes on from a commit without a majority to the damage that it does', () => {
+    const scenario = withSwitches(freshScenario(4, 1), ['half-is-quorum']);
+    const { violation } = executeSchedule({ scenario, steps: [step(3 * SECOND, 'partition', 'leader'), step(0, 'put', 'same'), step(4 * SECOND, 'put', 'leader')] });
+    expect(violation && isSupportingRule(violation.rule)).toBe(false);
+  });
+});
+
+describe('shrinking', () => {
+  it('leaves a short, readable run file that violates only with its switch', () => {
+    const found = shrink(LOST_WRITE, () => {});
+    const { oneEntry, members } = found.scenario;
+    expect({ oneEntry, members }).toEqual({ oneEntry: undefined, members: 3 });
+    expect(found.journal).toHaveLength(2);
+    expect(found.journal.find(({ action }) => action.type === 'call')?.action).toMatchObject({ call: 1, text: 'put x 1' });
+    expect(found.journal.every(({ at }) => at % 1_000 === 0 && at < 3 * SECOND)).toBe(true);
+
+    const read = readRunFile(writeRunFile(runOfCounterexample(found, '')));
+    if (!read.ok) throw new Error(JSON.stringify(read.error));
+    const { run } = read.value;
+    expect(checkSavedRun(run).violations).toContainEqual(found.violation);
+    expect(checkSavedRun({ ...run, scenario: withSwitches(run.scenario, []) }).violations).toEqual([]);
+  });
+});
