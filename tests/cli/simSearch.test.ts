@@ -21,7 +21,7 @@ describe('sim --search', () => {
     expect(() => readSearchConfig(parseCommandLine(line.split(' '), SIM_OPTIONS))).toThrow(message);
   });
 
-  it('writes the counterexample and exits with 1', { tags: ['long'] }, () => {
+  it('writes the counterexample and exits with 1', { tags: 'long' }, () => {
     const folder = mkdtempSync(join(tmpdir(), 'search-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const out = join(folder, 'found.json');
