@@ -7,7 +7,8 @@ function start() {
   const states: SearchState[] = [];
   const post = (task: SearchTask) => void tasks.push(task);
   const coordinator = startCoordinator({ unsafe: [], seed: 1 }, [post, post], (state) => states.push(state));
-  const endBatch = (worker: number, found?: number) => coordinator.receive(worker, { type: 'batch', tries: 10, duration: 5, found });
+  const endBatch = (worker: number, found?: number) =>
+    coordinator.receive(worker, { type: 'batch', tries: 10, duration: 5, found });
   return { tasks, states, coordinator, endBatch };
 }
 

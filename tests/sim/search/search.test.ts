@@ -9,7 +9,12 @@ import { drawSchedule, type Schedule, type Step } from '../../../src/sim/search/
 import { shrink } from '../../../src/sim/search/shrink.ts';
 import { scaled } from '../../scale.ts';
 
-const step = (wait: Step['wait'], operation: Step['operation'], target: Step['target']): Step => ({ wait, operation, target, seed: 1 });
+const step = (wait: Step['wait'], operation: Step['operation'], target: Step['target']): Step => ({
+  wait,
+  operation,
+  target,
+  seed: 1,
+});
 
 /** A write is acknowledged and lost, among steps that do not matter. */
 const LOST_WRITE: Schedule = {
@@ -45,7 +50,10 @@ describe('the search', () => {
 
   it('goes on from a commit without a majority to the damage that it does', () => {
     const scenario = withSwitches(freshScenario(4, 1), ['half-is-quorum']);
-    const { violation } = executeSchedule({ scenario, steps: [step(3 * SECOND, 'partition', 'leader'), step(0, 'put', 'same'), step(4 * SECOND, 'put', 'leader')] });
+    const { violation } = executeSchedule({
+      scenario,
+      steps: [step(3 * SECOND, 'partition', 'leader'), step(0, 'put', 'same'), step(4 * SECOND, 'put', 'leader')],
+    });
     expect(violation && isSupportingRule(violation.rule)).toBe(false);
   });
 });
