@@ -18,6 +18,7 @@ import {
 } from './explain/members.ts';
 import { withMessageFaults } from './explain/messageFaults.ts';
 import { quorumSilence } from './explain/quorumSilence.ts';
+import { withUnsafeSwitches } from './explain/unsafeRuns.ts';
 import { explainFailedCampaign, mainVoteRejection } from './explain/voteRejections.ts';
 import { alarmAt } from './frame/alarms.ts';
 import { isCampaigning } from './frame/election.ts';
@@ -36,6 +37,7 @@ export type {
   Rationale,
   VoteRejection,
 } from './explain/explanation.ts';
+export type { SafetyBreach } from './frame/safetyBreach.ts';
 
 /** After this share of an election timeout without hearing a majority, a leader is about to step down. Thesis §6.2. */
 const STEP_DOWN_WARNING = 0.7;
@@ -47,7 +49,7 @@ export function explain(current: Frame): Explanation {
   if (old !== undefined && forced !== undefined)
     return { said: { type: 'splitBrain' }, note: undefined, why: { type: 'splitBrain', old: old.name, forced: forced.name } };
   const frame = withBlockedHealth(withPausedHealth(withFormerStopped(current)));
-  return withMessageFaults(frame, withDiskReason(frame, explainLeadership(frame)));
+  return withUnsafeSwitches(frame, withMessageFaults(frame, withDiskReason(frame, explainLeadership(frame))));
 }
 
 function explainLeadership(frame: Frame): Explanation {

@@ -1,10 +1,10 @@
 /** Computes the `Frame` at any playhead by folding the recording forward from the nearest keyframe. */
-import { assert, cloneChunks, firstWhere } from '../base/index.ts';
+import { assert, cloneChunks, deepEqual, firstWhere } from '../base/index.ts';
 import { tablesOf } from './fold/logTables.ts';
 import { cloneFold, createFold, type Fold, type FoldedMember, isFormer } from './fold/state.ts';
 import { type Recording, recordedRow, recordedTime } from './fold/traceRecording.ts';
 import { foldRow, settleFold } from './foldTrace.ts';
-import type { Frame, Island, MemberFrame } from './frame/frame.ts';
+import type { ConfigFrame, Frame, Island, MemberFrame } from './frame/frame.ts';
 import { islandsOf } from './frame/islands.ts';
 import { initialConfig, quorumOf } from './frame/quorum.ts';
 
@@ -56,6 +56,7 @@ export function createFrameBuilder(recording: Recording, names: readonly string[
       quorum: quorumOf(initialConfig(recording.members)),
       config: fold.config,
       timing: recording.timing,
+      unsafe: recording.unsafe,
       internalWrites: fold.internalWrites,
       texts: recording.texts,
       revisions: recording.revisions,
@@ -154,8 +155,9 @@ function refresh(frameBuilder: FrameBuilder): void {
   const isSameTopology = frameBuilder.topology === fold.topology;
   frameBuilder.topology = fold.topology;
   const cut = isSameTopology ? frame.cut : fold.cut.slice();
+  const config = configOf(frameBuilder);
   const islands: readonly Island[] =
-    isSameTopology && members === frame.members ? frame.islands : islandsOf(members, cut, fold.config);
+    isSameTopology && members === frame.members ? frame.islands : islandsOf(members, cut, config);
   frameBuilder.frame = {
     time: frameBuilder.time,
     members,
@@ -174,10 +176,11 @@ function refresh(frameBuilder: FrameBuilder): void {
     lastLeader: fold.led.member,
     lastLedTerm: fold.led.term,
     islands,
-    quorum: quorumOf(fold.config),
-    config: fold.config,
+    quorum: quorumOf(config),
+    config,
     newCluster: fold.newCluster,
     timing: frame.timing,
+    unsafe: frame.unsafe,
     lastPutKey: fold.lastPutKey,
     internalWrites: fold.internalWrites,
     texts: tables.texts,
@@ -190,6 +193,12 @@ function refresh(frameBuilder: FrameBuilder): void {
     entryOfCall: frameBuilder.recording.entryOfCall,
     begun: frameBuilder.recording.begun,
   };
+}
+
+function configOf({ fold, frame }: FrameBuilder): ConfigFrame {
+  if (!frame.unsafe.includes('half-is-quorum')) return fold.config;
+  const config: ConfigFrame = { ...fold.config, isHalfQuorum: true };
+  return deepEqual(config, frame.config) ? frame.config : config;
 }
 
 /** The map's values in order; returns `before` itself if it holds the same objects. */

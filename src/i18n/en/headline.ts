@@ -6,6 +6,7 @@ import type {
   KeyChanges,
   LeaderStatus,
   Rationale,
+  SafetyBreach,
   VoteRejection,
 } from '../../view/explainHeadline.ts';
 import { machineReason } from './headlineMachines.ts';
@@ -36,6 +37,8 @@ function describeLeader(status: LeaderStatus): string {
     }
     case 'splitBrain':
       return 'Split brain: two clusters with the same id.';
+    case 'breach':
+      return describeBreach(status.breach)[0];
     case 'cutOffLeader':
       return `${status.leader} still leads term ${status.term}, but cannot commit.`;
     case 'blockedLeader':
@@ -229,11 +232,28 @@ function why(reason: Rationale): string {
       return `${reason.old} leads the old cluster, and ${reason.forced} has forced a new one. Their data can diverge.`;
     case 'shuttingDown':
       return `After SIGTERM it refuses new clients, waits for open requests and watches, ${reason.isLeader ? 'transfers leadership ' : ''}and exits.`;
+    case 'breach':
+      return describeBreach(reason.breach)[1];
+    case 'unsafe':
+      return `The usual rule does not apply here: ${reason.name} is on.`;
     case 'goesOn':
       return 'The other members keep running.';
     default:
       return unreachable(reason);
   }
+}
+
+/** The statement and its explanation. */
+function describeBreach(breach: SafetyBreach): readonly [string, string] {
+  if (breach.type === 'sameTerm')
+    return [`${list(breach.leaders)} lead the same term, ${breach.term}.`, 'Each can put a different entry at the same index.'];
+  if (breach.type === 'twoQuorums')
+    return [`Split brain: ${list(breach.leaders)} can each commit.`, 'Their quorums have no member in common.'];
+  const { type, member, index, term } = breach;
+  const committed = `Entry ${index} was committed with term ${term}`;
+  return type === 'lacks'
+    ? [`${member} lacks committed entry ${index}.`, `${committed}, but is not in ${member}’s log.`]
+    : [`Different entries are committed at index ${index}.`, `${committed}, but ${member} has committed another one.`];
 }
 
 function describeChanges(changes: KeyChanges): string {

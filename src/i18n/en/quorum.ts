@@ -203,6 +203,10 @@ export const quorum = {
   /** `vital` lists the members without which there is no quorum. */
   calmNoneWhy: (vital: readonly string[]) => `The quorum is lost if ${list(vital, 'or')} fails.`,
 
+  breach: 'Safety is lost',
+  breachBold: 'A commit is no longer final.',
+  breachWhy: 'Raft prevents this state, and has no way to repair it.',
+
   starting: 'The cluster is starting',
   startingBold: 'The members are booting.',
   startingWhy: 'Each reads its log from disk and starts as a follower.',

@@ -7,6 +7,7 @@ import type {
   KeyChanges,
   LeaderStatus,
   Rationale,
+  SafetyBreach,
   VoteRejection,
 } from '../../view/explainHeadline.ts';
 import type { headline as english } from '../en/headline.ts';
@@ -40,6 +41,8 @@ function describeLeader(status: LeaderStatus): string {
       return `同时有 ${status.leaders} 个 Leader，${status.able ? `只有 ${status.current} 能提交` : '都无法提交'}`;
     case 'splitBrain':
       return '脑裂：两个集群使用同一个集群 ID';
+    case 'breach':
+      return describeBreach(status.breach)[0];
     case 'cutOffLeader':
       return `Leader ${status.leader}（任期 ${status.term}）无法提交`;
     case 'blockedLeader':
@@ -233,11 +236,26 @@ function why(reason: Rationale): string {
       return `${reason.old} 是旧集群的 Leader，${reason.forced} 则强制建立了新集群，两边的数据可能不一致。`;
     case 'shuttingDown':
       return `收到 SIGTERM 后，它拒绝新的客户端，等待未结束的请求和 watch，${reason.isLeader ? '转移 Leader 后' : '然后'}退出。`;
+    case 'breach':
+      return describeBreach(reason.breach)[1];
+    case 'unsafe':
+      return `已打开 ${reason.name}，通常的规则在这里不适用。`;
     case 'goesOn':
       return '其余节点继续运行。';
     default:
       return unreachable(reason);
   }
+}
+
+function describeBreach(breach: SafetyBreach): readonly [string, string] {
+  if (breach.type === 'sameTerm')
+    return [`${breach.leaders.join('、')} 都是任期 ${breach.term} 的 Leader`, '它们可能在同一索引写入不同的日志。'];
+  if (breach.type === 'twoQuorums') return [`脑裂：${breach.leaders.join('、')} 都能提交`, '它们的 quorum 没有交集。'];
+  const { type, member, index, term } = breach;
+  const committed = `索引 ${index} 已提交了任期 ${term} 的日志`;
+  return type === 'lacks'
+    ? [`${member} 缺少已提交的日志 ${index}`, `${committed}，但 ${member} 没有这条日志。`]
+    : [`索引 ${index} 上提交了不同的日志`, `${committed}，但 ${member} 提交的是另一条。`];
 }
 
 function describeChanges({ put, deleted }: KeyChanges): string {

@@ -179,6 +179,10 @@ export const quorum: typeof english = {
   calmWhy: (leader, members) => (members === 1 ? `${leader} 自己就是多数派。` : '剩下的节点仍能构成多数派。'),
   calmNoneWhy: (vital) => `${list(vital)} ${vital.length > 1 ? '中任何一个' : '一旦'}故障，就凑不齐多数派。`,
 
+  breach: '安全性已被破坏',
+  breachBold: '已提交的日志不再可靠。',
+  breachWhy: 'Raft 只能预防这种状态，无法修复它。',
+
   starting: '集群启动中',
   startingBold: '各节点正在启动。',
   startingWhy: '它们从磁盘加载日志，以 Follower 身份开始运行。',

@@ -3,9 +3,10 @@
  * µs.
  */
 
-import type { MessageRule } from '../../sim/index.ts';
+import type { MessageRule, UnsafeSwitch } from '../../sim/index.ts';
 import type { Alarm } from '../frame/alarms.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
+import type { SafetyBreach } from '../frame/safetyBreach.ts';
 
 export type ClientOperation = 'put' | 'delete' | 'read' | 'txn' | 'compaction';
 
@@ -55,6 +56,7 @@ export type LeaderStatus =
   | { readonly type: 'twoLeaders'; readonly leaders: number; readonly current: string; readonly able: boolean }
   /** A cluster that `--force-new-cluster` was to replace has a leader too. */
   | { readonly type: 'splitBrain' }
+  | { readonly type: 'breach'; readonly breach: SafetyBreach }
   /** The leader cannot reach a quorum. */
   | { readonly type: 'cutOffLeader'; readonly leader: string; readonly term: number }
   /** The leader waits for an fsync that outlasts an election timeout. */
@@ -259,6 +261,9 @@ export type Rationale =
     }
   /** `old` leads the original cluster; `forced` was started with `--force-new-cluster`. */
   | { readonly type: 'splitBrain'; readonly old: string; readonly forced: string }
+  | { readonly type: 'breach'; readonly breach: SafetyBreach }
+  /** The rule that would explain this step is off. */
+  | { readonly type: 'unsafe'; readonly name: UnsafeSwitch }
   /** It has received SIGTERM. */
   | { readonly type: 'shuttingDown'; readonly isLeader: boolean }
   | { readonly type: 'goesOn' };

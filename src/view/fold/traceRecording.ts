@@ -11,6 +11,7 @@ import type {
   RowBatch,
   Scenario,
   StoreNote,
+  UnsafeSwitch,
 } from '../../sim/index.ts';
 import { freshScenario, ROW_KIND, rowAt } from '../../sim/index.ts';
 import type { EntryText, RaftTiming } from '../frame/frame.ts';
@@ -28,6 +29,7 @@ export interface Increment {
 export interface Recording extends Generations {
   readonly members: number;
   readonly timing: RaftTiming;
+  readonly unsafe: readonly UnsafeSwitch[];
   /** The members' initial store; set before the first row. */
   begun: InitialStore;
   readonly batches: RowBatch[];
@@ -60,6 +62,7 @@ export function createRecording(members: number, scenario: Scenario = freshScena
       checkQuorum,
       preVote,
     },
+    unsafe: scenario.unsafe ?? [],
     begun: { index: 0, values: new Map() },
     batches: [],
     starts: [],

@@ -3,7 +3,7 @@
  * are all that the UI renders from. Members are identified by ordinal (1, 2, …; 0 = none); times are virtual µs.
  */
 import type { Chunks } from '../../base/index.ts';
-import type { Action, ChangeNote, InitialStore, MessageFaultEffect, StopReason, StoreNote } from '../../sim/index.ts';
+import type { Action, ChangeNote, InitialStore, MessageFaultEffect, StopReason, StoreNote, UnsafeSwitch } from '../../sim/index.ts';
 import type { ActionDescription, ActiveFaults } from './faultTypes.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
@@ -268,6 +268,8 @@ export interface ConfigFrame {
   /** Number of voters whose peer URL matches no slot. They still count towards the quorum. */
   readonly unplacedVoters: number;
   readonly unplacedOutgoing: number;
+  /** The unsafe switch `half-is-quorum` is on. */
+  readonly isHalfQuorum?: true;
 }
 
 /** A set of members that can reach each other, directly or through others. */
@@ -325,6 +327,8 @@ export interface Frame {
   /** If present, the configuration, committed entries and lookup tables of this frame are those of this cluster. */
   readonly newCluster?: NewCluster | undefined;
   readonly timing: RaftTiming;
+  /** The scenario's unsafe switches. */
+  readonly unsafe: readonly UnsafeSwitch[];
   /** The key of the latest put that a leader appended for a client other than the workload. */
   readonly lastPutKey?: string | undefined;
   /** The latest few, oldest first. */

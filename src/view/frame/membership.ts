@@ -3,7 +3,7 @@
 import type { Frame, MemberFrame } from './frame.ts';
 import { matchingIndex, topLeader } from './lookup.ts';
 import { isBlocked } from './machineSelectors.ts';
-import { hasQuorum } from './quorum.ts';
+import { hasQuorum, quorumAmong } from './quorum.ts';
 import { hears, reaches } from './reachability.ts';
 
 /** 'joining': added to the cluster but never started. 'removed': no longer in the configuration. */
@@ -61,7 +61,7 @@ export function quorumHalves({ config }: Frame): readonly QuorumHalf[] {
   const half = (side: QuorumHalf['side'], of: readonly number[], unplaced: number): QuorumHalf => ({
     side,
     voters: of,
-    needed: Math.floor((of.length + unplaced) / 2) + 1,
+    needed: quorumAmong(config, of.length + unplaced),
   });
   const incoming = half('new', voters, unplacedVoters);
   return votersOutgoing.length === 0 ? [incoming] : [half('old', votersOutgoing, unplacedOutgoing), incoming];

@@ -8,19 +8,21 @@ export function initialConfig(members: number): ConfigFrame {
 }
 
 /** The quorum size; during joint consensus, the larger of the two. */
-export function quorumOf({ voters, votersOutgoing, unplacedVoters, unplacedOutgoing }: ConfigFrame): number {
-  const incoming = majority(voters.length + unplacedVoters);
-  return votersOutgoing.length === 0 ? incoming : Math.max(incoming, majority(votersOutgoing.length + unplacedOutgoing));
+export function quorumOf(config: ConfigFrame): number {
+  const { voters, votersOutgoing, unplacedVoters, unplacedOutgoing } = config;
+  const incoming = quorumAmong(config, voters.length + unplacedVoters);
+  return votersOutgoing.length === 0 ? incoming : Math.max(incoming, quorumAmong(config, votersOutgoing.length + unplacedOutgoing));
 }
 
-/** Whether these members include a majority of the voters, in both halves during joint consensus. */
+/** Whether these members include a quorum of the voters, in both halves during joint consensus. */
 export function hasQuorum(config: ConfigFrame, members: readonly number[]): boolean {
   const { voters, votersOutgoing, unplacedVoters, unplacedOutgoing } = config;
   const holds = (half: readonly number[], unplaced: number) =>
-    half.filter((voter) => members.includes(voter)).length >= majority(half.length + unplaced);
+    half.filter((voter) => members.includes(voter)).length >= quorumAmong(config, half.length + unplaced);
   return holds(voters, unplacedVoters) && (votersOutgoing.length === 0 || holds(votersOutgoing, unplacedOutgoing));
 }
 
-function majority(count: number): number {
-  return Math.floor(count / 2) + 1;
+/** The quorum size for `count` voters. */
+export function quorumAmong({ isHalfQuorum }: ConfigFrame, count: number): number {
+  return isHalfQuorum ? Math.ceil(count / 2) : Math.floor(count / 2) + 1;
 }

@@ -7,6 +7,7 @@ import { withFormerStopped, withPausedHealth } from '../frame/faultSelectors.ts'
 import type { Frame } from '../frame/frame.ts';
 import { withBlockedHealth } from '../frame/machineSelectors.ts';
 import { leaderWithQuorum } from '../frame/reachability.ts';
+import { safetyBreachOf } from '../frame/safetyBreach.ts';
 import { blockedCallStatus, leaderlessStatus, noQuorumStatus, oneWayLeaderStatus, overwrittenCallStatus } from './blocked.ts';
 import { healthyStatus, propagationStatus } from './commitPropagation.ts';
 import { electionStatus, splitVoteStatus } from './election.ts';
@@ -24,6 +25,7 @@ export function quorumStatusOf(current: Frame): QuorumStatusData {
   return (
     splitVoteStatus(frame) ??
     electionStatus(frame) ??
+    (safetyBreachOf(frame) && { type: 'breach' }) ??
     transferStatus(frame) ??
     logConflictStatus(frame, true) ??
     (leader === undefined ? undefined : nextCommitStatus(frame, leader)) ??

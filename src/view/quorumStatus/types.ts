@@ -238,6 +238,8 @@ export type QuorumStatusData =
       /** Message faults are active, so `spare` may be too high. */
       readonly isUnreliable: boolean;
     }
+  /** Safety is lost in an unsafe run, so a quorum decides nothing for good. */
+  | { readonly type: 'breach' }
   | { readonly type: 'starting' };
 
 export interface StuckCall {

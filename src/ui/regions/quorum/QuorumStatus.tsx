@@ -13,12 +13,13 @@ import { ElectionCard, SplitVoteCard } from './ElectionCards.tsx';
 import { JointBars, type VoterAppearance } from './JointBars.tsx';
 import { CardText, QuorumCard } from './QuorumCard.tsx';
 import styles from './QuorumStatus.module.css';
+import { quorumMessagesFor } from './unsafeMessages.ts';
 import { VotersBar } from './VotersBar.tsx';
 
 export function QuorumStatus() {
   const waiting = useRunState((state) => state.waiting);
   const fact = useFrame((frame) => quorumStatusOf(withTimersDue(frame, waiting)), deepEqual);
-  const messages = useMessages().quorum;
+  const messages = quorumMessagesFor(useMessages(), useFrame((frame) => frame.unsafe));
   return (
     <section className={styles.needed} aria-label={messages.region} data-region="needed" data-needed={fact.type}>
       <FactCard fact={fact} messages={messages} />
@@ -85,6 +86,12 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
       );
     case 'calm':
       return <IdleCard fact={fact} messages={messages} />;
+    case 'breach':
+      return (
+        <QuorumCard title={messages.breach}>
+          <CardText bold={messages.breachBold}>{messages.breachWhy}</CardText>
+        </QuorumCard>
+      );
     case 'starting':
       return (
         <QuorumCard title={messages.starting}>

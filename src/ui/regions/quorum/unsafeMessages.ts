@@ -1,0 +1,27 @@
+/** In an unsafe run, replaces the quorum card's sentences that cite a rule which is off. */
+import type { Messages } from '../../../i18n/index.ts';
+import type { UnsafeSwitch } from '../../../view/index.ts';
+import type { QuorumMessages } from './cardProps.ts';
+
+const READS = ['readConfirmsWhy', 'readAnswersWhy'] as const;
+
+const INVALID_SENTENCES: Partial<Record<UnsafeSwitch, readonly (keyof QuorumMessages)[]>> = {
+  'count-only-own-vote': ['votesWhy', 'preVoteWhy', 'cannotWinWhy', 'tieWhy', 'fateLost', 'fateSafe'],
+  'skip-up-to-date-check': ['votesWhy', 'fateLost', 'fateSafe'],
+  'forget-vote': ['votesWhy', 'tieWhy'],
+  'commit-old-term-entries': ['carries'],
+  'no-fsync': ['sentWhy', 'writingWhy', 'flyingWhy', 'fateSafe'],
+  'skip-prev-log-check': ['catchingWhy', 'probingWhy', 'fateNext', 'fateYields', 'winsNext'],
+  'answer-before-commit': ['nextAckWhy', 'overwrittenWhy'],
+  'local-read': READS,
+  'lease-read': READS,
+  'read-before-first-commit': READS,
+};
+
+export function quorumMessagesFor({ quorum, headline }: Messages, unsafe: readonly UnsafeSwitch[]): QuorumMessages {
+  const replaced = unsafe.flatMap((name) => {
+    const text = headline.why({ type: 'unsafe', name });
+    return (INVALID_SENTENCES[name] ?? []).map((key) => [key, typeof quorum[key] === 'string' ? text : () => text]);
+  });
+  return replaced.length === 0 ? quorum : { ...quorum, ...Object.fromEntries(replaced) };
+}

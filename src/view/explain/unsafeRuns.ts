@@ -1,0 +1,26 @@
+/** Corrects the headline of an unsafe run, where a rule that it cites may be off, and safety may be lost. */
+import type { UnsafeSwitch } from '../../sim/index.ts';
+import type { Frame } from '../frame/frame.ts';
+import { safetyBreachOf } from '../frame/safetyBreach.ts';
+import type { Explanation, Rationale } from './explanation.ts';
+
+/** The reasons that a switch makes untrue. */
+const INVALID_REASONS: Partial<Record<UnsafeSwitch, readonly Rationale['type'][]>> = {
+  'count-only-own-vote': ['rehearsal', 'votes', 'splitVotes', 'resigns', 'tooFew'],
+  'half-is-quorum': ['counting', 'onMajority', 'readChecks', 'resigns', 'silent'],
+  'no-joint-consensus': ['resigns'],
+  'no-fsync': ['counting', 'onMajority'],
+  'skip-prev-log-check': ['overwrites'],
+  'local-read': ['readChecks'],
+  'lease-read': ['readChecks'],
+  'read-before-first-commit': ['readChecks'],
+};
+
+export function withUnsafeSwitches(frame: Frame, explanation: Explanation): Explanation {
+  const { said, why } = explanation;
+  const breach = safetyBreachOf(frame);
+  if (breach !== undefined && ('leaders' in breach || said.type === 'leads' || said.type === 'twoLeaders'))
+    return { said: { type: 'breach', breach }, note: undefined, why: { type: 'breach', breach } };
+  const name = frame.unsafe.find((each) => INVALID_REASONS[each]?.includes(why.type));
+  return name === undefined ? explanation : { ...explanation, why: { type: 'unsafe', name } };
+}

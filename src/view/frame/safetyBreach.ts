@@ -1,0 +1,45 @@
+/** Detects the states of an unsafe run that Raft rules out. The headline and the quorum status would misread them. */
+import type { Frame, MemberFrame } from './frame.ts';
+import { logEnd, logTerm } from './lookup.ts';
+import { reaches, reachesQuorum } from './reachability.ts';
+
+export type SafetyBreach =
+  | { readonly type: 'sameTerm'; readonly leaders: readonly string[]; readonly term: number }
+  /** Leaders that cannot reach each other, but a quorum each. */
+  | { readonly type: 'twoQuorums'; readonly leaders: readonly string[] }
+  /** The latest leader lacks the entry that was committed at `index`, or a member has committed another one there. */
+  | { readonly type: 'lacks' | 'diverges'; readonly member: string; readonly index: number; readonly term: number };
+
+/** Undefined in every run without unsafe switches. */
+export function safetyBreachOf(frame: Frame): SafetyBreach | undefined {
+  if (frame.unsafe.length === 0) return undefined;
+  const running = frame.members.filter(({ health }) => health === 'up');
+  const leaders = running.filter(({ role }) => role === 'leader');
+  for (const leader of leaders) {
+    const rivals = leaders.filter(({ term }) => term === leader.term);
+    if (rivals.length > 1) return { type: 'sameTerm', leaders: namesOf(rivals), term: leader.term };
+  }
+  const able = leaders.filter((leader) => reachesQuorum(frame, leader));
+  const apart = able.filter((one) => !frame.members.some((via) => able.some((other) => areLinked(frame, one, via, other))));
+  if (apart.length > 1) return { type: 'twoQuorums', leaders: namesOf(apart) };
+  for (const member of running) {
+    const isLatestLeader = member.role === 'leader' && member.term >= frame.lastLedTerm;
+    const last = Math.min(logEnd(frame.committed), isLatestLeader ? Number.POSITIVE_INFINITY : member.commitIndex);
+    for (let index = member.firstIndex; index <= last; index++) {
+      const term = logTerm(frame.committed, index);
+      if (term === 0 || term === logTerm(member.log, index)) continue;
+      const isCommitted = index <= Math.min(member.commitIndex, logEnd(member.log));
+      return { type: isCommitted ? 'diverges' : 'lacks', member: member.name, index, term };
+    }
+  }
+  return undefined;
+}
+
+/** Whether two different leaders share a member, through which the older one learns of the newer term. */
+function areLinked(frame: Frame, one: MemberFrame, via: MemberFrame, other: MemberFrame): boolean {
+  return one !== other && [one, other].every((leader) => leader === via || reaches(frame, leader, via));
+}
+
+function namesOf(members: readonly MemberFrame[]): string[] {
+  return members.map(({ name }) => name);
+}
