@@ -156,8 +156,7 @@ function refresh(frameBuilder: FrameBuilder): void {
   frameBuilder.topology = fold.topology;
   const cut = isSameTopology ? frame.cut : fold.cut.slice();
   const config = configOf(frameBuilder);
-  const islands: readonly Island[] =
-    isSameTopology && members === frame.members ? frame.islands : islandsOf(members, cut, config);
+  const islands: readonly Island[] = isSameTopology && members === frame.members ? frame.islands : islandsOf(members, cut, config);
   frameBuilder.frame = {
     time: frameBuilder.time,
     members,

@@ -1,6 +1,22 @@
 /** Public API of `view`. */
 
-export type { EventRef } from '../sim/index.ts';
+export type {
+  Baseline,
+  CheckedInvariant,
+  Detail,
+  EntrySummary,
+  EventRef,
+  Fact,
+  FactOf,
+  HistoryOperation,
+  Invariant,
+  InvariantReport,
+  InvariantStatus,
+  Loss,
+  StoreSummary,
+  UnsafeSwitch,
+  Violation,
+} from '../sim/index.ts';
 export {
   CHAOS_KINDS,
   canDuplicate,
@@ -136,6 +152,7 @@ export {
   type ViewCheckpoint,
   type ViewCheckpointContext,
 } from './viewCheckpoint.ts';
+export { type FirstViolation, firstViolations, latestViolation, violationTimes } from './violations.ts';
 export {
   type DetachedWatch,
   type OpenWatch,

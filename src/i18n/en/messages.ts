@@ -21,6 +21,7 @@ import type { help } from './help.ts';
 import type { imageExport } from './imageExport.ts';
 import type { en } from './index.ts';
 import type { inspector } from './inspector.ts';
+import type { invariants } from './invariants.ts';
 import type { lab } from './lab.ts';
 import type { legend } from './legend.ts';
 import type { lessons } from './lessons.ts';
@@ -34,6 +35,7 @@ import type { sequence } from './sequence.ts';
 import type { share } from './share.ts';
 import type { storeHistory } from './storeHistory.ts';
 import type { tutorial } from './tutorial.ts';
+import type { violations } from './violations.ts';
 import type { why } from './why.ts';
 import type { workload } from './workload.ts';
 
@@ -53,6 +55,8 @@ export interface LazyMessages {
   readonly goCode: typeof goCode;
   readonly help: typeof help;
   readonly inspector: typeof inspector;
+  readonly invariants: typeof invariants;
+  readonly violations: typeof violations;
   readonly legend: typeof legend;
   readonly progress: typeof progress;
   readonly lessons: typeof lessons;

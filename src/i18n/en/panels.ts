@@ -3,10 +3,39 @@ import type { OpenWatch } from '../../view/index.ts';
 
 export const panels = {
   rail: 'Panels',
-  names: { inspector: 'Inspector', keys: 'Keys', watches: 'Watches', leases: 'Leases', memberLog: 'Server log' },
-  /** Labels for the panel rail, which is 52 px wide. */
+  names: {
+    inspector: 'Inspector',
+    keys: 'Keys',
+    watches: 'Watches',
+    leases: 'Leases',
+    memberLog: 'Server log',
+    invariants: 'Invariants',
+  },
+  /** Labels for the panel rail, which is 52 px wide. The invariants panel has its indicator instead. */
   short: { inspector: 'Inspect', keys: 'Keys', watches: 'Watches', leases: 'Leases', memberLog: 'Server log' },
   inspect: 'Inspect',
+  /** The indicator and the timeline. The panel's own messages are in `invariants.ts`. */
+  invariants: {
+    hold: 'Invariants hold',
+    names: {
+      electionSafety: 'Election Safety',
+      leaderAppendOnly: 'Leader Append-Only',
+      logMatching: 'Log Matching',
+      leaderCompleteness: 'Leader Completeness',
+      stateMachineSafety: 'State Machine Safety',
+      durability: 'Durability',
+      replicaAgreement: 'Replica agreement',
+      linearizability: 'Linearizability',
+      watches: 'Watch guarantees',
+      leases: 'Lease safety',
+    },
+    /** Adds soft hyphens to the words that are too long for the rail. */
+    hyphenate: (name: string) => name.replace(/Complete|Lineariz|agree|guaran/, '$&\u00ad'),
+    state: (isRisk: boolean): string => (isRisk ? 'At risk' : 'Violated'),
+    verdict: (name: string, isRisk: boolean) => `${name}: ${isRisk ? 'at risk' : 'violated'}.`,
+    marker: (name: string) => `${name} violated`,
+    stopped: (name: string) => `Paused at a violation of ${name}.`,
+  },
   /** Beside the headline. */
   why: 'Why?',
   whyTitle: 'Explain this in the inspector',

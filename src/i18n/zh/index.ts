@@ -26,6 +26,7 @@ import { headline } from './headline.ts';
 import { help } from './help.ts';
 import { imageExport } from './imageExport.ts';
 import { inspector } from './inspector.ts';
+import { invariants } from './invariants.ts';
 import { lab } from './lab.ts';
 import { legend } from './legend.ts';
 import { lessons } from './lessons.ts';
@@ -46,6 +47,7 @@ import { stage } from './stage.ts';
 import { storeHistory } from './storeHistory.ts';
 import { topbar } from './topbar.ts';
 import { tutorial } from './tutorial.ts';
+import { violations } from './violations.ts';
 import { why } from './why.ts';
 import { workbench } from './workbench.ts';
 import { workload } from './workload.ts';
@@ -78,6 +80,8 @@ export const zh: Messages = {
   diagnoses,
   help,
   inspector,
+  invariants,
+  violations,
   legend,
   panels,
   snapshotRestore,

@@ -24,7 +24,7 @@ import { HasInspector } from '../core/inspectorContext.ts';
 import { useKeyboardShortcuts } from '../core/keyboardShortcuts.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
 import { useLoadedMessages } from '../core/lazy/useLoadedMessages.ts';
-import { isInspectorShown } from '../core/stores/panels.ts';
+import { shownPanels } from '../core/stores/panels.ts';
 import { visibleDockView } from '../core/stores/workbench.ts';
 import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK } from '../core/theme/mediaQueries.ts';
@@ -37,7 +37,8 @@ import { PhoneTimeTab } from '../regions/dock/PhoneTimeTab.tsx';
 import { Headline } from '../regions/headline/Headline.tsx';
 import { Legend } from '../regions/log/Legend.tsx';
 import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';
-import { InspectTab, KeysTab } from '../regions/panels/PhoneTabs.tsx';
+import { LazyPanel } from '../regions/panels/LazyPanel.tsx';
+import { InspectTab } from '../regions/panels/PhoneTabs.tsx';
 import { PanelRail } from '../regions/panels/sidebar/PanelRail.tsx';
 import { Sidebar } from '../regions/panels/sidebar/Sidebar.tsx';
 import { PhoneTabBar, PhoneTransport } from '../regions/phone/PhoneBars.tsx';
@@ -49,6 +50,7 @@ import { TopBar } from '../regions/topbar/TopBar.tsx';
 import styles from './App.module.css';
 import { Overlays } from './Overlays.tsx';
 import { readUrlParams } from './urlParams.ts';
+import { ViolationAlert } from './ViolationAlert.tsx';
 
 /** Lazy-loaded: the shell and etcdctl are large, and are not needed until the cluster is on screen. */
 const ConsolePane = lazyComponent(
@@ -94,6 +96,7 @@ function Layout({ first }: { readonly first: Messages }) {
           ) : (
             <HasInspector value>{phone ? <Phone key={generation} /> : <Desktop key={generation} />}</HasInspector>
           )}
+          <ViolationAlert />
           <Overlays />
           <FileDropTarget />
         </MotionConfig>
@@ -125,9 +128,11 @@ function Desktop() {
   );
 }
 
-/** Whether the right column extends beside the dock: while the inspector shares it with the log, if the dock can spare the width. */
+/** Whether the right column extends beside the dock: while a panel with much text is below the log, if the dock can spare the width. */
 function useTallColumn(): boolean {
-  const isBelowLog = usePanels((panels) => panels.maxShown === 1 && isInspectorShown(panels));
+  const isBelowLog = usePanels(
+    (panels) => panels.maxShown === 1 && shownPanels(panels).some((panel) => panel === 'inspector' || panel === 'invariants'),
+  );
   const hasRoom = useMedia(useSettings((settings) => settings.hall) ? '(min-width: 1270px)' : '(min-width: 1000px)');
   return isBelowLog && hasRoom;
 }
@@ -155,7 +160,7 @@ function Phone() {
             </section>
           )}
           {tab === 'time' && <PhoneTimeTab />}
-          {tab === 'keys' && <KeysTab />}
+          {(tab === 'keys' || tab === 'invariants') && <LazyPanel key={tab} panel={tab} />}
           {tab === 'inspect' && <InspectTab />}
         </div>
       </main>

@@ -10,7 +10,7 @@ import type { ConsoleRegistry } from './stores/consoleRegistry.ts';
 import type { Sessions } from './stores/consoles.ts';
 import { createOverlayStore, type OverlayStore } from './stores/overlay.ts';
 import { createPageState, type PageStateStore } from './stores/pageState.ts';
-import { createPanels, type PanelStore } from './stores/panels.ts';
+import { createPanels, hasOwnTab, type PanelId, type PanelStore } from './stores/panels.ts';
 import { createRecent, type RecentStore } from './stores/recentRuns.ts';
 import { revealOpenedContent } from './stores/revealOpenedContent.ts';
 import { createRuns, type RunStore, type StartRun } from './stores/runs.ts';
@@ -49,6 +49,8 @@ export interface AppServices {
   readonly panels: PanelStore;
   /** The workbench store: the active dock tab and the maximized region. */
   readonly workbench: WorkbenchStore;
+  /** Opens a panel, or its tab on a phone. */
+  readonly showPanel: (panel: PanelId) => void;
   /** Selects an item and shows the inspector, which takes the focus if it was closed. Without an item, the selection stays. */
   readonly inspect: (item?: Selectable) => void;
   /** The range and filter of the sequence diagram and the event list. */
@@ -97,11 +99,14 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   const recent = createRecent(runs, sessions);
   const actions = createAppActions({ runs, recent, toasts, pageState, settings, scheduler, runInNewBranch });
   const media = (query: string) => (root.ownerDocument.defaultView ?? window).matchMedia(query);
+  const showPanel = (panel: PanelId) => {
+    if (!media(PHONE).matches) return panels.getState().show(panel);
+    if (!hasOwnTab(panel)) panels.getState().inspect(panel);
+    pageState.getState().setTab(hasOwnTab(panel) ? panel : 'inspect');
+  };
   const inspect = (item?: Selectable) => {
     if (item !== undefined) selection.getState().select(item);
-    if (!media(PHONE).matches) return panels.getState().show('inspector');
-    panels.getState().inspect('inspector');
-    pageState.getState().setTab('inspect');
+    showPanel('inspector');
   };
   return {
     settings,
@@ -127,6 +132,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
     panels,
     workbench,
     sequence,
+    showPanel,
     inspect,
     media,
   };

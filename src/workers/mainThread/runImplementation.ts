@@ -10,7 +10,7 @@ import { type Batch, FROM_PREBUILT, type WorkerFailure, type WorkerRole } from '
 import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
 import { failureOf } from '../shared/workerFailure.ts';
 import { createActionSender } from './actionSender.ts';
-import { nextAnnotationTime, previousAnnotationTime } from './annotationStops.ts';
+import { previousAnnotationTime } from './annotationStops.ts';
 import { type BusClient, type BusListener, createBusClient } from './busClient.ts';
 import { createHistorianClient } from './historianClient.ts';
 import { clampToDeadline, createClock, displayFactor, frameBudget, resetFrameTiming } from './playbackClock.ts';
@@ -78,7 +78,7 @@ export function openPageRun(
   });
   const historian = createHistorianClient(scenario, () => startWorker('historian'), {
     onCompared: (proof) => update({ proof }),
-    onChecked: update,
+    onChecked: trace.applyFindings,
     onFailure: fail,
   });
   const actions = createActionSender({ clock, bus, publisher: trace.publisher, afterOpening: (act) => void opened.then(act) });
@@ -202,17 +202,14 @@ export function openPageRun(
 
   /** Advances by this frame's share of virtual time. If the bus is busy, the next call makes up the difference. */
   function passTime(nowMs: number): void {
-    const { atLive, about, playing, phase } = state();
+    const { atLive, playing, phase } = state();
     hasSkippedFrame = playing && atLive && bus.isBusy();
     if (!playing || phase !== 'ready' || hasSkippedFrame) return;
     const budget = frameBudget(clock, nowMs, frameBuilder.frame);
     update({ factor: displayFactor(clock) });
     if (budget === 0) return;
     const before = trace.playhead();
-    const goal = Math.min(
-      nextAnnotationTime(about.marks, before),
-      clampToDeadline(clock, before, before + budget, frameBuilder.frame),
-    );
+    const goal = Math.min(trace.nextStop(before), clampToDeadline(clock, before, before + budget, frameBuilder.frame));
     if (atLive) void bus.advance(clampToNextWake(goal));
     else {
       seekTo(goal);
@@ -253,11 +250,14 @@ export function openPageRun(
     pause,
     step(unit) {
       pause();
-      const { atLive, phase, waiting, about } = state();
-      const mark = nextAnnotationTime(about.marks, trace.playhead());
+      const { atLive, phase, waiting } = state();
+      const before = trace.playhead();
+      const mark = trace.nextStop(before);
       // In the past the next decision is already recorded, and stepping back stops at the same times.
-      if (!atLive) seekTo(Math.min(mark, nextStepTime(history.timeline, recording, trace.playhead(), unit)));
-      else if (phase === 'ready') {
+      if (!atLive) {
+        seekTo(Math.min(mark, nextStepTime(history.timeline, recording, before, unit)));
+        pauseAtMark(before);
+      } else if (phase === 'ready') {
         // A pending action may lead to a decision immediately.
         const isQuiet = unit === 'decision' && waiting.length === 0;
         const { stop, until } = isQuiet ? stepLimitOf(frameBuilder.frame) : { stop: unit, until: Number.POSITIVE_INFINITY };

@@ -10,8 +10,9 @@ import {
   record,
   type TimelineBuilder,
   updateTimeline,
+  violationTimes,
 } from '../../view/index.ts';
-import type { Batch } from '../shared/protocol.ts';
+import type { Batch, MonitorUpdate } from '../shared/protocol.ts';
 import type { RunSetup } from '../shared/runSetup.ts';
 import { nextAnnotationTime } from './annotationStops.ts';
 import { type Clock, displayFactor, resetFrameTiming } from './playbackClock.ts';
@@ -29,8 +30,12 @@ export interface TraceBuffer {
   /** Moves the playhead, clamped to the recorded range, and publishes the change. */
   seekTo(time: number): void;
   pause(): void;
+  /** The first annotation, or violation that has not stopped playback yet, after `time`; Infinity if there is none. */
+  nextStop(time: number): number;
+  /** Publishes the monitor's findings. They come late, so the playhead returns to a new violation that it has passed. */
+  applyFindings(update: MonitorUpdate): void;
   /**
-   * Pauses if playback has just reached an annotation.
+   * Pauses if playback has just reached an annotation or a violation.
    *
    * @param before the previous playhead
    */
@@ -67,6 +72,9 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
   const { state } = publisher;
   let playhead = 0;
   let isStale = true;
+  /** The times of the violations at which playback has stopped. */
+  const stops = new Set<number>();
+  const openedAt = Math.min(setup.openAt, setup.place?.at ?? setup.openAt);
 
   function movePlayhead(time: number): void {
     playhead = time;
@@ -77,6 +85,24 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
   function pause(): void {
     resetFrameTiming(clock);
     publisher.pause();
+  }
+
+  function seekTo(time: number): void {
+    movePlayhead(Math.max(state().missing?.until ?? 0, Math.min(recording.live, time)));
+    publisher.publish({ atLive: playhead >= recording.live });
+  }
+
+  function pendingViolations(after: number): readonly number[] {
+    return violationTimes(state().violations).filter((time) => time > after && !stops.has(time));
+  }
+
+  function stopAtViolation(time: number | undefined): void {
+    if (time === undefined || time > playhead) return;
+    stops.add(time);
+    pause();
+    // A step ends 1 µs after its event. Staying there keeps the playhead at live.
+    if (playhead > time + 1) seekTo(time);
+    publisher.update({ stoppedAt: time });
   }
 
   return {
@@ -94,14 +120,20 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       return before;
     },
     movePlayhead,
-    seekTo(time) {
-      movePlayhead(Math.max(state().missing?.until ?? 0, Math.min(recording.live, time)));
-      publisher.publish({ atLive: playhead >= recording.live });
-    },
+    seekTo,
     pause,
+    nextStop: (time) => Math.min(nextAnnotationTime(state().about.marks, time), ...pendingViolations(time)),
+    applyFindings(update) {
+      const known = violationTimes(state().violations);
+      publisher.update(update);
+      if (update.violations === undefined) return;
+      isStale = true;
+      stopAtViolation(pendingViolations(openedAt).find((time) => !known.includes(time)));
+    },
     pauseAtMark(before) {
       const { phase, playing, about } = state();
       if (phase === 'ready' && playing && playhead > before && nextAnnotationTime(about.marks, playhead - 1) === playhead) pause();
+      if (phase === 'ready' && before >= 0) stopAtViolation(pendingViolations(before)[0]);
     },
     hasMoved() {
       const moved = isStale;

@@ -1,6 +1,7 @@
 /** The overlay store: which dialogs and banners are open, and their props. src/ui/app/overlayTable.tsx has their components. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Result } from '../../../base/index.ts';
+import type { Violation } from '../../../view/index.ts';
 import type { RunReadError, SnapshotReadError, SnapshotSummary } from '../../../workers/index.ts';
 import type { ComparedRun, SameActions } from './branches.ts';
 
@@ -37,8 +38,12 @@ export interface OverlayProps extends Readonly<Record<OverlayWithoutProps, objec
   /** `id` names the scene. */
   readonly sceneTask: { readonly id: string };
   readonly unknownLink: ContentLink;
-  /** `sameActions`: the second run replays the actions of the first under other settings. */
-  readonly compare: { readonly pair: readonly [ComparedRun, ComparedRun]; readonly sameActions?: SameActions };
+  /** `sameActions`: the second run replays the actions of the first under other settings. `violation`: under all rules. */
+  readonly compare: {
+    readonly pair: readonly [ComparedRun, ComparedRun];
+    readonly sameActions?: SameActions;
+    readonly violation?: Violation;
+  };
   /** A run link or file could not be opened. `name` is the file's name; '' for a link. */
   readonly openError: { readonly name: string; readonly error: RunReadError | UnreadableFile };
   readonly restore: { readonly file: SnapshotFile };

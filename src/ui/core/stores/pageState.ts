@@ -7,7 +7,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ClientBridgeState, Mark, Run } from '../../../workers/index.ts';
 
 /** The region that a phone shows. */
-export type PhoneTab = 'stage' | 'log' | 'time' | 'keys' | 'inspect';
+export type PhoneTab = 'stage' | 'log' | 'time' | 'keys' | 'inspect' | 'invariants';
 
 /** Lets other components control the console. */
 export interface PromptHandle {

@@ -2,10 +2,15 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
 /** In the order of the rail. */
-export const PANELS = ['inspector', 'keys', 'watches', 'leases', 'memberLog'] as const;
+export const PANELS = ['inspector', 'keys', 'watches', 'leases', 'memberLog', 'invariants'] as const;
 
 /** The type checker requires a row in `regions/panels/panelTable.ts` and labels in the translations for each id. */
 export type PanelId = (typeof PANELS)[number];
+
+/** On a phone, these panels have a tab of their own. The others share the `inspect` tab, with a button each. */
+export function hasOwnTab(panel: PanelId): panel is 'keys' | 'invariants' {
+  return panel === 'keys' || panel === 'invariants';
+}
 
 /** The keyboard shortcut of each panel. */
 export const PANEL_KEYS: Readonly<Record<PanelId, string>> = {
@@ -14,6 +19,7 @@ export const PANEL_KEYS: Readonly<Record<PanelId, string>> = {
   watches: '2',
   leases: '3',
   memberLog: '4',
+  invariants: '5',
 };
 
 /** Panels shown in a wide window. Opening another closes the least recently opened one. */

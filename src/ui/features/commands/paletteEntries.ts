@@ -4,8 +4,6 @@ import { LESSONS } from '../../../lessons/index.ts';
 import { glossarySections } from '../../components/glossary/glossary.ts';
 import { stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
 import { PANEL_KEYS, PANELS } from '../../core/stores/panels.ts';
-import { PHONE } from '../../core/theme/mediaQueries.ts';
-import { PANEL_TABLE } from '../../regions/panels/panelTable.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { startLesson } from '../lessons/openLesson.ts';
 import { openRow } from '../tutorial/openRow.ts';
@@ -49,14 +47,7 @@ const panels: CommandGroup = ({ app, messages }) =>
     text: messages.panels.names[id],
     ...(id === 'inspector' && { note: messages.panels.why }),
     keys: PANEL_KEYS[id],
-    run: () => {
-      const state = app.panels.getState();
-      const { phoneTab } = PANEL_TABLE[id];
-      if (app.media(PHONE).matches) {
-        if (phoneTab === 'inspect') state.inspect(id);
-        app.pageState.getState().setTab(phoneTab);
-      } else state.show(id);
-    },
+    run: () => app.showPanel(id),
   }));
 
 const lessons: CommandGroup = ({ app, language }) =>

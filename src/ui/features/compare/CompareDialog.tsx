@@ -9,16 +9,17 @@ import type { OverlayProps } from '../../core/stores/overlay.ts';
 import styles from './CompareDialog.module.css';
 import { ComparePane } from './ComparePane.tsx';
 import { OutcomeSummary } from './OutcomeSummary.tsx';
+import { RestoredSummary } from './RestoredSummary.tsx';
 import { differencesAtPlayhead, type FrameDifferences } from './runDifferences.ts';
 import type { SyncedPlayback } from './syncedPlayback.ts';
 import { type Comparison, useComparison } from './useComparison.ts';
 
-export function CompareDialog({ pair, sameActions }: OverlayProps['compare']) {
+export function CompareDialog({ pair, sameActions, violation }: OverlayProps['compare']) {
   const allMessages = useMessages();
   const messages = compareMessages(allMessages);
   const { overlay } = useApp();
   const dialog = useRef<HTMLDialogElement>(null);
-  const opened = useComparison(pair, messages.firstMark, sameActions !== undefined);
+  const opened = useComparison(pair, messages.firstMark, sameActions !== undefined, violation);
   const close = () => overlay.getState().close('compare');
   useEffect(() => dialog.current?.showModal(), []);
   const isOpen = typeof opened === 'object';
@@ -46,6 +47,7 @@ export function CompareDialog({ pair, sameActions }: OverlayProps['compare']) {
         </button>
       </header>
       {isOpen && sameActions !== undefined && <OutcomeSummary comparison={opened} adapted={sameActions} />}
+      {isOpen && violation !== undefined && <RestoredSummary comparison={opened} violation={violation} />}
       <div className={styles.halves}>
         {isOpen &&
           opened.playback.runs.map((run, i) => (

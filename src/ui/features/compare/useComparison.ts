@@ -1,10 +1,11 @@
-/** Hook that replays two runs to the end of the longer one and puts their shared playhead at the first difference. */
+/** Hook that replays two runs to the end of the longer one and puts their shared playhead at the first difference, or a violation. */
 import { useEffect, useRef, useState } from 'react';
-import { outcomesOf } from '../../../view/index.ts';
+import { outcomesOf, type Violation } from '../../../view/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { ComparedRun } from '../../core/stores/branches.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { firstOutcomeDifference, type OutcomeDifference } from './outcomeDifference.ts';
+import { type RestoredFact, restoredOutcome } from './restoredOutcome.ts';
 import { firstDifference } from './runDifferences.ts';
 import { createSyncedPlayback, type SyncedPlayback } from './syncedPlayback.ts';
 
@@ -14,6 +15,8 @@ export interface Comparison {
   readonly first: number | undefined;
   /** Only for runs of the same actions. `first` is then the time of the first action whose outcome differs. */
   readonly outcomes: OutcomeComparison | undefined;
+  /** What the second run has in place of the first one's violation, if one was given. */
+  readonly restored: readonly RestoredFact[];
 }
 
 interface OutcomeComparison {
@@ -31,6 +34,7 @@ export function useComparison(
   pair: readonly [ComparedRun, ComparedRun],
   captionText: { readonly en: string; readonly zh: string },
   hasSameActions: boolean,
+  violation: Violation | undefined,
 ): Comparison | number | undefined {
   const [opened, setOpened] = useState<Comparison | number | undefined>(0);
   const caption = useRef(captionText);
@@ -42,12 +46,18 @@ export function useComparison(
     let stop = () => {};
     const timer = setInterval(() => setOpened(runs.reduce((sum, run) => sum + run.live() / end / 2, 0)), 100);
     void (async () => {
+      let restored: readonly RestoredFact[] = [];
       // Replay one at a time: a phone has the resources for only one cluster besides the page's.
       for (const { run, examples } of pair) {
         const next = openSavedRun({ ...run, end, place: { at: end, isPlaying: false } }, examples);
         runs.push(next);
         running = next;
         await whenStarted(next);
+        if (violation !== undefined && !isCancelled) {
+          await next.prove();
+          // If the historian fails, so does the run, which is reported below.
+          if (runs.length === 2) restored = await restoredOutcome(next, violation).catch(() => []);
+        }
         if (isCancelled) return;
         // The trace is recorded, so the workers are no longer needed.
         next.dispose();
@@ -62,9 +72,9 @@ export function useComparison(
         outcomes === undefined ? firstDifference(left.timeline(), right.timeline()) : outcomes.difference?.outcomes[0].at;
       const marks = first === undefined ? [] : [{ type: 'caption' as const, at: first, text: caption.current }];
       for (const run of runs) run.setAnnotations({ title: '', marks });
-      const together = createSyncedPlayback([left, right], end, first ?? end);
+      const together = createSyncedPlayback([left, right], end, violation?.time ?? first ?? end);
       stop = together.pause;
-      setOpened({ playback: together, first, outcomes });
+      setOpened({ playback: together, first, outcomes, restored });
     })();
     return () => {
       isCancelled = true;
@@ -72,6 +82,6 @@ export function useComparison(
       stop();
       running?.dispose();
     };
-  }, [pair, hasSameActions]);
+  }, [pair, hasSameActions, violation]);
   return opened;
 }

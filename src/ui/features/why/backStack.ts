@@ -2,16 +2,18 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import type { PhoneTab } from '../../core/stores/pageState.ts';
 import type { Panels } from '../../core/stores/panels.ts';
 import type { Selectable } from '../../core/stores/selection.ts';
 
 /** The playhead, the selection and the panels before a link was followed. */
 interface Place extends Pick<Panels, 'open' | 'inspected'> {
   readonly time: number;
+  readonly tab: PhoneTab;
   readonly selected: Selectable | undefined;
 }
 
-type Navigator = Pick<AppServices, 'runs' | 'selection' | 'panels' | 'inspect'>;
+type Navigator = Pick<AppServices, 'runs' | 'selection' | 'panels' | 'pageState' | 'inspect'>;
 
 /** Each run has its own stack, because times and events mean nothing in another run. */
 const stacks = new WeakMap<Run, StoreApi<readonly Place[]>>();
@@ -26,7 +28,8 @@ export function backStackOf(run: Run): StoreApi<readonly Place[]> {
 export function followCause(app: Navigator, item: Selectable, time?: number): void {
   const { run } = app.runs.getState();
   const { open, inspected } = app.panels.getState();
-  const place: Place = { time: run.playhead(), selected: app.selection.getState().selected, open, inspected };
+  const { tab } = app.pageState.getState();
+  const place: Place = { time: run.playhead(), tab, selected: app.selection.getState().selected, open, inspected };
   backStackOf(run).setState((places) => [...places, place], true);
   if (time !== undefined) run.seek(time);
   app.inspect(item);
@@ -46,6 +49,7 @@ export function goBack(app: Navigator): void {
   if (!place.open.includes('inspector')) panels.close('inspector');
   for (const panel of place.open) panels.show(panel);
   panels.inspect(place.inspected);
+  app.pageState.getState().setTab(place.tab);
 }
 
 /** Moves the focus from a button that is about to be unmounted to its panel, so that keyboard users keep their place. */

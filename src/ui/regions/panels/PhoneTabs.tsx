@@ -1,16 +1,11 @@
-/** The panels on a phone: the keys panel has its own tab, and the others share the Inspect tab. */
+/** The panels on a phone: the Inspect tab, which those without a tab of their own share. */
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { usePanels } from '../../core/hooks.ts';
-import { PANELS } from '../../core/stores/panels.ts';
+import { hasOwnTab, PANELS } from '../../core/stores/panels.ts';
 import { LazyPanel } from './LazyPanel.tsx';
 import styles from './PhoneTabs.module.css';
-import { PANEL_TABLE } from './panelTable.ts';
 
-export function KeysTab() {
-  return <LazyPanel panel="keys" />;
-}
-
-const INSPECTED = PANELS.filter((panel) => PANEL_TABLE[panel].phoneTab === 'inspect');
+const INSPECTED = PANELS.filter((panel) => !hasOwnTab(panel));
 
 export function InspectTab() {
   const messages = useMessages().panels;

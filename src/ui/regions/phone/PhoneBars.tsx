@@ -4,12 +4,13 @@ import type { Messages } from '../../../i18n/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { usePageState } from '../../core/hooks.ts';
 import type { PhoneTab } from '../../core/stores/pageState.ts';
+import { InvariantIndicator } from '../panels/InvariantIndicator.tsx';
 import { PANEL_TABLE } from '../panels/panelTable.ts';
 import { OutlineIcon } from '../panels/shared/OutlineIcon.tsx';
 import { LiveIndicator, PlaybackButtons, SpeedMenu } from '../topbar/PlaybackControls.tsx';
 import styles from './PhoneBars.module.css';
 
-const TABS: readonly { readonly tab: PhoneTab; readonly icon: string }[] = [
+const TABS: readonly { readonly tab: PhoneTab; readonly icon?: string }[] = [
   {
     tab: 'stage',
     icon: 'M7.6 4.5a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0 -5.2 0 M2 14.5a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0 -5.2 0 M13 14.5a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0 -5.2 0',
@@ -18,6 +19,7 @@ const TABS: readonly { readonly tab: PhoneTab; readonly icon: string }[] = [
   { tab: 'time', icon: 'M2 5h16M2 15h16M5 5l4 10M11 5l4 10' },
   { tab: 'keys', icon: PANEL_TABLE.keys.icon },
   { tab: 'inspect', icon: 'M3 5h14M3 10h14M3 15h9' },
+  { tab: 'invariants' },
 ];
 
 export function PhoneTransport() {
@@ -71,8 +73,8 @@ export function PhoneTabBar() {
             tabIndex={tab === current ? 0 : -1}
             onClick={() => setTab(tab)}
           >
-            <OutlineIcon path={icon} />
-            {tabName(messages, tab)}
+            {icon === undefined ? <InvariantIndicator isCompact /> : <OutlineIcon path={icon} />}
+            {tab !== 'invariants' && tabName(messages, tab)}
           </button>
         ))}
       </div>
@@ -80,7 +82,7 @@ export function PhoneTabBar() {
   );
 }
 
-function tabName(messages: Messages, tab: PhoneTab): string {
+function tabName(messages: Messages, tab: Exclude<PhoneTab, 'invariants'>): string {
   if (tab === 'keys') return messages.panels.names.keys;
   return tab === 'inspect' ? messages.panels.inspect : messages.chrome.tabs[tab];
 }

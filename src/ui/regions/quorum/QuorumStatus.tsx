@@ -19,7 +19,10 @@ import { VotersBar } from './VotersBar.tsx';
 export function QuorumStatus() {
   const waiting = useRunState((state) => state.waiting);
   const fact = useFrame((frame) => quorumStatusOf(withTimersDue(frame, waiting)), deepEqual);
-  const messages = quorumMessagesFor(useMessages(), useFrame((frame) => frame.unsafe));
+  const messages = quorumMessagesFor(
+    useMessages(),
+    useFrame((frame) => frame.unsafe),
+  );
   return (
     <section className={styles.needed} aria-label={messages.region} data-region="needed" data-needed={fact.type}>
       <FactCard fact={fact} messages={messages} />

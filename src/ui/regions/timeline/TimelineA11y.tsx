@@ -5,7 +5,7 @@ import { formatClock } from '../../components/format/formatTime.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import styles from './TimelineBar.module.css';
-import { timelineLabels } from './timelineLabels.ts';
+import { timelineLabels, violationMarkers } from './timelineLabels.ts';
 
 /**
  * The text version of the canvas: member roles at the playhead and recent events. With `seek`, the events are a visible list of
@@ -17,8 +17,16 @@ export function TimelineA11y({ seek }: { readonly seek: ((time: number) => void)
   const lanes = useFrame((frame) => frame.members.map((member) => `${member.name} ${memberState(member)} ${member.term}`), shallow);
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   const count = useRunState(() => run.timeline().events.length);
-  const events = run.timeline().events.slice(Math.max(0, count - MAX_LISTED_EVENTS), count);
+  const violations = violationMarkers(
+    messages,
+    useRunState((state) => state.violations),
+  );
   const labels = timelineLabels(messages, names);
+  const recent = run.timeline().events.slice(Math.max(0, count - MAX_LISTED_EVENTS), count);
+  const events = [
+    ...recent.map((event) => ({ ...event, label: labels.event(event)[0] ?? '', key: keyOf(event) })),
+    ...violations.map(({ time, labels: [label] }) => ({ time, kind: 'violation', fault: true, label, key: `${time}` })),
+  ].sort((a, b) => a.time - b.time);
   const hiddenText = (
     <div className="visually-hidden">
       <ul data-twin="lanes" aria-label={messages.chrome.timeline}>
@@ -35,8 +43,8 @@ export function TimelineA11y({ seek }: { readonly seek: ((time: number) => void)
       {seek === undefined && (
         <ol data-twin="events" aria-label={messages.chrome.events}>
           {events.map((event) => (
-            <li key={keyOf(event)} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
-              {`${formatClock(event.time)} ${labels.event(event)[0] ?? ''}`}
+            <li key={event.key} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
+              {`${formatClock(event.time)} ${event.label}`}
             </li>
           ))}
         </ol>
@@ -50,10 +58,10 @@ export function TimelineA11y({ seek }: { readonly seek: ((time: number) => void)
       <h2 className={styles.heading}>{messages.chrome.events}</h2>
       <ol className={styles.events} data-twin="events">
         {[...events].reverse().map((event) => (
-          <li key={keyOf(event)} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
+          <li key={event.key} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
             <button type="button" className={styles.event} onClick={() => seek(event.time)}>
               <span className={styles.at}>{formatClock(event.time)}</span>
-              {labels.event(event)[0]}
+              {event.label}
             </button>
           </li>
         ))}

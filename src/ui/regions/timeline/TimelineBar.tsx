@@ -23,7 +23,7 @@ import {
 import { LABELS_HEIGHT, paintTimeline } from './paint.ts';
 import { TimelineA11y } from './TimelineA11y.tsx';
 import styles from './TimelineBar.module.css';
-import { timelineLabels } from './timelineLabels.ts';
+import { timelineLabels, violationMarkers } from './timelineLabels.ts';
 import { useTimelineScale } from './timelineScale.tsx';
 import type { TimelineForm } from './timelineView.ts';
 
@@ -87,6 +87,8 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
   const paintChart = useRef<(plot: Plot) => void>(undefined);
   const onScale = useRef<OnScale>(undefined);
   const labels = useMemo(() => timelineLabels(messages, names), [messages, names]);
+  const found = useRunState((state) => state.violations);
+  const violations = useMemo(() => violationMarkers(messages, found), [messages, found]);
 
   useEffect(() => {
     const element = canvas.current;
@@ -128,6 +130,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
         form,
         pins: form === 'scrubber' && hasAnnotations ? marks.map(({ at }) => at) : [],
         timeline,
+        violations,
         names,
         playhead,
         missing,
@@ -153,9 +156,9 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
     scheduler.invalidate();
   }
 
-  /** Seeks to just before an event, so that play shows it again. */
+  /** Seeks to just before an event, so that play shows it again; to a violation itself, which the panel then shows. */
   function seekBefore(time: number): void {
-    seek(Math.max(0, time - 1));
+    seek(violations.some((marker) => marker.time === time) ? time : Math.max(0, time - 1));
   }
 
   /** The pointer's position relative to the canvas, px. */

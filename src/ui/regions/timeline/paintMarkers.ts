@@ -10,6 +10,7 @@ interface Marker {
   readonly bold: boolean;
   readonly fault: boolean;
   readonly dot: boolean;
+  readonly isViolation?: true;
   /** Later than the playhead. */
   readonly late: boolean;
 }
@@ -78,6 +79,12 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
       late: event.time > view.playhead,
     });
   }
+  for (const { time, labels: texts } of view.violations) {
+    if (!isVisible(time)) continue;
+    const label: LabelRequest = { x: xOf(plot, time), texts, rank: 4, side: 'left', gap: 12 };
+    const colour = tokens.text('--fault');
+    markers.push({ time, label, colour, bold: true, fault: true, dot: true, isViolation: true, late: time > view.playhead });
+  }
   thinMarkers(markers);
   const fontOf = (bold: boolean) => `${bold ? 600 : 400} ${tokens.text('--fs-0')} ${tokens.text('--font-ui')}`;
   const head = xOf(plot, view.playhead);
@@ -121,7 +128,8 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
     ctx.stroke();
     if (covered.has(i)) {
       // Another marker's label covers this one, so only its line is drawn.
-    } else if (marker.fault) {
+    } else if (marker.isViolation) drawWarningSign(ctx, x, tokens);
+    else if (marker.fault) {
       ctx.lineWidth = 2.2;
       ctx.beginPath();
       ctx.moveTo(x - 4, 10);
@@ -146,6 +154,18 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
   });
   ctx.globalAlpha = 1;
   return { timeX, targets };
+}
+
+function drawWarningSign(ctx: Context2D, x: number, tokens: Tokens): void {
+  ctx.fillStyle = tokens.text('--fault');
+  ctx.beginPath();
+  ctx.moveTo(x, 4);
+  ctx.lineTo(x + 10, 22);
+  ctx.lineTo(x - 10, 22);
+  ctx.fill();
+  ctx.fillStyle = tokens.text('--panel');
+  ctx.fillRect(x - 1, 10, 2, 6);
+  ctx.fillRect(x - 1, 18, 2, 2);
 }
 
 export function drawPlayhead(ctx: Context2D, view: TimelineView, lanes: Lanes, x: number, tokens: Tokens, timeX: number): void {

@@ -1,7 +1,8 @@
 /** The translated labels of the timeline's bands and events. */
 import { truncate } from '../../../base/index.ts';
 import { formatAction, type Messages } from '../../../i18n/index.ts';
-import type { TimelineLabels } from './timelineView.ts';
+import { latestViolation, type Violation, violationTimes } from '../../../view/index.ts';
+import type { TimelineLabels, ViolationMarker } from './timelineView.ts';
 
 export function timelineLabels(messages: Messages, names: readonly string[]): TimelineLabels {
   const { chrome, persistence } = messages;
@@ -14,6 +15,15 @@ export function timelineLabels(messages: Messages, names: readonly string[]): Ti
       return action === undefined ? [chrome.eventThrew(name(member)), name(member)] : formatAction(messages, action, name).label;
     },
   };
+}
+
+/** One marker for each instant at which an invariant was first violated. */
+export function violationMarkers(messages: Messages, violations: readonly Violation[]): readonly ViolationMarker[] {
+  const { names, marker, state } = messages.panels.invariants;
+  return [...new Set(violationTimes(violations))].flatMap((time) => {
+    const first = latestViolation(violations, time);
+    return first === undefined ? [] : { time, labels: [marker(names[first.invariant]), state(false)] };
+  });
 }
 
 /** Labels for a command, from longest to shortest: the whole line, its first two words, its first word. */

@@ -17,11 +17,18 @@ export interface TimelineLabels {
  */
 export type TimelineForm = 'full' | 'tall' | 'scrubber' | 'lanes';
 
+export interface ViolationMarker {
+  readonly time: number;
+  /** From longest to shortest. */
+  readonly labels: readonly string[];
+}
+
 export interface TimelineView {
   readonly form: TimelineForm;
   /** The times of annotation pins, which cover part of the label row. */
   readonly pins: readonly number[];
   readonly timeline: Timeline;
+  readonly violations: readonly ViolationMarker[];
   readonly names: readonly string[];
   readonly playhead: number;
   readonly missing?: RunState['missing'];

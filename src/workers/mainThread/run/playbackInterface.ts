@@ -30,6 +30,8 @@ export interface RunState {
    * run, otherwise within half a second, and in a resumed run when the backfill reaches them.
    */
   readonly violations: readonly Violation[];
+  /** The time of the last violation at which playback has stopped. It stops once at the first violation of each invariant. */
+  readonly stoppedAt?: number;
   /** The latest panics of members up to live, with their messages. They arrive like `violations`. */
   readonly panics: readonly MemberPanic[];
   /** Whether the historian's replay from seed and journal produced the same trace. */

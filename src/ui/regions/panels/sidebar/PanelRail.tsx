@@ -4,6 +4,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { usePanels } from '../../../core/hooks.ts';
 import { PANEL_KEYS, PANELS, shownPanels } from '../../../core/stores/panels.ts';
+import { InvariantIndicator } from '../InvariantIndicator.tsx';
 import { PANEL_TABLE } from '../panelTable.ts';
 import { OutlineIcon } from '../shared/OutlineIcon.tsx';
 import styles from './PanelRail.module.css';
@@ -30,8 +31,14 @@ export function PanelRail() {
             if (event.detail > 0 && !panels.getState().open.includes(panel)) event.currentTarget.blur();
           }}
         >
-          <OutlineIcon path={PANEL_TABLE[panel].icon} />
-          <span className={styles.name}>{messages.short[panel]}</span>
+          {panel === 'invariants' ? (
+            <InvariantIndicator />
+          ) : (
+            <>
+              <OutlineIcon path={PANEL_TABLE[panel].icon} />
+              <span className={styles.name}>{messages.short[panel]}</span>
+            </>
+          )}
           <kbd>{PANEL_KEYS[panel]}</kbd>
         </button>
       ))}

@@ -1,0 +1,94 @@
+/** Messages of the invariants panel, and of the comparison with the rules restored. The invariants' names are in `panels.ts`. */
+import type { Baseline, Invariant, Loss } from '../../view/index.ts';
+import { lazyGroup } from './lazyGroup.ts';
+import { list } from './lists.ts';
+import { duration, entries } from './whyWording.ts';
+
+const statements: Readonly<Record<Invariant, string>> = {
+  electionSafety: 'A term has at most one leader.',
+  leaderAppendOnly: 'A leader never overwrites or deletes entries in its own log.',
+  logMatching: 'Two logs with an entry of the same index and term are identical up to that entry.',
+  leaderCompleteness: 'A committed entry is in the log of every later leader.',
+  stateMachineSafety: 'No two members apply different entries at the same index.',
+  durability: 'A write that a client got OK for is never lost.',
+  replicaAgreement: 'Members that have applied the same entries have the same store.',
+  linearizability:
+    'Each operation takes effect at one instant between its call and its response; only serializable reads may be stale.',
+  watches: 'A watch delivers every change of its keys once, in order and without gaps.',
+  leases: 'A lease does not expire before its TTL, and its keys are deleted together.',
+};
+
+const counted = (count: number, one: string, many = `${one}s`) => `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
+
+export const invariants = {
+  upTo: (clock: string) => `up to ${clock}`,
+  allHold: 'All invariants hold.',
+  allHoldWhy: 'They are checked after every event. Crashes, partitions and delays do not violate them.',
+  unsafeWhy: 'They are checked after every event. A rule is off in this run, so the right fault can violate them.',
+  groups: { raft: 'Raft (Figure 3 of the paper)', etcd: 'etcd' },
+  statements,
+  checks: (count: number) => (count === 0 ? 'nothing to check yet' : counted(count, 'check')),
+  undecided: (count: number) => `${count.toLocaleString('en')} undecided`,
+  undecidedWhy: 'A check is undecided if the evidence is incomplete, or if a wipe explains the result. That is no violation.',
+  holds: 'Holds',
+  goTo: (state: string, clock: string) => `${state} at ${clock}`,
+
+  availability: 'Availability',
+  availabilityWhy: 'Raft does not promise it, so waiting is never a violation.',
+  leaderlessNow: 'Without a leader now',
+  hasLeader: 'no',
+  leaderlessTotal: 'Without a leader in total',
+  total: (total: number, longest: number) =>
+    total === longest ? duration(total) : `${duration(total)}, longest ${duration(longest)}`,
+  oldestRequest: 'Oldest waiting request',
+  none: 'none',
+  duration,
+
+  baselines: 'Discarded data',
+  baselinesWhy: 'Raft assumes that disks keep their contents, so this is no violation. Checking continues from what is left.',
+  baseline: ({ cause, revision }: Baseline, name: string): string =>
+    ({
+      wipe: `${name === '' ? 'A member' : name} was wiped.`,
+      forceNewCluster: `${name} forced a new cluster.`,
+      restore: `The cluster was restored from a snapshot at revision ${revision}. Any later writes are lost.`,
+    })[cause],
+  loss: ({ fromIndex, entryCount, writeCount }: Loss) =>
+    `Lost: committed ${entries(fromIndex, fromIndex + entryCount - 1)}${writeCount === 0 ? '' : `, with ${counted(writeCount, 'acknowledged write')}`}.`,
+  noLoss: 'No committed entry was lost at this point.',
+  more: (count: number) => `and ${count} more`,
+
+  panics: 'Panics',
+  panicked: (name: string) => `${name} panicked, as etcd does:`,
+  threw: (name: string) => `${name} threw an error:`,
+
+  openLab: 'Break a rule in the lab',
+  openHistory: 'Client history',
+
+  contradicts: 'but',
+  why: 'Why?',
+  whyOf: (fact: string) => `Why? ${fact}`,
+  consequence: 'Why this is bad',
+  rulesOff: (count: number): string => (count === 1 ? 'The rule that is off' : 'The rules that are off'),
+  noRuleOff:
+    'No rule is off in this run. etcd 3.6 itself lets stores diverge if a range fails inside a writing txn. Anything else is a bug: please report it with this run.',
+  restore: (count: number): string => (count === 1 ? 'Compare with the rule restored' : 'Compare with the rules restored'),
+  resume: 'Continue',
+
+  withSwitches: (names: readonly string[]) => `Unsafe: ${list(names)}`,
+  restored: 'Same actions, with all rules',
+  instead: {
+    without: (title: string) => `Without the rule: ${title.charAt(0).toLowerCase()}${title.slice(1)}`,
+    leader: (term: number, name: string) => (name === '' ? `No member wins term ${term}.` : `Only ${name} leads term ${term}.`),
+    committed: (index: number, entry: string) => `Only ${entry} is committed at index ${index}.`,
+    uncommitted: (index: number) => `Nothing is committed at index ${index}.`,
+    call: (text: string, result: string) => `${text === '' ? 'The request' : `“${text}”`} ${result}.`,
+    results: { ok: 'succeeds', failed: 'fails', unknown: 'gets no OK', open: 'keeps waiting' },
+    reads: (value: string | undefined) => (value === undefined ? 'finds no key' : `returns ${value}`),
+    leaseAlive: 'The lease is still valid at that time.',
+    allHold: 'With the rule: all invariants hold',
+    stillViolated: (title: string) => `Violated with the rule too: ${title}`,
+  },
+  sentenceSeparator: ' ',
+};
+
+export const invariantMessages = lazyGroup('invariants', invariants);

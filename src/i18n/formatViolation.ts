@@ -1,0 +1,38 @@
+/** Words an invariant violation, for the page and the command line. */
+import { replaceControlChars } from '../base/index.ts';
+import type { Fact, Invariant, Violation } from '../view/index.ts';
+import type { Messages } from './en/messages.ts';
+import { type FactWording, violationMessages } from './en/violations.ts';
+
+const MAX_TEXT_LENGTH = 32;
+
+export interface ViolationTexts {
+  title(violation: Violation): string;
+  fact(fact: Fact): string;
+  /** Why it is bad. */
+  consequence(violation: Violation, invariant: Invariant): string;
+  readonly wording: FactWording;
+}
+
+/** @param clock formats a virtual time */
+export function formatViolation(
+  messages: Messages,
+  name: (member: number) => string,
+  clock: (time: number) => string,
+): ViolationTexts {
+  const { rules, facts, risks, consequences } = violationMessages(messages);
+  const wording: FactWording = { name, clock, text: shorten };
+  return {
+    title: ({ rule }) => rules[rule],
+    // The table has a function for each type, which the type checker cannot correlate with the fact's own type.
+    fact: (fact) => (facts[fact.type] as (fact: Fact, wording: FactWording) => string)(fact, wording),
+    consequence: ({ rule }, invariant) => risks[rule] ?? consequences[invariant],
+    wording,
+  };
+}
+
+function shorten(text: string): string {
+  const characters = [...replaceControlChars(text)];
+  if (characters.length === 0) return '""';
+  return characters.length > MAX_TEXT_LENGTH ? `${characters.slice(0, MAX_TEXT_LENGTH - 1).join('')}…` : characters.join('');
+}

@@ -1,0 +1,84 @@
+/** Chinese messages of the invariants panel, and of the comparison with the rules restored. */
+import type { invariants as english } from '../en/invariants.ts';
+import { duration } from '../en/whyWording.ts';
+
+export const invariants: typeof english = {
+  upTo: (clock) => `截至 ${clock}`,
+  allHold: '所有不变式都成立。',
+  allHoldWhy: '每个事件之后都会检查。宕机、网络分区和延迟都不会破坏它们。',
+  unsafeWhy: '每个事件之后都会检查。本次运行关闭了规则，特定的故障可能破坏它们。',
+  groups: { raft: 'Raft（论文图 3）', etcd: 'etcd' },
+  statements: {
+    electionSafety: '每个任期最多只有一个 Leader。',
+    leaderAppendOnly: 'Leader 从不覆盖或删除自己的日志。',
+    logMatching: '两份日志只要有一条的索引和任期相同，这一条及之前的日志就完全相同。',
+    leaderCompleteness: '已提交的日志一定出现在之后每个 Leader 的日志中。',
+    stateMachineSafety: '任何两个节点都不会在同一索引应用不同的日志。',
+    durability: '客户端已收到 OK 的写入不会丢失。',
+    replicaAgreement: '应用了相同日志的节点，数据也相同。',
+    linearizability: '每个操作都在发出请求到收到响应之间的某一瞬间生效；只有串行化读可以读到旧值。',
+    watches: 'watch 按顺序收到每一次变更，不重复、不遗漏。',
+    leases: '租约不会在 TTL 之前过期，其 key 会同时删除。',
+  },
+  checks: (count) => (count === 0 ? '暂无可检查的事件' : `已检查 ${count.toLocaleString('en')} 次`),
+  undecided: (count) => `${count.toLocaleString('en')} 次无法判定`,
+  undecidedWhy: '信息不足，或结果可由清空数据解释时，记为无法判定，不算违反。',
+  holds: '成立',
+  goTo: (state, clock) => `${clock} ${state}`,
+
+  availability: '可用性',
+  availabilityWhy: 'Raft 不保证可用性，所以等待不算违反。',
+  leaderlessNow: '当前无 Leader',
+  hasLeader: '否',
+  leaderlessTotal: '累计无 Leader',
+  total: (total, longest) => (total === longest ? duration(total) : `${duration(total)}，最长 ${duration(longest)}`),
+  oldestRequest: '等待最久的请求',
+  none: '无',
+  duration,
+
+  baselines: '被丢弃的数据',
+  baselinesWhy: 'Raft 假设磁盘数据不会丢失，所以这不算违反。之后以剩余的数据为基线继续检查。',
+  baseline: ({ cause, revision }, name) =>
+    ({
+      wipe: `${name === '' ? '某个节点' : `${name} `}的数据被清空。`,
+      forceNewCluster: `${name} 强制建立了新集群。`,
+      restore: `集群从 revision ${revision} 的快照恢复，此后的写入（如果有）已丢失。`,
+    })[cause],
+  loss: ({ fromIndex, entryCount, writeCount }) =>
+    `丢失了从索引 ${fromIndex} 起的 ${entryCount} 条已提交日志${writeCount === 0 ? '' : `，其中 ${writeCount} 条是已确认的写入`}。`,
+  noLoss: '此时没有丢失已提交的日志。',
+  more: (count) => `另有 ${count} 条`,
+
+  panics: 'panic',
+  panicked: (name) => `${name} 和真实的 etcd 一样发生了 panic：`,
+  threw: (name) => `${name} 抛出异常：`,
+
+  openLab: '去实验室关闭一条规则',
+  openHistory: '客户端历史',
+
+  contradicts: '但是',
+  why: '为什么？',
+  whyOf: (fact) => `为什么？${fact}`,
+  consequence: '有什么后果',
+  rulesOff: () => '被关闭的规则',
+  noRuleOff:
+    '本次运行没有关闭任何规则。在 etcd 3.6 中，写事务里的 range 失败会导致各节点数据不一致；其他情况属于 bug，请附上本次运行反馈。',
+  restore: () => '恢复规则后对比',
+  resume: '继续',
+
+  withSwitches: (names) => `不安全：${names.join('、')}`,
+  restored: '相同的操作，规则全部生效',
+  instead: {
+    without: (title) => `关闭规则：${title}`,
+    leader: (term, name) => (name === '' ? `没有节点在任期 ${term} 当选。` : `任期 ${term} 只有 ${name} 一个 Leader。`),
+    committed: (index, entry) => `索引 ${index} 只提交了${entry}。`,
+    uncommitted: (index) => `索引 ${index} 没有提交任何日志。`,
+    call: (text, result) => `${text === '' ? '该请求' : `“${text}”`}${result}。`,
+    results: { ok: '成功', failed: '失败', unknown: '没有收到 OK', open: '一直在等待' },
+    reads: (value) => (value === undefined ? '没有读到 key' : `读到 ${value}`),
+    leaseAlive: '此时租约仍然有效。',
+    allHold: '恢复规则：所有不变式都成立',
+    stillViolated: (title) => `恢复规则后仍有违反：${title}`,
+  },
+  sentenceSeparator: '',
+};

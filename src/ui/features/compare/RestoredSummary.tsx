@@ -1,0 +1,52 @@
+/** Above a comparison with the rules restored: the violation on the left, and what happens in its place on the right. */
+import { formatViolation, invariantMessages, violationMessages } from '../../../i18n/index.ts';
+import { latestViolation, type Violation } from '../../../view/index.ts';
+import { formatClock } from '../../components/format/formatTime.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import styles from './CompareDialog.module.css';
+import type { RestoredFact } from './restoredOutcome.ts';
+import type { Comparison } from './useComparison.ts';
+
+interface RestoredSummaryProps {
+  readonly comparison: Comparison;
+  readonly violation: Violation;
+}
+
+export function RestoredSummary({ comparison: { playback, restored }, violation }: RestoredSummaryProps) {
+  const messages = useMessages();
+  const { instead, sentenceSeparator } = invariantMessages(messages);
+  const [unsafe, safe] = playback.runs;
+  const nameOf = (member: number) => (member === 0 ? '' : (unsafe.frame().members[member - 1]?.name ?? `n${member}`));
+  const sentences = formatViolation(messages, nameOf, formatClock);
+  const remaining = latestViolation(safe.state().violations, playback.end);
+
+  function describe(fact: RestoredFact): string {
+    switch (fact.type) {
+      case 'leader':
+        return instead.leader(fact.term, nameOf(fact.member));
+      case 'committed':
+        return fact.entry === undefined
+          ? instead.uncommitted(fact.index)
+          : instead.committed(fact.index, violationMessages(messages).entry(fact.entry, sentences.wording));
+      case 'call':
+        return instead.call(fact.text, instead.results[fact.status]);
+      case 'read':
+        return instead.call(fact.text, instead.reads(fact.value === undefined ? undefined : sentences.wording.text(fact.value)));
+      case 'leaseAlive':
+        return instead.leaseAlive;
+    }
+  }
+
+  return (
+    <div className={`${styles.summary} ${styles.sides}`} data-outcome={remaining === undefined ? 'restored' : 'violated'}>
+      <p>
+        <b>{instead.without(sentences.title(violation))}</b>
+        {violation.facts?.map(sentences.fact).join(sentenceSeparator)}
+      </p>
+      <p>
+        <b>{remaining === undefined ? instead.allHold : instead.stillViolated(sentences.title(remaining.violation))}</b>
+        {restored.map(describe).join(sentenceSeparator)}
+      </p>
+    </div>
+  );
+}

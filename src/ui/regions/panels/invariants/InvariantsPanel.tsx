@@ -1,0 +1,117 @@
+/** The invariants panel: the latest violation, the state of each invariant at the playhead, availability, and discarded data. */
+import { useState } from 'react';
+import { invariantMessages } from '../../../../i18n/index.ts';
+import { type FirstViolation, firstViolations, type InvariantStatus } from '../../../../view/index.ts';
+import controls from '../../../components/controls.module.css';
+import { formatClock } from '../../../components/format/formatTime.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useFrameValue, useRun, useRunState } from '../../../core/hooks.ts';
+import { useLatestViolation } from '../InvariantIndicator.tsx';
+import shared from '../shared/List.module.css';
+import { Panel } from '../shared/Panel.tsx';
+import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
+import styles from './Invariants.module.css';
+import { Availability, Baselines, Panics } from './ReportSections.tsx';
+import { useShowHistory } from './useShowHistory.ts';
+import { ViolationView } from './ViolationView.tsx';
+
+/** The first invariants of the list are those of the paper's Figure 3. */
+const RAFT_PROPERTIES = 5;
+
+export function InvariantsPanel() {
+  const texts = invariantMessages(useMessages());
+  const { overlay } = useApp();
+  const run = useRun();
+  const showHistory = useShowHistory();
+  const playhead = useFrameValue((frame) => frame.time);
+  const atLive = useRunState((state) => state.atLive && state.revision);
+  const answer = useHistoryQuery(`${playhead} ${atLive}`, async (history, time) => ({
+    time: time - 1,
+    report: await history.query('invariants', time),
+  }));
+  const latest = useLatestViolation();
+  // Several invariants can fail at one instant, so the time alone does not say which one was picked.
+  const [picked, pick] = useState<FirstViolation>();
+  const shown = picked !== undefined && picked.violation.time === latest?.violation.time ? picked : latest;
+  const show = (first: FirstViolation) => {
+    pick(first);
+    run.seek(first.violation.time);
+  };
+  const { invariants = [] } = answer?.report ?? {};
+  const groups = { raft: invariants.slice(0, RAFT_PROPERTIES), etcd: invariants.slice(RAFT_PROPERTIES) };
+  return (
+    <Panel panel="invariants" note={answer && texts.upTo(formatClock(answer.time))}>
+      <div className={shared.body}>
+        {shown !== undefined ? (
+          <ViolationView key={`${shown.violation.rule} ${shown.violation.time}`} first={shown} />
+        ) : (
+          answer !== undefined && (
+            <p className={styles.summary}>
+              <b>{texts.allHold}</b> {run.scenario.unsafe === undefined ? texts.allHoldWhy : texts.unsafeWhy}
+            </p>
+          )
+        )}
+        {answer !== undefined && (
+          <>
+            <Panics panics={answer.report.panics} />
+            <Baselines baselines={answer.report.baselines} />
+            {(['raft', 'etcd'] as const).map((group) => (
+              <section key={group}>
+                <h3 className={shared.heading}>{texts.groups[group]}</h3>
+                <ul>
+                  {groups[group].map((status) => (
+                    <InvariantRow key={status.invariant} status={status} onShow={show} />
+                  ))}
+                </ul>
+              </section>
+            ))}
+            {invariants.some(({ undecided }) => undecided > 0) && <p className={shared.aside}>{texts.undecidedWhy}</p>}
+            <Availability availability={answer.report.availability} time={answer.time} />
+            <p className={`${styles.buttons} ${styles.footer}`}>
+              <button type="button" className={controls.button} onClick={() => overlay.getState().open('lab')}>
+                {texts.openLab}
+              </button>
+              <button type="button" className={controls.button} onClick={showHistory}>
+                {texts.openHistory}
+              </button>
+            </p>
+          </>
+        )}
+      </div>
+    </Panel>
+  );
+}
+
+interface InvariantRowProps {
+  readonly status: InvariantStatus;
+  readonly onShow: (first: FirstViolation) => void;
+}
+
+function InvariantRow({ status: { invariant, checks, undecided, violations }, onShow }: InvariantRowProps) {
+  const messages = useMessages();
+  const texts = invariantMessages(messages);
+  const { names, state } = messages.panels.invariants;
+  const firsts = firstViolations(violations);
+  const holds = firsts.length === 0;
+  return (
+    <li className={styles.row} data-invariant={invariant} data-holds={holds}>
+      <span className={styles.mark} role="img" aria-label={holds ? texts.holds : state(firsts.every(({ isRisk }) => isRisk))}>
+        {holds ? '✓' : '✕'}
+      </span>
+      <div className={shared.words}>
+        <p className={styles.rowHead}>
+          <b>{names[invariant]}</b>
+          <span className={shared.note} data-checks={checks}>
+            {undecided === 0 ? texts.checks(checks) : `${texts.checks(checks)} · ${texts.undecided(undecided)}`}
+          </span>
+        </p>
+        <p className={shared.why}>{texts.statements[invariant]}</p>
+        {firsts.map((first) => (
+          <button key={first.violation.rule} type="button" className={styles.link} onClick={() => onShow(first)}>
+            {texts.goTo(state(first.isRisk), formatClock(first.violation.time))}
+          </button>
+        ))}
+      </div>
+    </li>
+  );
+}

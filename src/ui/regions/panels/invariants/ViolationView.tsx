@@ -1,0 +1,111 @@
+/** A violation: its two facts side by side, why it is bad, the rules that are off, and the way to the same run with those rules. */
+import { useEffect, useRef } from 'react';
+import { invariantMessages, labMessages } from '../../../../i18n/index.ts';
+import type { Fact, FirstViolation } from '../../../../view/index.ts';
+import controls from '../../../components/controls.module.css';
+import { formatClock } from '../../../components/format/formatTime.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { PHONE, useRun, useRunState } from '../../../core/hooks.ts';
+import { annotationsAt } from '../../../core/run/annotationNavigation.ts';
+import type { Selectable } from '../../../core/stores/selection.ts';
+import { compareRestored } from '../../../features/compare/compareRestored.ts';
+import { useFollowCause } from '../../../features/why/useFollowCause.ts';
+import styles from './Invariants.module.css';
+import { useShowHistory } from './useShowHistory.ts';
+import { useViolationTexts } from './useViolationTexts.ts';
+
+export function ViolationView({ first: { invariant, isRisk, violation } }: { readonly first: FirstViolation }) {
+  const messages = useMessages();
+  const texts = invariantMessages(messages);
+  const { names, verdict } = messages.panels.invariants;
+  const sentences = useViolationTexts();
+  const app = useApp();
+  const run = useRun();
+  const playing = useRunState((state) => state.playing);
+  const showHistory = useShowHistory();
+  const unsafe = run.scenario.unsafe ?? [];
+  const root = useRef<HTMLElement>(null);
+  useEffect(() => void root.current?.parentElement?.scrollTo(0, 0), []);
+
+  function resume(): void {
+    const isPhone = app.media(PHONE).matches;
+    if (isPhone) app.pageState.getState().setTab('stage');
+    // On a phone the panel has hidden any caption at this time, which is to be read first.
+    if (!isPhone || annotationsAt(run.state().about.marks, run.playhead()).length === 0) run.play();
+    app.scheduler.wake();
+  }
+
+  return (
+    <section ref={root} className={styles.violation} data-violation={violation.rule}>
+      <h3 className={styles.title}>{sentences.title(violation)}</h3>
+      <p>
+        <b className={styles.verdict}>{verdict(names[invariant], isRisk)}</b> {texts.statements[invariant]}
+      </p>
+      {violation.facts !== undefined && (
+        <div className={styles.facts}>
+          <FactCard fact={violation.facts[0]} />
+          <span className={styles.but}>{texts.contradicts}</span>
+          <FactCard fact={violation.facts[1]} />
+        </div>
+      )}
+      <p className={styles.buttons}>
+        {unsafe.length > 0 && (
+          <button
+            type="button"
+            className={controls.button}
+            data-kind="primary"
+            onClick={() => void compareRestored(app, violation)}
+          >
+            {texts.restore(unsafe.length)}
+          </button>
+        )}
+        <button type="button" className={controls.button} aria-disabled={playing} onClick={resume}>
+          {texts.resume}
+        </button>
+        {invariant === 'linearizability' && (
+          <button type="button" className={controls.button} onClick={showHistory}>
+            {texts.openHistory}
+          </button>
+        )}
+      </p>
+      <h4>{texts.consequence}</h4>
+      <p>{sentences.consequence(violation, invariant)}</p>
+      {unsafe.length === 0 ? <p>{texts.noRuleOff}</p> : <h4>{texts.rulesOff(unsafe.length)}</h4>}
+      {unsafe.map((name) => {
+        const { rule, purpose } = labMessages(messages).switches[name];
+        return (
+          <p key={name}>
+            <code>{name}</code> {[rule, purpose].join(texts.sentenceSeparator)}
+          </p>
+        );
+      })}
+    </section>
+  );
+}
+
+function FactCard({ fact }: { readonly fact: Fact }) {
+  const texts = invariantMessages(useMessages());
+  const sentence = useViolationTexts().fact(fact);
+  const follow = useFollowCause();
+  return (
+    <div className={styles.fact} data-fact={fact.type}>
+      <p>{sentence}</p>
+      <p className={styles.factFoot}>
+        <time>{formatClock(fact.time)}</time>
+        <button
+          type="button"
+          className={styles.link}
+          aria-label={texts.whyOf(sentence)}
+          onClick={() => follow(subjectOf(fact), fact.time)}
+        >
+          {texts.why}
+        </button>
+      </p>
+    </div>
+  );
+}
+
+function subjectOf(fact: Fact): Selectable {
+  if (fact.type === 'response' || fact.type === 'acknowledged') return { type: 'call', call: fact.call };
+  return { type: 'event', ref: fact.event };
+}

@@ -1,0 +1,33 @@
+/** Selects the violations at which playback stops, and which the timeline and the indicator show. */
+import { type Invariant, invariantOf, isSupportingRule, type Violation } from '../sim/index.ts';
+
+export interface FirstViolation {
+  readonly invariant: Invariant;
+  /** Only a rule that supports the invariant is broken, so there need be no damage yet. */
+  readonly isRisk: boolean;
+  readonly violation: Violation;
+}
+
+/** The first violation of each invariant, preceded by the first one of its supporting rules if that came earlier. In time order. */
+export function firstViolations(violations: readonly Violation[]): readonly FirstViolation[] {
+  const firsts: FirstViolation[] = [];
+  for (const violation of violations) {
+    const invariant = invariantOf(violation.rule);
+    const isRisk = isSupportingRule(violation.rule);
+    if (invariant !== undefined && !firsts.some((first) => first.invariant === invariant && (isRisk || !first.isRisk)))
+      firsts.push({ invariant, isRisk, violation });
+  }
+  return firsts;
+}
+
+/** The latest of the {@link firstViolations} up to `time`; a risk only if there is no damage. Of several at one instant, the first. */
+export function latestViolation(violations: readonly Violation[], time: number): FirstViolation | undefined {
+  const past = firstViolations(violations).filter(({ violation }) => violation.time <= time);
+  const damage = past.filter(({ isRisk }) => !isRisk);
+  return damage.find(({ violation }) => violation.time === damage.at(-1)?.violation.time) ?? past.at(-1);
+}
+
+/** When each invariant was first violated, ascending. Risks do not count: some switches cause one before any fault. */
+export function violationTimes(violations: readonly Violation[]): readonly number[] {
+  return firstViolations(violations).flatMap(({ isRisk, violation }) => (isRisk ? [] : violation.time));
+}
