@@ -4,7 +4,7 @@ import { invocationOf } from './shared/installation.ts';
 import { type ParsedArgs, runCommand } from './shared/parseArguments.ts';
 import { checkRunFile } from './sim/checkRunFile.ts';
 import { isChildProcess } from './sim/childProcesses.ts';
-import { describeViolation } from './sim/describeViolation.ts';
+import { violationLines } from './sim/describeViolation.ts';
 import { MAX_LISTED_RUNS, readSimConfig, SIM_OPTIONS, type SimConfig } from './sim/parseSimArguments.ts';
 import { FAULT_KINDS } from './sim/randomPlan.ts';
 import type { RunResult } from './sim/runSeed.ts';
@@ -157,7 +157,7 @@ function print({ report, counts, again }: RunResult): void {
   const { seed, members, ran, violations, thrown, traceHash } = report;
   const lines = [`seed ${seed}: ${members} members, ${(ran / SECOND).toFixed(1)} virtual seconds, trace ${traceHash}`];
   lines.push(`  ${formatCounts(counts)}`);
-  for (const violation of violations.slice(0, 20)) lines.push(`  BROKEN ${describeViolation(violation)}`);
+  for (const violation of violations.slice(0, 20)) lines.push(...violationLines(violation));
   if (violations.length > 20) lines.push(`  and ${violations.length - 20} more`);
   for (const stack of thrown) lines.push(stack);
   if (violations.length > 0) lines.push(`  again: npm run sim -- ${again}`);

@@ -121,6 +121,7 @@ const PANELS = {
   watches: { name: 'Watches', shortcut: '2' },
   leases: { name: 'Leases', shortcut: '3' },
   memberLog: { name: 'Server log', shortcut: '4' },
+  invariants: { name: 'Invariants', shortcut: '5' },
 } as const;
 type PanelId = keyof typeof PANELS;
 

@@ -11,7 +11,9 @@ import {
   digestsInline,
   freshScenario,
   initialStoreOf,
+  type JournalEntry,
   packRows,
+  type Scenario,
   SECOND,
   type SimTime,
   type StopAt,
@@ -83,12 +85,18 @@ export function createSceneRun(scene: Scene): Run {
   const electionTimeouts = Object.fromEntries(ELECTION_TIMEOUTS.slice(0, members).map((ticks, i) => [i + 1, ticks]));
   const scenario = { ...freshScenario(members, 1), boot, jitter: 0, electionTimeouts };
   const journal = [...WRITES, ...script].map(([seconds, action], order) => ({ at: Math.round(seconds * SECOND), order, action }));
+  const run = openInlineRun(scenario, journal, Math.round(end * SECOND));
+  if (playhead !== undefined) run.seek(playhead * SECOND);
+  return run;
+}
+
+/** Opens any run, paused at `openAt`. */
+export function openInlineRun(scenario: Scenario, journal: readonly JournalEntry[], openAt: SimTime): Run {
   const cluster = createInlineRun(scenario, { journal });
   const advance = (until: SimTime, stop?: StopAt): Batch => {
     const { rows, ...rest } = advanceInline(cluster, until, stop);
     return { now: cluster.kernel.now, rows: packRows(rows), hash: traceDigest(cluster.kernel.hash), ...rest };
   };
-  const openAt = Math.round(end * SECOND);
   const run = openPageRun(
     { scenario, journal, openAt, nextCall: 10, exampleCalls: 0, pacing: 'horizons', prebuiltBatch: advance(openAt) },
     () => ({ postMessage: startHistorian, terminate() {} }) as unknown as Worker, // the historian's client uses no other method
@@ -107,6 +115,5 @@ export function createSceneRun(scene: Scene): Run {
     }),
   );
   run.pause();
-  if (playhead !== undefined) run.seek(playhead * SECOND);
   return run;
 }

@@ -18,7 +18,7 @@ import {
 import { type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
 import { readRun } from '../shared/readRunFile.ts';
 import { violationsOf } from './checkedRun.ts';
-import { describeViolation } from './describeViolation.ts';
+import { violationLines } from './describeViolation.ts';
 
 /** A file without `end` ends at its last action, which has then not happened yet. Such a run is played for this much longer. */
 const TIME_AFTER_LAST_ACTION = 10 * SECOND;
@@ -85,7 +85,7 @@ function describe(path: string, { scenario }: SavedRun, checked: CheckedFile): s
     `  no leader for ${seconds(leaderlessTotal)}, at most ${seconds(leaderlessLongest)} at a time${waiting}`,
     ...baselines.map((baseline) => `  ${describeBaseline(baseline)}`),
     ...panics.map(({ member, time, message }) => `  member ${member} panicked at ${seconds(time)}: ${message}`),
-    ...violations.map((violation) => `  BROKEN ${describeViolation(violation)}`),
+    ...violations.flatMap(violationLines),
     violated.length > 0 ? `violated: ${violated.join(', ')}` : 'all invariants hold',
   ];
 }

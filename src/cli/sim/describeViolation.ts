@@ -1,5 +1,16 @@
-/** Formats an invariant violation as one line of `etcdscope sim` output. */
+/** Formats an invariant violation for the output of `etcdscope sim`. */
+import { ENGLISH, formatViolation } from '../../i18n/index.ts';
 import { type CheckedInvariant, SECOND, type Violation } from '../../sim/index.ts';
+
+/** The violation's line, and below it the two facts in the page's words. */
+export function violationLines(violation: Violation): readonly string[] {
+  const { fact } = formatViolation(ENGLISH, (member) => `n${member}`, seconds);
+  return [`  BROKEN ${describeViolation(violation)}`, ...(violation.facts ?? []).map((each) => `    ${seconds(each.time)}: ${fact(each)}`)];
+}
+
+function seconds(time: number): string {
+  return `${(time / SECOND).toFixed(6)} s`;
+}
 
 export function describeViolation(violation: Violation): string {
   const { rule, time, members, term, index, key, call } = violation;
@@ -10,7 +21,7 @@ export function describeViolation(violation: Violation): string {
     key === '' ? '' : `key ${key}`,
     call > 0 ? `call ${call}` : '',
   ].filter((part) => part !== '');
-  return `${RULE_DESCRIPTIONS[rule]} (${rule}) at ${(time / SECOND).toFixed(6)} s: ${parts.join(', ')}`;
+  return `${RULE_DESCRIPTIONS[rule]} (${rule}) at ${seconds(time)}: ${parts.join(', ')}`;
 }
 
 const RULE_DESCRIPTIONS: Readonly<Record<CheckedInvariant, string>> = {

@@ -18,6 +18,7 @@ import { Clock, PlaybackButtons } from '../../regions/topbar/PlaybackControls.ts
 import styles from './EmbedPage.module.css';
 import type { EmbedOptions, EmbedPart } from './embedParams.ts';
 import { useEmbedBehaviour } from './useEmbedBehaviour.ts';
+import { ViolationNotice } from './ViolationNotice.tsx';
 
 const PARTS: Readonly<Record<EmbedPart, () => ReactNode>> = {
   statement: Headline,
@@ -45,6 +46,7 @@ export function EmbedPage({ embed }: { readonly embed: EmbedOptions }) {
           );
         })}
       </main>
+      <ViolationNotice />
       <footer className={styles.bar}>
         <PlaybackButtons />
         <Clock />

@@ -1,0 +1,110 @@
+// @vitest-environment happy-dom
+/** Violations on the page, over the lab's prepared runs: the stop, the panel, the restored run, and the headline. */
+import { act } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { ENGLISH, formatViolation, loadMessages } from '../../../../src/i18n/index.ts';
+import { loadLabRun } from '../../../../src/lessons/index.ts';
+import { UNSAFE_SWITCHES, type UnsafeSwitch, withSwitches } from '../../../../src/sim/index.ts';
+import { ViolationAlert } from '../../../../src/ui/app/ViolationAlert.tsx';
+import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { restoredOutcome } from '../../../../src/ui/features/compare/restoredOutcome.ts';
+import { InvariantIndicator } from '../../../../src/ui/regions/panels/InvariantIndicator.tsx';
+import { InvariantsPanel } from '../../../../src/ui/regions/panels/invariants/InvariantsPanel.tsx';
+import { explain, firstViolations, quorumStatusOf, violationTimes } from '../../../../src/view/index.ts';
+import type { Run } from '../../../../src/workers/index.ts';
+import { openInlineRun } from '../../inlineRun.ts';
+
+/** Opens a prepared run, by default at its end, and waits for the monitor. */
+async function open(name: UnsafeSwitch, { openAt = 0, isRestored = false } = {}): Promise<Run> {
+  const { scenario, journal, end } = (await loadLabRun(name)).run;
+  const run = openInlineRun(isRestored ? withSwitches(scenario, []) : scenario, journal, openAt || end);
+  onTestFinished(run.dispose);
+  await run.prove();
+  return run;
+}
+
+/** Plays at the highest speed until playback stops, or reaches live. */
+function playOn(run: Run): void {
+  run.setPace(10);
+  run.play();
+  for (let nowMs = 0; run.state().playing && !run.state().atLive; nowMs += 100) run.passTime(nowMs);
+}
+
+it('stops once at each violation in the past, and not at those before the run opened', async () => {
+  const run = await open('count-only-own-vote');
+  const times = [...new Set(violationTimes(run.state().violations))];
+  expect([run.state().stoppedAt, run.state().atLive]).toEqual([undefined, true]);
+  expect(times.length).toBeGreaterThan(1);
+  run.seek(0);
+  for (const time of times) {
+    playOn(run);
+    expect(run.state()).toMatchObject({ playing: false, stoppedAt: time });
+    expect(run.playhead()).toBe(time);
+  }
+  run.seek(0);
+  playOn(run);
+  expect(run.state()).toMatchObject({ playing: true, atLive: true });
+});
+
+it('returns to a violation that is reported late, shows its facts, and links them to the inspector', async () => {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  const run = await open('count-only-own-vote', { openAt: 1 });
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
+  const page = document.createElement('div');
+  const root = createRoot(page);
+  onTestFinished(() => act(async () => root.unmount()));
+  const shown = (selector: string) => vi.waitUntil(() => act(async () => page.querySelector<HTMLElement>(selector)), 20_000);
+  await act(async () =>
+    root.render(
+      <AppProvider app={app}>
+        <InvariantIndicator />
+        <ViolationAlert />
+        <InvariantsPanel />
+      </AppProvider>,
+    ),
+  );
+  await shown('[data-invariant]');
+  expect(page.querySelectorAll('[data-holds="true"]')).toHaveLength(10);
+  expect(page.textContent).toContain('Invariants hold');
+
+  await act(async () => {
+    await run.advanceTo((await loadLabRun('count-only-own-vote')).run.end);
+    await run.prove();
+  });
+  const [violation] = run.state().violations;
+  expect(run.playhead()).toBe(violation?.time);
+  expect(app.panels.getState().open).toEqual(['invariants']);
+  expect((await shown('[data-violation-alert]')).textContent).toBe('Paused at a violation of Election Safety.');
+  const view = await shown('[data-violation="electionSafety"]');
+  expect(view.textContent).toMatch(/n\d became leader of term (\d).*but.*n\d became leader of term \1.*votes of a majority/);
+  await shown('[data-invariant="electionSafety"][data-holds="false"]');
+  await act(async () => view.querySelector<HTMLElement>('[data-fact] button')?.click());
+  expect(app.selection.getState().selected).toEqual({ type: 'event', ref: violation?.facts?.[0].event });
+});
+
+it('says what a stale read returns with the rule restored', async () => {
+  const [first] = firstViolations((await open('local-read')).state().violations);
+  const outcome = first && (await restoredOutcome(await open('local-read', { isRestored: true }), first.violation));
+  expect(outcome).toMatchObject([
+    { type: 'call', status: 'ok' },
+    { type: 'call', status: expect.not.stringMatching('ok') },
+  ]);
+});
+
+it.each(UNSAFE_SWITCHES)('%s: the sentences are complete, and the headline does not call a lost commit final', async (name) => {
+  const run = await open(name);
+  for (const { violation, invariant } of firstViolations(run.state().violations)) {
+    run.seek(violation.time);
+    const explanation = explain(run.frame());
+    for (const messages of [ENGLISH, await loadMessages('zh')]) {
+      const { title, fact, consequence } = formatViolation(messages, (member) => `n${member}`, String);
+      const sentences = [title(violation), ...(violation.facts ?? []).map(fact), consequence(violation, invariant)];
+      expect(new Set(sentences).size).toBe(4);
+      expect([...sentences, messages.headline.statement(explanation)].join()).not.toMatch(/undefined|NaN|n0/);
+    }
+    if (violation.rule === 'electionSafety' || violation.rule === 'leaderCompleteness')
+      expect([explanation.said.type, quorumStatusOf(run.frame()).type]).toEqual(['breach', 'breach']);
+  }
+});
