@@ -20,10 +20,15 @@ export function formatViolation(
   name: (member: number) => string,
   clock: (time: number) => string,
 ): ViolationTexts {
-  const { rules, facts, risks, consequences } = violationMessages(messages);
+  const { rules, cases, facts, risks, consequences } = violationMessages(messages);
   const wording: FactWording = { name, clock, text: shorten };
   return {
-    title: ({ rule }) => rules[rule],
+    title({ rule, facts: [first, second] = [] }) {
+      if (first?.type !== 'response' || second?.type !== 'response' || second.revision === 0) return rules[rule];
+      if (rule === 'revisionOrder' && second.revision === first.revision) return cases.sameRevision;
+      const isStale = rule === 'linearizability' && second.called >= first.time && second.revision < first.revision;
+      return isStale ? cases.stale : rules[rule];
+    },
     // The table has a function for each type, which the type checker cannot correlate with the fact's own type.
     fact: (fact) => (facts[fact.type] as (fact: Fact, wording: FactWording) => string)(fact, wording),
     consequence: ({ rule }, invariant) => risks[rule] ?? consequences[invariant],

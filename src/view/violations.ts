@@ -20,11 +20,12 @@ export function firstViolations(violations: readonly Violation[]): readonly Firs
   return firsts;
 }
 
-/** The latest of the {@link firstViolations} up to `time`; a risk only if there is no damage. Of several at one instant, the first. */
+/** The latest of the {@link firstViolations} up to `time`; a risk only if there is no damage. At one instant, a lost write goes first. */
 export function latestViolation(violations: readonly Violation[], time: number): FirstViolation | undefined {
   const past = firstViolations(violations).filter(({ violation }) => violation.time <= time);
   const damage = past.filter(({ isRisk }) => !isRisk);
-  return damage.find(({ violation }) => violation.time === damage.at(-1)?.violation.time) ?? past.at(-1);
+  const latest = damage.filter(({ violation }) => violation.time === damage.at(-1)?.violation.time);
+  return latest.find(({ invariant }) => invariant === 'durability') ?? latest[0] ?? past.at(-1);
 }
 
 /** When each invariant was first violated, ascending. Risks do not count: some switches cause one before any fault. */

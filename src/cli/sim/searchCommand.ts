@@ -17,7 +17,7 @@ import { checkWritable, saveRun } from '../serve/outputFiles.ts';
 import { invocationOf } from '../shared/installation.ts';
 import { integerOption, type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
 import { forkChildren, sendToParent, showProgress } from './childProcesses.ts';
-import { describeViolation } from './describeViolation.ts';
+import { violationLines } from './describeViolation.ts';
 import { durationOf, MAX_SEED, unsafeOption } from './parseSimArguments.ts';
 
 export interface SearchConfig {
@@ -84,7 +84,7 @@ export async function searchAndPrint(config: SearchConfig): Promise<number> {
   const size = `${journal.length} ${journal.length === 1 ? 'action' : 'actions'} on ${scenario.members} members`;
   print({ ok: false, tries: found, members: scenario.members, actions: journal.length, violations: [violation], out }, [
     `${subject}, seed ${options.seed}: schedule ${found} violates an invariant; shrunk to ${size}`,
-    `  BROKEN ${describeViolation(violation)}`,
+    ...violationLines(violation),
     ...(config.out === undefined ? ['  --out FILE saves the run'] : []),
     ...(out === undefined ? [] : [`  saved as ${out}: drop it on the page, or check it with ${invocationOf('sim')} --run`]),
   ]);

@@ -80,6 +80,7 @@ export const invariants = {
     without: (title: string) => `Without the rule: ${title.charAt(0).toLowerCase()}${title.slice(1)}`,
     leader: (term: number, name: string) => (name === '' ? `No member wins term ${term}.` : `Only ${name} leads term ${term}.`),
     committed: (index: number, entry: string) => `Only ${entry} is committed at index ${index}.`,
+    neverCommitted: (index: number, term: number) => `Entry ${index} of term ${term} is never committed.`,
     uncommitted: (index: number) => `Nothing is committed at index ${index}.`,
     call: (text: string, result: string) => `${text === '' ? 'The request' : `“${text}”`} ${result}.`,
     results: { ok: 'succeeds', failed: 'fails', unknown: 'gets no OK', open: 'keeps waiting' },

@@ -24,7 +24,7 @@ const rules: Readonly<Record<CheckedInvariant, string>> = {
   committedStays: 'A committed entry was deleted',
   durability: 'A restart lost entries that were reported as on disk',
   lostWrite: 'An acknowledged write is lost',
-  replicaAgreement: 'The same log led to different stores',
+  replicaAgreement: 'Different stores at the same applied index',
   applyCommitted: 'An entry was applied before its commit, or out of order',
   linearizability: 'No order of the operations explains the responses',
   revisionOrder: 'Revisions contradict the order of the writes',
@@ -56,7 +56,7 @@ const consequences: Readonly<Record<Invariant, string>> = {
     'The members now execute different commands, so their data differs. What a client reads depends on the member that it asks.',
   durability: 'A client that got OK does not retry, and acts as if its write were there. If the write is lost, nobody is told.',
   replicaAgreement:
-    'Raft compares logs, not stores, so it notices nothing. What a client reads now depends on the member that it asks.',
+    'Raft never compares stores, so it cannot repair this. What a client reads now depends on the member that it asks.',
   linearizability:
     'Clients can no longer treat the cluster as one store. One may act on a value that another has already replaced, for example by taking a lock that is held.',
   watches: 'A client that builds a cache from the events now has a wrong copy of the store, and cannot tell.',
@@ -86,6 +86,7 @@ function entry(summary: EntrySummary, wording: FactWording): string {
 function store({ revision, changes, compactRevision, leaseCount }: StoreSummary, { text }: FactWording): string {
   return list([
     `is at revision ${revision}`,
+    ...(changes.length === 0 ? ['has changed no key'] : []),
     ...changes.map(({ key, value }) => (value === undefined ? `has deleted ${text(key)}` : `has ${text(key)} = ${text(value)}`)),
     ...(compactRevision === undefined ? [] : [`is compacted at ${compactRevision}`]),
     ...(leaseCount === undefined ? [] : [`has ${leaseCount} ${leaseCount === 1 ? 'lease' : 'leases'}`]),
@@ -96,7 +97,7 @@ function detail({ field, key, value }: Detail, wording: FactWording): string {
   const text = (bytes: Bytes | undefined) => wording.text(bytes === undefined ? '' : utf8Decode(bytes));
   if (field === 'error') return value === undefined ? 'no error' : `the error “${value}”`;
   if (key === '') return `${field} = ${text(value)}`;
-  if (value === undefined) return `no key ${text(key)}`;
+  if (value === undefined) return `no value for ${text(key)}`;
   return field === 'value' ? `${text(key)} = ${text(value)}` : `${field} ${text(value)} for ${text(key)}`;
 }
 
@@ -117,8 +118,10 @@ const facts: FactSentences = {
     `${wording.name(fact.member)} committed ${entry(fact.entry, wording)} at index ${fact.entry.index}.`,
   commitIndex: ({ member, index }, { name }) => `${name(member)}’s commit index was ${index}.`,
   applied: (fact, wording) => `${wording.name(fact.member)} applied ${entry(fact.entry, wording)} at index ${fact.entry.index}.`,
-  leaderLacks: ({ member, term, index, found }, wording) =>
-    `${wording.name(member)} became leader of term ${term} with ${found === undefined ? 'no entry' : entry(found, wording)} at index ${index}.`,
+  leaderLacks: ({ member, term, index, found }, wording) => {
+    const replacement = found === undefined ? '' : ` In its place is ${entry(found, wording)}.`;
+    return `${wording.name(member)} became leader of term ${term} without the committed entry ${index}.${replacement}`;
+  },
   copies: ({ index, holders, voters }, { name }) =>
     holders.length === 0
       ? `None of the ${voters} voters had entry ${index} on disk.`
@@ -129,10 +132,10 @@ const facts: FactSentences = {
     `A client got OK for ${content(fact.entry, wording) ?? 'a write'}, which is the entry of term ${fact.entry.term} at index ${fact.entry.index}.`,
   store: (fact, wording) => `After applying index ${fact.index}, ${wording.name(fact.member)} ${store(fact.store, wording)}.`,
   response: (fact, wording) => {
-    const from = fact.member === 0 ? '' : ` from ${wording.name(fact.member)}`;
+    const from = fact.member === 0 ? '' : ` by ${wording.name(fact.member)}`;
     const result = fact.detail === undefined ? 'OK' : detail(fact.detail, wording);
     const revision = fact.revision === 0 ? '' : ` at revision ${fact.revision}`;
-    return `${request(fact.text)}, sent at ${wording.clock(fact.called)}, got ${result}${revision}${from}.`;
+    return `${request(fact.text)}, sent at ${wording.clock(fact.called)}, was answered${from}: ${result}${revision}.`;
   },
   storeState: (fact, wording) =>
     `Entry ${fact.index} left the store at revision ${fact.revision}${fact.detail === undefined ? '' : `, with ${detail(fact.detail, wording)}`}.`,
@@ -146,11 +149,14 @@ const facts: FactSentences = {
     return `${fact.text === '' ? 'A watch' : request(fact.text)} ${verb[fact.message]} revision ${fact.revision}.`;
   },
   leaseRenewed: ({ lease, ttl, called }, { clock }) =>
-    `A client was granted ${ttl} s on lease ${lease}, so at least until ${clock(called + ttl * 1_000_000)}.`,
+    `Lease ${lease} was granted or renewed for ${ttl} s, so it is valid until at least ${clock(called + ttl * 1_000_000)}.`,
   leaseExpired: ({ lease, index, proposedAt }, { clock }) =>
     `Entry ${index}, appended at ${clock(proposedAt)}, revoked lease ${lease} as expired.`,
 };
 
-export const violations = { rules, consequences, risks, facts, entry };
+/** Plainer titles for two common ways to break linearizability. */
+const cases = { stale: 'A later request saw older data', sameRevision: 'Two writes got the same revision' };
+
+export const violations = { rules, cases, consequences, risks, facts, entry };
 
 export const violationMessages = lazyGroup('violations', violations);

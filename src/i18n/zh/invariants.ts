@@ -72,6 +72,7 @@ export const invariants: typeof english = {
     without: (title) => `关闭规则：${title}`,
     leader: (term, name) => (name === '' ? `没有节点在任期 ${term} 当选。` : `任期 ${term} 只有 ${name} 一个 Leader。`),
     committed: (index, entry) => `索引 ${index} 只提交了${entry}。`,
+    neverCommitted: (index, term) => `任期 ${term} 的日志 ${index} 始终没有被提交。`,
     uncommitted: (index) => `索引 ${index} 没有提交任何日志。`,
     call: (text, result) => `${text === '' ? '该请求' : `“${text}”`}${result}。`,
     results: { ok: '成功', failed: '失败', unknown: '没有收到 OK', open: '一直在等待' },

@@ -17,6 +17,7 @@ function entry(summary: EntrySummary, wording: FactWording): string {
 function store({ revision, changes, compactRevision, leaseCount }: StoreSummary, { text }: FactWording): string {
   return [
     `revision 为 ${revision}`,
+    ...(changes.length === 0 ? ['没有修改任何 key'] : []),
     ...changes.map(({ key, value }) => (value === undefined ? `${text(key)} 已删除` : `${text(key)} = ${text(value)}`)),
     ...(compactRevision === undefined ? [] : [`已压缩到 ${compactRevision}`]),
     ...(leaseCount === undefined ? [] : [`有 ${leaseCount} 个租约`]),
@@ -43,8 +44,10 @@ const facts: FactSentences = {
   committed: (fact, wording) => `${wording.name(fact.member)} 在索引 ${fact.entry.index} 提交了${entry(fact.entry, wording)}。`,
   commitIndex: ({ member, index }, { name }) => `${name(member)} 的 commit index 为 ${index}。`,
   applied: (fact, wording) => `${wording.name(fact.member)} 在索引 ${fact.entry.index} 应用了${entry(fact.entry, wording)}。`,
-  leaderLacks: ({ member, term, index, found }, wording) =>
-    `${wording.name(member)} 当选任期 ${term} 的 Leader，但它的索引 ${index} ${found === undefined ? '没有日志' : `是${entry(found, wording)}`}。`,
+  leaderLacks: ({ member, term, index, found }, wording) => {
+    const replacement = found === undefined ? '' : `，该位置是${entry(found, wording)}`;
+    return `${wording.name(member)} 当选任期 ${term} 的 Leader，却没有已提交的日志 ${index}${replacement}。`;
+  },
   copies: ({ index, holders, voters }, { name }) =>
     holders.length === 0
       ? `${voters} 个投票节点都没有将日志 ${index} 落盘。`
@@ -88,7 +91,7 @@ export const violations: typeof english = {
     committedStays: '已提交的日志被删除',
     durability: '已报告落盘的日志在重启后丢失',
     lostWrite: '已确认的写入丢失了',
-    replicaAgreement: '相同的日志得到了不同的数据',
+    replicaAgreement: '应用到同一索引，数据却不同',
     applyCommitted: '日志未提交就被应用，或应用顺序错误',
     linearizability: '没有任何执行顺序能解释这些响应',
     revisionOrder: 'revision 与写入的先后顺序矛盾',
@@ -107,6 +110,7 @@ export const violations: typeof english = {
     agreement: '故障恢复后各节点仍不一致',
     recovery: '故障恢复后集群仍不响应',
   },
+  cases: { stale: '后发出的请求读到了更旧的数据', sameRevision: '两次写入得到了同一个 revision' },
   consequences: {
     electionSafety:
       '索引和任期能唯一确定一条日志，前提是每个任期只有一个 Leader。两个 Leader 可以在相同的索引和任期写入不同的内容，之后的检查无法分辨。',
@@ -115,7 +119,7 @@ export const violations: typeof english = {
     leaderCompleteness: 'Leader 会让所有节点的日志与自己一致，从而覆盖这条已提交的日志。它可能已被应用，客户端也可能已收到 OK。',
     stateMachineSafety: '各节点执行了不同的命令，数据从此不一致。客户端读到什么，取决于它连的是哪个节点。',
     durability: '客户端收到 OK 后不会重试，并且会基于这次写入继续工作。写入丢失时，没有人会得到通知。',
-    replicaAgreement: 'Raft 只比较日志，不比较数据，所以察觉不到。客户端读到什么，取决于它连的是哪个节点。',
+    replicaAgreement: 'Raft 从不比较数据，所以无法修复。客户端读到什么，取决于它连的是哪个节点。',
     linearizability: '客户端不能再把集群当成一份数据。它可能根据已被别人改掉的旧值做决定，例如拿到一把已被占用的锁。',
     watches: '靠 watch 事件维护缓存的客户端会得到错误的副本，而且无从察觉。',
     leases: '按时续约的客户端以为自己仍持有锁或注册信息，别的客户端却已经可以把它拿走。',

@@ -2,7 +2,7 @@
 
 export type { Availability, WaitingRequest } from './availability.ts';
 export { type ClientCall, type ClientHistory, createClientHistory, recordClientCalls } from './clientHistory.ts';
-export type { ClientFact, ClientRule, ClientViolation } from './clients/findings.ts';
+export type { ClientFact, ClientRule, ClientViolation, Detail } from './clients/findings.ts';
 export { clientHistoryAt, countUndecidedKeys } from './clients/historyQuery.ts';
 export type { HistoryOperation, HistoryPage, HistoryWindow } from './clients/operation.ts';
 export type { AcknowledgedWrite, Baseline, EntrySummary, Fact, FactOf, Loss, StoreSummary } from './facts.ts';

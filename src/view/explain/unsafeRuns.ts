@@ -11,6 +11,8 @@ const INVALID_REASONS: Partial<Record<UnsafeSwitch, readonly Rationale['type'][]
   'no-joint-consensus': ['resigns'],
   'no-fsync': ['counting', 'onMajority'],
   'skip-prev-log-check': ['overwrites'],
+  'answer-before-commit': ['readChecks'],
+  'applied-index-without-data': ['readChecks'],
   'local-read': ['readChecks'],
   'lease-read': ['readChecks'],
   'read-before-first-commit': ['readChecks'],

@@ -28,6 +28,8 @@ export function RestoredSummary({ comparison: { playback, restored }, violation 
         return fact.entry === undefined
           ? instead.uncommitted(fact.index)
           : instead.committed(fact.index, violationMessages(messages).entry(fact.entry, sentences.wording));
+      case 'neverCommitted':
+        return instead.neverCommitted(fact.entry.index, fact.entry.term);
       case 'call':
         return instead.call(fact.text, instead.results[fact.status]);
       case 'read':

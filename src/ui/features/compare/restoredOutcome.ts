@@ -14,6 +14,7 @@ export type RestoredFact =
   /** `member` is 0 if the term has no leader. */
   | { readonly type: 'leader'; readonly term: number; readonly member: number }
   | { readonly type: 'committed'; readonly index: number; readonly entry: EntrySummary | undefined }
+  | { readonly type: 'neverCommitted'; readonly entry: EntrySummary }
   | { readonly type: 'call'; readonly text: string; readonly status: HistoryOperation['status'] }
   /** A successful read of one key. */
   | { readonly type: 'read'; readonly text: string; readonly value: string | undefined }
@@ -26,7 +27,9 @@ const NEARBY_OPERATIONS = 200;
 export async function restoredOutcome(run: Run, violation: Violation): Promise<readonly RestoredFact[]> {
   const facts: readonly Fact[] = violation.facts ?? [];
   const outcome: RestoredFact[] = [];
-  const { term, index } = violation;
+  const [first] = facts;
+  const { term } = violation;
+  const index = (first?.type === 'logged' ? first.previous?.index : undefined) ?? violation.index;
   if (facts.some(({ type }) => type === 'elected' || type === 'voted' || type === 'leaderLacks')) {
     const band = run.timeline().bands.find((each) => each.term === term && each.leader !== 0);
     outcome.push({ type: 'leader', term, member: band?.leader ?? 0 });
@@ -35,6 +38,8 @@ export async function restoredOutcome(run: Run, violation: Violation): Promise<r
     const frame = run.frame();
     const committed = committedTerm(frame, index);
     const entry = entryText(frame.texts, committed, index) ?? { index, term: committed, kind: 'other', key: '', value: '' };
+    if (first?.type === 'committed' && committed !== 0 && first.entry.term !== committed)
+      outcome.push({ type: 'neverCommitted', entry: first.entry });
     outcome.push({ type: 'committed', index, entry: committed === 0 ? undefined : entry });
   }
   for (const fact of facts) outcome.push(...(await counterpartOf(run, fact)));
