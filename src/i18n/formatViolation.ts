@@ -23,7 +23,8 @@ export function formatViolation(
   const { rules, cases, facts, risks, consequences } = violationMessages(messages);
   const wording: FactWording = { name, clock, text: shorten };
   return {
-    title({ rule, facts: [first, second] = [] }) {
+    title({ rule, facts: cited }) {
+      const [first, second] = cited ?? [];
       if (first?.type !== 'response' || second?.type !== 'response' || second.revision === 0) return rules[rule];
       if (rule === 'revisionOrder' && second.revision === first.revision) return cases.sameRevision;
       const isStale = rule === 'linearizability' && second.called >= first.time && second.revision < first.revision;

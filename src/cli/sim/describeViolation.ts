@@ -5,7 +5,10 @@ import { type CheckedInvariant, SECOND, type Violation } from '../../sim/index.t
 /** The violation's line, and below it the two facts in the page's words. */
 export function violationLines(violation: Violation): readonly string[] {
   const { fact } = formatViolation(ENGLISH, (member) => `n${member}`, seconds);
-  return [`  BROKEN ${describeViolation(violation)}`, ...(violation.facts ?? []).map((each) => `    ${seconds(each.time)}: ${fact(each)}`)];
+  return [
+    `  BROKEN ${describeViolation(violation)}`,
+    ...(violation.facts ?? []).map((each) => `    ${seconds(each.time)}: ${fact(each)}`),
+  ];
 }
 
 function seconds(time: number): string {
