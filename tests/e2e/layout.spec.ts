@@ -98,7 +98,7 @@ async function expectLayoutAt(page: Page, state: string, sizes: readonly Size[],
 
 async function expectPhoneTabs(page: Page): Promise<void> {
   await resize(page, PHONE);
-  for (const tab of ['log', 'time', 'stage']) {
+  for (const tab of ['log', 'time', 'invariants', 'stage']) {
     await page.locator(`[role="tab"][data-tab="${tab}"]`).click();
     await expectLayoutAt(page, `the tab ${tab}`, [PHONE]);
   }

@@ -188,7 +188,7 @@ test('each panel is accessible; watches and leases show their state, with and wi
   await runLine(page, 'lease grant 60');
   await typeLine(page, 'watch color');
   await advanceBy(page, SECOND);
-  for (const id of ['keys', 'watches', 'leases', 'memberLog'] as const) {
+  for (const id of ['keys', 'watches', 'leases', 'invariants', 'memberLog'] as const) {
     await openPanel(page, id);
     await expect(panel(page, id)).toBeVisible();
     await expectAccessibleInBothThemes(page, '[data-region="panel"]');
@@ -215,7 +215,7 @@ test('each panel is accessible; watches and leases show their state, with and wi
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-  test('keys have their own tab, and the other panels share one', async ({ page }) => {
+  test('keys and invariants have their own tabs, and the other panels share one', async ({ page }) => {
     await openPage(page);
     await phoneTab(page, 'Keys').tap();
     await expect(panel(page, 'keys').locator('[data-key="color"] [data-bar]').first()).toBeVisible();
@@ -226,5 +226,7 @@ test.describe('on a phone', () => {
       await expect(panel(page, id)).toBeVisible();
       await expectAccessible(page, id === 'leases' ? {} : { within: '[data-region="panel"]' });
     }
+    await phoneTab(page, 'Invariants').tap();
+    await expect(panel(page, 'invariants').locator('[data-holds="true"]')).toHaveCount(10);
   });
 });

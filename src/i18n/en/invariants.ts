@@ -64,6 +64,7 @@ export const invariants = {
   openLab: 'Break a rule in the lab',
   openHistory: 'Client history',
 
+  requires: (statement: string) => `It says: “${statement}”`,
   contradicts: 'but',
   why: 'Why?',
   whyOf: (fact: string) => `Why? ${fact}`,
@@ -83,7 +84,7 @@ export const invariants = {
     neverCommitted: (index: number, term: number) => `Entry ${index} of term ${term} is never committed.`,
     uncommitted: (index: number) => `Nothing is committed at index ${index}.`,
     call: (text: string, result: string) => `${text === '' ? 'The request' : `“${text}”`} ${result}.`,
-    results: { ok: 'succeeds', failed: 'fails', unknown: 'gets no OK', open: 'keeps waiting' },
+    results: { ok: 'succeeds', failed: 'gets an error or a timeout instead', unknown: 'gets no OK', open: 'keeps waiting' },
     reads: (value: string | undefined) => (value === undefined ? 'finds no key' : `returns ${value}`),
     leaseAlive: 'The lease is still valid at that time.',
     allHold: 'With the rule: all invariants hold',

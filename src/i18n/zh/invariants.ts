@@ -56,6 +56,7 @@ export const invariants: typeof english = {
   openLab: '去实验室关闭一条规则',
   openHistory: '客户端历史',
 
+  requires: (statement) => `它要求：${statement}`,
   contradicts: '但是',
   why: '为什么？',
   whyOf: (fact) => `为什么？${fact}`,
@@ -75,7 +76,7 @@ export const invariants: typeof english = {
     neverCommitted: (index, term) => `任期 ${term} 的日志 ${index} 始终没有被提交。`,
     uncommitted: (index) => `索引 ${index} 没有提交任何日志。`,
     call: (text, result) => `${text === '' ? '该请求' : `“${text}”`}${result}。`,
-    results: { ok: '成功', failed: '失败', unknown: '没有收到 OK', open: '一直在等待' },
+    results: { ok: '成功', failed: '报错或超时，不会返回错误的结果', unknown: '没有收到 OK', open: '一直在等待' },
     reads: (value) => (value === undefined ? '没有读到 key' : `读到 ${value}`),
     leaseAlive: '此时租约仍然有效。',
     allHold: '恢复规则：所有不变式都成立',

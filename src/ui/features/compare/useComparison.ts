@@ -29,6 +29,12 @@ function compareOutcomes(leftRun: Run, rightRun: Run): OutcomeComparison {
   return { difference: firstOutcomeDifference(left, right), firstLeaders: [left.firstLeader, right.firstLeader] };
 }
 
+/** A wrong response need not show in the timelines, but is a difference. */
+function firstVisibleDifference(left: Run, right: Run, violation: Violation | undefined): number | undefined {
+  const first = firstDifference(left.timeline(), right.timeline());
+  return violation === undefined ? first : Math.min(first ?? violation.time, violation.time);
+}
+
 /** Returns the progress (0 to 1) while replaying, then the comparison, or undefined if a run cannot be replayed. */
 export function useComparison(
   pair: readonly [ComparedRun, ComparedRun],
@@ -69,7 +75,7 @@ export function useComparison(
         return setOpened(undefined);
       const outcomes = hasSameActions ? compareOutcomes(left, right) : undefined;
       const first =
-        outcomes === undefined ? firstDifference(left.timeline(), right.timeline()) : outcomes.difference?.outcomes[0].at;
+        outcomes === undefined ? firstVisibleDifference(left, right, violation) : outcomes.difference?.outcomes[0].at;
       const marks = first === undefined ? [] : [{ type: 'caption' as const, at: first, text: caption.current }];
       for (const run of runs) run.setAnnotations({ title: '', marks });
       const together = createSyncedPlayback([left, right], end, violation?.time ?? first ?? end);

@@ -1,5 +1,9 @@
 // @vitest-environment happy-dom
-/** Violations on the page, over the lab's prepared runs: the stop, the panel, the restored run, and the headline. */
+/**
+ * Violations on the page, over the lab's prepared runs: the stop, the panel, the restored run, and the headline.
+ *
+ * @module-tag long
+ */
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, it, onTestFinished, vi } from 'vitest';

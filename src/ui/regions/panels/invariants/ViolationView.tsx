@@ -39,7 +39,7 @@ export function ViolationView({ first: { invariant, isRisk, violation } }: { rea
     <section ref={root} className={styles.violation} data-violation={violation.rule}>
       <h3 className={styles.title}>{sentences.title(violation)}</h3>
       <p>
-        <b className={styles.verdict}>{verdict(names[invariant], isRisk)}</b> {texts.statements[invariant]}
+        <b className={styles.verdict}>{verdict(names[invariant], isRisk)}</b> {texts.requires(texts.statements[invariant])}
       </p>
       {violation.facts !== undefined && (
         <div className={styles.facts}>
