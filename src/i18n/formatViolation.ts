@@ -1,5 +1,5 @@
 /** Words an invariant violation, for the page and the command line. */
-import { replaceControlChars } from '../base/index.ts';
+import { replaceControlChars, truncate } from '../base/index.ts';
 import type { Fact, Invariant, Violation } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import { type FactWording, violationMessages } from './en/violations.ts';
@@ -38,7 +38,5 @@ export function formatViolation(
 }
 
 function shorten(text: string): string {
-  const characters = [...replaceControlChars(text)];
-  if (characters.length === 0) return '""';
-  return characters.length > MAX_TEXT_LENGTH ? `${characters.slice(0, MAX_TEXT_LENGTH - 1).join('')}…` : characters.join('');
+  return text === '' ? '""' : truncate(replaceControlChars(text), MAX_TEXT_LENGTH);
 }

@@ -150,7 +150,8 @@ export function followedKey(frame: Frame): string | undefined {
     if (isWorkloadCall(text.call)) return frame.lastPutKey ?? `${WORKLOAD_KEY_PREFIX}1`;
     if (text.call > 0 || text.key !== presetPut(text.term, index).key) return text.key;
   }
-  return [...frame.begun.values.keys()].at(-1);
+  // In an unsafe run the only put may have been lost, which is worth seeing.
+  return (frame.unsafe.length > 0 ? frame.lastPutKey : undefined) ?? [...frame.begun.values.keys()].at(-1);
 }
 
 export interface AppliedValue {

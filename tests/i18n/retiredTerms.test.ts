@@ -26,7 +26,9 @@ const RETIRED: readonly (readonly [retired: RegExp, standard: string])[] = [
 
 const FILES = [
   ...['src/i18n/en', 'src/i18n/zh', 'src/lessons/sources'].flatMap((folder) =>
-    readdirSync(folder).map((name) => `${folder}/${name}`),
+    readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .filter((name) => /\.\w+$/.test(name))
+      .map((name) => `${folder}/${name}`),
   ),
   'src/ui/features/tutorial/tutorialRows.ts',
 ];

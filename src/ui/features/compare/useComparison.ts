@@ -74,8 +74,7 @@ export function useComparison(
       if (left === undefined || right === undefined || runs.some((run) => run.state().phase !== 'ready'))
         return setOpened(undefined);
       const outcomes = hasSameActions ? compareOutcomes(left, right) : undefined;
-      const first =
-        outcomes === undefined ? firstVisibleDifference(left, right, violation) : outcomes.difference?.outcomes[0].at;
+      const first = outcomes === undefined ? firstVisibleDifference(left, right, violation) : outcomes.difference?.outcomes[0].at;
       const marks = first === undefined ? [] : [{ type: 'caption' as const, at: first, text: caption.current }];
       for (const run of runs) run.setAnnotations({ title: '', marks });
       const together = createSyncedPlayback([left, right], end, violation?.time ?? first ?? end);
