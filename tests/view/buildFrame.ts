@@ -81,6 +81,7 @@ export function frameOf(members: readonly MemberFrame[], more: Partial<Frame> = 
     quorum,
     config: initialConfig(count),
     timing: { heartbeat: 100_000, electionTimeout: 1_000_000, slowestStep: 10_000, checkQuorum: true, preVote: true },
+    unsafe: [],
     internalWrites: [],
     changesAt: new Map(),
     ownChanges: new Map(),
