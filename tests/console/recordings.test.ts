@@ -1,6 +1,8 @@
 /**
  * Compares output with recordings of etcdctl: first every command that needs no server (help, usage errors), then whole sessions
  * against a one-member model, up to the first step that the model does not support.
+ *
+ * @module-tag long
  */
 import { describe, expect, test } from 'vitest';
 import { ZERO_ID } from '../../src/base/index.ts';

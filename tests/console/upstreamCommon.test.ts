@@ -2,6 +2,8 @@
  * Ports of etcd's cluster tests (etcd-io/etcd:tests/common), run at the console. Each title begins with the names of the upstream
  * tests it covers, and tests/scripts/checklists.test.ts checks that none is missing. Auth tests are in upstreamAuth.test.ts and
  * upstreamJwt.test.ts.
+ *
+ * @module-tag long
  */
 import { describe, expect, test } from 'vitest';
 import { actInline } from '../../src/sim/index.ts';
@@ -25,7 +27,7 @@ describe('keys', () => {
     expect(JSON.parse(ask(terminal, 'get foo -w json'))).toMatchObject({ count: 1, kvs: [{ key: 'Zm9v', value: 'YmFy' }] });
   });
 
-  test('TestKVGet: ranges, limits, revisions and every order', { tags: 'long' }, () => {
+  test('TestKVGet: ranges, limits, revisions and every order', () => {
     const terminal = openTerminal(3);
     for (const key of ['a', 'b', 'c', 'c', 'c', 'foo', 'foo/abc', 'fop']) ask(terminal, `put ${key} bar`);
     const all = 'a b c foo foo/abc fop';
@@ -51,7 +53,7 @@ describe('keys', () => {
       expect(keysOf(terminal, line), line).toBe(keys);
   });
 
-  test('TestKVDelete: a key, a range, a prefix, --from-key, and a missing key', { tags: 'long' }, () => {
+  test('TestKVDelete: a key, a range, a prefix, --from-key, and a missing key', () => {
     const terminal = openTerminal(1);
     const deletion = (line: string) => {
       for (const key of ['a', 'b', 'c', 'c/abc', 'd']) ask(terminal, `put ${key} bar`);
@@ -177,7 +179,7 @@ describe('the store', () => {
     expect([ask(terminal, 'get key --rev=3'), ask(terminal, `compact 4${flag}`)]).toEqual([refused, refused]);
   });
 
-  test('TestDefragOnline: all members, while they serve', { tags: 'long' }, () => {
+  test('TestDefragOnline: all members, while they serve', () => {
     const terminal = openTerminal(3);
     for (let i = 0; i < 10; i++) ask(terminal, `put key${i} value`);
     ask(terminal, 'compact 11');
@@ -187,9 +189,7 @@ describe('the store', () => {
     expect(keysOf(terminal, 'get key --prefix --limit=1')).toBe('key0');
   });
 
-  test('TestAlarm, TestAlarmlistOnMemberRestart: the NOSPACE alarm survives a restart and lasts until it is disarmed', {
-    tags: 'long',
-  }, () => {
+  test('TestAlarm, TestAlarmlistOnMemberRestart: the NOSPACE alarm survives a restart and lasts until it is disarmed', () => {
     const terminal = openTerminal(1, { quotaBytes: 100 * 1024 });
     const fill = 'x'.repeat(20_000);
     let refused = '';
@@ -313,7 +313,7 @@ describe('members', () => {
     expect(lines).toHaveLength(3);
   });
 
-  test('TestWaitLeader, TestWaitLeader_MemberStop: there is a leader, and another one when it stops', { tags: 'long' }, () => {
+  test('TestWaitLeader, TestWaitLeader_MemberStop: there is a leader, and another one when it stops', () => {
     const terminal = openTerminal(3);
     const first = leaderOf(terminal, [1, 2, 3]) ?? 0;
     expect(first).toBeGreaterThan(0);
@@ -358,9 +358,7 @@ describe('members', () => {
     expect(ask(terminal, `member add n5 ${ADDRESS}${flag}`)).toContain(answer);
   });
 
-  test('TestMemberRemove: an unknown member, before and after members are connected long enough, and the serving member', {
-    tags: 'long',
-  }, () => {
+  test('TestMemberRemove: an unknown member, before and after members are connected long enough, and the serving member', () => {
     const terminal = openTerminal(3);
     const idOf = (n: number) => new RegExp(`(\\w+), started, n${n},`).exec(ask(terminal, 'member list'))?.[1] ?? '';
     const leader = leaderOf(terminal, [1, 2, 3]) ?? 0;

@@ -1,6 +1,8 @@
 /**
  * Ports of etcd's etcdctl end-to-end tests (etcd-io/etcd:tests/e2e/ctl_v3_*), run at the console. Each title begins with the names
  * of the upstream tests it covers, and tests/scripts/checklists.test.ts checks that none is missing.
+ *
+ * @module-tag long
  */
 import { describe, expect, test } from 'vitest';
 import { actInline } from '../../src/sim/index.ts';
@@ -277,9 +279,7 @@ describe('members', () => {
 });
 
 describe('auth', () => {
-  test('TestCtlV3AuthEndpointHealth, TestCtlV3AuthAndWatch, TestCtlV3AuthFromKeyPerm: health, watches and ranges up to the end', {
-    tags: 'long',
-  }, () => {
+  test('TestCtlV3AuthEndpointHealth, TestCtlV3AuthAndWatch, TestCtlV3AuthFromKeyPerm: health, watches and ranges up to the end', () => {
     const terminal = openTerminal(1);
     const setup = 'user add root:r,role add root,user grant-role root root,role add reader,user add u:p,user grant-role u reader';
     for (const line of [

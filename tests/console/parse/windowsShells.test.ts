@@ -1,4 +1,8 @@
-/** Tests text pasted from Windows shells and from HTML source: it either keeps its original meaning or none of it runs. */
+/**
+ * Tests text pasted from Windows shells and from HTML source: it either keeps its original meaning or none of it runs.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { Terminal } from '../../../src/cli/shell/terminal.ts';
 import { ENGLISH, formatHint } from '../../../src/i18n/index.ts';
@@ -105,7 +109,7 @@ test.each([
   expect(await refused(text)).toMatch(`${found} is PowerShell syntax`);
 });
 
-test('syntax that bash also has is left to the shell', { tags: 'long' }, async () => {
+test('syntax that bash also has is left to the shell', async () => {
   const prompt = openPrompt();
   const entered = await prompt.paste(
     [

@@ -1,4 +1,8 @@
-/** Compaction, quota, alarms, status, hashes and snapshots through members. */
+/**
+ * Compaction, quota, alarms, status, hashes and snapshots through members.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { toId64, ZERO_ID } from '../../../src/base/index.ts';
 import { raftFirstIndex } from '../../../src/engine/raft/index.ts';
@@ -45,7 +49,7 @@ test('compaction works once at 0, rejects past and future revisions, and keeps i
   expect(must(call(cluster, 1, get('a', { revision: 4 })), 'range').kvs[0]?.value).toBe('2');
 });
 
-test('a physical compaction is answered when the work is done', { tags: 'long' }, () => {
+test('a physical compaction is answered when the work is done', () => {
   const cluster = createClusterWithLeader(1);
   for (let i = 0; i < 6_000; i++) call(cluster, 1, put(`k${i % 100}`, `${i}`));
   const plain = call(cluster, 1, compact(2_000));
@@ -191,9 +195,7 @@ test('a downgrade is allowed by one minor version, one at a time', () => {
   expect(must(call(cluster, 1, { type: 'status' }), 'status').downgradeInfo).toEqual({ enabled: false, targetVersion: '' });
 });
 
-test('TestCtlV3SnapshotCorrupt: a snapshot is streamed in chunks, contains the whole state, and is rejected if damaged', {
-  tags: 'long',
-}, () => {
+test('TestCtlV3SnapshotCorrupt: a snapshot is streamed in chunks, contains the whole state, and is rejected if damaged', () => {
   const cluster = createClusterWithLeader(1);
   const id = grant(cluster, 1, 60);
   for (let i = 0; i < 300; i++) call(cluster, 1, put(`k\xff${i}`, 'ü\0'.repeat(50), { lease: id }));
@@ -218,7 +220,7 @@ test('TestCtlV3SnapshotCorrupt: a snapshot is streamed in chunks, contains the w
   expect(encodeSnapshotFile(captureState(memberOf(cluster, 1)))).toBe(file);
 });
 
-test('a member that receives or reloads a snapshot has the whole replicated state', { tags: 'long' }, () => {
+test('a member that receives or reloads a snapshot has the whole replicated state', () => {
   const cluster = createClusterWithLeader(3, {
     snapshotCount: 20,
     catchUpEntries: 5,
@@ -258,9 +260,7 @@ test('a member that receives or reloads a snapshot has the whole replicated stat
   for (const ordinal of [1, 3]) expect(captureState(memberOf(cluster, ordinal))).toEqual(state);
 });
 
-test('in-memory snapshots are more than 100 entries apart, and the log retains entries for lagging followers', {
-  tags: 'long',
-}, () => {
+test('in-memory snapshots are more than 100 entries apart, and the log retains entries for lagging followers', () => {
   const cluster = createClusterWithLeader(1, { catchUpEntries: 5 });
   const { storage } = memberOf(cluster, 1).raft.log;
   const indexes = new Set<number>();
@@ -272,7 +272,7 @@ test('in-memory snapshots are more than 100 entries apart, and the log retains e
   expect(raftFirstIndex(memberOf(cluster, 1).raft)).toBe(202 - 5 + 1);
 });
 
-test('the log is not compacted while a snapshot is in transit, or for 30 s afterwards', { tags: 'long' }, () => {
+test('the log is not compacted while a snapshot is in transit, or for 30 s afterwards', () => {
   const cluster = createClusterWithLeader(3, { snapshotCount: 20, catchUpEntries: 5 });
   const { raft } = memberOf(cluster, 1);
   const write = (count: number) => {
@@ -368,7 +368,7 @@ test('progress: all streams of a connection or none', () => {
   expect(cluster.streams.get(one)?.at(-1)).toMatchObject({ events: [], created: false, canceled: false, header: { revision: 2 } });
 });
 
-test('a watch with progressNotify gets a notification after ten idle minutes', { tags: 'long' }, () => {
+test('a watch with progressNotify gets a notification after ten idle minutes', () => {
   const cluster = createClusterWithLeader(1);
   const quiet = ask(cluster, 1, watch('a', { progressNotify: true }));
   const silent = ask(cluster, 1, watch('a'));
@@ -402,7 +402,7 @@ test('a large response is fragmented only on request', () => {
   ]);
 });
 
-test('a fragment holds as many events as fit to the byte', { tags: 'long' }, () => {
+test('a fragment holds as many events as fit to the byte', () => {
   const cluster = createClusterWithLeader(1);
   for (let i = 0; i < 401; i++) call(cluster, 1, put('before', ''));
   for (let i = 0; i < 990; i++) call(cluster, 1, put(`g${String(i).padStart(3, '0')}`, 'y'.repeat(2_200)));

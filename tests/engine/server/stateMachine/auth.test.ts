@@ -1,4 +1,8 @@
-/** Tests users, roles, permissions and tokens through a member's API. */
+/**
+ * Tests users, roles, permissions and tokens through a member's API.
+ *
+ * @module-tag long
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Bytes } from '../../../../src/base/index.ts';
@@ -61,9 +65,7 @@ function guarded(count: number): Cluster {
   return cluster;
 }
 
-test('users and roles: each invalid request has its own error, and each change advances the auth revision', {
-  tags: 'long',
-}, () => {
+test('users and roles: each invalid request has its own error, and each change advances the auth revision', () => {
   const cluster = createClusterWithLeader(1);
   const revision = () => must(call(cluster, 1, { type: 'authStatus' }), 'authStatus').authRevision;
   expect(revision()).toBe(1);
@@ -130,9 +132,7 @@ test('anonymous requests, wrong passwords and users without a password are rejec
   expect(call(cluster, 1, { type: 'authUserGet', name: 'alice' })).toBe('userEmpty');
 });
 
-test('invalid requests are rejected before authentication, and read permissions are checked after ReadIndex', {
-  tags: 'long',
-}, () => {
+test('invalid requests are rejected before authentication, and read permissions are checked after ReadIndex', () => {
   const cluster = guarded(3);
   const root = login(cluster, 1, 'root', 'rootpw');
   const alice = login(cluster, 1, 'alice', 'pw1');
@@ -166,7 +166,7 @@ test('invalid requests are rejected before authentication, and read permissions 
   expect(late).toEqual(['timeout', 'timeout', 'timeout', 'timeout']);
 });
 
-test('a user’s roles are enforced on every member', { tags: 'long' }, () => {
+test('a user’s roles are enforced on every member', () => {
   const cluster = guarded(3);
   const token = login(cluster, 2, 'alice', 'pw1');
   advanceTime(cluster, 200_000);
@@ -202,7 +202,7 @@ test('a user’s roles are enforced on every member', { tags: 'long' }, () => {
   }
 });
 
-test('a user cannot attach to or revoke a lease that has keys they may not write', { tags: 'long' }, () => {
+test('a user cannot attach to or revoke a lease that has keys they may not write', () => {
   const cluster = guarded(1);
   const root = login(cluster, 1, 'root', 'rootpw');
   const alice = login(cluster, 1, 'alice', 'pw1');
@@ -244,7 +244,7 @@ test('root cannot be removed while auth is enabled, and nothing is checked after
   must(call(cluster, 1, put('anything', 'v')), 'put');
 });
 
-test('a token expires five minutes after its last use, and does not survive a restart', { tags: 'long' }, () => {
+test('a token expires five minutes after its last use, and does not survive a restart', () => {
   const cluster = guarded(3);
   const token = login(cluster, 1, 'alice', 'pw1');
   advanceTime(cluster, 299_000_000);
@@ -411,7 +411,7 @@ test('a token from a login that a member has not applied yet makes the request w
   expect(must(outcomeOf(cluster, waiting), 'range').kvs).toEqual([]);
 });
 
-test('a range is allowed exactly if every key in it is', { tags: 'long' }, () => {
+test('a range is allowed exactly if every key in it is', () => {
   const letter = fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f');
   const end = fc.constantFrom('', '\0', 'b', 'd', 'f', 'g');
   const permission = fc.record({ access: fc.constantFrom('read' as const, 'write' as const), key: letter, rangeEnd: end });
