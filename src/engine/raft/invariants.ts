@@ -24,7 +24,8 @@ export function assertRaftInvariants(raft: Raft): void {
   const peers = raft.tracker.progress;
   for (let i = 0; i < peers.length; i++) {
     const peer = peers[i] as Progress; // i < length
-    if (!(peer.matchIndex < peer.nextIndex)) failInvariant(raft, 'matchIndex trails nextIndex');
+    // After a loss of data a peer can acknowledge more than the leader has. etcd then sends a snapshot, which lowers nextIndex.
+    if (!(peer.matchIndex < peer.nextIndex || peer.state === 'StateSnapshot')) failInvariant(raft, 'matchIndex trails nextIndex');
     if (!(peer.inflights.count === 0 || peer.state === 'StateReplicate'))
       failInvariant(raft, 'only a replicating peer has appends in flight');
   }

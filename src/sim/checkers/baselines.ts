@@ -27,7 +27,8 @@ export interface Contradiction {
 /** Reports a failed check. @returns whether it is a violation, and not the consequence of a wipe */
 export function contradict(model: ClusterModel, { rule, row, term, index, oldestTerm, facts }: Contradiction): boolean {
   model.hasContradiction = true;
-  if (model.wipe !== undefined && (oldestTerm <= model.wipe.term || model.members.some(({ hasDiverged }) => hasDiverged))) {
+  const isForgotten = model.wipe !== undefined && oldestTerm <= model.wipe.term;
+  if (isForgotten || model.isMixed || model.members.some(({ hasDiverged }) => hasDiverged)) {
     const invariant = invariantOf(rule);
     if (invariant !== undefined) count(model.findings.undecided[invariant], row.time);
     return false;
@@ -70,8 +71,9 @@ export function discardFrom(model: ClusterModel, leader: MemberModel, index: num
 /** Handles the boot of a member that forces a new cluster, or bootstraps one after all members were wiped. */
 export function beginGeneration(model: ClusterModel, member: MemberModel, row: Row): void {
   // A disk from an earlier generation, or one that has diverged, shares an unknown part of the model's history.
-  const isSameHistory = row.term === model.generation && !member.hasDiverged;
-  const loss = takeLoss(model, row.index + 1);
+  const isSameGeneration = member.generation === model.generation;
+  const isSameHistory = isSameGeneration && !member.hasDiverged && !model.isMixed;
+  const loss = takeLoss(model, Math.min(row.index + 1, isSameGeneration ? Number.POSITIVE_INFINITY : model.generationStart));
   addBaseline(model, member.isWiped ? 'wipe' : 'forceNewCluster', member.ordinal, row, loss);
   if (!isSameHistory) {
     model.committed = createChunks(1);
@@ -79,7 +81,9 @@ export function beginGeneration(model: ClusterModel, member: MemberModel, row: R
     model.acknowledged.clear();
   }
   model.generation = row.r;
+  model.generationStart = row.index + 1;
   model.isForced = !member.isWiped;
+  model.isMixed = false;
   model.wipe = undefined;
   for (const map of [model.leaders, model.proposals, model.earlyAcknowledgements]) map.clear();
   for (const other of model.members) {
@@ -109,6 +113,6 @@ function takeLoss(model: ClusterModel, fromIndex: number): Loss | undefined {
 }
 
 function addBaseline(model: ClusterModel, cause: Baseline['cause'], member: number, row: Row, loss: Loss | undefined): void {
-  const event = eventRefOfRow(row) ?? START_REF;
+  const event = eventRefOfRow(row) ?? model.lastAction;
   model.baselines = [...model.baselines.slice(1 - MAX_BASELINES), { cause, time: row.time, member, event, loss }];
 }

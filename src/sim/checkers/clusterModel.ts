@@ -2,7 +2,7 @@
 import { type Chunks, chunkDrop, createChunks } from '../../base/index.ts';
 import type { KeyValue } from '../../engine/kv/index.ts';
 import type { Entry } from '../../engine/raft/index.ts';
-import { eventRefOfRow, START_REF } from '../causality/eventRef.ts';
+import { type EventRef, eventRefOfRow, START_REF } from '../causality/eventRef.ts';
 import { noteOf } from '../host/index.ts';
 import type { EntryRecord } from '../kernel/index.ts';
 import { MAX_MEMBERS, type SimTime } from '../run/scenario.ts';
@@ -101,10 +101,15 @@ export interface ClusterModel {
   baselines: readonly Baseline[];
   /** A forced new cluster voids Raft's guarantees for what came before it, so only the members of the latest one are checked. */
   generation: number;
+  /** The first index that is new in this generation. */
+  generationStart: number;
   /** The generation was forced from a member's data, not bootstrapped. */
   isForced: boolean;
+  /** A wiped member has bootstrapped another cluster with the same ids, whose messages may reach this generation's members. */
+  isMixed: boolean;
   /** The latest wipe, and the highest term for which a wiped member has forgotten its votes and acknowledgements. */
   wipe: { readonly member: number; readonly term: number } | undefined;
+  lastAction: EventRef;
   /** Some check has failed, so index and term may no longer identify an entry. */
   hasContradiction: boolean;
   /** Time of the pending `suspect` truncations; Infinity = none. */
@@ -127,7 +132,10 @@ export function createClusterModel(members: number, findings: Findings): Cluster
     acknowledged: new Map(),
     baselines: [],
     generation: 0,
+    generationStart: 1,
     isForced: false,
+    isMixed: false,
+    lastAction: START_REF,
     wipe: undefined,
     hasContradiction: false,
     suspectAt: Number.POSITIVE_INFINITY,

@@ -59,7 +59,7 @@ export function requireCommitted(model: ClusterModel, member: MemberModel, index
       ] as const;
     const oldestTerm = Math.min(known.slot.term, slot.term);
     if (contradict(model, { rule: 'stateMachineSafety', row, term: slot.term, index, oldestTerm, facts })) return;
-    if (member.elected === undefined || member.hasDiverged) {
+    if (member.elected === undefined || member.hasDiverged || model.isMixed) {
       member.hasDiverged = true;
       return;
     }

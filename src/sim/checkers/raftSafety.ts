@@ -1,5 +1,6 @@
 /** Applies each trace row to the cluster model, and passes it to the checks of Raft's safety properties (Raft Figure 3). */
 import { chunkTruncate, cloneChunks, createChunks } from '../../base/index.ts';
+import { actionRef } from '../causality/eventRef.ts';
 import { isForcedBoot, isLossEffect, messageFaultEffect, ROW_KIND, type Row } from '../run/trace.ts';
 import { beginGeneration, forgetDisk, wipe } from './baselines.ts';
 import type { ClusterModel, MemberModel } from './clusterModel.ts';
@@ -25,6 +26,9 @@ export function checkRow(model: ClusterModel, row: Row): void {
       return;
     case ROW_KIND.lost:
       model.seen.lost++;
+      return;
+    case ROW_KIND.action:
+      model.lastAction = actionRef({ order: row.ref, at: row.time });
       return;
     case ROW_KIND.wipe:
       if (member !== undefined) wipe(model, member, row);
@@ -96,6 +100,7 @@ function boot(model: ClusterModel, member: MemberModel, row: Row): void {
   if (isJoining) forgetDisk(member);
   const isForeign = row.q === 0 && (member.isWiped ? model.isForced : member.generation === FOREIGN_GENERATION);
   member.generation = isForeign ? FOREIGN_GENERATION : row.r;
+  if (row.q === 0 && member.isWiped && member.generation !== model.generation) model.isMixed = true;
   member.isWiped = false;
   member.booting = { row, expected: member.syncedLog, syncRow: member.syncRow };
   member.log = createChunks(1);
