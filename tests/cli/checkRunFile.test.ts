@@ -1,5 +1,5 @@
 /** `sim --run FILE` on broken, legal, released and invalid files. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -44,8 +44,11 @@ test('reports a loss without failing', () => {
   expect(check(save(fileOf([], script, 4)))).toMatchObject({ exitCode: 0, output: expect.stringContaining('acknowledged writes 1') });
 });
 
-test.each(['7237d82/run.etcdscope.json'])('the released run %s violates nothing', (name) => {
-  expect(check(`tests/released/recorded/${name}`)).toMatchObject({ exitCode: 0, output: expect.stringContaining('all invariants hold') });
+const RELEASED = ['tests/released/recorded', 'tests/recorded/runs'].flatMap((root) =>
+  readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.etcdscope.json')).map((name) => join(root, name)));
+
+test.each(RELEASED)('%s violates nothing', (path) => {
+  expect(check(path)).toMatchObject({ exitCode: 0, output: expect.stringContaining('all invariants hold') });
 });
 
 test('refuses a bad file, and options that the file decides', () => {

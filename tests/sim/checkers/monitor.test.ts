@@ -129,11 +129,11 @@ test('a store that lacks a lease differs, although its keys do not', () => {
   expect(monitor.findings.violations[0]?.facts).toMatchObject([{ store: { leaseCount: 1 } }, { member: 2, store: { leaseCount: 0 } }]);
 });
 
-test('after a violation the checks go on, and report each member once', () => {
+test('after a violation the checks go on, and report a member only once', () => {
   const writes = Array.from({ length: 30 }, (_, i) => [3 + i / 100, write(1, 'x', `${i}`)] as const);
   const { report } = play(scenarioWith(['applied-index-without-data']), [...RESTART, ...writes], 4);
   const status = report.invariants.find(({ invariant }) => invariant === 'replicaAgreement');
-  expect(status?.violations.length).toBeOneOf([1, 2, 3]);
+  expect(status?.violations.filter(({ facts }) => facts?.[1].member === 2)).toHaveLength(1);
   expect(status?.checks).toBeGreaterThan(90);
 });
 
@@ -149,6 +149,7 @@ test('a panic has its message, and is no bug in an unsafe run', () => {
 describe('a new baseline', () => {
   const lostWrite = { fromIndex: 2, writeCount: 1, writes: [{ call: 1, entry: x('1') }] };
   const start: Script = [[3, isolate(3), write(1, 'x', '1')]];
+  const join = (member: number): Action => ({ type: 'startExisting', member });
   const force: Action = { type: 'forceNewCluster', member: 3 };
 
   test.each<[string, Script, object[]]>([
@@ -161,7 +162,7 @@ describe('a new baseline', () => {
     ['a cluster forced from a stale member', [[3.2, crash(1), crash(2), crash(3), force]], [{ cause: 'forceNewCluster', member: 3, loss: lostWrite }]],
     [
       'a wipe of all members',
-      [[3.2, rejoin(3), ...[crash, wipe, restart].flatMap((act) => [1, 2, 3].map((member) => act(member)))]],
+      [[3.2, rejoin(3), ...[1, 2, 3].map(crash), ...[1, 2, 3].map(wipe), restart(1), ...[2, 3].map(join)]],
       [{}, {}, {}, { cause: 'wipe', loss: { fromIndex: 1, entryCount: 2, writeCount: 1 } }],
     ],
   ])('after %s', (_, script, baselines) => {

@@ -54,6 +54,6 @@ test('a resumed run finds the violations before its checkpoint, during its backf
   await resumed.start(scenario, await whole.checkpointAt(3.5 * SECOND, []));
   expect((await resumed.replay([], 6 * SECOND)).update).toEqual({});
   expect((await resumed.backfill(between(0, 4), 3.5 * SECOND)).update.violations).toEqual(play(scenario, script, 6).violations);
-  expect((await resumed.replay(between(6, 6.25), 6.25 * SECOND)).update).toEqual({});
-  expect((await resumed.replay(between(6.25, 7), 7 * SECOND)).update.violations).toEqual(play(scenario, script, 7).violations);
+  expect((await resumed.replay(between(6, 7), 7 * SECOND)).update.violations).toEqual(play(scenario, script, 7).violations);
+  expect((await resumed.replay([], 8 * SECOND)).update).toEqual({});
 });
