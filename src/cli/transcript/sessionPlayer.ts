@@ -53,10 +53,11 @@ const HTTP_TIMEOUT_MS = 15_000;
 const MAX_SEEDS = 1_000;
 
 /** Plays all steps. @param onStep called before each one */
-export function playSession(session: Session, onStep: (done: number) => void = () => {}): Transcript {
-  const player = new Player(session, startCluster(session));
+export function playSession(session: Session, onStep: (done: number, run: InlineRun) => void = () => {}): Transcript {
+  const run = startCluster(session);
+  const player = new Player(session, run);
   for (const [i, step] of session.steps.entries()) {
-    onStep(i);
+    onStep(i, run);
     player.play(step, i);
   }
   player.interruptRest();

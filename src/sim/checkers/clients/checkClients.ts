@@ -9,7 +9,7 @@ import { followRow, recordProposals } from './followLog.ts';
 import { recordRenewal } from './leases.ts';
 import { accessOf, checkResponse } from './linearizability.ts';
 import { forgetBefore } from './modelStore.ts';
-import { mayDeleteUnnamedKeys, newestBefore } from './realTimeOrder.ts';
+import { mayDelete, newestBefore } from './realTimeOrder.ts';
 import type { ClientChecker, Operation } from './state.ts';
 import { checkWatchMessage, createWatch } from './watches.ts';
 
@@ -73,7 +73,7 @@ function onCall(checker: ClientChecker, action: CallAction, called: SimTime): vo
   const { request } = action;
   if (request.type === 'watch') checker.watches.set(action.call, createWatch(action, request));
   if (accessOf(request) === undefined && request.type !== 'leaseKeepAlive' && request.type !== 'alarm') return;
-  if (mayDeleteUnnamedKeys(request)) checker.hasRangeDeletes = true;
+  if (mayDelete(request)) checker.hasDeletes = true;
   const { compaction } = checker.acknowledged;
   const operation: Operation = {
     action,

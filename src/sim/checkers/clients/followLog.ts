@@ -16,12 +16,12 @@ export function recordProposals({ proposals }: ClientChecker, { entries, changes
     if (others === undefined) proposals.set(record.index, [{ record }]);
     else others.push({ record });
   }
-  for (const { index, key } of changes) {
-    const candidates = proposals.get(index);
-    const proposal = candidates?.length === 1 ? candidates[0] : undefined;
-    if (proposal === undefined || !isRevocation(proposal.record)) continue;
-    proposal.deleted ??= [];
-    proposal.deleted.push(key);
+  for (const { index, key, generation } of changes) {
+    for (const proposal of proposals.get(index) ?? []) {
+      if (!isRevocation(proposal.record) || proposal.record.generation !== generation) continue;
+      proposal.deleted ??= [];
+      proposal.deleted.push(key);
+    }
   }
 }
 
@@ -43,8 +43,9 @@ export function followRow(checker: ClientChecker, row: Row): void {
 function onBoot(checker: ClientChecker, slot: Slot, row: Row): void {
   if (isForcedBoot(row)) beginGeneration(checker, row);
   const isFollowed = row.r === checker.generation;
-  if (slot.isWiped && !slot.isRemoved && isFollowed) checker.hasWipedVoter = true;
-  if (slot.isWiped || row.q === 1) slot.isRemoved = false;
+  const isJoining = row.q === 1;
+  if (slot.isWiped && isFollowed && !(slot.isRemoved && isJoining)) checker.hasWipedVoter = true;
+  if (slot.isWiped || isJoining) slot.isRemoved = false;
   slot.isWiped = false;
   slot.process = {
     member: row.a,
@@ -66,7 +67,7 @@ function beginGeneration(checker: ClientChecker, row: Row): void {
   checker.hasWipedVoter = false;
   checker.config = { ...checker.config, index: -1 };
   checker.elections.clear();
-  for (const slot of checker.slots) slot.isWiped = false;
+  if (row.index === 0) for (const slot of checker.slots) slot.isWiped = false;
   for (const [index, candidates] of checker.proposals) {
     const kept = candidates.filter(({ record }) => index <= row.index || (record.generation ?? 0) >= row.r);
     checker.proposals.set(index, kept);
@@ -158,9 +159,10 @@ function applyFirst(checker: ClientChecker, site: Omit<AppliedEntry, 'revision'>
   const { time, member, term, index } = site;
   const candidates = proposals.get(index) ?? [];
   const proposal = candidates.findLast(({ record }) => record.term === term && (record.generation ?? 0) <= generation);
-  const later = candidates.filter(({ record }) => (record.generation ?? 0) > generation);
-  if (later.length === 0) proposals.delete(index);
-  else proposals.set(index, later);
+  // The others stay, because they may have been appended after this instant.
+  const others = candidates.filter((candidate) => candidate !== proposal);
+  if (others.length === 0) proposals.delete(index);
+  else proposals.set(index, others);
   const revision = previous.revision + (isWrite ? 1 : 0);
   const entry: AppliedEntry = { time, member, term, index, revision, call: proposal?.record.call ?? 0 };
   chunkPush(model.entries, entry);

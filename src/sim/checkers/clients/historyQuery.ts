@@ -4,7 +4,7 @@ import { type ApiError, describeApiError } from '../../../engine/server/index.ts
 import type { SimTime } from '../../run/scenario.ts';
 import { accessOf } from './linearizability.ts';
 import { rangesOf } from './modelRequests.ts';
-import { contains, firstWhere } from './modelStore.ts';
+import { contains, firstWhere, type KeyRange } from './modelStore.ts';
 import type { HistoryOperation, HistoryPage, HistoryWindow, Outcome } from './operation.ts';
 import type { ClientChecker, Operation } from './state.ts';
 
@@ -39,8 +39,13 @@ function conflictAt({ conflict }: ClientChecker, time: SimTime): HistoryPage['co
 }
 
 function touches({ action: { request } }: Operation, prefix: Bytes): boolean {
-  if (request.type !== 'range' && request.type !== 'put' && request.type !== 'deleteRange' && request.type !== 'txn') return false;
-  return rangesOf(request).some((range) => range.key.startsWith(prefix) || contains(range, prefix));
+  if (request.type === 'put') return request.key.startsWith(prefix);
+  if (request.type === 'txn') return rangesOf(request).some((range) => overlaps(range, prefix));
+  return (request.type === 'range' || request.type === 'deleteRange') && overlaps(request, prefix);
+}
+
+function overlaps(range: KeyRange, prefix: Bytes): boolean {
+  return range.key.startsWith(prefix) || contains(range, prefix);
 }
 
 function operationAt(operation: Operation, time: SimTime): HistoryOperation {

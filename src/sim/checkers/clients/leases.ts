@@ -89,6 +89,7 @@ function checkDeletedKeys(checker: ClientChecker, entry: AppliedEntry, proposal:
   const stranger = [...deleted].find((key) => !attached.has(key));
   const key = survivor ?? (stranger === undefined ? undefined : utf8Encode(stranger));
   if (key === undefined) return 'holds';
+  if (checker.hasWipedVoter) return 'undecided'; // the deleted keys may be those of a lost entry at this index
   const pair = pairAt(store, key, revision);
   const before = storeFact(checker, revision, { field: 'lease', key, value: pair?.lease });
   const value = survivor === undefined ? undefined : pair?.value;

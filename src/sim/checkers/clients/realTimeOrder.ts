@@ -15,8 +15,8 @@ export function newestBefore({ newest, newestBefore: before }: Acknowledged, tim
   return newest?.returned === time ? before : newest;
 }
 
-/** Whether the request can delete a key that it does not name, at once or through a lease. */
-export function mayDeleteUnnamedKeys(request: ApiRequest): boolean {
+/** Whether the request can delete a key, at once or through a lease. */
+export function mayDelete(request: ApiRequest): boolean {
   if (request.type === 'put') return request.lease !== ZERO_ID || request.ignoreLease;
   return request.type === 'txn' || request.type === 'deleteRange';
 }
@@ -62,7 +62,7 @@ export function checkAgainstWrites(checker: ClientChecker, read: Operation, resu
   if (write === undefined || write.revision > read.revision) return undefined;
   const written = write.action.request;
   const [found] = result.kvs;
-  const isMissing = result.count === 0 && written.type === 'put' && !checker.hasRangeDeletes;
+  const isMissing = result.count === 0 && written.type === 'put' && !checker.hasDeletes;
   const isOlder = found !== undefined && found.modRevision < write.revision;
   const isSameValue = written.type === 'put' && (written.ignoreValue || request.keysOnly || written.value === found?.value);
   if (!isMissing && !isOlder && (found?.modRevision !== write.revision || isSameValue)) return undefined;

@@ -161,8 +161,8 @@ export interface ClientChecker {
   hasWipedVoter: boolean;
   /** A lease checkpoint has been applied. A renewal may then restart a lease with less than its TTL. */
   hasCheckpoints: boolean;
-  /** A key may have been deleted by a request other than an acknowledged delete of that key. */
-  hasRangeDeletes: boolean;
+  /** A request has been sent that can delete a key. */
+  hasDeletes: boolean;
   model: Model;
   acknowledged: Acknowledged;
 }
@@ -189,7 +189,7 @@ export function createClientChecker(scenario: Scenario, onVerdict: VerdictListen
     baseline: 0,
     hasWipedVoter: false,
     hasCheckpoints: restored?.state.leases.some(({ remainingTtl = 0 }) => remainingTtl > 0) ?? false,
-    hasRangeDeletes: false,
+    hasDeletes: false,
     model: createModel(restored),
     acknowledged: createAcknowledged(),
   };
