@@ -23,7 +23,7 @@ test('the client history shows a stale serializable read as allowed, and inspect
   const history = page.getByRole('listbox', { name: 'Client history' });
   await expect(history.getByRole('option')).toHaveText([/put x old → rev/, /put x new → rev/, /get x → old/]);
   const caption = page.locator('[data-region="history"] [data-described]');
-  await expect(caption).toContainText(/1 revision behind.* It missed “put x new”.* This is allowed/);
+  await expect(caption).toContainText(/is stale, which is allowed.* 1 revision behind.* missed “put x new”/);
 
   await history.press('ArrowLeft');
   await history.press('ArrowLeft');

@@ -57,12 +57,15 @@ describe('the chart of a client history', () => {
     expect([first?.row, second?.row, third?.row]).toEqual([0, 0, 1]);
   });
 
-  it('keeps a full row for a user’s client beside a crowded workload, and drops idle clients only without room', () => {
+  it('keeps full rows for a user’s client and the selection in a crowded workload, and drops idle clients only without room', () => {
     const load = Array.from({ length: 30 }, (_, i) => putX(WORKLOAD_CLIENT, [10 + i, 100], `${i}`, i));
     const { bars } = chartOf([putX(2, [0, 1], 'a', 2), putX(1, [5, 100], 'b', 3), ...load]);
-    const heights = (capacity: number) => historyLanes(bars, bars.slice(1), capacity).map(({ client, height }) => [client, height]);
-    expect(heights(4).flat()).toEqual([1, 1, WORKLOAD_CLIENT, 3]);
-    expect(heights(40).flat()).toEqual([1, 1, 2, 1, WORKLOAD_CLIENT, 30]);
+    const lanesOf = (capacity: number) =>
+      historyLanes(bars, bars.slice(1), { capacity, wantsLabels: true, selected: load[20]?.call });
+    const heights = (capacity: number) => lanesOf(capacity).flatMap(({ client, height }) => [client, Math.round(height)]);
+    expect(heights(4)).toEqual([1, 1, WORKLOAD_CLIENT, 3]);
+    expect(heights(40)).toEqual([1, 1, 2, 1, WORKLOAD_CLIENT, 30]);
+    expect([0, 19, 20].map((row) => lanesOf(4)[1]?.rows.get(row)?.height)).toEqual([1, 1 / 28, 1]);
   });
 });
 

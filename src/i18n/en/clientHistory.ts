@@ -42,16 +42,18 @@ export const clientHistory = {
   unknown: (at: string) => `It ended at ${at} without a result, so the client cannot tell whether it takes effect.`,
   linearized: (at: string, revision: number) => `It took effect at ${at}, at revision ${revision}.`,
   current: 'A serializable read skips the quorum and may be stale; this one was not.',
-  staleRead: (member: string, revision: number, newest: number) =>
-    `${member} answered from its own store at revision ${revision}, ${counted(newest - revision, 'revision')} behind what clients had already seen.`,
-  missed: (write: string, ago: string) => `It missed ${write}, which had returned ${ago} earlier.`,
-  missedUnnamed: 'It missed a write that had already returned.',
-  allowed: 'This is allowed: a serializable read skips the quorum, so it need not be linearizable.',
+  allowed: (client: string, read: string) =>
+    `${read} by ${client} is stale, which is allowed: a serializable read skips the quorum.`,
+  behind: (member: string, revision: number, count: number) =>
+    `${member} was at revision ${revision}, ${counted(count, 'revision')} behind.`,
+  missed: (write: string, ago: string) => `The read missed ${write}, which returned ${ago} earlier.`,
+  missedUnnamed: 'The read missed a write that had already returned.',
+  missedNothing: 'No acknowledged write of its keys is missing.',
 
   conflict: {
     title: 'Not linearizable.',
     realTime: (first: string, second: string, firstRevision: number, secondRevision: number) =>
-      `${first} returned before ${second} was called, so it must come first. But its revision is ${firstRevision}, and the later operation’s is only ${secondRevision}.`,
+      `${first} returned before ${second} was called, so it must come first. Yet it has revision ${firstRevision}, and the later operation has the older revision ${secondRevision}.`,
     sameRevision: (first: string, second: string, revision: number) =>
       `${first} and ${second} both report revision ${revision}, but a write needs a revision after those of all operations before it.`,
     responses: (operations: readonly string[]) => `No order of the operations explains ${operations.join(' together with ')}.`,

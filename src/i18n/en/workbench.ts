@@ -2,6 +2,8 @@
 export const workbench = {
   dock: 'Dock',
   tabs: { console: 'Console', timeline: 'Timeline', sequence: 'Sequence diagram', events: 'Events', history: 'Client history' },
+  /** Where the full names would leave no room for the prompt. */
+  shortTabs: { sequence: 'Sequence', history: 'History' },
   branches: (count: number) => `${count} branches`,
   maximize: {
     stage: 'Maximize the cluster diagram',

@@ -38,11 +38,11 @@ export const clientHistory: typeof english = {
   unknown: (at) => `请求在 ${at} 结束但没有结果，客户端无法判断它是否生效。`,
   linearized: (at, revision) => `它在 ${at} 生效，revision 为 ${revision}。`,
   current: '串行化读不经多数派确认，可能读到旧数据；这次读到的是最新的。',
-  staleRead: (member, revision, newest) =>
-    `${member} 直接读本地存储（revision ${revision}），比客户端已经见过的落后 ${newest - revision} 个 revision。`,
-  missed: (write, ago) => `它没读到 ${ago} 前已返回的${write}。`,
-  missedUnnamed: '它没读到一次已返回的写入。',
-  allowed: '这是允许的：串行化读不经多数派确认，不保证线性一致。',
+  allowed: (client, read) => `${client} 的${read}读到了旧数据，这是允许的：串行化读不经多数派确认。`,
+  behind: (member, revision, count) => `${member} 当时在 revision ${revision}，落后 ${count} 个 revision。`,
+  missed: (write, ago) => `这次没读到 ${ago} 前已返回的${write}。`,
+  missedUnnamed: '这次没读到一次已返回的写入。',
+  missedNothing: '所读的 key 没有漏掉已确认的写入。',
 
   conflict: {
     title: '不满足线性一致性。',

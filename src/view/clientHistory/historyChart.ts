@@ -28,7 +28,7 @@ export interface HistoryChart {
  * an operation that is called as another returns overlaps it, as it does for the checker.
  */
 export const RETURN_OFFSET = 0.5;
-const STEP = 0.8;
+const DEFAULT_STEP = 0.8;
 const TAIL = 2;
 const IDLE_WIDTH = 2.4;
 /** Virtual µs. */
@@ -38,11 +38,13 @@ const MIN_IDLE_TIME = 100_000;
  * @param operations in the order of their calls
  * @param until where open operations end
  * @param widthOf the least width of an operation's bar
+ * @param step the least distance between two instants
  */
 export function chartHistory(
   operations: readonly HistoryOperation[],
   until: number,
   widthOf: (operation: HistoryOperation) => number,
+  step: number = DEFAULT_STEP,
 ): HistoryChart {
   const endOf = ({ called, returned }: HistoryOperation) => Math.max(called, returned ?? until) + RETURN_OFFSET;
   /** A tail takes no time, only room. */
@@ -60,7 +62,7 @@ export function chartHistory(
       idle.push({ from: busyUntil, to: from, distance: IDLE_WIDTH });
     busyUntil = Math.max(busyUntil ?? 0, tailEndOf(operation), point ?? 0);
   }
-  const scale = createCompressedScale([...pointTimes.values(), until + RETURN_OFFSET], [...distances, ...idle], STEP);
+  const scale = createCompressedScale([...pointTimes.values(), until + RETURN_OFFSET], [...distances, ...idle], step);
 
   /** By client: where the latest bar of each of its rows ends. */
   const rowEnds = new Map<number, number[]>();

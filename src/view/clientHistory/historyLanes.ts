@@ -1,40 +1,73 @@
-/** Divides a chart's height among the rows of its clients. */
+/** Divides a chart's height among the rows of its clients. Heights count rows that have room for a label. */
 import { WORKLOAD_CLIENT } from '../../sim/index.ts';
 import type { HistoryBar } from './historyChart.ts';
 
-/** `top` and `height` count rows of a usual client. */
-export interface HistoryLane {
-  readonly client: number;
+interface Band {
   readonly top: number;
   readonly height: number;
-  /** The bars' rows that it shows, ascending. They share its height equally. */
-  readonly rows: readonly number[];
+}
+
+export interface HistoryLane extends Band {
+  readonly client: number;
+  /** By `HistoryBar.row`. A row that is not shown is absent. */
+  readonly rows: ReadonlyMap<number, Band>;
+}
+
+export interface LaneRoom {
+  /** The number of labelled rows that fit. */
+  readonly capacity: number;
+  /** False if the bars are too short for labels anyway. */
+  readonly wantsLabels: boolean;
+  /** The call of the selected operation. */
+  readonly selected: number | undefined;
+}
+
+interface Row {
+  readonly client: number;
+  readonly row: number;
+  readonly bars: HistoryBar[];
 }
 
 /**
- * The lanes, by client ordinal. If the rows exceed the capacity, only those with visible bars are kept, and then the workload's rows
- * become thin, so that the user's own requests keep their labels.
- *
- * @param capacity the number of rows that have room for labels
+ * The lanes, by client ordinal. If the rows exceed the capacity, only those with visible bars are kept. If they still do, the most
+ * important keep their height and the others share the rest as thin lines: first comes the selected operation, then the user's
+ * clients, then the rows with the most bars.
  */
-export function historyLanes(all: readonly HistoryBar[], visible: readonly HistoryBar[], capacity: number): readonly HistoryLane[] {
-  const countOf = (lanes: ReturnType<typeof rowsByClient>) => lanes.reduce((sum, { rows }) => sum + rows.length, 0);
-  const everyRow = rowsByClient(all);
-  const lanes = countOf(everyRow) <= capacity || visible.length === 0 ? everyRow : rowsByClient(visible);
-  const workloadRoom = Math.max(1, capacity - countOf(lanes.filter(({ client }) => client !== WORKLOAD_CLIENT)));
-  let bottom = 0;
-  return lanes.map(({ client, rows }) => {
-    const height = client === WORKLOAD_CLIENT ? Math.min(rows.length, workloadRoom) : rows.length;
-    bottom += height;
-    return { client, rows, height, top: bottom - height };
-  });
+export function historyLanes(
+  all: readonly HistoryBar[],
+  visible: readonly HistoryBar[],
+  { capacity, wantsLabels, selected }: LaneRoom,
+): readonly HistoryLane[] {
+  const everyRow = rowsOf(all);
+  const rows = everyRow.length <= capacity || visible.length === 0 ? everyRow : rowsOf(visible);
+  const hasSelected = ({ bars }: Row) => Number(bars.some(({ operation }) => operation.call === selected));
+  const isUsers = ({ client }: Row) => Number(client !== WORKLOAD_CLIENT);
+  const ranked = rows.toSorted(
+    (a, b) => hasSelected(b) - hasSelected(a) || isUsers(b) - isUsers(a) || b.bars.length - a.bars.length,
+  );
+  const full = new Set(rows.length <= capacity ? rows : ranked.slice(0, wantsLabels ? Math.max(0, capacity - 1) : 0));
+  const thinHeight = Math.max(1, capacity - full.size) / (rows.length - full.size);
+
+  const lanes = new Map<number, HistoryLane & { readonly rows: Map<number, Band> }>();
+  let top = 0;
+  for (const each of rows.sort((a, b) => a.client - b.client || Number(full.has(b)) - Number(full.has(a)) || a.row - b.row)) {
+    const { client, row } = each;
+    const height = full.has(each) ? 1 : thinHeight;
+    const lane = lanes.get(client) ?? { client, top, height: 0, rows: new Map<number, Band>() };
+    lane.rows.set(row, { top, height });
+    lanes.set(client, { ...lane, height: lane.height + height });
+    top += height;
+  }
+  return [...lanes.values()];
 }
 
-function rowsByClient(bars: readonly HistoryBar[]): readonly Pick<HistoryLane, 'client' | 'rows'>[] {
-  const byClient = new Map<number, Set<number>>();
-  for (const { operation, row } of bars)
-    byClient.set(operation.client, (byClient.get(operation.client) ?? new Set<number>()).add(row));
-  return [...byClient]
-    .map(([client, rows]) => ({ client, rows: [...rows].sort((a, b) => a - b) }))
-    .sort((a, b) => a.client - b.client);
+function rowsOf(bars: readonly HistoryBar[]): Row[] {
+  const rows = new Map<string, Row>();
+  for (const bar of bars) {
+    const [{ client }, { row }] = [bar.operation, bar];
+    const found = rows.get(`${client} ${row}`) ?? { client, row, bars: [] };
+    found.bars.push(bar);
+    rows.set(`${client} ${row}`, found);
+  }
+  return [...rows.values()];
 }

@@ -4,7 +4,7 @@ import { ChunkError } from '../../components/ChunkError.tsx';
 import { MaximizeButton } from '../../components/MaximizeButton.tsx';
 import { ResizeHandle } from '../../components/ResizeHandle.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useBranches, useMedia, useWorkbench } from '../../core/hooks.ts';
+import { useBranches, useMedia, useSettings, useWorkbench } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import type { DockView } from '../../core/stores/settings.ts';
 import { DOCK_TABS, type DockTab, isDockTabVisible, visibleDockView } from '../../core/stores/workbench.ts';
@@ -63,18 +63,22 @@ function Tab({ tab }: { readonly tab: DockTab }) {
   const { pageState, workbench } = useApp();
   const isVisible = useWorkbench((state) => isDockTabVisible(state, tab));
   const branchCount = useBranches(({ tree }) => (tab === 'timeline' ? tree?.branches.length : undefined));
+  const isLarge = useSettings((settings) => settings.hall);
+  const isCramped = useMedia(isLarge ? '(max-width: 1919px)' : '(max-width: 1279px)');
+  const short = isCramped && (tab === 'sequence' || tab === 'history') ? messages.shortTabs[tab] : undefined;
   return (
     <button
       type="button"
       className={styles.tab}
       data-dock-tab={tab}
+      aria-label={short && messages.tabs[tab]}
       aria-expanded={isVisible}
       onClick={() => {
         workbench.getState().toggleDockTab(tab);
         if (tab === 'console' && !isVisible) pageState.getState().prompt?.focus();
       }}
     >
-      {messages.tabs[tab]}
+      {short ?? messages.tabs[tab]}
       {branchCount !== undefined && <span className={styles.badge}>{messages.branches(branchCount)}</span>}
     </button>
   );

@@ -84,8 +84,10 @@ export function ClientHistory() {
           </div>
         ))}
       </div>
-      {shown !== undefined && operations.length === 0 && (
-        <p className={styles.empty}>{key === '' ? words.none : words.noneForKey(key)}</p>
+      {operations.length === 0 && (
+        <p className={styles.empty}>
+          {shown === undefined ? messages.panels.asking : key === '' ? words.none : words.noneForKey(key)}
+        </p>
       )}
       <div className={`${diagram.tools} ${styles.tools}`}>
         <ZoomButtons controller={controller} showAllLabel={words.fit} />
@@ -101,13 +103,15 @@ export function ClientHistory() {
           autoCapitalize="off"
           onChange={(event) => app.sequence.setState({ historyKey: event.target.value })}
         />
-        <Toggle
-          text={words.follow}
-          isOn={centre === undefined}
-          toggle={() => (centre === undefined ? controller.pan(0) : controller.showLatest())}
-        />
         {conflict !== undefined && (
           <Toggle text={words.onlyConflict} isOn={shown?.isOnlyConflict === true} toggle={toggleOnlyConflict} />
+        )}
+        {!shown?.isOnlyConflict && (
+          <Toggle
+            text={words.follow}
+            isOn={centre === undefined}
+            toggle={() => (centre === undefined ? controller.pan(0) : controller.showLatest())}
+          />
         )}
       </div>
       <div className={`${diagram.caption} ${styles.caption}`}>

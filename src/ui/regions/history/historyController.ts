@@ -43,6 +43,8 @@ interface Painted {
 }
 
 const FOLLOWING: HistoryViewport = { zoom: 1, centre: undefined };
+/** In ems: the room for the arrow from one operation of a violation to the next. */
+const CONFLICT_STEP = 3;
 
 export function createHistoryController({ runs, selection, scheduler, tokens }: AppServices): HistoryController {
   const painter = createDiagramCanvas(tokens);
@@ -79,7 +81,8 @@ export function createHistoryController({ runs, selection, scheduler, tokens }: 
     const call = selectedCall();
     if (pinnedAt !== undefined && (call === undefined || pinnedAt !== run().journal().length))
       move({ ...viewport, centre: undefined });
-    if (call === revealed) return;
+    // The inspector that a click opens makes the view narrower.
+    if (call === revealed && bounds.width === painted?.bounds.width) return;
     revealed = call;
     if (call === undefined) return;
     const [bar, before] = [barOf(chart, call), viewport];
@@ -113,11 +116,14 @@ export function createHistoryController({ runs, selection, scheduler, tokens }: 
       if (width === 0 || height === 0) return;
       const { operations, until, isOnlyConflict, hasEarlier, hasLater } = shown;
       const clients = new Set(operations.map(({ client }) => client));
-      const style = painter.styleOf(fontSizeOf(tokens, width, height / (clients.size + 1)));
+      const style = painter.styleOf(fontSizeOf(tokens, width, height / (Math.max(2, clients.size) + 1)));
       const widthOf = (operation: HistoryOperation) =>
         style.measure(texts.bar(operation)[0] ?? '', 'plain') / style.fontSize + 2 * LABEL_PADDING;
       const isCurrent = painted?.shown === shown && painted.input.texts === texts && painted.input.measure === style.measure;
-      const chart = isCurrent && painted !== undefined ? painted.input.chart : chartHistory(operations, until, widthOf);
+      const chart =
+        isCurrent && painted !== undefined
+          ? painted.input.chart
+          : chartHistory(operations, until, widthOf, isOnlyConflict ? CONFLICT_STEP : undefined);
       const playhead = isOnlyConflict ? undefined : Math.min(until, run().playhead());
       const base = {
         ...{ ...shown, ...style, chart, width, height, texts, playhead },

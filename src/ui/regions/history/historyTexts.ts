@@ -32,27 +32,22 @@ const MAX_RESULT_LENGTH = 16;
 export function historyTexts(messages: Messages, names: readonly string[]): HistoryTexts {
   const texts = clientHistoryMessages(messages);
   const { lane } = diagramLabels(messages, names);
+  const nameOf = (of: number) => lane(of)[0] ?? '';
   const commandOf = (operation: HistoryOperation) => truncate(operationCommand(operation), MAX_COMMAND_LENGTH);
   const labelOf = (operation: HistoryOperation) => `${commandOf(operation)} → ${resultText(messages, operation)}`;
   const quoted = (operation: HistoryOperation) => texts.quote(labelOf(operation));
 
-  function outcomeSentences(operation: HistoryOperation, others: readonly HistoryOperation[]): readonly string[] {
-    const { status, returned, staleness, called } = operation;
-    const member = lane(operation.member)[0] ?? '';
+  function outcomeSentences({ status, returned, staleness, member }: HistoryOperation): readonly string[] {
     if (status === 'open' || returned === undefined) return [];
     if (status !== 'ok') return [texts[status](formatClock(returned))];
-    if (staleness === undefined) return [texts.returned(member, formatClock(returned))];
-    if (!isStale(operation)) return [texts.returned(member, formatClock(returned)), texts.current];
-    const write = others.find(({ call }) => call === staleness.missed);
-    const missed =
-      write?.returned === undefined
-        ? texts.missedUnnamed
-        : texts.missed(texts.quote(commandOf(write)), formatInterval(called - write.returned));
-    return [
-      texts.staleRead(member, staleness.revision, staleness.newest),
-      ...(staleness.missed === 0 ? [] : [missed]),
-      texts.allowed,
-    ];
+    return [texts.returned(nameOf(member), formatClock(returned)), ...(staleness === undefined ? [] : [texts.current])];
+  }
+
+  function missedSentence({ staleness, called }: HistoryOperation, others: readonly HistoryOperation[]): string {
+    if (staleness?.missed === 0) return texts.missedNothing;
+    const write = others.find(({ call }) => call === staleness?.missed);
+    if (write?.returned === undefined) return texts.missedUnnamed;
+    return texts.missed(texts.quote(commandOf(write)), formatInterval(called - write.returned));
   }
 
   return {
@@ -64,10 +59,16 @@ export function historyTexts(messages: Messages, names: readonly string[]): Hist
       return operation.staleness === undefined ? shorter : [`${label} (${texts.serializable})`, ...shorter];
     },
     describe(operation, others) {
-      const { client, called, point } = operation;
+      const { client, called, point, staleness, member } = operation;
+      if (staleness !== undefined && isStale(operation))
+        return texts.sentences([
+          texts.allowed(nameOf(-client), quoted(operation)),
+          texts.behind(nameOf(member), staleness.revision, staleness.newest - staleness.revision),
+          missedSentence(operation, others),
+        ]);
       return texts.sentences([
-        texts.called(lane(-client)[0] ?? '', quoted(operation), formatClock(called)),
-        ...outcomeSentences(operation, others),
+        texts.called(nameOf(-client), quoted(operation), formatClock(called)),
+        ...outcomeSentences(operation),
         ...(point === undefined ? [] : [texts.linearized(formatClock(point.at), point.revision)]),
       ]);
     },

@@ -33,6 +33,7 @@ export interface HistoryPicture extends Picture {
 export const LABEL_PADDING = 0.6;
 const MIN_PITCH = 1.6;
 const MAX_PITCH = 3.6;
+const MIN_LABELLED_ZOOM = 0.2;
 /** Below this width, px, the lanes have their short names. */
 const NARROW = 600;
 
@@ -53,7 +54,11 @@ export function layoutHistory(input: HistoryInput): HistoryPicture {
   const xAt = (position: number) => plot.x + ((position - part.left) / part.width) * plot.width;
   const visible = chart.bars.filter(({ from, tailTo }) => tailTo >= part.left && from <= part.left + part.width);
   const room = plot.height - 4;
-  const lanes = historyLanes(chart.bars, visible, Math.floor(room / (MIN_PITCH * fontSize)));
+  const lanes = historyLanes(chart.bars, visible, {
+    capacity: Math.floor(room / (MIN_PITCH * fontSize)),
+    wantsLabels: plot.width / (part.width * fontSize) >= MIN_LABELLED_ZOOM,
+    selected: input.selected,
+  });
   const pitch = Math.min(MAX_PITCH * fontSize, room / lanes.reduce((sum, { height }) => sum + height, 0));
   const frame: Primitive[] = [];
   const back: Primitive[] = [];
@@ -68,12 +73,10 @@ export function layoutHistory(input: HistoryInput): HistoryPicture {
 
   /** Undefined if the bar's row is not shown. */
   function boxOf({ operation, row, from, to }: HistoryBar): Box | undefined {
-    const lane = lanes.find(({ client }) => client === operation.client);
-    const index = lane?.rows.indexOf(row) ?? -1;
-    if (lane === undefined || index < 0) return undefined;
-    const rowHeight = (lane.height * pitch) / lane.rows.length;
-    const height = Math.min(2 * fontSize, 0.8 * rowHeight);
-    const y = plot.y + lane.top * pitch + (index + 0.5) * rowHeight - height / 2;
+    const band = lanes.find(({ client }) => client === operation.client)?.rows.get(row);
+    if (band === undefined) return undefined;
+    const height = Math.min(2 * fontSize, 0.8 * band.height * pitch);
+    const y = plot.y + (band.top + band.height / 2) * pitch - height / 2;
     return { x: xAt(from), y, width: xAt(to) - xAt(from), height };
   }
   const placed = visible.flatMap((bar) => {
@@ -126,8 +129,7 @@ function barShapes(
       dash: [4 * scale, 3 * scale],
       head: 7 * scale,
     });
-  if (isConflicting)
-    shapes.push({ type: 'mark', shape: 'cross', x: (left + right) / 2, y: bottom + scale, size: 8 * scale, colour });
+  if (isConflicting) shapes.push({ type: 'mark', shape: 'cross', x: left, y: bottom, size: 8 * scale, colour });
   return shapes;
 }
 
@@ -177,10 +179,12 @@ function edgeNotes(
   xAt: (position: number) => number,
 ): Primitive[] {
   const note = { type: 'text', y: plot.y + fontSize, font: 'plain', colour: palette.muted } as const;
-  const [earlier, later] = [`← ${texts.earlier}`, `${texts.later} →`];
+  const [first, last] = [xAt(0) - fontSize / 2, xAt(chart.scale.length) + fontSize / 2];
+  const fitting = (text: string, room: number) => (measure(text, 'plain') <= room ? text : '…');
+  const [earlier, later] = [fitting(`← ${texts.earlier}`, first - plot.x), fitting(`${texts.later} →`, plot.x + plot.width - last)];
   return [
-    ...(hasEarlier ? [{ ...note, text: earlier, x: xAt(0) - fontSize - measure(earlier, 'plain') }] : []),
-    ...(hasLater ? [{ ...note, text: later, x: xAt(chart.scale.length) + fontSize }] : []),
+    ...(hasEarlier ? [{ ...note, text: earlier, x: first - measure(earlier, 'plain') }] : []),
+    ...(hasLater ? [{ ...note, text: later, x: last }] : []),
   ];
 }
 

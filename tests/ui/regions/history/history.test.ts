@@ -44,7 +44,7 @@ describe('the client history', () => {
 
   it('says how stale a serializable read is, and why that is allowed', () => {
     expect(texts.describe(staleRead, operations)).toMatch(
-      /at revision 2, 1 revision behind .* missed “put x new”, which had returned 2\.5 s earlier\. This is allowed/,
+      /is stale, which is allowed.* revision 2, 1 revision behind.* missed “put x new”, which returned 2\.5 s earlier/,
     );
   });
 
