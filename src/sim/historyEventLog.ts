@@ -1,6 +1,6 @@
 /** Connects the causal event log (`causality/`) to a history. */
 import { createEventLog, type EventLog } from './causality/index.ts';
-import { advanceInline, cloneInlineRun } from './inlineDriver.ts';
+import { advanceInline, cloneInlineRun } from './driver/inlineDriver.ts';
 import type { History } from './replayHistory.ts';
 
 /** A branch has a new history, so its predecessor's log is freed with the old one. */

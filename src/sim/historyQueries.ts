@@ -13,10 +13,10 @@ import {
 } from '../engine/kv/index.ts';
 import { formatLogLine } from '../engine/raft/index.ts';
 import type { KeyValue, ServerLine } from '../engine/server/index.ts';
+import { digestsInline } from './driver/inlineDriver.ts';
 import { watchesOf } from './environment/client/state.ts';
 import { virtualTime } from './environment/machine.ts';
 import { clockOf, type Host, type HostLine, hostDigest, hostLines } from './host/index.ts';
-import { digestsInline } from './inlineDriver.ts';
 import { type EndedWatch, type History, type ReceivedEvent, runAt, type WatchOrigin } from './replayHistory.ts';
 import { addressOf, type SimTime } from './run/scenario.ts';
 

@@ -6,6 +6,15 @@ export { drawLinks, drawPartition, linksAmong, shuffled } from './chaos/targets.
 export * from './checkers/index.ts';
 export { type Caller, type Callers, createCallers } from './consoleClients.ts';
 export {
+  actInline,
+  advanceInline,
+  cloneInlineRun,
+  createInlineRun,
+  digestsInline,
+  type InlineRun,
+  leaderInline,
+} from './driver/inlineDriver.ts';
+export {
   type CallEnd,
   type CallSpec,
   type Client,
@@ -36,15 +45,6 @@ export {
   runHost,
   type StoreNote,
 } from './host/index.ts';
-export {
-  actInline,
-  advanceInline,
-  cloneInlineRun,
-  createInlineRun,
-  digestsInline,
-  type InlineRun,
-  leaderInline,
-} from './inlineDriver.ts';
 export {
   act,
   advance,

@@ -5,7 +5,7 @@
  */
 import { assert } from '../base/index.ts';
 import { describeApiError, type WatchEvent, type WatchRequest } from '../engine/server/index.ts';
-import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun } from './inlineDriver.ts';
+import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun } from './driver/inlineDriver.ts';
 import { type ClientNotification, loadJournal, type ReleasedOutput } from './kernel/index.ts';
 import type { JournalEntry } from './run/action.ts';
 import { type Scenario, SECOND, type SimTime } from './run/scenario.ts';

@@ -4,9 +4,9 @@
  */
 import { assert, deepEqual } from '../base/index.ts';
 import type { DiskRecord } from '../engine/server/index.ts';
+import type { InlineRun } from './driver/inlineDriver.ts';
 import type { Disk } from './environment/disk.ts';
 import type { Host } from './host/index.ts';
-import type { InlineRun } from './inlineDriver.ts';
 import type { Kernel } from './kernel/index.ts';
 import type { JournalEntry } from './run/action.ts';
 import type { Scenario } from './run/scenario.ts';

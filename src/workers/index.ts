@@ -66,7 +66,7 @@ export { DEFAULT_RUN, defaultScenario, type ExampleCalls, plannedEntries, type R
 export const loadSnapshotReader = () => import('./mainThread/readSnapshot.ts');
 
 /** Lazy-loads the counterexample search. */
-export const loadSearch = () => import('./mainThread/searchClient.ts');
+export const loadSearch = () => import('./searchClient.ts');
 
 /** Lazy-loads the run format, for files and links. */
 export const loadRunFormat = () => import('../runs/index.ts');

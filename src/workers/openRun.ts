@@ -5,7 +5,6 @@ import type { SavedRun } from '../runs/index.ts';
 import { assertScenario, freshScenario, type JournalEntry, type Pacing, type Scenario } from '../sim/index.ts';
 import { openPageRun } from './mainThread/runImplementation.ts';
 import type { Run } from './mainThread/runInterface.ts';
-import { startWorker } from './mainThread/startWorker.ts';
 import { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
 import type { Checkpoint } from './shared/checkpoint.ts';
 import {
@@ -16,6 +15,7 @@ import {
   restoredRunSetup,
   savedRunSetup,
 } from './shared/runSetup.ts';
+import { startWorker } from './startWorker.ts';
 
 /** Describes a scripted run. */
 export interface RunPlan {

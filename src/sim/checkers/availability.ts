@@ -1,5 +1,5 @@
 /** Measures availability: time without a leader, and the oldest waiting request. Raft promises neither, so they violate nothing. */
-import type { InlineRun } from '../inlineDriver.ts';
+import type { InlineRun } from '../driver/inlineDriver.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { isWorkloadCall, workloadCallStart } from '../run/workload.ts';
 

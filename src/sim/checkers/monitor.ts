@@ -4,7 +4,7 @@
  */
 import type { EventRef } from '../causality/eventRef.ts';
 import { memberRef } from '../causality/eventRef.ts';
-import type { InlineRun } from '../inlineDriver.ts';
+import type { InlineRun } from '../driver/inlineDriver.ts';
 import type { ReleasedOutput } from '../kernel/index.ts';
 import type { Scenario, SimTime } from '../run/scenario.ts';
 import { ROW_KIND, type Row, stopReasonOf } from '../run/trace.ts';

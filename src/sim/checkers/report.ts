@@ -1,5 +1,5 @@
 /** Reports what the monitor knew at any past time. */
-import type { InlineRun } from '../inlineDriver.ts';
+import type { InlineRun } from '../driver/inlineDriver.ts';
 import { type Availability, availabilityAt, oldestWaitingRequest, type WaitingRequest } from './availability.ts';
 import type { Baseline } from './facts.ts';
 import { countBefore } from './findings.ts';

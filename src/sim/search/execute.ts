@@ -2,7 +2,7 @@
 import { createPrng, type Prng, pick } from '../../base/index.ts';
 import { checkReleased, createMonitor, type Monitor } from '../checkers/monitor.ts';
 import { isSupportingRule, makeViolation, type Violation } from '../checkers/violation.ts';
-import { actInline, advanceInline, createInlineRun, type InlineRun, leaderInline } from '../inlineDriver.ts';
+import { actInline, advanceInline, createInlineRun, type InlineRun, leaderInline } from '../driver/inlineDriver.ts';
 import type { Action, JournalEntry } from '../run/action.ts';
 import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../run/scenario.ts';
 import { MESSAGE_CODE, REPEATED_ROW, ROLE_CODE, ROW_KIND, type Row, type StopAt } from '../run/trace.ts';

@@ -3,8 +3,8 @@ import { type Bytes, chance, formatHex, type Id64, type Prng, pick, toId64, ZERO
 import { DEFAULT_RANGE_OPTIONS } from '../../engine/kv/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import { drawLinks, linksAmong, shuffled } from '../chaos/targets.ts';
+import { type InlineRun, leaderInline } from '../driver/inlineDriver.ts';
 import { isLinkCut, linkOf } from '../environment/network.ts';
-import { type InlineRun, leaderInline } from '../inlineDriver.ts';
 import type { Action, CutCause } from '../run/action.ts';
 import { callText } from '../run/callText.ts';
 import type { LinkMessageType, Links } from '../run/messageFaults.ts';

@@ -1,10 +1,10 @@
 /** Runs a counterexample search in workers of its own, which end with it. */
-import { type SearchOptions, type SearchReport, type SearchState, type SearchTask, startCoordinator } from '../../sim/index.ts';
-import type { WorkerFailure } from '../shared/protocol.ts';
-import { failureOfEvent, isFailure } from '../shared/workerFailure.ts';
+import { type SearchOptions, type SearchReport, type SearchState, type SearchTask, startCoordinator } from '../sim/index.ts';
+import type { WorkerFailure } from './shared/protocol.ts';
+import { failureOfEvent, isFailure } from './shared/workerFailure.ts';
 import { startWorker } from './startWorker.ts';
 
-export { runOfCounterexample } from '../../runs/index.ts';
+export { runOfCounterexample } from '../runs/index.ts';
 
 export interface SearchListener {
   onState(state: SearchState): void;

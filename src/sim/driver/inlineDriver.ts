@@ -1,6 +1,6 @@
 /** The single-threaded driver of the kernel, used in Node, in tests and by the historian. */
-import { assert } from '../base/index.ts';
-import { bootHost, cloneHost, type Host, type HostProbe, type HostResult, hostDigest, runHost } from './host/index.ts';
+import { assert } from '../../base/index.ts';
+import { bootHost, cloneHost, type Host, type HostProbe, type HostResult, hostDigest, runHost } from '../host/index.ts';
 import {
   act,
   advance,
@@ -13,11 +13,11 @@ import {
   type ReleasedOutput,
   takeReleased,
   type Work,
-} from './kernel/index.ts';
-import type { Action, JournalEntry } from './run/action.ts';
-import type { Scenario, SimTime } from './run/scenario.ts';
-import type { StopAt } from './run/trace.ts';
-import type { KernelRules } from './unsafe/brokenRules.ts';
+} from '../kernel/index.ts';
+import type { Action, JournalEntry } from '../run/action.ts';
+import type { Scenario, SimTime } from '../run/scenario.ts';
+import type { StopAt } from '../run/trace.ts';
+import type { KernelRules } from '../unsafe/brokenRules.ts';
 
 export interface InlineRun {
   readonly kernel: Kernel;
