@@ -1,12 +1,10 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, inPage, leaderOf, openPage, runLine, SECOND } from './helpers.ts';
+import { inPage, leaderOf, openPage, runLine } from './helpers.ts';
 import { dockTab, panel } from './navigation.ts';
 
 test('the client history shows a stale serializable read as allowed, and inspects the put that it missed', async ({ page }) => {
   await openPage(page);
-  await runLine(page, 'put x old');
-  await advanceBy(page, SECOND / 5);
   const follower = (await leaderOf(page)).leader === 5 ? 4 : 5;
   await inPage(
     page,
@@ -16,19 +14,19 @@ test('the client history shows a stale serializable read as allowed, and inspect
     },
     follower,
   );
-  await runLine(page, 'put x new');
-  expect(await runLine(page, `get x --consistency=s --endpoints=n${follower}:2379`)).toEqual(['x', 'old']);
+  await runLine(page, 'put color blue');
+  expect(await runLine(page, `get color --consistency=s --endpoints=n${follower}:2379`)).toEqual(['color', 'red']);
 
   await dockTab(page, 'history').click();
-  await page.getByRole('searchbox', { name: 'Key prefix' }).fill('x');
+  await page.getByRole('searchbox', { name: 'Key prefix' }).fill('col');
   const history = page.getByRole('listbox', { name: 'Client history' });
-  await expect(history.getByRole('option')).toHaveText([/put x old → rev/, /put x new → rev/, /get x → old/]);
+  await expect(history.getByRole('option')).toHaveText([/put color red → rev/, /put color blue → rev/, /get color → red/]);
   const caption = page.locator('[data-region="history"] [data-described]');
-  await expect(caption).toContainText(/is stale, which is allowed.* 1 revision behind.* missed “put x new”/);
+  await expect(caption).toContainText(/is stale, which is allowed.* 1 revision behind.* missed “put color blue”/);
 
   await history.press('ArrowLeft');
   await history.press('ArrowLeft');
-  await expect(history.getByRole('option', { selected: true })).toContainText(/put x new.* It took effect at/);
+  await expect(history.getByRole('option', { selected: true })).toContainText(/put color blue.* It took effect at/);
   await history.press('Enter');
-  await expect(panel(page, 'inspector')).toContainText('put x new');
+  await expect(panel(page, 'inspector')).toContainText('put color blue');
 });
