@@ -274,7 +274,8 @@ function handleStreamMessage(client: Client, call: OpenCall, response: StreamRes
   client.calls.set(call.spec.call, {
     ...call,
     isSettled: true,
-    nextRevision: Math.max(call.nextRevision, resumeRevision(call, response)),
+    // A reopened watch has yet to receive the events up to the member's revision. etcd: serveSubstream.
+    nextRevision: isRecreated ? call.nextRevision : Math.max(call.nextRevision, resumeRevision(call, response)),
   });
   const effects: ClientEffect[] = isRecreated && !response.canceled ? [] : [{ type: 'deliver', call: call.spec.call, response }];
   return response.canceled ? [...effects, ...end(client, call, { type: 'canceled' })] : effects;

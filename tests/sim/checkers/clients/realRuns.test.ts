@@ -18,7 +18,7 @@ import {
   type UnsafeSwitch,
   withSwitches,
 } from '../../../../src/sim/index.ts';
-import { act, ask, createLedCluster, endOf, followersOf, healAll, isolate, leaderOf, pass, watch } from '../../support.ts';
+import { act, ask, createLedCluster, endOf, followersOf, healAll, isolate, leaderOf, messagesOf, pass, watch } from '../../support.ts';
 import { playRandomRun } from './randomRuns.ts';
 import { type Checked, check, checkOutput, outputOf, putOf, range, send } from './support.ts';
 
@@ -70,6 +70,22 @@ describe('a lease that expires early by true time', () => {
     }
     expect(check(cluster)).toMatchObject({ violations: [], undecided: 1 });
   });
+});
+
+test('a watch that reconnects twice before it has caught up misses nothing', () => {
+  const cluster = createLedCluster(5);
+  const [first = 0, second = 0, third = 0] = followersOf(cluster);
+  const call = ask(cluster, watch('a'), [first, second, third], { timeout: undefined });
+  isolate(cluster, [first]);
+  for (const key of ['a', 'b']) send(cluster, putOf(key, '1'), third);
+  for (const member of [first, second]) {
+    act(cluster, { type: 'crash', member });
+    pass(cluster, 4 * MILLISECOND);
+  }
+  send(cluster, putOf('a', '2'), third);
+  pass(cluster, 200 * MILLISECOND);
+  expect(check(cluster).rules).toEqual([]);
+  expect(messagesOf(cluster, call).flatMap(({ events }) => events)).toHaveLength(2);
 });
 
 test('a write that is refused for lack of permission changes nothing', () => {
