@@ -2,7 +2,7 @@
 import { connectedComponents } from '../../sim/index.ts';
 import type { ConfigFrame, Frame, Island, MemberFrame } from './frame.ts';
 import { quorumOf } from './quorum.ts';
-import { canLead, leaderWithQuorum, type Topology, votersReached } from './reachability.ts';
+import { canLead, leaderWithQuorum, reachesQuorum, type Topology, votersReached } from './reachability.ts';
 
 /**
  * The islands in order of their lowest ordinal.
@@ -34,6 +34,9 @@ export type IslandPower = 'commit' | 'elect' | 'none';
 
 export function islandPower(net: Topology, island: Island): IslandPower {
   if (!island.hasQuorum) return 'none';
+  // If half is a quorum, two islands can each have a leader that commits.
+  const own = net.members[leaderAmong(net.members, island.members) - 1];
+  if (net.config.isHalfQuorum && own !== undefined && reachesQuorum(net, own)) return 'commit';
   return island.members.includes(leaderWithQuorum(net)?.ordinal ?? 0) ? 'commit' : 'elect';
 }
 
