@@ -95,6 +95,7 @@ export { describeMessageFault, rulesBetween } from './frame/messageRules.ts';
 export { hasQuorum, initialConfig } from './frame/quorum.ts';
 export { hears, reaches, reachesQuorum, votersReached } from './frame/reachability.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
+export type * from './frame/timeline.ts';
 export { meanLatency, workloadSamples } from './frame/workload.ts';
 export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';
 export * from './inspect/index.ts';

@@ -3,7 +3,8 @@ import { type Action, type Fault, isForcedBoot, isStart, MESSAGE_FAULT_CODE, ROW
 import { membersOf } from './fold/faults/faultView.ts';
 import { describeAction, isHarmful } from './fold/faults/table.ts';
 import { type Recording, recordedRow } from './fold/traceRecording.ts';
-import type { LaneSegment, Role, TermBand, Timeline, TimelineEvent, WorkloadSample } from './frame/frame.ts';
+import type { Role } from './frame/frame.ts';
+import type { LaneSegment, TermBand, Timeline, TimelineEvent, WorkloadSample } from './frame/timeline.ts';
 import { sampleWorkload } from './frame/workload.ts';
 
 export interface TimelineBuilder {

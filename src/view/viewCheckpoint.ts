@@ -8,7 +8,8 @@ import { MESSAGE_FAULT_CODE, makeRow, ROW_KIND, type Row, type SimTime } from '.
 import { cloneFold, createFold, type Fold } from './fold/state.ts';
 import { foldRow, settleFold } from './foldTrace.ts';
 import { addEntryTexts } from './frame/entryTexts.ts';
-import type { EntryText, WorkloadSample } from './frame/frame.ts';
+import type { EntryText } from './frame/frame.ts';
+import type { WorkloadSample } from './frame/timeline.ts';
 import { sampleWorkload } from './frame/workload.ts';
 import { SETTLE_INTERVAL } from './frameBuilder.ts';
 

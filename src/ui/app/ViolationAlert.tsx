@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { useGeneration, useRunState } from '../core/hooks.ts';
-import { useLatestViolation } from '../regions/panels/InvariantIndicator.tsx';
+import { useLatestViolation } from '../core/useLatestViolation.ts';
 
 export function ViolationAlert() {
   const texts = useMessages().panels.invariants;

@@ -1,10 +1,10 @@
 /**
- * Defines `Frame`, the readonly state of the whole cluster at one playhead, and `Timeline`. Both are derived from the trace, and
- * are all that the UI renders from. Members are identified by ordinal (1, 2, …; 0 = none); times are virtual µs.
+ * Defines `Frame`, the readonly state of the whole cluster at one playhead. It is derived from the trace, and the UI
+ * renders from it. Members are identified by ordinal (1, 2, …; 0 = none); times are virtual µs.
  */
 import type { Chunks } from '../../base/index.ts';
-import type { Action, ChangeNote, InitialStore, MessageFaultEffect, StopReason, StoreNote, UnsafeSwitch } from '../../sim/index.ts';
-import type { ActionDescription, ActiveFaults } from './faultTypes.ts';
+import type { ChangeNote, InitialStore, MessageFaultEffect, StopReason, StoreNote, UnsafeSwitch } from '../../sim/index.ts';
+import type { ActiveFaults } from './faultTypes.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
@@ -351,58 +351,4 @@ export interface Frame {
   readonly entryOfCall: ReadonlyMap<number, EntryText>;
   /** The members' initial store: empty, unless they were restored from a snapshot. */
   readonly begun: InitialStore;
-}
-
-/** An event marker on the timeline. */
-export interface TimelineEvent {
-  readonly time: number;
-  /** For scripts: the action's type, except for `timeout`, and `wall` and `unwall` for a partition. `threw`: a member failed. */
-  readonly kind: Exclude<Action['type'], 'electionTimeout' | 'cancel'> | 'timeout' | 'wall' | 'unwall' | 'threw';
-  /** Absent for `threw`. */
-  readonly action?: ActionDescription;
-  /** Whether it is a fault, which is drawn in red. */
-  readonly fault: boolean;
-  /** Members concerned, by ordinal. */
-  readonly members: readonly number[];
-  /** For a call: its command, such as `put color green`. */
-  readonly text: string;
-}
-
-/** An interval in which a member had one role in one term. */
-export interface LaneSegment {
-  readonly member: number;
-  readonly from: number;
-  /** The timeline's `live` for the current segment. */
-  readonly to: number;
-  readonly term: number;
-  readonly role: Role | 'stopped';
-}
-
-/** The interval of one term: from when the first member entered it until the first member entered a higher one. */
-export interface TermBand {
-  readonly from: number;
-  readonly to: number;
-  readonly term: number;
-  /** Ordinal of the term's leader; 0 = none. */
-  readonly leader: number;
-}
-
-/** The requests of the workload that ended in one virtual second. Latencies are those of the successful ones, µs. */
-export interface WorkloadSample {
-  readonly second: number;
-  readonly ok: number;
-  /** Errors and timeouts. */
-  readonly errors: number;
-  readonly totalLatency: number;
-  readonly maxLatency: number;
-}
-
-/** The timeline from the run's start to `live`. */
-export interface Timeline {
-  readonly live: number;
-  readonly segments: readonly LaneSegment[];
-  readonly bands: readonly TermBand[];
-  readonly events: readonly TimelineEvent[];
-  /** Ascending, without the seconds in which no request ended. Undefined until a workload has been started. */
-  readonly workload?: readonly WorkloadSample[] | undefined;
 }

@@ -1,8 +1,9 @@
 /** The view state of the background workload: its results per second, and which log entries are its routine traffic. */
 import { isWorkloadCall, OUTCOME_CODE, ROW_KIND, type Row, SECOND, workloadCallStart } from '../../sim/index.ts';
 import { entryText } from './entryTexts.ts';
-import type { Frame, MemberFrame, WorkloadSample } from './frame.ts';
+import type { Frame, MemberFrame } from './frame.ts';
 import { logTerm } from './lookup.ts';
+import type { WorkloadSample } from './timeline.ts';
 
 /** Counts the row if it ends a request of the workload. Samples are replaced, not changed, so copies of the list share them. */
 export function sampleWorkload(samples: WorkloadSample[], { kind, time, p, ref }: Row): void {

@@ -1,5 +1,5 @@
 /** The latest violation as one paragraph. An embed has no invariants panel to say why playback has stopped. */
-import { useLatestViolation } from '../../regions/panels/InvariantIndicator.tsx';
+import { useLatestViolation } from '../../core/useLatestViolation.ts';
 import { useViolationTexts } from '../../regions/panels/invariants/useViolationTexts.ts';
 import styles from './EmbedPage.module.css';
 

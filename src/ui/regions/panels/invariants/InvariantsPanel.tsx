@@ -6,7 +6,7 @@ import controls from '../../../components/controls.module.css';
 import { formatClock } from '../../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrameValue, useRun, useRunState } from '../../../core/hooks.ts';
-import { useLatestViolation } from '../InvariantIndicator.tsx';
+import { useLatestViolation } from '../../../core/useLatestViolation.ts';
 import shared from '../shared/List.module.css';
 import { Panel } from '../shared/Panel.tsx';
 import { useHistoryQuery } from '../shared/useHistoryQuery.ts';

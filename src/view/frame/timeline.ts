@@ -1,0 +1,58 @@
+/** Defines `Timeline`, the overview of a whole run. Members are identified by ordinal; times are virtual µs. */
+import type { Action } from '../../sim/index.ts';
+import type { ActionDescription } from './faultTypes.ts';
+import type { Role } from './frame.ts';
+
+/** An event marker on the timeline. */
+export interface TimelineEvent {
+  readonly time: number;
+  /** For scripts: the action's type, except for `timeout`, and `wall` and `unwall` for a partition. `threw`: a member failed. */
+  readonly kind: Exclude<Action['type'], 'electionTimeout' | 'cancel'> | 'timeout' | 'wall' | 'unwall' | 'threw';
+  /** Absent for `threw`. */
+  readonly action?: ActionDescription;
+  /** Whether it is a fault, which is drawn in red. */
+  readonly fault: boolean;
+  /** Members concerned, by ordinal. */
+  readonly members: readonly number[];
+  /** For a call: its command, such as `put color green`. */
+  readonly text: string;
+}
+
+/** An interval in which a member had one role in one term. */
+export interface LaneSegment {
+  readonly member: number;
+  readonly from: number;
+  /** The timeline's `live` for the current segment. */
+  readonly to: number;
+  readonly term: number;
+  readonly role: Role | 'stopped';
+}
+
+/** The interval of one term: from when the first member entered it until the first member entered a higher one. */
+export interface TermBand {
+  readonly from: number;
+  readonly to: number;
+  readonly term: number;
+  /** Ordinal of the term's leader; 0 = none. */
+  readonly leader: number;
+}
+
+/** The requests of the workload that ended in one virtual second. Latencies are those of the successful ones, µs. */
+export interface WorkloadSample {
+  readonly second: number;
+  readonly ok: number;
+  /** Errors and timeouts. */
+  readonly errors: number;
+  readonly totalLatency: number;
+  readonly maxLatency: number;
+}
+
+/** The timeline from the run's start to `live`. */
+export interface Timeline {
+  readonly live: number;
+  readonly segments: readonly LaneSegment[];
+  readonly bands: readonly TermBand[];
+  readonly events: readonly TimelineEvent[];
+  /** Ascending, without the seconds in which no request ended. Undefined until a workload has been started. */
+  readonly workload?: readonly WorkloadSample[] | undefined;
+}
