@@ -1,30 +1,36 @@
 /** Opens the invariants panel when playback stops at a violation, and tells screen readers. */
 import { useEffect, useRef } from 'react';
-import { useApp, useMessages } from '../core/appContext.tsx';
+import { type AppServices, useApp, useMessages } from '../core/appContext.tsx';
 import { useGeneration, useRunState } from '../core/hooks.ts';
 import { useLatestViolation } from '../core/useLatestViolation.ts';
 
 export function ViolationAlert() {
   const texts = useMessages().panels.invariants;
-  const { showPanel } = useApp();
+  const app = useApp();
   const generation = useGeneration();
   const latest = useLatestViolation();
   const stoppedAt = useRunState((state) => state.stoppedAt);
   const isViolated = useRunState((state) => state.phase === 'ready') && latest?.isRisk === false;
   const shownIn = useRef(0);
   useEffect(() => {
-    if (stoppedAt !== undefined) showPanel('invariants');
-  }, [showPanel, stoppedAt]);
+    if (stoppedAt !== undefined) showInvariants(app);
+  }, [app, stoppedAt]);
   // A run may open after its violation, and then has no stop.
   useEffect(() => {
     if (!isViolated || shownIn.current === generation) return;
     shownIn.current = generation;
-    showPanel('invariants');
-  }, [showPanel, isViolated, generation]);
+    showInvariants(app);
+  }, [app, isViolated, generation]);
   const isStopped = latest !== undefined && latest.violation.time === stoppedAt;
   return (
     <p className="visually-hidden" aria-live="assertive" data-violation-alert>
       {isStopped && texts.stopped(texts.names[latest.invariant])}
     </p>
   );
+}
+
+/** Leaves the focus in a text field, or the rest of what the user is typing would act as shortcuts. */
+function showInvariants({ showPanel, panels }: AppServices): void {
+  showPanel('invariants');
+  if (document.activeElement?.matches('input, textarea')) panels.getState().clearFocusTarget();
 }
