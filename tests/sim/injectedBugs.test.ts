@@ -47,7 +47,7 @@ test.each<[string, KernelRules, CheckedInvariant, Search]>([
   ['answers before the commit: the history is not linearizable', ANSWERS_EARLY, 'linearizability', {}],
   ['answers before the commit: a revision is used twice', ANSWERS_EARLY, 'revisionOrder', {}],
   ['commits with half of the members', HALF_IS_QUORUM, 'quorumCommit', { members: 4 }],
-  ['elects with half of the members', HALF_IS_QUORUM, 'leaderCompleteness', { members: 4 }],
+  ['elects with half of the members', HALF_IS_QUORUM, 'leaderCompleteness', { members: 4, firstSeed: 2 }],
   ['votes twice in a term', rulesWith({ isVoteFree: () => true }), 'oneVote', { firstSeed: 9 }],
   ['votes for a log that is behind', rulesOf(['skip-up-to-date-check']), 'leaderCompleteness', { firstSeed: 26 }],
   ['appends behind a gap', rulesWith({ matchesPrevious: () => true }), 'threw', {}],

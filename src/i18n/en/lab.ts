@@ -106,7 +106,8 @@ export const lab = {
   command: 'Lab: break a safety rule…',
   commandNote: 'See what goes wrong without it',
   close: 'Close',
-  about: 'Each switch removes one rule of Raft or etcd. Watch a prepared run, or select switches and cause the failure yourself.',
+  about: (count: number) =>
+    `Each of these ${count} switches removes one rule of Raft or etcd. Replay a prepared run caption by caption, or select switches and cause the failure yourself.`,
   groups: { elections: 'Elections', replication: 'Log replication', storage: 'Storage', clients: 'Reads, writes and leases' },
   rule: 'Rule',
   purpose: 'Why',

@@ -6,7 +6,8 @@ export const lab: typeof english = {
   command: '实验室：去掉一条安全规则…',
   commandNote: '看看没有它会出什么问题',
   close: '关闭',
-  about: '每个开关去掉 Raft 或 etcd 的一条规则。可以直接看演示，也可以勾选开关，自己动手制造故障。',
+  about: (count) =>
+    `共 ${count} 个开关，每个去掉 Raft 或 etcd 的一条规则。可以跟着讲解逐段回放演示，也可以勾选开关，自己动手制造故障。`,
   groups: { elections: '选举', replication: '日志复制', storage: '存储', clients: '读写与租约' },
   rule: '规则',
   purpose: '原因',

@@ -14,7 +14,7 @@ steps:
       - a = n1$ put x 1
       - wait 5ms
       - reorder 1>2 0ms
-      - b = n1$ put y 1
+      - b = n1$ put x 2
   - until: last(n2) == 3
   - do: slow 1>2 500ms
   - until: ok(b)
@@ -25,8 +25,8 @@ steps:
     of: log
   - until: last(n2) == 2
   - say:
-      en: "n2 has cut its log after entry 2, although nothing conflicted. The committed y=1 is now only on n1, which is about to crash."
-      zh: "并没有任何冲突，n2 却截掉了条目 2 之后的日志。已提交的 y=1 现在只在 n1 上，而 n1 即将宕机。"
+      en: "n2 has cut its log after entry 2, although nothing conflicted. The committed x=2 is now only on n1, which is about to crash."
+      zh: "并没有任何冲突，n2 却截掉了条目 2 之后的日志。已提交的 x=2 现在只在 n1 上，而 n1 即将宕机。"
     of: log
   - do:
       - isolate n1
@@ -35,8 +35,8 @@ steps:
       - heal
   - until: leader() > 0
   - do: wait 300ms
-  - expect: all(n => kv(n, y) == '')
+  - expect: all(n => kv(n, x) == 1)
   - say:
-      en: "The new leader lacks y=1, for which the client got OK."
-      zh: "新 Leader 上没有 y=1，而客户端早已收到 OK。"
+      en: "The new leader lacks x=2, for which the client got OK."
+      zh: "新 Leader 上没有 x=2，而客户端早已收到 OK。"
     of: log

@@ -16,13 +16,14 @@ steps:
       en: "Both lead term 1, so neither makes the other step down. Now each gets a write."
       zh: "两者都是任期 1 的 Leader，谁也无法让对方退位。现在分别向它们写入。"
   - do:
-      - a = n2$ put x A
-      - b = n3$ put x B
+      - a = n3$ put x A
+      - wait 5ms
+      - b = n2$ put x B
       - wait 200ms
   - expect:
       - ok(a) && ok(b)
-      - kv(n2, x) == A && kv(n3, x) == B
+      - kv(n1, x) == A && kv(n3, x) == A && kv(n2, x) == B
   - say:
-      en: "Both clients got OK, and index 2 holds x=A on n2 but x=B on n3. Only one of them could have won n1's vote."
-      zh: "两个客户端都收到了 OK，但索引 2 在 n2 上是 x=A，在 n3 上是 x=B。如果需要 n1 的一票，两者只有一个能当选。"
+      en: "Both clients got OK, and index 2 holds x=A on n3 but x=B on n2. Only one could have won a majority."
+      zh: "两个客户端都收到了 OK，但索引 2 在 n3 上是 x=A，在 n2 上是 x=B。如果需要多数派的选票，两者只有一个能当选。"
     of: log

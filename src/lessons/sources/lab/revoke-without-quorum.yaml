@@ -15,7 +15,7 @@ steps:
     of: n1
   - do:
       - disk n1 stall
-      - n1$ put x 1
+      - n1$ del x # any write, so that n1 waits for an fsync
   - until: role(n3) == leader
   - do:
       - wait 100ms

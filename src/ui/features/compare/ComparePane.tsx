@@ -1,11 +1,12 @@
 /** One read-only pane of the run comparison: the run's headline, stage and timeline. */
 import { useEffect, useMemo } from 'react';
 import { explain } from '../../../view/index.ts';
-import type { Run } from '../../../workers/index.ts';
+import { type Run, switchesOf } from '../../../workers/index.ts';
 import { AppProvider, createAppServices, useApp, useMessages } from '../../core/appContext.tsx';
-import { PHONE, useFrame, useMedia } from '../../core/hooks.ts';
+import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
+import { UnsafeLabel } from '../lab/UnsafeLabel.tsx';
 import styles from './CompareDialog.module.css';
 import type { SyncedPlayback } from './syncedPlayback.ts';
 
@@ -41,6 +42,7 @@ function PaneContent({ name }: { readonly name: string }) {
   const messages = useMessages();
   const phone = useMedia(PHONE);
   const sentence = useFrame((frame) => messages.headline.statement(explain(frame)));
+  const unsafe = switchesOf(useRun().scenario);
   const committed = useFrame((frame) => frame.flag);
   return (
     <section className={styles.half} aria-label={name} data-half>
@@ -50,6 +52,7 @@ function PaneContent({ name }: { readonly name: string }) {
           {/* On a phone the members are too small to show their logs. */}
           {phone && <span>{messages.log.committedTo(committed)}</span>}
         </h3>
+        <UnsafeLabel names={unsafe} />
         <p>{sentence}</p>
       </header>
       <div className={styles.stage} inert>

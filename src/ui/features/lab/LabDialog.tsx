@@ -1,7 +1,14 @@
 /** The lab: lists the unsafe switches with their rules, opens their prepared runs, and starts a cluster with the selected ones. */
 import { useState } from 'react';
 import { labMessages } from '../../../i18n/index.ts';
-import { defaultScenario, openExampleRun, switchesOf, type UnsafeSwitch, withSwitches } from '../../../workers/index.ts';
+import {
+  defaultScenario,
+  openExampleRun,
+  switchesOf,
+  UNSAFE_SWITCHES,
+  type UnsafeSwitch,
+  withSwitches,
+} from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
@@ -42,7 +49,7 @@ export function LabDialog() {
   return (
     <Dialog labelledBy="lab-title" size="page" onClose={close}>
       <DialogHeader id="lab-title" title={texts.title} close={texts.close} onClose={close} />
-      <p className={content.lead}>{texts.about}</p>
+      <p className={content.lead}>{texts.about(UNSAFE_SWITCHES.length)}</p>
       {SWITCH_GROUPS.map(({ id, names }) => (
         <section key={id} className={styles.group} aria-labelledby={`lab-${id}`}>
           <h3 id={`lab-${id}`}>{texts.groups[id]}</h3>

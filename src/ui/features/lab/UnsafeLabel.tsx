@@ -1,6 +1,7 @@
 /** Names a run's unsafe switches in a list of runs, a comparison or an exported image. Renders nothing if it has none. */
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './UnsafeLabel.module.css';
+import { unsafeNotice } from './unsafeNotice.ts';
 
 interface UnsafeLabelProps {
   /** Undefined in the records of earlier releases. */
@@ -10,12 +11,11 @@ interface UnsafeLabelProps {
 }
 
 export function UnsafeLabel({ names = [], isExplained = false }: UnsafeLabelProps) {
-  const { unsafe } = useMessages().topbar;
+  const messages = useMessages();
   if (names.length === 0) return undefined;
   return (
     <span className={styles.label} data-unsafe>
-      {unsafe.label(names.join(', '))}
-      {isExplained && ` · ${unsafe.notEtcd}`}
+      {isExplained ? unsafeNotice(messages, names) : messages.topbar.unsafe.label(names.join(', '))}
     </span>
   );
 }

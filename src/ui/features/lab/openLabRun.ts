@@ -3,6 +3,7 @@ import { loadLabRun } from '../../../lessons/index.ts';
 import type { UnsafeSwitch } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { importRun } from '../../persistence/importExport/importRun.ts';
+import { followFirstKey } from '../lessons/followFirstKey.ts';
 import { endTutorial } from '../recentRuns/endTutorial.ts';
 
 /** Replaces the current run, with Undo. */
@@ -12,6 +13,7 @@ export async function openLabRun(app: AppServices, name: UnsafeSwitch): Promise<
     const run = { ...loaded.run, title: loaded.title[app.settings.getState().language] };
     endTutorial(app, 'scene');
     importRun(app, '', { ok: true, value: { run, ignored: [] } }, { isScene: true });
+    followFirstKey(app, run);
   } catch {
     app.actions.reportChunkError();
   }

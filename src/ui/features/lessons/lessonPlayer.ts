@@ -3,15 +3,15 @@
  * earlier steps are in its past. That run is read-only: a user's action starts a branch, from which the user can return to the
  * lesson.
  */
-import { readableKey } from '../../../base/index.ts';
 import { type Lesson, loadLesson } from '../../../lessons/index.ts';
-import { openSavedRun, type Run, type SavedRun } from '../../../workers/index.ts';
+import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { LessonControls } from '../../core/stores/pageState.ts';
 import type { PanelId } from '../../core/stores/panels.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
+import { followFirstKey } from './followFirstKey.ts';
 import { createLessonStore, type LessonState, type LessonStore } from './lessonState.ts';
 import { isUnmodifiedScene, type Question, questionIn, sceneUpTo } from './sceneRun.ts';
 import { speedUpLongWaits } from './speedUp.ts';
@@ -169,20 +169,12 @@ export function createLessonPlayer(
     app.attachSessions({ run, sessions: importSessions(saved.consoles) });
     if (!(await waitForStart(run, token))) return;
     store.setState({ led: { ...now, at: to, where: 'between' } });
-    followFirstKey(scene);
+    followFirstKey(app, scene);
     makeCurrent(run);
     change({});
     syncStep();
     if (from < step.at) run.play();
     scheduler.wake();
-  }
-
-  /** Shows the scene's first written key under the members. */
-  function followFirstKey({ journal }: SavedRun): void {
-    const [key] = journal.flatMap(({ action }) =>
-      action.type === 'call' && action.request.type === 'put' ? [readableKey(action.request.key)] : [],
-    );
-    if (key !== undefined) pageState.getState().followKey(key);
   }
 
   async function open(id: string, step = 0): Promise<void> {

@@ -1,6 +1,7 @@
 /** The diagram's controls: zoom, following, the filter and the exports. */
 import { eventMessages, type Messages, mermaidLabels, sequenceMessages } from '../../../i18n/index.ts';
 import { MERMAID_MAX_TEXT_SIZE, mermaidText, type TimeRange } from '../../../view/index.ts';
+import { switchesOf } from '../../../workers/index.ts';
 import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -9,6 +10,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useSequenceView } from '../../core/hooks.ts';
 import { downloadBlob } from '../../core/stores/downloadFile.ts';
 import type { FollowMode } from '../../core/stores/sequence.ts';
+import { unsafeNotice } from '../../features/lab/unsafeNotice.ts';
 import type { DiagramController } from './controller.ts';
 import type { ImageFormat } from './exportDiagram.ts';
 import { KindFilter } from './KindFilter.tsx';
@@ -55,7 +57,8 @@ const FORMATS: readonly ImageFormat[] = [false, true].flatMap((isPrint) =>
 function ExportMenu({ controller }: { readonly controller: DiagramController }) {
   const messages = useMessages();
   const texts = sequenceMessages(messages).export;
-  const { toasts, tokens } = useApp();
+  const { runs, toasts, tokens } = useApp();
+  const notice = () => unsafeNotice(messages, switchesOf(runs.getState().run.scenario));
   const report = (tone: 'done' | 'refused', text: (messages: Messages) => string) =>
     toasts.getState().show({ text, tone, undo: undefined });
 
@@ -64,13 +67,14 @@ function ExportMenu({ controller }: { readonly controller: DiagramController }) 
     if (input === undefined) return;
     const { exportImage } = await import('./exportDiagram.ts');
     const title = texts.title(formatClock(input.range.from), formatClock(input.range.to));
-    downloadBlob(fileName(input.range, format.type), await exportImage(input, format, tokens, title));
+    downloadBlob(fileName(input.range, format.type), await exportImage(input, format, tokens, title, notice()));
   }
 
   async function exportMermaid(isCopy: boolean): Promise<void> {
     const input = controller.painted()?.input;
     if (input === undefined) return;
-    const text = mermaidText(input.index, input.range, input.filter, mermaidLabels(messages));
+    const title = notice() === '' ? '' : `  title ${notice()}\n`;
+    const text = mermaidText(input.index, input.range, input.filter, mermaidLabels(messages)) + title;
     if (!isCopy) downloadBlob(fileName(input.range, 'mmd'), new Blob([text], { type: 'text/plain' }));
     if (isCopy && !(await copyTextToClipboard(text))) report('refused', (all) => eventMessages(all).list.notCopied);
     else if (text.length > MERMAID_MAX_TEXT_SIZE)

@@ -20,12 +20,14 @@ export async function exportImage(
   { type, isPrint }: ImageFormat,
   tokens: Tokens,
   title: string,
+  notice: string,
 ): Promise<Blob> {
   const fonts = fontsOf(tokens, FONT_SIZE);
   const image = toDisplayList(
     { ...shown, measure: createMeasure(fonts), palette: isPrint ? PRINT_PALETTE : shown.palette },
     fonts,
     title,
+    notice,
   );
   if (type === 'svg') return new Blob([toSvg(image, await fetchFonts(), WIDTH)], { type: 'image/svg+xml' });
   const canvas = document.createElement('canvas');

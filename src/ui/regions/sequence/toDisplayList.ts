@@ -13,14 +13,20 @@ const MARGIN = 12;
 /** Further clients share a row. */
 const MAX_CLIENT_ROWS = 4;
 
-/** @param fonts at `FONT_SIZE`, like `shown.measure` */
-export function toDisplayList(shown: DiagramInput, fonts: Fonts, title: string): DisplayList {
+/** @param fonts at `FONT_SIZE`, like `shown.measure` @param notice a warning line above the diagram; '' for none */
+export function toDisplayList(shown: DiagramInput, fonts: Fonts, title: string, notice = ''): DisplayList {
   const rows = shown.members + Math.min(MAX_CLIENT_ROWS, sequenceClients(shown.index).length);
   const height = (rows + 0.6) * ROW_HEIGHT;
   const diagram = layoutDiagram({ ...shown, playhead: undefined, width: WIDTH - 2 * MARGIN, height, fontSize: FONT_SIZE });
   const { context, parts } = createCanvasRecorder();
-  context.translate(MARGIN, MARGIN);
+  const top = notice === '' ? MARGIN : 2 * MARGIN + FONT_SIZE;
+  if (notice !== '') {
+    context.font = fonts.bold;
+    context.fillStyle = shown.palette.fault;
+    context.fillText(notice, MARGIN, MARGIN + FONT_SIZE);
+  }
+  context.translate(MARGIN, top);
   paintDiagram(context, diagram, shown.palette, fonts);
   const background = parseColour(shown.palette.paper) ?? { hex: '#ffffff', alpha: 1 };
-  return { width: WIDTH, height: Math.round(height) + 2 * MARGIN, background, parts: parts(), title };
+  return { width: WIDTH, height: Math.round(height) + top + MARGIN, background, parts: parts(), title };
 }

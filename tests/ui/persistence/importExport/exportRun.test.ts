@@ -73,6 +73,9 @@ test('a link points to this page, whatever its path, and local hosts are recogni
   const place = { origin: 'https://example.org', hostname: 'example.org', pathname: '/raft/' };
   const link = runLinkUrl(place, '1abc', 'https://example.com/');
   expect(link).toBe('https://example.org/raft/#run=1abc');
+  expect(runLinkUrl(place, '2abc', undefined, ['no-fsync', 'local-read'])).toBe(
+    'https://example.org/raft/?unsafe=no-fsync,local-read#run=2abc',
+  );
   // Other machines cannot reach this host.
   const own = { origin: 'http://localhost:8080', hostname: 'localhost', pathname: '/' };
   expect(runLinkUrl(own, '1abc', 'https://example.com/raft/')).toBe('https://example.com/raft/#run=1abc');

@@ -1,0 +1,7 @@
+/** The sentence that marks an export of a run with unsafe switches. */
+import type { Messages } from '../../../i18n/index.ts';
+
+/** '' if there are no switches. */
+export function unsafeNotice({ topbar: { unsafe } }: Messages, names: readonly string[]): string {
+  return names.length === 0 ? '' : `${unsafe.label(names.join(', '))} · ${unsafe.notEtcd}`;
+}
