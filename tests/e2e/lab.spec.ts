@@ -1,10 +1,10 @@
 /** The lab: a prepared run loses an acknowledged write without fsync, and is marked as unsafe. */
 import { expect } from '@playwright/test';
-import { test } from './fixtures.ts';
+import { MEMBER_WORKERS, test } from './fixtures.ts';
 import { inPage, memberState, openPage, pauseWhenReady } from './helpers.ts';
 import { chooseClusterSize, chooseMenuItem, shareLink } from './navigation.ts';
 
-test('loses an acknowledged write without fsync', async ({ page }) => {
+test('loses an acknowledged write without fsync', MEMBER_WORKERS, async ({ page }) => {
   const banner = page.getByRole('region', { name: 'Unsafe: no-fsync' });
   const seekToCaption = (index: number) => inPage(page, (run, i) => run.seek(run.state().about.marks.at(i)?.at ?? 0), index);
   await openPage(page);

@@ -1,4 +1,8 @@
-/** The lab's prepared runs: each violates the invariants that its switch endangers, and none once the rule is restored. */
+/**
+ * The lab's prepared runs: each violates the invariants that its switch endangers, and none once the rule is restored.
+ *
+ * @module-tag long
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { pack, unpack } from '../../src/base/index.ts';
@@ -20,6 +24,7 @@ import {
   type UnsafeSwitch,
   withSwitches,
 } from '../../src/sim/index.ts';
+import { SWITCH_GROUPS } from '../../src/ui/features/lab/switchGroups.ts';
 
 /** The invariants that each run is meant to violate, and those that it violates as a consequence. */
 const VIOLATED: Readonly<Record<UnsafeSwitch, { readonly shown: readonly Invariant[]; readonly also?: readonly Invariant[] }>> = {
@@ -77,6 +82,10 @@ describe.each(UNSAFE_SWITCHES)('%s', (name) => {
   });
 });
 
+it('lists every switch in the lab, once', () => {
+  expect(SWITCH_GROUPS.flatMap(({ names }) => names).sort()).toEqual([...UNSAFE_SWITCHES].sort());
+});
+
 it('commits the waiting put once CheckQuorum is restored', async () => {
   const { scenario, journal, end } = (await loadLabRun('no-check-quorum')).run;
   const appliedKeys = (names: readonly UnsafeSwitch[]) =>
@@ -85,7 +94,7 @@ it('commits the waiting put once CheckQuorum is restored', async () => {
   expect(appliedKeys([])).toEqual(['x']);
 });
 
-it('meets its expectations in both languages, and is up to date: npm run lesson -- --ours', { tags: 'long' }, async () => {
+it('meets its expectations in both languages, and is up to date: npm run lesson -- --ours', async () => {
   const runs = await Promise.all(UNSAFE_SWITCHES.map(compileLabRun));
   expect(runs.flatMap(({ compiled }) => compiled.report.filter(({ isFailure }) => isFailure))).toEqual([]);
   for (const { text } of runs.flatMap(({ compiled }) => compiled.scenes.flatMap(({ marks }) => marks)))

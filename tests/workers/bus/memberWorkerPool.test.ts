@@ -57,7 +57,7 @@ async function runTo(kernel: Kernel, fleet: MemberPool, seconds: number): Promis
   takeReleased(kernel);
 }
 
-it.each(UNSAFE_SWITCHES)('has the same trace in workers as inline with %s', async (name) => {
+it.each(UNSAFE_SWITCHES)('has the same trace in workers as inline with %s', { tags: 'long' }, async (name) => {
   const { scenario, journal, end } = (await loadLabRun(name)).run;
   const inline = createInlineRun(scenario, { journal });
   advanceInline(inline, end);
