@@ -2,12 +2,15 @@
 import { utf8Decode } from '../../base/index.ts';
 import { callRef, memberRef, START_REF } from '../causality/eventRef.ts';
 import type { ClientFact, Contradiction, VerdictListener } from './clients/findings.ts';
+import type { ClusterModel } from './clusterModel.ts';
 import type { Fact } from './facts.ts';
-import { addViolation, count, type Findings } from './findings.ts';
+import { addViolation, count } from './findings.ts';
 import { makeViolation, type Violation } from './violation.ts';
 
-export function recordVerdictsIn(findings: Findings): VerdictListener {
-  return (invariant, time, verdict) => {
+export function recordVerdictsIn(cluster: ClusterModel): VerdictListener {
+  const { findings } = cluster;
+  return (invariant, time, given) => {
+    const verdict = typeof given !== 'string' && time >= cluster.firstMixedAt ? 'undecided' : given;
     count((verdict === 'undecided' ? findings.undecided : findings.checks)[invariant], time);
     if (typeof verdict !== 'string') addViolation(findings, verdict.rule, () => violationOf(verdict));
   };

@@ -107,6 +107,8 @@ export interface ClusterModel {
   isForced: boolean;
   /** A wiped member has bootstrapped another cluster with the same ids, whose messages may reach this generation's members. */
   isMixed: boolean;
+  /** When that first happened in any generation; Infinity = never. Clients may have talked to both clusters since. */
+  firstMixedAt: SimTime;
   /** The latest wipe, and the highest term for which a wiped member has forgotten its votes and acknowledgements. */
   wipe: { readonly member: number; readonly term: number } | undefined;
   lastAction: EventRef;
@@ -135,6 +137,7 @@ export function createClusterModel(members: number, findings: Findings): Cluster
     generationStart: 1,
     isForced: false,
     isMixed: false,
+    firstMixedAt: Number.POSITIVE_INFINITY,
     lastAction: START_REF,
     wipe: undefined,
     hasContradiction: false,

@@ -1,6 +1,6 @@
 /** Checks Election Safety, one vote per term, Leader Append-Only and Leader Completeness. Raft Figure 3. */
 import { chunkAt } from '../../base/index.ts';
-import { MESSAGE_CODE, ROLE_CODE, type Row } from '../run/trace.ts';
+import { ROLE_CODE, type Row } from '../run/trace.ts';
 import { contradict } from './baselines.ts';
 import { type ClusterModel, type CommittedEntry, factAt, isSameEntry, type MemberModel, summaryOf } from './clusterModel.ts';
 import { count } from './findings.ts';
@@ -21,6 +21,7 @@ function elect(model: ClusterModel, member: MemberModel, row: Row): void {
   const { term } = row;
   const { committed, findings } = model;
   model.seen.elections++;
+  recordVote(model, member, row, member.ordinal);
   count(findings.checks.electionSafety, row.time);
   count(findings.checks.leaderCompleteness, row.time);
   const first = model.leaders.get(term);
@@ -56,12 +57,10 @@ export function requireInLeader(model: ClusterModel, member: MemberModel, index:
 }
 
 /**
- * Checks a sent message that carries a vote: a granted vote, or a candidate's request, which implies its vote for itself. A vote
- * that has not been sent does not count, because a crash before its fsync may legally erase it.
+ * Checks a vote that has had an effect: one that was granted in a message, or a new leader's vote for itself. A crash may legally
+ * erase any other, because a candidate requests votes without waiting for its fsync.
  */
-export function checkSentVote(model: ClusterModel, voter: MemberModel, row: Row): void {
-  if (row.p !== MESSAGE_CODE.voteGranted && row.p !== MESSAGE_CODE.vote) return;
-  const candidate = row.p === MESSAGE_CODE.vote ? row.a : row.b;
+export function recordVote(model: ClusterModel, voter: MemberModel, row: Row, candidate: number): void {
   const { term } = row;
   const first = voter.votes.get(term);
   if (first === undefined) voter.votes.set(term, { candidate, row });

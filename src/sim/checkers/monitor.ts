@@ -2,12 +2,11 @@
  * The incremental invariant monitor, which `sim`, the counterexample search and the historian share. It checks each event as the
  * kernel releases it, so a violation is pinned to its event and does not depend on how the run is cut into advances.
  */
-import type { EventRef } from '../causality/eventRef.ts';
-import { memberRef } from '../causality/eventRef.ts';
+import { type EventRef, memberRef } from '../causality/eventRef.ts';
 import type { InlineRun } from '../driver/inlineDriver.ts';
 import type { ReleasedOutput } from '../kernel/index.ts';
 import type { Scenario, SimTime } from '../run/scenario.ts';
-import { ROW_KIND, type Row, stopReasonOf } from '../run/trace.ts';
+import { MESSAGE_CODE, ROW_KIND, type Row, stopReasonOf } from '../run/trace.ts';
 import { type LeaderlessPeriod, recordLeadership } from './availability.ts';
 import { beginRestored } from './baselines.ts';
 import { checkClients } from './clients/checkClients.ts';
@@ -47,11 +46,12 @@ export interface Monitor {
 export function createMonitor(run: InlineRun): Monitor {
   const { scenario } = run.kernel;
   const findings = createFindings();
+  const cluster = createClusterModel(scenario.members, findings);
   const monitor: Monitor = {
     scenario,
     findings,
-    cluster: createClusterModel(scenario.members, findings),
-    clients: createClientChecker(scenario, recordVerdictsIn(findings)),
+    cluster,
+    clients: createClientChecker(scenario, recordVerdictsIn(cluster)),
     leaderless: [{ from: 0, to: Number.POSITIVE_INFINITY }],
     panics: [],
   };
@@ -75,6 +75,7 @@ export function checkReleased(monitor: Monitor, released: ReleasedOutput): void 
       if (item.type === 'end') recordOutcome(cluster, item);
   };
   for (const row of rows) {
+    if (isIrrelevant(row)) continue;
     if (next < news.length) recordOutcomesBefore(row.time);
     checkRow(cluster, row);
     observeRow(monitor, row);
@@ -82,6 +83,11 @@ export function checkReleased(monitor: Monitor, released: ReleasedOutput): void 
   recordOutcomesBefore(Number.POSITIVE_INFINITY);
   settleSuspects(cluster);
   checkClients(monitor.clients, released);
+}
+
+/** Timers and messages other than granted votes, which are all the rows of an idle cluster. */
+function isIrrelevant({ kind, p }: Row): boolean {
+  return kind === ROW_KIND.timer || (kind === ROW_KIND.send && p !== MESSAGE_CODE.voteGranted);
 }
 
 function observeRow(monitor: Monitor, row: Row): void {

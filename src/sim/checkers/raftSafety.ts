@@ -1,12 +1,12 @@
 /** Applies each trace row to the cluster model, and passes it to the checks of Raft's safety properties (Raft Figure 3). */
 import { chunkTruncate, cloneChunks, createChunks } from '../../base/index.ts';
 import { actionRef } from '../causality/eventRef.ts';
-import { isForcedBoot, isLossEffect, messageFaultEffect, ROW_KIND, type Row } from '../run/trace.ts';
+import { isForcedBoot, isLossEffect, MESSAGE_CODE, messageFaultEffect, ROW_KIND, type Row } from '../run/trace.ts';
 import { beginGeneration, forgetDisk, wipe } from './baselines.ts';
 import type { ClusterModel, MemberModel } from './clusterModel.ts';
 import { commit, commitRestored } from './commits.ts';
 import { compareRestored } from './durability.ts';
-import { changeRole, checkSentVote, settleSuspects } from './elections.ts';
+import { changeRole, recordVote, settleSuspects } from './elections.ts';
 import { append, installSnapshot, truncate } from './logs.ts';
 import { apply } from './stateMachines.ts';
 
@@ -19,7 +19,7 @@ export function checkRow(model: ClusterModel, row: Row): void {
   const member = row.a > 0 ? model.members[row.a - 1] : undefined;
   switch (row.kind) {
     case ROW_KIND.send:
-      if (member?.generation === model.generation) checkSentVote(model, member, row);
+      if (row.p === MESSAGE_CODE.voteGranted && member?.generation === model.generation) recordVote(model, member, row, row.b);
       return;
     case ROW_KIND.messageFault:
       if (isLossEffect(messageFaultEffect(row.p))) model.seen.lost++;
@@ -100,7 +100,10 @@ function boot(model: ClusterModel, member: MemberModel, row: Row): void {
   if (isJoining) forgetDisk(member);
   const isForeign = row.q === 0 && (member.isWiped ? model.isForced : member.generation === FOREIGN_GENERATION);
   member.generation = isForeign ? FOREIGN_GENERATION : row.r;
-  if (row.q === 0 && member.isWiped && member.generation !== model.generation) model.isMixed = true;
+  if (row.q === 0 && member.isWiped && member.generation !== model.generation) {
+    model.isMixed = true;
+    model.firstMixedAt = Math.min(model.firstMixedAt, row.time);
+  }
   member.isWiped = false;
   member.booting = { row, expected: member.syncedLog, syncRow: member.syncRow };
   member.log = createChunks(1);

@@ -55,18 +55,19 @@ describe('Raft safety, checked from rows', () => {
       ['oneVote'],
       [
         ...boots,
-        row(1, 'send', { a: 3, b: 1, term: 4, p: MESSAGE_CODE.vote }),
+        lead(1, 3, 4),
         row(2, 'stop', { a: 3 }),
         row(3, 'boot', { a: 3 }),
         row(4, 'send', { a: 3, b: 2, term: 4, p: MESSAGE_CODE.voteGranted }),
       ],
     ],
     [
-      'a vote that a crash erased before it was sent',
+      'a candidate’s own vote that a crash erased before its fsync',
       [],
       [
         ...boots,
         row(1, 'role', { a: 3, term: 4, q: 3 }),
+        row(1, 'send', { a: 3, b: 1, term: 4, p: MESSAGE_CODE.vote }),
         row(2, 'stop', { a: 3 }),
         row(3, 'boot', { a: 3 }),
         row(4, 'role', { a: 3, term: 4, q: 2 }),

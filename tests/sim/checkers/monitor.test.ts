@@ -172,6 +172,17 @@ describe('a new baseline', () => {
     expect([...monitor.cluster.acknowledged.values()].at(-1)).toMatchObject({ call: 2 });
   });
 
+  test('a second bootstrap next to a forced cluster violates nothing', () => {
+    const script: Script = [
+      [2, write(3, 'x', '1')],
+      [3, ...[1, 2, 3].map(crash), force, wipe(1), wipe(2), isolate(3), restart(1), restart(2)],
+      [6, write(3, 'x', '2')],
+      [6.5, write(1, 'x', '3')],
+    ];
+    const { violations, monitor } = play(scenarioWith(), script, 7);
+    expect([violations, monitor.cluster.isMixed]).toEqual([[], true]);
+  });
+
   test('does not hide a later violation', () => {
     const script: Script = [...start, [3.2, crash(1), crash(2), crash(3), force], [6, write(3, 'y', '2')], [6.5, crash(3), restart(3)]];
     const { violations } = play(scenarioWith(['applied-index-without-data']), script, 8);
