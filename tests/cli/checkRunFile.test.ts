@@ -13,7 +13,8 @@ import { crash, journalOf, POWER_CUT, type Script, scenarioWith } from '../sim/c
 const folder = mkdtempSync(join(tmpdir(), 'run-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const check = (path: string, ...options: string[]) => checkRunFile(path, parseCommandLine(['--run', path, ...options], SIM_OPTIONS));
+const check = (path: string, ...options: string[]) =>
+  checkRunFile(path, parseCommandLine(['--run', path, ...options], SIM_OPTIONS));
 
 function save(content: string | Buffer): string {
   const path = join(folder, 'run.json');
@@ -29,7 +30,10 @@ function fileOf(unsafe: readonly UnsafeSwitch[], script: Script, seconds: number
 test('names what a run violates, also if PowerShell saved it', () => {
   const file = fileOf(['no-fsync'], POWER_CUT, 6);
   const result = check(save(file));
-  expect(result).toMatchObject({ exitCode: 1, output: expect.stringMatching(/\(lostWrite\).*violated: durability, leaderCompleteness/s) });
+  expect(result).toMatchObject({
+    exitCode: 1,
+    output: expect.stringMatching(/\(lostWrite\).*violated: durability, leaderCompleteness/s),
+  });
   expect(check(save(Buffer.from(`\ufeff${file.replaceAll('\n', '\r\n')}`, 'utf16le')))).toEqual(result);
   expect(JSON.parse(check(save(file), '--json').output)).toMatchObject({ ok: false, unsafe: ['no-fsync'] });
   expect(check(save(fileOf([], POWER_CUT, 6))).exitCode).toBe(0);
@@ -41,11 +45,17 @@ test('plays on after an action at the very end', () => {
 
 test('reports a loss without failing', () => {
   const script: Script = [...POWER_CUT.slice(0, 1), [3.2, crash(3), { type: 'forceNewCluster', member: 3 }]];
-  expect(check(save(fileOf([], script, 4)))).toMatchObject({ exitCode: 0, output: expect.stringContaining('acknowledged writes 1') });
+  expect(check(save(fileOf([], script, 4)))).toMatchObject({
+    exitCode: 0,
+    output: expect.stringContaining('acknowledged writes 1'),
+  });
 });
 
 const RELEASED = ['tests/released/recorded', 'tests/recorded/runs'].flatMap((root) =>
-  readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.etcdscope.json')).map((name) => join(root, name)));
+  readdirSync(root, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.etcdscope.json'))
+    .map((name) => join(root, name)),
+);
 
 test.each(RELEASED)('%s violates nothing', (path) => {
   expect(check(path)).toMatchObject({ exitCode: 0, output: expect.stringContaining('all invariants hold') });

@@ -25,7 +25,20 @@ import {
   type UnsafeSwitch,
 } from '../../../src/sim/index.ts';
 import { get, put } from '../support.ts';
-import { crash, isolate, journalOf, POWER_CUT, play, rejoin, restart, type Script, scenarioWith, send, wipe, write } from './monitoredRun.ts';
+import {
+  crash,
+  isolate,
+  journalOf,
+  POWER_CUT,
+  play,
+  rejoin,
+  restart,
+  type Script,
+  scenarioWith,
+  send,
+  wipe,
+  write,
+} from './monitoredRun.ts';
 
 const x = (value: string) => ({ kind: 'put', key: 'x', value });
 
@@ -47,7 +60,15 @@ const RESTART: Script = [
 ];
 
 describe.each<[CheckedInvariant, UnsafeSwitch, Script, object[], Partial<Scenario>?]>([
-  ['electionSafety', 'count-only-own-vote', TWO_CANDIDATES, [{ type: 'elected', term: 1 }, { type: 'elected', term: 1 }]],
+  [
+    'electionSafety',
+    'count-only-own-vote',
+    TWO_CANDIDATES,
+    [
+      { type: 'elected', term: 1 },
+      { type: 'elected', term: 1 },
+    ],
+  ],
   [
     'logMatching',
     'count-only-own-vote',
@@ -75,9 +96,25 @@ describe.each<[CheckedInvariant, UnsafeSwitch, Script, object[], Partial<Scenari
       { type: 'committed', entry: { index: 2, term: 2, kind: 'noop' } },
     ],
   ],
-  ['durability', 'no-fsync', POWER_CUT, [{ type: 'synced', member: 2, index: 2 }, { type: 'restartedWithout', member: 2, index: 2 }]],
+  [
+    'durability',
+    'no-fsync',
+    POWER_CUT,
+    [
+      { type: 'synced', member: 2, index: 2 },
+      { type: 'restartedWithout', member: 2, index: 2 },
+    ],
+  ],
   ['lostWrite', 'no-fsync', POWER_CUT, [{ type: 'acknowledged', call: 1, client: 1, entry: x('1') }, { type: 'committed' }]],
-  ['lostWrite', 'answer-before-commit', ISOLATED_LEADER, [{ type: 'acknowledged', call: 1 }, { type: 'committed', member: 2 }]],
+  [
+    'lostWrite',
+    'answer-before-commit',
+    ISOLATED_LEADER,
+    [
+      { type: 'acknowledged', call: 1 },
+      { type: 'committed', member: 2 },
+    ],
+  ],
   ['quorumCommit', 'half-is-quorum', [], [{ type: 'copies', holders: [1], voters: 2 }, { type: 'committed' }], { members: 2 }],
   [
     'replicaAgreement',
@@ -126,7 +163,10 @@ test('a store that lacks a lease differs, although its keys do not', () => {
   run.hosts.get(2)?.member.leases.byId.clear();
   actInline(run, { ...write(1, 'x', '1'), call: 2 } as Action);
   checkReleased(monitor, advanceInline(run, 4 * SECOND));
-  expect(monitor.findings.violations[0]?.facts).toMatchObject([{ store: { leaseCount: 1 } }, { member: 2, store: { leaseCount: 0 } }]);
+  expect(monitor.findings.violations[0]?.facts).toMatchObject([
+    { store: { leaseCount: 1 } },
+    { member: 2, store: { leaseCount: 0 } },
+  ]);
 });
 
 test('after a violation the checks go on, and report a member only once', () => {
@@ -143,7 +183,9 @@ test('a panic has its message, and is no bug in an unsafe run', () => {
     [2.2, rejoin(3)],
   ];
   const { report } = play(scenarioWith(['raw-heartbeat-commit']), script, 3);
-  expect(report.panics).toMatchObject([{ member: 3, isBug: false, message: expect.stringContaining('tocommit(2) is out of range') }]);
+  expect(report.panics).toMatchObject([
+    { member: 3, isBug: false, message: expect.stringContaining('tocommit(2) is out of range') },
+  ]);
 });
 
 describe('a new baseline', () => {
@@ -153,13 +195,21 @@ describe('a new baseline', () => {
   const force: Action = { type: 'forceNewCluster', member: 3 };
 
   test.each<[string, Script, object[]]>([
-    ['a wipe that loses nothing', [[3.2, crash(2), wipe(2), rejoin(3)]], [{ cause: 'wipe', member: 2, loss: undefined, event: { id: 'action:3' } }]],
+    [
+      'a wipe that loses nothing',
+      [[3.2, crash(2), wipe(2), rejoin(3)]],
+      [{ cause: 'wipe', member: 2, loss: undefined, event: { id: 'action:3' } }],
+    ],
     [
       'a wipe that loses a write',
       [[3.2, crash(1), crash(2), wipe(2), restart(2), rejoin(3)]],
       [{ loss: undefined }, { cause: 'wipe', member: 2, loss: lostWrite }],
     ],
-    ['a cluster forced from a stale member', [[3.2, crash(1), crash(2), crash(3), force]], [{ cause: 'forceNewCluster', member: 3, loss: lostWrite }]],
+    [
+      'a cluster forced from a stale member',
+      [[3.2, crash(1), crash(2), crash(3), force]],
+      [{ cause: 'forceNewCluster', member: 3, loss: lostWrite }],
+    ],
     [
       'a wipe of all members',
       [[3.2, rejoin(3), ...[1, 2, 3].map(crash), ...[1, 2, 3].map(wipe), restart(1), ...[2, 3].map(join)]],
@@ -184,7 +234,12 @@ describe('a new baseline', () => {
   });
 
   test('does not hide a later violation', () => {
-    const script: Script = [...start, [3.2, crash(1), crash(2), crash(3), force], [6, write(3, 'y', '2')], [6.5, crash(3), restart(3)]];
+    const script: Script = [
+      ...start,
+      [3.2, crash(1), crash(2), crash(3), force],
+      [6, write(3, 'y', '2')],
+      [6.5, crash(3), restart(3)],
+    ];
     const { violations } = play(scenarioWith(['applied-index-without-data']), script, 8);
     expect(violations[0]).toMatchObject({ rule: 'replicaAgreement', time: 6.5 * SECOND });
   });

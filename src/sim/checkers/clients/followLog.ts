@@ -97,7 +97,9 @@ function onAppend(checker: ClientChecker, process: Process, { time, term, index,
   if (terms.at(-1)?.term !== term) terms.push({ index, term });
   if (!process.isLeader || checker.model.leases.size === 0) return;
   for (let i = index; i < index + count; i++) {
-    const proposal = checker.proposals.get(i)?.findLast(({ record }) => record.term === term && (record.generation ?? 0) <= checker.generation);
+    const proposal = checker.proposals
+      .get(i)
+      ?.findLast(({ record }) => record.term === term && (record.generation ?? 0) <= checker.generation);
     if (proposal !== undefined && isRevocation(proposal.record)) proposal.appended ??= { at: time, applied: process.applied };
   }
 }
