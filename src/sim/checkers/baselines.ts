@@ -83,7 +83,8 @@ export function beginGeneration(model: ClusterModel, member: MemberModel, row: R
   model.generation = row.r;
   model.generationStart = row.index + 1;
   model.isForced = !member.isWiped;
-  model.isMixed = false;
+  // The boots of one instant are in the order of the members, so another member may have entered this generation unchecked.
+  model.isMixed = model.members.some((other) => other !== member && other.generation === row.r);
   model.wipe = undefined;
   for (const map of [model.leaders, model.proposals, model.earlyAcknowledgements]) map.clear();
   for (const other of model.members) {
