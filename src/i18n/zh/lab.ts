@@ -43,8 +43,8 @@ export const lab: typeof english = {
     },
     'half-is-quorum': {
       title: '一半节点就算多数派',
-      rule: '多数派必须超过投票成员的一半。',
-      purpose: '两个“一半”没有交集，可以各自选出 Leader、各自提交。只在投票成员为偶数时有区别。',
+      rule: '多数派必须超过投票节点的一半。',
+      purpose: '两个“一半”没有交集，可以各自选出 Leader、各自提交。只在投票节点为偶数时有区别。',
     },
     'local-read': {
       title: 'Leader 直接读本地数据',
@@ -63,7 +63,7 @@ export const lab: typeof english = {
     },
     'no-joint-consensus': {
       title: '不经联合共识就替换成员',
-      rule: '一次变更多个投票成员，必须经过联合配置（Raft §6）。',
+      rule: '一次变更多个投票节点，必须经过联合配置（Raft §6）。',
       purpose: '各节点切换配置的时刻不同，新旧两个多数派可能没有交集。',
     },
     'skip-prev-log-check': {
