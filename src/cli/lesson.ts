@@ -1,6 +1,7 @@
 /** `npm run lesson -- FILE`: compiles YAML lessons into run files that the page opens. */
 import { writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { runWithChallenge } from '../lessons/index.ts';
 import { writeRunFile } from '../runs/index.ts';
 import { UNSAFE_SWITCHES } from '../sim/index.ts';
 import { compile } from './lesson/compile.ts';
@@ -23,7 +24,7 @@ const HELP = `usage: ${invocationOf('lesson')} [--help] FILE…
        ${invocationOf('lesson')} --ours
 
 Checks and plays each lesson (docs/lessons.md), prints what happened at each step, and writes NAME.etcdscope.json next to the
-file, one for each scene. The page opens these files.
+file, one for each scene, and NAME-challenge.etcdscope.json for a challenge. The page opens these files.
 
   --ours    compile the built-in lessons in src/lessons/sources
   --help    print this help
@@ -50,12 +51,14 @@ process.exitCode = runCommand({ name: 'lesson', help: HELP, known }, process.arg
 async function compileFiles(files: readonly string[]): Promise<boolean> {
   let hasFailure = false;
   for (const file of files) {
-    const { scenes, report } = await compile(readSource(readTextFile(file), file));
+    const { scenes, challenge, report } = await compile(readSource(readTextFile(file), file));
     process.stdout.write(formatReport(file, report));
     hasFailure ||= report.some(({ isFailure }) => isFailure);
     const stem = join(dirname(file), basename(file).replace(/\.ya?ml$/, ''));
-    for (const [i, run] of scenes.entries()) {
-      const path = `${stem}${scenes.length === 1 ? '' : `-${i + 1}`}.etcdscope.json`;
+    const runs = new Map(scenes.map((run, i) => [scenes.length === 1 ? '' : `-${i + 1}`, run]));
+    if (challenge !== undefined) runs.set('-challenge', runWithChallenge(challenge));
+    for (const [suffix, run] of runs) {
+      const path = `${stem}${suffix}.etcdscope.json`;
       writeOutput(path, Buffer.from(writeRunFile(run), 'latin1'));
       console.log(`written: ${path}`);
     }

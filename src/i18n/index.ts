@@ -6,6 +6,7 @@ export type Language = 'en' | 'zh';
 export { describeHelp } from './describeHelp.ts';
 export { annotationMessages } from './en/annotations.ts';
 export { branchMessages } from './en/branches.ts';
+export { challengeMessages } from './en/challenge.ts';
 export { chaosMessages } from './en/chaos.ts';
 export { classroomMessages } from './en/classroom.ts';
 export { clientHistoryMessages } from './en/clientHistory.ts';

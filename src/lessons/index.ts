@@ -4,12 +4,16 @@ import type { UnsafeSwitch } from '../sim/index.ts';
 import heads from './compiled/heads.json';
 import type { LabRun, Lesson, LessonHead, SceneHead } from './types.ts';
 
+export { challengeOf, runWithChallenge } from './challenges/challenge.ts';
+export { Judge } from './challenges/judge.ts';
+export { judgeChallenge } from './challenges/judgeChallenge.ts';
+export { isPassed, type Outcome, type Verdict } from './challenges/verdict.ts';
 export { CLUSTER_FUNCTIONS, factsOf, type RunMoment } from './conditions/clusterFunctions.ts';
 export { describeActual, type Expression, holds, type Value, type Vocabulary } from './conditions/evaluate.ts';
-export { isReached } from './conditions/goal.ts';
+export { compileGoal } from './conditions/goal.ts';
 export { compileCondition, describeUnknown, type Scope, type Signature } from './conditions/typeCheck.ts';
 export type { CompiledLesson } from './load.ts';
-export type { BilingualText, Challenge, Lesson, LessonHead, Miss, SceneHead } from './types.ts';
+export type { BilingualText, Challenge, Lesson, LessonHead, SceneHead } from './types.ts';
 
 /** The lessons of the 45-minute class in order, then Figure 8. */
 export const LESSONS: readonly LessonHead[] = heads.lessons;

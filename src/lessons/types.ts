@@ -1,10 +1,8 @@
-/** Types of lessons, challenges and scenes. Their texts are in English and Chinese. */
-import type { SavedRun } from '../runs/index.ts';
+/** Types of lessons and scenes. Their texts are in English and Chinese. */
+import type { BilingualText, SavedRun } from '../runs/index.ts';
+import type { Challenge } from './challenges/challenge.ts';
 
-export interface BilingualText {
-  readonly en: string;
-  readonly zh: string;
-}
+export type { BilingualText, Challenge };
 
 /** A lesson's menu entry. */
 export interface LessonHead {
@@ -21,24 +19,6 @@ export interface Lesson extends LessonHead {
   /** Played in order. Each is a separate run with marks, played from its `place` to its `end`. */
   readonly scenes: readonly SavedRun[];
   readonly challenge: Challenge;
-}
-
-/** A task that the user solves on their own after a lesson. */
-export interface Challenge {
-  readonly text: BilingualText;
-  /** Shown when the goal is reached. */
-  readonly why?: BilingualText;
-  /** The starting state, with all controls enabled. */
-  readonly run: SavedRun;
-  /** A condition for `isReached`. Omitted for a question that is only to be thought about. */
-  readonly goal?: string;
-  /** Feedback for failed attempts: the first entry whose condition holds is shown. */
-  readonly missed?: readonly Miss[];
-}
-
-export interface Miss {
-  readonly when: string;
-  readonly text: BilingualText;
 }
 
 /** The prepared run that shows what an unsafe switch breaks. */

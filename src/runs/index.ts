@@ -5,8 +5,10 @@ export { FAULT_NOTES, formatFaultHelp, nextFaultWords, readFaultCommand } from '
 export { type FaultContext, parseDuration } from './faults/row/operands.ts';
 export { FAULTS, refusalOf } from './faults/table.ts';
 export { FAULT_HELP, FAULT_WORDS, type FaultLine, faultsOfLine, parseFaultLine } from './faults/text.ts';
+export { commonPrefixLength } from './format/journal.ts';
 export { readRun, writeRun } from './format/run.ts';
 export { runSchema } from './jsonSchema.ts';
+export * from './model/challenge.ts';
 export type * from './model/errors.ts';
 export * from './model/limits.ts';
 export * from './model/savedRun.ts';

@@ -50,7 +50,15 @@ export { explain } from './explainHeadline.ts';
 export { endingOf } from './fold/faults/messages.ts';
 export { activeFaultsOf, describeAction, describeFault, undoFault } from './fold/faults/table.ts';
 export { STOP_WORKLOAD } from './fold/faults/workload.ts';
-export { createRecording, type Increment, type Recording, record, recordedRow, rowsUpTo } from './fold/traceRecording.ts';
+export {
+  createRecording,
+  type Increment,
+  type Recording,
+  record,
+  recordedRow,
+  recordedTime,
+  rowsUpTo,
+} from './fold/traceRecording.ts';
 export { formatCallFrame } from './formatCall.ts';
 export { type Alarm, alarmAt, nextSpaceRecoveryStep, type SpaceRecoveryStep } from './frame/alarms.ts';
 export { betterEndpoint, type RequestNeed, reconfigAllowedAt } from './frame/chooseEndpoint.ts';

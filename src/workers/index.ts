@@ -2,16 +2,19 @@
 export type { RestoreOptions } from '../engine/server/index.ts';
 export { readRestoreOptions } from '../engine/server/index.ts';
 export type {
+  ActionKind,
   ConsoleLine as KeptLine,
   ConsoleTab as KeptTab,
   FaultContext,
   Mark,
   MarkText,
   ReadRun,
+  RunChallenge,
   RunReadError,
   SavedRun,
 } from '../runs/index.ts';
 export {
+  ACTION_KINDS,
   applySettings,
   CUSTOM_NETWORK,
   changedSettings,

@@ -79,11 +79,11 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
   // The challenge, on a cluster of its own.
   await page.getByRole('button', { name: 'Try it' }).click();
   await expect(page.getByRole('region', { name: 'Lesson 3: The leader crashes' })).toHaveAttribute('data-where', 'challenge');
-  // A failed attempt gets a hint, and can be restarted.
+  // An action that is not allowed ends the attempt, which can be restarted.
   await actionButton(page, 'stopLeader').click();
-  await advanceUntilShown(page, 'A leader can transfer leadership without any fault');
+  await advanceUntilShown(page, 'This challenge does not allow crashes.');
   await page.getByRole('button', { name: 'Try again' }).click();
-  await expect(page.getByText('A leader can transfer leadership without any fault')).toHaveCount(0);
+  await expect(page.getByText('This challenge does not allow crashes.')).toHaveCount(0);
   await page.locator('[data-stage-member="3"]').click();
   await page.getByRole('menuitem', { name: /Transfer leadership here/ }).click();
   await advanceUntilShown(page, 'Challenge solved.');

@@ -67,9 +67,8 @@ describe.each(LESSON_IDS)('%s', (id) => {
   it('meets its expectations', async () => {
     const { source, compiled } = await lessonOf(id);
     expect(failuresOf(compiled.report)).toEqual([]);
-    // Every goal has a solution, a temptation and feedback.
-    const { goal, solution = [], temptation = [], missed = [] } = source.challenge ?? {};
-    expect([solution, temptation, missed].map((steps) => steps.length > 0)).toEqual(Array(3).fill(goal !== undefined));
+    const { solution = [], temptation = [], hints = [] } = source.challenge ?? {};
+    expect([solution, temptation, hints].map((list) => list.length > 0)).toEqual([true, true, true]);
     await expectTolerant(source.scenes);
   });
   it('plays to its digests, also after a step back', async () => {

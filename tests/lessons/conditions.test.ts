@@ -1,7 +1,7 @@
 /** Parsing, type checking and evaluation of lesson conditions, on a hand-built frame. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { CLUSTER_FUNCTIONS, compileCondition, describeActual, factsOf, holds, isReached } from '../../src/lessons/index.ts';
+import { CLUSTER_FUNCTIONS, compileCondition, compileGoal, describeActual, factsOf, holds } from '../../src/lessons/index.ts';
 import { frameOf, memberOf } from '../view/buildFrame.ts';
 
 const members = [memberOf(1, '1 1 2', 2, { role: 'leader' }), memberOf(2, '1 1', 1), memberOf(3, '1', 1, { health: 'stopped' })];
@@ -127,8 +127,8 @@ it.each([
 });
 
 it('evaluates a goal for the page', () => {
-  expect([isReached('leader() == n1', seen), isReached('leader() == n2', seen)]).toEqual([true, false]);
-  expect(isReached('commit(n3) == 0', seen)).toBe(false);
+  const goals = ['leader() == n1', 'leader() == n9', 'commit(n3) == 0'].map((text) => compileGoal(text));
+  expect(goals.map((goal) => goal.ok && holds(goal.value, factsOf(seen)))).toEqual([true, false, false]);
 });
 
 it('fuzz: any text is rejected at a position inside it, or evaluates without an exception', { tags: 'long' }, () => {

@@ -34,7 +34,8 @@ describe.each(LESSONS)('$id', ({ id, title, minutes }) => {
   it('has every text in both languages, and has a question', async () => {
     const lesson = await loadLesson(id);
     expect(lesson).toMatchObject({ id, title, minutes });
-    for (const text of [title, lesson.challenge.text, ...(lesson.look === undefined ? [] : [lesson.look])]) expectBoth(text);
+    const { text, why, hints, missed } = lesson.challenge;
+    for (const each of [title, lesson.look, text, why, ...hints, ...missed.map((miss) => miss.text)]) if (each) expectBoth(each);
     const marks = lesson.scenes.flatMap((scene) => scene.marks);
     for (const mark of marks) expectMark(mark);
     expect(marks.some(({ type }) => type === 'question')).toBe(true);

@@ -1,7 +1,7 @@
 /** Compiles a lesson into runs: plays each scene, places its marks in time, checks its expectations and reports each step. */
 import { assert, unreachable } from '../../base/index.ts';
 import { ENGLISH } from '../../i18n/index.ts';
-import type { BilingualText, Challenge } from '../../lessons/index.ts';
+import { type BilingualText, type Challenge, isPassed, judgeChallenge, type Verdict } from '../../lessons/index.ts';
 import { hashResponses, type Mark, type ResponseHashes, resultDigest, type SavedRun } from '../../runs/index.ts';
 import { advanceInline, createInlineRun, MILLISECOND, SECOND, type SimTime, traceDigest } from '../../sim/index.ts';
 import { explain } from '../../view/index.ts';
@@ -13,6 +13,7 @@ import { ScenePlayer } from './scenePlayer.ts';
 
 export interface Compiled {
   readonly scenes: readonly SavedRun[];
+  /** Undefined if there is none, or it has no goal. */
   readonly challenge: Challenge | undefined;
   readonly report: readonly ReportEntry[];
 }
@@ -26,41 +27,61 @@ export async function compile({ title, scenes, challenge }: LessonSource): Promi
     runs.push(toRun(player, title, opensAt, marks));
     await player.drainCommands();
   }
-  return { scenes: runs, challenge: challenge && (await compileChallenge(title, challenge, report)), report };
+  const compiled = challenge && (await compileChallenge(title, challenge, report));
+  return { scenes: runs, challenge: challenge?.goal && compiled, report };
 }
 
-/** The challenge opens where its steps end. Its solution and its temptation are played against the goal. */
+/** The challenge opens where its steps end. Its solution and its temptation are played, and judged as a user's attempt is. */
 export async function compileChallenge(title: BilingualText, source: ChallengeSource, report: ReportEntry[]): Promise<Challenge> {
-  const { text, why, opening, goal, solution, temptation, missed } = source;
+  const { text, why, opening, goal, always, impossibleAfter, allowed, limit, hints, solution, temptation, missed } = source;
   const { player } = await playScene(opening, report);
   const { at } = player;
-  const run = toRun(player, title, at + 1, []);
-  const isReachedAtStart = goal !== undefined && player.holds(goal);
-  await player.drainCommands();
-  if (goal === undefined) return { text, run };
-  const fail = (reason: string) =>
-    report.push({ line: goal.node.line, at, text: `${reason}: ${goal.text}`, notes: [], isFailure: true });
-  const reaches = async (steps: readonly Step[], condition: Condition): Promise<boolean> => {
-    const attempt = (await playScene(opening, [])).player;
-    attempt.watchFor(condition);
-    await playSteps(attempt, steps, report);
-    const { isReached } = attempt;
-    await attempt.drainCommands();
-    return isReached;
-  };
-  if (isReachedAtStart) fail('the goal is reached at the start');
-  if (solution.length > 0 && !(await reaches(solution, goal))) fail('the solution does not reach the goal');
-  if (temptation.length > 0 && (await reaches(temptation, goal))) fail('the temptation reaches the goal');
-  let hasFeedback = missed.length === 0;
-  for (const { when } of missed) hasFeedback ||= await reaches(temptation, when);
-  if (!hasFeedback) fail('no entry of missed applies to the temptation');
-  return {
+  const challenge: Challenge = {
     text,
     ...(why && { why }),
-    run,
-    goal: goal.text,
-    ...(missed.length > 0 && { missed: missed.map((miss) => ({ when: miss.when.text, text: miss.text })) }),
+    run: toRun(player, title, at + 1, []),
+    goal: goal?.text ?? 'false',
+    ...(always && { always: always.text }),
+    ...(impossibleAfter && { impossibleAfter: impossibleAfter.text }),
+    allowed,
+    limit,
+    hints,
+    missed: missed.map((miss) => ({ when: miss.when.text, text: miss.text })),
   };
+  const fail = (condition: Condition, reason: string) =>
+    report.push({ line: condition.node.line, at, text: `${reason}: ${condition.text}`, notes: [], isFailure: true });
+  if (goal && player.holds(goal)) fail(goal, 'the goal is reached at the start');
+  if (impossibleAfter && player.holds(impossibleAfter)) fail(impossibleAfter, 'impossibleAfter holds at the start');
+  if (always && !player.holds(always)) fail(always, 'always does not hold at the start');
+  await player.drainCommands();
+  if (goal === undefined) return challenge;
+
+  const attempt = async (steps: readonly Step[]): Promise<Verdict> => {
+    const user = (await playScene(opening, [])).player;
+    user.abandonCommands();
+    await playSteps(user, steps, report);
+    const verdict = judgeChallenge(challenge, [...user.run.kernel.journal], user.at + 1);
+    await user.drainCommands();
+    return verdict;
+  };
+  if (solution.length > 0) {
+    const verdict = await attempt(solution);
+    if (impossibleAfter && verdict.outcome === 'solved') fail(goal, 'the solution reaches a goal that is said to be impossible');
+    else if (!isPassed(verdict)) fail(impossibleAfter ?? goal, `the solution does not reach the goal${describeFailure(verdict)}`);
+  }
+  if (temptation.length > 0) {
+    const verdict = await attempt(temptation);
+    const hasFeedback = verdict.miss !== undefined || verdict.outcome === 'forbidden' || verdict.outcome === 'violated';
+    if (isPassed(verdict)) fail(goal, 'the temptation reaches the goal');
+    else if (missed.length > 0 && !hasFeedback)
+      fail(goal, `no entry of missed applies to the temptation${describeFailure(verdict)}`);
+  }
+  return challenge;
+}
+
+/** Empty for an attempt that has only run out of steps. */
+function describeFailure({ outcome, at, kind }: Verdict): string {
+  return outcome === 'unfinished' ? '' : ` (${kind === undefined ? outcome : `${kind} is not allowed`}, at ${at / SECOND} s)`;
 }
 
 /**

@@ -1,7 +1,16 @@
 /** Reads a lesson file (docs/lessons.md) and validates all of it before anything plays. */
-import { type BilingualText, CLUSTER_FUNCTIONS } from '../../lessons/index.ts';
-import type { JsonObject } from '../../runs/index.ts';
-import type { Scenario } from '../../sim/index.ts';
+import { type BilingualText, CLUSTER_FUNCTIONS, describeUnknown } from '../../lessons/index.ts';
+import {
+  ACTION_KINDS,
+  type ActionKind,
+  DEFAULT_CHALLENGE_LIMIT,
+  type JsonObject,
+  MAX_CHALLENGE_LIMIT,
+  MAX_HINTS,
+} from '../../runs/index.ts';
+import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../../sim/index.ts';
+import { describeFullWidth } from '../shared/fullWidthPunctuation.ts';
+import { readDuration } from './parseDoLines.ts';
 import {
   type Condition,
   checkMember,
@@ -38,16 +47,23 @@ export interface ChallengeSource {
   readonly why: BilingualText | undefined;
   readonly opening: SceneSource;
   readonly goal: Condition | undefined;
-  /** Steps that must reach the goal. */
+  readonly always: Condition | undefined;
+  readonly impossibleAfter: Condition | undefined;
+  readonly allowed: readonly ActionKind[];
+  readonly limit: SimTime;
+  readonly hints: readonly BilingualText[];
+  /** Steps that must pass. */
   readonly solution: readonly Step[];
-  /** Plausible steps that must not reach it. */
+  /** Plausible steps that must not pass. */
   readonly temptation: readonly Step[];
   /** Feedback for attempts that miss the goal. */
   readonly missed: readonly { readonly when: Condition; readonly text: BilingualText }[];
 }
 
 const LESSON_KEYS = ['title', 'minutes', 'look', 'scenario', 'steps', 'challenge'] as const;
-const CHALLENGE_KEYS = ['text', 'why', 'scenario', 'steps', 'goal', 'solution', 'temptation', 'missed'] as const;
+/** The keys that have an effect only with a goal. */
+const GOAL_KEYS = ['why', 'always', 'impossibleAfter', 'allowed', 'limit', 'hints', 'solution', 'temptation', 'missed'] as const;
+const CHALLENGE_KEYS = ['text', 'scenario', 'steps', 'goal', ...GOAL_KEYS] as const;
 const ALL_KEYS = [...LESSON_KEYS, ...CHALLENGE_KEYS, ...STEP_KEYS, 'when', 'isRight', 'en', 'zh'];
 
 /** Without jitter and with an empty initial log, an author can predict times and indexes. */
@@ -111,8 +127,10 @@ function readChallenge(
   base: JsonObject,
   allMembers: Set<number>,
 ): ChallengeSource {
-  const { text, why, goal, missed } = fields;
-  if (goal === undefined) (why ?? fields.solution ?? fields.temptation ?? missed)?.refuse('has no effect without a goal');
+  const { text, why, goal, always, impossibleAfter, allowed, limit, hints, missed } = fields;
+  if (goal === undefined) for (const key of GOAL_KEYS) fields[key]?.refuse('has no effect without a goal');
+  if (why === undefined) impossibleAfter?.refuse('needs why, to explain that the goal cannot be reached');
+  for (const list of [hints, missed]) list?.oneOrMore()[MAX_HINTS]?.refuse(`at most ${MAX_HINTS} entries are possible`);
   const { scenario } = readRunPart(node, { scenario: mergeScenario(base, fields.scenario) }, 1);
   const openingReader = new StepReader(scenario.members);
   const members = new Set<number>();
@@ -137,6 +155,11 @@ function readChallenge(
     why: why && readBoth(why),
     opening: { node, scenario, steps },
     goal: goal && readCondition(goal, scope),
+    always: always && readCondition(always, scope),
+    impossibleAfter: impossibleAfter && readCondition(impossibleAfter, scope),
+    allowed: allowed === undefined ? ACTION_KINDS : readAllowed(allowed),
+    limit: limit === undefined ? DEFAULT_CHALLENGE_LIMIT : readLimit(limit),
+    hints: (hints?.items() ?? []).map(readBoth),
     solution,
     temptation,
     missed: (missed?.items() ?? []).map((item) => {
@@ -147,6 +170,25 @@ function readChallenge(
       };
     }),
   };
+}
+
+/** In the order of `ACTION_KINDS`. */
+function readAllowed(list: YamlNode): readonly ActionKind[] {
+  const known: readonly string[] = ACTION_KINDS;
+  const names = list.items().map((item) => {
+    const name = item.text();
+    return known.includes(name) ? name : item.refuse(describeFullWidth(name) ?? describeUnknown('kind of action', name, known));
+  });
+  return ACTION_KINDS.filter((kind) => names.includes(kind));
+}
+
+/** Also in minutes: `2m`. */
+function readLimit(node: YamlNode): SimTime {
+  const [, minutes] = /^(\d+) ?m(?:in)?$/.exec(node.text()) ?? [];
+  const limit = minutes === undefined ? readDuration(node) : Number(minutes) * 60 * SECOND;
+  return limit >= MILLISECOND && limit <= MAX_CHALLENGE_LIMIT
+    ? limit
+    : node.refuse(`must be from 1ms to ${MAX_CHALLENGE_LIMIT / SECOND}s`);
 }
 
 function mergeScenario(base: JsonObject, overrides: YamlNode | undefined): JsonObject {

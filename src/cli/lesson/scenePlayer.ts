@@ -6,6 +6,7 @@ import { formatHex, ZERO_ID } from '../../base/index.ts';
 import { describeApiError, memberAt } from '../../console/index.ts';
 import { describeActual, factsOf, holds, type RunMoment, type Vocabulary } from '../../lessons/index.ts';
 import {
+  type Action,
   actInline,
   addressOf,
   advanceInline,
@@ -46,10 +47,9 @@ export class ScenePlayer {
   readonly #callers: Callers;
   readonly #projector: FrameBuilder;
   readonly #monitor: Monitor;
-  #goal: Condition | undefined;
+  /** The clients up to this number send nothing more. */
+  #abandoned = 0;
   at: SimTime = 0;
-  /** Whether the watched goal has held at any moment. */
-  isReached = false;
 
   /** Returns a player whose members have booted. */
   static async start(scenario: Scenario): Promise<ScenePlayer> {
@@ -65,7 +65,7 @@ export class ScenePlayer {
     this.#callers = createCallers({
       live: () => this.run.kernel.now,
       act: (action) => {
-        actInline(this.run, action);
+        if (!this.#isAbandoned(action)) actInline(this.run, action);
         return true;
       },
       ordinalOf: (endpoint) => memberAt(endpoint, NAMES),
@@ -84,9 +84,9 @@ export class ScenePlayer {
     this.at = at;
   }
 
-  /** Evaluates a challenge's goal after every event from now on. */
-  watchFor(goal: Condition): void {
-    this.#goal = goal;
+  /** The commands that are running send nothing from now on, as on a page that opens the run here. */
+  abandonCommands(): void {
+    while (this.commands.hasClient(this.#abandoned + 1)) this.#abandoned++;
   }
 
   /** @returns whether the condition became true in time */
@@ -164,6 +164,12 @@ export class ScenePlayer {
     });
   }
 
+  #isAbandoned(action: Action): boolean {
+    if (action.type !== 'cancel') return action.type === 'call' && action.client <= this.#abandoned;
+    const begin = this.run.kernel.journal.find((entry) => entry.action.type === 'call' && entry.action.call === action.call);
+    return begin === undefined || this.#isAbandoned(begin.action);
+  }
+
   #isMember(ordinal: number): boolean {
     return [...this.run.kernel.places.values()].includes(ordinal);
   }
@@ -183,12 +189,9 @@ export class ScenePlayer {
     const { kernel } = this.run;
     const next = Math.min(until, Math.max(kernel.now, this.#callers.nextWake(Number.NEGATIVE_INFINITY)));
     // Stopping at each trace row lets a waiting command continue in the microsecond after its response.
-    const isWatched = this.#goal !== undefined || this.#callers.isWaiting();
-    const released = advanceInline(this.run, next, isWatched ? 'row' : stop);
+    const released = advanceInline(this.run, next, this.#callers.isWaiting() ? 'row' : stop);
     record(this.#projector.recording, { ...released, rows: packRows(released.rows) }, kernel.now);
     checkReleased(this.#monitor, released);
-    if (this.#goal !== undefined && !this.isReached)
-      this.isReached = holds(this.#goal.expression, factsOf(this.#seenAt(kernel.now - 1)));
     this.#callers.dispatch(released.news, kernel.now, released.actions);
     await this.commands.settle();
   }

@@ -30,10 +30,7 @@ export const lessons = {
   comeBack: 'Back to the lesson',
   ended: (title: string) => `You have finished “${title}”.`,
   challenge: 'Challenge:',
-  challengeLead: 'Challenge',
   tryIt: 'Try it',
-  met: 'Challenge solved.',
-  beginAgain: 'Try again',
   nextLesson: (title: string) => `Next: ${title}`,
   last: 'That was the last lesson. Explore the cluster on your own.',
 };

@@ -2,6 +2,7 @@
 
 import type { annotations } from './annotations.ts';
 import type { branches } from './branches.ts';
+import type { challenge } from './challenge.ts';
 import type { chaos } from './chaos.ts';
 import type { classroom } from './classroom.ts';
 import type { clientHistory } from './clientHistory.ts';
@@ -74,6 +75,7 @@ export interface LazyMessages {
   readonly annotations: typeof annotations;
   readonly workload: typeof workload;
   readonly chaos: typeof chaos;
+  readonly challenge: typeof challenge;
   readonly lab: typeof lab;
   readonly counterexampleSearch: typeof counterexampleSearch;
   readonly tutorial: typeof tutorial;

@@ -4,6 +4,7 @@ import type { Messages } from '../en/messages.ts';
 import { actions } from './actions.ts';
 import { annotations } from './annotations.ts';
 import { branches } from './branches.ts';
+import { challenge } from './challenge.ts';
 import { chaos } from './chaos.ts';
 import { chrome } from './chrome.ts';
 import { classroom } from './classroom.ts';
@@ -99,6 +100,7 @@ export const zh: Messages = {
   annotations,
   workload,
   chaos,
+  challenge,
   lab,
   counterexampleSearch,
   tutorial,

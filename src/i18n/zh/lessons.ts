@@ -30,10 +30,7 @@ export const lessons: typeof english = {
   comeBack: '回到课程',
   ended: (title) => `你已学完《${title}》。`,
   challenge: '挑战：',
-  challengeLead: '挑战',
   tryIt: '试一试',
-  met: '挑战成功。',
-  beginAgain: '再试一次',
   nextLesson: (title) => `下一课：${title}`,
   last: '这是最后一课，接下来可以自由探索。',
 };

@@ -57,7 +57,9 @@ const FUNCTIONS = {
     journal.filter(({ action }) => action.type === (ACTION_TYPES[String(verb)] ?? verb)).length,
   /** Number of terms between the entry that last changed a key and the next committed entry: how long the write stayed undecided. */
   outlived: ({ frame }: RunMoment, key: Value) => {
-    const index = frame.changes.get(String(key))?.at(-1)?.index ?? 0;
+    // On the page, `changes` also holds those of later moments.
+    const applied = Math.max(...frame.members.map(({ appliedIndex }) => appliedIndex));
+    const index = frame.changes.get(String(key))?.findLast((change) => change.index <= applied)?.index ?? 0;
     const next = committedTerm(frame, index + 1);
     return index === 0 || next === 0 ? 0 : next - committedTerm(frame, index);
   },

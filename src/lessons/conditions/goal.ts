@@ -1,12 +1,13 @@
-/** Evaluates the goal of a challenge on the page. */
+/** Compiles the conditions of a challenge. The user's commands have no names, and the user may add any member. */
+import type { Result } from '../../base/index.ts';
 import { MAX_MEMBERS } from '../../sim/index.ts';
-import { CLUSTER_FUNCTIONS, factsOf, type RunMoment } from './clusterFunctions.ts';
-import { holds } from './evaluate.ts';
+import { CLUSTER_FUNCTIONS } from './clusterFunctions.ts';
+import type { Expression } from './evaluate.ts';
+import type { ConditionError } from './parse.ts';
 import { compileCondition } from './typeCheck.ts';
 
-/** Whether a goal holds at this moment. Call it on every frame, because some goals hold only briefly. */
-export function isReached(goal: string, seen: RunMoment): boolean {
-  const members = Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1);
-  const condition = compileCondition(goal, { functions: CLUSTER_FUNCTIONS, members, commands: [] });
-  return condition.ok && holds(condition.value, factsOf(seen));
+const MEMBERS = Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1);
+
+export function compileGoal(text: string): Result<Expression, ConditionError> {
+  return compileCondition(text, { functions: CLUSTER_FUNCTIONS, members: MEMBERS, commands: [] });
 }

@@ -52,19 +52,21 @@ challenge:
     zh: "这次 put 在慢链路上走了一个来回，例如由 n3 转发给 Leader 再返回：2 × 80 ms。"
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
-  goal: answered() >= 160ms && did(stop) + did(cut) + did(pause) == 0
+  goal: answered() >= 160ms
+  allowed: [write, slow, moveLeader]
+  limit: 2m
+  hints:
+    - en: "The links do not all have the same latency. Find the slow one."
+      zh: "各条链路的延迟并不相同，先找出最慢的那条。"
+    - en: "A follower forwards a put to the leader. Send yours to n3: `put name etcd --endpoints=n3:2379`."
+      zh: "Follower 会把 put 转发给 Leader。把请求发给 n3 试试：`put name etcd --endpoints=n3:2379`。"
   solution:
     - do: w = n3$ put name etcd
     - until: ok(w)
   temptation:
-    - do: stop n2
     - do: w = n1$ put name etcd
     - until: ok(w)
   missed:
-    - when: did(stop) + did(cut) + did(pause) > 0
-      text:
-        en: "You crashed or paused a member, or cut a link. Latency alone is enough."
-        zh: "你让节点宕机、暂停，或切断了链路。其实只靠链路延迟就够了。"
     - when: answered() > 0
       text:
         en: "That put was faster than 160 ms. Which links did it cross, and is there a slower path?"

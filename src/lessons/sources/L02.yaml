@@ -82,6 +82,13 @@ challenge:
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: count(n => true) == 3 && answered() > 0
+  allowed: [write, stop, start]
+  limit: 2m
+  hints:
+    - en: "A quorum is more than half of all five members, whether they are running or not."
+      zh: "多数派按全部 5 个节点计算，宕机的节点也算在内。"
+    - en: "Crash two members, then put a key on one that is still running."
+      zh: "让 2 个节点宕机，再向仍在运行的节点写入一个 key。"
   solution:
     - do: stop n4,n5
     - do: w = n1$ put x 1

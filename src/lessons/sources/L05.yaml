@@ -51,7 +51,14 @@ challenge:
     zh: "原 Leader 发出 TimeoutNow，n3 立即发起选举，不必等待选举超时。"
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
-  goal: leader() == n3 && count(n => true) == 3 && did(stop) + did(cut) + did(pause) == 0
+  goal: leader() == n3 && count(n => true) == 3
+  allowed: [write, moveLeader]
+  limit: 2m
+  hints:
+    - en: "`etcdctl member list` shows the id of n3."
+      zh: "用 `etcdctl member list` 可以查到 n3 的 ID。"
+    - en: "Send `etcdctl move-leader ID` to the leader, or use the menu of n3."
+      zh: "向 Leader 发送 `etcdctl move-leader ID`，也可以直接用 n3 的菜单。"
   solution:
     - do: w = n1$ move-leader $n3
     - until: ok(w)
@@ -64,8 +71,3 @@ challenge:
         - wait 3s
         - start n2
         - wait 1s
-  missed:
-    - when: did(stop) + did(cut) + did(pause) > 0
-      text:
-        en: "You crashed or paused a member, or cut a link. A leader can transfer leadership without any fault."
-        zh: "你让节点宕机、暂停，或切断了链路。其实 Leader 可以主动转移，不需要制造故障。"

@@ -107,6 +107,13 @@ challenge:
         - isolate n4
     - until: leader() == n1 && match(n1, n3) == 2
   goal: commit(n1) >= 3 && last(n3) < 3
+  allowed: [write, stop, start, pause, timeout, cut, heal, slow, messages]
+  limit: 1m
+  hints:
+    - en: "Pause at once: the no-op entry is about to reach n3."
+      zh: "先立即暂停：空条目马上就要到达 n3 了。"
+    - en: "Isolate n3. Which other member can complete the majority?"
+      zh: "隔离 n3。还有哪个节点能凑成多数派？"
   solution:
     - do:
         - isolate n3

@@ -64,14 +64,21 @@ steps:
     of: console
 challenge:
   text:
-    en: "Make an unacknowledged write survive two leader changes before it is committed. Hint: cut links first, so that the acknowledgement is dropped."
-    zh: "让一条没收到响应的写入经历两次 Leader 切换后才提交。提示：先切断链路，让确认丢失。"
+    en: "Make an unacknowledged write to `x` survive two leader changes before it is committed."
+    zh: "让一条没收到响应的 `x` 写入经历两次 Leader 切换后才提交。"
   why:
     en: "Each new leader had the entry in its log, and the last one committed it."
     zh: "每一任新 Leader 的日志里都有这条写入，最后一任提交了它。"
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: outlived(x) >= 2
+  allowed: [write, stop, start, pause, timeout, cut, heal, slow, messages]
+  limit: 5m
+  hints:
+    - en: "Cut links first, so that the entry reaches one follower but its acknowledgement is dropped."
+      zh: "先切断链路：让条目到达一个 Follower，但它的确认丢失。"
+    - en: "A new leader commits the entry together with its no-op. Pause as soon as it is elected, and isolate it."
+      zh: "新 Leader 会随空条目一并提交这条写入。它一当选就暂停，并把它隔离。"
   solution:
     - do:
         - cut 1>3 2>1

@@ -60,6 +60,13 @@ challenge:
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: parted() >= 3s && leader() == n1 && all(n => term(n) == 1)
+  allowed: [write, cut, heal]
+  limit: 2m
+  hints:
+    - en: "A leader stays in office only while it hears from a majority."
+      zh: "Leader 必须能持续收到多数派的响应，才不会退位。"
+    - en: "Put n1 on the side with three members, and wait three seconds."
+      zh: "把 n1 分到有 3 个节点的一侧，再等 3 秒。"
   solution:
     - do:
         - split 1,2,3 | 4,5

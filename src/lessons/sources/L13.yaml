@@ -42,6 +42,37 @@ steps:
       zh: "已确认的写入都没有丢。这次 n1 先发起选举并当选，所以连未确认的写入也提交了。"
     of: log
 challenge:
-  text: {en: "Try to lose an acknowledged write using only crashes and restarts.", zh: "只用宕机和重启，试试能否让已确认的写入丢失。"}
+  text:
+    en: "x=1 was acknowledged while n3 was down. Try to lose it, using only crashes and restarts."
+    zh: "n3 宕机期间，x=1 已返回 OK。只用宕机和重启，试试能否让它丢失。"
+  why:
+    en: "x=1 was on two of three disks before its OK. Every majority includes one of them, and that member votes only for a log that has x=1."
+    zh: "返回 OK 之前，x=1 已在 2 个节点上落盘。任何多数派都包含其中至少一个，而它只会投票给含有 x=1 的日志。"
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
+    - do:
+        - stop n3
+        - w = n1$ put x 1
+        - wait 500ms
+    - expect: ok(w)
+  goal: applied(leader()) == last(leader()) && kv(leader(), x) != 1
+  impossibleAfter: did(start) >= 2 && term(leader()) > 1 && applied(leader()) == last(leader()) && kv(leader(), x) == 1
+  allowed: [stop, start]
+  limit: 2m
+  hints:
+    - en: "Only n3 lacks x=1. Can you get it elected?"
+      zh: "只有 n3 没有 x=1。能让它当选吗？"
+    - en: "Crash n1 and n2, then restart n3 and one of them."
+      zh: "让 n1 和 n2 都宕机，再重启 n3 和其中一个。"
+  solution:
+    - do: stop n1,n2
+    - do: start n3
+    - do: [wait 3s, start n2]
+    - until: leader() == n2 && applied(n2) == last(n2)
+  temptation:
+    - do: [start n3, wait 1s]
+  missed:
+    - when: role(n3) != stopped && kv(n3, x) == 1
+      text:
+        en: "n3 has copied x=1 from the leader, so now every disk has it. Does it survive if all three crash and restart?"
+        zh: "n3 已从 Leader 同步到 x=1，现在每个节点都有它了。3 个节点全部宕机再重启，它还在吗？"

@@ -103,6 +103,13 @@ challenge:
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: answers() == 3
+  allowed: [write, pause, cut, heal, slow, messages]
+  limit: 5m
+  hints:
+    - en: "An isolated member keeps answering with its old value."
+      zh: "被隔离的节点会一直返回旧值。"
+    - en: "A follower learns of a commit later than the leader. Pause right after an OK, and enter each read in a console of its own."
+      zh: "Follower 得知提交比 Leader 晚。收到 OK 后立即暂停，再在三个终端里各输入一条读命令。"
   solution:
     - do:
         - w0 = n1$ put x 1

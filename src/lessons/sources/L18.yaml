@@ -80,6 +80,13 @@ challenge:
         - n1$ put /cron/jobs/job1 "{...job1}"
         - wait 300ms
   goal: keys(n1, '/cron/jobs') > keys(n1, '/cron/jobs/')
+  allowed: [write]
+  limit: 2m
+  hints:
+    - en: "etcd has no directories: `--prefix` compares the first bytes of each key."
+      zh: "etcd 没有目录，`--prefix` 只比较 key 开头的字节。"
+    - en: "Continue `/cron/jobs` with something other than a slash."
+      zh: "在 `/cron/jobs` 后面接一个不是斜杠的字符。"
   solution:
     - do:
         - n1$ put /cron/jobs2 x

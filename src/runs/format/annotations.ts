@@ -11,7 +11,7 @@ import { errorAt, inside, isObject, type Json, type Shape } from '../validation/
 const MARK_TEXT = text(MAX_TEXT_LENGTH);
 const BILINGUAL = record({ en: required(MARK_TEXT), zh: required(MARK_TEXT) });
 
-const SAYING: Shape<MarkText> = {
+export const SAYING: Shape<MarkText> = {
   check(json, spot) {
     if (typeof json === 'string') return MARK_TEXT.check(json, spot);
     return isObject(json) ? BILINGUAL.check(json, spot) : errorAt(spot, { code: 'kind', expected: 'saying' });

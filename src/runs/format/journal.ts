@@ -1,9 +1,10 @@
 /** Converts between the journal and its compact entries in a file, omitting defaults. */
+import { deepEqual } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import { type Action, callText, isFault, type JournalEntry, SECOND } from '../../sim/index.ts';
 import { FAULTS } from '../faults/table.ts';
 import { MAX_JOURNAL_ENTRIES } from '../model/limits.ts';
-import type { FormatVersion } from '../model/savedRun.ts';
+import { type FormatVersion, LATEST_FORMAT_VERSION } from '../model/savedRun.ts';
 import { list } from '../validation/containers.ts';
 import { type CheckContext, errorAt, inside, type Json, type Shape, type ShapeError } from '../validation/shape.ts';
 import { type CompactEntry, compactEntryShape } from './journalEntry.ts';
@@ -26,6 +27,15 @@ export function journalShape(version: FormatVersion): Shape<readonly JournalEntr
     write: (journal) => entries.write(compact(journal)),
     schema: entries.schema,
   };
+}
+
+const LATEST_ENTRY = compactEntryShape(LATEST_FORMAT_VERSION);
+
+/** The number of leading entries that two journals share. They are compared as a file has them, so saving one changes nothing. */
+export function commonPrefixLength(a: readonly JournalEntry[], b: readonly JournalEntry[]): number {
+  const written = ({ at, action }: JournalEntry) => LATEST_ENTRY.write({ at, ...entryOf(action, 0) });
+  const first = a.findIndex((entry, i) => b[i] === undefined || (entry !== b[i] && !deepEqual(written(entry), written(b[i]))));
+  return first < 0 ? a.length : first;
 }
 
 function compact(journal: readonly JournalEntry[]): readonly CompactEntry[] {

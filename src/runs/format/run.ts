@@ -12,7 +12,7 @@ import {
   type SavedRun,
 } from '../model/savedRun.ts';
 import { CALL, CLIENT, MEMBER, MOMENT, TEXT } from '../notation/sharedShapes.ts';
-import { list, optional, record, required, withDefault } from '../validation/containers.ts';
+import { type Fields, list, optional, record, required, withDefault } from '../validation/containers.ts';
 import { flag, integer, text, word } from '../validation/scalars.ts';
 import {
   type CheckContext,
@@ -25,8 +25,9 @@ import {
   type ShapeError,
 } from '../validation/shape.ts';
 import { MARKS } from './annotations.ts';
+import { CHALLENGE, type ChallengeFields } from './challenge.ts';
 import { CONSOLE_LINES, MAX_CALLS } from './consoleLines.ts';
-import { journalShape, journalVersionOf } from './journal.ts';
+import { commonPrefixLength, journalShape, journalVersionOf } from './journal.ts';
 import { scenarioShape } from './scenario.ts';
 
 /** Identifies the file type and the format version. */
@@ -58,7 +59,7 @@ const CONSOLES = record<Consoles>(
 const DIGEST = record<MomentDigest>({ at: required(MOMENT), digest: required(TEXT) }, 'ignored');
 
 /** As in a file, where `place` and `end` may be omitted and then follow from the journal. */
-interface RunFields extends Omit<SavedRun, 'end' | 'place'> {
+interface RunFields extends Omit<SavedRun, 'end' | 'place' | 'challenge'> {
   readonly end?: SimTime | undefined;
   readonly place: { readonly at?: SimTime | undefined; readonly isPlaying: boolean };
 }
@@ -68,25 +69,31 @@ const PLACE = record<RunFields['place']>(
   'ignored',
 );
 
-type RunFile = RunFields & { readonly format: string; readonly $schema?: string | undefined };
+interface RunFile1 extends RunFields {
+  readonly format: string;
+  readonly $schema?: string | undefined;
+}
+
+interface RunFile extends RunFile1 {
+  readonly challenge?: ChallengeFields | undefined;
+}
 
 function runShape(version: FormatVersion): Shape<RunFile> {
   const scenario = scenarioShape(version);
-  return record<RunFile>(
-    {
-      $schema: optional(TEXT, 'URL of this schema'),
-      format: required(word(formatName(version)), 'File type and version'),
-      title: withDefault(text(MAX_TITLE_LENGTH), ''),
-      scenario: withDefault(scenario, scenario.read({}), 'The cluster; omitted fields have their defaults'),
-      journal: withDefault(journalShape(version), [], 'Actions, in time order'),
-      end: optional(MOMENT, 'How far it was played, in seconds; default: the last action or place'),
-      place: withDefault(PLACE, { isPlaying: false }, 'Where the page opens'),
-      consoles: withDefault(CONSOLES, { tabs: [], front: 0 }),
-      marks: withDefault(MARKS, [], 'Captions and questions'),
-      digests: withDefault(list(DIGEST, { most: MAX_MARKS + 1 }), [], 'Result digests, to detect a replay that differs'),
-    },
-    'ignored',
-  );
+  const fields: Fields<RunFile1> = {
+    $schema: optional(TEXT, 'URL of this schema'),
+    format: required(word(formatName(version)), 'File type and version'),
+    title: withDefault(text(MAX_TITLE_LENGTH), ''),
+    scenario: withDefault(scenario, scenario.read({}), 'The cluster; omitted fields have their defaults'),
+    journal: withDefault(journalShape(version), [], 'Actions, in time order'),
+    end: optional(MOMENT, 'How far it was played, in seconds; default: the last action or place'),
+    place: withDefault(PLACE, { isPlaying: false }, 'Where the page opens'),
+    consoles: withDefault(CONSOLES, { tabs: [], front: 0 }),
+    marks: withDefault(MARKS, [], 'Captions and questions'),
+    digests: withDefault(list(DIGEST, { most: MAX_MARKS + 1 }), [], 'Result digests, to detect a replay that differs'),
+  };
+  if (version === 1) return record<RunFile1>(fields, 'ignored');
+  return record<RunFile>({ ...fields, challenge: optional(CHALLENGE, 'A task with a goal') }, 'ignored');
 }
 
 const RUN_SHAPES: Readonly<Record<FormatVersion, Shape<RunFile>>> = { 1: runShape(1), 2: runShape(2) };
@@ -101,8 +108,20 @@ export type FormatError =
   | ({ readonly code: 'content' } & ShapeError);
 
 /** The oldest version that can express the run. */
-export function formatVersionOf({ scenario, journal }: Pick<SavedRun, 'scenario' | 'journal'>): FormatVersion {
-  return scenario.unsafe === undefined ? journalVersionOf(journal) : 2;
+export function formatVersionOf(run: Pick<SavedRun, 'scenario' | 'journal' | 'end' | 'challenge'>): FormatVersion {
+  return run.scenario.unsafe === undefined && writtenChallenge(run) === undefined ? journalVersionOf(run.journal) : 2;
+}
+
+/** A file takes a challenge's start from its journal, so a run that ends or branches before the start is written without it. */
+function writtenChallenge({
+  challenge,
+  journal,
+  end,
+}: Pick<SavedRun, 'journal' | 'end' | 'challenge'>): ChallengeFields | undefined {
+  if (challenge === undefined) return undefined;
+  const { at, setup } = challenge;
+  const hasStart = end >= at && commonPrefixLength(setup, journal) === setup.length && (journal[setup.length]?.at ?? at) >= at;
+  return hasStart ? challenge : undefined;
 }
 
 /** Writes the oldest version that can express the run. @param schemaUrl gives the URL of a JSON Schema in `public/`, for editors */
@@ -114,6 +133,7 @@ export function writeRun(run: SavedRun, schemaUrl?: (fileName: string) => string
     $schema: schemaUrl?.(`run-${version}.schema.json`),
     format: formatName(version),
     ...rest,
+    challenge: writtenChallenge(run),
     end: end === Math.max(lastAction, place.at) ? undefined : end,
     place: { ...place, at: place.at === end && end === lastAction ? undefined : place.at },
   });
@@ -129,9 +149,9 @@ export function readRun(json: Json): Result<{ readonly run: SavedRun; readonly i
   const spot: CheckContext = { trail: undefined, ignored: [] };
   const flaw = shape.check(json, spot);
   if (flaw !== undefined) return fail({ code: 'content', ...flaw });
-  const { format: _, $schema, end: givenEnd, place, ...rest } = shape.read(json);
+  const { format: _, $schema, end: givenEnd, place, challenge, ...rest } = shape.read(json);
   const lastAction = lastActionTime(rest);
-  const end = givenEnd ?? Math.max(lastAction, place.at ?? 0);
+  const end = givenEnd ?? Math.max(lastAction, place.at ?? 0, challenge?.at ?? 0);
   const run: SavedRun = {
     ...rest,
     consoles: { ...rest.consoles, front: Math.min(rest.consoles.front, Math.max(0, rest.consoles.tabs.length - 1)) },
@@ -139,8 +159,9 @@ export function readRun(json: Json): Result<{ readonly run: SavedRun; readonly i
     digests: inOrder(rest.digests),
     end,
     place: { at: place.at ?? end, isPlaying: place.isPlaying },
+    ...(challenge && { challenge: { ...challenge, setup: rest.journal.filter(({ at }) => at < challenge.at) } }),
   };
-  const isEndValid = end >= lastAction && end >= run.place.at;
+  const isEndValid = end >= lastAction && end >= run.place.at && end >= (challenge?.at ?? 0);
   return isEndValid
     ? ok({ run, ignored: spot.ignored })
     : fail({ code: 'content', ...errorAt(inside(spot, 'end'), { code: 'order' }) });

@@ -22,3 +22,10 @@ export const MAX_TITLE_LENGTH = 200;
 export const MAX_TEXT_LENGTH = 10_000_000;
 /** etcd's default, which takes about 0.1 s per password. */
 export const MAX_BCRYPT_COST = 10;
+
+/** The longest duration of an attempt at a challenge. */
+export const DEFAULT_CHALLENGE_LIMIT: SimTime = 300 * SECOND;
+export const MAX_CHALLENGE_LIMIT: SimTime = 1_800 * SECOND;
+/** Applies separately to a challenge's hints and its feedback. */
+export const MAX_HINTS = 20;
+export const MAX_CONDITION_LENGTH = 5_000;

@@ -1,5 +1,6 @@
 /** Types of a saved or shared run: scenario and journal, plus the playhead, consoles and marks. */
 import type { JournalEntry, Scenario, SimTime } from '../../sim/index.ts';
+import type { RunChallenge } from './challenge.ts';
 
 /** A version is added when a release writes files that earlier releases cannot read. A run is written in the oldest that can express it. */
 export type FormatVersion = 1 | 2;
@@ -19,6 +20,7 @@ export interface SavedRun {
   readonly marks: readonly Mark[];
   /** Result digests at the marks and at the end, in time order, to detect a replay that differs. */
   readonly digests: readonly MomentDigest[];
+  readonly challenge?: RunChallenge | undefined;
 }
 
 /** The playhead. */

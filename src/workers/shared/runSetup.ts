@@ -117,8 +117,8 @@ export function restoredRunSetup(
   return { scenario, journal: [], openAt: 1, nextCall: 1, exampleCalls: 0, pacing: 'horizons' };
 }
 
-/** A run's title and annotations. They do not affect the simulation. */
-export type RunAnnotations = Pick<SavedRun, 'title' | 'marks'>;
+/** A run's title, annotations and challenge. They do not affect the simulation. */
+export type RunAnnotations = Pick<SavedRun, 'title' | 'marks' | 'challenge'>;
 
 /** The example puts that the page itself added to a run. */
 export interface ExampleCalls {
@@ -147,7 +147,7 @@ export function plannedEntries(
  * @param from see {@link RunSetup.from}
  */
 export function savedRunSetup(
-  { title, marks, scenario, journal, end, place, consoles }: SavedRun,
+  { title, marks, challenge, scenario, journal, end, place, consoles }: SavedRun,
   { exampleCalls, planned }: ExampleCalls = { exampleCalls: 0, planned: [] },
   from?: Checkpoint,
 ): RunSetup {
@@ -159,7 +159,7 @@ export function savedRunSetup(
     nextCall: 1 + calls.reduce((last, call) => Math.max(last, call), exampleCalls),
     exampleCalls,
     pacing: 'horizons',
-    about: { title, marks },
+    about: { title, marks, ...(challenge && { challenge }) },
     place,
     from,
     undone: journal.filter(({ at }) => at >= end).map(({ action }) => action),

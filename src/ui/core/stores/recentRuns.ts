@@ -1,6 +1,6 @@
 /** Tracks which runs hold the user's work. `features/recentRuns/manager.ts` persists such a run when another one replaces it. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Mark, Run } from '../../../workers/index.ts';
+import type { Mark, Run, RunChallenge } from '../../../workers/index.ts';
 import type { Sessions } from './consoles.ts';
 import type { RunStore } from './runs.ts';
 import type { ThumbnailData } from './thumbnailData.ts';
@@ -78,8 +78,9 @@ export function isOwnWork({ isEdited, isGuided, isScene }: RunInfo): boolean {
 
 interface Tracked {
   info: RunInfo;
-  /** Notes and number of typed commands that the run came with. */
+  /** Notes, challenge and number of typed commands that the run came with. */
   readonly marks: readonly Mark[];
+  readonly challenge: RunChallenge | undefined;
   readonly commandCount: number;
 }
 
@@ -89,14 +90,16 @@ export function createRecent(runs: RunStore, sessionsOf: (run: Run) => Sessions 
 
   function track(run: Run, given?: Partial<RunInfo>): Tracked {
     const info = { id: randomId(), isGuided: false, isScene: false, isEdited: false, ...given };
-    const entry = { info, marks: run.state().about.marks, commandCount: countCommands(run) };
+    const { marks, challenge } = run.state().about;
+    const entry = { info, marks, challenge, commandCount: countCommands(run) };
     tracked.set(run, entry);
     return entry;
   }
 
   function infoOf(run: Run): RunInfo {
     const entry = tracked.get(run) ?? track(run);
-    const hasChanged = run.state().about.marks !== entry.marks || countCommands(run) > entry.commandCount;
+    const { marks, challenge } = run.state().about;
+    const hasChanged = marks !== entry.marks || challenge !== entry.challenge || countCommands(run) > entry.commandCount;
     if (!entry.info.isEdited && (hasChanged || run.hasActed() || run.pendingActions().length > 0))
       entry.info = { ...entry.info, isEdited: true };
     return entry.info;

@@ -35,7 +35,7 @@ export function toSavedRun({ about, scenario, journal, live, undone }: Serialize
 
 /** The run truncated at the playhead. */
 export function serializeToPlayhead(run: Run, sessions: Sessions | undefined): SerializedRun {
-  const { title, marks, journal, end } = exportToPlayhead(run, undefined);
+  const { marks, journal, end } = exportToPlayhead(run, undefined);
   const calls = new Set(journal.map(({ action }) => (action.type === 'call' ? action.call : 0)));
   return {
     ...serializeBranch(run, undefined),
@@ -45,7 +45,7 @@ export function serializeToPlayhead(run: Run, sessions: Sessions | undefined): S
     isPlaying: false,
     undone: [],
     examples: { exampleCalls: run.exampleCalls, planned: [] },
-    about: { title, marks },
+    about: { ...run.state().about, marks },
     sessions: sessions && { ...sessions, tabs: sessions.tabs.map((tab) => tabAt(tab, end, calls)) },
   };
 }

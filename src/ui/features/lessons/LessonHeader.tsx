@@ -6,9 +6,8 @@ import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { localize } from '../annotations/annotationHelpers.ts';
+import { stripMarkup } from '../annotations/InlineMarkup.tsx';
 import { useLanguage } from '../annotations/useLanguage.ts';
-import { ChallengeStatus } from './ChallengeStatus.tsx';
-import { stripMarkup } from './InlineMarkup.tsx';
 import styles from './LessonHeader.module.css';
 import type { LessonState } from './lessonState.ts';
 import { readingTime } from './readingTime.ts';
@@ -66,7 +65,6 @@ function HeaderContent({ led }: { readonly led: LessonState }) {
           <Icon name="close" />
         </button>
       </div>
-      {where === 'challenge' && <ChallengeStatus led={led} />}
       {where === 'away' && <p className={styles.note}>{messages.away}</p>}
       <p className="visually-hidden" aria-live="polite">
         {stepText}

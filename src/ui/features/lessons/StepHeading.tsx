@@ -3,7 +3,7 @@ import { useRef } from 'react';
 import type { Mark } from '../../../workers/index.ts';
 import { estimateTextWidth } from '../../components/format/estimateTextWidth.ts';
 import said from '../annotations/Annotations.module.css';
-import { InlineMarkup, stripMarkup } from './InlineMarkup.tsx';
+import { InlineMarkup, stripMarkup } from '../annotations/InlineMarkup.tsx';
 import { PointerLine } from './PointerLine.tsx';
 import styles from './StepContent.module.css';
 

@@ -3,7 +3,7 @@
  * earlier steps are in its past. That run is read-only: a user's action starts a branch, from which the user can return to the
  * lesson.
  */
-import { type Lesson, loadLesson } from '../../../lessons/index.ts';
+import { isPassed, type Lesson, loadLesson, runWithChallenge } from '../../../lessons/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { LessonControls } from '../../core/stores/pageState.ts';
@@ -11,6 +11,7 @@ import type { PanelId } from '../../core/stores/panels.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
+import { type ChallengeOwner, challengeSessionOf } from '../challenge/challengeSession.ts';
 import { followFirstKey } from './followFirstKey.ts';
 import { createLessonStore, type LessonState, type LessonStore } from './lessonState.ts';
 import { isUnmodifiedScene, type Question, questionIn, sceneUpTo } from './sceneRun.ts';
@@ -18,7 +19,6 @@ import { speedUpLongWaits } from './speedUp.ts';
 import { stepAfter, stepAt, stepBefore, stepsOf, withShuffledAnswers } from './steps.ts';
 import { type LessonPosition, saveLessonPosition } from './storedPosition.ts';
 import { saveProgress } from './storedProgress.ts';
-import { watchChallenge } from './watchChallenge.ts';
 
 /** The root branch of a scene's run is the lesson itself. */
 const LESSON_BRANCH = 1;
@@ -47,13 +47,15 @@ export interface LessonPlayer {
 /** @param parts the components shown during a lesson */
 export function createLessonPlayer(
   app: AppServices,
-  parts: Pick<LessonControls, 'Head'> & { readonly Words: NonNullable<LessonControls['Words']> },
+  parts: Pick<LessonControls, 'Head'> &
+    Required<Pick<ChallengeOwner, 'Passed'>> & { readonly Words: NonNullable<LessonControls['Words']> },
 ): LessonPlayer {
   const { actions, branches, pageState, panels, recent, runs, scheduler, settings } = app;
   const store = createLessonStore();
   /** The panels that were open before the first lesson. */
   let panelsBefore: readonly PanelId[] = [];
   let unsubscribe = (): void => {};
+  let detachChallenge = (): void => {};
   /** Counts requests to open a run; only the latest one is carried out. */
   let requestCount = 0;
   /** The player itself is replacing the run. */
@@ -210,6 +212,12 @@ export function createLessonPlayer(
     const where = isOurs && step !== 'challenge' ? 'between' : step === 'challenge' && !isAway ? 'challenge' : 'away';
     store.setState({ led: { ...now, where } });
     change({});
+    if (where === 'challenge') {
+      // A run that an earlier release has saved does not hold its challenge.
+      const run = currentRun();
+      run.setAnnotations({ challenge: runWithChallenge(lesson.challenge).challenge, ...run.state().about });
+      attachChallenge(lesson);
+    }
     subscribeToRun();
     syncStep();
   }
@@ -270,22 +278,22 @@ export function createLessonPlayer(
     const now = led();
     if (now === undefined) return;
     const token = ++requestCount;
-    const run = openSavedRun(now.lesson.challenge.run);
+    const run = openSavedRun(runWithChallenge(now.lesson.challenge));
     if (!(await waitForStart(run, token))) return;
-    change({ where: 'challenge', isAutoplay: false, missed: undefined });
+    change({ where: 'challenge', isAutoplay: false });
+    attachChallenge(now.lesson);
     makeCurrent(run);
     run.play();
     scheduler.wake();
   }
 
-  watchChallenge(scheduler, {
-    challenge: () => {
-      const now = led();
-      return now?.where === 'challenge' && !now.isMet ? now.lesson.challenge : undefined;
-    },
-    reached: () => change({ isMet: true }),
-    missed: (miss) => miss !== led()?.missed && change({ missed: miss }),
-  });
+  function attachChallenge({ id, challenge }: Lesson): void {
+    detachChallenge = challengeSessionOf(app).attach(challenge, {
+      onVerdict: ({ verdict }) => isPassed(verdict) && led()?.lesson.id === id && change({ isMet: true }),
+      Passed: parts.Passed,
+      hasExit: true,
+    });
+  }
 
   /** The current question, as the current run's own object. */
   function currentQuestion(): Question | undefined {
@@ -313,6 +321,7 @@ export function createLessonPlayer(
   function close(): void {
     requestCount++;
     unsubscribe();
+    detachChallenge();
     store.setState({ led: undefined });
     pageState.setState({ guide: undefined });
     panels.setState({ open: panelsBefore, focusTarget: undefined });

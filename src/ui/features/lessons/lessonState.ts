@@ -20,8 +20,6 @@ export interface LessonState {
   readonly isAutoplay: boolean;
   /** The challenge was met, in this run or an earlier one. */
   readonly isMet: boolean;
-  /** Index into `challenge.missed` of the feedback for the latest attempt. */
-  readonly missed?: number | undefined;
 }
 
 /** Undefined: no lesson is open. */

@@ -5,9 +5,9 @@ import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
+import { InlineMarkup } from '../annotations/InlineMarkup.tsx';
 import { useLanguage } from '../annotations/useLanguage.ts';
 import { CopyLinkButton, usePageUrl } from '../lessons/CopyLinkButton.tsx';
-import { InlineMarkup } from '../lessons/InlineMarkup.tsx';
 import styles from './SceneTaskBar.module.css';
 
 export function SceneTaskBar({ id }: OverlayProps['sceneTask']) {

@@ -83,6 +83,7 @@ function upTo(end: number, at: number, run: RunData, sessions: Sessions | undefi
     },
     marks: run.about.marks.filter(({ at }) => at <= end),
     digests: [],
+    ...(run.about.challenge && { challenge: run.about.challenge }),
   };
 }
 

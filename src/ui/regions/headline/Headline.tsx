@@ -40,6 +40,11 @@ const LazyRecoveryNotice = lazyComponent(
   () => undefined,
 );
 
+const LazyChallengeBar = lazyComponent(
+  () => import('../../features/challenge/ChallengeBar.tsx').then((module) => module.ChallengeBar),
+  () => undefined,
+);
+
 /** The start of the fade-in. It is already readable, in case the animation chunk fails to load. */
 const FADE_FROM = { opacity: 0.3, y: 4 };
 
@@ -57,6 +62,7 @@ export function Headline() {
     mode === 'none' ? messages.headline.why(explanation.why) : (phone ? messages.chrome.modesByTouch : messages.chrome.modes)[mode];
   const isDrawn = useRunState(() => hasVisibleFrame(run));
   const hasAnnotations = useRunState(({ about }) => about.marks.length > 0);
+  const hasChallenge = useRunState(({ about }) => about.challenge !== undefined);
   const hasLostData = useFrame(
     ({ newCluster, members }) => newCluster !== undefined || members.some(({ isWiped, ending }) => isWiped || ending === 'panic'),
   );
@@ -124,6 +130,7 @@ export function Headline() {
       data-why={explanation.why.type}
     >
       {guide && <guide.Head />}
+      {hasChallenge && <LazyChallengeBar />}
       {showsDefault ? (
         usual
       ) : guide?.Words === undefined || isWriting ? (

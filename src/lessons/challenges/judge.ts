@@ -1,0 +1,99 @@
+/**
+ * Decides an attempt from its trace. The conditions are evaluated at fixed moments: after each instant that has a trace row, every
+ * `SAMPLE_INTERVAL` from the start, and at the time limit. So the verdict does not depend on how the trace arrives: frame by frame on
+ * the page, or in large steps in a replay.
+ */
+import { type JournalEntry, MILLISECOND, type SimTime } from '../../sim/index.ts';
+import { createFrameBuilder, type FrameBuilder, project, type Recording, recordedTime } from '../../view/index.ts';
+import { factsOf } from '../conditions/clusterFunctions.ts';
+import { type Expression, holds } from '../conditions/evaluate.ts';
+import { compileGoal } from '../conditions/goal.ts';
+import type { Challenge } from './challenge.ts';
+import { checkJournal, type JournalCheck } from './checkJournal.ts';
+import type { Outcome, Verdict } from './verdict.ts';
+
+/** Conditions on elapsed time can become true while nothing happens. */
+const SAMPLE_INTERVAL = 100 * MILLISECOND;
+/** Bounds the cost of a verdict. Nine idle members stay below it for the longest limit. */
+const MAX_ATTEMPT_ROWS = 600_000;
+
+export class Judge {
+  readonly #challenge: Challenge;
+  readonly #frames: FrameBuilder;
+  readonly #conditions = new Map<string, Expression>();
+  #check: (JournalCheck & { readonly length: number }) | undefined;
+  /** The actions up to the last moment that was evaluated. */
+  readonly #executed: JournalEntry[] = [];
+  #firstRow: number | undefined;
+  /** All moments before this time have been evaluated. */
+  judged: SimTime;
+  /** Index into `missed` of the latest feedback. */
+  miss: number | undefined;
+  verdict: Verdict | undefined;
+
+  /** @param recording the attempt's trace from time 0, which may grow between calls of {@link advance} */
+  constructor(challenge: Challenge, recording: Recording) {
+    this.#challenge = challenge;
+    this.#frames = createFrameBuilder(recording, []);
+    this.judged = challenge.run.end;
+    const { goal, always, impossibleAfter, missed } = challenge;
+    for (const text of [goal, always, impossibleAfter, ...missed.map(({ when }) => when)]) {
+      if (text === undefined) continue;
+      const compiled = compileGoal(text);
+      if (compiled.ok) this.#conditions.set(text, compiled.value);
+      else this.verdict = { outcome: 'unreadable', at: this.judged };
+    }
+  }
+
+  /**
+   * Evaluates the moments before `until`, which the recording must cover.
+   *
+   * @param journal at least the actions before `until`; it may only grow between calls
+   */
+  advance(journal: readonly JournalEntry[], until: SimTime): Verdict | undefined {
+    if (this.verdict !== undefined) return this.verdict;
+    if (this.#check?.length !== journal.length) this.#check = { ...checkJournal(this.#challenge, journal), length: journal.length };
+    const { rejection } = this.#check;
+    while (this.verdict === undefined) {
+      const at = this.#nextMoment();
+      if (rejection !== undefined && rejection.at <= at && rejection.at < until) this.verdict = rejection;
+      else if (at < until) this.#evaluate(journal, at);
+      else break;
+    }
+    return this.verdict;
+  }
+
+  #nextMoment(): SimTime {
+    const { run, limit } = this.#challenge;
+    const { recording, fold } = this.#frames;
+    const sample = run.end + Math.ceil((this.judged - run.end) / SAMPLE_INTERVAL) * SAMPLE_INTERVAL;
+    // The first moment is the start itself. After it, the fold stands at the first row that has not been evaluated.
+    const hasRow = this.judged > run.end && fold.position < recording.count;
+    return Math.min(sample, run.end + limit, hasRow ? recordedTime(recording, fold.position) : sample);
+  }
+
+  #evaluate(journal: readonly JournalEntry[], at: SimTime): void {
+    const { goal, always, impossibleAfter, missed, run, limit } = this.#challenge;
+    const executed = this.#executed;
+    for (let entry = journal[executed.length]; entry !== undefined && entry.at <= at; entry = journal[executed.length])
+      executed.push(entry);
+    const facts = factsOf({ frame: project(this.#frames, at), journal: executed });
+    const isTrue = (text: string) => holds(this.#conditions.get(text) as Expression, facts); // compiled by the constructor
+    this.judged = at + 1;
+    this.#firstRow ??= this.#frames.fold.position;
+    const miss = missed.findIndex(({ when }) => isTrue(when));
+    if (miss >= 0) this.miss = miss;
+
+    if (always !== undefined && !isTrue(always)) this.fail('violated', at);
+    else if (isTrue(goal)) this.verdict = { outcome: 'solved', at };
+    else if (impossibleAfter !== undefined && isTrue(impossibleAfter)) this.verdict = { outcome: 'impossible', at };
+    else if (at === run.end + limit) this.fail('timeout', at);
+    else if (this.#frames.fold.position - this.#firstRow > MAX_ATTEMPT_ROWS) this.fail('tooLong', at);
+  }
+
+  /** Ends the attempt with the latest feedback. */
+  fail(outcome: Outcome, at: SimTime): Verdict {
+    this.verdict = { outcome, at, ...(this.miss !== undefined && { miss: this.miss }) };
+    return this.verdict;
+  }
+}

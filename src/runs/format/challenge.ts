@@ -1,0 +1,38 @@
+/** The shape of a run's challenge. Its conditions are checked by `src/lessons`. */
+import { MILLISECOND, SECOND } from '../../sim/index.ts';
+import { ACTION_KINDS, type BilingualText, type Miss, type RunChallenge } from '../model/challenge.ts';
+import { DEFAULT_CHALLENGE_LIMIT, MAX_CHALLENGE_LIMIT, MAX_CONDITION_LENGTH, MAX_HINTS } from '../model/limits.ts';
+import { MOMENT } from '../notation/sharedShapes.ts';
+import { list, optional, record, required, withDefault } from '../validation/containers.ts';
+import { scaled, text, word } from '../validation/scalars.ts';
+import type { Shape } from '../validation/shape.ts';
+import { SAYING } from './annotations.ts';
+
+/** In a file, the setup is the journal before `at`. */
+export type ChallengeFields = Omit<RunChallenge, 'setup'>;
+
+/** A single text stands for both languages. */
+const BOTH: Shape<BilingualText> = {
+  ...SAYING,
+  read(json) {
+    const saying = SAYING.read(json);
+    return typeof saying === 'string' ? { en: saying, zh: saying } : saying;
+  },
+  write: (both) => SAYING.write(both.en === both.zh ? both.en : both),
+};
+const CONDITION = text(MAX_CONDITION_LENGTH);
+const MISS = record<Miss>({ when: required(CONDITION), text: required(BOTH) });
+
+/** Unknown fields are refused, because ignoring a misspelled rule would change the verdict. */
+export const CHALLENGE = record<ChallengeFields>({
+  at: required(MOMENT, 'When an attempt starts, in seconds'),
+  text: required(BOTH, 'The task'),
+  why: optional(BOTH, 'Shown when the challenge is passed'),
+  goal: required(CONDITION, 'The condition to make true'),
+  always: optional(CONDITION, 'A condition that must hold throughout'),
+  impossibleAfter: optional(CONDITION, 'For a goal that cannot be reached: when the user has tried enough'),
+  allowed: withDefault(list(word(...ACTION_KINDS), { most: ACTION_KINDS.length }), ACTION_KINDS, 'The allowed kinds of actions'),
+  limit: withDefault(scaled(SECOND, MILLISECOND, MAX_CHALLENGE_LIMIT), DEFAULT_CHALLENGE_LIMIT, 'The longest attempt, in seconds'),
+  hints: withDefault(list(BOTH, { most: MAX_HINTS }), [], 'Shown one by one on request'),
+  missed: withDefault(list(MISS, { most: MAX_HINTS }), [], 'Feedback while the goal is not reached'),
+});

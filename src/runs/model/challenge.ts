@@ -1,0 +1,51 @@
+/** Types of a challenge: a task with a goal and rules. `src/lessons/challenges` judges attempts. */
+import type { JournalEntry, SimTime } from '../../sim/index.ts';
+
+/** The kinds of requests that change the cluster. Requests that only read are always allowed. */
+export const REQUEST_KINDS = ['write', 'lease', 'maintenance', 'member', 'moveLeader', 'auth'] as const;
+
+export const FAULT_KINDS = [
+  ...(['stop', 'start', 'pause', 'timeout', 'wipe', 'forceNewCluster'] as const),
+  ...(['cut', 'heal', 'slow', 'messages', 'disk', 'clock', 'clients', 'workload'] as const),
+] as const;
+
+/** What a challenge can allow or forbid. */
+export const ACTION_KINDS = [...REQUEST_KINDS, ...FAULT_KINDS] as const;
+export type ActionKind = (typeof ACTION_KINDS)[number];
+
+export interface BilingualText {
+  readonly en: string;
+  readonly zh: string;
+}
+
+/** Conditions are texts in the language of docs/lessons.md. */
+export interface ChallengeRules {
+  readonly text: BilingualText;
+  /** Shown when the challenge is passed. */
+  readonly why?: BilingualText | undefined;
+  /** The condition to make true. */
+  readonly goal: string;
+  /** A condition that must hold at every moment until the goal is reached. */
+  readonly always?: string | undefined;
+  /** For a goal that cannot be reached: the condition under which the user has tried enough, and passes. */
+  readonly impossibleAfter?: string | undefined;
+  readonly allowed: readonly ActionKind[];
+  /** The longest duration of an attempt, in virtual time. */
+  readonly limit: SimTime;
+  /** Shown one by one on request. */
+  readonly hints: readonly BilingualText[];
+  /** Feedback during an attempt: the first entry whose condition holds is shown, and stays until another one holds. */
+  readonly missed: readonly Miss[];
+}
+
+export interface Miss {
+  readonly when: string;
+  readonly text: BilingualText;
+}
+
+/** The challenge of a run. What the run does from `at` on is an attempt. */
+export interface RunChallenge extends ChallengeRules {
+  readonly at: SimTime;
+  /** The journal before `at`. A branch that begins earlier differs from it. */
+  readonly setup: readonly JournalEntry[];
+}
