@@ -1,42 +1,53 @@
 /** `npm run lesson -- FILE`: compiles YAML lessons into run files that the page opens. */
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { runWithChallenge } from '../lessons/index.ts';
+import { CATALOG, describeUnknown, runWithChallenge } from '../lessons/index.ts';
 import { writeRunFile } from '../runs/index.ts';
 import { UNSAFE_SWITCHES } from '../sim/index.ts';
 import { compile } from './lesson/compile.ts';
 import {
-  compiledFiles,
+  type CompiledFile,
+  catalogFile,
+  compileDrill,
   compiledLabFile,
   compiledPath,
   compileLabRun,
   compileLesson,
   compileScene,
-  LESSON_IDS,
-  SCENE_IDS,
+  lessonFile,
+  readCatalog,
 } from './lesson/compileBuiltIn.ts';
 import { readSource } from './lesson/readLessonFile.ts';
-import { formatReport } from './lesson/report.ts';
+import { formatReport, type ReportEntry } from './lesson/report.ts';
 import { invocationOf } from './shared/installation.ts';
 import { readTextFile, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
 
 const HELP = `usage: ${invocationOf('lesson')} [--help] FILE…
-       ${invocationOf('lesson')} --ours
+       ${invocationOf('lesson')} --ours [ID…]
+       ${invocationOf('lesson')} --list [--json]
 
 Checks and plays each lesson (docs/lessons.md), prints what happened at each step, and writes NAME.etcdscope.json next to the
 file, one for each scene, and NAME-challenge.etcdscope.json for a challenge. The page opens these files.
 
-  --ours    compile the built-in lessons in src/lessons/sources
+  --ours    compile the built-in lessons, drills and scenes in src/lessons/sources, or only those named (the lab's runs: lab)
+  --list    list the built-in lessons, drills and scenes
+  --json    with --list: print their ids as {"lessons": […], "drills": […], "scenes": […]}
   --help    print this help
 
 Exit code: 1 if an expectation failed; 2 if a file is not a valid lesson or one of its commands cannot run.
 `;
 
-const known = { flags: ['ours'], values: [] };
+const known = { flags: ['ours', 'list', 'json'], values: [] };
 
 process.exitCode = runCommand({ name: 'lesson', help: HELP, known }, process.argv.slice(2), ({ flags, operands }) => {
+  if (flags.has('json') && !flags.has('list')) throw new UsageError('--json needs --list');
+  if (flags.has('list')) {
+    if (flags.has('ours') || operands.length > 0) throw new UsageError('--list takes no file and no --ours');
+    process.stdout.write(formatCatalog(flags.has('json')));
+    return 0;
+  }
   if (!flags.has('ours') && operands.length === 0) throw new UsageError('which file?');
-  void (flags.has('ours') ? compileBuiltIn() : compileFiles(operands)).then(
+  void (flags.has('ours') ? compileBuiltIn(operands) : compileFiles(operands)).then(
     (hasFailure) => {
       process.exitCode = hasFailure ? 1 : 0;
     },
@@ -66,16 +77,52 @@ async function compileFiles(files: readonly string[]): Promise<boolean> {
   return hasFailure;
 }
 
-/** @returns whether an expectation failed */
-async function compileBuiltIn(): Promise<boolean> {
-  const lessons = await Promise.all(LESSON_IDS.map(compileLesson));
-  const scenes = await Promise.all(SCENE_IDS.map(compileScene));
-  for (const [name, text] of compiledFiles(lessons, scenes)) writeOutput(compiledPath(name), text);
-  const lab = await Promise.all(UNSAFE_SWITCHES.map(compileLabRun));
-  writeOutput(compiledPath('lab.json'), compiledLabFile(lab));
-  const results = [...[...lessons, ...lab].map(({ id, compiled: { report } }) => ({ id, report })), ...scenes];
-  for (const { id, report } of results) process.stdout.write(formatReport(id, report));
-  return results.some(({ report }) => report.some(({ isFailure }) => isFailure));
+/** @param only the ids to compile; empty for all @returns whether an expectation failed */
+async function compileBuiltIn(only: readonly string[]): Promise<boolean> {
+  const catalog = readCatalog();
+  const ids = [...catalog.lessons, ...catalog.drills, ...catalog.scenes, { id: 'lab' }].map(({ id }) => id);
+  for (const id of only) if (!ids.includes(id)) throw new UsageError(describeUnknown('id', id, ids));
+  const isChosen = ({ id }: { readonly id: string }) => only.length === 0 || only.includes(id);
+  let hasFailure = false;
+  const print = (id: string, report: readonly ReportEntry[]) => {
+    process.stdout.write(formatReport(id, report));
+    hasFailure ||= report.some(({ isFailure }) => isFailure);
+  };
+  const write = ({ path, text }: CompiledFile) => {
+    mkdirSync(dirname(path), { recursive: true });
+    writeOutput(path, text);
+  };
+  for (const { id } of catalog.lessons.filter(isChosen)) {
+    const lesson = await compileLesson(id);
+    print(id, lesson.compiled.report);
+    write(lessonFile(lesson));
+  }
+  for (const [heads, compileOne] of [
+    [catalog.drills, compileDrill],
+    [catalog.scenes, compileScene],
+  ] as const) {
+    for (const { id } of heads.filter(isChosen)) {
+      const { report, file } = await compileOne(id);
+      print(id, report);
+      write(file);
+    }
+  }
+  if (isChosen({ id: 'lab' })) {
+    const lab = await Promise.all(UNSAFE_SWITCHES.map(compileLabRun));
+    for (const { id, compiled } of lab) print(id, compiled.report);
+    writeOutput(compiledPath('lab.json'), compiledLabFile(lab));
+  }
+  write(catalogFile(catalog));
+  return hasFailure;
+}
+
+/** Lists the compiled catalog, because an installed package has no sources. */
+function formatCatalog(isJson: boolean): string {
+  const groups = (['lessons', 'drills', 'scenes'] as const).map((name) => [name, CATALOG[name]] as const);
+  if (isJson) return `${JSON.stringify(Object.fromEntries(groups.map(([name, heads]) => [name, heads.map(({ id }) => id)])))}\n`;
+  return groups
+    .map(([name, heads]) => `${name}:\n${heads.map(({ id, title }) => `  ${id.padEnd(16)} ${title.en}\n`).join('')}`)
+    .join('');
 }
 
 function writeOutput(path: string, data: string | Buffer): void {

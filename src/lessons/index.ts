@@ -1,8 +1,9 @@
-/** The built-in lessons and scenes (lazy-loaded), and the condition language. */
+/** The built-in lessons, drills and scenes (lazy-loaded), and the condition language. */
 import type { SavedRun } from '../runs/index.ts';
 import type { UnsafeSwitch } from '../sim/index.ts';
 import heads from './compiled/heads.json';
-import type { LabRun, Lesson, LessonHead, SceneHead } from './types.ts';
+import { PATHS, type PathId } from './course.ts';
+import type { Catalog, Drill, LabRun, Lesson, LessonHead } from './types.ts';
 
 export { challengeOf, runWithChallenge } from './challenges/challenge.ts';
 export { Judge } from './challenges/judge.ts';
@@ -12,22 +13,34 @@ export { CLUSTER_FUNCTIONS, factsOf, type RunMoment } from './conditions/cluster
 export { describeActual, type Expression, holds, type Value, type Vocabulary } from './conditions/evaluate.ts';
 export { compileGoal } from './conditions/goal.ts';
 export { compileCondition, describeUnknown, type Scope, type Signature } from './conditions/typeCheck.ts';
-export type { CompiledLesson } from './load.ts';
-export type { BilingualText, Challenge, Lesson, LessonHead, SceneHead } from './types.ts';
+export { CHAPTERS, PATH_IDS, PATHS, type PathId } from './course.ts';
+export type { CompiledDrill, CompiledLesson } from './load.ts';
+export type { BilingualText, Catalog, Challenge, Drill, DrillHead, Lesson, LessonHead, SceneHead } from './types.ts';
 
-/** The lessons of the 45-minute class in order, then Figure 8. */
-export const LESSONS: readonly LessonHead[] = heads.lessons;
+export const CATALOG: Catalog = heads;
 
-export const SCENES: readonly SceneHead[] = heads.scenes;
+/** The lessons are in the order of their chapters. */
+export const { lessons: LESSONS, drills: DRILLS, scenes: SCENES } = CATALOG;
 
-/** Undefined after the last lesson. */
-export function lessonAfter(id: string): LessonHead | undefined {
-  return LESSONS[1 + LESSONS.findIndex((lesson) => lesson.id === id)];
+/** @param path undefined: the whole course */
+export function lessonsOf(path: PathId | undefined): readonly LessonHead[] {
+  return path === undefined ? LESSONS : PATHS[path].lessons.flatMap((id) => LESSONS.filter((lesson) => lesson.id === id));
+}
+
+/** The next lesson on the path, or in the whole course for a lesson that is not on it. Undefined after the last. */
+export function lessonAfter(id: string, path?: PathId): LessonHead | undefined {
+  const lessons = lessonsOf(path !== undefined && PATHS[path].lessons.includes(id) ? path : undefined);
+  return lessons[1 + lessons.findIndex((lesson) => lesson.id === id)];
 }
 
 /** Loads the lesson's chunk. Rejects if `id` is not in {@link LESSONS}. */
 export async function loadLesson(id: string): Promise<Lesson> {
   return (await import('./load.ts')).loadLesson(id);
+}
+
+/** Loads the drill's chunk. Rejects if `id` is not in {@link DRILLS}. */
+export async function loadDrill(id: string): Promise<Drill> {
+  return (await import('./load.ts')).loadDrill(id);
 }
 
 /** Loads the scene's chunk. Rejects if `id` is not in {@link SCENES}. */

@@ -1,47 +1,36 @@
-/** Lazy-loads the compiled lessons and scenes, one chunk each, and the lab's runs, which share one. */
+/** Lazy-loads the compiled lessons, drills and scenes, one chunk each, and the lab's runs, which share one. */
 import { assert } from '../base/index.ts';
 import { type Json, readRun, type SavedRun } from '../runs/index.ts';
 import type { UnsafeSwitch } from '../sim/index.ts';
-import type { BilingualText, Challenge, LabRun, Lesson, LessonHead } from './types.ts';
+import type { BilingualText, Challenge, Drill, LabRun, Lesson, LessonHead } from './types.ts';
 
 /** A lesson in `compiled/`, with its runs in the run file format. */
 export interface CompiledLesson extends LessonHead {
   readonly look?: BilingualText;
   readonly scenes: readonly Json[];
-  readonly challenge: Omit<Challenge, 'run'> & { readonly run: Json };
+  readonly challenge: CompiledChallenge;
 }
 
-const LESSON_CHUNKS: Readonly<Record<string, () => Promise<{ readonly default: unknown }>>> = {
-  L01: () => import('./compiled/L01.json'),
-  L02: () => import('./compiled/L02.json'),
-  L05: () => import('./compiled/L05.json'),
-  L10: () => import('./compiled/L10.json'),
-  L11: () => import('./compiled/L11.json'),
-  L12: () => import('./compiled/L12.json'),
-  L13: () => import('./compiled/L13.json'),
-  L14: () => import('./compiled/L14.json'),
-  L18: () => import('./compiled/L18.json'),
-};
+export interface CompiledDrill extends Omit<Drill, 'challenge'> {
+  readonly challenge: CompiledChallenge;
+}
 
-const SCENE_CHUNKS: Readonly<Record<string, () => Promise<{ readonly default: unknown }>>> = {
-  twoLeaders: () => import('./compiled/twoLeaders.json'),
-  splitVote: () => import('./compiled/splitVote.json'),
-  figure7: () => import('./compiled/figure7.json'),
-  farBehind: () => import('./compiled/farBehind.json'),
-  leaseEnding: () => import('./compiled/leaseEnding.json'),
-  fullStore: () => import('./compiled/fullStore.json'),
-};
+type CompiledChallenge = Omit<Challenge, 'run'> & { readonly run: Json };
+
+// The bundler makes a chunk of each file that matches an import's template. `npm run lesson` writes them, with these types.
 
 export async function loadLesson(id: string): Promise<Lesson> {
-  const chunk = LESSON_CHUNKS[id];
-  assert(chunk !== undefined, 'a lesson is one of the list', { id });
-  return readLesson((await chunk()).default as CompiledLesson); // written by `npm run lesson`
+  const lesson: CompiledLesson = (await import(`./compiled/lessons/${id}.json`)).default;
+  return readLesson(lesson);
+}
+
+export async function loadDrill(id: string): Promise<Drill> {
+  const { challenge, ...drill }: CompiledDrill = (await import(`./compiled/drills/${id}.json`)).default;
+  return { ...drill, challenge: { ...challenge, run: runOf(challenge.run) } };
 }
 
 export async function loadScene(id: string): Promise<SavedRun> {
-  const chunk = SCENE_CHUNKS[id];
-  assert(chunk !== undefined, 'a scene is one of the list', { id });
-  return runOf((await chunk()).default as Json); // as above
+  return runOf((await import(`./compiled/scenes/${id}.json`)).default);
 }
 
 export async function loadLabRun(name: UnsafeSwitch): Promise<LabRun> {

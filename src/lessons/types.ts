@@ -8,6 +8,8 @@ export type { BilingualText, Challenge };
 export interface LessonHead {
   /** For example `L01`. */
   readonly id: string;
+  /** Counted from 1. */
+  readonly chapter: number;
   /** Duration in class, including a show of hands for each question. */
   readonly minutes: number;
   readonly title: BilingualText;
@@ -18,6 +20,19 @@ export interface Lesson extends LessonHead {
   readonly look?: BilingualText;
   /** Played in order. Each is a separate run with marks, played from its `place` to its `end`. */
   readonly scenes: readonly SavedRun[];
+  readonly challenge: Challenge;
+}
+
+/** The menu entry of an incident drill: a broken cluster to diagnose and repair. */
+export interface DrillHead {
+  readonly id: string;
+  readonly minutes: number;
+  readonly title: BilingualText;
+}
+
+export interface Drill extends DrillHead {
+  /** What the operator on call is told. */
+  readonly story: BilingualText;
   readonly challenge: Challenge;
 }
 
@@ -34,4 +49,11 @@ export interface SceneHead {
   readonly title: BilingualText;
   /** One sentence: what to try. */
   readonly text: BilingualText;
+}
+
+/** Everything that is built in, in menu order. */
+export interface Catalog {
+  readonly lessons: readonly LessonHead[];
+  readonly drills: readonly DrillHead[];
+  readonly scenes: readonly SceneHead[];
 }

@@ -12,6 +12,7 @@ export * from './model/challenge.ts';
 export type * from './model/errors.ts';
 export * from './model/limits.ts';
 export * from './model/savedRun.ts';
+export { type ShownView, VIEW_NAMES } from './model/shownView.ts';
 export { hashResponses, type ResponseHashes, resultDigest } from './resultDigest.ts';
 export { type ReadRun, readRunFile, toRunFile, writeRunFile } from './runFile.ts';
 export { decodeRunLink, encodeRunLink } from './runLink.ts';

@@ -12,6 +12,7 @@ export type {
   RunChallenge,
   RunReadError,
   SavedRun,
+  ShownView,
 } from '../runs/index.ts';
 export {
   ACTION_KINDS,

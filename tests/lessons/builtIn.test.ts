@@ -8,30 +8,20 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { rehearse } from '../../src/cli/lesson/compile.ts';
 import {
-  compiledFiles,
-  compiledPath,
+  type CompiledFile,
+  catalogFile,
+  compileDrill,
   compileLesson,
   compileScene,
-  LESSON_IDS,
-  SCENE_IDS,
+  lessonFile,
+  readCatalog,
 } from '../../src/cli/lesson/compileBuiltIn.ts';
 import type { SceneSource } from '../../src/cli/lesson/readLessonFile.ts';
 import type { ReportEntry } from '../../src/cli/lesson/report.ts';
-import { LESSONS, loadLesson, loadScene, SCENES } from '../../src/lessons/index.ts';
+import { DRILLS, LESSONS, loadDrill, loadLesson, loadScene, SCENES } from '../../src/lessons/index.ts';
 import { hashResponses, type ResponseHashes, resultDigest, type SavedRun } from '../../src/runs/index.ts';
 import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun, MILLISECOND } from '../../src/sim/index.ts';
 
-/** Memoizes compilation across tests. */
-function once<T>(make: (id: string) => T): (id: string) => T {
-  const made = new Map<string, T>();
-  return (id) => {
-    const known = made.get(id) ?? make(id);
-    made.set(id, known);
-    return known;
-  };
-}
-const lessonOf = once(compileLesson);
-const sceneOf = once(compileScene);
 const failuresOf = (report: readonly ReportEntry[]) => report.filter(({ isFailure }) => isFailure);
 
 /** No expectation may depend on a few milliseconds of latency. */
@@ -56,16 +46,17 @@ function playWithStepsBack({ scenario, journal, digests, marks, end }: SavedRun)
   playOn(createInlineRun(scenario, { journal }), new Map(), true);
 }
 
-it('the compiled files are up to date: npm run lesson -- --ours', async () => {
-  const files = compiledFiles(await Promise.all(LESSON_IDS.map(lessonOf)), await Promise.all(SCENE_IDS.map(sceneOf)));
-  for (const [name, text] of files) expect(readFileSync(compiledPath(name), 'utf8'), name).toBe(text);
-  expect(LESSONS.map(({ id }) => id)).toEqual(LESSON_IDS);
-  expect(SCENES.map(({ id }) => id)).toEqual(SCENE_IDS);
-});
+function expectUpToDate({ path, text }: CompiledFile): void {
+  expect(readFileSync(path, 'utf8'), `${path} is out of date: npm run lesson -- --ours`).toBe(text);
+}
 
-describe.each(LESSON_IDS)('%s', (id) => {
+it('the catalog lists the sources', () => expectUpToDate(catalogFile(readCatalog())));
+
+describe.each(LESSONS)('$id', ({ id }) => {
   it('meets its expectations', async () => {
-    const { source, compiled } = await lessonOf(id);
+    const lesson = await compileLesson(id);
+    const { source, compiled } = lesson;
+    expectUpToDate(lessonFile(lesson));
     expect(failuresOf(compiled.report)).toEqual([]);
     const { solution = [], temptation = [], hints = [] } = source.challenge ?? {};
     expect([solution, temptation, hints].map((list) => list.length > 0)).toEqual([true, true, true]);
@@ -77,12 +68,16 @@ describe.each(LESSON_IDS)('%s', (id) => {
   });
 });
 
-describe.each(SCENE_IDS)('%s', (id) => {
+describe.each([
+  ...DRILLS.map(({ id }) => ({ id, compile: compileDrill, load: async () => (await loadDrill(id)).challenge.run })),
+  ...SCENES.map(({ id }) => ({ id, compile: compileScene, load: () => loadScene(id) })),
+])('$id', ({ id, compile, load }) => {
   it('meets its expectations', async () => {
-    const { source, report } = await sceneOf(id);
+    const { source, report, file } = await compile(id);
+    expectUpToDate(file);
     expect(failuresOf(report)).toEqual([]);
     expect(source.goal && source.solution.length).toBeGreaterThan(0);
     await expectTolerant([source.opening]);
   });
-  it('plays to its digest', async () => playWithStepsBack(await loadScene(id)));
+  it('plays to its digest', async () => playWithStepsBack(await load()));
 });

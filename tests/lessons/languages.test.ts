@@ -1,6 +1,6 @@
 /** Every text of the built-in lessons and scenes exists in both languages, and the correct answer does not stand out. */
 import { describe, expect, it } from 'vitest';
-import { type BilingualText, LESSONS, loadLesson, SCENES } from '../../src/lessons/index.ts';
+import { type BilingualText, LESSONS, lessonsOf, loadLesson, SCENES } from '../../src/lessons/index.ts';
 import type { Mark, MarkText } from '../../src/runs/index.ts';
 
 const CHINESE = /\p{Script=Han}/u;
@@ -43,10 +43,10 @@ describe.each(LESSONS)('$id', ({ id, title, minutes }) => {
   });
 });
 
-it('fills a class of 45 minutes, and one lesson more', () => {
-  const minutes = LESSONS.map((lesson) => lesson.minutes);
-  expect(minutes.slice(0, 8).reduce((sum, each) => sum + each, 0)).toBeLessThanOrEqual(45);
-  expect(LESSONS).toHaveLength(9);
+it('fills a class of 45 minutes with eight lessons', () => {
+  const minutes = lessonsOf('class').map((lesson) => lesson.minutes);
+  expect(minutes).toHaveLength(8);
+  expect(minutes.reduce((sum, each) => sum + each, 0)).toBeLessThanOrEqual(45);
 });
 
 it.each(SCENES)('$id is named and says in one sentence what to try', ({ title, text }) => {

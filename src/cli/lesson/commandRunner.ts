@@ -33,6 +33,7 @@ const MISTAKES: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
 
 interface Command {
   readonly line: CommandLine;
+  readonly client: number;
   readonly shell: Shell;
   readonly startedAt: SimTime;
   stdout: Bytes;
@@ -71,6 +72,11 @@ export class CommandRunner {
   /** Each command has its own client, numbered from 1. */
   hasClient(client: number): boolean {
     return client <= this.#clients;
+  }
+
+  /** 0 if no command has this name. */
+  clientOf(name: string): number {
+    return this.#byName.get(name)?.client ?? 0;
   }
 
   /** Starts a command; call {@link settle} next. @param memberIds hex ids by member name, for `$n1` */
@@ -113,6 +119,7 @@ export class CommandRunner {
     const startedAt = target.now();
     const command: Command = {
       line,
+      client: this.#clients,
       shell,
       startedAt,
       stdout: '',

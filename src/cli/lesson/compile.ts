@@ -10,6 +10,7 @@ import { type ChallengeSource, type LessonSource, runTitle, type SceneSource } f
 import type { Condition, Step } from './readSteps.ts';
 import type { ReportEntry } from './report.ts';
 import { ScenePlayer } from './scenePlayer.ts';
+import { resolveShow } from './showKey.ts';
 
 export interface Compiled {
   readonly scenes: readonly SavedRun[];
@@ -174,7 +175,9 @@ async function playSteps(player: ScenePlayer, steps: readonly Step[], report: Re
         // Each mark gets its own moment, so that an answer is never shown together with its question.
         if (marks.at(-1)?.at === player.at) await player.advanceTo(player.at + MILLISECOND);
         const { type, text } = step.mark;
-        marks.push({ ...step.mark, at: player.at });
+        const show = step.show && resolveShow(step.show, player.seen(), player.run, (name) => player.commands.clientOf(name));
+        if (typeof show === 'string') log(`show: ${show}`, true);
+        marks.push({ ...step.mark, ...(typeof show === 'object' && { show }), at: player.at });
         log(`${type === 'question' ? 'ask' : 'say'} ${typeof text === 'string' ? text : text.en}`);
         break;
       }

@@ -1,19 +1,24 @@
-/** Compiles the built-in lessons, scenes and lab runs from `src/lessons/sources/` into the files of `src/lessons/compiled/`. */
-import { basename, join } from 'node:path';
-import type { BilingualText, Challenge, CompiledLesson, LessonHead, SceneHead } from '../../lessons/index.ts';
+/**
+ * Compiles the built-in lessons, drills, scenes and lab runs from `src/lessons/sources/` into the files of `src/lessons/compiled/`.
+ * The catalog is derived from the source files.
+ */
+import { readdirSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import type { Catalog, Challenge, CompiledDrill, CompiledLesson } from '../../lessons/index.ts';
 import { writeRun } from '../../runs/index.ts';
 import type { UnsafeSwitch } from '../../sim/index.ts';
 import { readTextFile } from '../shared/parseArguments.ts';
 import { type Compiled, compile, compileChallenge } from './compile.ts';
-import { type ChallengeSource, type LessonSource, readMenuScene, readSource } from './readLessonFile.ts';
+import { type ChallengeSource, type LessonSource, readDrill, readMenuScene, readSource } from './readLessonFile.ts';
 import type { ReportEntry } from './report.ts';
 
-/** The lessons of the 45-minute class in order, then Figure 8. */
-export const LESSON_IDS = ['L01', 'L02', 'L05', 'L11', 'L12', 'L14', 'L13', 'L18', 'L10'] as const;
-/** In menu order. */
-export const SCENE_IDS = ['twoLeaders', 'splitVote', 'figure7', 'farBehind', 'leaseEnding', 'fullStore'] as const;
-
 const FOLDER = join(import.meta.dirname, '../../lessons');
+
+/** A file of `compiled/`. */
+export interface CompiledFile {
+  readonly path: string;
+  readonly text: string;
+}
 
 export interface BuiltInLesson {
   readonly id: string;
@@ -21,42 +26,83 @@ export interface BuiltInLesson {
   readonly compiled: Compiled;
 }
 
-export interface BuiltInScene {
+/** A drill or a scene. */
+export interface BuiltInChallenge {
   readonly id: string;
-  readonly title: BilingualText;
   readonly source: ChallengeSource;
   readonly compiled: Challenge;
   readonly report: readonly ReportEntry[];
+  readonly file: CompiledFile;
+}
+
+/** Reads every source without playing it. Lessons are sorted by chapter, drills and scenes by `order`, and ties by id. */
+export function readCatalog(): Catalog {
+  const ids = readdirSync(join(FOLDER, 'sources'), { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.yaml'));
+  const readFolder = <T>(folder: string, read: (text: string, file: string) => T) =>
+    ids
+      .filter((path) => dirname(path) === folder)
+      .map((path) => basename(path, '.yaml'))
+      .sort()
+      .map((id) => ({ id, ...readBuiltIn(folder === '.' ? id : `${folder}/${id}`, read) }));
+  return {
+    lessons: readFolder('.', readSource)
+      .map(({ id, node, chapter, minutes, title }) => ({
+        id,
+        chapter: chapter || node.refuse('chapter is missing'),
+        minutes,
+        title,
+      }))
+      .sort((a, b) => a.chapter - b.chapter),
+    drills: readFolder('drills', readDrill)
+      .sort((a, b) => a.order - b.order)
+      .map(({ id, minutes, title }) => ({ id, minutes, title })),
+    scenes: readFolder('scenes', readMenuScene)
+      .sort((a, b) => a.order - b.order)
+      .map(({ id, title, challenge: { text } }) => ({ id, title, text })),
+  };
 }
 
 /** @param id the path below `sources/`, without `.yaml` */
 export async function compileLesson(id: string): Promise<BuiltInLesson> {
-  const source = readSource(readTextFile(join(FOLDER, 'sources', `${id}.yaml`)), `src/lessons/sources/${id}.yaml`);
+  const source = readBuiltIn(id, readSource);
   return { id, source, compiled: await compile(source) };
 }
 
-export async function compileScene(id: string): Promise<BuiltInScene> {
-  const { title, challenge } = readMenuScene(readTextFile(join(FOLDER, 'sources', `${id}.yaml`)), `src/lessons/sources/${id}.yaml`);
+export async function compileDrill(id: string): Promise<BuiltInChallenge> {
+  const { title, minutes, story, challenge: source } = readBuiltIn(`drills/${id}`, readDrill);
   const report: ReportEntry[] = [];
-  return { id, title, source: challenge, compiled: await compileChallenge(title, challenge, report), report };
+  const compiled = await compileChallenge(title, source, report);
+  const json: CompiledDrill = { id, minutes, title, story, challenge: { ...compiled, run: writeRun(compiled.run) } };
+  return { id, source, compiled, report, file: jsonFile(`drills/${id}`, json) };
 }
 
-/** The contents of `compiled/`, by file name. */
-export function compiledFiles(lessons: readonly BuiltInLesson[], scenes: readonly BuiltInScene[]): ReadonlyMap<string, string> {
-  const heads: { readonly lessons: readonly LessonHead[]; readonly scenes: readonly SceneHead[] } = {
-    lessons: lessons.map(({ id, source: { minutes, title } }) => ({ id, minutes, title })),
-    scenes: scenes.map(({ id, title, source: { text } }) => ({ id, title, text })),
-  };
-  const files: readonly (readonly [string, unknown])[] = [
-    ['heads', heads],
-    ...lessons.map((lesson) => [lesson.id, toJson(lesson)] as const),
-    ...scenes.map(({ id, compiled }) => [id, writeRun(compiled.run)] as const),
-  ];
-  return new Map(files.map(([name, json]) => [`${name}.json`, `${JSON.stringify(json, undefined, 1)}\n`]));
+export async function compileScene(id: string): Promise<BuiltInChallenge> {
+  const { title, challenge: source } = readBuiltIn(`scenes/${id}`, readMenuScene);
+  const report: ReportEntry[] = [];
+  const compiled = await compileChallenge(title, source, report);
+  return { id, source, compiled, report, file: jsonFile(`scenes/${id}`, writeRun(compiled.run)) };
 }
 
 export function compileLabRun(name: UnsafeSwitch): Promise<BuiltInLesson> {
   return compileLesson(`lab/${name}`);
+}
+
+export function catalogFile(catalog: Catalog): CompiledFile {
+  return jsonFile('heads', catalog);
+}
+
+export function lessonFile({ id, source, compiled: { scenes, challenge } }: BuiltInLesson): CompiledFile {
+  const { node, chapter, minutes, title, look } = source;
+  const json: CompiledLesson = {
+    id,
+    chapter,
+    minutes,
+    title,
+    ...(look === undefined ? {} : { look }),
+    scenes: scenes.map((run) => writeRun(run)),
+    challenge: challenge === undefined ? node.refuse('challenge is missing') : { ...challenge, run: writeRun(challenge.run) },
+  };
+  return jsonFile(`lessons/${id}`, json);
 }
 
 /** The contents of `compiled/lab.json`. Each run opens at its first caption. */
@@ -66,20 +112,17 @@ export function compiledLabFile(runs: readonly BuiltInLesson[]): string {
     const place = { at: run.marks[0]?.at ?? run.place.at, isPlaying: false };
     return [basename(id), { title, run: writeRun({ ...run, place }) }];
   });
-  return `${JSON.stringify(Object.fromEntries(entries), undefined, 1)}\n`;
+  return jsonFile('lab', Object.fromEntries(entries)).text;
 }
 
 export function compiledPath(name: string): string {
   return join(FOLDER, 'compiled', name);
 }
 
-function toJson({ id, source: { node, minutes, title, look }, compiled: { scenes, challenge } }: BuiltInLesson): CompiledLesson {
-  return {
-    id,
-    minutes,
-    title,
-    ...(look === undefined ? {} : { look }),
-    scenes: scenes.map((run) => writeRun(run)),
-    challenge: challenge === undefined ? node.refuse('challenge is missing') : { ...challenge, run: writeRun(challenge.run) },
-  };
+function jsonFile(name: string, json: unknown): CompiledFile {
+  return { path: compiledPath(`${name}.json`), text: `${JSON.stringify(json, undefined, 1)}\n` };
+}
+
+function readBuiltIn<T>(name: string, read: (text: string, file: string) => T): T {
+  return read(readTextFile(join(FOLDER, 'sources', `${name}.yaml`)), `src/lessons/sources/${name}.yaml`);
 }

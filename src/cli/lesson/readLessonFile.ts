@@ -1,5 +1,5 @@
 /** Reads a lesson file (docs/lessons.md) and validates all of it before anything plays. */
-import { type BilingualText, CLUSTER_FUNCTIONS, describeUnknown } from '../../lessons/index.ts';
+import { type BilingualText, CHAPTERS, CLUSTER_FUNCTIONS, describeUnknown } from '../../lessons/index.ts';
 import {
   ACTION_KINDS,
   type ActionKind,
@@ -27,7 +27,8 @@ import { readYaml, type YamlNode } from './yaml.ts';
 export interface LessonSource {
   readonly node: YamlNode;
   readonly title: BilingualText;
-  /** 0 if not given. */
+  /** 0 if not given, as is `minutes`. */
+  readonly chapter: number;
   readonly minutes: number;
   readonly look: BilingualText | undefined;
   readonly scenes: readonly SceneSource[];
@@ -60,7 +61,19 @@ export interface ChallengeSource {
   readonly missed: readonly { readonly when: Condition; readonly text: BilingualText }[];
 }
 
-const LESSON_KEYS = ['title', 'minutes', 'look', 'scenario', 'steps', 'challenge'] as const;
+export interface MenuSceneSource {
+  readonly title: BilingualText;
+  /** Its position in the catalog. */
+  readonly order: number;
+  readonly challenge: ChallengeSource;
+}
+
+export interface DrillSource extends MenuSceneSource {
+  readonly minutes: number;
+  readonly story: BilingualText;
+}
+
+const LESSON_KEYS = ['title', 'chapter', 'minutes', 'look', 'scenario', 'steps', 'challenge'] as const;
 /** The keys that have an effect only with a goal. */
 const GOAL_KEYS = ['why', 'always', 'impossibleAfter', 'allowed', 'limit', 'hints', 'solution', 'temptation', 'missed'] as const;
 const CHALLENGE_KEYS = ['text', 'scenario', 'steps', 'goal', ...GOAL_KEYS] as const;
@@ -71,13 +84,14 @@ const DEFAULT_SCENARIO: JsonObject = { members: 3, jitter: 0, boot: 'lean' };
 
 export function readSource(text: string, file: string): LessonSource {
   const node = readYaml(text, file, ALL_KEYS);
-  const { title, minutes, look, scenario, steps, challenge } = node.fields(...LESSON_KEYS);
+  const { title, chapter, minutes, look, scenario, steps, challenge } = node.fields(...LESSON_KEYS);
   const base = mergeScenario(DEFAULT_SCENARIO, scenario);
   /** The members of any scene. */
   const members = new Set<number>();
   const source: LessonSource = {
     node,
     title: readTitle(title ?? node.refuse('title is missing')),
+    chapter: chapter === undefined ? 0 : readChapter(chapter),
     minutes: minutes === undefined ? 0 : readMinutes(minutes),
     look: look && readBoth(look),
     scenes: readScenes(steps ?? node.refuse('steps is missing'), base, members),
@@ -87,12 +101,32 @@ export function readSource(text: string, file: string): LessonSource {
   return source;
 }
 
-export function readMenuScene(text: string, file: string): { readonly title: BilingualText; readonly challenge: ChallengeSource } {
-  const node = readYaml(text, file, ALL_KEYS);
-  const { title, ...fields } = node.fields('title', ...CHALLENGE_KEYS);
+export function readMenuScene(text: string, file: string): MenuSceneSource {
+  const node = readYaml(text, file, [...ALL_KEYS, 'order']);
+  const { title, order, ...fields } = node.fields('title', 'order', ...CHALLENGE_KEYS);
   return {
     title: readTitle(title ?? node.refuse('title is missing')),
+    order: readOrder(order),
     challenge: readChallenge(node, fields, DEFAULT_SCENARIO, new Set()),
+  };
+}
+
+export function readDrill(text: string, file: string): DrillSource {
+  const node = readYaml(text, file, [...ALL_KEYS, 'order', 'story']);
+  const fields = node.fields('title', 'order', 'minutes', 'story', 'scenario', 'challenge');
+  const required = (key: keyof typeof fields) => fields[key] ?? node.refuse(`${key} is missing`);
+  const challenge = required('challenge');
+  return {
+    title: readTitle(required('title')),
+    order: readOrder(fields.order),
+    minutes: readMinutes(required('minutes')),
+    story: readBoth(required('story')),
+    challenge: readChallenge(
+      challenge,
+      challenge.fields(...CHALLENGE_KEYS),
+      mergeScenario(DEFAULT_SCENARIO, fields.scenario),
+      new Set(),
+    ),
   };
 }
 
@@ -212,6 +246,17 @@ function readTitle(node: YamlNode): BilingualText {
   const title = readBoth(node);
   readRunPart(node, { title: runTitle(title) }, 1);
   return title;
+}
+
+function readChapter(node: YamlNode): number {
+  const chapter = Number(node.text());
+  return CHAPTERS[chapter - 1] === undefined ? node.refuseSyntax(`expected a number from 1 to ${CHAPTERS.length}`) : chapter;
+}
+
+/** Without an order, an entry comes last. */
+function readOrder(node: YamlNode | undefined): number {
+  if (node === undefined) return Number.MAX_SAFE_INTEGER;
+  return /^\d+$/.test(node.text()) ? Number(node.text()) : node.refuseSyntax('expected a whole number');
 }
 
 function readMinutes(node: YamlNode): number {

@@ -5,6 +5,7 @@ import { MAX_MEMBERS, SECOND, type SimTime } from '../../sim/index.ts';
 import { describeFullWidth } from '../shared/fullWidthPunctuation.ts';
 import { COMMAND_FUNCTIONS } from './commandRunner.ts';
 import { type ActionLine, membersIn, readActionLines, readDuration } from './parseDoLines.ts';
+import { readShow, type ShowSource } from './showKey.ts';
 import { readRunPart } from './validateRunFields.ts';
 import type { YamlNode } from './yaml.ts';
 
@@ -19,7 +20,7 @@ export type Step = { readonly node: YamlNode } & (
   | { readonly type: 'do'; readonly lines: readonly ActionLine[] }
   | { readonly type: 'expect'; readonly conditions: readonly Condition[] }
   /** The mark's `at` is set when the scene plays. */
-  | { readonly type: 'mark'; readonly mark: Mark }
+  | { readonly type: 'mark'; readonly mark: Mark; readonly show: ShowSource | undefined }
 );
 
 /** For each kind of step, the other keys that it takes. */
@@ -27,11 +28,11 @@ const STEP_OPTIONS: Readonly<Record<string, readonly string[]>> = {
   until: ['within'],
   do: [],
   expect: [],
-  say: ['of'],
-  ask: ['of', 'answers'],
+  say: ['of', 'show'],
+  ask: ['of', 'show', 'answers'],
   scene: [],
 };
-export const STEP_KEYS = ['until', 'within', 'do', 'expect', 'say', 'ask', 'of', 'answers', 'scene'] as const;
+export const STEP_KEYS = ['until', 'within', 'do', 'expect', 'say', 'ask', 'of', 'show', 'answers', 'scene'] as const;
 
 const DEFAULT_WITHIN = 10 * SECOND;
 /** Limit on the sum of a scene's `wait` lines, and on each `within`. Every heartbeat is simulated, here and again on the page. */
@@ -71,7 +72,7 @@ export class StepReader {
   }
 
   read(node: YamlNode): Step {
-    const { until, within, expect, say, ask, of, answers, do: actions } = stepFields(node);
+    const { until, within, expect, say, ask, of, show, answers, do: actions } = stepFields(node);
     if (until !== undefined) {
       const limit = within === undefined ? DEFAULT_WITHIN : readDuration(within);
       if (limit > MAX_WAIT) within?.refuse(`is too long: at most ${MAX_WAIT / SECOND}s`);
@@ -89,7 +90,7 @@ export class StepReader {
     };
     const [mark = node.refuse('is not a caption or a question')] = readRunPart(node, { marks: [json] }, 2).marks;
     if (of !== undefined && /^n\d$/.test(of.text())) checkMember(of, Number(of.text().slice(1)), this.members);
-    return { node, type: 'mark', mark };
+    return { node, type: 'mark', mark, show: show && readShow(show, [...this.members], [...this.#commands]) };
   }
 
   #readCondition(node: YamlNode): Condition {

@@ -1,4 +1,5 @@
 title: {en: "One write, two phases", zh: "一次写入，两个阶段"}
+chapter: 1
 minutes: 4
 look:
   en: "Log cells: dashed = in memory, tinted = persisted, solid = committed, with a dot = applied. The flag marks the commit index."

@@ -1,4 +1,5 @@
 title: {en: "Why 2N+1?", zh: "为什么是 2N+1？"}
+chapter: 1
 minutes: 6
 look: {en: "The dots show the quorum: one per member needed, filled when that member counts.", zh: "圆点表示多数派：需要几个节点就有几个圆点，实心的表示已满足。"}
 scenario: {members: 4, electionTimeouts: {1: [10], 2: [13], 3: [19], 4: [17]}}

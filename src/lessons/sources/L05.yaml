@@ -1,4 +1,5 @@
 title: {en: "The leader crashes", zh: "Leader 宕机"}
+chapter: 2
 minutes: 4
 scenario: {electionTimeouts: {1: [10, 15], 2: [13], 3: [17]}}
 steps:

@@ -1,4 +1,5 @@
 title: {en: "Figure 8: on a majority, yet not committed", zh: "论文图 8：已复制到多数派，却未提交"}
+chapter: 3
 minutes: 7
 scenario: 
   members: 5

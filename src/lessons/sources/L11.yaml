@@ -1,4 +1,5 @@
 title: {en: "A write with no response", zh: "没收到响应的写入"}
+chapter: 3
 minutes: 5
 scenario: {electionTimeouts: {1: [10, 19], 2: [15], 3: [12]}}
 steps:

@@ -1,4 +1,5 @@
 title: {en: "The leader in the minority partition", zh: "落在少数派分区的 Leader"}
+chapter: 4
 minutes: 5
 scenario: {members: 5, electionTimeouts: {1: [10], 2: [14], 3: [17], 4: [15], 5: [19]}}
 steps:

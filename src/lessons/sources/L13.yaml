@@ -1,4 +1,5 @@
 title: {en: "A full power outage", zh: "整个集群断电"}
+chapter: 4
 minutes: 4
 scenario: {electionTimeouts: {1: [10], 2: [14], 3: [18]}}
 steps:

@@ -1,4 +1,5 @@
 title: {en: "Linearizable and serializable reads", zh: "线性一致读与串行化读"}
+chapter: 4
 minutes: 7
 scenario: {electionTimeouts: {1: [10], 2: [14, 10], 3: [18, 16]}}
 steps:

@@ -1,4 +1,5 @@
 title: {en: "/cron/jobs: prefixes, and resuming a watch", zh: "/cron/jobs：前缀查询与 watch 断线续传"}
+chapter: 5
 minutes: 7
 scenario: {electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:

@@ -2,10 +2,11 @@
 
 import type { SimTime } from '../../sim/index.ts';
 import { MAX_ANSWERS, MAX_MARKS, MAX_TEXT_LENGTH } from '../model/limits.ts';
-import { type Answer, type Mark, type MarkText, TOPICS, type Topic } from '../model/savedRun.ts';
-import { MOMENT } from '../notation/sharedShapes.ts';
+import { type Answer, type FormatVersion, type Mark, type MarkText, TOPICS, type Topic } from '../model/savedRun.ts';
+import { type ShownView, VIEW_NAMES } from '../model/shownView.ts';
+import { CALL, MEMBER, MOMENT } from '../notation/sharedShapes.ts';
 import { list, optional, record, required, withDefault } from '../validation/containers.ts';
-import { flag, text, word } from '../validation/scalars.ts';
+import { flag, integer, text, word } from '../validation/scalars.ts';
 import { errorAt, inside, isObject, type Json, type Shape } from '../validation/shape.ts';
 
 const MARK_TEXT = text(MAX_TEXT_LENGTH);
@@ -27,50 +28,70 @@ const ANSWER = record<Answer>(
 );
 const OF = optional(word(...TOPICS), 'The member or part of the page to point at');
 
+const NUMBER = integer(0, Number.MAX_SAFE_INTEGER);
+const SHOWN_VIEW = record<ShownView>(
+  {
+    view: required(word(...VIEW_NAMES)),
+    member: optional(MEMBER, 'The member whose state a panel shows'),
+    line: optional(MARK_TEXT, 'The server log highlights its last line with this text'),
+    entry: optional(record({ term: required(NUMBER), index: required(NUMBER) }), 'A log entry to select'),
+    call: optional(CALL, 'A request to select'),
+    message: optional(record({ id: required(NUMBER), sentAt: required(MOMENT) }), 'A message to select'),
+  },
+  'ignored',
+);
+
 interface MarkFields {
   readonly at: SimTime;
   readonly of?: Topic | undefined;
+  readonly show?: ShownView | undefined;
 }
 
-const CAPTION = record<MarkFields & { readonly say: MarkText }>(
-  { at: required(MOMENT), say: required(SAYING, 'A caption'), of: OF },
-  'ignored',
-);
-const QUESTION = record<MarkFields & { readonly ask: MarkText; readonly answers: readonly Answer[] }>(
-  {
-    at: required(MOMENT),
-    ask: required(SAYING, 'A question; playback pauses at it'),
-    of: OF,
-    answers: required(list(ANSWER, { least: 2, most: MAX_ANSWERS })),
-  },
-  'ignored',
-);
+function markShape(version: FormatVersion): Shape<Mark> {
+  const shown = { show: optional(SHOWN_VIEW, 'The view to open') };
+  const added = (version === 1 ? {} : shown) as typeof shown; // an optional field may be missing
+  const caption = record<MarkFields & { readonly say: MarkText }>(
+    { at: required(MOMENT), say: required(SAYING, 'A caption'), of: OF, ...added },
+    'ignored',
+  );
+  const question = record<MarkFields & { readonly ask: MarkText; readonly answers: readonly Answer[] }>(
+    {
+      at: required(MOMENT),
+      ask: required(SAYING, 'A question; playback pauses at it'),
+      of: OF,
+      ...added,
+      answers: required(list(ANSWER, { least: 2, most: MAX_ANSWERS })),
+    },
+    'ignored',
+  );
+  return {
+    check(json, spot) {
+      if (!isQuestion(json)) return caption.check(json, spot);
+      const flaw = question.check(json, spot);
+      if (flaw !== undefined) return flaw;
+      const hasRight = question.read(json).answers.some(({ isRight }) => isRight);
+      return hasRight ? undefined : errorAt(inside(spot, 'answers'), { code: 'answer' });
+    },
+    read(json) {
+      if (isQuestion(json)) {
+        const { at, ask, of, show, answers } = question.read(json);
+        return { type: 'question', at, text: ask, ...(of && { of }), ...(show && { show }), answers };
+      }
+      const { at, say, of, show } = caption.read(json);
+      return { type: 'caption', at, text: say, ...(of && { of }), ...(show && { show }) };
+    },
+    write(mark) {
+      const { at, text, of, show } = mark;
+      if (mark.type === 'caption') return caption.write({ at, say: text, of, show });
+      return question.write({ at, ask: text, of, show, answers: mark.answers });
+    },
+    schema: { anyOf: [caption.schema, question.schema] },
+  };
+}
 
-const MARK: Shape<Mark> = {
-  check(json, spot) {
-    if (!isQuestion(json)) return CAPTION.check(json, spot);
-    const flaw = QUESTION.check(json, spot);
-    if (flaw !== undefined) return flaw;
-    const hasRight = QUESTION.read(json).answers.some(({ isRight }) => isRight);
-    return hasRight ? undefined : errorAt(inside(spot, 'answers'), { code: 'answer' });
-  },
-  read(json) {
-    if (isQuestion(json)) {
-      const { at, ask, of, answers } = QUESTION.read(json);
-      return { type: 'question', at, text: ask, ...(of === undefined ? {} : { of }), answers };
-    }
-    const { at, say, of } = CAPTION.read(json);
-    return { type: 'caption', at, text: say, ...(of === undefined ? {} : { of }) };
-  },
-  write(mark) {
-    const { at, text, of } = mark;
-    if (mark.type === 'caption') return CAPTION.write({ at, say: text, of });
-    return QUESTION.write({ at, ask: text, of, answers: mark.answers });
-  },
-  schema: { anyOf: [CAPTION.schema, QUESTION.schema] },
-};
-
-export const MARKS = list(MARK, { most: MAX_MARKS });
+export function marksShape(version: FormatVersion): Shape<readonly Mark[]> {
+  return list(markShape(version), { most: MAX_MARKS });
+}
 
 function isQuestion(json: Json): boolean {
   return isObject(json) && json.ask !== undefined;

@@ -24,7 +24,7 @@ import {
   type Shape,
   type ShapeError,
 } from '../validation/shape.ts';
-import { MARKS } from './annotations.ts';
+import { marksShape } from './annotations.ts';
 import { CHALLENGE, type ChallengeFields } from './challenge.ts';
 import { CONSOLE_LINES, MAX_CALLS } from './consoleLines.ts';
 import { commonPrefixLength, journalShape, journalVersionOf } from './journal.ts';
@@ -89,7 +89,7 @@ function runShape(version: FormatVersion): Shape<RunFile> {
     end: optional(MOMENT, 'How far it was played, in seconds; default: the last action or place'),
     place: withDefault(PLACE, { isPlaying: false }, 'Where the page opens'),
     consoles: withDefault(CONSOLES, { tabs: [], front: 0 }),
-    marks: withDefault(MARKS, [], 'Captions and questions'),
+    marks: withDefault(marksShape(version), [], 'Captions and questions'),
     digests: withDefault(list(DIGEST, { most: MAX_MARKS + 1 }), [], 'Result digests, to detect a replay that differs'),
   };
   if (version === 1) return record<RunFile1>(fields, 'ignored');
@@ -108,7 +108,8 @@ export type FormatError =
   | ({ readonly code: 'content' } & ShapeError);
 
 /** The oldest version that can express the run. */
-export function formatVersionOf(run: Pick<SavedRun, 'scenario' | 'journal' | 'end' | 'challenge'>): FormatVersion {
+export function formatVersionOf(run: Pick<SavedRun, 'scenario' | 'journal' | 'end' | 'marks' | 'challenge'>): FormatVersion {
+  if (run.marks.some(({ show }) => show !== undefined)) return 2;
   return run.scenario.unsafe === undefined && writtenChallenge(run) === undefined ? journalVersionOf(run.journal) : 2;
 }
 

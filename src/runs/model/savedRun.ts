@@ -1,6 +1,7 @@
 /** Types of a saved or shared run: scenario and journal, plus the playhead, consoles and marks. */
 import type { JournalEntry, Scenario, SimTime } from '../../sim/index.ts';
 import type { RunChallenge } from './challenge.ts';
+import type { ShownView } from './shownView.ts';
 
 /** A version is added when a release writes files that earlier releases cannot read. A run is written in the oldest that can express it. */
 export type FormatVersion = 1 | 2;
@@ -118,6 +119,7 @@ export interface Caption {
   readonly at: SimTime;
   readonly text: MarkText;
   readonly of?: Topic;
+  readonly show?: ShownView;
 }
 
 /** The user's answer does not affect the run. */
@@ -126,6 +128,7 @@ export interface Question {
   readonly at: SimTime;
   readonly text: MarkText;
   readonly of?: Topic;
+  readonly show?: ShownView;
   /** Two or more; at least one is correct. */
   readonly answers: readonly Answer[];
 }

@@ -61,6 +61,8 @@ const ConsolePane = lazyComponent(
 /** Lazy-loaded: few pages are embedded. */
 const EmbedPage = lazyComponent(() => import('../pages/embed/EmbedPage.tsx').then((module) => module.EmbedPage), ChunkError);
 
+const InlineView = lazyComponent(() => import('./InlineView.tsx').then((module) => module.InlineView), ChunkError);
+
 /** Loads framer-motion's animation features after the first paint. */
 const loadMotion = () => import('../core/lazy/motionFeatures.ts').then((module) => module.domAnimation);
 
@@ -173,11 +175,12 @@ function Phone() {
 /** On a phone the console is below the stage; on a desktop it is in the dock. */
 function StageArea({ phone = false }: { readonly phone?: boolean }) {
   const starting = useStarting();
+  const view = usePageState((page) => (phone ? page.inlineView : undefined));
   return (
     <section className={styles.stage}>
       <Headline />
       <div className={styles.cluster} inert={starting}>
-        <Stage />
+        {view === undefined ? <Stage /> : <InlineView key={view} view={view} cluster={<Stage />} />}
         {!phone && <MaximizeButton region="stage" />}
       </div>
       {phone && (

@@ -5,6 +5,8 @@
 import type { ComponentType, ReactNode } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ClientBridgeState, Mark, Run } from '../../../workers/index.ts';
+import type { PanelId } from './panels.ts';
+import type { DockView } from './settings.ts';
 
 /** The region that a phone shows. */
 export type PhoneTab = 'stage' | 'log' | 'time' | 'keys' | 'inspect' | 'invariants';
@@ -47,6 +49,8 @@ export interface PortBridge extends ClientBridgeState {
 
 export interface PageState {
   readonly tab: PhoneTab;
+  /** The view that a caption has opened. A phone shows it in place of the cluster diagram. */
+  readonly inlineView: PanelId | DockView | undefined;
   /** Undefined while no console is mounted. */
   readonly prompt: PromptHandle | undefined;
   /** The key whose value is shown under each member. */
@@ -73,6 +77,7 @@ export type PageStateStore = StoreApi<PageState>;
 export function createPageState(): PageStateStore {
   return createStore<PageState>()((set) => ({
     tab: 'stage',
+    inlineView: undefined,
     prompt: undefined,
     followedKey: 'color',
     editedAnnotation: undefined,

@@ -7,6 +7,10 @@ export const PANELS = ['inspector', 'keys', 'watches', 'leases', 'memberLog', 'i
 /** The type checker requires a row in `regions/panels/panelTable.ts` and labels in the translations for each id. */
 export type PanelId = (typeof PANELS)[number];
 
+export function isPanel(name: string): name is PanelId {
+  return PANELS.some((panel) => panel === name);
+}
+
 /** On a phone, these panels have a tab of their own. The others share the `inspect` tab, with a button each. */
 export function hasOwnTab(panel: PanelId): panel is 'keys' | 'invariants' {
   return panel === 'keys' || panel === 'invariants';
@@ -34,6 +38,8 @@ export interface Panels {
   readonly inspected: PanelId;
   /** Ordinal of the member shown; 0 follows the leader. */
   readonly member: number;
+  /** The server log highlights its last line that contains this text. */
+  readonly highlightedLine: string | undefined;
   /** The panel that has just been opened and takes the focus. */
   readonly focusTarget: PanelId | undefined;
   /** Closes a visible panel; opens any other. */
@@ -69,6 +75,7 @@ export function createPanels(): PanelStore {
     maxShown: MAX_SHOWN_WIDE,
     inspected: 'inspector',
     member: 0,
+    highlightedLine: undefined,
     focusTarget: undefined,
     toggle: (panel) => {
       if (shownPanels(get()).includes(panel)) get().close(panel);

@@ -48,7 +48,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
     const [clock, before] = [formatClock(at), mark === 'new' ? undefined : mark];
     actions.setAnnotations(
       (allMessages) => annotationMessages(allMessages)[before === undefined ? 'saved' : 'changed'](clock),
-      withAnnotation(marks, written, before),
+      withAnnotation(marks, { ...written, ...(before?.show && { show: before.show }) }, before),
     );
     close();
   };

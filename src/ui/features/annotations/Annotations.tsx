@@ -1,15 +1,17 @@
 /** Shows the annotations at the playhead, or their editor, in place of the headline, which continues below in smaller type. */
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { annotationMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
 import { estimateTextWidth } from '../../components/format/estimateTextWidth.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { usePageState } from '../../core/hooks.ts';
+import { useHasInspector } from '../../core/inspectorContext.ts';
 import { AnnotationEditor } from './AnnotationEditor.tsx';
 import styles from './Annotations.module.css';
 import { AnswerButtons } from './AnswerButtons.tsx';
 import { localize } from './annotationHelpers.ts';
+import { showView } from './showView.ts';
 import { useLanguage } from './useLanguage.ts';
 
 /** Longer texts are truncated, because a run file may contain any length. */
@@ -28,6 +30,10 @@ interface AnnotationsProps {
 
 export function Annotations({ marks, page, verbs }: AnnotationsProps) {
   const writing = usePageState((desk) => desk.editedAnnotation);
+  const app = useApp();
+  const hasPanels = useHasInspector();
+  const view = marks.findLast(({ show }) => show !== undefined)?.show;
+  useEffect(() => (hasPanels && view !== undefined ? showView(app, view) : undefined), [app, hasPanels, view]);
   if (writing !== undefined) return <AnnotationEditor mark={writing} />;
   const question = marks.find((mark) => mark.type === 'question');
   const captions = marks.filter((mark) => mark.type === 'caption');

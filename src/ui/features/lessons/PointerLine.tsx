@@ -3,7 +3,7 @@ import { type RefObject, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import type { Mark } from '../../../workers/index.ts';
 import { useApp } from '../../core/appContext.tsx';
-import { PANELS } from '../../core/stores/panels.ts';
+import { isPanel } from '../../core/stores/panels.ts';
 import type { Rect } from '../../regions/stage/geometry/primitives.ts';
 import { routePointer } from './routePointer.ts';
 import styles from './StepContent.module.css';
@@ -24,9 +24,8 @@ export function PointerLine({ text, topic }: PointerProps) {
   const end = useRef<SVGCircleElement>(null);
   useEffect(() => {
     // Open the panel that the text refers to, without moving the focus.
-    const panel = PANELS.find((each) => each === topic);
     const { open } = panels.getState();
-    if (panel !== undefined && !open.includes(panel)) panels.setState({ open: [...open, panel].slice(-2) });
+    if (isPanel(topic) && !open.includes(topic)) panels.setState({ open: [...open, topic].slice(-2) });
   }, [topic, panels]);
   useEffect(() => {
     const draw = () => {
@@ -79,7 +78,7 @@ function targetOf(topic: Topic): Element | undefined {
     ? `[data-stage-member="${topic.slice(1)}"] circle`
     : topic === 'console'
       ? '[data-region="prompt"]'
-      : PANELS.some((panel) => panel === topic)
+      : isPanel(topic)
         ? `[data-panel="${topic}"]`
         : `[data-region="${topic}"]`;
   return topic === 'stage' ? undefined : (document.querySelector(selector) ?? undefined);

@@ -1,6 +1,7 @@
 /** Creates the lesson player and binds the lesson's header and step components to it. */
 import type { ReactNode } from 'react';
 import type { AppServices } from '../../core/appContext.tsx';
+import { followStepViews } from './followStepViews.ts';
 import { NextLesson } from './LessonEnd.tsx';
 import { LessonHeader } from './LessonHeader.tsx';
 import { createLessonPlayer, type LessonPlayer } from './lessonPlayer.ts';
@@ -25,5 +26,6 @@ export function bindLessonPlayer(app: AppServices): LessonPlayer {
       </LessonPlayerContext>
     ),
   });
+  followStepViews(app, leader.store);
   return leader;
 }

@@ -1,7 +1,7 @@
 /** Flattens a lesson's scenes into steps, and navigates between them. Pure. */
 import { below, createPrng } from '../../../base/index.ts';
 import type { Lesson } from '../../../lessons/index.ts';
-import type { Mark, SavedRun } from '../../../workers/index.ts';
+import type { Mark, SavedRun, ShownView } from '../../../workers/index.ts';
 
 type Question = Extract<Mark, { readonly type: 'question' }>;
 
@@ -27,6 +27,13 @@ export function stepsOf({ scenes }: Pick<Lesson, 'scenes'>): readonly Step[] {
   );
   const last = steps.at(-1);
   return last === undefined ? [] : [...steps, { type: 'end', scene: last.scene, at: last.at }];
+}
+
+/** The view that a step opens. An explanation prefers that of the next step, which is at the same moment. */
+export function viewAt(steps: readonly Step[], at: number): ShownView | undefined {
+  const step = steps[at];
+  if (step === undefined || step.type === 'end') return undefined;
+  return (step.type === 'explain' ? viewAt(steps, at + 1) : undefined) ?? step.mark.show;
 }
 
 /** Shuffles the answers by the scene's seed, so that the order is the same for all users, who refer to answers by letter. */

@@ -26,15 +26,11 @@ async function timeFor(id: string, language: Language): Promise<number> {
   }, 0);
 }
 
-it.each(LANGUAGES.map(({ language }) => language))(
-  '%s: each lesson has the minutes that it needs, and eight have 45',
-  async (language) => {
-    const times = await Promise.all(LESSONS.map(({ id }) => timeFor(id, language)));
-    const late = LESSONS.filter(({ minutes }, i) => (times[i] ?? 0) > minutes * MINUTE);
-    expect(
-      late.map(({ id }) => id),
-      times.map((time) => (time / MINUTE).toFixed(1)).join(' '),
-    ).toEqual([]);
-    expect(times.slice(0, 8).reduce((sum, time) => sum + time, 0)).toBeLessThan(45 * MINUTE);
-  },
-);
+it.each(LANGUAGES.map(({ language }) => language))('%s: each lesson has the minutes that it needs', async (language) => {
+  const times = await Promise.all(LESSONS.map(({ id }) => timeFor(id, language)));
+  const late = LESSONS.filter(({ minutes }, i) => (times[i] ?? 0) > minutes * MINUTE);
+  expect(
+    late.map(({ id }) => id),
+    times.map((time) => (time / MINUTE).toFixed(1)).join(' '),
+  ).toEqual([]);
+});

@@ -8,6 +8,7 @@ import {
   nameMembers,
   type PastLine,
   type PastLines,
+  passesFilter,
   prettyField,
 } from '../../../../view/index.ts';
 import controls from '../../../components/controls.module.css';
@@ -16,7 +17,7 @@ import { formatTimestamp } from '../../../components/format/formatTimestamp.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { Menu } from '../../../components/Menu.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { useFrame, useRun, useRunState } from '../../../core/hooks.ts';
+import { useFrame, usePanels, useRun, useRunState } from '../../../core/hooks.ts';
 import shared from '../shared/List.module.css';
 import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
 import { Panel } from '../shared/Panel.tsx';
@@ -113,12 +114,32 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
   const list = useRef<HTMLOListElement>(null);
   const atEnd = useRef(true);
   const newest = answer.lines.at(-1)?.number;
+  const text = usePanels((state) => state.highlightedLine);
+  const highlighted = answer.lines.findLast((line) => text && passesFilter(line, { level: 'info', text }, answer.names))?.number;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the content changes
   useLayoutEffect(() => {
     const element = list.current;
     if (element !== null && atEnd.current) element.scrollTop = element.scrollHeight;
   }, [newest, isJson]);
+
+  // Centers the highlighted line, and returns to the end afterwards. `scrollIntoView` would also scroll the page.
+  useLayoutEffect(() => {
+    const element = list.current;
+    if (element === null || highlighted === undefined) return;
+    const center = () => {
+      const line = element.querySelector<HTMLElement>('[aria-current]');
+      if (line !== null) element.scrollTop = line.offsetTop - Math.max(0, (element.clientHeight - line.offsetHeight) / 2);
+    };
+    atEnd.current = false;
+    const observer = new ResizeObserver(center);
+    observer.observe(element);
+    return () => {
+      observer.disconnect();
+      atEnd.current = true;
+      element.scrollTop = element.scrollHeight;
+    };
+  }, [highlighted]);
 
   if (answer.lines.length === 0) return <p className={shared.aside}>{isFiltered ? messages.none : messages.empty}</p>;
   return (
@@ -135,7 +156,13 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
       }}
     >
       {answer.lines.map((line) => (
-        <li key={line.number} className={styles.line} data-level={line.level} data-time={line.time}>
+        <li
+          key={line.number}
+          className={styles.line}
+          data-level={line.level}
+          data-time={line.time}
+          aria-current={line.number === highlighted || undefined}
+        >
           <button
             type="button"
             className={styles.go}

@@ -1,0 +1,21 @@
+/** The view of the page that a caption or a question opens. */
+import type { SimTime } from '../../sim/index.ts';
+
+/** The panels, then the tabs of the dock. */
+export const VIEW_NAMES = [
+  ...(['inspector', 'keys', 'watches', 'leases', 'memberLog', 'invariants'] as const),
+  ...(['console', 'timeline', 'sequence', 'events', 'history'] as const),
+] as const;
+
+export interface ShownView {
+  readonly view: (typeof VIEW_NAMES)[number];
+  /** The member whose state a panel shows. Default: the leader. */
+  readonly member?: number | undefined;
+  /** The server log highlights its last line that contains this text. */
+  readonly line?: string | undefined;
+  /** At most one of the following is selected, in place of the member. */
+  readonly entry?: { readonly term: number; readonly index: number } | undefined;
+  /** A request, by its number in the journal. */
+  readonly call?: number | undefined;
+  readonly message?: { readonly id: number; readonly sentAt: SimTime } | undefined;
+}
