@@ -23,14 +23,16 @@ const WIRE =
 export const LAYERS: readonly Layer[] = [
   layer(
     'ui',
-    9,
-    ['workers', 'channel', 'shell', 'i18n', 'console', 'lessons', 'view', 'base'],
+    10,
+    ['workers', 'channel', 'shell', 'i18n', 'assignments', 'console', 'lessons', 'view', 'base'],
     ['react', 'react-dom', '@base-ui', 'framer-motion', 'zustand', 'idb', 'uqr', '@fontsource-variable', 'GLOSSARY.md'],
   ),
-  layer('workers', 8, ['channel', 'console', 'view', 'runs', 'sim', 'engine/server', 'base'], ['comlink']),
-  layer('shell', 7, ['console', 'base'], ['just-bash']),
-  layer('i18n', 6, ['console', 'view:explainHeadline', 'runs', 'engine/server:api/errors', 'base'], []),
+  layer('workers', 9, ['channel', 'assignments', 'console', 'view', 'runs', 'sim', 'engine/server', 'base'], ['comlink']),
+  layer('shell', 8, ['console', 'base'], ['just-bash']),
+  layer('i18n', 7, ['assignments', 'console', 'view:explainHeadline', 'runs', 'engine/server:api/errors', 'base'], []),
   layer('channel', 6, ['console', 'base'], []),
+  // Not through the index of lessons, so that the workers' bundle gets no copy of the built-in lessons.
+  layer('assignments', 6, ['lessons:challenges/challenge,challenges/judgeChallenge,challenges/verdict', 'runs', 'sim', 'base'], []),
   layer('console', 5, [WIRE, 'base'], []),
   layer('lessons', 5, ['view', 'runs', 'sim', 'base'], []),
   layer('view', 4, ['sim', ...ENGINE, 'base'], []),
@@ -43,7 +45,7 @@ export const LAYERS: readonly Layer[] = [
   layer(
     'cli',
     undefined,
-    ['channel', 'shell', 'i18n', 'console', 'lessons', 'view', 'runs', 'sim', ...ENGINE, 'base'],
+    ['channel', 'shell', 'i18n', 'assignments', 'console', 'lessons', 'view', 'runs', 'sim', ...ENGINE, 'base'],
     ['node:', 'ws', 'yaml'],
   ),
 ];

@@ -1,24 +1,54 @@
 export type { UnsafeSwitch } from '../sim/index.ts';
 export { checkAction } from './actionShape.ts';
+export { primedModelWith } from './compression/primingText.ts';
 export { runOfCounterexample } from './counterexampleRun.ts';
 export { FAULT_NOTES, formatFaultHelp, nextFaultWords, readFaultCommand } from './faults/command.ts';
 export { type FaultContext, parseDuration } from './faults/row/operands.ts';
 export { FAULTS, refusalOf } from './faults/table.ts';
 export { FAULT_HELP, FAULT_WORDS, type FaultLine, faultsOfLine, parseFaultLine } from './faults/text.ts';
-export { commonPrefixLength } from './format/journal.ts';
-export { readRun, writeRun } from './format/run.ts';
+export { ANSWERS, SAYING } from './format/annotations.ts';
+export { BOTH } from './format/challenge.ts';
+export { EMBEDDED_RUN } from './format/embeddedRun.ts';
+export { commonPrefixLength, journalShape } from './format/journal.ts';
+export { type FormatError, readRun, writeRun } from './format/run.ts';
 export { runSchema } from './jsonSchema.ts';
+export { locateError, misspellingIn, parseJsonText, withoutLine } from './jsonText.ts';
+export { decodeLink, encodeLink, type LinkFormat } from './link.ts';
 export * from './model/challenge.ts';
 export type * from './model/errors.ts';
 export * from './model/limits.ts';
 export * from './model/savedRun.ts';
 export { type ShownView, VIEW_NAMES } from './model/shownView.ts';
+export { MOMENT } from './notation/sharedShapes.ts';
 export { hashResponses, type ResponseHashes, resultDigest } from './resultDigest.ts';
 export { type ReadRun, readRunFile, toRunFile, writeRunFile } from './runFile.ts';
 export { decodeRunLink, encodeRunLink } from './runLink.ts';
 export { NETWORK_NAMES, NETWORK_PRESETS, type NetworkPreset, zoneOf } from './settings/networkPresets.ts';
 export { resizeJournal } from './settings/resizeJournal.ts';
 export * from './settings/table.ts';
-export { dictionary, type Field, type Fields, list, optional, record, required, withDefault } from './validation/containers.ts';
-export { flag, integer, pattern, word } from './validation/scalars.ts';
-export { type Json, type JsonObject, type JsonPath, keysOf, pathOf, type Shape, type ShapeError } from './validation/shape.ts';
+export {
+  dictionary,
+  type Field,
+  type Fields,
+  list,
+  optional,
+  record,
+  required,
+  variants,
+  withDefault,
+} from './validation/containers.ts';
+export { print as printJson } from './validation/printJson.ts';
+export { flag, integer, pattern, text, word } from './validation/scalars.ts';
+export {
+  type CheckContext,
+  errorAt,
+  inside,
+  isObject,
+  type Json,
+  type JsonObject,
+  type JsonPath,
+  keysOf,
+  pathOf,
+  type Shape,
+  type ShapeError,
+} from './validation/shape.ts';

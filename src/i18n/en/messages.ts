@@ -18,6 +18,7 @@ import type { externalClients } from './externalClients.ts';
 import type { externalClientsBar } from './externalClientsBar.ts';
 import type { faultList } from './faultList.ts';
 import type { goCode } from './goCode.ts';
+import type { grading } from './grading.ts';
 import type { help } from './help.ts';
 import type { imageExport } from './imageExport.ts';
 import type { en } from './index.ts';
@@ -54,6 +55,7 @@ export interface LazyMessages {
   readonly events: typeof events;
   readonly faultList: typeof faultList;
   readonly goCode: typeof goCode;
+  readonly grading: typeof grading;
   readonly help: typeof help;
   readonly inspector: typeof inspector;
   readonly invariants: typeof invariants;

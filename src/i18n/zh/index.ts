@@ -23,6 +23,7 @@ import { externalClients } from './externalClients.ts';
 import { externalClientsBar } from './externalClientsBar.ts';
 import { faultList } from './faultList.ts';
 import { goCode } from './goCode.ts';
+import { grading } from './grading.ts';
 import { headline } from './headline.ts';
 import { help } from './help.ts';
 import { imageExport } from './imageExport.ts';
@@ -77,6 +78,7 @@ export const zh: Messages = {
   quorum,
   faultList,
   goCode,
+  grading,
   requestInspector,
   diagnoses,
   help,

@@ -13,6 +13,15 @@ export function primedModel(): Model {
   return cloneModel(learned);
 }
 
+/** Like {@link primedModel}, for a format that embeds runs and has a text of its own. */
+export function primedModelWith(text: string): () => Model {
+  let model: Model | undefined;
+  return () => {
+    model ??= trainModel(SAMPLE + utf8Encode(text));
+    return cloneModel(model);
+  };
+}
+
 const SAMPLE = utf8Encode(
   [
     '{"format":"etcdscope run 1","title":"Two leaders, one term","scenario":{"seed":7,"members":3,"latency":0.02,"jitter":0',

@@ -7,7 +7,7 @@ import { type ShownView, VIEW_NAMES } from '../model/shownView.ts';
 import { CALL, MEMBER, MOMENT } from '../notation/sharedShapes.ts';
 import { list, optional, record, required, withDefault } from '../validation/containers.ts';
 import { flag, integer, text, word } from '../validation/scalars.ts';
-import { errorAt, inside, isObject, type Json, type Shape } from '../validation/shape.ts';
+import { errorAt, isObject, type Json, type Shape } from '../validation/shape.ts';
 
 const MARK_TEXT = text(MAX_TEXT_LENGTH);
 const BILINGUAL = record({ en: required(MARK_TEXT), zh: required(MARK_TEXT) });
@@ -26,6 +26,13 @@ const ANSWER = record<Answer>(
   { text: required(SAYING), isRight: withDefault(flag, false), why: withDefault(SAYING, '', 'Why the answer is right or wrong') },
   'ignored',
 );
+const ANSWER_LIST = list(ANSWER, { least: 2, most: MAX_ANSWERS });
+export const ANSWERS: Shape<readonly Answer[]> = {
+  ...ANSWER_LIST,
+  check: (json, spot) =>
+    ANSWER_LIST.check(json, spot) ??
+    (ANSWER_LIST.read(json).some(({ isRight }) => isRight) ? undefined : errorAt(spot, { code: 'answer' })),
+};
 const OF = optional(word(...TOPICS), 'The member or part of the page to point at');
 
 const NUMBER = integer(0, Number.MAX_SAFE_INTEGER);
@@ -60,18 +67,12 @@ function markShape(version: FormatVersion): Shape<Mark> {
       ask: required(SAYING, 'A question; playback pauses at it'),
       of: OF,
       ...added,
-      answers: required(list(ANSWER, { least: 2, most: MAX_ANSWERS })),
+      answers: required(ANSWERS),
     },
     'ignored',
   );
   return {
-    check(json, spot) {
-      if (!isQuestion(json)) return caption.check(json, spot);
-      const flaw = question.check(json, spot);
-      if (flaw !== undefined) return flaw;
-      const hasRight = question.read(json).answers.some(({ isRight }) => isRight);
-      return hasRight ? undefined : errorAt(inside(spot, 'answers'), { code: 'answer' });
-    },
+    check: (json, spot) => (isQuestion(json) ? question : caption).check(json, spot),
     read(json) {
       if (isQuestion(json)) {
         const { at, ask, of, show, answers } = question.read(json);

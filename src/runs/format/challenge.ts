@@ -12,7 +12,7 @@ import { SAYING } from './annotations.ts';
 export type ChallengeFields = Omit<RunChallenge, 'setup'>;
 
 /** A single text stands for both languages. */
-const BOTH: Shape<BilingualText> = {
+export const BOTH: Shape<BilingualText> = {
   ...SAYING,
   read(json) {
     const saying = SAYING.read(json);

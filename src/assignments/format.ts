@@ -1,0 +1,168 @@
+/** Converts assignments and submissions to and from JSON. Runs and journals have the form that they have in a run file. */
+import { assert, fail, ok, type Result, sha256, utf8Encode } from '../base/index.ts';
+import { type Challenge, challengeOf, runWithChallenge } from '../lessons/challenges/challenge.ts';
+import {
+  ANSWERS,
+  BOTH,
+  type CheckContext,
+  EMBEDDED_RUN,
+  errorAt,
+  type FormatError,
+  inside,
+  integer,
+  isObject,
+  type Json,
+  journalShape,
+  list,
+  MAX_ANSWERS,
+  MAX_MARKS,
+  MAX_TITLE_LENGTH,
+  MOMENT,
+  optional,
+  pattern,
+  record,
+  required,
+  SAYING,
+  type Shape,
+  type ShapeError,
+  text,
+  variants,
+  withDefault,
+  word,
+} from '../runs/index.ts';
+import {
+  type Assignment,
+  type Attempt,
+  type ChallengeItem,
+  type Document,
+  type Item,
+  type LessonItem,
+  MAX_ITEMS,
+  MAX_NAME_LENGTH,
+  type QuestionItem,
+  type Submission,
+  type Work,
+} from './model.ts';
+
+export const FORMAT_VERSION = 1;
+const FORMAT = /^etcdscope (assignment|submission|run) ([1-9][0-9]{0,8})$/;
+const MAX_SCENES = 50;
+const DIGEST_BYTES = 8;
+
+const TITLE = text(MAX_TITLE_LENGTH);
+
+/** A run that holds a challenge. */
+const CHALLENGE: Shape<Challenge> = {
+  check: (json, spot) =>
+    EMBEDDED_RUN.check(json, spot) ??
+    (EMBEDDED_RUN.read(json).challenge === undefined ? errorAt(inside(spot, 'challenge'), { code: 'missing' }) : undefined),
+  read(json) {
+    const challenge = challengeOf(EMBEDDED_RUN.read(json));
+    assert(challenge !== undefined, 'a checked run has a challenge');
+    return challenge;
+  },
+  // Reading drops whatever follows the start. Dropping it here too keeps the digest the same.
+  write: (challenge) => EMBEDDED_RUN.write(runWithChallenge(challengeOf(runWithChallenge(challenge)) ?? challenge)),
+  schema: EMBEDDED_RUN.schema,
+};
+
+const ITEM = variants<'type', Item>('type', {
+  lesson: record<Omit<LessonItem, 'type'>>({
+    id: optional(TITLE),
+    title: required(BOTH),
+    look: optional(BOTH),
+    scenes: required(list(EMBEDDED_RUN, { least: 1, most: MAX_SCENES })),
+  }),
+  challenge: record<Omit<ChallengeItem, 'type'>>({
+    id: optional(TITLE),
+    title: required(BOTH),
+    story: optional(BOTH),
+    challenge: required(CHALLENGE),
+  }),
+  question: record<Omit<QuestionItem, 'type'>>({ text: required(SAYING), answers: required(ANSWERS) }),
+});
+
+const ASSIGNMENT = record<Assignment & { readonly format: string }>(
+  {
+    format: required(word(formatName('assignment'))),
+    title: withDefault(TITLE, ''),
+    items: required(list(ITEM, { least: 1, most: MAX_ITEMS })),
+  },
+  'ignored',
+);
+
+const ANSWER_INDEX = integer(0, MAX_ANSWERS - 1);
+const FIRST_ANSWER: Shape<number | undefined> = {
+  check: (json, spot) => (json === null ? undefined : ANSWER_INDEX.check(json, spot)),
+  read: (json) => (json === null ? undefined : ANSWER_INDEX.read(json)),
+  write: (index) => index ?? null,
+  schema: { anyOf: [ANSWER_INDEX.schema, { type: 'null' }] },
+};
+
+const NAME_TEXT = text(MAX_NAME_LENGTH);
+const NAME: Shape<string> = {
+  ...NAME_TEXT,
+  check: (json, spot) =>
+    NAME_TEXT.check(json, spot) ?? (NAME_TEXT.read(json).trim() === '' ? errorAt(spot, { code: 'missing' }) : undefined),
+};
+
+/** Version 1 of a submission has the actions of version 2 of a run. */
+const ATTEMPT = record<Attempt>({ journal: withDefault(journalShape(2), []), end: required(MOMENT) }, 'ignored');
+const WORK = record<Work>(
+  { answers: withDefault(list(FIRST_ANSWER, { most: MAX_SCENES * MAX_MARKS }), []), attempt: optional(ATTEMPT) },
+  'ignored',
+);
+
+const SUBMISSION = record<Submission & { readonly format: string }>(
+  {
+    format: required(word(formatName('submission'))),
+    assignment: required(pattern('id', /^[0-9a-f]{16}$/)),
+    title: withDefault(TITLE, ''),
+    name: required(NAME),
+    items: required(list(WORK, { most: MAX_ITEMS })),
+  },
+  'ignored',
+);
+
+function formatName(type: Document['type']): string {
+  return `etcdscope ${type} ${FORMAT_VERSION}`;
+}
+
+export function typeOf(content: Assignment | Submission): Document['type'] {
+  return 'name' in content ? 'submission' : 'assignment';
+}
+
+export function writeDocument(content: Assignment | Submission): Json {
+  const format = formatName(typeOf(content));
+  return 'name' in content ? SUBMISSION.write({ ...content, format }) : ASSIGNMENT.write({ ...content, format });
+}
+
+/** @returns the document, and the unknown fields that were ignored */
+export function readDocument(
+  json: Json,
+): Result<{ readonly document: Document; readonly ignored: readonly ShapeError[] }, FormatError | { readonly code: 'run' }> {
+  const [, type, version] = (isObject(json) && typeof json.format === 'string' ? FORMAT.exec(json.format) : null) ?? [];
+  if (type === undefined) return fail({ code: 'foreign' });
+  if (type === 'run') return fail({ code: 'run' });
+  if (Number(version) > FORMAT_VERSION) return fail({ code: 'newer', version: Number(version), known: FORMAT_VERSION });
+  const spot: CheckContext = { trail: undefined, ignored: [] };
+  const flaw = (type === 'assignment' ? ASSIGNMENT : SUBMISSION).check(json, spot);
+  if (flaw !== undefined) return fail({ code: 'content', ...flaw });
+  const document: Document =
+    type === 'assignment'
+      ? { type, assignment: withoutFormat(ASSIGNMENT.read(json)) }
+      : { type: 'submission', submission: withoutFormat(SUBMISSION.read(json)) };
+  return ok({ document, ignored: spot.ignored });
+}
+
+function withoutFormat<T extends { readonly format: string }>({ format: _, ...content }: T): Omit<T, 'format'> {
+  return content;
+}
+
+/** The start of the SHA-256 of the JSON, without defaults and white space and with sorted keys. A file and its link have the same. */
+export function digestOf(content: Assignment | Submission): string {
+  const sorted = (_: string, json: Json): Json =>
+    isObject(json) ? Object.fromEntries(Object.entries(json).sort(([a], [b]) => (a < b ? -1 : 1))) : json;
+  const hash = sha256(utf8Encode(JSON.stringify(writeDocument(content), sorted)));
+  return Array.from(hash.slice(0, DIGEST_BYTES), (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('');
+}

@@ -1,0 +1,26 @@
+/** Assignments and submissions: their files and links, and grading. */
+export {
+  type Accepted,
+  type Collection,
+  collect,
+  type Received,
+  type Rejected,
+  type RejectionCause,
+  receivedFrom,
+} from './collect.ts';
+export { type Cell, writeCsv } from './csv.ts';
+export {
+  encodeDocumentLink,
+  MAX_DOCUMENT_LINK_CHARACTERS,
+  type ReadDocument,
+  readDocuments,
+  writeDocumentFile,
+} from './documents.ts';
+export { digestOf } from './format.ts';
+export { inLanguage } from './inLanguage.ts';
+export { attemptOf, challengeItem, lessonItem, questionsOf, runOfAttempt } from './items.ts';
+export { judgeSubmission, type Verdicts } from './judgeSubmission.ts';
+export * from './model.ts';
+export { type Grader, type GradingTask, judgeAll } from './pool.ts';
+export { printable } from './printable.ts';
+export { byName, type Graded, gradedOf, type ItemResult, type Score } from './results.ts';

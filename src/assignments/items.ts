@@ -1,0 +1,43 @@
+/** Makes the items of an assignment and the work on them, keeping only what playing and grading need. */
+import { type Challenge, runWithChallenge } from '../lessons/challenges/challenge.ts';
+import { commonPrefixLength, type SavedRun } from '../runs/index.ts';
+import type { JournalEntry, SimTime } from '../sim/index.ts';
+import type { Attempt, ChallengeItem, Item, LessonItem, QuestionItem } from './model.ts';
+
+export function lessonItem({ id, title, look, scenes }: Omit<LessonItem, 'type'>): LessonItem {
+  return { type: 'lesson', id, title, look, scenes: scenes.map(withLastDigest) };
+}
+
+export function challengeItem({ id, title, story, challenge }: Omit<ChallengeItem, 'type'>): ChallengeItem {
+  return { type: 'challenge', id, title, story, challenge: { ...challenge, run: withLastDigest(challenge.run) } };
+}
+
+/** Digests do not compress, and the last one is enough to detect a replay that differs. */
+function withLastDigest(run: SavedRun): SavedRun {
+  return { ...run, digests: run.digests.slice(-1) };
+}
+
+/** The item's questions, in the order of `Work.answers`. */
+export function questionsOf(item: Item): readonly Pick<QuestionItem, 'text' | 'answers'>[] {
+  if (item.type === 'challenge') return [];
+  if (item.type === 'question') return [item];
+  return item.scenes.flatMap(({ marks }) => marks.filter((mark) => mark.type === 'question'));
+}
+
+/** @param journal the whole journal of the student's run */
+export function attemptOf(challenge: Challenge, journal: readonly JournalEntry[], end: SimTime): Attempt {
+  const own = journal.slice(commonPrefixLength(challenge.run.journal, journal)).filter(({ at }) => at <= end);
+  return { journal: own.map((entry, order) => ({ ...entry, order })), end };
+}
+
+/** The challenge's own start, followed by the attempt. */
+export function journalOf(challenge: Challenge, attempt: Attempt): readonly JournalEntry[] {
+  return [...challenge.run.journal, ...attempt.journal].map((entry, order) => ({ ...entry, order }));
+}
+
+/** The attempt as a run that holds its challenge. @param end where it ends and opens */
+export function runOfAttempt(challenge: Challenge, attempt: Attempt, end: SimTime): SavedRun {
+  const journal = journalOf(challenge, attempt).filter(({ at }) => at <= end);
+  const consoles = { tabs: [], front: 0 };
+  return { ...runWithChallenge(challenge), journal, end, place: { at: end, isPlaying: false }, consoles };
+}

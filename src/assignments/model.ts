@@ -1,0 +1,82 @@
+/** Types of an assignment and a submission (docs/assignments.md). */
+import type { Challenge } from '../lessons/challenges/challenge.ts';
+import type { Answer, BilingualText, MarkText, RunReadError, SavedRun } from '../runs/index.ts';
+import type { JournalEntry, SimTime } from '../sim/index.ts';
+
+export const MAX_ITEMS = 100;
+export const MAX_NAME_LENGTH = 100;
+
+/** Holds its content and never refers to a built-in lesson, so that an update of the lessons cannot change it. */
+export interface Assignment {
+  readonly title: string;
+  readonly items: readonly Item[];
+}
+
+export type Item = LessonItem | ChallengeItem | QuestionItem;
+
+/** Runs with captions and questions. */
+export interface LessonItem {
+  readonly type: 'lesson';
+  /** The built-in lesson that it was copied from. */
+  readonly id?: string | undefined;
+  readonly title: BilingualText;
+  readonly look?: BilingualText | undefined;
+  readonly scenes: readonly SavedRun[];
+}
+
+export interface ChallengeItem {
+  readonly type: 'challenge';
+  /** The built-in lesson or drill that it was copied from. */
+  readonly id?: string | undefined;
+  readonly title: BilingualText;
+  /** A drill's story. */
+  readonly story?: BilingualText | undefined;
+  readonly challenge: Challenge;
+}
+
+/** A multiple-choice question without a run. */
+export interface QuestionItem {
+  readonly type: 'question';
+  readonly text: MarkText;
+  readonly answers: readonly Answer[];
+}
+
+/** What a student hands in. It has no results and no scenario: grading takes neither from the student. */
+export interface Submission {
+  /** The assignment's digest. */
+  readonly assignment: string;
+  /** The assignment's title, to name it in messages. */
+  readonly title: string;
+  readonly name: string;
+  /** One for each item of the assignment. */
+  readonly items: readonly Work[];
+}
+
+export interface Work {
+  /** The first answer to each of the item's questions, as an index into its answers; undefined if there is none. */
+  readonly answers: readonly (number | undefined)[];
+  readonly attempt?: Attempt | undefined;
+}
+
+export interface Attempt {
+  /** The student's actions, without those of the challenge's start. */
+  readonly journal: readonly JournalEntry[];
+  /** How far it was played. */
+  readonly end: SimTime;
+}
+
+/** What a file or link holds. */
+export type Document =
+  | { readonly type: 'assignment'; readonly assignment: Assignment }
+  | { readonly type: 'submission'; readonly submission: Submission };
+
+/** Why a file or link holds no document. `foreign` is any other JSON or text. */
+export type DocumentError =
+  | RunReadError
+  | { readonly code: 'empty' }
+  /** A run file or a link to a run. */
+  | { readonly code: 'run' }
+  /** A ZIP file, which includes Office documents. */
+  | { readonly code: 'archive' }
+  /** The file could not be read. */
+  | { readonly code: 'unreadable'; readonly message: string };

@@ -1,0 +1,103 @@
+/** Words the results of grading and the reasons for not grading a file, and lays out the CSV. */
+import {
+  type Assignment,
+  type Cell,
+  type Graded,
+  type Item,
+  type ItemResult,
+  questionsOf,
+  type RejectionCause,
+  type Score,
+} from '../assignments/index.ts';
+import { challengeMessages } from './en/challenge.ts';
+import { gradingMessages } from './en/grading.ts';
+import type { Messages } from './en/messages.ts';
+import { formatRunReadError } from './formatRunReadError.ts';
+
+type Language = 'en' | 'zh';
+
+export function formatDocumentError(messages: Messages, cause: RejectionCause): string {
+  const { errors, untitled } = gradingMessages(messages);
+  switch (cause.code) {
+    case 'empty':
+    case 'foreign':
+    case 'run':
+    case 'archive':
+    case 'mismatch':
+      return errors[cause.code];
+    case 'unreadable':
+      return errors.unreadable(cause.message);
+    case 'newer':
+      return errors.newer(cause.version, cause.known);
+    case 'long':
+      return errors.long[cause.unit](cause.most);
+    case 'otherAssignment':
+      return cause.hasSameTitle ? errors.otherVersion(cause.name) : errors.otherAssignment(cause.name, cause.title || untitled);
+    case 'assignment':
+      return errors.assignment(cause.title || untitled);
+    case 'duplicate':
+      return errors.duplicate(cause.of);
+    default: {
+      const { why, where } = formatRunReadError(messages, cause);
+      return where === '' ? why : errors.at(why, where);
+    }
+  }
+}
+
+/** For example `2. Why 2N+1?`. @param index from 0 */
+export function formatItem(item: Item, index: number, language: Language): string {
+  const title = item.type === 'question' ? item.text : item.title;
+  return `${index + 1}. ${typeof title === 'string' ? title : title[language]}`;
+}
+
+export function formatScore({ count, of }: Score): string {
+  return of === 0 ? '–' : `${count}/${of}`;
+}
+
+export function formatItemResult(messages: Messages, result: ItemResult): string {
+  if (result.type === 'questions') return formatScore(result.right);
+  const texts = gradingMessages(messages);
+  if (result.verdict === undefined) return texts.noAttempt;
+  const { outcome, kind } = result.verdict;
+  return kind === undefined ? texts.outcomes[outcome] : texts.forbidden(challengeMessages(messages).kinds[kind]);
+}
+
+/** The header, then a row for each submission. Scores are plain numbers, because a spreadsheet takes `2/3` for a date. */
+export function csvRows(
+  messages: Messages,
+  language: Language,
+  assignment: Assignment,
+  graded: readonly Graded[],
+): readonly Cell[][] {
+  const texts = gradingMessages(messages);
+  const { columns } = texts;
+  const { items } = assignment;
+  const header = [
+    texts.name,
+    columns.outOf(columns.passed, items.filter(({ type }) => type === 'challenge').length),
+    columns.outOf(columns.right, items.flatMap(questionsOf).length),
+    ...items.flatMap((item, i) =>
+      item.type === 'challenge'
+        ? [columns.points(formatItem(item, i, language)), columns.verdict(i + 1), columns.seconds(i + 1)]
+        : [columns.score(formatItem(item, i, language), questionsOf(item).length), columns.answers(i + 1)],
+    ),
+    texts.file,
+    texts.note,
+  ];
+  const cellsOf = (result: ItemResult): Cell[] =>
+    result.type === 'challenge'
+      ? [Number(result.isPassed), formatItemResult(messages, result), result.seconds ?? '']
+      : [
+          result.right.count,
+          result.answers.map((index) => (index === undefined ? '?' : String.fromCharCode(65 + index))).join(' '),
+        ];
+  const rows = graded.map(({ submission, passed, right, items, source, hasSharedName }) => [
+    submission.name,
+    passed.count,
+    right.count,
+    ...items.flatMap(cellsOf),
+    source,
+    hasSharedName ? texts.sharedName : '',
+  ]);
+  return [header, ...rows];
+}

@@ -1,0 +1,82 @@
+/**
+ * Encodes JSON as the value of a URL fragment: the format version, the compressed JSON in base64url, and a checksum of four
+ * characters. The checksum is alphanumeric because link detectors drop a trailing `-` or `_`.
+ */
+import {
+  type Bytes,
+  base64Decode,
+  base64Encode,
+  createHash,
+  fail,
+  hashDigest,
+  hashText,
+  ok,
+  type Result,
+  utf8Decode,
+  utf8Encode,
+} from '../base/index.ts';
+import { compress, decompress } from './compression/arithmeticCoder.ts';
+import type { Model } from './compression/model.ts';
+import type { RunReadError } from './model/errors.ts';
+
+/** A kind of link. */
+export interface LinkFormat {
+  readonly latestVersion: number;
+  readonly maxCharacters: number;
+  /** Decompressed size; decoding stops there. */
+  readonly maxJsonBytes: number;
+  /** Returns a fresh copy of the primed model. */
+  readonly model: () => Model;
+}
+
+export type TooLong = Extract<RunReadError, { code: 'long' }>;
+
+export function encodeLink(json: string, version: number, format: LinkFormat): Result<string, TooLong> {
+  const text = utf8Encode(json);
+  if (text.length > format.maxJsonBytes)
+    return fail({ code: 'long', unit: 'bytes', count: text.length, most: format.maxJsonBytes });
+  const payload = `${version}${toBase64Url(compress(text, format.model()))}`;
+  const address = payload + checksum(payload);
+  const [count, most] = [address.length, format.maxCharacters];
+  return count > most ? fail({ code: 'long', unit: 'characters', count, most }) : ok(address);
+}
+
+/** Ignores white space and trailing punctuation. @returns the JSON */
+export function decodeLink(text: string, format: LinkFormat): Result<string, RunReadError> {
+  const { latestVersion, maxJsonBytes } = format;
+  const [count, most] = [text.length, format.maxCharacters];
+  if (count > most) return fail({ code: 'long', unit: 'characters', count, most });
+  const address = text.replace(/\s/g, '').replace(/[^\w]+$/, '');
+  const version = Number(/^[1-9]/.exec(address)?.[0] ?? 0);
+  if (version > latestVersion) return fail({ code: 'newer', version, known: latestVersion });
+  const payload = address.slice(0, -CHECKSUM_LENGTH);
+  const compressed =
+    payload === '' || checksum(payload) !== address.slice(-CHECKSUM_LENGTH) ? undefined : fromBase64Url(payload.slice(1));
+  if (version === 0 || compressed === undefined) return fail({ code: 'damaged' });
+  const packed = decompress(compressed, format.model(), maxJsonBytes);
+  if (packed === undefined) return fail({ code: 'long', unit: 'bytes', count: maxJsonBytes + 1, most: maxJsonBytes });
+  return ok(utf8Decode(packed));
+}
+
+const CHECKSUM_LENGTH = 4;
+const ALPHABET = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
+
+function checksum(payload: string): string {
+  const hash = createHash();
+  hashText(hash, payload);
+  let rest = Number.parseInt(hashDigest(hash).slice(0, 12), 16);
+  let encoded = '';
+  for (let i = 0; i < CHECKSUM_LENGTH; i++) {
+    encoded += ALPHABET.charAt(rest % ALPHABET.length);
+    rest = Math.floor(rest / ALPHABET.length);
+  }
+  return encoded;
+}
+
+function toBase64Url(bytes: Bytes): string {
+  return base64Encode(bytes).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
+}
+
+function fromBase64Url(encoded: string): Bytes | undefined {
+  return base64Decode(encoded.replaceAll('-', '+').replaceAll('_', '/'));
+}
