@@ -225,6 +225,7 @@ function memberFrame(member: FoldedMember, ordinal: number, name: string, fold: 
     appliedIndex: member.appliedIndex,
     durableIndex: member.durableIndex,
     firstIndex: member.firstIndex,
+    snapshotsInstalled: member.snapshotsInstalled,
     startedAt: member.startedAt,
     isVoter: config.voters.includes(ordinal) || config.votersOutgoing.includes(ordinal),
     isLearner: config.learners.includes(ordinal),

@@ -36,6 +36,7 @@ it.each([
   'kv(n1, owner) == n2 && kv(n1, ttl) == 5s && kv(n1, flag) == true',
   'kv(n1, code) == 007 && kv(n1, code) != 7 && kv(n1, code) > 6 && kv(n1, code) + 1 == 8',
   'keys(n1, e) == 1',
+  'first(n1) == 1 && !snaps(n1) && voters() == 3 && quorum() == 2 && isVoter(n3) && !isLearner(n3)',
   'last(n3) == 1 && term(n3) == 1',
   '(commit(n3) > 0 || commit(n1) > 0) && !(commit(n3) > 0 && false)',
   'all(n => n < 3) && any(n => n == n2) && !any(n => n == n3)',

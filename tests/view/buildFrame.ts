@@ -34,6 +34,7 @@ export function memberOf(ordinal: number, terms: string, commit: number, more: P
     appliedIndex: commit,
     durableIndex: log.end - 1,
     firstIndex: 1,
+    snapshotsInstalled: 0,
     isVoter: true,
     isLearner: false,
     hasStarted: true,

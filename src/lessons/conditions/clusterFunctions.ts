@@ -35,6 +35,8 @@ const FUNCTIONS = {
   vote: (seen: RunMoment, n: Value) => memberOf(seen, n)?.vote ?? 0,
   commit: (seen: RunMoment, n: Value) => memberOf(seen, n)?.commitIndex ?? 0,
   applied: (seen: RunMoment, n: Value) => memberOf(seen, n)?.appliedIndex ?? 0,
+  /** Index of the first entry that it has not compacted. */
+  first: (seen: RunMoment, n: Value) => memberOf(seen, n)?.firstIndex ?? 0,
   /** Index of its last entry. */
   last: (seen: RunMoment, n: Value) => lastOf(memberOf(seen, n)),
   termAt: (seen: RunMoment, n: Value, index: Value) => termAt(memberOf(seen, n), Number(index)),
@@ -45,6 +47,13 @@ const FUNCTIONS = {
   },
   /** The leader's match index for a member. */
   match: (seen: RunMoment, leader: Value, n: Value) => memberOf(seen, leader)?.progress[Number(n) - 1]?.match ?? 0,
+  /** Number of snapshots from leaders that it has installed. */
+  snaps: (seen: RunMoment, n: Value) => memberOf(seen, n)?.snapshotsInstalled ?? 0,
+  /** Number of voters, running or not, in the latest configuration that any member has applied. */
+  voters: ({ frame: { config } }: RunMoment) => config.voters.length + config.unplacedVoters,
+  quorum: ({ frame }: RunMoment) => frame.quorum,
+  isVoter: (seen: RunMoment, n: Value) => memberOf(seen, n)?.isVoter ?? false,
+  isLearner: (seen: RunMoment, n: Value) => memberOf(seen, n)?.isLearner ?? false,
   /** A key's value in a member's own store; '' if the key is absent. */
   kv: (seen: RunMoment, n: Value, key: Value) => valueAt(seen, Number(n), String(key)) ?? '',
   /** Number of keys with this prefix in a member's own store. */
@@ -98,10 +107,16 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
   vote: { parameters: ['member'], result: 'member', isOptional: true },
   commit: { parameters: ['member'], result: 'number' },
   applied: { parameters: ['member'], result: 'number' },
+  first: { parameters: ['member'], result: 'number' },
   last: { parameters: ['member'], result: 'number' },
   termAt: { parameters: ['member', 'number'], result: 'number' },
   terms: { parameters: ['member'], result: 'text' },
   match: { parameters: ['member', 'member'], result: 'number' },
+  snaps: { parameters: ['member'], result: 'number', isOptional: true },
+  voters: { parameters: [], result: 'number' },
+  quorum: { parameters: [], result: 'number' },
+  isVoter: { parameters: ['member'], result: 'boolean' },
+  isLearner: { parameters: ['member'], result: 'boolean' },
   // Frames hold only the start of each value (`src/sim/host/displayNotes.ts`).
   kv: { parameters: ['member', 'text'], result: 'text', isOptional: true, maxBytes: 128 },
   keys: { parameters: ['member', 'text'], result: 'number', isOptional: true },

@@ -85,6 +85,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: Fo
       member.log = createChunks<number>(row.index);
       chunkPush(member.log, row.term); // the term of the snapshot's last entry is known
       member.firstIndex = row.index + 1;
+      if (!isReadBack(row)) member.snapshotsInstalled++;
       break;
     case ROW_KIND.compact:
       // Entries that are committed and compacted in one step have this row before their commit row.

@@ -29,6 +29,7 @@ export interface FoldedMember {
   appliedIndex: number;
   durableIndex: number;
   firstIndex: number;
+  snapshotsInstalled: number;
   hasStarted: boolean;
   log: Chunks<number>;
   timerFrom: number;
@@ -110,6 +111,7 @@ export function createFold(members: number): Fold {
       appliedIndex: 0,
       durableIndex: 0,
       firstIndex: 1,
+      snapshotsInstalled: 0,
       hasStarted: false,
       log: emptyLog(),
       timerFrom: 0,

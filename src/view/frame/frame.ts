@@ -89,6 +89,8 @@ export interface MemberFrame {
   readonly durableIndex: number;
   /** The first index still in its log; earlier entries are in its snapshot. 1 = nothing is compacted. */
   readonly firstIndex: number;
+  /** Number of snapshots from leaders that it has installed in this run. */
+  readonly snapshotsInstalled: number;
   /** When its process started; undefined while it is stopped. */
   readonly startedAt?: number | undefined;
   readonly isVoter: boolean;
