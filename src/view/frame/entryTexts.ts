@@ -1,5 +1,5 @@
 /** Stores and looks up the display text of log entries by term and index. */
-import type { EntryRecord } from '../../sim/index.ts';
+import { type EntryRecord, MAX_MEMBERS } from '../../sim/index.ts';
 import type { EntryText } from './frame.ts';
 
 /** Identifies an entry: in a correct cluster no two entries share term and index. Raft §5.3. */
@@ -11,7 +11,10 @@ export function entryText(texts: ReadonlyMap<string, EntryText>, term: number, i
   return texts.get(entryKey(term, index));
 }
 
-/** An entry in one member's log. If two leaders of one term have used the index, each has its own text, and the others the first. */
+/**
+ * An entry in one member's log. If two leaders of one term have used the index, each has its own text. The other members have none,
+ * because the trace does not say whose entry they hold.
+ */
 export function entryTextOn(
   texts: ReadonlyMap<string, EntryText>,
   term: number,
@@ -19,7 +22,9 @@ export function entryTextOn(
   member: number,
 ): EntryText | undefined {
   const first = entryText(texts, term, index);
-  return first?.leader === undefined ? first : (texts.get(`${entryKey(term, index)}/${member}`) ?? first);
+  if (first?.leader === undefined || first.leader === member) return first;
+  const rivalOf = (leader: number) => texts.get(`${entryKey(term, index)}/${leader}`);
+  return Array.from({ length: MAX_MEMBERS }, (_, i) => rivalOf(i + 1)).some(Boolean) ? rivalOf(member) : first;
 }
 
 /** Whether the entry revokes a lease at the leader's own request. Its `key` is the lease's id. */
