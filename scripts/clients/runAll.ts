@@ -15,6 +15,8 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { build } from 'vite';
 import { type Server, startServer } from '../../src/cli/serve/server.ts';
+import { exampleGoProgram } from '../../src/console/index.ts';
+import { ENGLISH, exhibitMessages } from '../../src/i18n/index.ts';
 import { buildGo, buildOthers, type Client } from './buildTestClients.ts';
 import { addressesFrom } from './loopbackEndpoints.ts';
 import { startTab } from './openClusterInTab.ts';
@@ -85,6 +87,7 @@ async function runPrograms(clients: readonly Client[], server: Pick<Server, 'end
     ETCDCTL_ENDPOINTS: addressesFrom(server),
     ETCDSCOPE_CONTROL: server.control,
   };
+  await runGoExample(env.ETCDCTL_ENDPOINTS.split(','));
   for (const { language, command } of clients) {
     console.log(`${language}:`);
     const [program, ...words] = command;
@@ -93,6 +96,15 @@ async function runPrograms(clients: readonly Client[], server: Pick<Server, 'end
     count(output, /^ok /gm, /^FAIL /gm);
   }
   await server.close();
+}
+
+/** Compiles and runs the commented program that the page shows. It exits with 0 once it has watched its lease expire. */
+async function runGoExample(endpoints: readonly string[]): Promise<void> {
+  const file = join(folder, 'example.go');
+  writeFileSync(file, exampleGoProgram(exhibitMessages(ENGLISH).goProgram.comments, endpoints));
+  const env = { ...process.env, NO_PROXY: '127.0.0.1' };
+  const [code] = await once(spawn('go', ['run', file], { cwd: 'scripts/clients/go', env, stdio: 'inherit' }), 'exit');
+  count(`${code === 0 ? 'ok' : 'FAIL'} the page's Go example\n`, /^ok /gm, /^FAIL /gm);
 }
 
 /** Some sessions dial a port that was closed when they were recorded. It may be open on this machine, so they are skipped. */

@@ -16,6 +16,7 @@ export { compareMessages } from './en/compare.ts';
 export { contentLinkMessages } from './en/contentLinks.ts';
 export { counterexampleSearchMessages } from './en/counterexampleSearch.ts';
 export { eventMessages } from './en/events.ts';
+export { exhibitMessages } from './en/exhibits.ts';
 export { externalClientsMessages } from './en/externalClients.ts';
 export { externalClientsBarMessages } from './en/externalClientsBar.ts';
 export { faultListMessages } from './en/faultList.ts';

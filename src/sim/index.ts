@@ -27,6 +27,7 @@ export { beginCall, cancelCall, handleClientEvent } from './environment/client.t
 export { connectedComponents, isCut, isLinked, linkIndex, linkTable, PEER_TIMEOUT, pairIndex } from './environment/linkTable.ts';
 export { faultsOfMachine, type Machines, machineOf, wallClockError, withMachineFault } from './environment/machine.ts';
 export { isLinkCut, linkOf } from './environment/network.ts';
+export * from './exhibits/index.ts';
 export { eventLogOf } from './historyEventLog.ts';
 export * from './historyQueries.ts';
 export {

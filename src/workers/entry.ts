@@ -1,6 +1,6 @@
 /**
- * The entry point of the bus, member, historian and search workers. The worker's name selects its role, whose code is imported on demand,
- * so that all workers share the same chunks. Messages that arrive before the role has loaded are buffered.
+ * The entry point of the bus, member, historian, search and exhibit workers. The worker's name selects its role, whose code is imported
+ * on demand, so that all workers share the same chunks. Messages that arrive before the role has loaded are buffered.
  */
 import type { WorkerFailure, WorkerInit, WorkerRole } from './shared/protocol.ts';
 import { installTrustedTypesPolicy } from './shared/trustedTypes.ts';
@@ -55,6 +55,10 @@ async function loadRole(role: WorkerRole): Promise<(message: unknown) => void> {
   if (role === 'search') {
     const { startSearchWorker } = await import('./search/searchWorker.ts');
     return startSearchWorker((report) => scope.postMessage(report));
+  }
+  if (role === 'exhibit') {
+    const { startExhibitWorker } = await import('./exhibits/exhibitWorker.ts');
+    return startExhibitWorker((result) => scope.postMessage(result));
   }
   const { startMember } = await import('./member/member.ts');
   return startMember((message) => scope.postMessage(message));

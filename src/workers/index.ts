@@ -33,7 +33,9 @@ export {
 export type {
   Action,
   Baseline,
+  CrashOutcome,
   CutCause,
+  Exchange,
   Fact,
   Fault,
   Invariant,
@@ -46,6 +48,7 @@ export type {
   UnsafeSwitch,
   Violation,
   WallLine,
+  WriteFate,
 } from '../sim/index.ts';
 export {
   INVARIANTS,
@@ -54,8 +57,11 @@ export {
   isUnsafeSwitch,
   switchesOf,
   UNSAFE_SWITCHES,
+  WRITE_PLAN,
   withSwitches,
 } from '../sim/index.ts';
+export { type ExhibitClient, startExhibitClient } from './exhibitClient.ts';
+export type { ExhibitResults, ExhibitTask } from './exhibits/exhibitWorker.ts';
 export type { ClientBridgeState } from './mainThread/externalClients/clientBridge.ts';
 export { prestartBus } from './mainThread/prestartBus.ts';
 export type { EditedAs, SnapshotReadError, SnapshotSummary } from './mainThread/readSnapshot.ts';

@@ -19,7 +19,27 @@ export function goProgram(request: ApiRequest): string | undefined {
   // Streams run until the program is interrupted, so they get no deadline.
   const isStream = request.type === 'watch' || request.type === 'leaseKeepAlive';
   const deadline = ['ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)', 'defer cancel()'];
-  const main = [...CONNECT, '', ...(isStream ? [] : deadline), ...lines];
+  return goMain([...(isStream ? [] : deadline), ...lines], []);
+}
+
+/**
+ * A program that connects as `cli`, and then runs `lines`.
+ *
+ * @param endpoints `host:port` of each member; none: etcd's default address
+ * @param comment stands above the connection
+ */
+export function goMain(lines: readonly string[], endpoints: readonly string[], comment?: string): string {
+  const main = [
+    ...(comment === undefined ? [] : [`// ${comment}`]),
+    'cli, err := clientv3.New(clientv3.Config{',
+    `\tEndpoints:   []string{${(endpoints.length === 0 ? ['127.0.0.1:2379'] : endpoints).map((endpoint) => quoteGo(endpoint)).join(', ')}},`,
+    '\tDialTimeout: 2 * time.Second,',
+    '})',
+    ...FAIL,
+    'defer cli.Close()',
+    '',
+    ...lines,
+  ];
   return `${HEAD}func main() {\n${main.map((line) => (line === '' ? '' : `\t${line}`)).join('\n')}\n}\n`;
 }
 
@@ -38,14 +58,9 @@ import (
 
 const FAIL = ['if err != nil {', '\tlog.Fatal(err)', '}'];
 
-const CONNECT = [
-  'cli, err := clientv3.New(clientv3.Config{',
-  '\tEndpoints:   []string{"127.0.0.1:2379"},',
-  '\tDialTimeout: 2 * time.Second,',
-  '})',
-  ...FAIL,
-  'defer cli.Close()',
-];
+export function exitOnError(indent: string): string {
+  return FAIL.map((line) => indent + line).join('\n');
+}
 
 const PRINT_KEYS = ['for _, kv := range resp.Kvs {', '\tfmt.Printf("%s\\n%s\\n", kv.Key, kv.Value)', '}'];
 

@@ -11,6 +11,7 @@ export const commands = {
     links: 'Link',
     lessons: 'Lesson',
     tutorial: 'Tutorial',
+    exhibits: 'Demonstration',
     glossary: 'Glossary',
   },
   newCluster: 'New cluster',

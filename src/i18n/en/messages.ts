@@ -14,6 +14,7 @@ import type { contentLinks } from './contentLinks.ts';
 import type { counterexampleSearch } from './counterexampleSearch.ts';
 import type { etcdctlHelp } from './etcdctlHelp.ts';
 import type { events } from './events.ts';
+import type { exhibits } from './exhibits.ts';
 import type { externalClients } from './externalClients.ts';
 import type { externalClientsBar } from './externalClientsBar.ts';
 import type { faultList } from './faultList.ts';
@@ -53,6 +54,7 @@ export interface LazyMessages {
   readonly classroom: typeof classroom;
   readonly etcdctlHelp: typeof etcdctlHelp;
   readonly events: typeof events;
+  readonly exhibits: typeof exhibits;
   readonly faultList: typeof faultList;
   readonly goCode: typeof goCode;
   readonly grading: typeof grading;

@@ -11,6 +11,7 @@ export const commands: typeof english = {
     links: '链路',
     lessons: '课程',
     tutorial: '教程',
+    exhibits: '演示',
     glossary: '术语',
   },
   newCluster: '新建集群',

@@ -19,6 +19,7 @@ import { counterexampleSearch } from './counterexampleSearch.ts';
 import { diagnoses } from './diagnoses.ts';
 import { etcdctlHelp } from './etcdctlHelp.ts';
 import { events } from './events.ts';
+import { exhibits } from './exhibits.ts';
 import { externalClients } from './externalClients.ts';
 import { externalClientsBar } from './externalClientsBar.ts';
 import { faultList } from './faultList.ts';
@@ -74,6 +75,7 @@ export const zh: Messages = {
   console,
   etcdctlHelp,
   events,
+  exhibits,
   headline,
   quorum,
   faultList,

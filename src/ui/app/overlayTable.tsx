@@ -15,6 +15,7 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
   goCode: () => import('../regions/console/GoCodeDialog.tsx').then((m) => m.GoCodeDialog),
   chaos: () => import('../features/chaos/ChaosDialog.tsx').then((m) => m.ChaosDialog),
   lab: () => import('../features/lab/LabDialog.tsx').then((m) => m.LabDialog),
+  exhibit: () => import('../features/exhibits/ExhibitDialog.tsx').then((m) => m.ExhibitDialog),
   workload: () => import('../features/workload/WorkloadDialog.tsx').then((m) => m.WorkloadDialog),
   startClass: () => import('../features/classroom/StartClassDialog.tsx').then((m) => m.StartClassDialog),
   tutorial: () => import('../features/tutorial/TutorialDialog.tsx').then((m) => m.TutorialDialog),

@@ -2,4 +2,5 @@
 export { type EntryHolder, entryHolders } from './entryHolders.ts';
 export { entryReport } from './entryReport.ts';
 export { requestReport } from './requestReport.ts';
+export { txnReport } from './txnReport.ts';
 export type * from './types.ts';

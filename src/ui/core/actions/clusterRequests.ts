@@ -3,6 +3,7 @@
  * the console, against a member that can answer.
  */
 import { formatHex, type Id64 } from '../../../base/index.ts';
+import type { CallOutcome, UnaryRequest } from '../../../console/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import { betterEndpoint, freeSlot, type RequestNeed, reconfigAllowedAt } from '../../../view/index.ts';
 import type { Action, Run } from '../../../workers/index.ts';
@@ -18,6 +19,13 @@ export interface ClusterRequests {
   putNext(): void;
   /** Runs a command in the active session, adding `--endpoints` if the session's member cannot answer. */
   runCommand(line: string): void;
+  /** Sends a request past the console, to a member that can answer. @param onSent gets the run and the call's number in it */
+  send(
+    client: number,
+    request: UnaryRequest,
+    onSent: (run: Run, call: number) => void,
+    onReply: (outcome: CallOutcome) => void,
+  ): void;
   /** `etcdctl member add` for this slot, by default the next free one. The member's process starts once the change is applied. */
   addMember(isLearner: boolean, slot?: number): void;
   /** `etcdctl member promote` */
@@ -131,6 +139,12 @@ export function createClusterRequests({
       recordIrreversible(() => line);
     },
     runCommand: (line) => enter(line, { type: 'any' }),
+    send(client, request, onSent, onReply) {
+      const endpoints = [...bestFor({ type: 'any' }), `${name(1)}:2379`];
+      const { id } = run().target(client).request({ endpoints, request, timeout: LOOK_UP_TIMEOUT, token: undefined }, onReply);
+      if (id !== undefined) onSent(run(), id);
+      scheduler.wake();
+    },
     addMember(isLearner, slot = freeSlot(run().frame())) {
       if (slot === undefined) {
         showError((messages) => messages.stage.reason.full);

@@ -15,6 +15,7 @@ const EXCLUSIVE_DIALOGS = [
   'workload',
   'chaos',
   'lab',
+  'exhibit',
   'startClass',
   'tutorial',
   'clusterSettings',
@@ -22,8 +23,11 @@ const EXCLUSIVE_DIALOGS = [
   'palette',
 ] as const;
 
+export const EXHIBITS = ['lostWrites', 'majorities', 'protocols', 'transaction', 'goProgram'] as const;
+export type ExhibitId = (typeof EXHIBITS)[number];
+
 type OverlayWithoutProps =
-  | Exclude<(typeof EXCLUSIVE_DIALOGS)[number], 'palette'>
+  | Exclude<(typeof EXCLUSIVE_DIALOGS)[number], 'exhibit' | 'palette'>
   | 'projector'
   | 'externalClientsBar'
   | 'unsavedWork'
@@ -33,6 +37,7 @@ type OverlayWithoutProps =
 export interface OverlayProps extends Readonly<Record<OverlayWithoutProps, object>> {
   /** `number` is the tutorial's current row, counted from 1. */
   readonly tutorialBar: { readonly number: number };
+  readonly exhibit: { readonly exhibit: ExhibitId };
   /** `query` is the text of its search field. */
   readonly palette: { readonly query: string };
   /** `id` names the scene. */

@@ -1,8 +1,9 @@
 /** Lists everything that the palette finds: the menus' commands and the groups that have no menu, with their texts in all languages. */
-import { commandMessages, type Messages, tutorialMessages } from '../../../i18n/index.ts';
+import { commandMessages, exhibitMessages, type Messages, tutorialMessages } from '../../../i18n/index.ts';
 import { LESSONS } from '../../../lessons/index.ts';
 import { glossarySections } from '../../components/glossary/glossary.ts';
 import { stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
+import { EXHIBITS } from '../../core/stores/overlay.ts';
 import { PANEL_KEYS, PANELS } from '../../core/stores/panels.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { startLesson } from '../lessons/openLesson.ts';
@@ -61,6 +62,14 @@ const tutorial: CommandGroup = ({ app, language, messages }) =>
     run: () => openRow(app, i + 1, tutorialMessages(messages).run(i + 1)),
   }));
 
+const exhibits: CommandGroup = ({ app, messages }) =>
+  EXHIBITS.map((exhibit) => ({
+    id: exhibit,
+    text: exhibitMessages(messages)[exhibit].title,
+    note: exhibitMessages(messages)[exhibit].summary,
+    run: () => app.overlay.getState().open('exhibit', { exhibit }),
+  }));
+
 const glossary: CommandGroup = ({ language }) =>
   glossarySections(language)
     .flatMap(({ terms }) => terms)
@@ -82,6 +91,7 @@ function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: s
     speed: [chrome.pace, MENUS.speed],
     members: [groups.members, memberCommands],
     lessons: [groups.lessons, lessons],
+    exhibits: [groups.exhibits, exhibits],
     glossary: [groups.glossary, glossary],
     links: [groups.links, linkCommands],
     tutorial: [groups.tutorial, tutorial],

@@ -1,5 +1,5 @@
 /** A dialog that shows the console's last request as a Go program for etcd's client library. */
-import { useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { goProgram } from '../../../console/index.ts';
 import { goCodeMessages } from '../../../i18n/index.ts';
 import { CopyButton } from '../../components/CopyButton.tsx';
@@ -10,7 +10,16 @@ import { useRun } from '../../core/hooks.ts';
 import styles from './GoCodeDialog.module.css';
 import { lastRequest } from './lastRequest.ts';
 
-const SETUP_COMMAND = 'go mod init example && go get go.etcd.io/etcd/client/v3';
+/** The commands that make a directory a Go module with etcd's client. */
+export const GO_SETUP = ['go mod init example', 'go get go.etcd.io/etcd/client/v3'] as const;
+
+interface GoProgramFieldProps {
+  readonly text: string;
+  /** Scrolls past the connection boilerplate to the request at the end, and focuses the button. */
+  readonly startsAtEnd?: boolean;
+  /** Shown beside the button. */
+  readonly children: ReactNode;
+}
 
 export function GoCodeDialog() {
   const messages = goCodeMessages(useMessages());
@@ -26,20 +35,25 @@ export function GoCodeDialog() {
       <p className={styles.lead}>
         {call === undefined ? messages.nothing : (program === undefined ? messages.noProgram : messages.lead)(call.text)}
       </p>
-      {program !== undefined && <Program text={program} />}
+      {program !== undefined && (
+        <GoProgramField text={program} startsAtEnd>
+          {messages.start} <code>{GO_SETUP.join(' && ')}</code>
+        </GoProgramField>
+      )}
     </Dialog>
   );
 }
 
-function Program({ text }: { readonly text: string }) {
+/** A program in a field, with a button that copies it. */
+export function GoProgramField({ text, startsAtEnd = false, children }: GoProgramFieldProps) {
   const messages = goCodeMessages(useMessages());
   const field = useRef<HTMLTextAreaElement>(null);
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => {
+    if (!startsAtEnd) return;
     first.current?.focus();
-    // Scrolls past the connection boilerplate to the request at the end.
     field.current?.scrollTo(0, field.current.scrollHeight);
-  }, []);
+  }, [startsAtEnd]);
   return (
     <>
       <textarea
@@ -54,9 +68,7 @@ function Program({ text }: { readonly text: string }) {
       />
       <div className={styles.foot}>
         <CopyButton ref={first} field={field} text={text} labels={messages} />
-        <p>
-          {messages.start} <code>{SETUP_COMMAND}</code>
-        </p>
+        <p>{children}</p>
       </div>
     </>
   );

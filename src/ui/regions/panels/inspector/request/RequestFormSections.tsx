@@ -1,7 +1,7 @@
 /** A request as an etcdctl command, as JSON for the gateway and as gRPC bytes. Long forms are shortened, but copied whole. */
 import { memo, useState } from 'react';
 import { type Bytes, hexEncode } from '../../../../../base/index.ts';
-import { type RequestForms, requestForms } from '../../../../../console/index.ts';
+import { type GrpcMessage, requestForms } from '../../../../../console/index.ts';
 import { requestInspectorMessages } from '../../../../../i18n/index.ts';
 import { copyTextToClipboard } from '../../../../components/copyToClipboard.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
@@ -39,21 +39,34 @@ export const RequestFormSections = memo(function RequestFormSections({
           <Note>{hidesPassword ? messages.password : messages.base64}</Note>
         </Section>
       )}
-      <Section title={messages.grpc}>{grpc === undefined ? <Note>{messages.noGrpc}</Note> : <GrpcBytes grpc={grpc} />}</Section>
+      <Section title={messages.grpc}>
+        {grpc === undefined ? <Note>{messages.noGrpc}</Note> : <GrpcBytes path={grpc.path} message={grpc} />}
+      </Section>
     </>
   );
 });
 
-function GrpcBytes({ grpc: { path, framed, fields } }: { readonly grpc: NonNullable<RequestForms['grpc']> }) {
+function GrpcBytes({ path, message }: { readonly path: string; readonly message: GrpcMessage }) {
   const messages = requestInspectorMessages(useMessages()).request;
-  const size = framed.length - 5;
   return (
     <>
       <div className={styles.block}>
         <pre>{path}</pre>
-        <Copy name="gRPC" text={() => hexEncode(framed)} />
+        <Copy name="gRPC" text={() => hexEncode(message.framed)} />
       </div>
-      <p>{messages.grpcSize(size)}</p>
+      <p>{messages.grpcSize(message.framed.length - 5)}</p>
+      <GrpcFields message={message} />
+      {message.fields.length > 0 && <Note>{messages.tagNote}</Note>}
+    </>
+  );
+}
+
+/** The bytes of a message beside the fields that they encode. */
+export function GrpcFields({ message: { framed, fields } }: { readonly message: GrpcMessage }) {
+  const messages = requestInspectorMessages(useMessages()).request;
+  const size = framed.length - 5;
+  return (
+    <>
       <div className={styles.bytes}>
         <Table columns={messages.grpcColumns}>
           <tr>
@@ -78,7 +91,6 @@ function GrpcBytes({ grpc: { path, framed, fields } }: { readonly grpc: NonNulla
         </Table>
       </div>
       {fields.length > MAX_FIELDS && <Note>{messages.moreFields(fields.length - MAX_FIELDS)}</Note>}
-      {fields.length > 0 && <Note>{messages.tagNote}</Note>}
     </>
   );
 }

@@ -25,7 +25,7 @@ function summarize({ succeeded, compares }: TxnReport, messages: TxnMessages): s
   return messages.failed(1 + compares.findIndex(({ result }) => result?.holds === false));
 }
 
-function Txn({ txn, messages }: { readonly txn: TxnReport; readonly messages: TxnMessages }) {
+export function Txn({ txn, messages }: { readonly txn: TxnReport; readonly messages: TxnMessages }) {
   const { compares, succeeded } = txn;
   return (
     <dl className={styles.txn}>

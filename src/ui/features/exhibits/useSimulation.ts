@@ -1,0 +1,27 @@
+/** Simulates an exhibit's task in a worker, which ends when the component unmounts. */
+import { useEffect, useRef, useState } from 'react';
+import { exhibitMessages } from '../../../i18n/index.ts';
+import { type ExhibitClient, type ExhibitResults, type ExhibitTask, startExhibitClient } from '../../../workers/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+
+interface Simulation<Task extends ExhibitTask> {
+  /** The latest result with its task, which may be an earlier one. Undefined: there is none yet, or the worker has failed. */
+  readonly done: { readonly task: Task; readonly result: ExhibitResults[Task['type']] } | undefined;
+  /** What to show without a result. */
+  readonly status: string;
+}
+
+/** @param task is simulated again whenever its identity changes */
+export function useSimulation<Task extends ExhibitTask>(task: Task): Simulation<Task> {
+  const messages = useMessages();
+  const [done, setDone] = useState<Simulation<Task>['done']>();
+  const [failure, setFailure] = useState<{ readonly failure: string; readonly isMissing: boolean }>();
+  const client = useRef<ExhibitClient<Task>>(undefined);
+  useEffect(() => {
+    client.current = startExhibitClient<Task>((finished, result) => setDone({ task: finished, result }), setFailure);
+    return client.current.dispose;
+  }, []);
+  useEffect(() => client.current?.run(task), [task]);
+  if (failure === undefined) return { done, status: exhibitMessages(messages).simulating };
+  return { done: undefined, status: failure.isMissing ? messages.panels.missing : failure.failure };
+}
