@@ -19,8 +19,8 @@ export {
 export { digestOf } from './format.ts';
 export { inLanguage } from './inLanguage.ts';
 export { attemptOf, challengeItem, lessonItem, questionsOf, runOfAttempt } from './items.ts';
-export { judgeSubmission, type Verdicts } from './judgeSubmission.ts';
+export { type GradingTask, judgeSubmission, type Verdicts } from './judgeSubmission.ts';
 export * from './model.ts';
-export { type Grader, type GradingTask, judgeAll } from './pool.ts';
+export { type Grader, judgeAll } from './pool.ts';
 export { printable } from './printable.ts';
 export { byName, type Graded, gradedOf, type ItemResult, type Score } from './results.ts';

@@ -1,5 +1,6 @@
 /** Makes the items of an assignment and the work on them, keeping only what playing and grading need. */
 import { type Challenge, runWithChallenge } from '../lessons/challenges/challenge.ts';
+import type { Verdict } from '../lessons/challenges/verdict.ts';
 import { commonPrefixLength, type SavedRun } from '../runs/index.ts';
 import type { JournalEntry, SimTime } from '../sim/index.ts';
 import type { Attempt, ChallengeItem, Item, LessonItem, QuestionItem } from './model.ts';
@@ -35,9 +36,13 @@ export function journalOf(challenge: Challenge, attempt: Attempt): readonly Jour
   return [...challenge.run.journal, ...attempt.journal].map((entry, order) => ({ ...entry, order }));
 }
 
-/** The attempt as a run that holds its challenge. @param end where it ends and opens */
-export function runOfAttempt(challenge: Challenge, attempt: Attempt, end: SimTime): SavedRun {
-  const journal = journalOf(challenge, attempt).filter(({ at }) => at <= end);
-  const consoles = { tabs: [], front: 0 };
-  return { ...runWithChallenge(challenge), journal, end, place: { at: end, isPlaying: false }, consoles };
+/** The attempt as a run that holds its challenge and ends at its verdict. Actions that cannot be replayed are left out. */
+export function runOfAttempt(challenge: Challenge, attempt: Attempt, { outcome, at }: Verdict): SavedRun {
+  const start = challenge.run.end;
+  const isReplayable = (entry: JournalEntry) =>
+    outcome !== 'changedStart' && (outcome === 'invalid' ? entry.at < at : entry.at <= at);
+  const journal = journalOf(challenge, { ...attempt, journal: attempt.journal.filter(isReplayable) });
+  // The judge decides a moment once the run has passed it.
+  const end = Math.max(start, at + 1);
+  return { ...runWithChallenge(challenge), journal, end, place: { at: end, isPlaying: false }, consoles: { tabs: [], front: 0 } };
 }

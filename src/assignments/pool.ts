@@ -1,11 +1,6 @@
 /** Spreads submissions over threads or processes. Each gets its next submission when it has returned the last one. */
-import type { Verdicts } from './judgeSubmission.ts';
+import type { GradingTask, Verdicts } from './judgeSubmission.ts';
 import type { Assignment, Submission } from './model.ts';
-
-export interface GradingTask {
-  readonly assignment: Assignment;
-  readonly submission: Submission;
-}
 
 export type Grader = (task: GradingTask) => Promise<Verdicts>;
 

@@ -21,6 +21,7 @@ const COMMANDS: Readonly<Record<string, { readonly about: string; readonly load:
   sim: { about: 'check invariants under random workloads and faults', load: () => import('./sim.ts') },
   transcript: { about: 'replay a session of etcdctl commands', load: () => import('./transcript.ts') },
   trace: { about: "print a run file's events as JSON, Mermaid or ShiViz text", load: () => import('./trace.ts') },
+  grade: { about: 'grade the submissions of an assignment', load: () => import('./grade.ts') },
   conformance: { about: 'run the data-driven test files of etcd-io/raft', load: () => import('./conformance.ts') },
   bench: { about: 'run the benchmarks', load: () => import('./bench.ts') },
 };

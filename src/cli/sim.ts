@@ -1,9 +1,9 @@
 /** `etcdscope sim`: runs seeded random workloads under random faults, and checks all invariants. */
 import { CHAOS_KINDS, SECOND, UNSAFE_SWITCHES } from '../sim/index.ts';
+import { isChildProcess } from './shared/childProcesses.ts';
 import { invocationOf } from './shared/installation.ts';
 import { type ParsedArgs, runCommand } from './shared/parseArguments.ts';
 import { checkRunFile } from './sim/checkRunFile.ts';
-import { isChildProcess } from './sim/childProcesses.ts';
 import { violationLines } from './sim/describeViolation.ts';
 import { MAX_LISTED_RUNS, readSimConfig, SIM_OPTIONS, type SimConfig } from './sim/parseSimArguments.ts';
 import { FAULT_KINDS } from './sim/randomPlan.ts';

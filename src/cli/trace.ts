@@ -1,8 +1,8 @@
 /** Replays a run file and prints its events: `npm run trace -- FILE`. The formats are described in docs/trace.md. */
 import { invocationOf } from './shared/installation.ts';
 import { runCommand } from './shared/parseArguments.ts';
+import { writeLines } from './shared/writeLines.ts';
 import { TRACE_OPTIONS, traceLines } from './trace/traceLines.ts';
-import { writeLines } from './trace/writeLines.ts';
 
 const HELP = `usage: ${invocationOf('trace')} RUN.etcdscope.json [--from S] [--to S] [--format json|mermaid|shiviz]
 

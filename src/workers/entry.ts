@@ -1,5 +1,5 @@
 /**
- * The entry point of the bus, member, historian, search and exhibit workers. The worker's name selects its role, whose code is imported
+ * The entry point of the bus, member, historian, search, exhibit and grader workers. The worker's name selects its role, whose code is imported
  * on demand, so that all workers share the same chunks. Messages that arrive before the role has loaded are buffered.
  */
 import type { WorkerFailure, WorkerInit, WorkerRole } from './shared/protocol.ts';
@@ -59,6 +59,10 @@ async function loadRole(role: WorkerRole): Promise<(message: unknown) => void> {
   if (role === 'exhibit') {
     const { startExhibitWorker } = await import('./exhibits/exhibitWorker.ts');
     return startExhibitWorker((result) => scope.postMessage(result));
+  }
+  if (role === 'grader') {
+    const { startGraderWorker } = await import('./grader/graderWorker.ts');
+    return startGraderWorker((verdicts) => scope.postMessage(verdicts));
   }
   const { startMember } = await import('./member/member.ts');
   return startMember((message) => scope.postMessage(message));

@@ -78,6 +78,10 @@ export const loadSnapshotReader = () => import('./mainThread/readSnapshot.ts');
 /** Lazy-loads the counterexample search. */
 export const loadSearch = () => import('./searchClient.ts');
 
+/** Lazy-loads the workers that replay submissions. */
+export const loadGraders = () => import('./graderClient.ts');
+export type { Graders } from './graderClient.ts';
+
 /** Lazy-loads the run format, for files and links. */
 export const loadRunFormat = () => import('../runs/index.ts');
 

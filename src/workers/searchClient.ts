@@ -2,7 +2,7 @@
 import { type SearchOptions, type SearchReport, type SearchState, type SearchTask, startCoordinator } from '../sim/index.ts';
 import type { WorkerFailure } from './shared/protocol.ts';
 import { failureOfEvent, isFailure } from './shared/workerFailure.ts';
-import { startWorker } from './startWorker.ts';
+import { parallelWorkerCount, startWorker } from './startWorker.ts';
 
 export { runOfCounterexample } from '../runs/index.ts';
 
@@ -11,17 +11,12 @@ export interface SearchListener {
   onFailure(failure: WorkerFailure): void;
 }
 
-const MIN_WORKERS = 2;
-const MAX_WORKERS = 4;
-
 /**
  * @param timeoutMs after this time, no more schedules are started
  * @returns a function that cancels the search; the listener is not called after it
  */
 export function startSearch(options: SearchOptions, timeoutMs: number, { onState, onFailure }: SearchListener): () => void {
-  // Where there are enough cores, one is left to the page.
-  const count = Math.min(MAX_WORKERS, Math.max(MIN_WORKERS, navigator.hardwareConcurrency - 1));
-  const workers = Array.from({ length: count }, () => startWorker('search'));
+  const workers = Array.from({ length: parallelWorkerCount() }, () => startWorker('search'));
   const posts = workers.map((worker) => (task: SearchTask) => worker.postMessage(task));
   const coordinator = startCoordinator(options, posts, (state) => {
     if (state.phase === 'found' || state.phase === 'notFound') cancel();

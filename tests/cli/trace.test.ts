@@ -7,8 +7,8 @@ import { Writable } from 'node:stream';
 import { afterAll, describe, expect, it } from 'vitest';
 import { parseCommandLine, UsageError } from '../../src/cli/shared/parseArguments.ts';
 import { readRun } from '../../src/cli/shared/readRunFile.ts';
+import { writeLines } from '../../src/cli/shared/writeLines.ts';
 import { TRACE_OPTIONS, traceLines } from '../../src/cli/trace/traceLines.ts';
-import { writeLines } from '../../src/cli/trace/writeLines.ts';
 import { advanceInline, createInlineRun, MESSAGE_CODE, ROW_KIND, SECOND } from '../../src/sim/index.ts';
 import { scriptOf } from './support.ts';
 

@@ -194,7 +194,7 @@ export async function drop(
   page: Page,
   name: string,
   buffer: Buffer,
-  invitation = 'Drop a run file to open it, or a snapshot to restore a new cluster',
+  invitation = 'Drop a run file to open it, a snapshot to restore a new cluster, or submissions to grade them',
 ): Promise<void> {
   const transfer = await page.evaluateHandle(
     ({ name, bytes }) => {

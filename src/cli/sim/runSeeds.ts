@@ -1,7 +1,7 @@
 /** Runs the seeds of `etcdscope sim`, in this process or in `--jobs` child processes. The results are the same, and in seed order. */
 import type { ChildProcess } from 'node:child_process';
 import { SECOND } from '../../sim/index.ts';
-import { forkChildren, sendToParent, showProgress } from './childProcesses.ts';
+import { forkChildren, sendToParent, showProgress } from '../shared/childProcesses.ts';
 import type { SimConfig } from './parseSimArguments.ts';
 import { type RunResult, runSeed } from './runSeed.ts';
 
@@ -23,7 +23,7 @@ export async function runSeeds(config: SimConfig, onResult: (result: RunResult) 
 }
 
 async function runInChildren({ seeds: { first, last }, jobs }: SimConfig, onResult: (result: RunResult) => void): Promise<void> {
-  const children = forkChildren(jobs);
+  const children = forkChildren('sim', jobs);
   const finished = new Map<number, RunResult>();
   let nextToRun = first;
   let nextToReport = first;

@@ -14,9 +14,9 @@ import {
   UNSAFE_SWITCHES,
 } from '../../sim/index.ts';
 import { checkWritable, saveRun } from '../serve/outputFiles.ts';
+import { forkChildren, sendToParent, showProgress } from '../shared/childProcesses.ts';
 import { invocationOf } from '../shared/installation.ts';
 import { integerOption, type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
-import { forkChildren, sendToParent, showProgress } from './childProcesses.ts';
 import { violationLines } from './describeViolation.ts';
 import { durationOf, MAX_SEED, unsafeOption } from './parseSimArguments.ts';
 
@@ -94,7 +94,7 @@ export async function searchAndPrint(config: SearchConfig): Promise<number> {
 
 /** Resolves with the last state. */
 async function search({ options, timeout, jobs }: SearchConfig): Promise<SearchState> {
-  const children = forkChildren(jobs);
+  const children = forkChildren('sim', jobs);
   let timer: NodeJS.Timeout | undefined;
   try {
     return await new Promise((resolve, reject) => {

@@ -19,6 +19,7 @@ export const commands = {
   memberChanges: { promote: 'Promote a learner', replace: 'Replace a member', remove: 'Remove a member' },
   clients: 'Clients',
   needsLocalServer: 'Only available when etcdscope is served from your own machine',
+  grade: 'Grade submissions…',
   scenes: 'Scenes',
   save: 'Save this run',
   compare: 'Compare side by side',

@@ -4,14 +4,12 @@ import { lazyGroup } from './lazyGroup.ts';
 const counted = (count: number, one: string, many: string) => `${count} ${count === 1 ? one : many}`;
 
 export const grading = {
-  command: 'Grade submissions',
   title: 'Grade submissions',
   close: 'Close',
   lead: 'Drop the students’ files here, or paste their links. Nothing leaves this browser.',
   choose: 'Choose files',
   links: 'Links, or a whole mail',
   addLinks: 'Add links',
-  pasted: (number: number) => `Pasted link ${number}`,
   noLinks: 'This text has no link to a submission or an assignment.',
   assignment: 'Assignment',
   untitled: 'Untitled',
@@ -31,12 +29,12 @@ export const grading = {
   challenges: 'Challenges',
   questions: 'Questions*',
   selfReported: '* Self-reported: first answers cannot be verified. Challenges are verified by replay.',
+  howToOpen: 'Click a verdict, or choose it with the arrow keys, to open that run.',
   sharedName: 'Same name as another submission',
   notGraded: 'Not graded',
   download: 'Download CSV',
   csvName: (title: string) => `${title} results`,
   clear: 'Clear',
-  cleared: 'Cleared the results.',
   open: (result: string, name: string, item: string) => `${result}: open the run of ${name}, ${item}`,
   viewing: (name: string, item: string, result: string) => `${name} · ${item} · ${result}`,
   back: 'Back to results',

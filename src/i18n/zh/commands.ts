@@ -19,6 +19,7 @@ export const commands: typeof english = {
   memberChanges: { promote: '提升 Learner', replace: '替换节点', remove: '移除节点' },
   clients: '客户端',
   needsLocalServer: '需要在本机启动 etcdscope 才能使用',
+  grade: '批改作业…',
   scenes: '场景',
   save: '保存当前记录',
   compare: '并排对比',

@@ -2,14 +2,12 @@
 import type { grading as english } from '../en/grading.ts';
 
 export const grading: typeof english = {
-  command: '批改作业',
   title: '批改作业',
   close: '关闭',
   lead: '把学生提交的文件拖到这里，或粘贴他们的链接。所有数据只在本浏览器中处理。',
   choose: '选择文件',
   links: '链接，或整封邮件',
   addLinks: '添加链接',
-  pasted: (number) => `粘贴的链接 ${number}`,
   noLinks: '这段文字里没有答卷或作业的链接。',
   assignment: '作业',
   untitled: '未命名',
@@ -26,12 +24,12 @@ export const grading: typeof english = {
   challenges: '挑战',
   questions: '选择题*',
   selfReported: '* 学生自报：首次作答无法核实。挑战均经回放验证。',
+  howToOpen: '点击判定结果（或用方向键选择），即可查看操作记录。',
   sharedName: '与另一份答卷同名',
   notGraded: '未批改',
   download: '下载 CSV',
   csvName: (title) => `${title} 成绩`,
   clear: '清空',
-  cleared: '已清空成绩。',
   open: (result, name, item) => `${result}：查看 ${name} 的操作记录，${item}`,
   viewing: (name, item, result) => `${name} · ${item} · ${result}`,
   back: '返回成绩表',

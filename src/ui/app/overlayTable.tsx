@@ -16,6 +16,8 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
   chaos: () => import('../features/chaos/ChaosDialog.tsx').then((m) => m.ChaosDialog),
   lab: () => import('../features/lab/LabDialog.tsx').then((m) => m.LabDialog),
   exhibit: () => import('../features/exhibits/ExhibitDialog.tsx').then((m) => m.ExhibitDialog),
+  grading: () => import('../features/grading/GradingDialog.tsx').then((m) => m.GradingDialog),
+  gradingBar: () => import('../features/grading/GradingBar.tsx').then((m) => m.GradingBar),
   workload: () => import('../features/workload/WorkloadDialog.tsx').then((m) => m.WorkloadDialog),
   startClass: () => import('../features/classroom/StartClassDialog.tsx').then((m) => m.StartClassDialog),
   tutorial: () => import('../features/tutorial/TutorialDialog.tsx').then((m) => m.TutorialDialog),

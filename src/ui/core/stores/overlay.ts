@@ -1,8 +1,9 @@
 /** The overlay store: which dialogs and banners are open, and their props. src/ui/app/overlayTable.tsx has their components. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Submission } from '../../../assignments/index.ts';
 import type { Result } from '../../../base/index.ts';
 import type { Violation } from '../../../view/index.ts';
-import type { RunReadError, SnapshotReadError, SnapshotSummary } from '../../../workers/index.ts';
+import type { Run, RunReadError, SnapshotReadError, SnapshotSummary } from '../../../workers/index.ts';
 import type { ComparedRun, SameActions } from './branches.ts';
 
 /** The dialogs that a button or menu opens. Opening one closes the others; all other overlays stay open. */
@@ -16,6 +17,7 @@ const EXCLUSIVE_DIALOGS = [
   'chaos',
   'lab',
   'exhibit',
+  'grading',
   'startClass',
   'tutorial',
   'clusterSettings',
@@ -42,6 +44,8 @@ export interface OverlayProps extends Readonly<Record<OverlayWithoutProps, objec
   readonly palette: { readonly query: string };
   /** `id` names the scene. */
   readonly sceneTask: { readonly id: string };
+  /** `run` is the attempt of `submission` at the assignment's item of index `item`. */
+  readonly gradingBar: { readonly run: Run; readonly submission: Submission; readonly item: number };
   readonly unknownLink: ContentLink;
   /** `sameActions`: the second run replays the actions of the first under other settings. `violation`: under all rules. */
   readonly compare: {

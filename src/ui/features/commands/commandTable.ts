@@ -81,6 +81,11 @@ const learn: CommandGroup = ({ app, language, messages }) => [
     note: labMessages(messages).commandNote,
     run: () => app.overlay.getState().open('lab'),
   },
+  {
+    id: 'grade',
+    text: commandMessages(messages).grade,
+    run: async () => (await import('../grading/openGrading.ts')).openGrading(app),
+  },
   !isPhone(app) && { id: 'class', text: messages.chrome.inClass, run: () => app.overlay.getState().open('startClass') },
   ...section(
     commandMessages(messages).scenes,

@@ -1,10 +1,10 @@
 /**
- * Accepts a run or snapshot file dropped anywhere on the page. Otherwise the browser would navigate to the file and the cluster
+ * Accepts files that are dropped anywhere on the page. Otherwise the browser would navigate to the file and the cluster
  * would be lost.
  */
 import { useEffect, useState } from 'react';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
+import { openUserFiles } from '../../persistence/importExport/openUserFile.ts';
 import styles from './FileDropTarget.module.css';
 
 export function FileDropTarget() {
@@ -24,8 +24,7 @@ export function FileDropTarget() {
       if (!hasFiles(event)) return;
       event.preventDefault();
       setOver(false);
-      const file = event.dataTransfer?.files[0];
-      if (file !== undefined) void openUserFile(app, file);
+      void openUserFiles(app, [...(event.dataTransfer?.files ?? [])]);
     };
     window.addEventListener('dragover', move);
     window.addEventListener('dragleave', leave);

@@ -11,7 +11,7 @@ import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
 import { readTree, savedKey, setTemporary, writeTree } from '../../persistence/branchDb.ts';
 import { exportSerializedRun, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
 import { importRun } from '../../persistence/importExport/importRun.ts';
-import { isRunFile, openUserFile } from '../../persistence/importExport/openUserFile.ts';
+import { isRunFile, openUserFiles } from '../../persistence/importExport/openUserFile.ts';
 import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
 import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
 import { bytesOfFile } from '../../persistence/importExport/snapshotFile.ts';
@@ -262,7 +262,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
         if (!(await isRunFile(file)) || store.current === undefined) {
           // A snapshot, or no database: open the file as if it were dropped on the page.
           close();
-          return openUserFile(app, file);
+          return openUserFiles(app, files.slice(files.indexOf(file)));
         }
         const data = await bytesOfFile(file);
         const read = (await loadRunFormat()).readRunFile(data);

@@ -1,14 +1,31 @@
-/** Opens a dropped or chosen file, as a run or as a snapshot. */
+/** Opens dropped or chosen files, as a run, a snapshot, an assignment or submissions. */
 import type { AppServices } from '../../core/appContext.tsx';
-import { offerRestore } from './snapshotFile.ts';
+import { bytesOfFile, offerRestore } from './snapshotFile.ts';
 
 /** The start of a JSON object in UTF-8 or UTF-16, with or without a BOM. */
 const RUN = /^(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\s\0]*\{/;
-const HEAD_SIZE = 64;
+const DOCUMENT = /"format"\s*:\s*"etcdscope (?:assignment|submission)/;
+const DOCUMENT_LINK = /(?:#|%23)(?:assignment|submission)(?:=|%3D)/;
+/** Enough for the headers of a mail. */
+const HEAD_SIZE = 32_768;
 
-/** A run opens at once. Any other file goes to the snapshot restore dialog, which may reject it. */
-export async function openUserFile(app: AppServices, file: File): Promise<void> {
-  if (await isRunFile(file)) {
+export function openUserFile(app: AppServices, file: File): Promise<void> {
+  return openUserFiles(app, [file]);
+}
+
+/**
+ * If one file is an assignment or a submission, or grading is open, all go there. Otherwise only the first is opened: a run at once, and
+ * any other file in the snapshot restore dialog, which may reject it.
+ */
+export async function openUserFiles(app: AppServices, files: readonly File[]): Promise<void> {
+  const [file] = files;
+  if (file === undefined) return;
+  if ('grading' in app.overlay.getState().opened || (await Promise.all(files.map(headOf))).some(isDocument)) {
+    await import('../../features/grading/openDocuments.ts').then(
+      ({ openDocuments }) => openDocuments(app, files),
+      () => app.actions.reportChunkError(),
+    );
+  } else if (await isRunFile(file)) {
     await import('./importRun.ts').then(
       ({ importRunFile }) => importRunFile(app, file),
       () => app.actions.reportChunkError(),
@@ -18,15 +35,16 @@ export async function openUserFile(app: AppServices, file: File): Promise<void> 
 
 /** Whether the file's name or first bytes suggest a run. It may still be invalid. */
 export async function isRunFile(file: File): Promise<boolean> {
-  return file.name.endsWith('.json') || (await beginsAsRun(file));
+  const head = await headOf(file);
+  return (file.name.endsWith('.json') || RUN.test(head)) && !isDocument(head);
 }
 
-/** False if the file cannot be read; the snapshot reader then reports the error. */
-async function beginsAsRun(file: File): Promise<boolean> {
-  try {
-    const head = new Uint8Array(await file.slice(0, HEAD_SIZE).arrayBuffer());
-    return RUN.test(String.fromCharCode(...head));
-  } catch {
-    return false;
-  }
+/** Without its NULs, UTF-16 reads as ASCII. */
+function isDocument(head: string): boolean {
+  return (RUN.test(head) ? DOCUMENT : DOCUMENT_LINK).test(head.replaceAll('\0', ''));
+}
+
+/** Empty if the file cannot be read; its reader then reports the error. */
+function headOf(file: File): Promise<string> {
+  return bytesOfFile(file.slice(0, HEAD_SIZE)).catch(() => '');
 }

@@ -19,12 +19,17 @@ export function fileNameOf({
   scenario,
   end,
 }: Pick<SavedRun, 'title' | 'end'> & { readonly scenario: { readonly members: number } }): string {
+  const name = safeFileName(title);
+  const seconds = formatClock(end).replace(/\..*/, '').replace(':', 'm');
+  return `${name === '' ? `${scenario.members}-members-${seconds}s` : name}.etcdscope.json`;
+}
+
+/** A title as a file's name, without an extension. It may be empty. */
+export function safeFileName(title: string): string {
   // Remove what some file system rejects or treats specially: separators, wildcards, invisible characters, a leading dot.
   const cleaned = title.replace(/[\\/:*?"<>|\p{C}\s]+/gu, ' ').replace(/^[ .]+/, '');
-  const name = [...cleaned]
+  return [...cleaned]
     .slice(0, MAX_NAME_LENGTH)
     .join('')
     .replace(/[ .]+$/, '');
-  const seconds = formatClock(end).replace(/\..*/, '').replace(':', 'm');
-  return `${name === '' ? `${scenario.members}-members-${seconds}s` : name}.etcdscope.json`;
 }

@@ -1,18 +1,20 @@
-/** Forks `etcdscope sim` into child processes, which get the same arguments as their parent and work on its messages. */
+/** Forks a command into child processes, which get the same arguments as their parent and work on its messages. */
 import { type ChildProcess, fork } from 'node:child_process';
 import { parse } from 'node:path';
 
-const CHILD_VARIABLE = 'ETCDSCOPE_SIM_CHILD';
+const CHILD_VARIABLE = 'ETCDSCOPE_CHILD';
 
 export function isChildProcess(): boolean {
   return process.env[CHILD_VARIABLE] !== undefined && process.send !== undefined;
 }
 
-export function forkChildren(count: number): ChildProcess[] {
+export function forkChildren(command: string, count: number): ChildProcess[] {
   const [, script = '', ...args] = process.argv;
   // `etcdscope` has removed the subcommand from the arguments; `npm run sim` has none.
-  const childArgs = parse(script).name === 'sim' ? args : ['sim', ...args];
-  return Array.from({ length: count }, () => fork(script, childArgs, { env: { ...process.env, [CHILD_VARIABLE]: '1' } }));
+  const childArgs = parse(script).name === command ? args : [command, ...args];
+  const env = { ...process.env, [CHILD_VARIABLE]: '1' };
+  // As between workers; JSON would turn `undefined` in an array into `null`.
+  return Array.from({ length: count }, () => fork(script, childArgs, { env, serialization: 'advanced' }));
 }
 
 export function sendToParent(message: object): void {

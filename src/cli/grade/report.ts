@@ -1,0 +1,72 @@
+/** The output of `etcdscope grade`, as a table or as JSON. */
+import { type Assignment, digestOf, type Graded, printable, type Rejected } from '../../assignments/index.ts';
+import {
+  formatDocumentError,
+  formatItem,
+  formatItemResult,
+  formatScore,
+  gradingMessages,
+  type Language,
+  type Messages,
+} from '../../i18n/index.ts';
+import { alignColumns } from './alignColumns.ts';
+
+export interface Report {
+  readonly messages: Messages;
+  readonly language: Language;
+  readonly assignment: Assignment;
+  readonly graded: readonly Graded[];
+  readonly rejected: readonly Rejected[];
+}
+
+/** The items are listed above the table, whose columns have their numbers. */
+export function tableLines({ messages, language, assignment, graded, rejected }: Report): readonly string[] {
+  const texts = gradingMessages(messages);
+  const { title, items } = assignment;
+  const numbers = items.map(({ type }, i) => `${i + 1}${type === 'challenge' ? '' : '*'}`);
+  const rows = graded.map((each) => [
+    each.submission.name,
+    formatScore(each.passed),
+    formatScore(each.right),
+    ...each.items.map((result) => formatItemResult(messages, result)),
+    each.hasSharedName ? `${each.source} (${texts.sharedName})` : each.source,
+  ]);
+  const header = [texts.name, texts.challenges, texts.questions, ...numbers, texts.file];
+  return [
+    printable(`${title || texts.untitled} (${digestOf(assignment)})`),
+    ...items.map((item, i) => printable(`  ${formatItem(item, i, language)}`)),
+    '',
+    ...alignColumns([header, ...rows].map((row) => row.map(printable))),
+    '',
+    texts.selfReported,
+    texts.summary(graded.length, rejected.length),
+  ];
+}
+
+export function jsonReport({ messages, language, assignment, graded, rejected }: Report): string {
+  const json = JSON.stringify({
+    title: assignment.title,
+    digest: digestOf(assignment),
+    items: assignment.items.map((item, i) => ({ type: item.type, label: formatItem(item, i, language) })),
+    graded: graded.map(({ submission: { name }, source, hasSharedName, passed, right, items }) => ({
+      name,
+      source,
+      hasSharedName,
+      challenges: passed,
+      questions: right,
+      items: items.map((result) =>
+        result.type === 'questions'
+          ? { selfReported: true, answers: result.answers, right: result.right.count }
+          : {
+              passed: result.isPassed,
+              outcome: result.verdict?.outcome ?? 'notAttempted',
+              forbidden: result.verdict?.kind,
+              seconds: result.seconds,
+            },
+      ),
+    })),
+    rejected: rejected.map(({ source, cause }) => ({ source, cause: cause.code, message: formatDocumentError(messages, cause) })),
+  });
+  // JSON.stringify escapes only the control characters below U+0020.
+  return json.replace(/[\p{Cc}\p{Bidi_Control}]/gu, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}

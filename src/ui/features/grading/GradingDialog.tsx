@@ -1,0 +1,160 @@
+/** The "Grade submissions" dialog: takes files and links, and shows the progress and the results. */
+import { type FormEvent, useState } from 'react';
+import { useStore } from 'zustand';
+import { printable, writeCsv } from '../../../assignments/index.ts';
+import { csvRows, formatDocumentError, gradingMessages } from '../../../i18n/index.ts';
+import { chooseFiles } from '../../components/chooseFile.ts';
+import controls from '../../components/controls.module.css';
+import { Dialog } from '../../components/Dialog.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import content from '../../components/dialogContent.module.css';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { download } from '../../core/stores/downloadFile.ts';
+import { safeFileName } from '../../persistence/importExport/runFile.ts';
+import { useLanguage } from '../annotations/useLanguage.ts';
+import styles from './Grading.module.css';
+import type { GradingSession, GradingState } from './gradingSession.ts';
+import { openDocuments } from './openDocuments.ts';
+import { gradingSessionOf, openGrading, readLinks } from './openGrading.ts';
+import { ResultsTable } from './ResultsTable.tsx';
+
+export function GradingDialog() {
+  const app = useApp();
+  const messages = useMessages();
+  const texts = gradingMessages(messages);
+  const language = useLanguage();
+  const session = gradingSessionOf(app);
+  const state = useStore(session.store);
+  const { received, chosen, graded, rejected, progress, failure } = state;
+  const close = () => app.overlay.getState().close('grading');
+
+  function downloadCsv(): void {
+    if (chosen === undefined) return;
+    const name = safeFileName(texts.csvName(chosen.assignment.title));
+    download(`${name}.csv`, writeCsv(csvRows(messages, language, chosen.assignment, graded)));
+  }
+
+  return (
+    <Dialog labelledBy="grading-title" size="room" onClose={close}>
+      <div className={styles.content} data-region="grading">
+        <DialogHeader id="grading-title" title={texts.title} close={texts.close} onClose={close} />
+        <p className={content.lead}>{texts.lead}</p>
+        <Inputs session={session} />
+        <AssignmentChoice session={session} state={state} />
+        <div className={styles.row}>
+          <Status session={session} state={state} />
+          {received.length > 0 && (
+            <button type="button" className={controls.button} data-kind="quiet" onClick={session.clear}>
+              {texts.clear}
+            </button>
+          )}
+          {graded.length > 0 && progress === undefined && failure === undefined && (
+            <button type="button" className={controls.button} data-kind="primary" onClick={downloadCsv}>
+              {texts.download}
+            </button>
+          )}
+        </div>
+        {chosen !== undefined && graded.length > 0 && <ResultsTable assignment={chosen.assignment} graded={graded} />}
+        {rejected.length > 0 && (
+          <section className={styles.rejected} aria-labelledby="not-graded">
+            <h3 id="not-graded">{texts.notGraded}</h3>
+            <ul>
+              {rejected.map(({ source, cause }, i) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: two files may have the same name.
+                <li key={i}>
+                  <b>{printable(source)}</b> {printable(formatDocumentError(messages, cause))}
+                </li>
+              ))}
+            </ul>
+          </section>
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+function Inputs({ session }: { readonly session: GradingSession }) {
+  const app = useApp();
+  const texts = gradingMessages(useMessages());
+  const [links, setLinks] = useState('');
+  const [hasNoLinks, setHasNoLinks] = useState(false);
+
+  function addLinks(event: FormEvent): void {
+    event.preventDefault();
+    const received = readLinks(session, links);
+    const isLinkless = received.every(({ read }) => !read.ok && (read.error.code === 'foreign' || read.error.code === 'empty'));
+    setHasNoLinks(isLinkless);
+    if (isLinkless) return;
+    setLinks('');
+    void openGrading(app, { received });
+  }
+
+  return (
+    <form className={styles.row} onSubmit={addLinks}>
+      <button type="button" className={controls.button} onClick={() => chooseFiles((files) => void openDocuments(app, files))}>
+        {texts.choose}
+      </button>
+      <textarea
+        rows={1}
+        aria-label={texts.links}
+        placeholder={texts.links}
+        spellCheck={false}
+        value={links}
+        onChange={(event) => setLinks(event.target.value)}
+      />
+      <button type="submit" className={controls.button}>
+        {texts.addLinks}
+      </button>
+      {hasNoLinks && <p role="alert">{texts.noLinks}</p>}
+    </form>
+  );
+}
+
+interface StateProps {
+  readonly session: GradingSession;
+  readonly state: GradingState;
+}
+
+function AssignmentChoice({ session, state: { candidates, chosen } }: StateProps) {
+  const texts = gradingMessages(useMessages());
+  if (chosen === undefined) return undefined;
+  const choose = (digest: string) => session.choose((candidates.find((each) => each.digest === digest) ?? chosen).assignment);
+  return (
+    <label className={styles.row}>
+      {texts.assignment}
+      <select className={controls.field} value={chosen.digest} onChange={(event) => choose(event.target.value)}>
+        {candidates.map(({ assignment, digest, submissions }) => (
+          <option key={digest} value={digest}>
+            {texts.assignmentOption(printable(assignment.title) || texts.untitled, digest.slice(0, 6), submissions)}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+function Status({ session, state: { received, chosen, graded, rejected, progress, failure } }: StateProps) {
+  const texts = gradingMessages(useMessages());
+  const submissions = received.flatMap(({ read }) => (read.ok && read.value.type === 'submission' ? read.value.submission : []));
+  const [first] = submissions;
+  let text = '';
+  if (failure !== undefined) text = texts.failed(failure);
+  else if (chosen === undefined && first !== undefined)
+    text = texts.needsAssignment(submissions.length, printable(first.title) || texts.untitled);
+  else if (received.length > 0 && progress === undefined) text = texts.summary(graded.length, rejected.length);
+  return (
+    <div className={styles.status}>
+      {progress !== undefined && (
+        <label>
+          {texts.progress(progress.done, progress.count)} <progress value={progress.done} max={progress.count} />
+        </label>
+      )}
+      <span role="status">{text}</span>
+      {failure !== undefined && (
+        <button type="button" className={controls.button} onClick={session.retry}>
+          {texts.retry}
+        </button>
+      )}
+    </div>
+  );
+}

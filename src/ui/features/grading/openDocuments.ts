@@ -1,0 +1,22 @@
+/** Reads dropped or chosen files as assignments and submissions. */
+import { type Received, readDocuments, receivedFrom } from '../../../assignments/index.ts';
+import { fail } from '../../../base/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import { bytesOfFile } from '../../persistence/importExport/snapshotFile.ts';
+import { openGrading } from './openGrading.ts';
+
+export async function openDocuments(app: AppServices, files: readonly File[]): Promise<void> {
+  const received = (await Promise.all(files.map(readFile))).flat();
+  await openGrading(app, { received });
+}
+
+async function readFile(file: File): Promise<readonly Received[]> {
+  try {
+    return receivedFrom(file.name, readDocuments(await bytesOfFile(file)));
+  } catch (error) {
+    // A folder, or a file that has been deleted.
+    return [
+      { source: file.name, read: fail({ code: 'unreadable', message: error instanceof Error ? error.message : String(error) }) },
+    ];
+  }
+}
