@@ -1,5 +1,5 @@
 /** The functions that conditions can call on a cluster. They read only the current frame and the journal, so the page can evaluate them. */
-import { assert } from '../../base/index.ts';
+import { assert, deepEqual } from '../../base/index.ts';
 import type { JournalEntry } from '../../sim/index.ts';
 import {
   appliedValue,
@@ -13,6 +13,7 @@ import {
   topLeader,
 } from '../../view/index.ts';
 import type { Value, Vocabulary } from './evaluate.ts';
+import { compactedRevision, keyRevisions, revisionAfter } from './revisions.ts';
 import type { Signature } from './typeCheck.ts';
 
 /** A run at one moment. */
@@ -61,6 +62,24 @@ const FUNCTIONS = {
     [...new Set([...seen.frame.begun.values.keys(), ...seen.frame.changes.keys()])].filter(
       (key) => key.startsWith(String(prefix)) && valueAt(seen, Number(n), key) !== undefined,
     ).length,
+  /** The revision of a member's own store. */
+  rev: (seen: RunMoment, n: Value) => revisionAfter(seen.frame, memberOf(seen, n)?.appliedIndex ?? 0),
+  /** A key's version, create_revision and mod_revision in a member's own store; 0 if the key is absent. */
+  ver: (seen: RunMoment, n: Value, key: Value) => keyRevisions(seen.frame, memberOf(seen, n), String(key)).version,
+  create: (seen: RunMoment, n: Value, key: Value) => keyRevisions(seen.frame, memberOf(seen, n), String(key)).create,
+  mod: (seen: RunMoment, n: Value, key: Value) => keyRevisions(seen.frame, memberOf(seen, n), String(key)).mod,
+  /** The revision that a member's own store was last compacted at. */
+  compacted: (seen: RunMoment, n: Value) => compactedRevision(seen.frame, memberOf(seen, n)?.appliedIndex ?? 0),
+  /** Whether a transaction that repeats an earlier one exactly has just been answered. */
+  retried: ({ frame, journal }: RunMoment) => {
+    const txns = journal.flatMap(({ action }) => (action.type === 'call' && action.request.type === 'txn' ? [action] : []));
+    return frame.calls.some(({ id, kind, state }) => {
+      const request = kind === 'txn' && state === 'ok' ? txns.find(({ call }) => call === id)?.request : undefined;
+      return request !== undefined && txns.some((earlier) => earlier.call < id && deepEqual(earlier.request, request));
+    });
+  },
+  /** Time since the run began. */
+  now: ({ frame }: RunMoment) => frame.time,
   /** Number of actions of this kind so far. */
   did: ({ journal }: RunMoment, verb: Value) =>
     journal.filter(({ action }) => action.type === (ACTION_TYPES[String(verb)] ?? verb)).length,
@@ -120,6 +139,13 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
   // Frames hold only the start of each value (`src/sim/host/displayNotes.ts`).
   kv: { parameters: ['member', 'text'], result: 'text', isOptional: true, maxBytes: 128 },
   keys: { parameters: ['member', 'text'], result: 'number', isOptional: true },
+  rev: { parameters: ['member'], result: 'number' },
+  ver: { parameters: ['member', 'text'], result: 'number', isOptional: true },
+  create: { parameters: ['member', 'text'], result: 'number', isOptional: true },
+  mod: { parameters: ['member', 'text'], result: 'number', isOptional: true },
+  compacted: { parameters: ['member'], result: 'number', isOptional: true },
+  retried: { parameters: [], result: 'boolean' },
+  now: { parameters: [], result: 'time' },
   did: { parameters: ['action'], result: 'number', isOptional: true },
   outlived: { parameters: ['text'], result: 'number', isOptional: true },
   since: { parameters: [], result: 'time' },
@@ -142,8 +168,10 @@ export function factsOf(seen: RunMoment): Vocabulary {
   };
 }
 
+/** The functions that need a store's whole history, which a frame lacks after a restore. */
+const REVISIONS: readonly string[] = ['rev', 'ver', 'create', 'mod', 'compacted'];
 /** The functions that read a member's volatile state. Its term, vote and log are on its disk, and can be read while it is stopped. */
-const VOLATILE: ReadonlySet<string> = new Set(['commit', 'applied', 'match', 'kv', 'keys']);
+const VOLATILE: ReadonlySet<string> = new Set(['commit', 'applied', 'match', 'kv', 'keys', ...REVISIONS]);
 
 function whyNoValue(seen: RunMoment, name: string, args: readonly Value[]): string | undefined {
   const signatures: Readonly<Record<string, Signature>> = CLUSTER_FUNCTIONS;
@@ -154,6 +182,7 @@ function whyNoValue(seen: RunMoment, name: string, args: readonly Value[]): stri
   }
   const member = VOLATILE.has(name) ? memberOf(seen, args[0] ?? 0) : undefined;
   if (member === undefined) return undefined;
+  if (seen.frame.begun.index > 0 && REVISIONS.includes(name)) return 'the cluster was restored from a snapshot';
   if (member.health !== 'up' && member.health !== 'paused') return `n${member.ordinal} is stopped`;
   return name === 'match' && member.role !== 'leader' ? `n${member.ordinal} is not a leader` : undefined;
 }

@@ -46,6 +46,7 @@ steps:
       en: "Phase two: later messages carry the commit index, and each follower applies the entry. No follower can veto, so this is not two-phase commit (2PC)."
       zh: "第二阶段：commit index 随后续消息同步给 Follower，各 Follower 再应用这条日志。Follower 无权否决，所以这不是两阶段提交（2PC）。"
     of: log
+    show: sequence
 challenge:
   text: {en: "Make a put take at least 160 ms, without crashing or pausing a member or cutting a link.", zh: "不宕机、不暂停节点、不切断链路，让一次 put 至少耗时 160 ms。"}
   why:

@@ -43,6 +43,7 @@ steps:
       en: "n1 does not become leader again: it sees term 2 and stays a follower. Terms are Raft's logical clock, and the higher term always wins."
       zh: "n1 重启后不会夺回 Leader：它发现任期已是 2，于是作为 Follower 加入。任期是 Raft 的逻辑时钟，一律以较大的为准。"
     of: timeline
+    show: timeline
 challenge:
   text:
     en: "Make n3 the leader without a crash: `etcdctl move-leader`. The transfer takes about 35 ms instead of 1 to 2 s. etcdctl returns after 0.1 s, because the member checks once per heartbeat interval."

@@ -47,6 +47,7 @@ steps:
       en: "n3 reconnected before the timeout, and the waiting get returns new. A linearizable read may be slow, but is never stale."
       zh: "网络在超时前恢复，等待中的 get 返回了 new。线性一致读可能慢，但不会读到旧值。"
     of: n3
+    show: history
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1)
   - say:

@@ -13,6 +13,7 @@ steps:
       en: "/cron/jobs/job1 and /cron/jobs/job2 exist. What does `etcdctl get /cron/jobs` print?"
       zh: "已有 /cron/jobs/job1 和 /cron/jobs/job2 两个 key。`etcdctl get /cron/jobs` 会输出什么？"
     of: keys
+    show: keys
     answers:
       - text: {en: "Both jobs", zh: "两个 job"}
         why: {en: "That needs `--prefix`.", zh: "那需要加 `--prefix`。"}
@@ -34,6 +35,7 @@ steps:
       en: "No output: a get needs the exact key. Next, a console on n2 watches the prefix /cron/jobs/, and another client updates job2 and then deletes it."
       zh: "没有输出：get 默认精确匹配。接下来在 n2 上 watch 前缀 /cron/jobs/，再由另一个客户端修改并删除 job2。"
     of: keys
+    show: keys
   - do:
       - w = n2$ watch --prefix /cron/jobs/ --endpoints=n2:2379,n3:2379
       - wait 100ms
@@ -46,10 +48,12 @@ steps:
       en: "Events are pushed in revision order, so clients do not need to poll."
       zh: "事件按 revision 顺序推送，客户端不用轮询。"
     of: watches
+    show: watches
   - ask:
       en: "The watch is connected to n2. n2 crashes, and then job3 is written on n1. Is the event lost?"
       zh: "watch 连的是 n2。现在 n2 宕机，随后在 n1 上写入 job3。这个事件会丢吗？"
     of: watches
+    show: watches
     answers:
       - text: {en: "Lost", zh: "会丢"}
         why: {en: "The client remembers the last revision it received.", zh: "客户端记着自己收到的最后一个 revision。"}
@@ -68,6 +72,7 @@ steps:
       en: "Events arrive in order, without gaps or duplicates, whichever member serves the watch. This is why etcd suits configuration distribution."
       zh: "无论连到哪个节点，事件都有序、不丢、不重。这就是 etcd 适合做配置分发的原因。"
     of: watches
+    show: watches
 challenge:
   text:
     en: "Write a key that `get /cron/jobs --prefix` returns although it is not “in the directory”."
