@@ -10,10 +10,13 @@ export const GUIDE_FOLDER = 'guide';
 const PAGES: Readonly<Record<string, string>> = {
   'guide.md': 'index.html',
   'guide.zh-CN.md': 'zh-CN.html',
+  'curriculum.md': 'curriculum.html',
   'embed.md': 'embed.html',
   'hosting.md': 'hosting.html',
   'lessons.md': 'lessons.html',
 };
+/** The address of `npm start`. In the build, a link to it with a query leads to the page beside the guide. */
+const APP_URL = 'http://localhost:23823/';
 const DOCS = new URL('../../docs/', import.meta.url);
 const STYLESHEET = 'guide.css';
 const CONTENT_TYPES: Readonly<Record<string, string>> = { '.html': 'text/html', '.css': 'text/css', '.png': 'image/png' };
@@ -72,6 +75,7 @@ function slugOf(heading: string): string {
 /** Undefined if the build does not contain the link's target. */
 function builtTarget(href: string): string | undefined {
   if (/^(#|https?:)/.test(href)) return href;
+  if (href.startsWith(`${APP_URL}?`)) return `../${href.slice(APP_URL.length)}`;
   const [doc = ''] = href.split('#');
   const page = PAGES[doc];
   return page && page + href.slice(doc.length);

@@ -22,6 +22,11 @@ export const CATALOG: Catalog = heads;
 /** The lessons are in the order of their chapters. */
 export const { lessons: LESSONS, drills: DRILLS, scenes: SCENES } = CATALOG;
 
+/** A lesson's number in the whole course, from 1; 0 if it is not built in. */
+export function lessonNumber(id: string): number {
+  return 1 + LESSONS.findIndex((lesson) => lesson.id === id);
+}
+
 /** @param path undefined: the whole course */
 export function lessonsOf(path: PathId | undefined): readonly LessonHead[] {
   return path === undefined ? LESSONS : PATHS[path].lessons.flatMap((id) => LESSONS.filter((lesson) => lesson.id === id));

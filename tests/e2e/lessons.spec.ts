@@ -78,7 +78,7 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
 
   // The challenge, on a cluster of its own.
   await page.getByRole('button', { name: 'Try it' }).click();
-  await expect(page.getByRole('region', { name: 'Lesson 3: The leader crashes' })).toHaveAttribute('data-where', 'challenge');
+  await expect(page.getByRole('region', { name: 'Lesson 4: The leader crashes' })).toHaveAttribute('data-where', 'challenge');
   // An action that is not allowed ends the attempt, which can be restarted.
   await actionButton(page, 'stopLeader').click();
   await advanceUntilShown(page, 'This challenge does not allow crashes.');
@@ -94,7 +94,7 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
   await openUnseeded(page);
   const focused = (target: Locator) => target.and(page.locator(':focus'));
   const tabTo = async (target: Locator) => {
-    for (let i = 0; i < 24 && (await focused(target).count()) === 0; i++) await page.keyboard.press('Tab');
+    for (let i = 0; i < 48 && (await focused(target).count()) === 0; i++) await page.keyboard.press('Tab');
     await expect(focused(target)).toBeVisible();
   };
   const skipByKey = async () => {
@@ -174,6 +174,14 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   // The line that points at a region is decorative.
   await next(page).click();
   await expect(page.locator('[data-speaks-of="log"]')).toHaveAttribute('aria-hidden', 'true');
+  await test.step('a step opens the view that it speaks of, and going back closes it', async () => {
+    await page.keyboard.press('ArrowRight');
+    await skip(page);
+    const diagram = page.locator('[data-region="sequence"]');
+    await expect(diagram).toBeVisible();
+    await page.keyboard.press('ArrowLeft');
+    await expect(diagram).toHaveCount(0);
+  });
   await leaveLessonButton(page).click();
   await expect(lesson).toBeHidden();
   // The previous run and panel are back.

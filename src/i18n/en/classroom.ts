@@ -5,7 +5,8 @@ export const classroom = {
   title: 'Class mode',
   lead: 'This window switches to large text without controls, for the projector. A second window has your speaker notes, the answers, and the Next, Back and Reveal buttons. With a single or mirrored screen, close that window and the buttons move here.',
   wall: 'The projector shows this run’s notes and questions in full. Only your window shows unrevealed answers, the next note and the remaining time.',
-  marks: 'Class mode pauses at each note or question of the current run. This run has none, so the lessons play in order.',
+  marks:
+    'Class mode pauses at each note or question of the current run. This run has none, so the 45-minute class plays, or the path that you chose in the lesson list.',
   minutes: 'Class length in minutes',
   begin: 'Open speaker notes',
   blocked: 'The browser blocked the second window. Open it here:',

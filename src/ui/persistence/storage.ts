@@ -27,6 +27,7 @@ export interface StorageItem<T = unknown> {
 export const WEB_STORAGE = {
   settings: jsonItem('localStorage', 'etcdscope.settings'),
   lessonProgress: jsonItem('localStorage', 'etcdscope.lessons.1'),
+  lessonPath: jsonItem('localStorage', 'etcdscope.path.1'),
   tutorialProgress: jsonItem('localStorage', 'etcdscope.tutorial'),
 
   /** The name under which this tab's run is autosaved. */

@@ -1,13 +1,14 @@
 /** The dialog that explains classroom mode, asks for the duration, and opens the presenter notes. */
 import { useState } from 'react';
 import { classroomMessages } from '../../../i18n/index.ts';
-import { LESSONS } from '../../../lessons/index.ts';
+import { lessonsOf } from '../../../lessons/index.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRunState } from '../../core/hooks.ts';
 import { openLesson } from '../lessons/openLesson.ts';
+import { chosenPath, readPathChoice, savePathChoice } from '../lessons/storedPath.ts';
 import { MAX_MINUTES, parseMinutes } from './classDuration.ts';
 import { beginClass } from './classroomController.ts';
 import { notesUrl, openNotes } from './notesWindow.ts';
@@ -24,7 +25,8 @@ export function StartClassDialog() {
   const hasMarks = useRunState((state) => state.about.marks.length > 0);
   const close = () => app.overlay.getState().close('startClass');
   const begin = () => {
-    if (!hasMarks) void openLesson(app, LESSONS[0]?.id ?? '');
+    savePathChoice(readPathChoice() ?? 'class');
+    if (!hasMarks) void openLesson(app, lessonsOf(chosenPath())[0]?.id ?? '');
     const name = beginClass(app, parseMinutes(minutes) ?? DEFAULT_MINUTES);
     if (openNotes(name)) close();
     else setBlocked(notesUrl(name));

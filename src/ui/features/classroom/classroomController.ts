@@ -1,11 +1,11 @@
 /** Runs a class in the projector window: executes the commands of the presenter notes and broadcasts the state to them. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { lessonAfter } from '../../../lessons/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { goToAnnotation } from '../../core/run/annotationNavigation.ts';
 import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
 import { loadLessonPlayer } from '../lessons/openLesson.ts';
+import { nextOnPath } from '../lessons/storedPath.ts';
 import { openChannel, type PresenterCommand, type ProjectorMessage, type ProjectorState } from './channelProtocol.ts';
 import { positionInLesson, positionInRun, questionKey } from './presentationPosition.ts';
 import { loadClass, type StoredClass, saveClass } from './storedClass.ts';
@@ -87,7 +87,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
   /** Plays to the next annotation; a second press skips to it. */
   function goForward(run: Run): void {
     const lesson = led();
-    const after = lesson?.steps[lesson.at]?.type === 'end' ? lessonAfter(lesson.lesson.id) : undefined;
+    const after = lesson?.steps[lesson.at]?.type === 'end' ? nextOnPath(lesson.lesson.id) : undefined;
     if (after !== undefined) return void leader?.open(after.id);
     if (pageState.getState().guide?.navigate('on')) return;
     if (run.state().playing) {

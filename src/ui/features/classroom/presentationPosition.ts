@@ -1,10 +1,11 @@
-/** Computes the current and the next annotation for the presenter notes, from a run or a lesson. Pure. */
+/** Computes the current and the next annotation for the presenter notes, from a run or a lesson. */
 import type { Language } from '../../../i18n/index.ts';
-import { type LessonHead, lessonAfter } from '../../../lessons/index.ts';
+import type { LessonHead } from '../../../lessons/index.ts';
 import type { Mark, MarkText } from '../../../workers/index.ts';
 import { annotationsAt } from '../../core/run/annotationNavigation.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
 import type { LessonState } from '../lessons/lessonState.ts';
+import { nextOnPath } from '../lessons/storedPath.ts';
 import type { ProjectorState } from './channelProtocol.ts';
 
 export type PresentationPosition = Pick<
@@ -42,7 +43,7 @@ export function positionInLesson(
     isPlaying,
     on: isPlaying ? 'skip' : 'next',
     next: next?.type === 'say' || next?.type === 'ask' ? next.mark : undefined,
-    after: where === 'step' && step?.type === 'end' ? (lessonAfter(lesson.id)?.title ?? 'nothing') : undefined,
+    after: where === 'step' && step?.type === 'end' ? (nextOnPath(lesson.id)?.title ?? 'nothing') : undefined,
     past: at + 1,
     all: steps.length,
     isAnswered: here.length > 0 && step?.type === 'explain',

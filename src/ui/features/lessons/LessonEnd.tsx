@@ -1,6 +1,5 @@
 /** The last step of a lesson: offers its challenge and the next lesson. */
 import { lessonMessages } from '../../../i18n/index.ts';
-import { lessonAfter } from '../../../lessons/index.ts';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import said from '../annotations/Annotations.module.css';
@@ -9,6 +8,7 @@ import { useLanguage } from '../annotations/useLanguage.ts';
 import type { LessonState } from './lessonState.ts';
 import styles from './StepContent.module.css';
 import { StepHeading } from './StepHeading.tsx';
+import { nextOnPath } from './storedPath.ts';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
 export function LessonEnd({ led: { lesson } }: { readonly led: LessonState }) {
@@ -42,7 +42,7 @@ export function NextLesson({ after, isMain = false }: { readonly after: string; 
   const messages = lessonMessages(useMessages());
   const language = useLanguage();
   const leader = useLessonPlayer();
-  const next = lessonAfter(after);
+  const next = nextOnPath(after);
   if (next === undefined) return <span>{messages.last}</span>;
   return (
     <button

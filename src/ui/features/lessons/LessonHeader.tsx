@@ -1,7 +1,7 @@
 /** The lesson header: title, progress dots and navigation buttons. */
 import { useEffect, useRef } from 'react';
 import { lessonMessages } from '../../../i18n/index.ts';
-import { LESSONS } from '../../../lessons/index.ts';
+import { lessonNumber } from '../../../lessons/index.ts';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -24,7 +24,7 @@ function HeaderContent({ led }: { readonly led: LessonState }) {
   const language = useLanguage();
   const leader = useLessonPlayer();
   const { lesson, where } = led;
-  const number = 1 + LESSONS.findIndex(({ id }) => id === lesson.id);
+  const number = lessonNumber(lesson.id);
   const title = localize(language, lesson.title);
   const stepText = where === 'step' ? stripMarkup(stepPlainText(led, messages, language)) : '';
   useAutoplay(led, stepText);

@@ -48,7 +48,7 @@ function withoutOrder({ at, action }: JournalEntry): Pick<JournalEntry, 'at' | '
 
 export type Question = Extract<Mark, { readonly type: 'question' }>;
 
-/** Finds the run's own copy of a question, which is a different object after a reload. */
+/** Finds the run's own copy of a question, which is a different object after a reload, and may be from an earlier release. */
 export function questionIn(run: Pick<Run, 'state'>, question: Question): Question | undefined {
-  return run.state().about.marks.find((mark): mark is Question => mark.type === 'question' && deepEqual(mark, question));
+  return run.state().about.marks.find((mark): mark is Question => mark.type === 'question' && mark.at === question.at);
 }

@@ -56,7 +56,7 @@ describe('the command table', { tags: 'long' }, () => {
       tutorial: 'learn/tutorial',
       'figure 7': 'learn/figure7',
       图8: 'lessons/L10',
-      'lesson 3': 'lessons/L05',
+      'lesson 4': 'lessons/L05',
       '1/50': 'speed/1/50',
       timeline: 'view/timeline',
       'maximize log': 'view/maximize-log',

@@ -1,0 +1,67 @@
+/** docs/curriculum.md lists exactly the catalog, and the paths through the course hold together. */
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { ENGLISH, labMessages } from '../../src/i18n/index.ts';
+import {
+  CHAPTERS,
+  DRILLS,
+  LESSONS,
+  lessonAfter,
+  lessonNumber,
+  lessonsOf,
+  PATH_IDS,
+  PATHS,
+  SCENES,
+} from '../../src/lessons/index.ts';
+import { UNSAFE_SWITCHES } from '../../src/sim/index.ts';
+
+const PAGE = readFileSync(new URL('../../docs/curriculum.md', import.meta.url), 'utf8');
+const linkTo = (kind: string, id: string, text: string) => `[${text}](http://localhost:23823/?${kind}=${id})`;
+const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
+
+/** The cells of the table rows below a heading, without the header. */
+function rowsOf(heading: string): readonly (readonly string[])[] {
+  const section = PAGE.split(/^#+ /m).find((part) => part.startsWith(`${heading}\n`)) ?? '';
+  return [...section.matchAll(/^\| (.*) \|$/gm)].slice(2).map(([, row = '']) => row.split(' | '));
+}
+
+it('lists the lessons of each chapter, the drills, the scenes and the switches', () => {
+  for (const [i, { en }] of CHAPTERS.entries()) {
+    const lessons = LESSONS.filter(({ chapter }) => chapter === i + 1);
+    expect(rowsOf(`Chapter ${i + 1}: ${en}`)).toEqual(
+      lessons.map(({ id, title, minutes }) => [`${lessonNumber(id)}`, linkTo('lesson', id, title.en), title.zh, `${minutes}`]),
+    );
+  }
+  expect(rowsOf('Incident drills')).toEqual(
+    DRILLS.map(({ id, title, minutes }) => [linkTo('drill', id, title.en), title.zh, `${minutes}`]),
+  );
+  expect(rowsOf('Scenes').map(([link]) => link)).toEqual(SCENES.map(({ id, title }) => linkTo('scene', id, title.en)));
+  const { switches } = labMessages(ENGLISH);
+  expect(rowsOf('Lab switches').map(([link]) => link)).toEqual(UNSAFE_SWITCHES.map((id) => linkTo('lab', id, switches[id].title)));
+});
+
+it('lists each path with its lessons and minutes', () => {
+  expect(rowsOf('Paths').map(([, lessons, minutes]) => [lessons, minutes])).toEqual(
+    PATH_IDS.map(lessonsOf).map((lessons) => [
+      lessons.map(({ id }) => lessonNumber(id)).join(', '),
+      `${sum(lessons.map(({ minutes }) => minutes))}`,
+    ]),
+  );
+  for (const path of PATH_IDS) expect(lessonsOf(path).map(({ id }) => id)).toEqual(PATHS[path].lessons);
+});
+
+it.each(['Lecture 1: Raft', 'Lecture 2: etcd'])('fills 90 minutes with what the catalog has: %s', (heading) => {
+  const rows = rowsOf(heading);
+  expect(sum(rows.map(([minutes]) => Number(minutes)))).toBe(90);
+  const catalog = PAGE.slice(0, PAGE.indexOf('## Two lectures'));
+  for (const [minutes, content = ''] of rows) {
+    for (const [url] of content.matchAll(/\(http[^)]+\)/g)) expect(catalog).toContain(url);
+    const timed = [...LESSONS, ...DRILLS].filter(({ id }) => content.includes(`=${id})`));
+    expect(Number(minutes), content).toBeGreaterThanOrEqual(sum(timed.map((each) => each.minutes)));
+  }
+});
+
+it('continues on the path, or by chapter from a lesson that is not on it', () => {
+  const after = [lessonAfter('L02'), lessonAfter('L02', 'class'), lessonAfter('L18', 'class'), lessonAfter('L05', 'operators')];
+  expect(after.map((lesson) => lesson?.id)).toEqual(['L04', 'L05', undefined, 'L06']);
+});
