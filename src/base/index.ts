@@ -8,6 +8,7 @@ export * from './chunkedList.ts';
 export * from './comparators.ts';
 export * from './deepEqual.ts';
 export { durationText, offsetText } from './durationText.ts';
+export * from './fullWidthPunctuation.ts';
 export * from './goFormat.ts';
 export * from './goQuote.ts';
 export * from './goStdlib.ts';

@@ -20,6 +20,7 @@ export { exhibitMessages } from './en/exhibits.ts';
 export { externalClientsMessages } from './en/externalClients.ts';
 export { externalClientsBarMessages } from './en/externalClientsBar.ts';
 export { faultListMessages } from './en/faultList.ts';
+export { goalEditorMessages } from './en/goalEditor.ts';
 export { goCodeMessages } from './en/goCode.ts';
 export { gradingMessages } from './en/grading.ts';
 export { helpMessages } from './en/help.ts';

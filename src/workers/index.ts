@@ -3,6 +3,7 @@ export type { RestoreOptions } from '../engine/server/index.ts';
 export { readRestoreOptions } from '../engine/server/index.ts';
 export type {
   ActionKind,
+  ChallengeRules,
   ConsoleLine as KeptLine,
   ConsoleTab as KeptTab,
   FaultContext,
@@ -19,7 +20,11 @@ export {
   applySettings,
   CUSTOM_NETWORK,
   changedSettings,
+  DEFAULT_CHALLENGE_LIMIT,
   MAX_ANSWERS,
+  MAX_CHALLENGE_LIMIT,
+  MAX_CONDITION_LENGTH,
+  MAX_HINTS,
   NETWORK_NAMES,
   NETWORK_PRESETS,
   resizeJournal,

@@ -30,6 +30,16 @@ it('compiles the example of docs/lessons.md into a run that the page opens', asy
   expect(run && readRunFile(writeRunFile(run))).toEqual({ ok: true, value: { run, ignored: [] } });
 });
 
+it.each([
+  ['allowed: [write]', /the solution does not reach the goal \(stop is not allowed/],
+  ['limit: 100ms', /the solution does not reach the goal \(timeout/],
+  ['always: leader()', /the solution does not reach the goal \(violated/],
+])('judges a solution by the rule %s', async (rule, message) => {
+  const fields = ['text: t', 'steps: [until: leader()]', 'goal: term(leader()) > 1', 'solution: [do: [stop n1, wait 5s]]', rule];
+  const { report } = await play('challenge:', ...fields.map((field) => `  ${field}`));
+  expect(failuresOf(report)).toEqual([expect.stringMatching(message)]);
+});
+
 it('resolves leader when a fault line runs, and fails if there is none', async () => {
   const { scenes } = await play('- do: stop leader');
   expect(scenes[0]?.journal.map(({ action }) => action)).toEqual([{ type: 'crash', member: 1 }]);

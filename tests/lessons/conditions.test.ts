@@ -21,7 +21,7 @@ const compile = (text: string) => compileCondition(text, { functions: CLUSTER_FU
 
 function evaluate(text: string): boolean | string {
   const condition = compile(text);
-  return condition.ok ? holds(condition.value, facts) : `${condition.error.at}: ${condition.error.message}`;
+  return condition.ok ? holds(condition.value, facts) : `${condition.error.at}: ${condition.error.message.en}`;
 }
 
 it.each([

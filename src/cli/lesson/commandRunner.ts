@@ -3,14 +3,13 @@
  * concurrently. The commands of a scene share files, functions and variables.
  */
 import { setImmediate } from 'node:timers/promises';
-import { type Bytes, utf8Decode } from '../../base/index.ts';
+import { type Bytes, describeFullWidth, utf8Decode } from '../../base/index.ts';
 import { type ConsoleTarget, createSession, createShell, type Hint, type SessionAction, type Shell } from '../../console/index.ts';
 import { snapshotStatus } from '../../engine/server/index.ts';
 import { describeHelp, ENGLISH, formatHint } from '../../i18n/index.ts';
 import type { Signature, Value } from '../../lessons/index.ts';
 import { createScripts } from '../../shell/index.ts';
 import { type Callers, MILLISECOND, type SimTime } from '../../sim/index.ts';
-import { describeFullWidth } from '../shared/fullWidthPunctuation.ts';
 import type { CommandLine } from './parseDoLines.ts';
 
 /** The functions that conditions can call on a named command. */

@@ -1,4 +1,6 @@
 /** Reads a lesson file (docs/lessons.md) and validates all of it before anything plays. */
+
+import { describeFullWidth } from '../../base/index.ts';
 import { type BilingualText, CHAPTERS, CLUSTER_FUNCTIONS, describeUnknown } from '../../lessons/index.ts';
 import {
   ACTION_KINDS,
@@ -9,7 +11,6 @@ import {
   MAX_HINTS,
 } from '../../runs/index.ts';
 import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../../sim/index.ts';
-import { describeFullWidth } from '../shared/fullWidthPunctuation.ts';
 import { readDuration } from './parseDoLines.ts';
 import {
   type Condition,

@@ -2,7 +2,6 @@
 import { CLUSTER_FUNCTIONS, compileCondition, describeUnknown, type Expression, type Scope } from '../../lessons/index.ts';
 import type { Json, JsonObject, Mark, MarkText } from '../../runs/index.ts';
 import { MAX_MEMBERS, SECOND, type SimTime } from '../../sim/index.ts';
-import { describeFullWidth } from '../shared/fullWidthPunctuation.ts';
 import { COMMAND_FUNCTIONS } from './commandRunner.ts';
 import { type ActionLine, membersIn, readActionLines, readDuration } from './parseDoLines.ts';
 import { readShow, type ShowSource } from './showKey.ts';
@@ -138,7 +137,7 @@ export function readCondition(node: YamlNode, scope: Scope): Condition {
   if (comment !== undefined && /['"]/.test(text.charAt(at)) && !text.includes(text.charAt(at), at + 1))
     return node.refuse(`“${comment}” is a YAML comment, even after a quote: put the whole condition in quotes`);
   const where = at === text.length ? `the end of “${text.slice(-30)}”` : `“${text.slice(at, at + 30)}”`;
-  return node.refuse(`${describeFullWidth(text.charAt(at)) ?? message}, at ${where.replace(/\s+/g, ' ')}`);
+  return node.refuse(`${message.en}, at ${where.replace(/\s+/g, ' ')}`);
 }
 
 /** One text, or a mapping with `en` and `zh`. If only one language is given, it is shown in both. */

@@ -3,9 +3,9 @@
  * a text (a leading `!` or `&`, a `#`, a full-width colon, `3.10`), the text is either preserved or rejected.
  */
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, LineCounter, type Node, parseDocument, Scalar, visit } from 'yaml';
+import { asciiOf, describeFullWidth } from '../../base/index.ts';
 import { describeUnknown } from '../../lessons/index.ts';
 import type { Json } from '../../runs/index.ts';
-import { asciiOf, describeFullWidth } from '../shared/fullWidthPunctuation.ts';
 import { UsageError } from '../shared/parseArguments.ts';
 
 /** Replaces `!` during parsing, so that `!ok(w)` is a text and not a tag. It is a Unicode noncharacter, which no text contains. */

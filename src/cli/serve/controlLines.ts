@@ -1,5 +1,5 @@
 /** Parses the control lines of a served cluster: `stop 2`, `slow 1-3 200ms`, `time x10`. */
-import { fail, ok, type Result } from '../../base/index.ts';
+import { describeFullWidth, fail, ok, type Result } from '../../base/index.ts';
 import {
   FAULT_HELP,
   FAULT_NOTES,
@@ -10,7 +10,6 @@ import {
   parseFaultLine,
 } from '../../runs/index.ts';
 import type { Action } from '../../sim/index.ts';
-import { describeFullWidth } from '../shared/fullWidthPunctuation.ts';
 
 export type ControlCommand =
   | { readonly type: 'act'; readonly actions: readonly Action[] }

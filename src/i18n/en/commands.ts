@@ -21,6 +21,8 @@ export const commands = {
   needsLocalServer: 'Only available when etcdscope is served from your own machine',
   grade: 'Grade submissions…',
   scenes: 'Scenes',
+  setGoal: 'Set a goal…',
+  editGoal: 'Edit the goal…',
   save: 'Save this run',
   compare: 'Compare side by side',
   compareSaved: 'With a saved run',

@@ -18,6 +18,7 @@ import type { exhibits } from './exhibits.ts';
 import type { externalClients } from './externalClients.ts';
 import type { externalClientsBar } from './externalClientsBar.ts';
 import type { faultList } from './faultList.ts';
+import type { goalEditor } from './goalEditor.ts';
 import type { goCode } from './goCode.ts';
 import type { grading } from './grading.ts';
 import type { help } from './help.ts';
@@ -80,6 +81,7 @@ export interface LazyMessages {
   readonly workload: typeof workload;
   readonly chaos: typeof chaos;
   readonly challenge: typeof challenge;
+  readonly goalEditor: typeof goalEditor;
   readonly lab: typeof lab;
   readonly counterexampleSearch: typeof counterexampleSearch;
   readonly tutorial: typeof tutorial;

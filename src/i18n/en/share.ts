@@ -9,6 +9,8 @@ export const share = {
     `The link opens a copy of this cluster at ${clock}. The whole run is encoded in the link; nothing is uploaded.`,
   sendWhole: (clock: string) =>
     `The link plays this run from the start to ${clock}. The whole run is encoded in the link; nothing is uploaded.`,
+  sendChallenge: 'The link opens this challenge at its start. Everything is encoded in the link; nothing is uploaded.',
+  withAttempt: 'Include my attempt',
   whole: 'Play from the start',
   oneFuture: 'Only the current branch is shared.',
   code: 'QR code of the link',

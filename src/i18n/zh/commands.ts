@@ -21,6 +21,8 @@ export const commands: typeof english = {
   needsLocalServer: '需要在本机启动 etcdscope 才能使用',
   grade: '批改作业…',
   scenes: '场景',
+  setGoal: '设定目标…',
+  editGoal: '修改目标…',
   save: '保存当前记录',
   compare: '并排对比',
   compareSaved: '与已保存的记录对比',

@@ -23,6 +23,7 @@ import { exhibits } from './exhibits.ts';
 import { externalClients } from './externalClients.ts';
 import { externalClientsBar } from './externalClientsBar.ts';
 import { faultList } from './faultList.ts';
+import { goalEditor } from './goalEditor.ts';
 import { goCode } from './goCode.ts';
 import { grading } from './grading.ts';
 import { headline } from './headline.ts';
@@ -105,6 +106,7 @@ export const zh: Messages = {
   workload,
   chaos,
   challenge,
+  goalEditor,
   lab,
   counterexampleSearch,
   tutorial,

@@ -7,6 +7,8 @@ export const share: typeof english = {
   giveUp: '取消',
   sendLead: (clock) => `对方打开链接，会得到集群在 ${clock} 时的一份副本。所有数据都编码在链接中，不会上传到服务器。`,
   sendWhole: (clock) => `对方打开链接，会从头播放到 ${clock}。所有数据都编码在链接中，不会上传到服务器。`,
+  sendChallenge: '对方打开链接，会从起点开始这个挑战。所有数据都编码在链接中，不会上传到服务器。',
+  withAttempt: '附带我的解题过程',
   whole: '从头播放',
   oneFuture: '只分享当前分支。',
   code: '链接的二维码',

@@ -2,8 +2,8 @@
 import type { Result } from '../../base/index.ts';
 import { MAX_MEMBERS } from '../../sim/index.ts';
 import { CLUSTER_FUNCTIONS } from './clusterFunctions.ts';
+import type { ConditionError } from './errors.ts';
 import type { Expression } from './evaluate.ts';
-import type { ConditionError } from './parse.ts';
 import { compileCondition } from './typeCheck.ts';
 
 const MEMBERS = Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1);

@@ -3,6 +3,8 @@
  * `typeCheck.ts` decides what bare words and literals mean.
  */
 import { fail, ok, type Result } from '../../base/index.ts';
+import type { BilingualText } from '../../runs/index.ts';
+import { type ConditionError, ERRORS } from './errors.ts';
 
 /** `at` is the 0-based offset of the node in the condition's text. */
 export type Syntax = { readonly at: number } & (
@@ -22,12 +24,6 @@ export interface Literal {
 /** By ascending precedence. */
 const OPERATORS = [['||'], ['&&'], ['==', '!=', '<=', '>=', '<', '>'], ['+', '-']] as const;
 export type Operator = (typeof OPERATORS)[number][number];
-
-export interface ConditionError {
-  /** 0-based offset in the condition's text. */
-  readonly at: number;
-  readonly message: string;
-}
 
 const TOKEN =
   /(?<number>\d+(?:\.\d+)?)(?<unit>ms|s)?(?![\w.])|'(?<single>[^']*)'|"(?<double>[^"]*)"|(?<word>[A-Za-z_/][\w/]*)|(?<symbol>=>|\|\||&&|==|!=|<=|>=|[<>!+\-(),])/y;
@@ -51,7 +47,7 @@ function tokenize(text: string): Result<readonly Token[], ConditionError> {
   const tokens: Token[] = [];
   const skipSpace = (from: number) => text.length - text.slice(from).trimStart().length;
   for (let at = skipSpace(0); at < text.length; at = skipSpace(TOKEN.lastIndex)) {
-    if (tokens.length === MAX_TOKENS) return fail({ at, message: `a condition has at most ${MAX_TOKENS} tokens` });
+    if (tokens.length === MAX_TOKENS) return fail({ at, message: ERRORS.tooLong(MAX_TOKENS) });
     TOKEN.lastIndex = at;
     const groups = TOKEN.exec(text)?.groups;
     if (groups === undefined) return fail({ at, message: describeBadToken(text.slice(at)) });
@@ -64,12 +60,12 @@ function tokenize(text: string): Result<readonly Token[], ConditionError> {
   return ok([...tokens, { at: text.length, symbol: 'end' }]);
 }
 
-function describeBadToken(rest: string): string {
+function describeBadToken(rest: string): BilingualText {
   const [first = ''] = rest;
-  if (/\d/.test(first)) return 'expected a number, or a time in ms or s';
-  if (/['"]/.test(first)) return 'this quote is never closed';
-  if (/[=&|]/.test(first)) return `expected ${first}${first}`;
-  return `unexpected “${first}”${/\p{L}/u.test(first) ? ' (put text in quotes)' : ''}`;
+  if (/\d/.test(first)) return ERRORS.badNumber;
+  if (/['"]/.test(first)) return ERRORS.openQuote;
+  if (/[=&|]/.test(first)) return ERRORS.expectedSymbol(first + first);
+  return ERRORS.unexpected(first);
 }
 
 class Parser {
@@ -83,7 +79,7 @@ class Parser {
 
   parse(): Result<Syntax, ConditionError> {
     const tree = this.#parseBinary(0);
-    if (this.#peek().symbol !== 'end') this.#fail('&&, || or the end');
+    if (this.#peek().symbol !== 'end') this.#fail(ERRORS.expectedEnd);
     return this.#error === undefined ? ok(tree) : fail(this.#error);
   }
 
@@ -107,14 +103,14 @@ class Parser {
       this.#expect(')');
       return inner;
     }
-    if (literal === undefined) return this.#fail('a value');
+    if (literal === undefined) return this.#fail(ERRORS.expectedValue);
     this.#position++;
     if (literal.type !== 'word') return { ...literal, at };
     if (this.#accept('=>')) return { type: 'lambda', at, parameter: literal.text, body: this.#parseBinary(0) };
     if (!this.#accept('(')) return { ...literal, at };
     const args: Syntax[] = [];
     while (this.#error === undefined && !this.#accept(')')) {
-      if (args.length > 0 && !this.#accept(',')) this.#fail('a comma or )');
+      if (args.length > 0 && !this.#accept(',')) this.#fail(ERRORS.expectedComma);
       args.push(this.#parseBinary(0));
     }
     return { type: 'call', at, name: literal.text, args };
@@ -131,13 +127,13 @@ class Parser {
   }
 
   #expect(symbol: string): void {
-    if (!this.#accept(symbol)) this.#fail(symbol);
+    if (!this.#accept(symbol)) this.#fail(ERRORS.expectedSymbol(symbol));
   }
 
   /** Records the first error and returns a placeholder node. */
-  #fail(expected: string): Syntax {
+  #fail(message: BilingualText): Syntax {
     const { at } = this.#peek();
-    this.#error ??= { at, message: `expected ${expected}` };
+    this.#error ??= { at, message };
     return { type: 'string', at, text: '' };
   }
 }

@@ -2,12 +2,11 @@
  * Type checker for lesson conditions. A literal takes its meaning from where it is used: `n1` is a member in `role(n1)` and a string in
  * `kv(n2, x) == n1`. The result is an `Expression` in which all literals are resolved.
  */
-import { fail, ok, type Result, suggestName, unreachable, utf8Encode } from '../../base/index.ts';
-import { FAULTS } from '../../runs/index.ts';
+import { fail, ok, type Result, unreachable, utf8Encode } from '../../base/index.ts';
+import { type BilingualText, FAULTS } from '../../runs/index.ts';
+import { type ConditionError, ERRORS, type ValueType } from './errors.ts';
 import type { Expression, Value } from './evaluate.ts';
-import { type ConditionError, type Literal, parseCondition, type Syntax } from './parse.ts';
-
-export type ValueType = 'boolean' | 'number' | 'time' | 'member' | 'text' | 'role' | 'action' | 'command';
+import { type Literal, parseCondition, type Syntax } from './parse.ts';
 
 export interface Signature {
   readonly parameters: readonly ValueType[];
@@ -31,17 +30,6 @@ const ROLES = ['follower', 'preCandidate', 'candidate', 'leader', 'stopped'];
 const ACTIONS = [...Object.values(FAULTS).map(({ key }) => key), 'timeout', 'call', 'cancel'];
 const QUANTIFIERS = ['all', 'any', 'count'] as const;
 
-const TYPE_NAMES: Readonly<Record<ValueType, string>> = {
-  boolean: 'true or false',
-  number: 'a number',
-  time: 'a time',
-  member: 'a member',
-  text: 'a text',
-  role: 'a role',
-  action: 'an action',
-  command: 'the name of a command',
-};
-
 /** Parses and type-checks a condition. */
 export function compileCondition(text: string, scope: Scope): Result<Expression, ConditionError> {
   const syntax = parseCondition(text);
@@ -49,13 +37,6 @@ export function compileCondition(text: string, scope: Scope): Result<Expression,
   const checker = new Checker(scope);
   const expression = checker.condition(syntax.value);
   return checker.error === undefined ? ok(expression) : fail(checker.error);
-}
-
-/** `unknown role leadr; did you mean leader? (known: …)` */
-export function describeUnknown(what: string, name: string, known: readonly string[]): string {
-  const suggestion = suggestName(name, known);
-  const hint = suggestion === undefined ? '' : `; did you mean ${suggestion}?`;
-  return `unknown ${what} ${name}${hint} (known: ${known.join(', ') || 'none'})`;
 }
 
 interface Typed extends Omit<Signature, 'parameters'> {
@@ -78,7 +59,7 @@ class Checker {
   condition(node: Syntax): Expression {
     const { expression, result, isOptional } = this.#infer(node);
     if (result === 'boolean' || isOptional) return expression;
-    return this.#fail(node, `this is ${TYPE_NAMES[result]}, not a condition: compare it with something`).expression;
+    return this.#fail(node, ERRORS.notACondition(result)).expression;
   }
 
   #infer(node: Syntax): Typed {
@@ -93,7 +74,7 @@ class Checker {
       case 'not':
         return { expression: { type: 'not', operand: this.condition(node.operand) }, result: 'boolean' };
       case 'lambda':
-        return this.#fail(node, '=> can be used only inside all(…), any(…) and count(…)');
+        return this.#fail(node, ERRORS.strayLambda);
       case 'call':
         return this.#call(node);
       case 'binary':
@@ -109,11 +90,11 @@ class Checker {
     if (this.#variables.includes(text)) return { expression: { type: 'variable', name: text }, result: 'member' };
     if (text === 'true' || text === 'false') return { expression: constant(text === 'true'), result: 'boolean' };
     if (/^n\d+$/.test(text)) return { expression: this.#literal(node, 'member'), result: 'member' };
-    return this.#fail(node, this.#missingCall(text) ?? `unknown word ${text} (put text in quotes)`);
+    return this.#fail(node, this.#missingCall(text) ?? ERRORS.unknownWord(text));
   }
 
-  #missingCall(word: string): string | undefined {
-    return Object.hasOwn(this.#scope.functions, word) ? `${word} is a function: write ${word}(…)` : undefined;
+  #missingCall(word: string): BilingualText | undefined {
+    return Object.hasOwn(this.#scope.functions, word) ? ERRORS.missingCall(word) : undefined;
   }
 
   #call(node: Extract<Syntax, { type: 'call' }>): Typed {
@@ -121,7 +102,7 @@ class Checker {
     const quantifier = QUANTIFIERS.find((candidate) => candidate === name);
     if (quantifier !== undefined) {
       const [lambda] = args;
-      if (lambda?.type !== 'lambda' || args.length > 1) return this.#fail(node, `write ${name}(n => CONDITION)`);
+      if (lambda?.type !== 'lambda' || args.length > 1) return this.#fail(node, ERRORS.missingLambda(name));
       this.#variables.push(lambda.parameter);
       const body = this.condition(lambda.body);
       this.#variables.pop();
@@ -131,10 +112,9 @@ class Checker {
     const { functions } = this.#scope;
     const signature = Object.hasOwn(functions, name) ? functions[name] : undefined;
     if (signature === undefined)
-      return this.#fail(node, describeUnknown('function', name, [...Object.keys(functions), ...QUANTIFIERS]));
+      return this.#fail(node, ERRORS.unknown('function', name, [...Object.keys(functions), ...QUANTIFIERS]));
     const { parameters } = signature;
-    if (args.length !== parameters.length)
-      return this.#fail(node, `${name} takes ${parameters.map((type) => TYPE_NAMES[type]).join(' and ') || 'no arguments'}`);
+    if (args.length !== parameters.length) return this.#fail(node, ERRORS.wrongArguments(name, parameters));
     const checked = args.map((arg, i) => this.#expect(arg, parameters[i] ?? 'text'));
     return { ...signature, expression: { type: 'call', name, args: checked } };
   }
@@ -154,9 +134,10 @@ class Checker {
     // Stored values and output are texts, but often hold numbers.
     const type = known.result === 'text' && !isEquality ? 'number' : known.result;
     if (!isEquality && type !== 'number' && type !== 'time' && (type !== 'member' || isArithmetic))
-      return this.#fail(node, `${operator} cannot be applied to ${TYPE_NAMES[type]}`);
-    if (second.type === 'string' && utf8Encode(second.text).length >= (known.maxBytes ?? Number.POSITIVE_INFINITY))
-      return this.#fail(second, `only values shorter than ${known.maxBytes} bytes can be compared here`);
+      return this.#fail(node, ERRORS.wrongOperand(operator, type));
+    const { maxBytes = Number.POSITIVE_INFINITY } = known;
+    if (second.type === 'string' && utf8Encode(second.text).length >= maxBytes)
+      return this.#fail(second, ERRORS.longValue(maxBytes));
     // 0 means "no member". It and other ordinals are valid bounds: `leader() > 0`, `n < 4`.
     const isBound = type === 'member' && second.type === 'number' && (!isEquality || second.text === '0');
     const other = this.#expect(second, isBound ? 'number' : type);
@@ -172,7 +153,7 @@ class Checker {
     const { expression, result } = this.#infer(node);
     const isConvertible = [result, type].every((each) => each === 'text' || each === 'number');
     if (result === type || isConvertible) return expression;
-    return this.#fail(node, `expected ${TYPE_NAMES[type]}, but this is ${TYPE_NAMES[result]}`).expression;
+    return this.#fail(node, ERRORS.wrongType(type, result)).expression;
   }
 
   #isLiteral(node: Syntax): node is LiteralNode {
@@ -181,10 +162,9 @@ class Checker {
 
   #literal(node: LiteralNode, type: ValueType): Expression {
     const { text } = node;
-    const reject = (message: string) => this.#fail(node, message).expression;
-    const oneOf = (known: readonly string[]) =>
-      known.includes(text) ? constant(text) : reject(describeUnknown(type, text, known));
-    const mismatch = () => reject(this.#missingCall(text) ?? `expected ${TYPE_NAMES[type]}`);
+    const reject = (message: BilingualText) => this.#fail(node, message).expression;
+    const oneOf = (known: readonly string[]) => (known.includes(text) ? constant(text) : reject(ERRORS.unknown(type, text, known)));
+    const mismatch = () => reject(this.#missingCall(text) ?? ERRORS.expectedType(type));
     switch (type) {
       case 'text':
         return constant(text);
@@ -201,21 +181,21 @@ class Checker {
       case 'time':
         if (node.type === 'time') return constant(Math.round(Number.parseFloat(text) * (text.endsWith('ms') ? 1e3 : 1e6)));
         if (node.type !== 'number') return mismatch();
-        return Number(text) === 0 ? constant(0) : reject(`a time needs a unit: ${text}s or ${text}ms`);
+        return Number(text) === 0 ? constant(0) : reject(ERRORS.missingUnit(text));
       case 'member': {
         const { members } = this.#scope;
         const ordinal = node.type === 'string' ? Number.NaN : Number(/^n?(\d+)$/.exec(text)?.[1]);
         if (members.includes(ordinal)) return constant(ordinal);
-        if (node.type === 'string') return reject('expected a member, without quotes');
+        if (node.type === 'string') return reject(ERRORS.quotedMember);
         const names = members.map((member) => `n${member}`);
-        return reject(this.#missingCall(text) ?? describeUnknown('member', text, names));
+        return reject(this.#missingCall(text) ?? ERRORS.unknown('member', text, names));
       }
       default:
         return unreachable(type);
     }
   }
 
-  #fail({ at }: Syntax, message: string): Typed {
+  #fail({ at }: Syntax, message: BilingualText): Typed {
     this.error ??= { at, message };
     return { expression: constant(false), result: 'boolean' };
   }

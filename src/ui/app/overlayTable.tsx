@@ -18,6 +18,7 @@ const OVERLAYS: { readonly [Id in OverlayId]: () => Promise<ComponentType<Overla
   exhibit: () => import('../features/exhibits/ExhibitDialog.tsx').then((m) => m.ExhibitDialog),
   grading: () => import('../features/grading/GradingDialog.tsx').then((m) => m.GradingDialog),
   gradingBar: () => import('../features/grading/GradingBar.tsx').then((m) => m.GradingBar),
+  goal: () => import('../features/challenge/editor/GoalDialog.tsx').then((m) => m.GoalDialog),
   workload: () => import('../features/workload/WorkloadDialog.tsx').then((m) => m.WorkloadDialog),
   startClass: () => import('../features/classroom/StartClassDialog.tsx').then((m) => m.StartClassDialog),
   tutorial: () => import('../features/tutorial/TutorialDialog.tsx').then((m) => m.TutorialDialog),

@@ -18,6 +18,7 @@ const EXCLUSIVE_DIALOGS = [
   'lab',
   'exhibit',
   'grading',
+  'goal',
   'startClass',
   'tutorial',
   'clusterSettings',

@@ -114,6 +114,7 @@ const runs: CommandGroup = ({ app, messages }) => {
     { id: 'open', text: persistence.choose, run: () => openFile(app) },
     { id: 'image', text: persistence.picture, run: () => open('imageExport') },
     { id: 'mark', text: persistence.mark, keys: 'M', run: app.actions.editAnnotation },
+    { id: 'goal', text: run.state().about.challenge === undefined ? text.setGoal : text.editGoal, run: () => open('goal') },
     ...section(text.compare, [
       { id: 'compareSaved', text: text.compareSaved, note: text.compareSavedNote, run: () => open('savedRuns') },
       ...[...names].map(

@@ -1,7 +1,8 @@
 /** The share dialog: offers the current state of the run as a link, a QR code and a file. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { formatRunReadError, shareMessages } from '../../../i18n/index.ts';
-import { loadRunFormat, type RunReadError, type SavedRun, switchesOf } from '../../../workers/index.ts';
+import { runWithChallenge } from '../../../lessons/index.ts';
+import { loadRunFormat, type Run, type RunReadError, type SavedRun, switchesOf } from '../../../workers/index.ts';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -14,6 +15,7 @@ import { exportToPlayhead, exportWholeRun } from '../../persistence/importExport
 import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
 import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
 import { canonicalUrl, isLocalHost, runLinkUrl } from '../../persistence/importExport/runLink.ts';
+import { heldChallenge } from '../challenge/heldChallenge.ts';
 import { fetchNetworkUrls } from './networkUrls.ts';
 import { QrCode } from './QrCode.tsx';
 import styles from './ShareDialog.module.css';
@@ -34,7 +36,11 @@ export function ShareDialog() {
   const hasBranches = useBranches((branches) => branches.tree !== undefined);
   const [isWhole, setWhole] = useState(false);
   const fromStart = useMemo(() => ({ ...whole, place: { at: 0, isPlaying: true } }), [whole]);
-  const moment = isWhole ? fromStart : now;
+  const challenge = useMemo(() => challengeStartOf(run), [run]);
+  const [hasAttempt, setHasAttempt] = useState(false);
+  const start = hasAttempt ? undefined : challenge;
+  const moment = start ?? (isWhole ? fromStart : now);
+  const lead = start ? messages.sendChallenge : (isWhole ? messages.sendWhole : messages.sendLead)(formatClock(moment.end));
   const [link, setLink] = useState<string | 'tooLong'>();
   const [networkUrls, setNetworkUrls] = useState<readonly string[]>();
   const [chosenUrl, chooseUrl] = useState<string>();
@@ -62,20 +68,26 @@ export function ShareDialog() {
         <div className={styles.content}>
           {link === 'tooLong' ? undefined : <LinkQrCode link={link} />}
           <div className={styles.ways}>
-            <p>
-              {link === 'tooLong' ? messages.tooLong : (isWhole ? messages.sendWhole : messages.sendLead)(formatClock(moment.end))}
-            </p>
-            <label>
-              <input type="checkbox" checked={isWhole} onChange={(event) => setWhole(event.target.checked)} /> {messages.whole}
-            </label>
-            {hasBranches && <p>{messages.oneFuture}</p>}
+            <p>{link === 'tooLong' ? messages.tooLong : lead}</p>
+            {challenge && (
+              <label>
+                <input type="checkbox" checked={hasAttempt} onChange={(event) => setHasAttempt(event.target.checked)} />{' '}
+                {messages.withAttempt}
+              </label>
+            )}
+            {start === undefined && (
+              <label>
+                <input type="checkbox" checked={isWhole} onChange={(event) => setWhole(event.target.checked)} /> {messages.whole}
+              </label>
+            )}
+            {hasBranches && start === undefined && <p>{messages.oneFuture}</p>}
             {networkUrl === undefined ? (
               isLocalHost(window.location.hostname) && <LocalhostNotice />
             ) : (
               <NetworkChoice urls={networkUrls ?? []} chosen={networkUrl} onChoose={chooseUrl} />
             )}
             {link !== 'tooLong' && <LinkField link={link} />}
-            <SaveFileButton moment={isWhole ? fromStart : whole} />
+            <SaveFileButton moment={start ?? (isWhole ? fromStart : whole)} />
             <button type="button" className={controls.button} onClick={() => overlay.getState().open('imageExport')}>
               {messages.picture}
             </button>
@@ -84,6 +96,11 @@ export function ShareDialog() {
       )}
     </Dialog>
   );
+}
+
+function challengeStartOf(run: Run): SavedRun | undefined {
+  const challenge = heldChallenge(run);
+  return challenge && { ...runWithChallenge(challenge), place: { at: challenge.run.end, isPlaying: true } };
 }
 
 /** Saves the whole run, also past the playhead. If the file could not be opened again, reports that while the run still exists. */

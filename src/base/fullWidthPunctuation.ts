@@ -30,7 +30,11 @@ export function asciiOf(character: string): string {
 export function describeFullWidth(text: string): string | undefined {
   const found = [...text.replace(/'[^']*'|"[^"]*"/g, '')].find((character) => asciiOf(character) !== character);
   if (found === undefined) return undefined;
-  const code = (found.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
   const ascii = asciiOf(found);
-  return `“${found}” (U+${code}) is not ASCII: write ${ascii === ' ' ? 'a plain space' : ascii} instead`;
+  return `“${found}” (${codePointName(found)}) is not ASCII: write ${ascii === ' ' ? 'a plain space' : ascii} instead`;
+}
+
+/** For example `U+FF08`. */
+export function codePointName(character: string): string {
+  return `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
 }

@@ -1,0 +1,42 @@
+/** Chinese messages of the goal editor. */
+import type { goalEditor as english } from '../en/goalEditor.ts';
+
+export const goalEditor: typeof english = {
+  title: '设定目标',
+  close: '关闭',
+  lead: (clock) => `以集群在 ${clock} 的状态为起点创建挑战，终端从空白开始。`,
+  moveStart: (clock) => `改从当前时刻（${clock}）开始`,
+  template: '模板',
+  templates: {
+    leader: '让指定节点当选',
+    writeWithFailures: '节点宕机时写入',
+    repair: '恢复写入',
+    twoLeaders: '同时出现两个 Leader',
+    term: '达到指定任期',
+  },
+  parameters: { leader: '节点', writeWithFailures: '宕机节点数', repair: '', twoLeaders: '', term: '任期' },
+  ownCondition: '自定义条件',
+  goal: '目标',
+  always: '必须始终成立的条件（可选）',
+  task: '任务说明',
+  hints: '提示，每行一条（可选）',
+  why: '成功后显示的解析（可选）',
+  allowed: '允许的操作（读取始终允许）',
+  limit: '限时（虚拟时间，秒）',
+  tryIt: '试做',
+  share: '分享或保存…',
+  missing: '此项必填。',
+  holdsAtStart: '这个条件在起点就已成立。',
+  failsAtStart: '这个条件在起点就不成立。',
+  badLimit: (most) => `请输入 1 到 ${most} 的整数。`,
+  tooManyHints: (most) => `最多 ${most} 条提示。`,
+  errorAt: (message, excerpt) => `${excerpt === '' ? '末尾' : `“${excerpt}”处`}：${message}`,
+  help: '条件怎么写',
+  examples: {
+    'leader() == n2 && term(n2) >= 3': 'n2 是 Leader，且任期不小于 3。|| 表示“或”，! 表示“非”。',
+    'all(n => kv(n, color) == blue)': '所有运行中的节点都存有这个值。类似的还有 any 和 count。',
+    'role(n1) == stopped && answered() > 0': 'n1 已宕机，且刚有一次 put 成功。',
+    'parted() >= 3s': '网络分区已持续 3 秒。',
+  },
+  functions: '全部函数：',
+};

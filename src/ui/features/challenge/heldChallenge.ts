@@ -1,0 +1,16 @@
+/** The challenge that a run on the page holds, for sharing and editing. */
+import { type Challenge, challengeOf } from '../../../lessons/index.ts';
+import type { Run } from '../../../workers/index.ts';
+
+/**
+ * Without the attempt and the consoles, which could give the solution away. Undefined if the run has no challenge, or is a branch
+ * that begins before its start.
+ */
+export function heldChallenge(run: Run): Challenge | undefined {
+  const challenge = challengeOf({ ...run.state().about, scenario: run.scenario });
+  if (challenge === undefined) return undefined;
+  const { journal: setup, end } = challenge.run;
+  const before = run.journal().filter(({ at }) => at < end);
+  const hasStart = run.live() >= end && before.length === setup.length && before.every(({ at }, i) => at === setup[i]?.at);
+  return hasStart ? challenge : undefined;
+}

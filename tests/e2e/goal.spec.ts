@@ -1,0 +1,34 @@
+/** A goal that is set on the page, shared as a link and solved. Verdicts and the editor's errors are tested without a browser. */
+import { expect } from '@playwright/test';
+import { test } from './fixtures.ts';
+import { advanceBy, inPage, openPage, pauseWhenReady, SECOND } from './helpers.ts';
+import { actionButton, chooseMenuItem, linkField } from './navigation.ts';
+
+test('set a goal from a template, open its link, miss it, try again and reach it', async ({ page }) => {
+  await openPage(page);
+  await chooseMenuItem(page, 'runs', 'goal');
+  await page.getByLabel('Template').selectOption('Reach a term');
+  await page.getByRole('combobox', { name: /^Term/ }).selectOption('3');
+  await page.getByLabel('Hints').fill('A new election begins a new term.');
+  await page.getByLabel('Time limit').fill('8');
+  await page.getByRole('button', { name: 'Share or save' }).click();
+  const link = await linkField(page).inputValue();
+
+  await page.goto('about:blank');
+  await page.goto(link);
+  await pauseWhenReady(page);
+  const bar = page.getByRole('region', { name: 'Challenge' });
+  await expect(bar).toContainText('Raise the term to 3.');
+  await advanceBy(page, 9 * SECOND);
+  await expect(bar.getByRole('status')).toHaveText('Time is up.');
+  await bar.getByRole('button', { name: 'Hint' }).click();
+
+  await bar.getByRole('button', { name: 'Try again' }).click();
+  await pauseWhenReady(page);
+  await expect(bar).toHaveAttribute('data-challenge', 'open');
+  await expect(bar).toContainText('A new election begins a new term.');
+  expect(await inPage(page, (run) => run.live())).toBeLessThan(6 * SECOND);
+  await actionButton(page, 'stopLeader').click();
+  await advanceBy(page, 3 * SECOND);
+  await expect(bar.getByRole('status')).toHaveText('Challenge solved.');
+});
