@@ -56,7 +56,6 @@ export {
   type Recording,
   record,
   recordedRow,
-  recordedTime,
   rowsUpTo,
 } from './fold/traceRecording.ts';
 export { formatCallFrame } from './formatCall.ts';
@@ -65,7 +64,7 @@ export { betterEndpoint, type RequestNeed, reconfigAllowedAt } from './frame/cho
 export { diagnoseMember, type MemberDiagnosis, unreachableVoters } from './frame/diagnoseMember.ts';
 export { committedTerm, type EntryFate, fateOf, finalFateOf, forwardingStateOf, isDoomed } from './frame/entryFate.ts';
 export { entryText } from './frame/entryTexts.ts';
-export { isPaused, linkDelayOf } from './frame/faultSelectors.ts';
+export { isPaused, linkDelayOf, withPausedHealth } from './frame/faultSelectors.ts';
 export type { MessageActionName } from './frame/faultTypes.ts';
 export { type ActionDescription, type ActiveFault, type ActiveFaults, NO_FAULTS } from './frame/faultTypes.ts';
 export { progressOf } from './frame/flightProgress.ts';

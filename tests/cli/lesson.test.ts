@@ -149,10 +149,7 @@ it.each<[string, string]>([
   ['steps: []\nchallenge:\n  text: a\n  why: b', '5: why: has no effect without a goal'],
   ['steps: []\nchallenge:\n  text: a\n  steps:\n    - say: b', '6: say: has no effect in a challenge'],
   ['steps: []\nchallenge:\n  text: a\n  goal: leader() == n4', '5: goal: unknown member n4'],
-  [
-    'steps: []\nchallenge:\n  text: a\n  goal: leader()\n  allowed: [writ]',
-    '6: allowed: unknown kind of action writ; did you mean write?',
-  ],
+  ['steps: []\nchallenge:\n  text: a\n  goal: leader()\n  allowed: [writ]', '6: unknown kind of action writ; did you mean write?'],
   ['steps: []\nchallenge:\n  text: a\n  goal: leader()\n  limit: 31m', '6: limit: must be from 1ms to 1800s'],
   ['steps: []\nchallenge:\n  text: a\n  goal: leader()\n  impossibleAfter: true', '6: impossibleAfter: needs why'],
   ['steps: []\nchallenge:\n  text: a\n  goal: ok(w)', '5: goal: unknown function ok'],

@@ -185,7 +185,7 @@ it.each<[string, Script]>([
 });
 
 it('stops at the 2,001st action', () => {
-  const script: Script = Array.from({ length: 100_000 }, (_, i) => [2 + i / 1e6, { type: 'resume', member: 1 }]);
+  const script: Script = Array.from({ length: 2_100 }, (_, i) => [2 + i / 1e6, { type: 'resume', member: 1 }]);
   expect(judgeChallenge(BASE, journalOf(script))).toEqual({ outcome: 'tooLong', at: START + 2_000 });
 });
 

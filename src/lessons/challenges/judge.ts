@@ -1,10 +1,10 @@
 /**
- * Decides an attempt from its trace. The conditions are evaluated at fixed moments: after each instant that has a trace row, every
+ * Decides an attempt from its trace. The conditions are evaluated at fixed moments: after each instant that changes the cluster, every
  * `SAMPLE_INTERVAL` from the start, and at the time limit. So the verdict does not depend on how the trace arrives: frame by frame on
  * the page, or in large steps in a replay.
  */
-import { type JournalEntry, MILLISECOND, type SimTime } from '../../sim/index.ts';
-import { createFrameBuilder, type FrameBuilder, project, type Recording, recordedTime } from '../../view/index.ts';
+import { type JournalEntry, MILLISECOND, ROW_KIND, type SimTime } from '../../sim/index.ts';
+import { createFrameBuilder, type FrameBuilder, project, type Recording, recordedRow } from '../../view/index.ts';
 import { factsOf } from '../conditions/clusterFunctions.ts';
 import { type Expression, holds } from '../conditions/evaluate.ts';
 import { compileGoal } from '../conditions/goal.ts';
@@ -66,10 +66,16 @@ export class Judge {
   #nextMoment(): SimTime {
     const { run, limit } = this.#challenge;
     const { recording, fold } = this.#frames;
-    const sample = run.end + Math.ceil((this.judged - run.end) / SAMPLE_INTERVAL) * SAMPLE_INTERVAL;
+    const sample = Math.min(run.end + Math.ceil((this.judged - run.end) / SAMPLE_INTERVAL) * SAMPLE_INTERVAL, run.end + limit);
     // The first moment is the start itself. After it, the fold stands at the first row that has not been evaluated.
-    const hasRow = this.judged > run.end && fold.position < recording.count;
-    return Math.min(sample, run.end + limit, hasRow ? recordedTime(recording, fold.position) : sample);
+    if (this.judged === run.end) return sample;
+    for (let position = fold.position; position < recording.count; position++) {
+      const { time, kind } = recordedRow(recording, position);
+      if (time >= sample) break;
+      // No condition reads messages in flight or timers, which are all the rows of an idle cluster.
+      if (kind !== ROW_KIND.send && kind !== ROW_KIND.timer) return time;
+    }
+    return sample;
   }
 
   #evaluate(journal: readonly JournalEntry[], at: SimTime): void {

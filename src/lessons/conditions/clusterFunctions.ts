@@ -11,6 +11,7 @@ import {
   logTerm,
   type MemberFrame,
   topLeader,
+  withPausedHealth,
 } from '../../view/index.ts';
 import type { Value, Vocabulary } from './evaluate.ts';
 import { compactedRevision, keyRevisions, revisionAfter } from './revisions.ts';
@@ -155,7 +156,8 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
 };
 
 /** Binds the cluster functions to one moment of a run. */
-export function factsOf(seen: RunMoment): Vocabulary {
+export function factsOf(moment: RunMoment): Vocabulary {
+  const seen = { ...moment, frame: withPausedHealth(moment.frame) };
   const functions: Readonly<Record<string, (seen: RunMoment, ...args: readonly Value[]) => Value>> = FUNCTIONS;
   return {
     call(name, args) {
