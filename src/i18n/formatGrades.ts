@@ -50,6 +50,12 @@ export function formatItem(item: Item, index: number, language: Language): strin
   return `${index + 1}. ${typeof title === 'string' ? title : title[language]}`;
 }
 
+/** Like {@link formatItem}, with the asterisk that marks self-reported results. */
+export function formatMarkedItem(item: Item, index: number, language: Language): string {
+  const label = formatItem(item, index, language);
+  return item.type === 'challenge' ? label : label.replace('.', '*.');
+}
+
 export function formatScore({ count, of }: Score): string {
   return of === 0 ? '–' : `${count}/${of}`;
 }

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
-type Command = 'bench' | 'grade' | 'serve' | 'shell' | 'sim' | 'trace' | 'transcript';
+type Command = 'bench' | 'serve' | 'shell' | 'sim' | 'trace' | 'transcript';
 
 export interface Ran {
   readonly code: number | null;

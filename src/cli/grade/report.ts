@@ -4,6 +4,7 @@ import {
   formatDocumentError,
   formatItem,
   formatItemResult,
+  formatMarkedItem,
   formatScore,
   gradingMessages,
   type Language,
@@ -34,7 +35,7 @@ export function tableLines({ messages, language, assignment, graded, rejected }:
   const header = [texts.name, texts.challenges, texts.questions, ...numbers, texts.file];
   return [
     printable(`${title || texts.untitled} (${digestOf(assignment)})`),
-    ...items.map((item, i) => printable(`  ${formatItem(item, i, language)}`)),
+    ...items.map((item, i) => printable(`  ${formatMarkedItem(item, i, language)}`)),
     '',
     ...alignColumns([header, ...rows].map((row) => row.map(printable))),
     '',

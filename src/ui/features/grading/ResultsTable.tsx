@@ -1,7 +1,7 @@
 /** The results, with a row for each submission. The attempts are buttons with one tab stop; the arrow keys move between them. */
 import { type KeyboardEvent, memo, useEffect, useRef } from 'react';
 import { type Assignment, type Graded, printable } from '../../../assignments/index.ts';
-import { formatItem, formatItemResult, formatScore, gradingMessages } from '../../../i18n/index.ts';
+import { formatItemResult, formatMarkedItem, formatScore, gradingMessages } from '../../../i18n/index.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../annotations/useLanguage.ts';
@@ -19,7 +19,7 @@ export const ResultsTable = memo(function ResultsTable({ assignment, graded }: R
   const texts = gradingMessages(messages);
   const language = useLanguage();
   const body = useRef<HTMLTableSectionElement>(null);
-  const labels = assignment.items.map((item, i) => formatItem(item, i, language));
+  const labels = assignment.items.map((item, i) => formatMarkedItem(item, i, language));
   const viewed = app.overlay.getState().opened.gradingBar;
 
   useEffect(() => {
@@ -64,9 +64,9 @@ export const ResultsTable = memo(function ResultsTable({ assignment, graded }: R
               <th scope="col">{texts.name}</th>
               <th scope="col">{texts.challenges}</th>
               <th scope="col">{texts.questions}</th>
-              {labels.map((label, i) => (
+              {labels.map((label) => (
                 <th key={label} scope="col" title={label}>
-                  <span>{assignment.items[i]?.type === 'challenge' ? label : label.replace('.', '.*')}</span>
+                  <span>{label}</span>
                 </th>
               ))}
               <th scope="col">{texts.file}</th>
