@@ -92,7 +92,11 @@ describe('grading', () => {
         damaged: '{',
       }),
     );
-    expect(accepted.map(({ source, hasSharedName }) => `${source} ${hasSharedName}`)).toEqual(['first true', 'second true', 'other false']);
+    expect(accepted.map(({ source, hasSharedName }) => `${source} ${hasSharedName}`)).toEqual([
+      'first true',
+      'second true',
+      'other false',
+    ]);
     expect(rejected).toMatchObject([
       { source: 'link', cause: { code: 'duplicate', of: 'first' } },
       { source: 'short', cause: { code: 'mismatch' } },
