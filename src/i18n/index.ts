@@ -5,6 +5,7 @@ import type { Messages } from './en/messages.ts';
 export type Language = 'en' | 'zh';
 export { describeHelp } from './describeHelp.ts';
 export { annotationMessages } from './en/annotations.ts';
+export { assignmentMessages } from './en/assignments.ts';
 export { branchMessages } from './en/branches.ts';
 export { challengeMessages } from './en/challenge.ts';
 export { chaosMessages } from './en/chaos.ts';

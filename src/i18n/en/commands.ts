@@ -25,6 +25,8 @@ export const commands = {
   editGoal: 'Edit the goal…',
   save: 'Save this run',
   compare: 'Compare side by side',
+  assignments: 'Assignments…',
+  assignmentsNote: 'Set homework with one link',
   compareSaved: 'With a saved run',
   compareSavedNote: 'Choose it in the list, from its ⋯ menu',
   compareBranch: (name: string) => `With the branch “${name}”`,

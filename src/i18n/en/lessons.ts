@@ -33,6 +33,8 @@ export const lessons = {
   throughTitle: 'Advances automatically, with time to read',
   leave: 'Leave the lesson',
   choose: 'Choose an answer, then watch.',
+  firstCounts: 'Your first answer counts. Choose, then watch.',
+  recorded: (letter: string) => `Your answer ${letter} has been recorded.`,
   answers: 'Answers',
   expected: 'Your answer:',
   answer: (text: string) => `${text}:`,

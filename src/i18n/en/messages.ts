@@ -1,6 +1,7 @@
 /** The `Messages` type that every language implements, derived from the English messages. */
 
 import type { annotations } from './annotations.ts';
+import type { assignments } from './assignments.ts';
 import type { branches } from './branches.ts';
 import type { challenge } from './challenge.ts';
 import type { chaos } from './chaos.ts';
@@ -82,6 +83,7 @@ export interface LazyMessages {
   readonly chaos: typeof chaos;
   readonly challenge: typeof challenge;
   readonly goalEditor: typeof goalEditor;
+  readonly assignments: typeof assignments;
   readonly lab: typeof lab;
   readonly counterexampleSearch: typeof counterexampleSearch;
   readonly tutorial: typeof tutorial;

@@ -25,6 +25,8 @@ export const commands: typeof english = {
   editGoal: '修改目标…',
   save: '保存当前记录',
   compare: '并排对比',
+  assignments: '作业…',
+  assignmentsNote: '用一个链接布置作业',
   compareSaved: '与已保存的记录对比',
   compareSavedNote: '在列表中点它的 ⋯ 菜单',
   compareBranch: (name) => `与分支“${name}”对比`,

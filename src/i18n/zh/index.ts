@@ -3,6 +3,7 @@
 import type { Messages } from '../en/messages.ts';
 import { actions } from './actions.ts';
 import { annotations } from './annotations.ts';
+import { assignments } from './assignments.ts';
 import { branches } from './branches.ts';
 import { challenge } from './challenge.ts';
 import { chaos } from './chaos.ts';
@@ -107,6 +108,7 @@ export const zh: Messages = {
   chaos,
   challenge,
   goalEditor,
+  assignments,
   lab,
   counterexampleSearch,
   tutorial,

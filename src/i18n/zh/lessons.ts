@@ -33,6 +33,8 @@ export const lessons: typeof english = {
   throughTitle: '自动进入下一步，并留出阅读时间',
   leave: '退出课程',
   choose: '先选答案，再看结果。',
+  firstCounts: '以第一次作答为准。先选答案，再看结果。',
+  recorded: (letter) => `已记录你的答案 ${letter}。`,
   answers: '选项',
   expected: '你的答案：',
   answer: (text) => `${text}：`,

@@ -1,9 +1,15 @@
 /** Decides whether the page shows the welcome banner. The first paint and the app must agree on it. */
-import { runParamOf } from '../persistence/importExport/runLink.ts';
+import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
 import { readUrlParams } from './urlParams.ts';
 
 /** Only on the first visit, and not if the URL says what to show. @param earlierVisits not counting this one */
 export function showsWelcome({ search, hash }: Pick<Location, 'search' | 'hash'>, earlierVisits: number): boolean {
   const { embed, contentLink } = readUrlParams(search);
-  return earlierVisits === 0 && embed === undefined && contentLink === undefined && runParamOf(hash) === undefined;
+  return (
+    earlierVisits === 0 &&
+    embed === undefined &&
+    contentLink === undefined &&
+    runParamOf(hash) === undefined &&
+    !isDocumentLink(hash)
+  );
 }

@@ -17,7 +17,7 @@ import { selectSeededKeys, WEB_STORAGE } from '../persistence/storage.ts';
 import { showsWelcome } from './firstVisit.ts';
 import { browserSettings, mount } from './mount.tsx';
 import { createScriptingApi } from './scriptingApi.ts';
-import { enableAutosave, loadInitialRun, openLinkedContent, openLinksOnHashChange } from './startup.ts';
+import { enableAutosave, loadInitialRun, openAssignments, openLinkedContent, openLinksOnHashChange } from './startup.ts';
 import { readUrlParams } from './urlParams.ts';
 
 /** The service worker is registered this long after startup, when the first view has loaded, ms. */
@@ -53,12 +53,15 @@ else if (canStart) {
     window.etcdscope = createScriptingApi(app, drawn);
     if (embed === undefined) recordReplacedRuns(app);
     app.pageState.setState({ isWelcomeOpen: showsWelcome({ search, hash }, app.settings.getState().visits - 1) });
-    openLinksOnHashChange(app);
-    if (embed === undefined && contentLink !== undefined) openLinkedContent(app, contentLink).catch(app.actions.reportChunkError);
+    openLinksOnHashChange(app, embed !== undefined);
+    // An assignment comes first, because it has its own copies of its lessons.
+    const assignmentsOpened = embed === undefined ? openAssignments(app) : undefined;
+    if (embed === undefined && contentLink !== undefined)
+      assignmentsOpened?.then(() => openLinkedContent(app, contentLink)).catch(app.actions.reportChunkError);
     if (loadClass() !== undefined) app.overlay.getState().open('projector');
     if (embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined)
-      import('../features/lessons/openLesson.ts').then(
-        ({ resumeLesson }) => resumeLesson(app, hasLink),
+      Promise.all([import('../features/lessons/openLesson.ts'), assignmentsOpened]).then(
+        ([{ resumeLesson }]) => resumeLesson(app, hasLink),
         app.actions.reportChunkError,
       );
     if (resumes ? loading === undefined : embed === undefined)

@@ -3,7 +3,8 @@ import type { Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import type { ContentLink } from '../core/stores/overlay.ts';
 import { whenStarted } from '../core/stores/runs.ts';
-import { runParamOf } from '../persistence/importExport/runLink.ts';
+import { isDocumentLink, runParamOf } from '../persistence/importExport/runLink.ts';
+import { WEB_STORAGE } from '../persistence/storage.ts';
 import { initialRunSource } from './initialRunSource.ts';
 import { CONTENT_PARAMS } from './urlParams.ts';
 
@@ -52,9 +53,10 @@ export function enableAutosave(app: AppServices, isNewTab: boolean): Promise<voi
   );
 }
 
-/** Opens a `#run=` link that is pasted into the address bar of a loaded page, which does not reload for a hash change. */
-export function openLinksOnHashChange(app: AppServices): void {
+/** Opens a link that is pasted into the address bar of a loaded page, which does not reload for a hash change. */
+export function openLinksOnHashChange(app: AppServices, isEmbedded: boolean): void {
   window.addEventListener('hashchange', () => {
+    if (!isEmbedded && isDocumentLink(window.location.hash)) return void openAssignments(app);
     const link = runParamOf(window.location.hash);
     if (link === undefined) return;
     removeLinkFromUrl();
@@ -62,6 +64,20 @@ export function openLinksOnHashChange(app: AppServices): void {
       .then(({ importRunLink }) => importRunLink(app, link))
       .catch(app.actions.reportChunkError);
   });
+}
+
+/** Resumes the tab's assignment, and opens the assignment or submission in the URL. Never rejects. */
+export async function openAssignments(app: AppServices): Promise<void> {
+  const { hash } = window.location;
+  const link = isDocumentLink(hash) ? hash : undefined;
+  if (link === undefined && WEB_STORAGE.openAssignment.read() === undefined) return;
+  try {
+    const { resumeAssignment } = await import('../features/assignments/openDocument.ts');
+    if (link !== undefined) removeLinkFromUrl();
+    await resumeAssignment(app, link);
+  } catch {
+    app.actions.reportChunkError();
+  }
 }
 
 /** Replaces the first run with a URL's lesson or scene, and removes the parameter, so that a reload continues instead of starting over. */

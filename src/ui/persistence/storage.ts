@@ -29,6 +29,10 @@ export const WEB_STORAGE = {
   lessonProgress: jsonItem('localStorage', 'etcdscope.lessons.1'),
   lessonPath: jsonItem('localStorage', 'etcdscope.path.1'),
   tutorialProgress: jsonItem('localStorage', 'etcdscope.tutorial'),
+  /** The assignments made or opened in this browser, the work on each, and the teacher's draft. */
+  assignments: jsonItem('localStorage', 'etcdscope.assignments.1'),
+  assignmentProgress: jsonItem('localStorage', 'etcdscope.assignments.progress.1'),
+  assignmentDraft: jsonItem('localStorage', 'etcdscope.assignments.draft.1'),
 
   /** The name under which this tab's run is autosaved. */
   tabName: autosaveItem(textItem, 'etcdscope.tab'),
@@ -43,6 +47,8 @@ export const WEB_STORAGE = {
   pendingBranchesVersion1: jsonItem('sessionStorage', 'etcdscope.branches.tail'),
   /** Present while the tab is in a lesson. */
   lessonPosition: jsonItem('sessionStorage', 'etcdscope.lesson'),
+  /** The digest of the assignment that is open in this tab. */
+  openAssignment: textItem('sessionStorage', 'etcdscope.assignment'),
   /** The class in progress, with its votes. */
   classroom: jsonItem('sessionStorage', 'etcdscope.class'),
   /** The ports opened for external clients, and the speed chosen for them. */

@@ -16,6 +16,9 @@ test('every item keeps its released area, key and encoding, and docs/hosting.md 
     'etcdscope.settings': '"settings"',
     'etcdscope.lessons.1': '"lessonProgress"',
     'etcdscope.tutorial': '"tutorialProgress"',
+    'etcdscope.assignments.1': '"assignments"',
+    'etcdscope.assignments.progress.1': '"assignmentProgress"',
+    'etcdscope.assignments.draft.1': '"assignmentDraft"',
   });
   expect(Object.fromEntries(session)).toEqual({
     'etcdscope.tab': 'tabName',
@@ -25,6 +28,7 @@ test('every item keeps its released area, key and encoding, and docs/hosting.md 
     'etcdscope.branches.tail': '"pendingBranchesVersion1"',
     'etcdscope.branches.tail.2': '"pendingBranches"',
     'etcdscope.lesson': '"lessonPosition"',
+    'etcdscope.assignment': 'openAssignment',
     'etcdscope.class': '"classroom"',
     'etcdscope.ports': '"clientPorts"',
     'etcdscope.ports.pace': '"clientSpeed"',

@@ -158,6 +158,7 @@ function clusterActions({ showToast }: Dispatcher, runs: RunStore, recent: Recen
 function annotationActions({ run, showToast }: Dispatcher, pageState: PageStateStore, undoStack: UndoStack): AnnotationActions {
   return {
     editAnnotation() {
+      if (pageState.getState().isInAssignment) return;
       run().pause();
       pageState.getState().setTab('stage');
       pageState.getState().setEditedAnnotation(annotationsAt(run().state().about.marks, run().playhead()).at(-1) ?? 'new');

@@ -1,6 +1,6 @@
 /** The overlay store: which dialogs and banners are open, and their props. src/ui/app/overlayTable.tsx has their components. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Submission } from '../../../assignments/index.ts';
+import type { DocumentError, Submission } from '../../../assignments/index.ts';
 import type { Result } from '../../../base/index.ts';
 import type { Violation } from '../../../view/index.ts';
 import type { Run, RunReadError, SnapshotReadError, SnapshotSummary } from '../../../workers/index.ts';
@@ -19,6 +19,8 @@ const EXCLUSIVE_DIALOGS = [
   'exhibit',
   'grading',
   'goal',
+  'assignments',
+  'assignmentTasks',
   'startClass',
   'tutorial',
   'clusterSettings',
@@ -31,6 +33,7 @@ export type ExhibitId = (typeof EXHIBITS)[number];
 
 type OverlayWithoutProps =
   | Exclude<(typeof EXCLUSIVE_DIALOGS)[number], 'exhibit' | 'palette'>
+  | 'assignmentBar'
   | 'projector'
   | 'externalClientsBar'
   | 'unsavedWork'
@@ -56,6 +59,7 @@ export interface OverlayProps extends Readonly<Record<OverlayWithoutProps, objec
   };
   /** A run link or file could not be opened. `name` is the file's name; '' for a link. */
   readonly openError: { readonly name: string; readonly error: RunReadError | UnreadableFile };
+  readonly assignmentError: { readonly error: DocumentError };
   readonly restore: { readonly file: SnapshotFile };
 }
 

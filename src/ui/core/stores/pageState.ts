@@ -63,6 +63,8 @@ export interface PageState {
   readonly guide: LessonControls | undefined;
   /** Undefined: the ports are closed. */
   readonly portBridge: PortBridge | undefined;
+  /** A student has an assignment open, so the teacher's tools are hidden. */
+  readonly isInAssignment: boolean;
   /** The first visit's banner is shown. */
   readonly isWelcomeOpen: boolean;
   setTab(tab: PhoneTab): void;
@@ -84,6 +86,7 @@ export function createPageState(): PageStateStore {
     answered: new Map(),
     guide: undefined,
     portBridge: undefined,
+    isInAssignment: false,
     isWelcomeOpen: false,
     setTab: (tab) => set({ tab }),
     setPrompt: (prompt) => set({ prompt }),

@@ -122,7 +122,7 @@ interface AnswerFieldsProps {
   readonly onChange: (draft: Draft) => void;
 }
 
-function AnswerFields({ draft, inBoth, onChange }: AnswerFieldsProps) {
+export function AnswerFields({ draft, inBoth, onChange }: AnswerFieldsProps) {
   const messages = annotationMessages(useMessages());
   const { answers } = draft;
   const change = (id: number, changes: Partial<DraftAnswer>) =>

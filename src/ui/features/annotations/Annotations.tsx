@@ -71,6 +71,7 @@ function AnnotationText({ mark }: { readonly mark: Mark }) {
 function EditButton() {
   const messages = annotationMessages(useMessages());
   const { actions } = useApp();
+  if (usePageState((page) => page.isInAssignment)) return undefined;
   return (
     <button
       type="button"

@@ -39,6 +39,8 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
   let unsubscribe = (): void => {};
   const led = () => {
     const now = leader?.store.getState().led;
+    // The notes would show the right answers of an assignment.
+    if (now?.assigned !== undefined) return undefined;
     return now?.where === 'step' || now?.where === 'between' ? now : undefined;
   };
   /** A lesson may be opened before or during the class. */

@@ -82,11 +82,18 @@ const learn: CommandGroup = ({ app, language, messages }) => [
     run: () => app.overlay.getState().open('lab'),
   },
   {
+    id: 'assignments',
+    text: commandMessages(messages).assignments,
+    note: commandMessages(messages).assignmentsNote,
+    run: () => app.overlay.getState().open('assignments'),
+  },
+  {
     id: 'grade',
     text: commandMessages(messages).grade,
     run: async () => (await import('../grading/openGrading.ts')).openGrading(app),
   },
-  !isPhone(app) && { id: 'class', text: messages.chrome.inClass, run: () => app.overlay.getState().open('startClass') },
+  !isPhone(app) &&
+    !isInAssignment(app) && { id: 'class', text: messages.chrome.inClass, run: () => app.overlay.getState().open('startClass') },
   ...section(
     commandMessages(messages).scenes,
     SCENES.map((scene) => ({
@@ -113,8 +120,12 @@ const runs: CommandGroup = ({ app, messages }) => {
     { id: 'library', text: persistence.library, run: () => open('savedRuns') },
     { id: 'open', text: persistence.choose, run: () => openFile(app) },
     { id: 'image', text: persistence.picture, run: () => open('imageExport') },
-    { id: 'mark', text: persistence.mark, keys: 'M', run: app.actions.editAnnotation },
-    { id: 'goal', text: run.state().about.challenge === undefined ? text.setGoal : text.editGoal, run: () => open('goal') },
+    !isInAssignment(app) && { id: 'mark', text: persistence.mark, keys: 'M', run: app.actions.editAnnotation },
+    !isInAssignment(app) && {
+      id: 'goal',
+      text: run.state().about.challenge === undefined ? text.setGoal : text.editGoal,
+      run: () => open('goal'),
+    },
     ...section(text.compare, [
       { id: 'compareSaved', text: text.compareSaved, note: text.compareSavedNote, run: () => open('savedRuns') },
       ...[...names].map(
@@ -236,6 +247,10 @@ export type MenuId = keyof typeof MENUS;
 
 function section(name: string, rows: ReturnType<CommandGroup>): ReturnType<CommandGroup> {
   return rows.map((row) => row && { ...row, section: name });
+}
+
+function isInAssignment({ pageState }: AppServices): boolean {
+  return pageState.getState().isInAssignment;
 }
 
 function isPhone({ media }: AppServices): boolean {

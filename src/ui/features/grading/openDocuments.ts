@@ -6,8 +6,11 @@ import { bytesOfFile } from '../../persistence/importExport/snapshotFile.ts';
 import { openGrading } from './openGrading.ts';
 
 export async function openDocuments(app: AppServices, files: readonly File[]): Promise<void> {
-  const received = (await Promise.all(files.map(readFile))).flat();
-  await openGrading(app, { received });
+  await openGrading(app, { received: await readFiles(files) });
+}
+
+export async function readFiles(files: readonly File[]): Promise<readonly Received[]> {
+  return (await Promise.all(files.map(readFile))).flat();
 }
 
 async function readFile(file: File): Promise<readonly Received[]> {

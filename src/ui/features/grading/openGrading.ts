@@ -3,6 +3,7 @@ import { type Assignment, type Received, readDocuments } from '../../../assignme
 import { utf8Encode } from '../../../base/index.ts';
 import { loadGraders } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { loadAssignment } from '../../persistence/storedAssignments.ts';
 import { createGradingSession, type GradingSession } from './gradingSession.ts';
 
 export interface GradingInput {
@@ -28,7 +29,13 @@ export async function openGrading(app: AppServices, input: GradingInput = {}): P
   const received = [...(input.received ?? [])];
   if (link !== undefined) received.push(...readLinks(session, link));
   if (assignment !== undefined) session.choose(assignment);
-  session.add(received);
+  const wanted = new Set(
+    received.flatMap(({ read }) => (read.ok && read.value.type === 'submission' ? read.value.submission.assignment : [])),
+  );
+  session.add(
+    received,
+    [...wanted].flatMap((digest) => loadAssignment(digest) ?? []),
+  );
   app.overlay.getState().open('grading');
 }
 

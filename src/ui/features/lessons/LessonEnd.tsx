@@ -11,10 +11,17 @@ import { StepHeading } from './StepHeading.tsx';
 import { nextOnPath } from './storedPath.ts';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
-export function LessonEnd({ led: { lesson } }: { readonly led: LessonState }) {
+export function LessonEnd({ led: { lesson, assigned } }: { readonly led: LessonState }) {
   const messages = lessonMessages(useMessages());
   const language = useLanguage();
   const leader = useLessonPlayer();
+  if (lesson.challenge === undefined)
+    return (
+      <div className={said.here} data-marked="end">
+        <StepHeading>{messages.ended(localize(language, lesson.title))}</StepHeading>
+        <div className={styles.ways}>{assigned && <assigned.TasksButton />}</div>
+      </div>
+    );
   return (
     <div className={said.here} data-marked="end">
       <p className={styles.lead}>

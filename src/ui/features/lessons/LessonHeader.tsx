@@ -24,7 +24,7 @@ function HeaderContent({ led }: { readonly led: LessonState }) {
   const language = useLanguage();
   const leader = useLessonPlayer();
   const { lesson, where } = led;
-  const number = lessonNumber(lesson.id);
+  const number = led.assigned?.number ?? lessonNumber(lesson.id);
   const title = localize(language, lesson.title);
   const stepText = where === 'step' ? stripMarkup(stepPlainText(led, messages, language)) : '';
   useAutoplay(led, stepText);
@@ -105,17 +105,19 @@ function NavigationButtons({ led }: { readonly led: LessonState }) {
   const isOver = step?.type === 'end' && where === 'step';
   return (
     <>
-      <button
-        type="button"
-        className={`${controls.button} ${styles.through}`}
-        data-kind="quiet"
-        data-action="through"
-        aria-pressed={isAutoplay}
-        title={messages.throughTitle}
-        onClick={() => leader.setAutoplay(!isAutoplay)}
-      >
-        {isAutoplay ? messages.stop : messages.through}
-      </button>
+      {led.assigned === undefined && (
+        <button
+          type="button"
+          className={`${controls.button} ${styles.through}`}
+          data-kind="quiet"
+          data-action="through"
+          aria-pressed={isAutoplay}
+          title={messages.throughTitle}
+          onClick={() => leader.setAutoplay(!isAutoplay)}
+        >
+          {isAutoplay ? messages.stop : messages.through}
+        </button>
+      )}
       <button
         type="button"
         className={controls.button}

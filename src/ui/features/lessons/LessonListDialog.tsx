@@ -105,15 +105,17 @@ export function LessonListDialog() {
             lessons.reduce((sum, { minutes }) => sum + minutes, 0),
           )}
         </p>
-        <button
-          type="button"
-          className={controls.button}
-          data-kind="quiet"
-          data-action="class"
-          onClick={() => app.overlay.getState().open('startClass')}
-        >
-          {messages.inClass}
-        </button>
+        {!app.pageState.getState().isInAssignment && (
+          <button
+            type="button"
+            className={controls.button}
+            data-kind="quiet"
+            data-action="class"
+            onClick={() => app.overlay.getState().open('startClass')}
+          >
+            {messages.inClass}
+          </button>
+        )}
       </div>
       {sections.map(({ title, rows }) => (
         <Fragment key={title}>

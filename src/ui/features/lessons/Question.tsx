@@ -27,6 +27,13 @@ export function AnswerChoices({ led, question }: QuestionProps) {
   const place = useRef<HTMLDivElement>(null);
   useHideExplanation(place, 'lesson');
   useLetterKeys(question.answers.length, leader.choose);
+  const final = led.assigned && answerAt(led);
+  const note =
+    led.assigned === undefined
+      ? messages.choose
+      : final === undefined
+        ? messages.firstCounts
+        : messages.recorded(answerLetter(final));
   return (
     <div ref={place} className={answers.question}>
       <fieldset className={answers.answers} aria-label={messages.answers}>
@@ -39,6 +46,7 @@ export function AnswerChoices({ led, question }: QuestionProps) {
               className={answers.answer}
               data-answer={letter}
               aria-pressed={i === answerAt(led)}
+              disabled={final !== undefined && i !== final}
               onClick={() => leader.choose(i)}
             >
               <b className={answers.letter}>{letter}</b>
@@ -47,7 +55,7 @@ export function AnswerChoices({ led, question }: QuestionProps) {
           );
         })}
       </fieldset>
-      <p className={answers.why}>{messages.choose}</p>
+      <p className={answers.why}>{note}</p>
     </div>
   );
 }

@@ -3,7 +3,7 @@
  * earlier steps are in its past. That run is read-only: a user's action starts a branch, from which the user can return to the
  * lesson.
  */
-import { isPassed, type Lesson, loadLesson, runWithChallenge } from '../../../lessons/index.ts';
+import { isPassed, LESSONS, loadLesson, runWithChallenge } from '../../../lessons/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { LessonControls } from '../../core/stores/pageState.ts';
@@ -12,6 +12,14 @@ import { whenStarted } from '../../core/stores/runs.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { type ChallengeOwner, challengeSessionOf } from '../challenge/challengeSession.ts';
+import {
+  type AssignedLesson,
+  commitAnswer,
+  committedAnswers,
+  lastAllowedStep,
+  type PlayedLesson,
+  withoutTexts,
+} from './assignedLesson.ts';
 import { followFirstKey } from './followFirstKey.ts';
 import { createLessonStore, type LessonState, type LessonStore } from './lessonState.ts';
 import { isUnmodifiedScene, type Question, questionIn, sceneUpTo } from './sceneRun.ts';
@@ -27,6 +35,8 @@ export interface LessonPlayer {
   readonly store: LessonStore;
   /** Opens a lesson at a step, replacing the current run. */
   open(id: string, step?: number): Promise<void>;
+  /** Sets the lessons of the open assignment. */
+  setAssigned(lessons: readonly AssignedLesson[]): void;
   /** Resumes a lesson after a reload. */
   resume(place: LessonPosition): Promise<void>;
   next(): void;
@@ -60,10 +70,13 @@ export function createLessonPlayer(
   let requestCount = 0;
   /** The player itself is replacing the run. */
   let isReplacing = false;
+  let assignedLessons: readonly AssignedLesson[] = [];
 
   const led = () => store.getState().led;
   const currentRun = () => runs.getState().run;
   const sceneOf = ({ lesson, steps, at }: LessonState) => lesson.scenes[steps[at]?.scene ?? 0];
+
+  const lastStepOf = ({ assigned, steps, chosen }: LessonState) => (assigned ? lastAllowedStep(steps, chosen) : steps.length - 1);
 
   const withoutContent: LessonControls = { Head: parts.Head, Words: undefined, navigate: press, isReadOnly: keeps, close };
   const withContent: LessonControls = { ...withoutContent, Words: parts.Words };
@@ -77,10 +90,12 @@ export function createLessonPlayer(
     persist(next);
   }
 
-  function persist({ lesson, steps, at, chosen, where, isMet }: LessonState): void {
+  function persist({ lesson, assigned, steps, at, chosen, where, isMet }: LessonState): void {
     const step = where === 'challenge' ? 'challenge' : at;
     saveLessonPosition({ id: lesson.id, step, chosen: [...chosen], isAway: where === 'away' });
-    saveProgress(lesson.id, { step: at, isDone: steps[at]?.type === 'end', isMet });
+    const isDone = steps[at]?.type === 'end';
+    if (assigned === undefined) saveProgress(lesson.id, { step: at, isDone, isMet });
+    else assigned.onStep(at, isDone);
   }
 
   function keeps(run: Run): boolean {
@@ -94,6 +109,13 @@ export function createLessonPlayer(
     const run = currentRun();
     const { phase, playing } = run.state();
     if (now === undefined || now.where === 'away' || now.where === 'challenge' || phase !== 'ready') return;
+    const limit = now.assigned && now.steps[lastStepOf(now)];
+    if (limit?.type === 'ask' && limit.scene === now.steps[now.at]?.scene && run.playhead() > limit.at) {
+      // Stepping by rows, or seeking in a part that has been simulated, must not pass an unanswered question.
+      // Deferred, because seeking notifies this subscriber before the playhead has moved.
+      queueMicrotask(() => run.seek(limit.at));
+      return;
+    }
     const found = playing ? undefined : stepAt(now.steps, now.at, run.playhead());
     const where = found === undefined ? 'between' : 'step';
     if (where !== now.where || (found ?? now.at) !== now.at) change({ where, at: found ?? now.at });
@@ -166,7 +188,7 @@ export function createLessonPlayer(
     if (step === undefined || scene === undefined) return;
     const isFirst = now.steps[to - 1]?.scene !== step.scene;
     const from = isFirst ? Math.min(scene.place.at, step.at) : step.at;
-    const { run: saved, examples } = sceneUpTo(scene, from);
+    const { run: saved, examples } = sceneUpTo(now.assigned ? withoutTexts(scene, now.lesson) : scene, from);
     const run = openSavedRun({ ...saved, title: '' }, examples);
     app.attachSessions({ run, sessions: importSessions(saved.consoles) });
     if (!(await waitForStart(run, token))) return;
@@ -180,39 +202,40 @@ export function createLessonPlayer(
   }
 
   async function open(id: string, step = 0): Promise<void> {
-    const lesson = await load(id);
-    if (lesson === undefined) return;
+    const loaded = await load(assignedLessons.find(({ copyOf }) => copyOf === id)?.lesson.id ?? id, step, []);
+    if (loaded === undefined) return;
     if (led() === undefined) panelsBefore = panels.getState().open;
     // Each step opens the panel that it refers to (see PointerLine). Another lesson's panels could cover this one's text.
-    if (led()?.lesson.id !== id) panels.setState({ open: [], focusTarget: undefined });
-    const steps = stepsOf(lesson);
-    const at = Math.max(0, Math.min(step, steps.length - 1));
-    await openScene({ lesson, steps, at, where: 'between', chosen: new Map(), isAutoplay: false, isMet: false }, at);
+    if (led()?.lesson.id !== loaded.lesson.id) panels.setState({ open: [], focusTarget: undefined });
+    await openScene(loaded, loaded.at);
   }
 
-  async function load(id: string): Promise<Lesson | undefined> {
-    try {
-      const lesson = await loadLesson(id);
-      return { ...lesson, scenes: lesson.scenes.map(withShuffledAnswers) };
-    } catch {
-      actions.reportChunkError();
-      return undefined;
-    }
+  /** The state at a step, or at the nearest one that may be shown. Undefined: the lesson's chunk failed to load. */
+  async function load(id: string, step: number, answers: LessonPosition['chosen']): Promise<LessonState | undefined> {
+    const assigned = assignedLessons.find(({ lesson }) => lesson.id === id);
+    const stored = assigned?.lesson ?? (await loadLesson(id).catch(() => void actions.reportChunkError()));
+    if (stored === undefined) return undefined;
+    const lesson = { ...stored, scenes: stored.scenes.map(withShuffledAnswers) };
+    const steps = stepsOf(lesson);
+    const chosen = assigned ? committedAnswers(assigned, steps) : new Map(answers);
+    const first: LessonState = { lesson, assigned, steps, at: 0, where: 'between', chosen, isAutoplay: false, isMet: false };
+    return { ...first, at: Math.max(0, Math.min(step, lastStepOf(first))) };
   }
 
   async function resume({ id, step, chosen, isAway }: LessonPosition): Promise<void> {
-    const lesson = await load(id);
-    if (lesson === undefined || led() !== undefined) return;
-    const steps = stepsOf(lesson);
-    const at = step === 'challenge' ? steps.length - 1 : Math.max(0, Math.min(step, steps.length - 1));
-    const now: LessonState = { lesson, steps, at, where: 'between', chosen: new Map(chosen), isAutoplay: false, isMet: false };
+    // The lesson of an assignment that is no longer open.
+    if (![...LESSONS, ...assignedLessons.map(({ lesson }) => lesson)].some((each) => each.id === id))
+      return saveLessonPosition(undefined);
+    const now = await load(id, step === 'challenge' ? Number.POSITIVE_INFINITY : step, chosen);
+    if (now === undefined || led() !== undefined) return;
+    const { lesson, at } = now;
     const scene = sceneOf(now);
     const isOurs = scene !== undefined && isUnmodifiedScene(currentRun(), scene);
     if (!isOurs && !isAway && step !== 'challenge') return openScene(now, at);
     const where = isOurs && step !== 'challenge' ? 'between' : step === 'challenge' && !isAway ? 'challenge' : 'away';
     store.setState({ led: { ...now, where } });
     change({});
-    if (where === 'challenge') {
+    if (where === 'challenge' && lesson.challenge !== undefined) {
       // A run that an earlier release has saved does not hold its challenge.
       const run = currentRun();
       run.setAnnotations({ challenge: runWithChallenge(lesson.challenge).challenge, ...run.state().about });
@@ -232,7 +255,7 @@ export function createLessonPlayer(
       if (!app.overlay.getState().opened.projector) document.querySelector<HTMLElement>('[data-answer]')?.focus();
       return;
     }
-    const to = stepAfter(now.steps, now.at, run.playhead());
+    const to = Math.min(stepAfter(now.steps, now.at, run.playhead()), lastStepOf(now));
     const goal = now.steps[to];
     if (goal === undefined) return;
     if (goal.scene !== step?.scene) void openScene(now, to);
@@ -276,7 +299,7 @@ export function createLessonPlayer(
 
   async function startChallenge(): Promise<void> {
     const now = led();
-    if (now === undefined) return;
+    if (now?.lesson.challenge === undefined) return;
     const token = ++requestCount;
     const run = openSavedRun(runWithChallenge(now.lesson.challenge));
     if (!(await waitForStart(run, token))) return;
@@ -287,7 +310,8 @@ export function createLessonPlayer(
     scheduler.wake();
   }
 
-  function attachChallenge({ id, challenge }: Lesson): void {
+  function attachChallenge({ id, challenge }: PlayedLesson): void {
+    if (challenge === undefined) return;
     detachChallenge = challengeSessionOf(app).attach(challenge, {
       onVerdict: ({ verdict }) => isPassed(verdict) && led()?.lesson.id === id && change({ isMet: true }),
       Passed: parts.Passed,
@@ -341,9 +365,17 @@ export function createLessonPlayer(
     next: () => next(),
     skipQuestion: () => next(true),
     back,
+    setAssigned(lessons) {
+      assignedLessons = lessons;
+    },
     choose(answer) {
+      const now = led();
       const question = currentQuestion();
       if (question !== undefined) pageState.getState().answer(question, answer);
+      if (now?.assigned === undefined || now.where !== 'step' || now.steps[now.at]?.type !== 'ask') return;
+      commitAnswer(now.assigned, now.steps, now.at, answer);
+      change({ chosen: committedAnswers(now.assigned, now.steps) });
+      next();
     },
     setAutoplay(isThrough) {
       change({ isAutoplay: isThrough });

@@ -1,11 +1,13 @@
 /** The lesson player's state: the current step, the chosen answers and the challenge's status. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Lesson } from '../../../lessons/index.ts';
 import type { Mark } from '../../../workers/index.ts';
+import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
 import type { Step } from './steps.ts';
 
 export interface LessonState {
-  readonly lesson: Lesson;
+  readonly lesson: PlayedLesson;
+  /** Defined if the lesson is a task of an assignment. */
+  readonly assigned?: AssignedLesson | undefined;
   readonly steps: readonly Step[];
   /** Index of the step that is shown, or was shown last. */
   readonly at: number;

@@ -21,10 +21,9 @@ export async function openUserFiles(app: AppServices, files: readonly File[]): P
   const [file] = files;
   if (file === undefined) return;
   if ('grading' in app.overlay.getState().opened || (await Promise.all(files.map(headOf))).some(isDocument)) {
-    await import('../../features/grading/openDocuments.ts').then(
-      ({ openDocuments }) => openDocuments(app, files),
-      () => app.actions.reportChunkError(),
-    );
+    await import('../../features/assignments/openDocument.ts')
+      .then(({ openDocumentFiles }) => openDocumentFiles(app, files))
+      .catch(app.actions.reportChunkError);
   } else if (await isRunFile(file)) {
     await import('./importRun.ts').then(
       ({ importRunFile }) => importRunFile(app, file),

@@ -29,6 +29,11 @@ export function runParamOf(hash: string): string | undefined {
   return /^#run=(.*)$/s.exec(hash)?.[1];
 }
 
+/** Whether the hash holds an assignment or a submission. */
+export function isDocumentLink(hash: string): boolean {
+  return /^#(?:assignment|submission)=/.test(hash);
+}
+
 /** Whether the host name is unreachable from other machines. */
 export function isLocalHost(hostname: string): boolean {
   return ['', '[::1]', '[::]', '0.0.0.0'].includes(hostname) || /(^|\.)localhost$/.test(hostname) || /^127\./.test(hostname);

@@ -67,6 +67,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
   const { actions, scheduler, tokens } = useApp();
   // A lesson presents its annotations step by step, so the timeline must not reveal them.
   const isInLesson = usePageState((desk) => desk.guide !== undefined);
+  const isInAssignment = usePageState((page) => page.isInAssignment);
   const marks = useRunState((state) => state.about.marks);
   const hasAnnotations = marks.length > 0 && !isInLesson && !hidesAnnotations;
   const placeAnnotations = useRef<(plot: Plot) => void>(undefined);
@@ -230,7 +231,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
       style={rows}
     >
       {hasBranches && <Tracks onScale={onScale} tall={tall} />}
-      {!tall && !isLanes && (
+      {!tall && !isLanes && !isInAssignment && (
         <button
           type="button"
           className={`${controls.button} ${styles.annotate}`}

@@ -1,0 +1,44 @@
+/** The banner of an open assignment: its title, how many tasks are done, and the way to the task list. */
+import { assignmentMessages } from '../../../i18n/index.ts';
+import controls from '../../components/controls.module.css';
+import { Icon } from '../../components/Icon.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import styles from './AssignmentBar.module.css';
+import type { AssignmentSession } from './assignmentSession.ts';
+import { leaveAssignment, useAssignmentSession, useAssignmentState } from './currentAssignment.tsx';
+import { unfinishedItems } from './progress.ts';
+
+export function AssignmentBar() {
+  const session = useAssignmentSession();
+  return session && <Bar session={session} />;
+}
+
+function Bar({ session }: { readonly session: AssignmentSession }) {
+  const app = useApp();
+  const texts = assignmentMessages(useMessages());
+  const { progress, isStored } = useAssignmentState(session);
+  const { title, items } = session.assignment;
+  const doneCount = items.length - unfinishedItems(session.assignment, progress).length;
+  return (
+    <section className={styles.bar} aria-label={texts.assignment} data-region="assignment">
+      <b className={styles.title}>{title || texts.assignment}</b>
+      <span className={styles.count} role="status">
+        {isStored ? texts.doneCount(doneCount, items.length) : texts.notStoredShort}
+      </span>
+      <button type="button" className={controls.button} data-action="tasks" onClick={session.showTasks}>
+        {texts.tasks}
+      </button>
+      <button
+        type="button"
+        className={controls.button}
+        data-kind="quiet"
+        data-icon="only"
+        aria-label={texts.leave}
+        title={texts.leave}
+        onClick={() => (isStored || window.confirm(texts.confirmLeave)) && void leaveAssignment(app)}
+      >
+        <Icon name="close" />
+      </button>
+    </section>
+  );
+}

@@ -1,0 +1,21 @@
+/** The dialog that explains why the link of an assignment could not be opened. */
+import { assignmentMessages, formatDocumentError } from '../../../i18n/index.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import styles from '../../components/dialogContent.module.css';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import type { OverlayProps } from '../../core/stores/overlay.ts';
+
+export function AssignmentErrorDialog({ error }: OverlayProps['assignmentError']) {
+  const messages = useMessages();
+  const texts = assignmentMessages(messages);
+  const { overlay } = useApp();
+  const close = () => overlay.getState().close('assignmentError');
+  return (
+    <Dialog labelledBy="assignment-error-title" size="text" onClose={close}>
+      <DialogHeader id="assignment-error-title" title={texts.cannotOpen} close={texts.close} onClose={close} />
+      <p className={styles.lead}>{formatDocumentError(messages, error)}</p>
+      <p className={styles.note}>{texts.askForFile}</p>
+    </Dialog>
+  );
+}

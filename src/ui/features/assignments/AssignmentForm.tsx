@@ -1,0 +1,95 @@
+/** The form for a new assignment. Every change is saved as the draft. */
+import { useState } from 'react';
+import { type Assignment, MAX_ITEMS } from '../../../assignments/index.ts';
+import { assignmentMessages, LANGUAGES } from '../../../i18n/index.ts';
+import { MAX_TITLE_LENGTH } from '../../../workers/index.ts';
+import controls from '../../components/controls.module.css';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import styles from './Assignments.module.css';
+import {
+  type AssignmentDraft,
+  buildAssignment,
+  EMPTY_DRAFT,
+  loadDraft,
+  questionFromDraft,
+  saveDraft,
+  sizeOf,
+} from './assignmentDraft.ts';
+import { BuiltInTasks, OwnChallenges, OwnQuestions } from './DraftSections.tsx';
+
+export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: Assignment) => void }) {
+  const { actions } = useApp();
+  const texts = assignmentMessages(useMessages());
+  const [draft, setDraft] = useState(loadDraft);
+  const [cleared, setCleared] = useState<AssignmentDraft>();
+  const [error, setError] = useState<string>();
+  const { count, minutes } = sizeOf(draft);
+
+  function replace(next: AssignmentDraft): void {
+    setDraft(next);
+    saveDraft(next);
+    setError(undefined);
+    setCleared(next === EMPTY_DRAFT ? draft : undefined);
+  }
+  const change = (part: Partial<AssignmentDraft>) => replace({ ...draft, ...part });
+
+  function create(): void {
+    const invalid = draft.questions.findIndex((question) => questionFromDraft(question) === undefined);
+    if (count === 0 || count > MAX_ITEMS) setError(texts.needsTasks(MAX_ITEMS));
+    else if (invalid !== -1) setError(texts.invalidQuestion(invalid + 1));
+    else if (draft.title.trim() === '') setError(texts.needsTitle);
+    else
+      buildAssignment(draft).then(onCreate, () => {
+        setError(texts.notLoaded);
+        actions.reportChunkError();
+      });
+  }
+
+  return (
+    <>
+      <h3 className={styles.heading}>{texts.newAssignment}</h3>
+      <div className={styles.fields}>
+        <label className={styles.field}>
+          {texts.title}
+          <input
+            className={controls.field}
+            maxLength={MAX_TITLE_LENGTH}
+            value={draft.title}
+            onChange={(event) => change({ title: event.currentTarget.value })}
+          />
+        </label>
+        <label className={styles.field} title={texts.languageNote}>
+          {texts.language}
+          <select
+            className={controls.field}
+            value={draft.language}
+            onChange={({ currentTarget: { value } }) =>
+              change({ language: LANGUAGES.find(({ language }) => language === value)?.language ?? 'both' })
+            }
+          >
+            <option value="both">{texts.bothLanguages}</option>
+            {LANGUAGES.map(({ language, name }) => (
+              <option key={language} value={language}>
+                {name}
+              </option>
+            ))}
+          </select>
+        </label>
+      </div>
+      <BuiltInTasks draft={draft} onChange={change} />
+      <OwnChallenges draft={draft} onChange={change} />
+      <OwnQuestions draft={draft} onChange={change} />
+      <footer className={styles.foot}>
+        <span role="status">{error === undefined ? texts.size(count, minutes) : <b>{error}</b>}</span>
+        {(cleared !== undefined || draft !== EMPTY_DRAFT) && (
+          <button type="button" className={controls.button} data-kind="quiet" onClick={() => replace(cleared ?? EMPTY_DRAFT)}>
+            {cleared === undefined ? texts.clear : texts.undoClear}
+          </button>
+        )}
+        <button type="button" className={controls.button} data-kind="primary" onClick={create}>
+          {texts.create}
+        </button>
+      </footer>
+    </>
+  );
+}

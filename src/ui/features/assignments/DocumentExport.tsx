@@ -1,0 +1,73 @@
+/** Offers an assignment or a submission as a link and as a file. */
+import { useMemo, useRef, useState } from 'react';
+import {
+  type Assignment,
+  type DocumentError,
+  encodeDocumentLink,
+  type Submission,
+  writeDocumentFile,
+} from '../../../assignments/index.ts';
+import { assignmentMessages, formatDocumentError, shareMessages } from '../../../i18n/index.ts';
+import { CopyButton } from '../../components/CopyButton.tsx';
+import controls from '../../components/controls.module.css';
+import { useMessages } from '../../core/appContext.tsx';
+import { download } from '../../core/stores/downloadFile.ts';
+import { safeFileName } from '../../persistence/importExport/runFile.ts';
+import { isLocalHost } from '../../persistence/importExport/runLink.ts';
+import { usePageUrl } from '../lessons/CopyLinkButton.tsx';
+import styles from './Assignments.module.css';
+
+/** Chat programs refuse or cut longer messages. */
+const LONG_LINK = 2_000;
+
+export function DocumentExport({ content }: { readonly content: Assignment | Submission }) {
+  const messages = useMessages();
+  const texts = assignmentMessages(messages);
+  const share = shareMessages(messages);
+  const pageUrl = usePageUrl();
+  const field = useRef<HTMLInputElement>(null);
+  const fragment = useMemo(() => encodeDocumentLink(content), [content]);
+  const [error, setError] = useState<DocumentError>();
+  const link = fragment.ok ? pageUrl + fragment.value : undefined;
+  const isSubmission = 'name' in content;
+
+  function save(): void {
+    const file = writeDocumentFile(content);
+    const name = safeFileName(isSubmission ? `${content.name} ${content.title}` : content.title) || 'etcdscope';
+    if (file.ok) download(`${name}.${isSubmission ? 'submission' : 'assignment'}.json`, file.value);
+    setError(file.ok ? undefined : file.error);
+  }
+
+  return (
+    <>
+      <div className={styles.export}>
+        {link !== undefined && (
+          <>
+            <input
+              ref={field}
+              className={controls.field}
+              aria-label={share.link}
+              readOnly
+              value={link}
+              onFocus={(event) => event.currentTarget.select()}
+            />
+            <CopyButton field={field} text={link} labels={share} />
+          </>
+        )}
+        <button type="button" className={controls.button} onClick={save}>
+          {texts.saveFile}
+        </button>
+      </div>
+      {link === undefined && <p className={styles.warning}>{texts.onlyFile}</p>}
+      {link !== undefined && link.length > LONG_LINK && <p className={styles.note}>{texts.longLink(link.length)}</p>}
+      {link !== undefined && !isSubmission && isLocalHost(new URL(pageUrl).hostname) && (
+        <p className={styles.note}>{share.local}</p>
+      )}
+      {error !== undefined && (
+        <p className={styles.warning} role="alert">
+          {formatDocumentError(messages, error)}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,55 @@
+/** Opens and leaves the tab's assignment, and gives components its session. */
+import { useSyncExternalStore } from 'react';
+import { createStore } from 'zustand/vanilla';
+import { type Assignment, digestOf } from '../../../assignments/index.ts';
+import { assignmentMessages } from '../../../i18n/index.ts';
+import controls from '../../components/controls.module.css';
+import { type AppServices, useMessages } from '../../core/appContext.tsx';
+import { loadLessonPlayer } from '../lessons/openLesson.ts';
+import { type AssignmentSession, type AssignmentState, createAssignmentSession } from './assignmentSession.ts';
+
+const current = createStore<{ readonly session: AssignmentSession | undefined }>(() => ({ session: undefined }));
+
+/** Starts the assignment mode. The run on the page stays until a task is opened. Undefined: a chunk failed to load. */
+export async function enterAssignment(app: AppServices, assignment: Assignment): Promise<AssignmentSession | undefined> {
+  const player = await loadLessonPlayer(app);
+  const before = current.getState().session;
+  if (player === undefined || before?.digest === digestOf(assignment)) return before;
+  before?.close();
+  const session = createAssignmentSession(app, player, assignment, TasksButton);
+  current.setState({ session });
+  app.pageState.setState({ isWelcomeOpen: false });
+  app.overlay.getState().open('assignmentBar');
+  return session;
+}
+
+export async function openAssignment(app: AppServices, assignment: Assignment): Promise<void> {
+  (await enterAssignment(app, assignment))?.showTasks();
+}
+
+/** Returns to the run that the first task replaced. */
+export async function leaveAssignment({ overlay, recent }: AppServices): Promise<void> {
+  const hadTask = current.getState().session?.close();
+  overlay.getState().close('assignmentBar');
+  overlay.getState().close('assignmentTasks');
+  current.setState({ session: undefined });
+  if (hadTask) await (await recent.getState().loadManager())?.returnFromGuide();
+}
+
+export function useAssignmentSession(): AssignmentSession | undefined {
+  return useSyncExternalStore(current.subscribe, current.getState).session;
+}
+
+export function useAssignmentState({ store }: AssignmentSession): AssignmentState {
+  return useSyncExternalStore(store.subscribe, store.getState);
+}
+
+function TasksButton() {
+  const texts = assignmentMessages(useMessages());
+  const session = useAssignmentSession();
+  return (
+    <button type="button" className={controls.button} data-kind="primary" data-action="backToTasks" onClick={session?.showTasks}>
+      {texts.backToTasks}
+    </button>
+  );
+}

@@ -1,0 +1,42 @@
+/** Persists the progress in each assignment in localStorage. Answers and attempts are stored as a submission file, which has a version. */
+import { type Assignment, readDocuments, writeDocumentFile } from '../../../assignments/index.ts';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
+import { type ItemProgress, noProgress, type Progress, submissionOf } from './progress.ts';
+
+interface StoredProgress {
+  /** May be empty, unlike the name in a submission. */
+  readonly name: string;
+  readonly file: string;
+  readonly items: readonly Pick<ItemProgress, 'outcome' | 'step' | 'hasEnded'>[];
+}
+
+function readAll(): Readonly<Record<string, Partial<StoredProgress> | null>> {
+  const value = WEB_STORAGE.assignmentProgress.read();
+  return typeof value === 'object' && value !== null ? { ...value } : {};
+}
+
+/** Undefined: there is no valid record. */
+export function loadProgress(digest: string, assignment: Assignment): Progress | undefined {
+  const { name, file, items } = readAll()[digest] ?? {};
+  const [read] = typeof file === 'string' ? readDocuments(file) : [];
+  if (read?.ok !== true || read.value.type !== 'submission' || typeof name !== 'string' || !Array.isArray(items)) return undefined;
+  const works = read.value.submission.items;
+  return {
+    name,
+    items: noProgress(assignment).items.map(({ answers }, i) => ({
+      ...items[i],
+      answers: answers.map((_, question) => works[i]?.answers[question]),
+      attempt: works[i]?.attempt,
+    })),
+  };
+}
+
+/** @returns false if storage is full or unavailable */
+export function saveProgress(digest: string, progress: Progress): boolean {
+  const file = writeDocumentFile(submissionOf(digest, '', { ...progress, name: '-' }));
+  if (!file.ok) return false;
+  const items = progress.items.map(({ outcome, step, hasEnded }) => ({ outcome, step, hasEnded }));
+  const stored: StoredProgress = { name: progress.name, file: file.value, items };
+  WEB_STORAGE.assignmentProgress.write({ ...readAll(), [digest]: stored });
+  return readAll()[digest]?.file === stored.file;
+}

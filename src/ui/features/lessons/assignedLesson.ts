@@ -1,0 +1,66 @@
+/** A lesson that is part of an assignment: its first answers are final, and nothing after an unanswered question is shown. Pure. */
+import type { ComponentType } from 'react';
+import type { Challenge, Lesson } from '../../../lessons/index.ts';
+import type { SavedRun } from '../../../workers/index.ts';
+import type { Step } from './steps.ts';
+
+/** What the player needs of a lesson. An assigned one has no challenge: that is a task of its own. */
+export interface PlayedLesson extends Pick<Lesson, 'id' | 'title' | 'scenes'> {
+  readonly look?: Lesson['look'] | undefined;
+  readonly challenge?: Challenge;
+}
+
+export interface AssignedLesson {
+  /** The assignment's own copy, under an id that no built-in lesson has. */
+  readonly lesson: PlayedLesson;
+  /** The built-in lesson that it replaces while the assignment is open. */
+  readonly copyOf: string | undefined;
+  /** Its place among the tasks, from 1. */
+  readonly number: number;
+  /** Shown at the last step. */
+  readonly TasksButton: ComponentType;
+  /** The first answer to each question, as an index into its answers before they are shuffled. */
+  answers(): readonly (number | undefined)[];
+  commit(question: number, answer: number): void;
+  onStep(step: number, isLast: boolean): void;
+}
+
+/** Pairs each 'ask' step, whose answers are shuffled, with the answers in their stored order. */
+function questionsOf({ lesson }: AssignedLesson, steps: readonly Step[]) {
+  const stored = lesson.scenes.flatMap(({ marks }) => marks.filter((mark) => mark.type === 'question'));
+  return steps
+    .flatMap((step, at) => (step.type === 'ask' ? [{ at, shown: step.mark.answers }] : []))
+    .map((question, index) => ({ ...question, index, stored: stored[index]?.answers ?? [] }));
+}
+
+/** The first answers, in the form of `LessonState.chosen`. */
+export function committedAnswers(assigned: AssignedLesson, steps: readonly Step[]): ReadonlyMap<number, number> {
+  const answers = assigned.answers();
+  return new Map(
+    questionsOf(assigned, steps).flatMap(({ at, index, shown, stored }) => {
+      const answer = stored[answers[index] ?? -1];
+      return answer === undefined ? [] : [[at, shown.indexOf(answer)] as const];
+    }),
+  );
+}
+
+/** @param answer an index into the step's shuffled answers */
+export function commitAnswer(assigned: AssignedLesson, steps: readonly Step[], step: number, answer: number): void {
+  const question = questionsOf(assigned, steps).find(({ at }) => at === step);
+  const chosen = question?.shown[answer];
+  if (question !== undefined && chosen !== undefined) assigned.commit(question.index, question.stored.indexOf(chosen));
+}
+
+/** The last step that may be shown: the first unanswered question, or the end. */
+export function lastAllowedStep(steps: readonly Step[], chosen: ReadonlyMap<number, number>): number {
+  const open = steps.findIndex((step, at) => step.type === 'ask' && !chosen.has(at));
+  return open === -1 ? steps.length - 1 : open;
+}
+
+/**
+ * Keeps only the times of the marks, at which playback stops. The player has the texts, so no link, file, saved run or branch that is
+ * made of this run holds an answer or a later caption.
+ */
+export function withoutTexts(scene: SavedRun, { title }: PlayedLesson): SavedRun {
+  return { ...scene, marks: scene.marks.map(({ at }) => ({ type: 'caption', at, text: title })) };
+}

@@ -1,0 +1,88 @@
+/** Homework from start to end: a teacher sets it, a student answers and hands in, and the teacher grades the file. */
+import { readFileSync } from 'node:fs';
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
+import { advanceBy, drop, inPage, openUnseeded, SECOND } from './helpers.ts';
+import { chooseMenuItem, linkField } from './navigation.ts';
+
+const QUESTION = 'Is <b>2</b> of 4 a quorum?';
+const NAME = '<i>Li</i> 雷';
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+
+test('set homework, answer it, hand it in and grade it', async ({ page }) => {
+  await openUnseeded(page);
+  const link = await test.step('the teacher makes the link', async () => {
+    await chooseMenuItem(page, 'learn', 'assignments');
+    await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');
+    await page.getByText('Lessons and their challenges').click();
+    await page.getByRole('checkbox', { name: /\d\. The leader crashes/ }).check();
+    await page.getByRole('checkbox', { name: 'Challenge: The leader crashes' }).check();
+    await page.getByText('Your own questions').click();
+    await button(page, 'Add a question').click();
+    await page.getByRole('textbox', { name: 'Question 1' }).fill(QUESTION);
+    await page.getByRole('textbox', { name: 'Answer A', exact: true }).fill('Yes');
+    await page.getByRole('textbox', { name: 'Answer B', exact: true }).fill('No');
+    await page.getByRole('group', { name: 'Question 1' }).getByRole('checkbox').nth(1).check();
+    await expect(page.getByText('3 tasks, about 10 min')).toBeVisible();
+    await button(page, 'Create link').click();
+    return new URL(await linkField(page).inputValue()).hash;
+  });
+
+  const answers = page.getByRole('group', { name: 'Answers' });
+  await test.step('nothing gives the answer away before the student commits', async () => {
+    await page.evaluate((hash) => location.assign(hash), link);
+    await button(page, 'Start · Lesson: The leader crashes').click();
+    await button(page, 'Skip').click();
+    await expect(answers).toBeVisible();
+    const askedAt = await inPage(page, (run) => run.playhead());
+    await page.keyboard.press('m');
+    await inPage(page, (run) => run.advanceTo(run.live() + 1_000));
+    await expect.poll(() => inPage(page, (run) => run.playhead())).toBe(askedAt);
+    expect(await inPage(page, (run) => JSON.stringify(run.state().about))).not.toMatch(/timeout|isRight/);
+    await expect(page.locator('[data-region="writer"], [data-action="mark"]')).toHaveCount(0);
+    await answers.getByRole('button', { name: /one missed heartbeat/ }).click();
+    await button(page, 'Skip').click();
+    await expect(page.getByRole('listitem').filter({ hasText: 'randomized election timeout' })).toBeVisible();
+  });
+
+  const file = await test.step('the first answer stands after the link is opened again; the student hands in', async () => {
+    await page.evaluate((hash) => history.replaceState(null, '', hash), link);
+    await page.reload();
+    await button(page, 'Open · Lesson: The leader crashes').click();
+    await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
+    await button(page, 'Back').click();
+    await expect(answers.getByRole('button', { disabled: false })).toHaveText(/one missed heartbeat/);
+
+    await button(page, 'Tasks').click();
+    await button(page, 'Start · Challenge: The leader crashes').click();
+    await expect(page.locator('[data-challenge="open"]')).toBeVisible();
+    await page.locator('[data-stage-member="3"]').click();
+    await page.getByRole('menuitem', { name: /Transfer leadership here/ }).click();
+    await advanceBy(page, SECOND);
+    await button(page, 'Back to the tasks').click();
+
+    await button(page, 'Hand in…').click();
+    await expect(page.getByRole('list', { name: /^Still open/ }).getByRole('listitem')).toHaveText([
+      new RegExp(QUESTION.slice(0, -1)),
+    ]);
+    await page.getByRole('dialog').getByRole('button', { name: 'Back to the tasks' }).click();
+    await page.getByRole('radio', { name: 'B. No' }).check();
+    await button(page, 'Submit answer').click();
+    await button(page, 'Hand in…').click();
+    await page.getByRole('textbox', { name: 'Your name' }).fill(NAME);
+    const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as file').click()]);
+    await page.keyboard.press('Escape');
+    await button(page, 'Leave the assignment').click();
+    return { name: download.suggestedFilename(), data: readFileSync(await download.path()) };
+  });
+
+  await test.step('the teacher drops the file, reads the table and opens the run', async () => {
+    await drop(page, file.name, file.data);
+    const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: NAME }) });
+    await expect(row.getByRole('cell')).toContainText(['1/1', '1/2', '0/1', /solved/i, '1/1']);
+    await row.getByRole('button').click();
+    await expect(page.locator('[data-region="gradingBar"]')).toContainText(NAME);
+    await expect(page.locator('[data-challenge="solved"]')).toBeVisible();
+  });
+});
