@@ -1,7 +1,21 @@
-/** Verdicts by replay, their agreement with the page's, and a challenge in a run file. */
+/**
+ * Verdicts by replay, their agreement with the page's, and a challenge in a run file.
+ *
+ * @module-tag long
+ */
 import { describe, expect, it } from 'vitest';
-import { below, createPrng } from '../../src/base/index.ts';
-import { type Challenge, challengeOf, Judge, judgeChallenge, runWithChallenge, type Verdict } from '../../src/lessons/index.ts';
+import { below, createPrng, ZERO_ID } from '../../src/base/index.ts';
+import {
+  type Challenge,
+  CLUSTER_FUNCTIONS,
+  challengeOf,
+  factsOf,
+  Judge,
+  judgeChallenge,
+  runWithChallenge,
+  type Value,
+  type Verdict,
+} from '../../src/lessons/index.ts';
 import {
   ACTION_KINDS,
   decodeRunLink,
@@ -11,7 +25,18 @@ import {
   type SavedRun,
   writeRun,
 } from '../../src/runs/index.ts';
-import { type Action, type CallAction, freshScenario, type JournalEntry, SECOND, WORKLOAD_CLIENT } from '../../src/sim/index.ts';
+import {
+  type Action,
+  advanceInline,
+  type CallAction,
+  createInlineRun,
+  freshScenario,
+  type JournalEntry,
+  packRows,
+  SECOND,
+  WORKLOAD_CLIENT,
+} from '../../src/sim/index.ts';
+import { createFrameBuilder, createRecording, project, record } from '../../src/view/index.ts';
 import { openInlineRun, put } from '../ui/inlineRun.ts';
 
 const START = 2 * SECOND;
@@ -133,6 +158,38 @@ describe.each(CASES)('%s', (_, rules, script, expected) => {
       ),
     ).toEqual(verdict);
   });
+});
+
+it('has no condition function whose value depends on how far the run has been recorded', () => {
+  const journal = journalOf([
+    [2.1, crash(1)],
+    [3.8, put(2, 2, 'x', '2')],
+    [3.9, call({ call: 3, endpoints: [2], request: { type: 'leaseGrant', id: ZERO_ID, ttl: 9 } })],
+    [4, call({ call: 4, endpoints: [2], request: { type: 'compaction', revision: 3, physical: false } })],
+    [4.1, { type: 'restart', member: 1 }],
+  ]);
+  const ahead = openInlineRun(run.scenario, journal, 4.5 * SECOND);
+  const growing = createInlineRun(run.scenario, { journal });
+  const recording = createRecording(3, run.scenario);
+  const builders = [recording, ahead.recording()].map((each) => createFrameBuilder(each, []));
+  const samples: Readonly<Record<string, Value>> = { member: 2, text: 'x', action: 'stop' };
+  for (let at = START; at < ahead.live(); at += 7_000) {
+    const released = advanceInline(growing, at + 1);
+    record(recording, { ...released, rows: packRows(released.rows) }, at + 1);
+    const [now, later] = builders.map((builder) => {
+      const facts = factsOf({ frame: project(builder, at), journal: journal.filter((entry) => entry.at <= at) });
+      const functions = Object.entries(CLUSTER_FUNCTIONS);
+      return functions.map(([name, { parameters }]) => [
+        name,
+        facts.call(
+          name,
+          parameters.map((type) => samples[type] ?? 2),
+        ),
+      ]);
+    });
+    expect(later, `at ${at}`).toEqual(now);
+  }
+  ahead.dispose();
 });
 
 it('is unfinished if it ends before the goal', () => {

@@ -37,10 +37,12 @@ export function ChallengeBar() {
         <InlineMarkup>{challenge.text[language]}</InlineMarkup>
       </p>
       <div className={styles.row}>
-        {hasPassed ? undefined : <Rules challenge={challenge} endedAt={verdict?.at} />}
-        <p className={styles.result} role="status">
-          <Result {...state} challenge={challenge} />
-        </p>
+        <div className={styles.status}>
+          {verdict === undefined && <Rules challenge={challenge} />}
+          <p className={styles.result} role="status">
+            <Result {...state} challenge={challenge} />
+          </p>
+        </div>
         <div className={styles.buttons}>
           {hints.length > 0 && !hasPassed && (
             <button type="button" className={controls.button} data-action="hint" onClick={session.nextHint}>
@@ -94,10 +96,10 @@ function leave({ runs, toasts }: AppServices): void {
 }
 
 /** The time left at the playhead, and the shorter of the lists of allowed and forbidden actions. */
-function Rules({ challenge, endedAt }: { readonly challenge: Challenge; readonly endedAt: number | undefined }) {
+function Rules({ challenge }: { readonly challenge: Challenge }) {
   const texts = challengeMessages(useMessages());
   const { allowed, limit, run } = challenge;
-  const seconds = useFrameValue(({ time }) => Math.ceil(Math.max(0, Math.min(limit, run.end + limit - (endedAt ?? time))) / 1e6));
+  const seconds = useFrameValue(({ time }) => Math.ceil(Math.max(0, Math.min(limit, run.end + limit - time)) / 1e6));
   const forbidden = ACTION_KINDS.filter((kind) => !allowed.includes(kind));
   const names = (kinds: typeof allowed) => kinds.map((kind) => texts.kinds[kind]);
   return (
