@@ -1,7 +1,7 @@
 title: {en: "How a leader repairs logs", zh: "Leader 如何修复日志"}
 chapter: 3
 minutes: 6
-look: {en: "Compare the logs column by column. A cell's color is the term of its entry.", zh: "逐列比较各节点的日志，格子的颜色表示条目的任期。"}
+look: {en: "Compare the logs column by column. Each cell shows the term of its entry.", zh: "逐列比较各节点的日志，每个格子都标有条目的任期。"}
 scenario: {electionTimeouts: {1: [10], 2: [15], 3: [19]}}
 steps:
   - until: leader() == n1 && all(n => commit(n) >= 1)
@@ -38,7 +38,7 @@ steps:
   - until: match(n1, n3) == 4
   - expect:
       - leader() == n1 && term(n3) == 1
-      - all(n => last(n) == 4 && kv(n, k) == 3)
+      - all(n => last(n) == 4 && kv(n, k) == 3 && rev(n) == 4)
   - say:
       en: "n3 rejected an AppendEntries that required entry 4. n1 lowered its nextIndex for n3 to 2, and sent entries 2 to 4 again."
       zh: "n1 发来的 AppendEntries 要求已有条目 4，n3 拒绝了。于是 n1 把 n3 的 nextIndex 回退到 2，重发条目 2 到 4。"
@@ -98,7 +98,7 @@ challenge:
     role(n1) == stopped && leader() > 0
     && count(n => n >= n6 && vote(n) == leader() && term(n) == term(leader()) && last(n) + 10 <= commit(leader())) == 2
   allowed: [write, stop, start, cut, heal, timeout]
-  limit: 5m
+  limit: 10m
   hints:
     - en: "Crash n6 and n7, then write ten times: `for i in $(seq 10); do etcdctl put k $i; done`."
       zh: "先让 n6 和 n7 宕机，再写入 10 次：`for i in $(seq 10); do etcdctl put k $i; done`。"

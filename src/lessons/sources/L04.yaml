@@ -59,7 +59,7 @@ steps:
       - wait 50ms
   - expect:
       - ok(p) && prints(g) == "name etcd" && prints(d) == 1 && ok(g2) && prints(g2) == ""
-      - last(n1) == 6
+      - last(n1) == 6 && rev(n1) == 3
   - say:
       en: "Four commands added two entries. The store's revision went from 1 to 3: it counts changes to keys, not log entries."
       zh: "4 条命令新增了 2 个条目。存储的 revision 从 1 变成 3：它统计的是 key 的变更次数，不是日志条目数。"
@@ -78,10 +78,10 @@ challenge:
   goal: leader() > 0 && termAt(leader(), 4) >= 2 && count(n => true) == 2
   always: count(n => true) < 3
   allowed: [start]
-  limit: 5m
+  limit: 10m
   hints:
-    - en: "Click a member to start it, press Play, and read its server log. How many votes does it get?"
-      zh: "点击一个节点启动它，再点“播放”，查看它的服务日志：它得到了几票？"
+    - en: "Start one member from its menu, and read its server log. How many votes does it get?"
+      zh: "先从菜单启动一个节点，查看它的服务日志：它得到了几票？"
     - en: "The quorum is counted over all three members, running or not."
       zh: "多数派按全部 3 个节点计算，与是否在运行无关。"
   solution:

@@ -117,7 +117,7 @@ challenge:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: term(n3) >= 3
   allowed: [cut, heal]
-  limit: 5m
+  limit: 10m
   hints:
     - en: "n3 needs a pre-vote from another member, or a message from a later term. When does a member grant a pre-vote?"
       zh: "n3 要么得到别的节点的预投票，要么收到任期更大的消息。节点在什么情况下才会同意预投票？"

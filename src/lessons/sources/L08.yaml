@@ -12,7 +12,7 @@ steps:
       en: "n1 was the leader of term 1 and wrote four entries, of which two reached the others. n2 was the leader of term 2 and wrote one, which reached nobody. Now n3 crashes."
       zh: "n1 是任期 1 的 Leader，写了 4 个条目，只有前 2 个复制了出去；n2 是任期 2 的 Leader，写了 1 个条目，没来得及复制。现在让 n3 宕机。"
     of: log
-  - do: stop n3
+  - do: [stop n3, wait 20ms]
   - expect: terms(n1) == 1111 && commit(n1) == 2 && terms(n2) == 112 && commit(n2) == 1
   - ask:
       en: "n1 has four entries and commit index 2. n2 has three entries, the last of term 2, and commit index 1. Who can be elected?"
@@ -75,12 +75,12 @@ challenge:
     && (leader() == n2 || last(n2) >= last(leader()) && termAt(n2, last(leader())) < term(leader()))
     && (leader() == n3 || last(n3) >= last(leader()) && termAt(n3, last(leader())) < term(leader()))
   allowed: [write, stop, start, cut, heal, timeout]
-  limit: 5m
+  limit: 15m
   hints:
     - en: "n3's log is shorter than n1's, yet more up-to-date. n2 still needs an entry that n3 does not get."
       zh: "n3 的日志比 n1 的短，却更“新”。还差一步：让 n2 多出一个 n3 没有的条目。"
-    - en: "Crash n3, and put a key from n2's menu before n2 steps down. Pause playback if you need time."
-      zh: "让 n3 宕机，趁 n2 还没退位，从它的菜单写入一个 key。来不及的话可以暂停播放。"
+    - en: "Without n3, n2 steps down within two seconds. So pause playback, crash n3, put a key from n2's menu, and play on."
+      zh: "没有 n3，n2 会在 2 秒内退位。所以先暂停播放，让 n3 宕机，从 n2 的菜单写入一个 key，再继续播放。"
     - en: "Then crash n2, start n3 and reconnect n1."
       zh: "然后让 n2 宕机，启动 n3，并恢复 n1 的连接。"
   solution:

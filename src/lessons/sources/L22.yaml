@@ -18,9 +18,9 @@ steps:
   - do: wait 100ms
   - expect: 'error(early) == "etcdserver: unhealthy cluster" && voters() == 3'
   - say:
-      en: "etcd refuses: “etcdserver: unhealthy cluster”. To see what this check prevents, we restart n3, add n4, and let n3 fail again."
-      zh: "etcd 拒绝了：etcdserver: unhealthy cluster。这项检查在防什么？我们重启 n3，加入 n4，再让 n3 故障一次。"
-    of: console
+      en: "etcd refuses: “etcdserver: unhealthy cluster”. To see what this check prevents, we restart n3, wait a few seconds, and add n4 again."
+      zh: "etcd 拒绝了：etcdserver: unhealthy cluster。这项检查在防什么？我们重启 n3，等几秒后再添加一次 n4。"
+    show: {view: inspector, command: early}
   - do:
       - start n3
       - wait 6s
@@ -111,8 +111,8 @@ challenge:
   hints:
     - en: "A new voter raises the quorum before it has started. A learner does not."
       zh: "新的投票节点还没启动就会抬高多数派的门槛，Learner 则不会。"
-    - en: "Add a learner in the leader's menu, start it, and promote it in its own menu. Then repeat."
-      zh: "在 Leader 的菜单里添加 Learner，启动它，再在它的菜单里提升，然后重复一遍。"
+    - en: "Add a learner from the leader's menu, which also starts it. Promote it from its own menu, and repeat."
+      zh: "从 Leader 的菜单添加 Learner（会自动启动），再从它自己的菜单提升为投票节点，然后重复一遍。"
     - en: "etcd accepts the next `member add` only after all voters have been connected for five seconds."
       zh: "所有投票节点连通满 5 秒后，etcd 才接受下一次 `member add`。"
   solution:

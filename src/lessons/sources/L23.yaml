@@ -28,7 +28,7 @@ steps:
         why: {en: "A snapshot replaces all entries up to its index. AppendEntries continues from there.", zh: "快照可以代替其索引之前的全部条目，之后再用 AppendEntries 继续复制。"}
   - do: rejoin n3
   - until: snaps(n3) == 1 && applied(n3) == 10
-  - expect: first(n3) > 2 && all(n => kv(n, k) == 9 && term(n) == 1)
+  - expect: first(n3) > 2 && all(n => kv(n, k) == 9 && rev(n) == 10 && term(n) == 1)
   - say:
       en: "n1 sent InstallSnapshot (MsgSnap), and n3 replaced its store and its log with it. n3 has k=9 without ever receiving the nine entries."
       zh: "n1 发送了 InstallSnapshot（MsgSnap），n3 用它替换了自己的存储和日志。n3 没有收到那 9 个条目，却已经有了 k=9。"
@@ -52,7 +52,7 @@ steps:
   - say:
       en: "n3 returned k=1. Compacting the Raft log leaves the store's history intact. Only `etcdctl compaction` or auto-compaction discards old revisions."
       zh: "n3 返回了 k=1。压缩 Raft 日志不影响存储里的历史版本；只有 `etcdctl compaction` 或自动压缩才会丢弃旧的 revision。"
-    of: console
+    show: {view: inspector, command: old}
 challenge:
   text:
     en: "n3 is down, and the leader has discarded the entry that it needs next. Bring n3 up to date without a snapshot."
