@@ -19,6 +19,7 @@ export { beginGrpc } from './grpc/dispatch.ts';
 export { COMMAND_NAMES } from './parse/commandTable.ts';
 export { unclosedQuoteIn } from './parse/detectContinuation.ts';
 export { endlessCommand } from './parse/endlessCommands.ts';
+export { type ReleaseStep, releaseStepOf, serverArgumentsOf } from './parse/etcdRelease.ts';
 export { escapeFaultOperators } from './parse/faultOperators.ts';
 export { type HelpKey, type HelpTexts, helpKeys } from './parse/help.ts';
 export { formatMissingProgram, hintForFailedProgram, hintForProgram, isHostProgram } from './parse/hostPrograms.ts';
@@ -34,7 +35,17 @@ export type { FailedAttempt } from './program/clientRetryWarnings.ts';
 export { type CollectedRun, collectRun } from './program/collectOutput.ts';
 export type { ConsoleTarget, TargetCall, TargetHandle, TargetStream } from './program/consoleTarget.ts';
 export { defaultPut, defaultWatch, rangeRequest } from './program/defaultRequests.ts';
-export type { Effect, ExitCode, FaultResult, OutcomeOf, Program, Reply, StreamEvent, StreamNumber } from './program/effects.ts';
+export type {
+  Effect,
+  ExitCode,
+  FaultResult,
+  MemberUrls,
+  OutcomeOf,
+  Program,
+  Reply,
+  StreamEvent,
+  StreamNumber,
+} from './program/effects.ts';
 export { diagnoseUnknownAddress, memberAt, withLocalhostAs, withoutBrackets } from './program/endpointAddress.ts';
 export { type Hint, type HintContext, hintFor } from './program/hints.ts';
 export { runProgram } from './program/interpretEffects.ts';

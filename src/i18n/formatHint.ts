@@ -54,6 +54,10 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'notHere':
     case 'noFile':
       return hint.shownBy === undefined ? hints.notHere(hint.name) : hints.shownBy[hint.shownBy](messages.panels.names.memberLog);
+    case 'builtIn':
+      return hints.builtIn;
+    case 'singleMember':
+      return hints.singleMember;
     case 'without':
       return hints.without(hint.name, hint.command);
     case 'placeholder':

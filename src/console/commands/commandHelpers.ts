@@ -59,6 +59,8 @@ export interface CommandOptions {
   readonly timestampOf?: ((at: number) => string) | undefined;
   /** Standard input is a file or pipe: passwords cannot be hidden, and an interrupt reaches only etcdctl, not its child. */
   readonly isPiped?: boolean | undefined;
+  /** Whether `etcd` is a command. */
+  readonly canStartMember?: boolean | undefined;
   /** Converts an argument to bytes; defaults to UTF-8. */
   readonly encode?: ((text: string) => Bytes) | undefined;
 }

@@ -1,4 +1,4 @@
-/** Recognizes the output of etcdctl, etcdutl and members when it is pasted below a command without prompts to separate the two. */
+/** Recognizes the output of etcdctl, etcdutl, members and `ls` when it is pasted below a command without prompts to separate the two. */
 import { utf8Decode } from '../../base/index.ts';
 import { isCommandLine, parseEtcdctlLine } from './classifyLine.ts';
 import { GET } from './commandTable.ts';
@@ -24,6 +24,9 @@ const OUTPUT_PATTERNS = [
   /^etcd(?:ctl|utl) version: |^API version: /,
   /^compacted revision \d+$|^Finished defragmenting /,
   /^Error: /,
+  // `ls -l`, and `tar -v` on a release.
+  /^(?:total|总用量|总计) [\d.]+[KMG]?$|^[-dl](?:[-r][-w][-xst]){3}[.+@]? +\d+ /,
+  /^etcd-v\d[\w.-]*\/(?:README\S*|Documentation\/\S*|etcd(?:ctl|utl)?)?$/,
 ];
 
 /** Counts the lines below a command that are its pasted output. @param below the lines pasted after the command */

@@ -7,6 +7,7 @@ import type { ApiError } from '../../engine/server/api/errors.ts';
 import type {
   ApiRequest,
   CallOutcome,
+  MemberInfo,
   StreamRequest,
   StreamResponse,
   UnaryRequest,
@@ -129,7 +130,11 @@ export type Effect =
   /** Injects the faults of a line into a simulated cluster. */
   | { readonly type: 'fault'; readonly line: string }
   /** Offers the user a new cluster restored from a snapshot file. */
-  | { readonly type: 'offerRestore'; readonly path: string };
+  | { readonly type: 'offerRestore'; readonly path: string }
+  /** Replaces the cluster with a single new member. */
+  | { readonly type: 'startMember'; readonly urls: MemberUrls };
+
+export type MemberUrls = Pick<MemberInfo, 'peerUrls' | 'clientUrls'>;
 
 /** The result of a `fault` line. */
 export interface FaultResult {
@@ -165,8 +170,8 @@ export type StreamEvent =
 /** The reply to an effect. Every effect except `receive` has exactly one kind of reply. */
 export type Reply =
   /**
-   * To `write`, `hint`, `open`, `close`, `begin`, `failedHere`, `sleep`, `catchInterrupt`, `save`, `keep` and `offerRestore`. Also
-   * passed to start a program, which ignores it.
+   * To `write`, `hint`, `open`, `close`, `begin`, `failedHere`, `sleep`, `catchInterrupt`, `save`, `keep`, `offerRestore` and
+   * `startMember`. Also passed to start a program, which ignores it.
    */
   | { readonly type: 'done' }
   /** To an effect that waits, after `catchInterrupt`. */

@@ -52,6 +52,10 @@ export type Hint =
   | { readonly code: 'unread' }
   /** A program that exists only on a real host. `shownBy` names the equivalent feature of the page. */
   | { readonly code: 'notHere'; readonly name: string; readonly shownBy: HostFeature | undefined }
+  /** An etcd release was downloaded or unpacked, which creates only empty files. */
+  | { readonly code: 'builtIn' }
+  /** `etcd` got a flag or an address that its single simulated member does not support. */
+  | { readonly code: 'singleMember' }
   /** A host program such as ssh wraps a command that can be run directly here. */
   | { readonly code: 'without'; readonly name: string; readonly command: string }
   /** A file that exists only on a real host. */

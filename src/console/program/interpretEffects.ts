@@ -175,6 +175,10 @@ class Runner implements RunningProgram {
         });
         this.advance({ type: 'done' });
         return;
+      case 'startMember':
+        this.#io.startMember?.(effect.urls);
+        this.advance({ type: 'done' });
+        return;
       case 'now':
         this.advance({ type: 'time', at: now });
         return;

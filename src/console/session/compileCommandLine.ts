@@ -26,6 +26,7 @@ import { curl } from '../commands/curl.ts';
 import { del } from '../commands/del.ts';
 import { downgradeCancel, downgradeEnable, downgradeValidate } from '../commands/downgrade.ts';
 import { endpointHashKv, endpointHealth, endpointStatus } from '../commands/endpoint.ts';
+import { etcd } from '../commands/etcd.ts';
 import { etcdutl } from '../commands/etcdutl.ts';
 import { fault } from '../commands/fault.ts';
 import { get } from '../commands/get.ts';
@@ -39,6 +40,7 @@ import { put } from '../commands/put.ts';
 import { txn } from '../commands/txn.ts';
 import { watch } from '../commands/watch.ts';
 import { type CommandSpec, HELP_FLAG, ROOT } from '../parse/commandTable.ts';
+import { serverArgumentsOf } from '../parse/etcdRelease.ts';
 import { escapeFaultOperators } from '../parse/faultOperators.ts';
 import { commandName, findCommand, nearest, visibleFlags } from '../parse/findCommand.ts';
 import { boolFlag, type FlagError, parseFlags } from '../parse/flags.ts';
@@ -136,6 +138,8 @@ export function compileLine(line: string, options: CommandOptions, status: ExitC
 export function programOf(words: readonly string[], options: CommandOptions): Program {
   const [name = ''] = words;
   const { encode = utf8Encode } = options;
+  const serverArguments = options.canStartMember === true ? serverArgumentsOf(words) : undefined;
+  if (serverArguments !== undefined) return etcd(serverArguments);
   if (isHostProgram(name)) return reportMissingProgram(words);
   if (name === 'etcdutl') return etcdutl(words.slice(1).map(encode), options);
   if (name === 'fault') return fault(words.slice(1));

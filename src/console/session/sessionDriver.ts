@@ -55,9 +55,10 @@ export interface ShellOptions extends Pick<CommandOptions, 'helpTexts' | 'timest
   readonly isReal?: boolean;
   /** Delivers a file that a command created to the user. If omitted, files are discarded. */
   readonly save?: (name: string, data: Bytes) => void;
-  /** This, `offerRestore` and `loadFaults` are as in {@link ProgramIo}. */
+  /** This, `offerRestore`, `startMember` and `loadFaults` are as in {@link ProgramIo}. */
   readonly readSnapshot?: ProgramIo['readSnapshot'];
   readonly offerRestore?: ProgramIo['offerRestore'];
+  readonly startMember?: ProgramIo['startMember'];
   readonly loadFaults?: ProgramIo['loadFaults'];
   /** Runs lines that need a shell. If omitted, such lines are rejected. */
   readonly scripts?: Scripts;
@@ -80,6 +81,7 @@ export function createShell(
     scripts,
     readSnapshot,
     offerRestore,
+    startMember,
     loadFaults,
     initialState,
     listen = () => {},
@@ -174,6 +176,7 @@ export function createShell(
       ...(scripts === undefined ? {} : { load: (path) => scripts.read(path), disk: scripts }),
       ...(readSnapshot === undefined ? {} : { readSnapshot }),
       ...(offerRestore === undefined ? {} : { offerRestore }),
+      ...(startMember === undefined ? {} : { startMember }),
       ...(loadFaults === undefined ? {} : { loadFaults }),
       hint: (hint) => report({ type: 'hint', hint: enrichHint(hint, own), at: target.now() }),
       started: (id) => report({ type: 'started', id }),
@@ -181,7 +184,13 @@ export function createShell(
       exited: (exit) => report({ type: 'exited', exit, isLeft, at: target.now() }),
     });
     const run = (what: Program) => runProgram(what, localTarget, io);
-    const options = { env: state.env, endpoints: state.endpoints, helpTexts, timestampOf };
+    const options = {
+      env: state.env,
+      endpoints: state.endpoints,
+      helpTexts,
+      timestampOf,
+      canStartMember: startMember !== undefined,
+    };
     const setEnv = (env: SessionState['env']): void => {
       if (env !== state.env && isCurrent()) dispatch({ type: 'setEnv', env });
     };

@@ -1,6 +1,7 @@
 /** Splits typed or pasted text into entries: commands, which may span several lines, and the input lines that they read. */
 
 import { needsShell, needsShellEcho, placeholdersIn } from '../parse/detectExpansions.ts';
+import { releaseStepOf } from '../parse/etcdRelease.ts';
 import { escapeFaultOperators } from '../parse/faultOperators.ts';
 import { bypassesShell } from '../parse/hostPrograms.ts';
 import { entityIn } from '../parse/lookalikeCharacters.ts';
@@ -186,7 +187,7 @@ export function createSyntaxChecker(isShellCommand: (name: string) => boolean): 
       const [name = ''] = words;
       // `kill` needs the shell's job table, and `unset -f` its functions.
       const isOfShell = name === 'kill' || (/^(?:export|unset)$/.test(name) && changeVariables(words, {}) === undefined);
-      const isScript = isOfShell || (isShellCommand(name) && !bypassesShell(words));
+      const isScript = isOfShell || releaseStepOf(words) !== undefined || (isShellCommand(name) && !bypassesShell(words));
       return { is: isScript || needsShellEcho(words) || needsShell(text, variables) ? 'shell' : 'whole' };
     }
     const entity = entityIn(text);

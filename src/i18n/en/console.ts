@@ -8,6 +8,7 @@ export const console = {
   example: (key: string) => `etcdctl put ${key} blue`,
   empty: 'Type an etcdctl command. The leading “etcdctl” is optional.',
   shellReset: 'The shell was restarted: the files and functions created above are gone.',
+  startedMember: 'Started a single etcd member, named n1 here',
   split: 'Split console',
   splitTitle: 'Two consoles side by side. Ctrl+\\ switches between them.',
   /** Offered while a command such as `watch` blocks the session. */

@@ -31,6 +31,9 @@ export const consoleHints = {
     `It was interrupted with Ctrl-C after ${seconds < 120 ? `${seconds} seconds` : `${Math.round(seconds / 60)} minutes`} of virtual time, and the remaining ${count === 1 ? 'command' : `${count} commands`} did not run. Append & to run it in the background.`,
   nothingRan: 'None of the pasted commands ran.',
   unread: 'The previous command exited before reading this line. To run it, prefix it with etcdctl.',
+  builtIn: 'etcd 3.6.14 is built into etcdscope, so nothing is downloaded: these files are empty placeholders.',
+  singleMember:
+    'Here etcd starts one member, and takes only --listen-client-urls and --advertise-client-urls, with http and port 2379. For other flags or more members, use the cluster settings.',
   notHere: (name: string) =>
     `${name} is not available here. You can use etcdctl, etcdutl, curl and common tools such as grep, jq, sed and awk.`,
   /** Where the page shows the information that a program or file would provide on a real machine. */

@@ -10,6 +10,7 @@ export const console: typeof english = {
   empty: '输入 etcdctl 命令，开头的 etcdctl 可以省略。',
   news: '有新输出',
   shellReset: 'shell 已重启：之前创建的文件和函数没有保留。',
+  startedMember: '已启动单节点 etcd，这里记作 n1',
   split: '拆分控制台',
   splitTitle: '左右并排显示两个控制台，按 Ctrl+\\ 切换。',
   second: '打开第二个控制台',

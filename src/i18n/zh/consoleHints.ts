@@ -28,6 +28,9 @@ export const consoleHints: typeof english = {
   leftOut: (count) => `shell 已在此处退出，其后的 ${count} 条命令未执行。控制台仍可继续使用。`,
   nothingRan: '粘贴的命令均未执行。',
   unread: '上一条命令没读到这一行就退出了。要单独执行，请在前面加 etcdctl。',
+  builtIn: 'etcdscope 已内置 etcd 3.6.14，不会真的下载，这些只是空的占位文件。',
+  singleMember:
+    '这里的 etcd 命令只启动单个节点，仅支持 --listen-client-urls 和 --advertise-client-urls（http，端口 2379）。要修改其他参数或节点数，请用集群设置。',
   notHere: (name) => `这里没有 ${name}。可用的有 etcdctl、etcdutl、curl，以及脚本常用的 grep、jq、sed、awk 等。`,
   shownBy: {
     start: (log) => `节点已在运行，启动参数见“${log}”面板的“Running:”一行。`,

@@ -28,7 +28,7 @@ import { marksShape } from './annotations.ts';
 import { CHALLENGE, type ChallengeFields } from './challenge.ts';
 import { CONSOLE_LINES, MAX_CALLS } from './consoleLines.ts';
 import { commonPrefixLength, journalShape, journalVersionOf } from './journal.ts';
-import { scenarioShape } from './scenario.ts';
+import { scenarioShape, scenarioVersionOf } from './scenario.ts';
 
 /** Identifies the file type and the format version. */
 const formatName = (version: FormatVersion) => `etcdscope run ${version}`;
@@ -110,7 +110,7 @@ export type FormatError =
 /** The oldest version that can express the run. */
 export function formatVersionOf(run: Pick<SavedRun, 'scenario' | 'journal' | 'end' | 'marks' | 'challenge'>): FormatVersion {
   if (run.marks.some(({ show }) => show !== undefined)) return 2;
-  return run.scenario.unsafe === undefined && writtenChallenge(run) === undefined ? journalVersionOf(run.journal) : 2;
+  return scenarioVersionOf(run.scenario) === 1 && writtenChallenge(run) === undefined ? journalVersionOf(run.journal) : 2;
 }
 
 /** A file takes a challenge's start from its journal, so a run that ends or branches before the start is written without it. */

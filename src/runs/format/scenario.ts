@@ -64,7 +64,7 @@ const OPTIONS = record<ServerOptions>({
 
 const RESTORE = record<RestoreOptions>({ bumpRevision: withDefault(NUMBER, 0), markCompacted: withDefault(flag, false) });
 
-const VERSION_1_FIELDS: Fields<Omit<Scenario, 'unsafe'>> = {
+const VERSION_1_FIELDS: Fields<Omit<Scenario, 'unsafe' | 'firstMemberUrls'>> = {
   seed: withDefault(integer(1 - 2 ** 32, 2 ** 32 - 1), 1, 'Seed of all randomness'),
   members: withDefault(MEMBER, 5, 'Number of founding members'),
   epoch: withDefault(scaled(1_000, 0, 2 ** 52), 1_767_225_600_000, 'Wall time at the start, in seconds since 1970'),
@@ -99,9 +99,21 @@ type WrittenScenario = Omit<Scenario, 'unsafe'> & { readonly unsafe?: readonly U
 
 const UNSAFE = optional(list(word(...UNSAFE_SWITCHES), { most: UNSAFE_SWITCHES.length }), 'Safety rules that are switched off');
 
+const URLS = required(list(TEXT, { least: 1, most: 9 }));
+const FIRST_MEMBER_URLS = optional(
+  record<NonNullable<Scenario['firstMemberUrls']>>({ peerUrls: URLS, clientUrls: URLS }),
+  'The URLs of n1, which decide its id',
+);
+
+export function scenarioVersionOf({ unsafe, firstMemberUrls }: Scenario): FormatVersion {
+  return unsafe === undefined && firstMemberUrls === undefined ? 1 : 2;
+}
+
 export function scenarioShape(version: FormatVersion): Shape<Scenario> {
   const fields: Shape<WrittenScenario> =
-    version === 1 ? record(VERSION_1_FIELDS) : record<WrittenScenario>({ ...VERSION_1_FIELDS, unsafe: UNSAFE });
+    version === 1
+      ? record(VERSION_1_FIELDS)
+      : record<WrittenScenario>({ ...VERSION_1_FIELDS, unsafe: UNSAFE, firstMemberUrls: FIRST_MEMBER_URLS });
   const read = (json: Json): Scenario => {
     const { unsafe = [], ...scenario } = fields.read(json);
     return withSwitches(scenario, [...switchesOf(scenario), ...unsafe]);
@@ -110,8 +122,8 @@ export function scenarioShape(version: FormatVersion): Shape<Scenario> {
     ...fields,
     read,
     check(json, spot) {
-      if (version === 1 && isObject(json) && 'unsafe' in json)
-        return errorAt(inside(spot, 'unsafe'), { code: 'version', version: 2 });
+      const newer = version === 1 && isObject(json) ? ['unsafe', 'firstMemberUrls'].find((field) => field in json) : undefined;
+      if (newer !== undefined) return errorAt(inside(spot, newer), { code: 'version', version: 2 });
       return fields.check(json, spot) ?? checkConsistency(read(json), spot);
     },
   };

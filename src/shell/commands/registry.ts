@@ -4,7 +4,15 @@
  */
 import { type CustomCommand, defineCommand, type ExecResult, getCommandNames } from 'just-bash/browser';
 import { below } from '../../base/index.ts';
-import { COMMAND_NAMES, formatMissingProgram, hintForFailedProgram, hintForProgram, quoteWord } from '../../console/index.ts';
+import {
+  COMMAND_NAMES,
+  formatMissingProgram,
+  hintForFailedProgram,
+  hintForProgram,
+  quoteWord,
+  releaseStepOf,
+  serverArgumentsOf,
+} from '../../console/index.ts';
 import { ARITHMETIC } from '../rewrite/arithmetic.ts';
 import { readChildScript } from '../rewrite/childScript.ts';
 import { isWatchUtility } from '../rewrite/disambiguateWatch.ts';
@@ -33,6 +41,7 @@ import { negativeHead, TOOLS } from '../utilities/utilityTable.ts';
 import { runXargs } from '../utilities/xargs.ts';
 import { checkArithmetic, isRounded, printArithmetic, runLet, runTest } from './arithmetic.ts';
 import { runConsoleProgram } from './etcdCommands.ts';
+import { runReleaseStep } from './etcdRelease.ts';
 import { runForEvents, runWithExecCommand } from './execCommand.ts';
 import { runLocked } from './flock.ts';
 import { killJobs, resumeInBackground, resumeInForeground, waitForJobs } from './jobControl.ts';
@@ -243,7 +252,12 @@ export function commandsOf(
       return exitWith(Number(status));
     }),
     own(INTERNAL_COMMANDS.usageError, async ([message = ''], context) => host.show(failed(message, 2), host.streamsOf(context))),
-    own(INTERNAL_COMMANDS.missing, async (words, context) => miss(words, context)),
+    own(INTERNAL_COMMANDS.missing, async (words, context) => {
+      const step = releaseStepOf(words);
+      if (step !== undefined) return await runReleaseStep(host, step, context);
+      const isServer = host.io.startMember !== undefined && serverArgumentsOf(words) !== undefined;
+      return isServer ? await runConsoleProgram(host, words, context) : miss(words, context);
+    }),
     own(INTERNAL_COMMANDS.unneeded, async (words, context) => ({ ...miss(words, context), exitCode: 0 })),
     own(INTERNAL_COMMANDS.turn, async (_args, context) => {
       if (++iterations % ITERATIONS_PER_PAUSE === 0) await host.sleep(PAUSE_DURATION);

@@ -58,7 +58,9 @@ class Listing {
     const folders: Entry[] = [];
     let stderr = '';
     for (const path of paths) {
-      const entry = await this.#look(path, this.#input.fs.resolvePath(this.#input.folder, path), !this.#has('l'));
+      // `.` and `link/` name the directory, even if it was entered through a symbolic link.
+      const follows = !this.#has('l') || /(?:^|\/)\.\.?$|\/$/.test(path);
+      const entry = await this.#look(path, this.#input.fs.resolvePath(this.#input.folder, path), follows);
       if (entry === undefined) stderr += `ls: cannot access '${path}': No such file or directory\n`;
       else if (entry.stat.isDirectory && !this.#has('d')) folders.push(entry);
       else files.push(entry);

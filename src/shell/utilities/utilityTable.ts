@@ -20,6 +20,8 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
   ['hd', (args, input) => dump('hd', ['-C', ...args], input, dumpWords)],
   ['od', (args, input) => dump('od', args, input, dumpOctal)],
   ['ls', list],
+  // Ubuntu's alias.
+  ['ll', (args, input) => list(['-alF', ...args], input)],
   ['touch', touch],
   ...GENERATORS,
   ['yes', repeatLine],

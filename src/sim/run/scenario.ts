@@ -73,6 +73,8 @@ export interface Scenario extends SwitchFields {
   readonly naming: 'explorer' | 'loopback';
   /** The members' client ports on 127.0.0.1, by ordinal - 1. Omitted: the addresses that `naming` gives. */
   readonly clientPorts?: readonly number[];
+  /** The URLs of the first member, which decide its id. Omitted: those that `naming` gives. */
+  readonly firstMemberUrls?: Omit<MemberAddress, 'name'>;
   /** A file from `snapshot save`, from which every initial member is restored. Omitted: the disks are empty. */
   readonly snapshot?: Bytes;
   /** How the restore changes the snapshot's revisions. Omitted: it keeps them. */
@@ -180,10 +182,12 @@ export function committedIn(logs: NonNullable<Scenario['logs']>): readonly numbe
  *
  * @param ordinal 1 … {@link MAX_MEMBERS}
  */
-export function addressOf({ naming, clientPorts }: Scenario, ordinal: number): MemberAddress {
+export function addressOf({ naming, clientPorts, firstMemberUrls }: Scenario, ordinal: number): MemberAddress {
   const port = clientPorts?.[ordinal - 1];
   const localUrls = port === undefined ? undefined : [`http://127.0.0.1:${port}`];
   if (naming === 'explorer') {
+    if (ordinal === 1 && firstMemberUrls !== undefined)
+      return { name: 'n1', peerUrls: firstMemberUrls.peerUrls, clientUrls: localUrls ?? firstMemberUrls.clientUrls };
     return { name: `n${ordinal}`, peerUrls: [`http://n${ordinal}:2380`], clientUrls: localUrls ?? [`http://n${ordinal}:2379`] };
   }
   return {

@@ -26,6 +26,8 @@ export interface ConsoleRegistryOptions {
   readonly runInNewBranch: (act: (run: Run) => void) => void;
   /** Offers to start a cluster from a snapshot that a command has restored. */
   readonly offerRestore: (file: File) => void;
+  /** Replaces the cluster with the single member that `etcd` starts. */
+  readonly startMember: NonNullable<ConsoleOptions['startMember']>;
   /** The stored or imported sessions of a run. */
   readonly initialSessions: (run: Run) => Sessions | undefined;
 }

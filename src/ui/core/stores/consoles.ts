@@ -8,6 +8,7 @@ import {
   createShell,
   type HelpKey,
   isLogOrProgressLine,
+  type MemberUrls,
   type MultilineShell,
   requeueRunningCommand,
   type SessionLine,
@@ -104,6 +105,8 @@ export interface ConsoleOptions {
   /** For `etcdutl`; see {@link ShellOptions}. */
   readonly readSnapshot?: NonNullable<ShellOptions['readSnapshot']>;
   readonly offerRestore?: NonNullable<ShellOptions['offerRestore']>;
+  /** For `etcd`. @param client the session that it was typed in */
+  readonly startMember?: (urls: MemberUrls, consoles: Consoles, client: number) => void;
   /** For `fault`. */
   readonly loadFaults?: NonNullable<ShellOptions['loadFaults']>;
   /** Whether commands start a branch even at the live edge. Default: false. */
@@ -181,6 +184,7 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
           scripts,
           ...(options.readSnapshot === undefined ? {} : { readSnapshot: options.readSnapshot }),
           ...(options.offerRestore === undefined ? {} : { offerRestore: options.offerRestore }),
+          startMember: options.startMember && ((urls) => options.startMember?.(urls, get(), client)),
           loadFaults: options.loadFaults,
           timestampOf: (at) => formatTimestamp(run.scenario.epoch, at),
           enrichHint: (hint, own) => diagnoseHint(run.frame(), hint, own, client),

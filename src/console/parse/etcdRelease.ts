@@ -1,0 +1,27 @@
+/** Recognizes the commands of an installation guide: downloading and unpacking an etcd release, and starting its server. */
+
+export type ReleaseStep =
+  | { readonly type: 'download'; readonly file: string }
+  /** `folder` is '' or ends with a slash, and is created in the directory `into`. */
+  | { readonly type: 'unpack'; readonly folder: string; readonly into: string; readonly isVerbose: boolean };
+
+const ARCHIVE = /(?:^|\/)(etcd-v\d[\w.]*-\w+-\w+)\.tar\.gz$/;
+
+/** Undefined for any other command. */
+export function releaseStepOf([name, ...args]: readonly string[]): ReleaseStep | undefined {
+  const release = args.map((arg) => ARCHIVE.exec(arg)?.[1]).find((found) => found !== undefined);
+  if (release === undefined) return undefined;
+  const optionValue = (flag: string) => (args.includes(flag) ? args[args.indexOf(flag) + 1] : undefined);
+  if (name === 'wget') return { type: 'download', file: optionValue('-O') ?? `${optionValue('-P') ?? '.'}/${release}.tar.gz` };
+  // tar's first argument is a group of options, even without a dash.
+  const options = args.filter((arg, at) => (at === 0 ? /^-?[a-z]+$/ : /^-[a-z]+$/).test(arg)).join('');
+  if (name !== 'tar' || !options.includes('x')) return undefined;
+  const folder = args.some((arg) => arg.startsWith('--strip-components')) ? '' : `${release}/`;
+  return { type: 'unpack', folder, into: optionValue('-C') ?? '.', isVerbose: options.includes('v') };
+}
+
+/** The arguments of `etcd`, with or without a path and `nohup`. Undefined for any other command. */
+export function serverArgumentsOf(words: readonly string[]): readonly string[] | undefined {
+  const [name = '', ...args] = words[0] === 'nohup' ? words.slice(1) : words;
+  return /(?:^|\/)etcd$/.test(name) ? args : undefined;
+}

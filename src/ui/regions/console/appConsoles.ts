@@ -1,0 +1,31 @@
+/** Connects the console registry to the app's stores. */
+import type { Messages } from '../../../i18n/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import { type ConsoleRegistry, createConsoleRegistry } from '../../core/stores/consoleRegistry.ts';
+import { PHONE } from '../../core/theme/mediaQueries.ts';
+import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
+import { startMember } from './startMember.ts';
+
+/** Creates the registry on first use. */
+export function consoleRegistryOf(app: AppServices, messages: Messages): ConsoleRegistry {
+  const { branches, media, overlay, pageState, runs, scheduler, sessions } = app;
+  return app.consoles(() =>
+    createConsoleRegistry(
+      {
+        followKey: (key) => pageState.getState().followKey(key),
+        wake: () => scheduler.wake(),
+        canSplit: () => !media(PHONE).matches,
+        isReadOnly: (target) => pageState.getState().guide?.isReadOnly(target) === true,
+        runInNewBranch: (act) =>
+          void branches
+            .getState()
+            .loadManager()
+            .then((futures) => futures?.startBranch(() => act(runs.getState().run))),
+        offerRestore: (file) => void offerRestore(overlay, file),
+        startMember: (urls, consoles, client) => startMember(app, urls, consoles, client),
+        initialSessions: sessions,
+      },
+      messages,
+    ),
+  );
+}
