@@ -1,14 +1,14 @@
 /**
- * The tutorial menu: every row is reached by keyboard, and one row of each kind is opened. That every row's target exists is checked
+ * The tutorial menu: every row is reached by keyboard, and one row of each kind is opened. What every row opens is checked
  * without a browser (tests/ui/features/tutorial).
  */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntilAnswered, inPage, openPage, ready, SECOND } from './helpers.ts';
-import { nextTutorialRow, openTutorial } from './navigation.ts';
+import { advanceBy, advanceUntilAnswered, inPage, openUnseeded, ready, SECOND } from './helpers.ts';
+import { nextTutorialRow, openTutorial, openTutorialRow } from './navigation.ts';
 
-test('the tutorial menu lists all rows, and opens a command, a lesson and Go code', async ({ page }) => {
-  await openPage(page);
+test('the tutorial menu lists all rows, and opens one of each kind', async ({ page }) => {
+  await openUnseeded(page);
   await openTutorial(page);
   const search = page.getByRole('searchbox', { name: 'Search' });
   await search.focus();
@@ -18,13 +18,13 @@ test('the tutorial menu lists all rows, and opens a command, a lesson and Go cod
     lines.push(await page.evaluate(() => (document.activeElement as HTMLElement | null)?.innerText ?? ''));
   }
   expect(lines.map((line) => Number.parseInt(line, 10))).toEqual(Array.from({ length: 56 }, (_, i) => i + 1));
-  expect(lines.filter((line) => line.includes('Lesson:')).length).toBeGreaterThan(15);
+  expect(lines.filter((line) => line.includes('Lesson:')).length).toBeGreaterThan(10);
 
   // The row's command is filled in but not run, on a prepared cluster whose second session already watches.
   await search.fill('第一个终端 job2');
   await search.press('Enter');
   const guide = page.getByRole('region', { name: 'Tutorial' });
-  await expect(guide).toContainText('Tutorial 54/56');
+  await expect(guide).toContainText('Tutorial 54/56Writes in the first terminal appear in the second');
   const prompt = page.getByRole('textbox', { name: 'etcdctl, n1' });
   await expect(prompt).toHaveValue('put /cron/jobs/job2 {111}');
   await ready(page);
@@ -40,11 +40,25 @@ test('the tutorial menu lists all rows, and opens a command, a lesson and Go cod
   // The next row opens a lesson at a given step.
   await nextTutorialRow(page);
   await expect(page.getByRole('heading', { name: 'The watch is connected to n2.' })).toBeVisible();
-  // The row after it leaves the lesson.
+  // The row after it leaves the lesson, and opens an exhibit.
   await nextTutorialRow(page);
-  await expect(page.getByRole('textbox', { name: 'Go program' })).toHaveValue(/clientv3/);
+  await expect(page.locator('[data-exhibit="goProgram"]')).toBeVisible();
   await expect(page.getByRole('heading', { name: 'The watch is connected to n2.' })).toHaveCount(0);
   await page.keyboard.press('Escape');
   await guide.getByRole('button', { name: 'Tutorial 56/56' }).click();
   await expect(page.getByText('3 of 56 visited')).toBeVisible();
+  await page.keyboard.press('Escape');
+
+  // The server log opens at the row's line, and a reload keeps it and the bar.
+  await openTutorialRow(page, 47);
+  const marked = page.locator('[data-panel="memberLog"] [aria-current]').filter({ hasText: 'starting local member' });
+  await expect(marked).toBeInViewport();
+  await page.reload();
+  await expect(guide).toContainText('Tutorial 47/56');
+  await expect(marked).toBeInViewport();
+
+  // A phone runs the command from the bar, and opens the console for its output.
+  await page.setViewportSize({ width: 390, height: 844 });
+  await guide.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(page.getByRole('log')).toContainText('"MemberID" : 8e9e05c52164694d');
 });

@@ -5,6 +5,7 @@ import { loadPorts } from '../features/externalClients/persistedPorts.ts';
 import { archiveClosedTabs, offerClosedTab } from '../features/recentRuns/closedTabs.ts';
 import { loadRecentManager } from '../features/recentRuns/loadManager.ts';
 import { historyOf, recentKey } from '../features/recentRuns/records.ts';
+import { loadTutorialRow } from '../features/tutorial/storedProgress.ts';
 import { autosave } from '../persistence/autosave.ts';
 import { type AutosaveDb, openAutosaveDb, type TabRun } from '../persistence/autosaveDb.ts';
 import { readTree } from '../persistence/branchDb.ts';
@@ -54,8 +55,9 @@ export async function restoreTab(before: string | undefined): Promise<RestoredTa
       storedRun: opened,
       start(app) {
         app.attachSessions(opened);
-        // The tutorial bar does not survive a reload.
-        const origin = info.isGuided && !isInLesson ? { isGuided: false, isScene: true } : {};
+        const row = loadTutorialRow(info.id);
+        // Without its lesson or tutorial bar, an exercise continues as a scene.
+        const origin = info.isGuided && !isInLesson && row === undefined ? { isGuided: false, isScene: true } : {};
         app.recent.getState().track(opened.run, { ...info, ...origin, isEdited: info.isEdited || tree !== undefined });
         app.recent.setState({ keys });
         const { loadManager } = app.branches.getState();
@@ -63,6 +65,10 @@ export async function restoreTab(before: string | undefined): Promise<RestoredTa
         startAutosave(app, db, { isRestored: true });
         if (stored.meant !== undefined && isOtherEngine(stored.meant))
           void warnIfReplayDiffers(app, opened.run, stored.meant.digests);
+        if (row !== undefined)
+          import('../features/tutorial/openRow.ts')
+            .then(({ resumeRow }) => resumeRow(app, row, info.id))
+            .catch(app.actions.reportChunkError);
         // Reopen the ports that were open before the reload: external clients will reconnect.
         if (loadPorts() !== undefined)
           import('../features/externalClients/portBridge.ts')

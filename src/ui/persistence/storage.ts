@@ -49,6 +49,8 @@ export const WEB_STORAGE = {
   lessonPosition: jsonItem('sessionStorage', 'etcdscope.lesson'),
   /** The digest of the assignment that is open in this tab. */
   openAssignment: textItem('sessionStorage', 'etcdscope.assignment'),
+  /** Present while the tab shows the tutorial bar. */
+  tutorialPosition: autosaveItem(jsonItem, 'etcdscope.tutorial.row'),
   /** The class in progress, with its votes. */
   classroom: jsonItem('sessionStorage', 'etcdscope.class'),
   /** The ports opened for external clients, and the speed chosen for them. */

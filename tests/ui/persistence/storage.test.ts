@@ -29,6 +29,7 @@ test('every item keeps its released area, key and encoding, and docs/hosting.md 
     'etcdscope.branches.tail.2': '"pendingBranches"',
     'etcdscope.lesson': '"lessonPosition"',
     'etcdscope.assignment': 'openAssignment',
+    'etcdscope.tutorial.row': '"tutorialPosition"',
     'etcdscope.class': '"classroom"',
     'etcdscope.ports': '"clientPorts"',
     'etcdscope.ports.pace': '"clientSpeed"',

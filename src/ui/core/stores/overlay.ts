@@ -41,8 +41,8 @@ type OverlayWithoutProps =
 
 /** The props of each overlay's component. */
 export interface OverlayProps extends Readonly<Record<OverlayWithoutProps, object>> {
-  /** `number` is the tutorial's current row, counted from 1. */
-  readonly tutorialBar: { readonly number: number };
+  /** `number` is the tutorial's current row, counted from 1. `isOpening`: its run is not on the page yet. */
+  readonly tutorialBar: { readonly number: number; readonly isOpening?: boolean };
   readonly exhibit: { readonly exhibit: ExhibitId };
   /** `query` is the text of its search field. */
   readonly palette: { readonly query: string };

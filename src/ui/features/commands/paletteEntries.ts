@@ -8,7 +8,8 @@ import { PANEL_KEYS, PANELS } from '../../core/stores/panels.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { startLesson } from '../lessons/openLesson.ts';
 import { openRow } from '../tutorial/openRow.ts';
-import { ROWS } from '../tutorial/tutorialRows.ts';
+import { exerciseOf } from '../tutorial/rows/row.ts';
+import { ROWS } from '../tutorial/rows/table.ts';
 import { linkCommands, memberCommands, quickActionCommands } from './clusterCommands.ts';
 import { type Command, type CommandContext, type CommandGroup, commandsOf } from './command.ts';
 import { MENUS } from './commandTable.ts';
@@ -58,7 +59,7 @@ const tutorial: CommandGroup = ({ app, language, messages }) =>
   ROWS.map(({ claim, task, opens }, i) => ({
     id: String(i + 1),
     text: `${i + 1}. ${localize(language, claim)}`,
-    note: (opens.type === 'page' && opens.command) || localize(language, task),
+    note: exerciseOf(opens).commands?.[0]?.line ?? localize(language, task),
     run: () => openRow(app, i + 1, tutorialMessages(messages).run(i + 1)),
   }));
 

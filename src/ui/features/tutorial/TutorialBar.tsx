@@ -1,22 +1,33 @@
-/** The banner shown during the tutorial: the current row's task, and buttons for the previous and the next row. */
+/** The banner shown during the tutorial: the current row's title and task, its action, and buttons for the previous and the next row. */
 import { tutorialMessages } from '../../../i18n/index.ts';
+import { LESSONS } from '../../../lessons/index.ts';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { usePageState } from '../../core/hooks.ts';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
 import { endTutorial } from '../recentRuns/endTutorial.ts';
 import { openRow } from './openRow.ts';
+import { RunButton } from './RunButton.tsx';
+import { exerciseOf, lesson } from './rows/row.ts';
+import { ROWS } from './rows/table.ts';
 import styles from './TutorialBar.module.css';
-import { ROWS } from './tutorialRows.ts';
 
-export function TutorialBar({ number }: OverlayProps['tutorialBar']) {
+export function TutorialBar({ number, isOpening = false }: OverlayProps['tutorialBar']) {
   const messages = tutorialMessages(useMessages());
   const language = useLanguage();
   const app = useApp();
   const row = ROWS[number - 1];
+  const isInLesson = usePageState(({ guide }) => guide !== undefined);
   if (row === undefined) return undefined;
+  const exercise = exerciseOf(row.opens);
+  const { commands, exhibit } = exercise;
+  const related = LESSONS.find(({ id }) => id === row.related);
+  // The related lesson has replaced the run that the task speaks of.
+  const isAside = isInLesson && !isOpening && row.opens.type !== 'lesson';
+  const restart = () => void openRow(app, number, messages.run(number));
   const navButton = (to: number, label: string, icon: React.ReactNode) => (
     <button
       type="button"
@@ -32,7 +43,7 @@ export function TutorialBar({ number }: OverlayProps['tutorialBar']) {
     </button>
   );
   return (
-    <section className={styles.bar} aria-label={messages.title} data-region="tutorial">
+    <section className={styles.bar} aria-label={messages.title} data-region="tutorial" aria-busy={isOpening}>
       <button
         type="button"
         className={controls.button}
@@ -43,8 +54,30 @@ export function TutorialBar({ number }: OverlayProps['tutorialBar']) {
         {messages.at(number, ROWS.length)}
       </button>
       <p className={styles.text} aria-live="polite">
-        <b>{localize(language, row.task)}</b> {row.correction !== undefined && <span>{localize(language, row.correction)}</span>}
+        <b>{localize(language, row.claim)}</b> {!isAside && <span className={styles.task}>{localize(language, row.task)}</span>}{' '}
+        {row.correction !== undefined && <span>{localize(language, row.correction)}</span>}{' '}
+        {related !== undefined && !isAside && (
+          <button
+            type="button"
+            className={styles.related}
+            onClick={() => void openRow(app, number, messages.run(number), lesson(related.id, ''))}
+          >
+            {messages.lesson(localize(language, related.title))}
+          </button>
+        )}
       </p>
+      {commands !== undefined && !isOpening && !isAside && <RunButton exercise={exercise} onRestart={restart} />}
+      {(isAside || exhibit !== undefined) && (
+        <span className={styles.action}>
+          <button
+            type="button"
+            className={controls.button}
+            onClick={() => (isAside || exhibit === undefined ? restart() : app.overlay.getState().open('exhibit', { exhibit }))}
+          >
+            {isAside ? messages.back : messages.reopen}
+          </button>
+        </span>
+      )}
       <span className={styles.ways}>
         {navButton(number - 1, messages.before, <Arrow isBack />)}
         {navButton(number + 1, messages.next, <Arrow />)}

@@ -11,10 +11,10 @@ import { localize } from '../annotations/annotationHelpers.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
 import { matchesSearch, numberOf } from './filterRowsByQuery.ts';
 import { openRow } from './openRow.ts';
-import type { RowTarget } from './rowTarget.ts';
+import type { Row, RowTarget } from './rows/row.ts';
+import { ROWS, SECTIONS } from './rows/table.ts';
 import { readProgress } from './storedProgress.ts';
 import styles from './TutorialDialog.module.css';
-import { ROWS, type Row, SECTIONS } from './tutorialRows.ts';
 
 export function TutorialDialog() {
   const messages = tutorialMessages(useMessages());
@@ -116,11 +116,7 @@ function RowButton({ row, isVisited, onOpen }: RowButtonProps) {
         )}
       </span>
       <span className={styles.says}>{localize(language, claim)}</span>
-      {opens.type === 'page' && opens.command !== undefined ? (
-        <code className={styles.opens}>{opens.command}</code>
-      ) : (
-        <span className={styles.opens}>{targetName(opens)}</span>
-      )}
+      <span className={styles.opens}>{targetName(opens)}</span>
       {correction !== undefined && <span className={styles.care}>{localize(language, correction)}</span>}
     </button>
   );

@@ -1,13 +1,14 @@
 /** Searches the tutorial's rows: a row matches if it contains every word of the query, in either language. */
-import { ROWS, type Row, SECTIONS } from './tutorialRows.ts';
+import { exerciseOf, type Row } from './rows/row.ts';
+import { ROWS, SECTIONS } from './rows/table.ts';
 
 /** The searchable text of each row, including its command and number. */
 const TEXTS = new Map<Row, string>(
   SECTIONS.flatMap(({ title, rows }) =>
     rows.map((row): [Row, string] => {
       const { claim, task, correction, opens } = row;
-      const command = opens.type === 'page' ? opens.command : undefined;
-      return [row, normalize([JSON.stringify([title, claim, task, correction]), command, `#${numberOf(row)}`].join(' '))];
+      const commands = exerciseOf(opens).commands?.map(({ line }) => line) ?? [];
+      return [row, normalize([JSON.stringify([title, claim, task, correction]), ...commands, `#${numberOf(row)}`].join(' '))];
     }),
   ),
 );

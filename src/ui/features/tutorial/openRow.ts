@@ -1,88 +1,140 @@
-/** Opens a row of the tutorial: a lesson step, a scene, or a prepared cluster with a command typed in. */
-import { loadRunFormat, openSavedRun, type Run } from '../../../workers/index.ts';
+/** Opens a row of the tutorial: a lesson step, a scene or a prepared cluster, with the view that the row speaks of. */
+import { loadLesson, loadScene } from '../../../lessons/index.ts';
+import { loadRunFormat, openSavedRun, type SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import type { Sessions } from '../../core/stores/consoles.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
-import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
+import { localize } from '../annotations/annotationHelpers.ts';
+import { showView } from '../annotations/showView.ts';
 import { openLesson } from '../lessons/openLesson.ts';
-import { openScene } from '../scenes/openScene.ts';
+import { stepsOf } from '../lessons/steps.ts';
+import { loadLessonPosition } from '../lessons/storedPosition.ts';
 import { preparedRun } from './preparedRun.ts';
-import type { PageTarget } from './rowTarget.ts';
-import { saveVisit } from './storedProgress.ts';
-import { ROWS } from './tutorialRows.ts';
+import { type Exercise, exerciseOf, type LessonTarget, type PageTarget, type RowTarget, type SceneTarget } from './rows/row.ts';
+import { ROWS } from './rows/table.ts';
+import { saveTutorialPosition, saveVisit } from './storedProgress.ts';
 
-/** @param number counted from 1 @param title the title for its run */
-export async function openRow(app: AppServices, number: number, title: string): Promise<void> {
-  const row = ROWS[number - 1];
-  if (row === undefined) return;
-  const { actions, overlay, pageState, runs } = app;
-  saveVisit(ROWS.length, number);
-  overlay.getState().close('tutorial');
-  overlay.getState().open('tutorialBar', { number });
-  const { opens } = row;
-  try {
-    if (opens.type === 'lesson') {
-      const replaced = runs.getState().run;
-      await openLesson(app, opens.id, opens.step);
-      if (!isOnPage(app, replaced)) actions.announceReplacement((messages) => messages.persistence.opened(title, []));
-      return;
-    }
-    pageState.getState().guide?.close();
-    if (opens.type === 'scene') await openScene(app, opens.id, title, { isGuided: true });
-    else await openPage(app, opens, title);
-  } catch {
-    actions.reportChunkError();
-  }
+interface TutorialState {
+  /** Rows open one after the other, so that a slow one cannot replace a later one. */
+  opening: Promise<void>;
+  hideView: (() => void) | undefined;
 }
 
-async function openPage(app: AppServices, target: PageTarget, title: string): Promise<void> {
-  const { actions, overlay, pageState, recent, scheduler } = app;
-  const { readRun } = await loadRunFormat();
-  const read = readRun(preparedRun(target, title));
-  if (!read.ok) throw new Error(JSON.stringify(read.error));
-  const isPhone = app.media(PHONE).matches;
-  const kept = read.value.run;
-  const run = openSavedRun(kept);
-  app.attachSessions({ run, sessions: withCommand(importSessions(kept.consoles), target.command ?? '', !isPhone) });
+const states = new WeakMap<AppServices, TutorialState>();
+
+/**
+ * Resolves when the row is on screen, or another one has been asked for.
+ *
+ * @param number counted from 1 @param title the title for its run @param target if not the row's own
+ */
+export function openRow(app: AppServices, number: number, title: string, target = ROWS[number - 1]?.opens): Promise<void> {
+  if (target === undefined) return Promise.resolve();
+  const state = stateOf(app);
+  const { open, close } = app.overlay.getState();
+  const request = { number, isOpening: true };
+  const isWanted = () => app.overlay.getState().opened.tutorialBar === request;
+  saveVisit(ROWS.length, number);
+  close('tutorial');
+  open('tutorialBar', request);
+  state.opening = state.opening.then(async () => {
+    if (!isWanted()) return;
+    try {
+      await replaceRun(app, target, title, isWanted);
+    } catch {
+      if (isWanted()) close('tutorialBar');
+      return app.actions.reportChunkError();
+    }
+    if (!isWanted()) return;
+    const { exhibit, showsLog } = exerciseOf(target);
+    if (showsLog === true) app.pageState.getState().setTab('log');
+    showRow(app, number, exerciseOf(target));
+    if (exhibit !== undefined) open('exhibit', { exhibit });
+  });
+  return state.opening;
+}
+
+/** Brings the bar and the row's view back after a reload. @param runId the stored run, which a link may have replaced since */
+export async function resumeRow(app: AppServices, number: number, runId: string): Promise<void> {
+  await whenStarted(app.runs.getState().run);
+  const { id, isGuided } = app.recent.getState().infoOf(app.runs.getState().run);
+  const target = ROWS[number - 1]?.opens;
+  if (target === undefined || (id !== runId && !isGuided)) return;
+  // A lesson, also a related one, opens its own views.
+  showRow(app, number, loadLessonPosition() === undefined ? exerciseOf(target) : {});
+}
+
+/** The positions of the lesson's captions and questions that contain the target's words. */
+export async function matchingSteps({ id, step: words }: LessonTarget): Promise<readonly number[]> {
+  return stepsOf(await loadLesson(id)).flatMap((step, at) =>
+    (step.type === 'say' || step.type === 'ask') && localize('en', step.mark.text).includes(words) ? [at] : [],
+  );
+}
+
+/** Creates the state on first use. From then on the tab remembers its row, and closing the bar closes the row's view. */
+function stateOf(app: AppServices): TutorialState {
+  const known = states.get(app);
+  if (known !== undefined) return known;
+  const { overlay, recent, runs } = app;
+  const state: TutorialState = { opening: Promise.resolve(), hideView: undefined };
+  const update = () => {
+    const bar = overlay.getState().opened.tutorialBar;
+    saveTutorialPosition(bar && { row: bar.number, run: recent.getState().infoOf(runs.getState().run).id });
+    if (bar === undefined) hideView(state);
+  };
+  overlay.subscribe(update);
+  runs.subscribe(update);
+  states.set(app, state);
+  return state;
+}
+
+function hideView(state: TutorialState): void {
+  state.hideView?.();
+  state.hideView = undefined;
+}
+
+function showRow(app: AppServices, number: number, { show, isRealTime }: Exercise): void {
+  stateOf(app).hideView = show && showView(app, show);
+  if (isRealTime === true) app.runs.getState().run.setPace(1);
+  app.overlay.getState().open('tutorialBar', { number });
+}
+
+async function replaceRun(app: AppServices, target: RowTarget, title: string, isWanted: () => boolean): Promise<void> {
+  const { actions, recent, runs, scheduler } = app;
+  if (target.type === 'lesson') {
+    const [step] = await matchingSteps(target);
+    if (!isWanted()) return;
+    const replaced = runs.getState().run;
+    clearPage(app, 'name');
+    await openLesson(app, target.id, step);
+    if (runs.getState().run !== replaced) actions.announceReplacement((messages) => messages.persistence.opened(title, []));
+    return;
+  }
+  const saved = await loadRun(target, title);
+  if (!isWanted()) return;
+  const run = openSavedRun(saved);
+  clearPage(app, (target.type === 'page' ? (target.follows ?? target.puts?.at(-1)?.[0]) : undefined) ?? 'name');
+  app.attachSessions({ run, sessions: importSessions({ ...saved.consoles, isOpen: false }) });
   recent.getState().track(run, { isGuided: true });
   actions.open(run, title, []);
-  show(app, target, isPhone);
   scheduler.wake();
   await whenStarted(run);
-  if (!isOnPage(app, run)) return;
-  if (target.dialog !== undefined) overlay.getState().open(target.dialog);
-  // The console renders in the next frame. On a phone the on-screen keyboard would cover the cluster.
-  else if (target.command !== undefined && !isPhone) requestAnimationFrame(() => pageState.getState().prompt?.focus());
 }
 
-function isOnPage({ runs }: AppServices, run: Run): boolean {
-  return runs.getState().run === run;
+async function loadRun(target: SceneTarget | PageTarget, title: string): Promise<SavedRun> {
+  if (target.type === 'scene') return { ...(await loadScene(target.id)), title };
+  const read = (await loadRunFormat()).readRun(preparedRun(target, title));
+  if (!read.ok) throw new Error(JSON.stringify(read.error));
+  return read.value.run;
 }
 
-/** Opens the row's panel and tab, and follows its key. */
-function show({ pageState, panels }: AppServices, { puts = [], follows, panel, tab, command }: PageTarget, isPhone: boolean): void {
-  pageState.getState().followKey(follows ?? puts.at(-1)?.[0] ?? 'name');
-  const { open, close, toggle, inspect } = panels.getState();
-  for (const other of open) if (other !== panel) close(other);
-  if (panel !== undefined && !open.includes(panel)) toggle(panel);
-  if (!isPhone) return;
-  if (panel !== undefined && panel !== 'keys') inspect(panel);
-  // A row with a command starts on the tab that has the console.
-  pageState
-    .getState()
-    .setTab(tab ?? (command !== undefined || panel === undefined ? 'stage' : panel === 'keys' ? 'keys' : 'inspect'));
-}
-
-/** Puts a command into the active session's prompt without running it. */
-function withCommand(sessions: Sessions | undefined, command: string, isOpen: boolean): Sessions | undefined {
-  return (
-    sessions && {
-      ...sessions,
-      open: isOpen && command !== '',
-      tabs: sessions.tabs.map((tab) =>
-        tab.client === sessions.active ? { ...tab, session: { ...tab.session, input: command } } : tab,
-      ),
-    }
-  );
+/** Removes whatever the previous row, or the user in it, has left on the page. */
+function clearPage(app: AppServices, followedKey: string): void {
+  const { overlay, pageState, panels, toasts, workbench } = app;
+  hideView(stateOf(app));
+  pageState.getState().guide?.close();
+  overlay.getState().close('exhibit');
+  panels.setState({ open: [], focusTarget: undefined });
+  workbench.setState({ dockView: undefined, maximized: undefined });
+  pageState.setState({ tab: 'stage', followedKey });
+  toasts.setState({ current: undefined });
 }

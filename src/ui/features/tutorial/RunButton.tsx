@@ -1,0 +1,43 @@
+/** The tutorial bar's button that runs the row's next command. After the last one, it starts the row over. */
+import { useEffect } from 'react';
+import { tutorialMessages } from '../../../i18n/index.ts';
+import controls from '../../components/controls.module.css';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { PHONE, useMedia } from '../../core/hooks.ts';
+import { useConsoles } from '../../regions/console/useConsoles.ts';
+import { enteredCount, offerCommand, runCommand } from './rowCommands.ts';
+import type { Exercise } from './rows/row.ts';
+import styles from './TutorialBar.module.css';
+
+export function RunButton({ exercise, onRestart }: { readonly exercise: Exercise; readonly onRestart: () => void }) {
+  const messages = tutorialMessages(useMessages());
+  const app = useApp();
+  const isPhone = useMedia(PHONE);
+  const { store, consoles } = useConsoles();
+  const { commands = [] } = exercise;
+  const count = enteredCount(consoles, commands);
+  const next = commands[count];
+  useEffect(() => {
+    if (next === undefined || isPhone) return;
+    offerCommand(app, store, exercise, next);
+    // The console renders in the next frame.
+    const request = requestAnimationFrame(() => app.pageState.getState().prompt?.focus());
+    return () => cancelAnimationFrame(request);
+  }, [app, store, exercise, next, isPhone]);
+  const label = commands.length === 1 ? messages.runCommand : messages.runStep(count + 1, commands.length);
+  return (
+    <span className={styles.action}>
+      {isPhone && next !== undefined && <code>{next.line}</code>}
+      <button
+        type="button"
+        className={controls.button}
+        data-kind={next && 'primary'}
+        data-action="runCommand"
+        title={next?.line}
+        onClick={() => (next !== undefined && runCommand(app, store, exercise, next)) || onRestart()}
+      >
+        {next === undefined ? messages.restart : label}
+      </button>
+    </span>
+  );
+}
