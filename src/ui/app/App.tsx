@@ -179,7 +179,7 @@ function StageArea({ phone = false }: { readonly phone?: boolean }) {
   return (
     <section className={styles.stage}>
       <Headline />
-      <div className={styles.cluster} inert={starting}>
+      <div className={styles.cluster} data-inline-view={view} inert={starting}>
         {view === undefined ? <Stage /> : <InlineView key={view} view={view} cluster={<Stage />} />}
         {!phone && <MaximizeButton region="stage" />}
       </div>

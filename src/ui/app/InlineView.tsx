@@ -14,7 +14,7 @@ export function InlineView({ view, cluster }: { readonly view: PanelId | DockVie
   const [showsCluster, setShowsCluster] = useState(false);
   const name = isPanel(view) ? panels.names[view] : workbench.tabs[view];
   return (
-    <div className={`${tabs.inspect} ${styles.inline}`} data-inline-view={view}>
+    <div className={`${tabs.inspect} ${styles.inline}`}>
       <fieldset className={tabs.choice} aria-label={panels.inspect}>
         {[false, true].map((isCluster) => (
           <button
