@@ -10,6 +10,7 @@ export const GUIDE_FOLDER = 'guide';
 const PAGES: Readonly<Record<string, string>> = {
   'guide.md': 'index.html',
   'guide.zh-CN.md': 'zh-CN.html',
+  'assignments.md': 'assignments.html',
   'curriculum.md': 'curriculum.html',
   'embed.md': 'embed.html',
   'hosting.md': 'hosting.html',
