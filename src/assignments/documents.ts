@@ -57,6 +57,8 @@ export function readDocuments(file: Bytes): readonly ReadDocument[] {
   if (isJson) return [text.ok ? readJsonText(text.value) : fail({ code: 'encoding', flaw: text.error })];
   const links = findLinks(searched, MAX_DOCUMENT_LINK_CHARACTERS);
   if (links.length > 0) return links.map(readLink);
+  // With other text around its JSON, a document is damaged rather than foreign.
+  if (text.ok && /"etcdscope (?:assignment|submission) /.test(text.value)) return [readJsonText(text.value)];
   return [fail({ code: searched.includes('#run=') ? 'run' : 'foreign' })];
 }
 

@@ -30,7 +30,7 @@ export const grading = {
   questions: 'Questions*',
   selfReported: '* Self-reported: first answers cannot be verified. Challenges are verified by replay.',
   howToOpen: 'Click a verdict, or choose it with the arrow keys, to open that run.',
-  sharedName: 'Same name as another submission',
+  sharedName: 'repeated name',
   notGraded: 'Not graded',
   download: 'Download CSV',
   csvName: (title: string) => `${title} results`,

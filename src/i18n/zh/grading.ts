@@ -25,7 +25,7 @@ export const grading: typeof english = {
   questions: '选择题*',
   selfReported: '* 学生自报：首次作答无法核实。挑战均经回放验证。',
   howToOpen: '点击判定结果（或用方向键选择），即可查看操作记录。',
-  sharedName: '与另一份答卷同名',
+  sharedName: '姓名重复',
   notGraded: '未批改',
   download: '下载 CSV',
   csvName: (title) => `${title} 成绩`,

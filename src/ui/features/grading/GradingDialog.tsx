@@ -62,7 +62,7 @@ export function GradingDialog() {
               {rejected.map(({ source, cause }, i) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: two files may have the same name.
                 <li key={i}>
-                  <b>{printable(source)}</b> {printable(formatDocumentError(messages, cause))}
+                  <b>{printable(source)}:</b> {printable(formatDocumentError(messages, cause))}
                 </li>
               ))}
             </ul>
