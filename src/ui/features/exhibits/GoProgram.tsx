@@ -17,10 +17,14 @@ export function GoProgram() {
   const ports = usePageState(({ portBridge }) => (portBridge?.isLost === false ? portBridge.ports : undefined));
   const voters = useFrame((frame) => frame.members.filter(({ isVoter }) => isVoter).map(({ ordinal }) => ordinal), shallow);
   const endpoints = voters.flatMap((ordinal) => ports?.[ordinal - 1] ?? []).map((port) => `127.0.0.1:${port}`);
+  const program = exampleGoProgram(texts.comments, endpoints);
+  const putLine = program.split('\n').findIndex((line) => line.includes(texts.comments.put));
   return (
     <>
       <div className={styles.source}>
-        <GoProgramField text={exampleGoProgram(texts.comments, endpoints)}>{texts.realEtcd}</GoProgramField>
+        <GoProgramField text={program} firstLine={putLine - 1}>
+          {texts.realEtcd}
+        </GoProgramField>
       </div>
       <h3>{texts.stepsTitle}</h3>
       <ol className={styles.steps}>

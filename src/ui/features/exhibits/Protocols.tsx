@@ -1,6 +1,6 @@
 /** One put or get and its response, as HTTP with JSON and as gRPC. The user edits the key and the value. */
 import { useMemo, useState } from 'react';
-import { utf8Encode } from '../../../base/index.ts';
+import { base64Encode, truncate, utf8Encode } from '../../../base/index.ts';
 import { exhibitMessages, requestInspectorMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
@@ -14,6 +14,7 @@ import { type WireForms, type WireMessage, wireForms } from './wireForms.ts';
 const METHODS = ['put', 'get'] as const;
 const PROTOCOL_NAMES = { json: 'HTTP+JSON', grpc: 'gRPC' } as const;
 const MAX_INPUT_LENGTH = 500;
+const MAX_QUOTE_LENGTH = 40;
 
 export function Protocols() {
   const texts = exhibitMessages(useMessages()).protocols;
@@ -95,6 +96,13 @@ function Message({ title, message: { json, grpc, sizes }, paths }: MessageProps)
           <div className={styles.bar} style={{ width: `${(100 * sizes[protocol]) / Math.max(sizes.json, sizes.grpc)}%` }} />
           {paths && <code className={shared.note}>POST {paths[protocol]}</code>}
           {protocol === 'json' ? <pre className={shared.code}>{json}</pre> : <GrpcFields message={grpc} />}
+          {protocol === 'json' &&
+            paths &&
+            grpc.fields.map(({ name, payload, value = '' }) => (
+              <p key={name} className={`${shared.note} ${styles.decoded}`}>
+                {texts.base64(truncate(base64Encode(payload), MAX_QUOTE_LENGTH), truncate(value, MAX_QUOTE_LENGTH))}
+              </p>
+            ))}
         </div>
       ))}
     </section>

@@ -15,8 +15,8 @@ export const GO_SETUP = ['go mod init example', 'go get go.etcd.io/etcd/client/v
 
 interface GoProgramFieldProps {
   readonly text: string;
-  /** Scrolls past the connection boilerplate to the request at the end, and focuses the button. */
-  readonly startsAtEnd?: boolean;
+  /** The line to scroll to at first, counted from 0. Omitted: the end, and the button takes the focus. */
+  readonly firstLine?: number;
   /** Shown beside the button. */
   readonly children: ReactNode;
 }
@@ -36,7 +36,7 @@ export function GoCodeDialog() {
         {call === undefined ? messages.nothing : (program === undefined ? messages.noProgram : messages.lead)(call.text)}
       </p>
       {program !== undefined && (
-        <GoProgramField text={program} startsAtEnd>
+        <GoProgramField text={program}>
           {messages.start} <code>{GO_SETUP.join(' && ')}</code>
         </GoProgramField>
       )}
@@ -45,15 +45,16 @@ export function GoCodeDialog() {
 }
 
 /** A program in a field, with a button that copies it. */
-export function GoProgramField({ text, startsAtEnd = false, children }: GoProgramFieldProps) {
+export function GoProgramField({ text, firstLine, children }: GoProgramFieldProps) {
   const messages = goCodeMessages(useMessages());
   const field = useRef<HTMLTextAreaElement>(null);
   const first = useRef<HTMLButtonElement>(null);
+  const lineCount = text.trimEnd().split('\n').length;
   useEffect(() => {
-    if (!startsAtEnd) return;
-    first.current?.focus();
-    field.current?.scrollTo(0, field.current.scrollHeight);
-  }, [startsAtEnd]);
+    if (firstLine === undefined) first.current?.focus();
+    // Scrolls past the connection boilerplate.
+    field.current?.scrollTo(0, (field.current.scrollHeight * (firstLine ?? lineCount)) / lineCount);
+  }, [firstLine, lineCount]);
   return (
     <>
       <textarea
@@ -63,7 +64,7 @@ export function GoProgramField({ text, startsAtEnd = false, children }: GoProgra
         readOnly
         spellCheck={false}
         wrap="off"
-        rows={text.trimEnd().split('\n').length}
+        rows={lineCount}
         value={text.trimEnd()}
       />
       <div className={styles.foot}>
