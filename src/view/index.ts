@@ -136,6 +136,7 @@ export { followedRange, type IndexRange, latestRepair, markedLeader, relevantRan
 export * from './quorumStatus/index.ts';
 export { type Recovery, recoveryOf } from './recovery.ts';
 export * from './requests/index.ts';
+export { BACKUP_FILE, restoreFaults } from './restoreFaults.ts';
 export { appendBackfill, type Backfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
 export * from './sequence/index.ts';
 export {

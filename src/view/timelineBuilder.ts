@@ -72,6 +72,7 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
       if (action?.type === 'workload' && action.rate > 0) state.workload ??= [];
       if (action?.type === 'crash') state.crashed.add(action.member);
       else if (action !== undefined && isStart(action)) state.crashed.delete(action.member);
+      else if (action?.type === 'restore') state.crashed.clear();
       return;
     }
     case ROW_KIND.messageFault:

@@ -6,7 +6,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { rehearse } from '../../src/cli/lesson/compile.ts';
+import { rehearse, withBackup } from '../../src/cli/lesson/compile.ts';
 import {
   type CompiledFile,
   catalogFile,
@@ -77,7 +77,7 @@ describe.each([
     expectUpToDate(file);
     expect(failuresOf(report)).toEqual([]);
     expect(source.goal && source.solution.length).toBeGreaterThan(0);
-    await expectTolerant([source.opening]);
+    await expectTolerant([await withBackup(source, [])]);
   });
   it('plays to its digest', async () => playWithStepsBack(await load()));
 });

@@ -4,7 +4,15 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { type Bytes, describeFullWidth, utf8Decode } from '../../base/index.ts';
-import { type ConsoleTarget, createSession, createShell, type Hint, type SessionAction, type Shell } from '../../console/index.ts';
+import {
+  type ConsoleTarget,
+  createSession,
+  createShell,
+  type Hint,
+  type Scripts,
+  type SessionAction,
+  type Shell,
+} from '../../console/index.ts';
 import { snapshotStatus } from '../../engine/server/index.ts';
 import { describeHelp, ENGLISH, formatHint } from '../../i18n/index.ts';
 import type { Signature, Value } from '../../lessons/index.ts';
@@ -60,12 +68,19 @@ export class CommandRunner {
   /** Variables that commands have set. */
   readonly #variables = new Map<string, string>();
   #clients = 0;
+  /** Called when `etcdutl snapshot restore` has succeeded. */
+  onRestore: ((file: Bytes, bumpRevision: number) => void) | undefined;
 
   /** @param epochMs wall time at the start of the run */
   constructor(callers: Callers, epochMs: number, isMember: (endpoint: string) => boolean) {
     this.#isMember = isMember;
     this.#callers = callers;
     this.#epochMs = epochMs;
+  }
+
+  /** The files that the commands share. */
+  get files(): Pick<Scripts, 'save' | 'read'> {
+    return this.#scripts;
   }
 
   /** Each command has its own client, numbered from 1. */
@@ -105,6 +120,7 @@ export class CommandRunner {
         scripts: this.#scripts,
         helpTexts: (key) => describeHelp(ENGLISH, key),
         readSnapshot: async (file) => snapshotStatus(file),
+        offerRestore: (_name, file, bump) => this.onRestore?.(file, Number(bump)),
         timestampOf: (at) => this.#timestampOf(at),
         listen: (action) => this.#record(command, action),
       },

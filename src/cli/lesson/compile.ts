@@ -1,10 +1,11 @@
 /** Compiles a lesson into runs: plays each scene, places its marks in time, checks its expectations and reports each step. */
 import { assert, unreachable } from '../../base/index.ts';
+import { snapshotStatus } from '../../engine/server/index.ts';
 import { ENGLISH } from '../../i18n/index.ts';
 import { type BilingualText, type Challenge, isPassed, judgeChallenge, type Verdict } from '../../lessons/index.ts';
 import { hashResponses, type Mark, type ResponseHashes, resultDigest, type SavedRun } from '../../runs/index.ts';
 import { advanceInline, createInlineRun, MILLISECOND, SECOND, type SimTime, traceDigest } from '../../sim/index.ts';
-import { explain } from '../../view/index.ts';
+import { BACKUP_FILE, explain } from '../../view/index.ts';
 import { describeViolation } from '../sim/describeViolation.ts';
 import { type ChallengeSource, type LessonSource, runTitle, type SceneSource } from './readLessonFile.ts';
 import type { Condition, Step } from './readSteps.ts';
@@ -34,7 +35,8 @@ export async function compile({ title, scenes, challenge }: LessonSource): Promi
 
 /** The challenge opens where its steps end. Its solution and its temptation are played, and judged as a user's attempt is. */
 export async function compileChallenge(title: BilingualText, source: ChallengeSource, report: ReportEntry[]): Promise<Challenge> {
-  const { text, why, opening, goal, always, impossibleAfter, allowed, limit, hints, solution, temptation, missed } = source;
+  const opening = await withBackup(source, report);
+  const { text, why, goal, always, impossibleAfter, allowed, limit, hints, solution, temptation, missed } = source;
   const { player } = await playScene(opening, report);
   const { at } = player;
   const challenge: Challenge = {
@@ -78,6 +80,16 @@ export async function compileChallenge(title: BilingualText, source: ChallengeSo
       fail(goal, `no entry of missed applies to the temptation${describeFailure(verdict)}`);
   }
   return challenge;
+}
+
+/** The challenge's opening, on a cluster that starts from the file that its `backup` steps save. */
+export async function withBackup({ backup, opening }: ChallengeSource, report: ReportEntry[]): Promise<SceneSource> {
+  if (backup === undefined) return opening;
+  const { player } = await playScene(backup, report);
+  await player.drainCommands();
+  const snapshot = (await player.commands.files.read(BACKUP_FILE)) ?? backup.node.refuse(`must run snapshot save ${BACKUP_FILE}`);
+  if (snapshotStatus(snapshot) === undefined) backup.node.refuse(`${BACKUP_FILE} is not a snapshot`);
+  return { ...opening, scenario: { ...opening.scenario, snapshot } };
 }
 
 /** Empty for an attempt that has only run out of steps. */

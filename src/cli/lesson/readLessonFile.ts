@@ -47,6 +47,8 @@ export interface ChallengeSource {
   readonly text: BilingualText;
   /** Shown when the goal is reached. */
   readonly why: BilingualText | undefined;
+  /** Steps that end in `snapshot save backup.db`. The cluster of `opening` starts from that file, and the user has it. */
+  readonly backup: SceneSource | undefined;
   readonly opening: SceneSource;
   readonly goal: Condition | undefined;
   readonly always: Condition | undefined;
@@ -76,7 +78,18 @@ export interface DrillSource extends MenuSceneSource {
 
 const LESSON_KEYS = ['title', 'chapter', 'minutes', 'look', 'scenario', 'steps', 'challenge'] as const;
 /** The keys that have an effect only with a goal. */
-const GOAL_KEYS = ['why', 'always', 'impossibleAfter', 'allowed', 'limit', 'hints', 'solution', 'temptation', 'missed'] as const;
+const GOAL_KEYS = [
+  'backup',
+  'why',
+  'always',
+  'impossibleAfter',
+  'allowed',
+  'limit',
+  'hints',
+  'solution',
+  'temptation',
+  'missed',
+] as const;
 const CHALLENGE_KEYS = ['text', 'scenario', 'steps', 'goal', ...GOAL_KEYS] as const;
 const ALL_KEYS = [...LESSON_KEYS, ...CHALLENGE_KEYS, ...STEP_KEYS, 'when', 'isRight', 'en', 'zh'];
 
@@ -188,6 +201,7 @@ function readChallenge(
   return {
     text: readBoth(text ?? node.refuse('text is missing')),
     why: why && readBoth(why),
+    backup: fields.backup && { node: fields.backup, scenario, steps: readSteps(fields.backup, new StepReader(scenario.members)) },
     opening: { node, scenario, steps },
     goal: goal && readCondition(goal, scope),
     always: always && readCondition(always, scope),

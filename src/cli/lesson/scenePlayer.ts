@@ -16,6 +16,7 @@ import {
   createInlineRun,
   createMonitor,
   type InlineRun,
+  initialStoreOf,
   leaderInline,
   MAX_MEMBERS,
   MILLISECOND,
@@ -26,7 +27,15 @@ import {
   type SimTime,
   type Violation,
 } from '../../sim/index.ts';
-import { createFrameBuilder, createRecording, type FrameBuilder, project, record } from '../../view/index.ts';
+import {
+  BACKUP_FILE,
+  createFrameBuilder,
+  createRecording,
+  type FrameBuilder,
+  project,
+  record,
+  restoreFaults,
+} from '../../view/index.ts';
 import { violationsOf } from '../sim/checkedRun.ts';
 import { CommandRunner } from './commandRunner.ts';
 import { type ActionLine, actionsOf, type InstantLine, membersIn, type ReplaceLine } from './parseDoLines.ts';
@@ -61,6 +70,7 @@ export class ScenePlayer {
   private constructor(scenario: Scenario) {
     this.run = createInlineRun(scenario);
     this.#projector = createFrameBuilder(createRecording(scenario.members, scenario), NAMES);
+    this.#projector.recording.begun = initialStoreOf(scenario);
     this.#monitor = createMonitor(this.run);
     this.#callers = createCallers({
       live: () => this.run.kernel.now,
@@ -72,6 +82,13 @@ export class ScenePlayer {
       firstCall: 1,
     });
     this.commands = new CommandRunner(this.#callers, scenario.epoch, (endpoint) => this.#isMember(memberAt(endpoint, NAMES)));
+    if (scenario.snapshot !== undefined) this.commands.files.save(BACKUP_FILE, scenario.snapshot);
+    // As if the user confirmed the page's dialog at once.
+    this.commands.onRestore = (file, bumpRevision) => {
+      if (file !== scenario.snapshot) return;
+      const { frame } = this.#seenAt(this.run.kernel.now - 1);
+      for (const fault of restoreFaults(frame, scenario.members, bumpRevision)) actInline(this.run, fault);
+    };
   }
 
   seen(): RunMoment {

@@ -129,8 +129,8 @@ export type Effect =
   | { readonly type: 'openSnapshot'; readonly path: string }
   /** Injects the faults of a line into a simulated cluster. */
   | { readonly type: 'fault'; readonly line: string }
-  /** Offers the user a new cluster restored from a snapshot file. */
-  | { readonly type: 'offerRestore'; readonly path: string }
+  /** Offers the user a new cluster restored from a snapshot file. `bump` is the value of `--bump-revision`. */
+  | { readonly type: 'offerRestore'; readonly path: string; readonly bump: string }
   /** Replaces the cluster with a single new member. */
   | { readonly type: 'startMember'; readonly urls: MemberUrls };
 

@@ -171,7 +171,7 @@ class Runner implements RunningProgram {
         return;
       case 'offerRestore':
         void this.#io.load?.(effect.path).then((file) => {
-          if (file !== undefined) this.#io.offerRestore?.(baseName(effect.path), file);
+          if (file !== undefined) this.#io.offerRestore?.(baseName(effect.path), file, effect.bump);
         });
         this.advance({ type: 'done' });
         return;

@@ -48,7 +48,7 @@ export interface ProgramIo {
   /** Parses a snapshot file; undefined if the file is not a snapshot. */
   readSnapshot?(file: Bytes): Promise<SavedSnapshot | undefined>;
   /** Offers the user a new cluster restored from a snapshot file. @param name the last segment of its path */
-  offerRestore?(name: string, file: Bytes): void;
+  offerRestore?(name: string, file: Bytes, bump: string): void;
   /** Replaces the cluster with a single new member. If omitted, there is no `etcd` command. */
   startMember?(urls: MemberUrls): void;
   /** Loads the function that carries out `fault LINE`. If omitted, the cluster accepts no faults. */

@@ -42,6 +42,12 @@ export const actions: Readonly<Record<ActionDescription['is'], ActionTexts>> = {
     branch: ({ who }) => `new cluster on ${who}`,
     leftOut: ({ who }) => `no new cluster on ${who}`,
   },
+  restore: {
+    label: () => ['restore from the backup', 'restore'],
+    done: () => 'Starting the cluster from the backup',
+    branch: () => 'backup restored',
+    leftOut: () => 'backup not restored',
+  },
   pause: {
     active: ({ who }) => `${who} is paused`,
     label: ({ who }) => [`pause ${who}`, who],

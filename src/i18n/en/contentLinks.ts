@@ -8,6 +8,7 @@ export const contentLinks = {
   copied: 'Copied',
   unknown: {
     lesson: (id: string) => `There is no lesson “${id}”`,
+    drill: (id: string) => `There is no drill “${id}”`,
     scene: (id: string) => `There is no scene “${id}”`,
     lab: (id: string) => `There is no switch “${id}”`,
   },

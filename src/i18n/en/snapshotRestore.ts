@@ -4,6 +4,7 @@ export const snapshotRestore = {
   drop: 'Drop a run file to open it, a snapshot to restore a new cluster, or submissions to grade them',
   title: (file: string) => `Restore a cluster from ${file}`,
   lead: 'Every member starts with the snapshot’s keys, revisions and leases. IDs, the Raft log and the term are new.',
+  backupLead: 'All members are stopped, and start again with the snapshot in place of their data. Later writes are lost.',
   revision: 'Revision',
   compacted: (revision: number) => `compacted to ${revision}`,
   keys: 'Keys',

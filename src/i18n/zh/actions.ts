@@ -41,6 +41,12 @@ export const actions: typeof english = {
     branch: ({ who }) => `${who} 强制建立新集群`,
     leftOut: ({ who }) => `${who} 未建立新集群`,
   },
+  restore: {
+    label: () => ['从备份恢复', '恢复'],
+    done: () => '正在从备份启动集群',
+    branch: () => '从备份恢复',
+    leftOut: () => '未从备份恢复',
+  },
   pause: {
     label: ({ who }) => [`暂停 ${who}`, who],
     done: ({ who }) => `${who} 已暂停`,

@@ -6,6 +6,7 @@ export const snapshotRestore: typeof english = {
   drop: '拖入运行记录可直接打开，拖入快照可恢复出新集群，拖入答卷可批改作业',
   title: (file) => `从 ${file} 恢复集群`,
   lead: '每个节点都会载入快照中的 key、revision 和租约；ID、Raft 日志和任期则重新生成。',
+  backupLead: '所有节点先停止，再用快照替换各自的数据后启动。快照之后的写入会丢失。',
   revision: 'revision',
   compacted: (revision) => `已压缩到 ${revision}`,
   keys: 'key',

@@ -9,6 +9,7 @@ const FAULT_KINDS: Readonly<Record<Fault['type'], ActionKind>> = {
   shutdown: 'stop',
   restart: 'start',
   startExisting: 'start',
+  restore: 'start',
   pause: 'pause',
   resume: 'pause',
   electionTimeout: 'timeout',

@@ -14,6 +14,7 @@ import {
   withPausedHealth,
 } from '../../view/index.ts';
 import type { Value, Vocabulary } from './evaluate.ts';
+import { leaseCount, removalCount, restoreBump, timeSinceAlarm } from './operations.ts';
 import { compactedRevision, keyRevisions, revisionAfter } from './revisions.ts';
 import type { Signature } from './typeCheck.ts';
 
@@ -53,6 +54,10 @@ const FUNCTIONS = {
   snaps: (seen: RunMoment, n: Value) => memberOf(seen, n)?.snapshotsInstalled ?? 0,
   /** Number of voters, running or not, in the latest configuration that any member has applied. */
   voters: ({ frame: { config } }: RunMoment) => config.voters.length + config.unplacedVoters,
+  removals: ({ frame, journal }: RunMoment) => removalCount(frame, journal),
+  leases: (seen: RunMoment, n: Value) => leaseCount(seen.frame, memberOf(seen, n)?.appliedIndex ?? 0),
+  sinceAlarm: ({ frame }: RunMoment) => timeSinceAlarm(frame),
+  bumped: ({ frame, journal }: RunMoment) => restoreBump(frame, journal),
   quorum: ({ frame }: RunMoment) => frame.quorum,
   isVoter: (seen: RunMoment, n: Value) => memberOf(seen, n)?.isVoter ?? false,
   isLearner: (seen: RunMoment, n: Value) => memberOf(seen, n)?.isLearner ?? false,
@@ -134,6 +139,10 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
   match: { parameters: ['member', 'member'], result: 'number' },
   snaps: { parameters: ['member'], result: 'number', isOptional: true },
   voters: { parameters: [], result: 'number' },
+  removals: { parameters: [], result: 'number', isOptional: true },
+  leases: { parameters: ['member'], result: 'number', isOptional: true },
+  sinceAlarm: { parameters: [], result: 'time', isOptional: true },
+  bumped: { parameters: [], result: 'number', isOptional: true },
   quorum: { parameters: [], result: 'number' },
   isVoter: { parameters: ['member'], result: 'boolean' },
   isLearner: { parameters: ['member'], result: 'boolean' },

@@ -27,6 +27,7 @@ const MISS = record<Miss>({ when: required(CONDITION), text: required(BOTH) });
 export const CHALLENGE = record<ChallengeFields>({
   at: required(MOMENT, 'When an attempt starts, in seconds'),
   text: required(BOTH, 'The task'),
+  story: optional(BOTH, 'An incident report, shown before the task'),
   why: optional(BOTH, 'Shown when the challenge is passed'),
   goal: required(CONDITION, 'The condition to make true'),
   always: optional(CONDITION, 'A condition that must hold throughout'),

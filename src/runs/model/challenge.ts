@@ -21,6 +21,8 @@ export interface BilingualText {
 /** Conditions are texts in the language of docs/lessons.md. */
 export interface ChallengeRules {
   readonly text: BilingualText;
+  /** A drill's incident report, shown before the task. */
+  readonly story?: BilingualText | undefined;
   /** Shown when the challenge is passed. */
   readonly why?: BilingualText | undefined;
   /** The condition to make true. */

@@ -72,9 +72,12 @@ export function discardFrom(model: ClusterModel, leader: MemberModel, index: num
 export function beginGeneration(model: ClusterModel, member: MemberModel, row: Row): void {
   // A disk from an earlier generation, or one that has diverged, shares an unknown part of the model's history.
   const isSameGeneration = member.generation === model.generation;
-  const isSameHistory = isSameGeneration && !member.hasDiverged && !model.isMixed;
+  // A wiped member that boots with a log has been restored, maybe to other revisions.
+  const isRestored = member.isWiped && row.index > 0;
+  const isSameHistory = isSameGeneration && !isRestored && !member.hasDiverged && !model.isMixed;
   const loss = takeLoss(model, Math.min(row.index + 1, isSameGeneration ? Number.POSITIVE_INFINITY : model.generationStart));
-  addBaseline(model, member.isWiped ? 'wipe' : 'forceNewCluster', member.ordinal, row, loss);
+  if (isRestored) addBaseline(model, 'restore', 0, row, loss);
+  else addBaseline(model, member.isWiped ? 'wipe' : 'forceNewCluster', member.ordinal, row, loss);
   if (!isSameHistory) {
     model.committed = createChunks(1);
     model.applied = createChunks(1);
@@ -97,6 +100,13 @@ export function beginGeneration(model: ClusterModel, member: MemberModel, row: R
 /** Records that the run starts from a restored snapshot, at the first apply row. */
 export function beginRestored(model: ClusterModel, row: Row): void {
   model.baselines = [{ cause: 'restore', time: 0, member: 0, event: START_REF, loss: undefined, revision: row.p - row.q }];
+}
+
+/** Completes the baseline of a `restore` action with the revision of the first apply row after it. */
+export function noteRestoredRevision(model: ClusterModel, row: Row): void {
+  const last = model.baselines.at(-1);
+  if (last?.cause === 'restore' && last.revision === undefined)
+    model.baselines = [...model.baselines.slice(0, -1), { ...last, revision: row.p - row.q }];
 }
 
 /** Removes the entries from `fromIndex` on from the model. */

@@ -8,7 +8,7 @@ import type { ReleasedOutput } from '../kernel/index.ts';
 import type { Scenario, SimTime } from '../run/scenario.ts';
 import { MESSAGE_CODE, ROW_KIND, type Row, stopReasonOf } from '../run/trace.ts';
 import { type LeaderlessPeriod, recordLeadership } from './availability.ts';
-import { beginRestored } from './baselines.ts';
+import { beginRestored, noteRestoredRevision } from './baselines.ts';
 import { checkClients } from './clients/checkClients.ts';
 import { type ClientChecker, createClientChecker } from './clients/state.ts';
 import { recordVerdictsIn } from './clientVerdicts.ts';
@@ -96,7 +96,10 @@ function observeRow(monitor: Monitor, row: Row): void {
     const hasLeader = cluster.members.some(({ elected }) => elected !== undefined);
     recordLeadership(monitor.leaderless, row.time, hasLeader);
     if (row.kind === ROW_KIND.stop) recordPanic(monitor, row);
-  } else if (row.time === 0 && row.kind === ROW_KIND.apply && monitor.scenario.snapshot !== undefined) beginRestored(cluster, row);
+  } else if (row.kind === ROW_KIND.apply && monitor.scenario.snapshot !== undefined) {
+    if (row.time === 0) beginRestored(cluster, row);
+    else noteRestoredRevision(cluster, row);
+  }
 }
 
 function recordPanic(monitor: Monitor, row: Row): void {

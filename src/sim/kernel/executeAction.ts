@@ -14,6 +14,7 @@ import { applyMachineFault } from './machineFaults.ts';
 import { executeMessageFault, takeFromLink } from './messageFaultActions.ts';
 import { killProcess, pauseProcess, resumeProcess } from './processLifecycle.ts';
 import { addRow } from './releaseRows.ts';
+import { restoreCluster } from './restoreCluster.ts';
 import { startMember, wipeMember } from './startMember.ts';
 import { clientOf, type Kernel, type KernelMember, memberOf, notifyMember } from './state.ts';
 import type { WorkGenerator } from './workItems.ts';
@@ -49,6 +50,9 @@ export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerat
     }
     case 'wipe':
       wipeMember(kernel, memberOf(kernel, action.member), at);
+      return;
+    case 'restore':
+      yield* restoreCluster(kernel, action, at);
       return;
     case 'pause': {
       const member = memberOf(kernel, action.member);

@@ -47,6 +47,11 @@ export type Fault =
   | { readonly type: 'shutdown'; readonly member: number }
   /** Deletes the data directory. No effect on a running member. */
   | { readonly type: 'wipe'; readonly member: number }
+  /**
+   * Restores the initial members from the scenario's snapshot, with their initial ids, and starts them. `size` is their number. A
+   * `bumpRevision` above 0 also marks earlier revisions as compacted. No effect unless every member is wiped.
+   */
+  | { readonly type: 'restore'; readonly size: number; readonly bumpRevision: number }
   /** Pauses the process as SIGSTOP does; its input queues up. No effect on a member that is not running. */
   | { readonly type: 'pause'; readonly member: number }
   /** Resumes a paused process with its queued input. Missed ticks are skipped. */

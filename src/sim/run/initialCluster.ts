@@ -9,6 +9,7 @@ import {
   identifyCluster,
   type LoggedRequest,
   type MemberInfo,
+  readRestoreOptions,
   restoredRecords,
   type StateSnapshot,
   snapshotFileId,
@@ -42,6 +43,13 @@ export function initialDiskRecords(scenario: Scenario): readonly (readonly DiskR
 export function restoredStateOf(scenario: Scenario): Extract<DiskRecord, { type: 'snapshot' }> | undefined {
   if (scenario.snapshot === undefined) return undefined;
   return initialDiskRecords(scenario)[0]?.find((record) => record.type === 'snapshot');
+}
+
+/** The scenario whose initial disks a `restore` action writes; undefined without a snapshot, or if the bump is too large. */
+export function withBumpedRevision(scenario: Scenario, bump: number): Scenario | undefined {
+  const saved = savedState(scenario);
+  const options = saved && readRestoreOptions(String(bump), bump > 0, saved.kv.revision);
+  return options?.ok === true ? { ...scenario, restoreOptions: options.value } : undefined;
 }
 
 function presetRecords(members: readonly MemberInfo[], log: PresetLog | undefined): readonly DiskRecord[] {

@@ -13,11 +13,11 @@ export interface UrlParams {
   readonly notes: string | undefined;
   /** `?live` opens the page for a real etcd cluster. */
   readonly isLive: boolean;
-  /** `?lesson=ID`, `?scene=ID` or `?lab=SWITCH` opens that lesson, scene or prepared run. */
+  /** `?lesson=ID`, `?drill=ID`, `?scene=ID` or `?lab=SWITCH` opens that lesson, drill, scene or prepared run. */
   readonly contentLink: ContentLink | undefined;
 }
 
-export const CONTENT_PARAMS = ['lesson', 'scene', 'lab'] as const;
+export const CONTENT_PARAMS = ['lesson', 'drill', 'scene', 'lab'] as const;
 
 /** Numeric parameters with any other value are ignored. @param search `location.search` */
 export function readUrlParams(search: string): UrlParams {

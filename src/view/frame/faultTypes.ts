@@ -32,7 +32,7 @@ export const NO_FAULTS: ActiveFaults = { pausedClients: [], isolatedClients: [],
 type ProcessActionName = 'stop' | 'start' | 'pause' | 'resume' | 'timeout';
 type MachineActionName = 'diskSlow' | 'diskStall' | 'diskOk' | 'clockRate' | 'clockJump' | 'clockOk';
 export type MessageActionName = Exclude<MessageFault['type'], 'healMessages'>;
-type LifecycleActionName = 'shutdown' | 'wipe' | 'startExisting' | 'forceNewCluster';
+type LifecycleActionName = 'shutdown' | 'wipe' | 'startExisting' | 'forceNewCluster' | 'restore';
 type LinkActionName = 'cut' | 'isolate' | 'split' | 'heal' | 'slow';
 
 /** The facts from which timeline labels, toasts and branch names are worded. Branches store it, so names and values must stay. */

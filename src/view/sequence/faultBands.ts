@@ -36,6 +36,9 @@ export function addFault(state: FaultBands, fault: Fault, id: number, time: numb
     case 'forceNewCluster':
       state.startedAt.set(fault.member, time);
       return;
+    case 'restore':
+      for (let member = 1; member <= fault.size; member++) state.startedAt.set(member, time);
+      return;
     case 'shutdown':
       state.startedAt.delete(fault.member);
       begin([`crash/${fault.member}/`], [fault.member]);

@@ -1,9 +1,12 @@
-/** Member lifecycle faults: a graceful shutdown, deleting its data directory, and a start with one of etcd's flags. */
-import { MEMBER_FIELD, requiredField } from '../row/fields.ts';
+/** Member lifecycle faults: a graceful shutdown, deleting its data directory, a start with one of etcd's flags, and a restore. */
+import { integer } from '../../validation/scalars.ts';
+import { defaultField, MEMBER_FIELD, requiredField, UNLIMITED } from '../row/fields.ts';
 import { type FaultContext, type FaultText, type LineForm, lineForm, MEMBERS_OR_REMOVED, type Operand } from '../row/operands.ts';
 import { type FaultRows, forEachMember } from '../row/row.ts';
 
-export const LIFECYCLE_FAULTS: FaultRows<'shutdown' | 'wipe' | 'startExisting' | 'forceNewCluster'> = {
+const BUMP = integer(0, UNLIMITED);
+
+export const LIFECYCLE_FAULTS: FaultRows<'shutdown' | 'wipe' | 'startExisting' | 'forceNewCluster' | 'restore'> = {
   shutdown: {
     key: 'shutdown',
     version: 2,
@@ -60,6 +63,19 @@ export const LIFECYCLE_FAULTS: FaultRows<'shutdown' | 'wipe' | 'startExisting' |
       }),
     ],
     refuse: refuseIfRunning,
+  },
+  restore: {
+    key: 'restore',
+    version: 2,
+    target: 'size',
+    fields: {
+      size: requiredField(
+        MEMBER_FIELD,
+        'Restores the wiped cluster from the scenario’s snapshot: the number of its initial members',
+      ),
+      bumpRevision: defaultField({ file: BUMP, memory: BUMP }, 0, 'As --bump-revision with --mark-compacted; default: 0'),
+    },
+    lines: [], // `etcdutl snapshot restore`
   },
 };
 

@@ -2,8 +2,10 @@
  * Derives from the trace rows the order in which entries were first applied, and whether every member applied the same ones. That
  * order is the witness for linearizability. It also takes a new baseline when an operator has discarded history.
  */
+
 import { chunkAt, chunkPush, chunkTruncate } from '../../../base/index.ts';
 import type { ReleasedOutput } from '../../kernel/index.ts';
+import { restoredStateOf, withBumpedRevision } from '../../run/initialCluster.ts';
 import { isForcedBoot, ROLE_CODE, ROW_KIND, type Row } from '../../run/trace.ts';
 import { executeEntry, isRevocation } from './executeEntry.ts';
 import { type AppliedEntry, revisionOf, rollBack } from './modelStore.ts';
@@ -61,13 +63,17 @@ function onBoot(checker: ClientChecker, slot: Slot, row: Row): void {
 /** The new cluster keeps the entries up to `row.index` of the generation `row.term`. */
 function beginGeneration(checker: ClientChecker, row: Row): void {
   takeBaseline(checker, row.index);
-  if (row.index === 0) checker.model = createModel();
+  // A wiped member begins with an empty store, or with a restored one.
+  const isWiped = checker.slots[row.a]?.isWiped === true;
+  const restored = isWiped && row.index > 0 ? withBumpedRevision(checker.scenario, checker.bumpRevision) : undefined;
+  const isFresh = row.index === 0 || restored !== undefined;
+  if (isFresh) checker.model = createModel(restored && restoredStateOf(restored));
   else if (row.term !== checker.generation) checker.model.status = 'diverged';
   checker.generation = row.r;
   checker.hasWipedVoter = false;
   checker.config = { ...checker.config, index: -1 };
   checker.elections.clear();
-  if (row.index === 0) for (const slot of checker.slots) slot.isWiped = false;
+  if (isFresh) for (const slot of checker.slots) slot.isWiped = false;
   for (const [index, candidates] of checker.proposals) {
     const kept = candidates.filter(({ record }) => index <= row.index || (record.generation ?? 0) >= row.r);
     checker.proposals.set(index, kept);

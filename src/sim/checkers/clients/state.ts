@@ -163,6 +163,9 @@ export interface ClientChecker {
   hasCheckpoints: boolean;
   /** A request has been sent that can delete a key. */
   hasDeletes: boolean;
+  readonly scenario: Scenario;
+  /** Of the latest `restore` action. */
+  bumpRevision: number;
   model: Model;
   acknowledged: Acknowledged;
 }
@@ -190,6 +193,8 @@ export function createClientChecker(scenario: Scenario, onVerdict: VerdictListen
     hasWipedVoter: false,
     hasCheckpoints: restored?.state.leases.some(({ remainingTtl = 0 }) => remainingTtl > 0) ?? false,
     hasDeletes: false,
+    scenario,
+    bumpRevision: 0,
     model: createModel(restored),
     acknowledged: createAcknowledged(),
   };

@@ -25,7 +25,7 @@ export interface ConsoleRegistryOptions {
   /** Starts a branch at the playhead and calls `act` with its run. */
   readonly runInNewBranch: (act: (run: Run) => void) => void;
   /** Offers to start a cluster from a snapshot that a command has restored. */
-  readonly offerRestore: (file: File) => void;
+  readonly offerRestore: (file: File, bump: string) => void;
   /** Replaces the cluster with the single member that `etcd` starts. */
   readonly startMember: NonNullable<ConsoleOptions['startMember']>;
   /** The stored or imported sessions of a run. */
@@ -51,7 +51,7 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
           })),
         save: download,
         readSnapshot: async (file) => (await loadSnapshotReader()).snapshotStatus(file),
-        offerRestore: (name, file) => options.offerRestore(new File([octetsOf(file)], name)),
+        offerRestore: (name, file, bump) => options.offerRestore(new File([octetsOf(file)], name), bump),
         runInNewBranch: (act) => options.runInNewBranch((next) => act(of(next).getState())),
         firstClient: 1,
       };

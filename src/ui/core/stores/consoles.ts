@@ -17,9 +17,10 @@ import {
   withMultilineInput,
 } from '../../../console/index.ts';
 import { createScripts } from '../../../shell/index.ts';
-import { diagnoseMember } from '../../../view/index.ts';
+import { BACKUP_FILE, diagnoseMember } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { formatTimestamp } from '../../components/format/formatTimestamp.ts';
+import { backupOf } from '../run/backup.ts';
 import {
   initialPanes,
   isBlocked,
@@ -175,6 +176,8 @@ export function createConsoles(run: Run, options: ConsoleOptions, kept?: Session
     const begin = (member: number, before?: ConsoleTab): ConsoleTab => {
       const client = before?.client ?? next++;
       const scripts = createScripts();
+      const backup = backupOf(run);
+      if (backup !== undefined) scripts.save(BACKUP_FILE, backup);
       const alone = createShell(
         run.target(client),
         endpointsOf(run, member),

@@ -67,7 +67,7 @@ export type OverlayId = keyof OverlayProps;
 
 /** The lesson, scene or lab run that a URL names, with its id as given. */
 export interface ContentLink {
-  readonly kind: 'lesson' | 'scene' | 'lab';
+  readonly kind: 'lesson' | 'drill' | 'scene' | 'lab';
   readonly id: string;
 }
 
@@ -83,6 +83,8 @@ export interface SnapshotFile {
   readonly name: string;
   /** Bytes. */
   readonly size: number;
+  /** The `--bump-revision` of the command that restored it; otherwise '0'. */
+  readonly bump: string;
   readonly outcome: Result<SnapshotSummary, SnapshotFileError>;
 }
 

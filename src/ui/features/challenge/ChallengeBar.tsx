@@ -33,6 +33,11 @@ export function ChallengeBar() {
   const shownHint = hasPassed ? undefined : hints[hint];
   return (
     <section ref={place} className={styles.bar} aria-label={texts.region} tabIndex={-1} data-challenge={verdict?.outcome ?? 'open'}>
+      {challenge.story && !hasPassed && (
+        <p className={styles.story}>
+          <InlineMarkup>{challenge.story[language]}</InlineMarkup>
+        </p>
+      )}
       <p className={styles.task}>
         <InlineMarkup>{challenge.text[language]}</InlineMarkup>
       </p>

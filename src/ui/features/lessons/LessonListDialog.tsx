@@ -1,7 +1,7 @@
 /** The dialog that lists the course by chapter, or one path through it, with the user's progress. */
 import { Fragment, useState } from 'react';
 import { helpMessages, labMessages, lessonMessages } from '../../../i18n/index.ts';
-import { CHAPTERS, type LessonHead, lessonNumber, lessonsOf, PATHS } from '../../../lessons/index.ts';
+import { CHAPTERS, DRILLS, type LessonHead, lessonNumber, lessonsOf, PATHS } from '../../../lessons/index.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
@@ -27,6 +27,7 @@ export function LessonListDialog() {
   const path = choice === 'all' ? undefined : choice;
   const lessons = lessonsOf(path);
   const open = lessons.filter(({ id }) => progress[id]?.isDone !== true);
+  const drills = path === undefined || PATHS[path].hasDrills ? DRILLS : [];
   const switches = path === undefined ? [] : PATHS[path].switches;
 
   const lessonRow = ({ id, title, minutes }: LessonHead) => {
@@ -67,6 +68,15 @@ export function LessonListDialog() {
           rows: lessons.filter(({ chapter }) => chapter === i + 1).map(lessonRow),
         }))
       : [{ title: messages.paths[path].about, rows: lessons.map(lessonRow) }]),
+    {
+      title: messages.drills,
+      rows: drills.map(({ id, title, minutes }) =>
+        linkRow({ kind: 'drill', id }, title[language], [
+          messages.minutes(minutes),
+          progress[id]?.isMet === true && messages.isDone,
+        ]),
+      ),
+    },
     { title: messages.switches, rows: switches.map((id) => linkRow({ kind: 'lab', id }, labMessages(all).switches[id].title, [])) },
   ].filter(({ rows }) => rows.length > 0);
 

@@ -1,6 +1,6 @@
-/** Says that a link names no known lesson, scene or switch, and lists those that exist with their ids. */
+/** Says that a link names no known lesson, drill, scene or switch, and lists those that exist with their ids. */
 import { contentLinkMessages, labMessages } from '../../../i18n/index.ts';
-import { LESSONS, SCENES } from '../../../lessons/index.ts';
+import { DRILLS, LESSONS, SCENES } from '../../../lessons/index.ts';
 import { UNSAFE_SWITCHES } from '../../../workers/index.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
@@ -25,7 +25,7 @@ export function UnknownLinkDialog({ kind, id: given }: OverlayProps['unknownLink
   const choices =
     kind === 'lab'
       ? UNSAFE_SWITCHES.map((id) => ({ id, title: switches[id].title }))
-      : (kind === 'lesson' ? LESSONS : SCENES).map(({ id, title }) => ({ id, title: title[language] }));
+      : { lesson: LESSONS, drill: DRILLS, scene: SCENES }[kind].map(({ id, title }) => ({ id, title: title[language] }));
   const shownId = given.length > MAX_ID_LENGTH ? `${given.slice(0, MAX_ID_LENGTH)}…` : given;
   return (
     <Dialog labelledBy="unknown-link-title" size="text" onClose={close}>

@@ -5,6 +5,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { utf8Decode } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
+import { restoreFaults } from '../../../view/index.ts';
 import { readRestoreOptions, type SnapshotSummary } from '../../../workers/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
 import controls from '../../components/controls.module.css';
@@ -13,6 +14,7 @@ import notice from '../../components/dialogContent.module.css';
 import { CLUSTER_SIZES } from '../../components/format/clusterSizes.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { backupOf } from '../../core/run/backup.ts';
 import type { OverlayProps, SnapshotFile, SnapshotFileError } from '../../core/stores/overlay.ts';
 import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
 import styles from './RestoreDialog.module.css';
@@ -47,10 +49,12 @@ function RestoreForm({
 }) {
   const messages = useMessages();
   const { actions } = useApp();
-  const present = useRun().scenario.members;
+  const run = useRun();
+  const present = run.scenario.members;
+  const isBackup = store.file === backupOf(run);
   const [members, setMembers] = useState(present);
-  const [bump, setBump] = useState('');
-  const [marks, setMarks] = useState(false);
+  const [bump, setBump] = useState(given.bump === '0' ? '' : given.bump);
+  const [marks, setMarks] = useState(given.bump !== '0');
   const bumpInput = useRef<HTMLInputElement>(null);
   const options = readRestoreOptions(bump.trim(), marks, store.revision);
   const said = messages.snapshotRestore;
@@ -65,13 +69,20 @@ function RestoreForm({
           return;
         }
         onDone();
-        actions.restore(members, { snapshot: store.file, options: options.value }, given.name);
+        if (isBackup)
+          actions.scheduleFaults(
+            (target) => {
+              for (const fault of restoreFaults(target.frame(), present, options.value.bumpRevision)) target.act(fault);
+            },
+            ({ chrome }) => chrome.restored(given.name),
+          );
+        else actions.restore(members, { snapshot: store.file, options: options.value }, given.name);
       }}
     >
       <h2 id="restore-title" className={notice.title}>
         {said.title(given.name)}
       </h2>
-      <p className={notice.lead}>{said.lead}</p>
+      <p className={notice.lead}>{isBackup ? said.backupLead : said.lead}</p>
       <dl className={styles.facts}>
         <Fact name={said.revision}>
           {store.revision}
@@ -82,15 +93,17 @@ function RestoreForm({
         <Fact name={said.size}>{said.bytes(given.size)}</Fact>
       </dl>
       {store.hasAuth && <p className={notice.note}>{said.auth}</p>}
-      <fieldset className={styles.sizes}>
-        <legend>{said.members}</legend>
-        {CLUSTER_SIZES.map((size) => (
-          <label key={size} className={styles.size}>
-            <input type="radio" name="members" value={size} checked={size === members} onChange={() => setMembers(size)} />
-            {size}
-          </label>
-        ))}
-      </fieldset>
+      {!isBackup && (
+        <fieldset className={styles.sizes}>
+          <legend>{said.members}</legend>
+          {CLUSTER_SIZES.map((size) => (
+            <label key={size} className={styles.size}>
+              <input type="radio" name="members" value={size} checked={size === members} onChange={() => setMembers(size)} />
+              {size}
+            </label>
+          ))}
+        </fieldset>
+      )}
       <div className={styles.option}>
         <label htmlFor="restore-bump">{said.bump}</label>
         <input

@@ -21,7 +21,7 @@ export function consoleRegistryOf(app: AppServices, messages: Messages): Console
             .getState()
             .loadManager()
             .then((futures) => futures?.startBranch(() => act(runs.getState().run))),
-        offerRestore: (file) => void offerRestore(overlay, file),
+        offerRestore: (file, bump) => void offerRestore(overlay, file, bump),
         startMember: (urls, consoles, client) => startMember(app, urls, consoles, client),
         initialSessions: sessions,
       },

@@ -139,7 +139,8 @@ export function Headline() {
         <guide.Words page={page} verbs={verbs} />
       )}
       <FailureAlerts />
-      {hasLostData && phase !== 'failed' && <LazyRecoveryNotice />}
+      {/* In a challenge, the steps to recover would give the solution away. */}
+      {hasLostData && !hasChallenge && phase !== 'failed' && <LazyRecoveryNotice />}
       <p className="visually-hidden" aria-live="polite">
         {messages.headline.said(said)}
       </p>

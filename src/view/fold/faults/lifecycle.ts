@@ -1,9 +1,9 @@
-/** The views of a graceful shutdown, a wipe, and the starts with a flag. Trace rows record their outcomes. */
+/** The views of a graceful shutdown, a wipe, the starts with a flag, and a restore. Trace rows record their outcomes. */
 import { isPresent } from '../../frame/membership.ts';
 import type { FaultViews } from './faultView.ts';
 import { foldStart, isRunning } from './process.ts';
 
-export const LIFECYCLE_VIEWS: FaultViews<'shutdown' | 'wipe' | 'startExisting' | 'forceNewCluster'> = {
+export const LIFECYCLE_VIEWS: FaultViews<'shutdown' | 'wipe' | 'startExisting' | 'forceNewCluster' | 'restore'> = {
   shutdown: {
     describe: ({ member }) => ({ is: 'shutdown', members: [member] }),
     isHarmful: () => true,
@@ -38,6 +38,15 @@ export const LIFECYCLE_VIEWS: FaultViews<'shutdown' | 'wipe' | 'startExisting' |
     describe: ({ member }) => ({ is: 'forceNewCluster', members: [member] }),
     isHarmful: () => true,
     fold: foldStart,
+    undo: () => [],
+  },
+  restore: {
+    describe: () => ({ is: 'restore', members: [] }),
+    isHarmful: () => false,
+    fold(fold, { size }, time) {
+      if (fold.members.some(({ hasStarted, isWiped }) => hasStarted && isWiped !== true)) return;
+      for (let member = 1; member <= size; member++) foldStart(fold, { member }, time);
+    },
     undo: () => [],
   },
 };

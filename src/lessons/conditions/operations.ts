@@ -1,0 +1,34 @@
+/** The state that an operator repairs: leases, membership, alarms and restores. */
+import type { JournalEntry, SimTime } from '../../sim/index.ts';
+import { alarmAt, committedTerm, type Frame } from '../../view/index.ts';
+
+/** Number of leases that the entries up to `appliedIndex` have granted and not revoked. */
+export function leaseCount(frame: Frame, appliedIndex: number): number {
+  const live = new Set<string>();
+  for (const { kind, key, value, term, index } of frame.texts.values()) {
+    if (kind !== 'lease' || index > appliedIndex || term !== committedTerm(frame, index)) continue;
+    if (value === 'leaseGrant') live.add(key);
+    else if (value === 'leaseRevoke') live.delete(key);
+  }
+  return live.size;
+}
+
+/** Number of `member remove` requests that have been committed. */
+export function removalCount(frame: Frame, journal: readonly JournalEntry[]): number {
+  return journal.filter(({ action }) => {
+    const entry = action.type === 'call' && action.request.type === 'memberRemove' ? frame.entryOfCall.get(action.call) : undefined;
+    return entry !== undefined && entry.index <= frame.flag && entry.term === committedTerm(frame, entry.index);
+  }).length;
+}
+
+/** 0 while a running member has an alarm. A member's last store note is the one that ends its alarm. */
+export function timeSinceAlarm(frame: Frame): SimTime {
+  if (frame.members.some((member) => alarmAt(frame, member) !== undefined)) return 0;
+  return frame.time - (frame.stores.findLast(({ time }) => time <= frame.time)?.time ?? 0);
+}
+
+/** The `--bump-revision` of the latest restore; 0 unless the current cluster has begun at the backup's index. */
+export function restoreBump({ newCluster, begun }: Frame, journal: readonly JournalEntry[]): number {
+  const action = journal.findLast((entry) => entry.action.type === 'restore')?.action;
+  return action?.type === 'restore' && newCluster?.index === begun.index ? action.bumpRevision : 0;
+}

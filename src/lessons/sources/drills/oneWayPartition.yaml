@@ -1,0 +1,48 @@
+title: {en: "A one-way partition", zh: "单向网络故障"}
+order: 4
+minutes: 6
+story:
+  en: "About a third of all requests time out, although all three processes are running. The network team cannot change anything before Monday."
+  zh: "大约三分之一的请求超时，但 3 个 etcd 进程都在运行。网络组周一之前无法做任何变更。"
+scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [14], 3: [18]}}
+challenge:
+  text:
+    en: "Get all three members to serve requests again. Then write a key."
+    zh: "让 3 个节点都能重新处理请求，然后写入一个 key。"
+  why:
+    en: "Replication needs only the links between the leader and each follower, and those of n2 work. The faulty link still needs a repair, because n1 may be elected again."
+    zh: "日志复制只用到 Leader 与各 Follower 之间的链路，而 n2 的链路都是好的。故障链路仍然要修，因为 n1 可能再次当选。"
+  steps:
+    - until: leader() == n1 && all(n => applied(n) == 8)
+    - do:
+        - n1$ put /config/db db1.internal
+        - wait 100ms
+        - workload 2/s keys 3
+        - wait 1s
+        - cut 1>3
+        - w = n3$ put /status busy
+        - wait 8s
+    - expect: failed(w) && leader() == n1 && role(n3) == preCandidate && applied(n3) < applied(n1)
+  goal: count(n => applied(n) == last(leader()) && create(n, '/config/db') == 2) == 3 && answered() > 0
+  allowed: [write, lease, maintenance, moveLeader, stop, start]
+  limit: 15m
+  hints:
+    - en: "Run `endpoint status --cluster -w table` twice, and compare the RAFT INDEX of the members. Then read the server log of the one that is stuck."
+      zh: "执行两次 `endpoint status --cluster -w table`，对比各节点的 RAFT INDEX，再看停住的那个节点的服务端日志。"
+    - en: "n3 keeps logging “is starting a new election”, so it does not hear the leader n1. Which member can talk to both others?"
+      zh: "n3 不断打印“is starting a new election”，说明它收不到 Leader n1 的消息。哪个节点与另外两个都能正常通信？"
+    - en: "At n1’s prompt, run `move-leader ID` with n2’s ID from `member list`."
+      zh: "用 `member list` 查到 n2 的 ID，在 n1 的终端执行 `move-leader ID`。"
+  solution:
+    - do: [n1$ move-leader $n2, wait 2s, n3$ put /status ok, wait 200ms]
+  temptation:
+    - do: [shutdown n3, wait 8s, start n3, wait 3s, n1$ put /status ok, wait 200ms]
+  missed:
+    - when: did(start) > 0 && leader() == n1 && role(n3) == preCandidate
+      text:
+        en: "A restart has changed nothing: n3 still hears no leader. Its process is not the problem."
+        zh: "重启没有用：n3 仍然收不到 Leader 的消息。问题不在它的进程。"
+    - when: count(n => applied(n) == last(leader())) == 3
+      text:
+        en: "The cluster looks healthy. Does a `put` succeed?"
+        zh: "集群看起来正常了。`put` 能成功吗？"

@@ -1,0 +1,70 @@
+title: {en: "A paused lock holder", zh: "持锁进程卡住"}
+order: 5
+minutes: 8
+story:
+  en: "The billing job has stopped making progress. Two workers take turns at it under the lock `/locks/billing`. One is waiting, and the other’s machine does not respond. etcd reports no errors."
+  zh: "计费任务停住了。两个 worker 通过锁 `/locks/billing` 轮流执行它：一个在等待，另一个所在的机器没有响应。etcd 没有任何报错。"
+scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [14], 3: [18]}}
+challenge:
+  text:
+    en: "End the holder’s session, so that the waiting worker gets the lock. Do not disturb anyone else."
+    zh: "结束持锁者的会话，让等待的 worker 拿到锁，且不影响其他客户端。"
+  why:
+    en: "Revoking the lease deleted all of the holder’s keys, so the next key is now the oldest. The old holder may still wake up and write: guard each write with a txn on its lock key’s create revision."
+    zh: "撤销租约会删除持锁者的所有 key，排在后面的 key 随即成为最早的一个。旧持锁者醒来后仍可能写入，所以每次写入都应在 txn 中比较锁 key 的 create_revision。"
+  steps:
+    - until: leader() == n1 && all(n => applied(n) == 8)
+    - do:
+        - n1$ put /config/db db1.internal
+        - wait 100ms
+        - api = n1$ lease grant 3600
+        - wait 100ms
+        - n1$ put /services/api 10.0.0.7 --lease=$api
+        - wait 100ms
+        - n1$ put /billing/next invoice-1041
+        - wait 100ms
+        - n1$ put /billing/next invoice-1042
+        - wait 100ms
+        - n1$ put /billing/next invoice-1043
+        - wait 100ms
+        # The holder is client 7. The page numbers its consoles from 1, and the user's must not be paused.
+        - holder = n3$ lock /locks/billing --ttl 3600
+        - wait 200ms
+        - n3$ put /workers/worker-2 10.0.0.12 --lease=$holder
+        - wait 100ms
+        - pause client 7
+        - next = n2$ lock /locks/billing --ttl 3600
+        - wait 200ms
+        - waiter = n2$ get /locks/billing/ --prefix --keys-only --sort-by=CREATE --order=DESCEND --limit=1
+        - wait 100ms
+        - n2$ put /workers/worker-1 10.0.0.11 --lease=$waiter
+        - wait 2s
+    - expect: waits(next) && all(n => keys(n, '/locks/billing/') == 2 && leases(n) == 3)
+  goal: all(n => leases(n) == 2 && keys(n, '/workers/worker-2') == 0 && keys(n, '/locks/billing/') == 1)
+  always: all(n => keys(n, '/locks/billing/') > 0 && keys(n, '/workers/worker-1') == 1 && keys(n, '/services/api') == 1)
+  allowed: [write, lease, moveLeader]
+  limit: 15m
+  hints:
+    - en: "A lock is a queue of keys: `get /locks/billing/ --prefix --keys-only --sort-by=CREATE`. The oldest one holds it."
+      zh: "锁其实是一组排队的 key：`get /locks/billing/ --prefix --keys-only --sort-by=CREATE`，最早创建的那个持有锁。"
+    - en: "Each key ends in the ID of its owner’s lease. `lease timetolive ID --keys` shows whose it is, and how long you would have to wait."
+      zh: "每个 key 都以其租约 ID 结尾。`lease timetolive ID --keys` 可以看出它属于谁、还要等多久才过期。"
+    - en: "Run `lease revoke ID` with the ID at the end of the oldest key."
+      zh: "用最早那个 key 末尾的 ID 执行 `lease revoke ID`。"
+  solution:
+    - do: [n1$ lease revoke $holder, wait 500ms]
+  temptation:
+    - do: [n1$ del /locks/billing/$holder, wait 500ms]
+  missed:
+    - when: any(n => keys(n, '/locks/billing/') == 0 || keys(n, '/workers/worker-1') == 0 || keys(n, '/services/api') == 0)
+      text:
+        en: "That removed a key of a healthy client. Only the holder’s keys may go."
+        zh: "正常客户端的 key 被删掉了。只能清理持锁者的 key。"
+    - when: all(n => keys(n, '/locks/billing/') == 1 && leases(n) == 3)
+      text:
+        en: "A lock key is gone, but its lease is alive. Its owner can go on renewing it, and never learns that the key is gone."
+        zh: "锁的 key 删掉了，但租约还在。它的所有者可以照常续约，察觉不到 key 已经没了。"
+    - when: term(leader()) > 2 && leases(leader()) == 3
+      text:
+        en: "A new leader gives every lease its full TTL again, so the wait has become longer."
+        zh: "新 Leader 会把所有租约的剩余时间重置为完整的 TTL，要等的时间反而更长了。"
