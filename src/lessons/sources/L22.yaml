@@ -20,7 +20,7 @@ steps:
   - say:
       en: "etcd refuses: “etcdserver: unhealthy cluster”. To see what this check prevents, we restart n3, wait a few seconds, and add n4 again."
       zh: "etcd 拒绝了：etcdserver: unhealthy cluster。这项检查在防什么？我们重启 n3，等几秒后再添加一次 n4。"
-    show: {view: inspector, command: early}
+    of: n1
   - do:
       - start n3
       - wait 6s
@@ -134,7 +134,9 @@ challenge:
         - n1$ member add n4 --peer-urls=http://n4:2380
         - wait 200ms
   missed:
+    - when: count(n => isVoter(n)) <= quorum() && voters() == 2
+      text: {en: "Two voters tolerate no failure.", zh: "只剩 2 个投票节点，不能容忍任何故障。"}
     - when: count(n => isVoter(n)) <= quorum()
       text:
-        en: "The running voters are now only just a quorum: one failure would stop all writes."
-        zh: "运行中的投票节点刚好只够多数派，再故障一个就无法写入了。"
+        en: "The new voter counted before it was running. Until it started, one failure would have stopped all writes."
+        zh: "新节点还没运行就计入了多数派。在它启动之前，只要一个节点故障就无法写入。"

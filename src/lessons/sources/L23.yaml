@@ -52,7 +52,7 @@ steps:
   - say:
       en: "n3 returned k=1. Compacting the Raft log leaves the store's history intact. Only `etcdctl compaction` or auto-compaction discards old revisions."
       zh: "n3 返回了 k=1。压缩 Raft 日志不影响存储里的历史版本；只有 `etcdctl compaction` 或自动压缩才会丢弃旧的 revision。"
-    show: {view: inspector, command: old}
+    show: {view: keys, member: n3}
 challenge:
   text:
     en: "n3 is down, and the leader has discarded the entry that it needs next. Bring n3 up to date without a snapshot."
