@@ -18,11 +18,11 @@ export function GoProgram() {
   const voters = useFrame((frame) => frame.members.filter(({ isVoter }) => isVoter).map(({ ordinal }) => ordinal), shallow);
   const endpoints = voters.flatMap((ordinal) => ports?.[ordinal - 1] ?? []).map((port) => `127.0.0.1:${port}`);
   const program = exampleGoProgram(texts.comments, endpoints);
-  const putLine = program.split('\n').findIndex((line) => line.includes(texts.comments.put));
+  const firstLine = program.split('\n').findIndex((line) => line.includes(texts.comments.deadline));
   return (
     <>
       <div className={styles.source}>
-        <GoProgramField text={program} firstLine={putLine - 1}>
+        <GoProgramField text={program} firstLine={firstLine}>
           {texts.realEtcd}
         </GoProgramField>
       </div>
