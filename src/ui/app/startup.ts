@@ -83,7 +83,7 @@ export async function openAssignments(app: AppServices): Promise<void> {
 /** Replaces the first run with a URL's lesson or scene, and removes the parameter, so that a reload continues instead of starting over. */
 export async function openLinkedContent(app: AppServices, link: ContentLink): Promise<void> {
   const [{ openContentLink }] = await Promise.all([
-    import('../features/scenes/openContentLink.ts'),
+    import('../features/catalog/openContentLink.ts'),
     whenStarted(app.runs.getState().run),
   ]);
   const url = new URL(window.location.href);

@@ -6,7 +6,7 @@ import type { ContentLink } from '../../core/stores/overlay.ts';
 import { startDrill } from '../drills/startDrill.ts';
 import { openLabRun } from '../lab/openLabRun.ts';
 import { startLesson } from '../lessons/openLesson.ts';
-import { startScene } from './openScene.ts';
+import { startScene } from '../scenes/openScene.ts';
 
 /** The id is matched without regard to case and character width. An unknown one opens a dialog with the list. */
 export async function openContentLink(app: AppServices, link: ContentLink): Promise<void> {

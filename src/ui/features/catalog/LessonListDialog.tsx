@@ -9,11 +9,11 @@ import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { ContentLink } from '../../core/stores/overlay.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
-import { CopyLinkButton, usePageUrl } from './CopyLinkButton.tsx';
+import { CopyLinkButton, usePageUrl } from '../lessons/CopyLinkButton.tsx';
 import styles from './LessonListDialog.module.css';
-import { startLesson } from './openLesson.ts';
-import { PATH_CHOICES, type PathChoice, readPathChoice, savePathChoice } from './storedPath.ts';
-import { readProgress } from './storedProgress.ts';
+import { startLesson } from '../lessons/openLesson.ts';
+import { PATH_CHOICES, type PathChoice, readPathChoice, savePathChoice } from '../lessons/storedPath.ts';
+import { readProgress } from '../lessons/storedProgress.ts';
 
 export function LessonListDialog() {
   const all = useMessages();
@@ -54,7 +54,7 @@ export function LessonListDialog() {
   const linkRow = (link: ContentLink, title: string, notes: RowProps['notes']) => {
     const onOpen = () => {
       close();
-      void import('../scenes/openContentLink.ts').then(
+      void import('./openContentLink.ts').then(
         ({ openContentLink }) => openContentLink(app, link),
         app.actions.reportChunkError,
       );

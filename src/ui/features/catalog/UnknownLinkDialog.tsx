@@ -7,7 +7,7 @@ import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
-import styles from '../lessons/LessonListDialog.module.css';
+import styles from './LessonListDialog.module.css';
 import { openContentLink } from './openContentLink.ts';
 
 const MAX_ID_LENGTH = 30;
