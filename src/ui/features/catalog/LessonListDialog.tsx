@@ -10,10 +10,10 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { ContentLink } from '../../core/stores/overlay.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
 import { CopyLinkButton, usePageUrl } from '../lessons/CopyLinkButton.tsx';
-import styles from './LessonListDialog.module.css';
 import { startLesson } from '../lessons/openLesson.ts';
 import { PATH_CHOICES, type PathChoice, readPathChoice, savePathChoice } from '../lessons/storedPath.ts';
 import { readProgress } from '../lessons/storedProgress.ts';
+import styles from './LessonListDialog.module.css';
 
 export function LessonListDialog() {
   const all = useMessages();
@@ -54,10 +54,7 @@ export function LessonListDialog() {
   const linkRow = (link: ContentLink, title: string, notes: RowProps['notes']) => {
     const onOpen = () => {
       close();
-      void import('./openContentLink.ts').then(
-        ({ openContentLink }) => openContentLink(app, link),
-        app.actions.reportChunkError,
-      );
+      void import('./openContentLink.ts').then(({ openContentLink }) => openContentLink(app, link), app.actions.reportChunkError);
     };
     return <Row key={link.id} link={link} pageUrl={pageUrl} title={title} notes={notes} onOpen={onOpen} />;
   };
