@@ -170,9 +170,7 @@ class Runner implements RunningProgram {
         void injectFault(this.#io, effect.line, () => this.#ended).then((result) => this.advance({ type: 'fault', result }));
         return;
       case 'offerRestore':
-        void this.#io.load?.(effect.path).then((file) => {
-          if (file !== undefined) this.#io.offerRestore?.(baseName(effect.path), file, effect.bump);
-        });
+        void this.#io.load?.(effect.path).then((file) => file && this.#io.offerRestore?.(baseName(effect.path), file, effect.bump));
         this.advance({ type: 'done' });
         return;
       case 'startMember':
@@ -188,15 +186,13 @@ class Runner implements RunningProgram {
         return;
       case 'call': {
         const { connection, request, timeout } = effect;
-        const { endpoints } = connection;
         const until = timeout === undefined ? undefined : now + timeout;
-        this.#setWaiting({ for: 'call', request: request.type, endpoints, since: now, until });
+        this.#setWaiting({ for: 'call', request: request.type, endpoints: connection.endpoints, since: now, until });
         this.#begin((answer) => this.#request(effect, (outcome) => answer({ type: 'outcome', outcome })));
         return;
       }
       case 'begin': {
         const { call, connection, request, timeout } = effect;
-        const { endpoints } = connection;
         assert(!this.#calls.has(call), 'a call number is used once', { call });
         let answered = false;
         const handle = this.#request(effect, (outcome) => {
@@ -207,7 +203,7 @@ class Runner implements RunningProgram {
           this.#wake();
         });
         const until = timeout === undefined ? undefined : now + timeout;
-        const waiting: Waiting = { for: 'call', request: request.type, endpoints, since: now, until };
+        const waiting: Waiting = { for: 'call', request: request.type, endpoints: connection.endpoints, since: now, until };
         if (!answered) this.#calls.set(call, { handle, waiting });
         if (handle.id !== undefined) this.#io.started?.(handle.id);
         this.advance({ type: 'done' });

@@ -15,6 +15,7 @@ test('every item keeps its released area, key and encoding, and docs/hosting.md 
   expect(Object.fromEntries(local)).toEqual({
     'etcdscope.settings': '"settings"',
     'etcdscope.lessons.1': '"lessonProgress"',
+    'etcdscope.path.1': '"lessonPath"',
     'etcdscope.tutorial': '"tutorialProgress"',
     'etcdscope.assignments.1': '"assignments"',
     'etcdscope.assignments.progress.1': '"assignmentProgress"',

@@ -24,7 +24,8 @@ class InlineWorker {
 
   postMessage(init: WorkerInit, ports: readonly MessagePort[] = []): void {
     this.#ports = ports;
-    if (this.#role === 'bus') startBus((name) => new InlineWorker('', { name }) as unknown as Worker)(init); // it has all that the bus uses
+    if (this.#role === 'bus')
+      startBus((name) => new InlineWorker('', { name }) as unknown as Worker)(init); // it has all that the bus uses
     else if (this.#role === 'historian') startHistorian(init);
     else this.onmessage?.({ data: { failure: 'no member workers', isMissing: true } });
   }

@@ -1,9 +1,12 @@
 /** The tutorial's first sections: what etcd is, who uses it, and why it is built on Raft. */
 import { both, first, LEAN, lesson, NAME, page, type Section, second, section } from './row.ts';
 
-/** A watch prints three lines per event. Like a ReplicaSet's controller, this one replaces every pod that is deleted. */
+/**
+ * Like a ReplicaSet's controller, it replaces every pod that is deleted. A watch prints three lines per event. This one begins after the
+ * row's two puts, so that it cannot miss a delete while it connects.
+ */
 const CONTROLLER =
-  'etcdctl watch --prefix /registry/pods/ | while read event; read pod; read state; do if [ $event = DELETE ]; then echo "recreating $pod"; etcdctl put $pod Running; fi; done';
+  'etcdctl watch --prefix /registry/pods/ --rev=4 | while read event; read pod; read state; do if [ $event = DELETE ]; then echo "recreating $pod"; etcdctl put $pod Running; fi; done';
 
 export const INTRODUCTION: readonly Section[] = [
   section('Features', '特性', [
@@ -84,7 +87,7 @@ export const INTRODUCTION: readonly Section[] = [
       correction: both('It used etcd for years, but now stores its state elsewhere.', '它曾使用 etcd 多年，现在已改用其他存储。'),
       opens: page({
         puts: [['/routes/blog', '10.0.0.5:8080']],
-        commands: [...first('put /routes/shop 10.0.0.7:8080'), ...second('get /routes/ --prefix')],
+        commands: first('put /routes/shop 10.0.0.7:8080', 'get /routes/ --prefix --endpoints=n2:2379'),
         show: { view: 'keys' },
         readsOutput: true,
       }),
