@@ -37,8 +37,8 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
     await expect(answers).toBeVisible();
     const askedAt = await inPage(page, (run) => run.playhead());
     await page.keyboard.press('m');
-    await inPage(page, (run) => run.advanceTo(run.live() + 1_000));
-    await expect.poll(() => inPage(page, (run) => run.playhead())).toBe(askedAt);
+    await page.keyboard.press('Shift+ArrowRight');
+    await expect.poll(() => inPage(page, (run) => [run.playhead(), run.live() > run.playhead()])).toEqual([askedAt, true]);
     expect(await inPage(page, (run) => JSON.stringify(run.state().about))).not.toMatch(/timeout|isRight/);
     await expect(page.locator('[data-region="writer"], [data-action="mark"]')).toHaveCount(0);
     await answers.getByRole('button', { name: /one missed heartbeat/ }).click();
@@ -80,7 +80,7 @@ test('set homework, answer it, hand it in and grade it', async ({ page }) => {
   await test.step('the teacher drops the file, reads the table and opens the run', async () => {
     await drop(page, file.name, file.data);
     const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: NAME }) });
-    await expect(row.getByRole('cell')).toContainText(['1/1', '1/2', '0/1', /solved/i, '1/1']);
+    await expect(row.getByRole('cell')).toContainText(['1/1', '1/2', '0/1', /passed/i, '1/1']);
     await row.getByRole('button').click();
     await expect(page.locator('[data-region="gradingBar"]')).toContainText(NAME);
     await expect(page.locator('[data-challenge="solved"]')).toBeVisible();

@@ -56,7 +56,7 @@ export const assignments = {
   longLink: (length: number) => `The link has ${length.toLocaleString('en')} characters. If a chat program cuts it, send the file.`,
 
   cannotOpen: 'This assignment cannot be opened',
-  askForFile: 'Copy the whole link again, or ask your teacher for the file and drop it on this page.',
+  askForFile: 'You can also ask your teacher for the file and drop it on this page.',
   tasks: 'Tasks',
   backToTasks: 'Back to the tasks',
   leave: 'Leave the assignment',

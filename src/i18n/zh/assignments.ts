@@ -27,7 +27,7 @@ export const assignments: typeof english = {
   drills: '故障演练',
   ownChallenges: '自定义挑战',
   ofCurrentRun: '当前运行',
-  noOwnChallenge: '当前运行没有挑战。先准备好集群，在“运行”菜单中设定目标，再回到这里；草稿会保留。',
+  noOwnChallenge: '当前运行没有挑战。先准备好集群，在“运行记录”菜单中设定目标，再回到这里；草稿会保留。',
   ownQuestions: '自定义选择题',
   question: (number) => `第 ${number} 题`,
   addQuestion: '添加题目',
@@ -53,7 +53,7 @@ export const assignments: typeof english = {
   longLink: (length) => `链接有 ${length} 个字符。如果被聊天软件截断，请改发文件。`,
 
   cannotOpen: '无法打开这份作业',
-  askForFile: '请重新复制完整的链接，或向老师要作业文件，再拖到页面上。',
+  askForFile: '也可以向老师要作业文件，再拖到页面上。',
   tasks: '任务列表',
   backToTasks: '回到任务列表',
   leave: '退出作业',
