@@ -8,7 +8,6 @@ import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { InlineMarkup } from '../annotations/InlineMarkup.tsx';
 import { useLanguage } from '../annotations/useLanguage.ts';
 import styles from './Assignments.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
@@ -112,11 +111,6 @@ function RunTask({ item, progress, isCurrent, isNext, onOpen }: RunTaskProps) {
     <>
       <div className={styles.text}>
         <p className={styles.name}>{name}</p>
-        {item.type === 'challenge' && item.story !== undefined && status !== 'done' && (
-          <p className={styles.story}>
-            <InlineMarkup>{item.story[language]}</InlineMarkup>
-          </p>
-        )}
         <p className={styles.note}>{describeProgress(texts, item, progress)}</p>
       </div>
       <button

@@ -99,7 +99,7 @@ export function createAssignmentSession(
 
   function challengeAt(index: number | undefined): Challenge | undefined {
     const item = items[index ?? -1];
-    return item?.type === 'challenge' ? item.challenge : undefined;
+    return item?.type === 'challenge' ? { ...item.challenge, story: item.story ?? item.challenge.story } : undefined;
   }
 
   function recordAttempt(index: number, journal: readonly JournalEntry[], end: number, outcome: Outcome): void {

@@ -22,10 +22,10 @@ import { isOwnWork } from '../../core/stores/recentRuns.ts';
 import { RESIZABLE_REGIONS } from '../../core/stores/settings.ts';
 import { DOCK_TABS, isDockTabVisible, MAXIMIZABLE_REGIONS } from '../../core/stores/workbench.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
-import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
 import { isLocalHost } from '../../persistence/importExport/runLink.ts';
 import { distinctNames } from '../branches/branchNames.ts';
 import { describeSettings } from '../clusterSettings/describeSettings.ts';
+import { openUserFile } from '../openRun/openUserFile.ts';
 import { memberCommands } from './clusterCommands.ts';
 import type { Command, CommandContext, CommandGroup } from './command.ts';
 

@@ -4,8 +4,8 @@
  */
 import { useEffect, useState } from 'react';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { openUserFiles } from '../../persistence/importExport/openUserFile.ts';
 import styles from './FileDropTarget.module.css';
+import { openUserFiles } from './openUserFile.ts';
 
 export function FileDropTarget() {
   const messages = useMessages().snapshotRestore;

@@ -6,7 +6,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import styles from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
-import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
+import { openUserFile } from './openUserFile.ts';
 
 export function OpenErrorDialog({ name, error }: OverlayProps['openError']) {
   const messages = useMessages();

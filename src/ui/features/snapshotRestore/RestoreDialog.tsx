@@ -16,7 +16,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { backupOf } from '../../core/run/backup.ts';
 import type { OverlayProps, SnapshotFile, SnapshotFileError } from '../../core/stores/overlay.ts';
-import { openUserFile } from '../../persistence/importExport/openUserFile.ts';
+import { openUserFile } from '../openRun/openUserFile.ts';
 import styles from './RestoreDialog.module.css';
 
 export function RestoreDialog({ file: given }: OverlayProps['restore']) {

@@ -30,7 +30,7 @@ const answers = [
 ];
 const QUIZ: Assignment = { title: '第 3 周', items: [{ type: 'question', text: 'Two of four?', answers }] };
 
-const attemptUntil = (end: number): Attempt => ({ journal: [{ at: 1, order: 0, action: { type: 'stop', member: 1 } }], end });
+const attemptUntil = (end: number): Attempt => ({ journal: [{ at: 1, order: 0, action: { type: 'crash', member: 1 } }], end });
 
 test('a draft survives a reload, and builds the same assignment in the order of the course', async () => {
   const items = stubWebStorage('localStorage');

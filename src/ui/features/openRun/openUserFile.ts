@@ -1,6 +1,6 @@
 /** Opens dropped or chosen files, as a run, a snapshot, an assignment or submissions. */
 import type { AppServices } from '../../core/appContext.tsx';
-import { bytesOfFile, offerRestore } from './snapshotFile.ts';
+import { bytesOfFile, offerRestore } from '../../persistence/importExport/snapshotFile.ts';
 
 /** The start of a JSON object in UTF-8 or UTF-16, with or without a BOM. */
 const RUN = /^(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\s\0]*\{/;
@@ -21,11 +21,11 @@ export async function openUserFiles(app: AppServices, files: readonly File[]): P
   const [file] = files;
   if (file === undefined) return;
   if ('grading' in app.overlay.getState().opened || (await Promise.all(files.map(headOf))).some(isDocument)) {
-    await import('../../features/assignments/openDocument.ts')
+    await import('../assignments/openDocument.ts')
       .then(({ openDocumentFiles }) => openDocumentFiles(app, files))
       .catch(app.actions.reportChunkError);
   } else if (await isRunFile(file)) {
-    await import('./importRun.ts').then(
+    await import('../../persistence/importExport/importRun.ts').then(
       ({ importRunFile }) => importRunFile(app, file),
       () => app.actions.reportChunkError(),
     );
