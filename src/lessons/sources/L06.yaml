@@ -37,7 +37,7 @@ steps:
       - role(n2) == candidate && role(n3) == candidate && leader() == 0
       - all(n => term(n) == 2) && vote(n4) == n2 && vote(n5) == n3
   - say:
-      en: "Two votes each. PreVote did not prevent the split: a member may grant pre-votes to several candidates, but its vote to only one."
+      en: "Two votes each. PreVote did not prevent the split vote: a member may grant pre-votes to several candidates, but its vote to only one."
       zh: "2 比 2。PreVote 也避免不了选票瓜分：预投票可以同时给多个节点，正式选票只能给一个。"
     show: sequence
   - ask:
