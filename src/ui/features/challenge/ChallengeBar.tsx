@@ -33,7 +33,8 @@ export function ChallengeBar() {
   const shownHint = hasPassed ? undefined : hints[hint];
   return (
     <section ref={place} className={styles.bar} aria-label={texts.region} tabIndex={-1} data-challenge={verdict?.outcome ?? 'open'}>
-      {challenge.story && !hasPassed && (
+      {/* A hint takes the story's room. */}
+      {challenge.story && !hasPassed && shownHint === undefined && (
         <p className={styles.story}>
           <InlineMarkup>{challenge.story[language]}</InlineMarkup>
         </p>
