@@ -16,27 +16,27 @@ challenge:
     - until: leader() == n1 && all(n => applied(n) == 8)
     - do:
         - n1$ put /config/db db1.internal
-        - wait 100ms
+        - wait 200ms
         - api = n1$ lease grant 3600
-        - wait 100ms
+        - wait 200ms
         - n1$ put /services/api 10.0.0.7 --lease=$api
-        - wait 100ms
+        - wait 200ms
         - n1$ put /billing/next invoice-1041
-        - wait 100ms
+        - wait 200ms
         - n1$ put /billing/next invoice-1042
-        - wait 100ms
+        - wait 200ms
         - n1$ put /billing/next invoice-1043
-        - wait 100ms
+        - wait 200ms
         # The holder is client 7. The page numbers its consoles from 1, and the user's must not be paused.
         - holder = n3$ lock /locks/billing --ttl 3600
-        - wait 200ms
+        - wait 600ms
         - n3$ put /workers/worker-2 10.0.0.12 --lease=$holder
-        - wait 100ms
+        - wait 200ms
         - pause client 7
         - next = n2$ lock /locks/billing --ttl 3600
-        - wait 200ms
+        - wait 600ms
         - waiter = n2$ get /locks/billing/ --prefix --keys-only --sort-by=CREATE --order=DESCEND --limit=1
-        - wait 100ms
+        - wait 200ms
         - n2$ put /workers/worker-1 10.0.0.11 --lease=$waiter
         - wait 2s
     - expect: waits(next) && all(n => keys(n, '/locks/billing/') == 2 && leases(n) == 3)

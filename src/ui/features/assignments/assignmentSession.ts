@@ -156,7 +156,7 @@ export function createAssignmentSession(
       if (player.store.getState().led?.lesson.id !== lesson.id) await player.open(lesson.id, hasEnded ? 0 : step);
     } else if (challenge !== undefined) {
       pageState.getState().guide?.close();
-      const item = assignment.items[index];
+      const item = items[index];
       const story = item?.type === 'challenge' ? item.story : undefined;
       const run = { ...runWithChallenge({ ...challenge, story }), place: { at: challenge.run.end, isPlaying: true } };
       importRun(app, '', { ok: true, value: { run, ignored: [] } }, { isGuided: true });
