@@ -1,7 +1,6 @@
 /** Messages of the invariants panel, and of the comparison with the rules restored. The invariants' names are in `panels.ts`. */
 import type { Baseline, Invariant, Loss } from '../../view/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
-import { list } from './lists.ts';
 import { duration, entries } from './whyWording.ts';
 
 const statements: Readonly<Record<Invariant, string>> = {
@@ -75,7 +74,7 @@ export const invariants = {
   restore: (count: number): string => (count === 1 ? 'Compare with the rule restored' : 'Compare with the rules restored'),
   resume: 'Continue',
 
-  withSwitches: (names: readonly string[]) => `Unsafe: ${list(names)}`,
+  original: 'This run',
   restored: 'Same actions, with all rules',
   instead: {
     without: (title: string) => `Without the rule: ${title.charAt(0).toLowerCase()}${title.slice(1)}`,
