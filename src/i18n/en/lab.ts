@@ -113,8 +113,8 @@ export const lab = {
   purpose: 'Why',
   showDamage: 'Show the damage',
   showDamageOf: (title: string) => `Show the damage: ${title}`,
-  selected: (count: number) =>
-    count === 0 ? 'No switch selected' : count === 1 ? '1 switch selected' : `${count} switches selected`,
+  selected: (names: readonly string[]) =>
+    names.length === 0 ? 'No switch selected' : names.length > 3 ? `${names.length} switches selected` : `Selected: ${names.join(', ')}`,
   start: 'Start a new cluster',
   switches,
 };

@@ -13,7 +13,7 @@ export const lab: typeof english = {
   purpose: '原因',
   showDamage: '演示后果',
   showDamageOf: (title) => `演示后果：${title}`,
-  selected: (count) => (count === 0 ? '未勾选开关' : `已勾选 ${count} 个开关`),
+  selected: (names) => (names.length === 0 ? '未勾选开关' : names.length > 3 ? `已勾选 ${names.length} 个开关` : `已勾选：${names.join('、')}`),
   start: '启动新集群',
   switches: {
     'count-only-own-vote': {

@@ -62,7 +62,7 @@ export function LabDialog() {
       ))}
       <footer className={styles.foot}>
         <CounterexampleSearch unsafe={selected} onOpen={close} />
-        <p role="status">{texts.selected(selected.length)}</p>
+        <p role="status">{texts.selected(selected)}</p>
         <button type="button" className={controls.button} data-kind="primary" onClick={start}>
           {texts.start}
         </button>
