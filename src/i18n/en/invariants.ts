@@ -67,8 +67,9 @@ export const invariants = {
   contradicts: 'but',
   why: 'Why?',
   whyOf: (fact: string) => `Why? ${fact}`,
-  consequence: 'Why this is bad',
-  rulesOff: (count: number): string => (count === 1 ? 'The rule that is off' : 'The rules that are off'),
+  consequence: 'Why this is bad:',
+  /** @param name the switch, if the run has several */
+  ruleOff: (name: string | undefined) => (name === undefined ? 'The rule that is off:' : `The rule that ${name} turns off:`),
   noRuleOff:
     'No rule is off in this run. etcd 3.6 itself lets stores diverge if a range fails inside a writing txn. Anything else is a bug: please report it with this run.',
   restore: (count: number): string => (count === 1 ? 'Compare with the rule restored' : 'Compare with the rules restored'),

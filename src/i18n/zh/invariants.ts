@@ -60,8 +60,8 @@ export const invariants: typeof english = {
   contradicts: '但是',
   why: '为什么？',
   whyOf: (fact) => `为什么？${fact}`,
-  consequence: '有什么后果',
-  rulesOff: () => '被关闭的规则',
+  consequence: '后果：',
+  ruleOff: (name) => (name === undefined ? '被关闭的规则：' : `被 ${name} 关闭的规则：`),
   noRuleOff:
     '本次运行没有关闭任何规则。在 etcd 3.6 中，写事务里的 range 失败会导致各节点数据不一致；其他情况属于 bug，请附上本次运行反馈。',
   restore: () => '恢复规则后对比',

@@ -1,4 +1,4 @@
-/** A violation: its two facts side by side, why it is bad, the rules that are off, and the way to the same run with those rules. */
+/** A violation: its two facts side by side, the rules that are off, the way to the same run with those rules, and why it is bad. */
 import { useEffect, useRef } from 'react';
 import { invariantMessages, labMessages } from '../../../../i18n/index.ts';
 import type { Fact, FirstViolation } from '../../../../view/index.ts';
@@ -48,6 +48,14 @@ export function ViolationView({ first: { invariant, isRisk, violation } }: { rea
           <FactCard fact={violation.facts[1]} />
         </div>
       )}
+      {unsafe.map((name) => {
+        const { rule, purpose } = labMessages(messages).switches[name];
+        return (
+          <p key={name}>
+            <b>{texts.ruleOff(unsafe.length > 1 ? name : undefined)}</b> {[rule, purpose].join(texts.sentenceSeparator)}
+          </p>
+        );
+      })}
       <p className={styles.buttons}>
         {unsafe.length > 0 && (
           <button
@@ -68,17 +76,10 @@ export function ViolationView({ first: { invariant, isRisk, violation } }: { rea
           </button>
         )}
       </p>
-      <h4>{texts.consequence}</h4>
-      <p>{sentences.consequence(violation, invariant)}</p>
-      {unsafe.length === 0 ? <p>{texts.noRuleOff}</p> : <h4>{texts.rulesOff(unsafe.length)}</h4>}
-      {unsafe.map((name) => {
-        const { rule, purpose } = labMessages(messages).switches[name];
-        return (
-          <p key={name}>
-            <code>{name}</code> {[rule, purpose].join(texts.sentenceSeparator)}
-          </p>
-        );
-      })}
+      <p>
+        <b>{texts.consequence}</b> {sentences.consequence(violation, invariant)}
+      </p>
+      {unsafe.length === 0 && <p>{texts.noRuleOff}</p>}
     </section>
   );
 }
