@@ -6,6 +6,7 @@ export const annotations = {
   goTo: (clock: string, text: string) => `${clock}: ${text}`,
   goTitle: 'Jump to this note (Page Up, Page Down). Drag to move it.',
   edit: 'Edit this note',
+  resume: 'Continue',
   choose: 'Choose an answer.',
   answers: 'Answers',
   right: 'Correct',

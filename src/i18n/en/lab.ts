@@ -114,7 +114,11 @@ export const lab = {
   showDamage: 'Show the damage',
   showDamageOf: (title: string) => `Show the damage: ${title}`,
   selected: (names: readonly string[]) =>
-    names.length === 0 ? 'No switch selected' : names.length > 3 ? `${names.length} switches selected` : `Selected: ${names.join(', ')}`,
+    names.length === 0
+      ? 'No switch selected'
+      : names.length > 3
+        ? `${names.length} switches selected`
+        : `Selected: ${names.join(', ')}`,
   start: 'Start a new cluster',
   switches,
 };

@@ -53,7 +53,10 @@ export const whyEvents: SentenceTable<EventReason> = {
       removed: [`${who} exited, because it was removed from the cluster.`],
       threw: [`${who} threw an error and stopped.`],
       shutdown: [`${who} exited after SIGTERM.`],
-      panic: [`${who} panicked.`, 'Its log broke an assumption of Raft. That takes a wipe, a forced new cluster or an unsafe switch.'],
+      panic: [
+        `${who} panicked.`,
+        'Its log broke an assumption of Raft. That takes a wipe, a forced new cluster or an unsafe switch.',
+      ],
       alreadyBootstrapped: [`${failed} and a peer reports that it has run before.`],
       noPeers: [`${failed} and no peer responded with the member list.`],
       notListed: [`${failed} and it is not in the member list.`],

@@ -6,6 +6,7 @@ export const annotations: typeof english = {
   goTo: (clock, text) => `${clock}：${text}`,
   goTitle: '跳到这条备注（Page Up、Page Down），拖动可调整位置',
   edit: '编辑备注',
+  resume: '继续',
   choose: '请选择一个答案。',
   answers: '选项',
   right: '正确',

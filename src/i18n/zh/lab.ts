@@ -13,7 +13,8 @@ export const lab: typeof english = {
   purpose: '原因',
   showDamage: '演示后果',
   showDamageOf: (title) => `演示后果：${title}`,
-  selected: (names) => (names.length === 0 ? '未勾选开关' : names.length > 3 ? `已勾选 ${names.length} 个开关` : `已勾选：${names.join('、')}`),
+  selected: (names) =>
+    names.length === 0 ? '未勾选开关' : names.length > 3 ? `已勾选 ${names.length} 个开关` : `已勾选：${names.join('、')}`,
   start: '启动新集群',
   switches: {
     'count-only-own-vote': {

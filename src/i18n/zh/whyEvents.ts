@@ -37,7 +37,10 @@ export const whyEvents: SentenceTable<EventReason> = {
       removed: [`${who} 被移出集群，进程退出。`],
       threw: [`${who} 异常退出。`],
       shutdown: [`${who} 收到 SIGTERM 后退出。`],
-      panic: [`${who} 发生 panic。`, '它的日志不再满足 Raft 的假设。删除数据目录、强制建立新集群或打开不安全开关都可能导致这种情况。'],
+      panic: [
+        `${who} 发生 panic。`,
+        '它的日志不再满足 Raft 的假设。删除数据目录、强制建立新集群或打开不安全开关都可能导致这种情况。',
+      ],
       alreadyBootstrapped: [`${failed}，而其他节点报告它曾经运行过。`],
       noPeers: [`${failed}，又没有节点返回成员列表。`],
       notListed: [`${failed}，而且它不在成员列表中。`],

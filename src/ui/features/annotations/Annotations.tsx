@@ -1,11 +1,11 @@
 /** Shows the annotations at the playhead, or their editor, in place of the headline, which continues below in smaller type. */
 import { type ReactNode, useEffect } from 'react';
 import { annotationMessages } from '../../../i18n/index.ts';
-import type { Mark } from '../../../workers/index.ts';
+import { type Mark, switchesOf } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
 import { estimateTextWidth } from '../../components/format/estimateTextWidth.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { usePageState } from '../../core/hooks.ts';
+import { usePageState, useRun, useRunState } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { AnnotationEditor } from './AnnotationEditor.tsx';
 import styles from './Annotations.module.css';
@@ -50,6 +50,7 @@ export function Annotations({ marks, page, verbs }: AnnotationsProps) {
           </div>
           {question === undefined && <p className={styles.page}>{page}</p>}
         </div>
+        {hasPanels && question === undefined && <ContinueButton after={marks[0]?.at ?? 0} />}
         <EditButton />
       </div>
       {question === undefined ? verbs : <AnswerButtons question={question} />}
@@ -65,6 +66,29 @@ function AnnotationText({ mark }: { readonly mark: Mark }) {
     <h2 className={styles.text} style={size}>
       {text}
     </h2>
+  );
+}
+
+/** Plays on to the next caption of a run from the lab, which has no lesson controls. */
+function ContinueButton({ after }: { readonly after: number }) {
+  const messages = annotationMessages(useMessages());
+  const { scheduler } = useApp();
+  const run = useRun();
+  const hasNext = useRunState(({ about }) => about.marks.some(({ at }) => at > after));
+  const isGuided = usePageState((page) => page.guide !== undefined);
+  if (!hasNext || isGuided || switchesOf(run.scenario).length === 0) return undefined;
+  return (
+    <button
+      type="button"
+      className={`${controls.button} ${styles.resume}`}
+      data-kind="primary"
+      onClick={() => {
+        run.play();
+        scheduler.wake();
+      }}
+    >
+      {messages.resume}
+    </button>
   );
 }
 
