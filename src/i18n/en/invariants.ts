@@ -75,7 +75,6 @@ export const invariants = {
   restore: (count: number): string => (count === 1 ? 'Compare with the rule restored' : 'Compare with the rules restored'),
   resume: 'Continue',
 
-  original: 'This run',
   restored: 'Same actions, with all rules',
   instead: {
     without: (title: string) => `Without the rule: ${title.charAt(0).toLowerCase()}${title.slice(1)}`,

@@ -67,7 +67,6 @@ export const invariants: typeof english = {
   restore: () => '恢复规则后对比',
   resume: '继续',
 
-  original: '当前运行',
   restored: '相同的操作，规则全部生效',
   instead: {
     without: (title) => `关闭规则：${title}`,
