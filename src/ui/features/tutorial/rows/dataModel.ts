@@ -31,10 +31,10 @@ export const DATA_MODEL: readonly Section[] = [
     {
       claim: both('Keys are stored in order', 'key 有序存储，可以顺序遍历'),
       task: both(
-        'job2 was written before job10. Run the command: which comes first?',
-        '先写入的是 job2，后写入的是 job10。执行命令，哪个排在前面？',
+        'job2 was written before job10. Run the command: job10 is listed first.',
+        '先写入的是 job2，后写入的是 job10。执行命令，job10 却排在前面。',
       ),
-      correction: both('Keys are sorted by bytes: job10 comes before job2.', 'key 按字节序排列，所以 job10 排在 job2 前面。'),
+      correction: both('Keys are compared byte by byte, not as numbers.', 'key 逐字节比较，不按数值大小排序。'),
       opens: page({
         puts: [
           ['job2', 'b'],
@@ -54,8 +54,8 @@ export const DATA_MODEL: readonly Section[] = [
     {
       claim: both('Transactions: if … then … else …', '支持复杂事务：if … then … else …'),
       task: both(
-        'Run one transaction twice, so that it takes each of its branches.',
-        '把同一个事务执行两次，分别走 then 和 else 分支。',
+        'Two clients book the same seat with a transaction: the first takes the then branch, the second the else branch.',
+        '两个客户端用事务抢同一个座位：先到的走 then 分支，后到的走 else 分支。',
       ),
       correction: both('All changes of a transaction share one revision.', '一个事务中的所有修改共用一个 revision。'),
       opens: page({ exhibit: 'transaction' }),

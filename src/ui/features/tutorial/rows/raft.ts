@@ -47,8 +47,8 @@ export const RAFT: readonly Section[] = [
     },
     {
       claim: both(
-        'Phase two: once N+1 nodes have the entry, the leader commits it and responds',
-        '第二阶段：复制到 N+1 个节点后，提交并响应',
+        'Phase one ends: once N+1 nodes have the entry, the leader commits it and responds',
+        '第一阶段结束：复制到 N+1 个节点后，提交并响应',
       ),
       task: both(
         'The same put, a little later: n1 and n2 have the entry, so n1 has committed it and responds without waiting for n3. Press Play.',
@@ -62,7 +62,7 @@ export const RAFT: readonly Section[] = [
       related: 'L10',
     },
     {
-      claim: both('The leader then notifies the followers, which commit too', '之后 Leader 周期性通知 Follower 提交'),
+      claim: both('Phase two: the leader notifies the followers, which commit too', '第二阶段：Leader 周期性通知 Follower 提交'),
       task: both(
         'The client has its OK, but only n1 has applied the write. Press Play: n2 and then n3 learn that it is committed, and apply it.',
         '客户端已收到 OK，但只有 n1 应用了这次写入。点“播放”：n2、n3 先后得知它已提交并应用。',
@@ -147,8 +147,8 @@ export const RAFT: readonly Section[] = [
       claim: both('The node with the most committed entries can be elected', 'commit 日志最多的节点可以当选'),
       task: both('Compare the logs, and predict who can be elected.', '对比各节点的日志，预测谁能当选。'),
       correction: both(
-        'Voters do not compare commit indexes. They compare the last entry: first its term, then its index.',
-        '投票时不比较 commit index，只看最后一条日志：先比任期，再比索引。',
+        'This is not quite the rule. The answer explains what voters really compare.',
+        '这个说法不准确，答题后会看到投票时真正比较的是什么。',
       ),
       opens: lesson('L08', 'Who can be elected'),
     },
@@ -159,8 +159,8 @@ export const RAFT: readonly Section[] = [
         'n1 的日志更长，但 n2 最后一条日志的任期更大，所以 n2 拒绝给 n1 投票。',
       ),
       correction: both(
-        'This is the only rule, not a tie-breaker: the last entry’s term, then its index.',
-        '这不是附加条件，而是唯一的规则：先比最后一条日志的任期，再比索引。',
+        'This is not a tie-breaker. Voters compare only the last entry: its term, then its index. The commit index plays no part.',
+        '这不是附加条件：投票时只看最后一条日志，先比任期，再比索引，不比较 commit index。',
       ),
       opens: lesson('L08', 'n2 rejected its PreVote'),
     },

@@ -19,8 +19,8 @@ export const USAGE: readonly Section[] = [
     {
       claim: both('Download 3.5.15 and unpack it: etcd, etcdctl, etcdutl', '下载并解压 3.5.15：etcd、etcdctl、etcdutl'),
       task: both(
-        'Run the commands, or paste the tutorial’s. etcd is the server (n1, not running yet), etcdctl its client, and etcdutl works on data files.',
-        '依次执行命令，也可以直接粘贴教程里的。etcd 是服务端（即 n1，尚未运行），etcdctl 是客户端，etcdutl 用来处理数据文件。',
+        'Run the commands, or paste the tutorial’s. etcd is the server (n1, shown as crashed until it is started), etcdctl its client, and etcdutl works on data files.',
+        '依次执行命令，也可以直接粘贴教程里的。etcd 是服务端（即 n1，启动前显示为“已宕机”），etcdctl 是客户端，etcdutl 用来处理数据文件。',
       ),
       correction: both(
         'Nothing is really downloaded: this page has version 3.6.14 built in.',
