@@ -17,6 +17,7 @@ export const tutorial = {
   page: 'Hands-on',
   run: (row: number) => `Tutorial, topic ${row}`,
   at: (row: number, all: number) => `Tutorial ${row}/${all}`,
+  opening: 'Opening…',
   runCommand: 'Run',
   runStep: (step: number, all: number) => `Run ${step}/${all}`,
   restart: 'Start over',

@@ -16,6 +16,7 @@ export const tutorial: typeof english = {
   page: '动手操作',
   run: (row) => `教程第 ${row} 条`,
   at: (row, all) => `教程 ${row}/${all}`,
+  opening: '正在打开…',
   runCommand: '执行',
   runStep: (step, all) => `执行 ${step}/${all}`,
   restart: '重来',

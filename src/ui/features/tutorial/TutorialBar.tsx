@@ -66,8 +66,9 @@ export function TutorialBar({ number, isOpening = false }: OverlayProps['tutoria
           </button>
         )}
       </p>
+      {isOpening && <span className={styles.action}>{messages.opening}</span>}
       {commands !== undefined && !isOpening && !isAside && <RunButton exercise={exercise} onRestart={restart} />}
-      {(isAside || exhibit !== undefined) && (
+      {!isOpening && (isAside || exhibit !== undefined) && (
         <span className={styles.action}>
           <button
             type="button"
