@@ -33,8 +33,8 @@ const LESSON_BRANCH = 1;
 
 export interface LessonPlayer {
   readonly store: LessonStore;
-  /** Opens a lesson at a step, replacing the current run. */
-  open(id: string, step?: number): Promise<void>;
+  /** Opens a lesson at a step, replacing the current run. @param playsIntro a scene plays from its start up to its first step */
+  open(id: string, step?: number, playsIntro?: boolean): Promise<void>;
   /** Sets the lessons of the open assignment. */
   setAssigned(lessons: readonly AssignedLesson[]): void;
   /** Resumes a lesson after a reload. */
@@ -181,13 +181,13 @@ export function createLessonPlayer(
     isReplacing = false;
   }
 
-  async function openScene(now: LessonState, to: number): Promise<void> {
+  async function openScene(now: LessonState, to: number, playsIntro = true): Promise<void> {
     const token = ++requestCount;
     const step = now.steps[to];
     const scene = now.lesson.scenes[step?.scene ?? 0];
     if (step === undefined || scene === undefined) return;
     const isFirst = now.steps[to - 1]?.scene !== step.scene;
-    const from = isFirst ? Math.min(scene.place.at, step.at) : step.at;
+    const from = isFirst && playsIntro ? Math.min(scene.place.at, step.at) : step.at;
     const { run: saved, examples } = sceneUpTo(now.assigned ? withoutTexts(scene, now.lesson) : scene, from);
     const run = openSavedRun({ ...saved, title: '' }, examples);
     app.attachSessions({ run, sessions: importSessions(saved.consoles) });
@@ -201,13 +201,13 @@ export function createLessonPlayer(
     scheduler.wake();
   }
 
-  async function open(id: string, step = 0): Promise<void> {
+  async function open(id: string, step = 0, playsIntro = true): Promise<void> {
     const loaded = await load(assignedLessons.find(({ copyOf }) => copyOf === id)?.lesson.id ?? id, step, []);
     if (loaded === undefined) return;
     if (led() === undefined) panelsBefore = panels.getState().open;
     // Each step opens the panel that it refers to (see PointerLine). Another lesson's panels could cover this one's text.
     if (led()?.lesson.id !== loaded.lesson.id) panels.setState({ open: [], focusTarget: undefined });
-    await openScene(loaded, loaded.at);
+    await openScene(loaded, loaded.at, playsIntro);
   }
 
   /** The state at a step, or at the nearest one that may be shown. Undefined: the lesson's chunk failed to load. */

@@ -8,9 +8,9 @@ import { loadLessonPosition } from './storedPosition.ts';
 
 export const loadLessonPlayer = lazyService(async (app) => (await import('./bindLessonPlayer.tsx')).bindLessonPlayer(app));
 
-/** Resolves when the lesson is on screen. @param id e.g. L05 @param step counted from 0 */
-export async function openLesson(app: AppServices, id: string, step = 0): Promise<void> {
-  await (await loadLessonPlayer(app))?.open(id, step);
+/** Resolves when the lesson is on screen. @param id e.g. L05 @param step counted from 0 @param playsIntro false: no playback before the step */
+export async function openLesson(app: AppServices, id: string, step = 0, playsIntro = true): Promise<void> {
+  await (await loadLessonPlayer(app))?.open(id, step, playsIntro);
 }
 
 /** Opens a lesson that the user has chosen, which ends the tutorial. */

@@ -105,7 +105,8 @@ async function replaceRun(app: AppServices, target: RowTarget, title: string, is
     if (!isWanted()) return;
     const replaced = runs.getState().run;
     clearPage(app, 'name');
-    await openLesson(app, target.id, step);
+    // The bar speaks of the step already, so the lesson must not play up to it first.
+    await openLesson(app, target.id, step, false);
     if (runs.getState().run !== replaced) actions.announceReplacement((messages) => messages.persistence.opened(title, []));
     return;
   }

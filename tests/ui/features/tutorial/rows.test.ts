@@ -43,8 +43,7 @@ async function expectOpened(app: AppServices, number: number, isPhone: boolean):
   if (expected === undefined) throw new Error(`row ${number} has no expectation`);
   await openRow(app, number, `topic ${number}`);
   const { run } = app.runs.getState();
-  // A lesson plays the beginning of a scene, up to its first step.
-  if (expected.mode === 'lesson' && run.state().playing) await run.advanceTo(run.state().about.marks[0]?.at ?? 0);
+  if (expected.mode === 'lesson') expect.soft(app.pageState.getState().guide?.Words, `row ${number} shows its step`).toBeDefined();
   const opened = {
     members: run.frame().members.length,
     mode: app.pageState.getState().guide === undefined ? (run.state().playing ? 'playing' : 'paused') : 'lesson',
