@@ -41,7 +41,7 @@ steps:
     show: {view: inspector, entry: 4}
   - scene: {}
   - until: leader() == n1 && all(n => commit(n) >= 1)
-  - do: [g = n1$ lease grant 5, wait 100ms, n1$ put /svc/b up --lease=$g, wait 3900ms]
+  - do: [g = n1$ lease grant 5, wait 100ms, n1$ put /svc/b up --lease=$g, wait 3950ms]
   - expect: all(n => kv(n, '/svc/b') == up)
   - ask:
       en: "Another lease of 5 s has one second left, and now the leader crashes. What does the new leader do with it?"
@@ -82,7 +82,7 @@ challenge:
     zh: "只有 Leader 会让租约过期，而每个新 Leader 都会重新计时。Leader 不稳定时，已崩溃的客户端留下的 key 就一直不会消失。"
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
-    - do: [g = n1$ lease grant 5, wait 100ms, n1$ put /svc/c up --lease=$g, wait 2900ms]
+    - do: [g = n1$ lease grant 5, wait 100ms, n1$ put /svc/c up --lease=$g, wait 2950ms]
     - expect: now() > 4s && now() < 4300ms
   goal: now() > 14300ms && any(n => kv(n, '/svc/c') == up)
   always: all(n => applied(n) < 3 || kv(n, '/svc/c') == up)
