@@ -105,6 +105,8 @@ async function replaceRun(app: AppServices, target: RowTarget, title: string, is
     if (!isWanted()) return;
     const replaced = runs.getState().run;
     clearPage(app, 'name');
+    // A step's dock tab would otherwise remember an earlier row's console, and reopen it when the step ends.
+    if (recent.getState().infoOf(replaced).isGuided) app.workbench.setState({ isConsoleOpen: false });
     // The bar speaks of the step already, so the lesson must not play up to it first.
     await openLesson(app, target.id, step, false);
     if (runs.getState().run !== replaced) actions.announceReplacement((messages) => messages.persistence.opened(title, []));

@@ -130,6 +130,14 @@ test('of several rows asked for at once, the last one stays', async () => {
   expect(app.runs.getState().run.frame().members).toHaveLength(1);
 });
 
+test('a lesson does not bring back the console of an earlier row', async () => {
+  const app = createInlineApp(false);
+  await openRow(app, 22, 'topic 22');
+  app.workbench.setState({ isConsoleOpen: true });
+  for (const number of [24, 30]) await openRow(app, number, `topic ${number}`);
+  expect(app.workbench.getState().isConsoleOpen).toBe(false);
+});
+
 const INSTALLATION = `wget https://github.com/etcd-io/etcd/releases/download/v3.5.15/etcd-v3.5.15-linux-amd64.tar.gz
 tar zxvf etcd-v3.5.15-linux-amd64.tar.gz
 ln -s etcd-v3.5.15-linux-amd64 etcd
