@@ -266,7 +266,7 @@ function describeChanges({ put, deleted }: KeyChanges): string {
 
 function connected(reached: number): string {
   if (reached === 0) return '没有一个在运行';
-  return reached === 1 ? '节点之间互不连通' : `最多只有 ${reached} 个连通`;
+  return reached === 1 ? '最多只能凑到 1 个' : `最多只有 ${reached} 个连通`;
 }
 
 function onMajority({ index, asked, follows, isDeaf, spreads }: Reason<'onMajority'>): string {
