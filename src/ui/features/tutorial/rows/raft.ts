@@ -145,7 +145,7 @@ export const RAFT: readonly Section[] = [
     },
     {
       claim: both('The node with the most committed entries can be elected', 'commit 日志最多的节点可以当选'),
-      task: both('Compare the logs, and predict who can be elected.', '对比各节点的日志，预测谁能当选。'),
+      task: both('The question describes two logs. Predict who can be elected.', '根据题目中两个节点的日志，预测谁能当选。'),
       correction: both(
         'This is not quite the rule. The answer explains what voters really compare.',
         '这个说法不准确，答题后会看到投票时真正比较的是什么。',
@@ -169,8 +169,8 @@ export const RAFT: readonly Section[] = [
     {
       claim: both('The leader changes while entries are uncommitted', '日志尚未提交时 Leader 发生更替'),
       task: both(
-        'These five logs rebuild an example from the Raft paper, its Figure 8. The lesson goes through the stages (b) to (e): watch index 2.',
-        '这 5 份日志重现了 Raft 论文中的一个例子（图 8）。课程依次演示 (b) 到 (e) 几个阶段，请留意索引 2。',
+        'Five members rebuild Figure 8 of the Raft paper, stages (b) to (e). Watch index 2 in the Raft log (the Log tab on a phone).',
+        '用 5 个节点重现 Raft 论文图 8 的 (b) 到 (e) 几个阶段。请留意 Raft 日志的索引 2（手机上点“日志”）。',
       ),
       opens: lesson('L10', 'replicated entry 2 only to n2'),
     },
