@@ -105,7 +105,12 @@ test('stored settings still apply, and a dropped snapshot becomes a cluster with
   await expect(root).toHaveAttribute('data-theme', 'dark');
   await expect(root).toHaveAttribute('data-mode', 'projector');
 
-  await drop(page, 'store.snapshot', fileOf('fed9a07/store.snapshot'), '拖入运行记录可直接打开，拖入快照可恢复出新集群，拖入答卷可批改作业');
+  await drop(
+    page,
+    'store.snapshot',
+    fileOf('fed9a07/store.snapshot'),
+    '拖入运行记录可直接打开，拖入快照可恢复出新集群，拖入答卷可批改作业',
+  );
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: '启动集群' }).click();
   await expect(dialog).toBeHidden();

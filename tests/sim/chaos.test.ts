@@ -29,7 +29,7 @@ test('chaos draws valid actions of every type that etcd is meant to survive', ()
   const { journal } = planRun({ seed: 1, members: 5, duration: 600 * SECOND, faults: new Set(FAULT_KINDS), clients: 2, rate: 0 });
   expect(journal.flatMap(({ action }) => checkAction(action) ?? [])).toEqual([]);
   const undrawn = Object.keys(FAULTS).filter((type) => journal.every(({ action }) => action.type !== type));
-  const destructive = ['wipe', 'startExisting', 'forceNewCluster'];
+  const destructive = ['wipe', 'startExisting', 'forceNewCluster', 'restore'];
   // These name a message by its id, which is not known in advance.
   const single = ['dropMessage', 'delayMessage', 'duplicateMessage'];
   expect(undrawn.sort()).toEqual([...destructive, ...single, 'healMessages', 'workload'].sort());

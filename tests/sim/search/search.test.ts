@@ -5,11 +5,19 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
+import { checkSavedRun } from '../../../src/cli/sim/checkRunFile.ts';
 import { DEFAULT_RANGE_OPTIONS } from '../../../src/engine/kv/index.ts';
 import type { ApiRequest } from '../../../src/engine/server/index.ts';
-import { checkSavedRun } from '../../../src/cli/sim/checkRunFile.ts';
 import { readRunFile, runOfCounterexample, writeRunFile } from '../../../src/runs/index.ts';
-import { type Action, freshScenario, isSupportingRule, runSearchTask, SECOND, type SearchReport, withSwitches } from '../../../src/sim/index.ts';
+import {
+  type Action,
+  freshScenario,
+  isSupportingRule,
+  runSearchTask,
+  SECOND,
+  type SearchReport,
+  withSwitches,
+} from '../../../src/sim/index.ts';
 import { counterexampleOf } from '../../../src/sim/search/counterexample.ts';
 import { executeJournal, executeSchedule } from '../../../src/sim/search/execute.ts';
 import { drawSchedule, type Schedule, type Step } from '../../../src/sim/search/schedule.ts';
@@ -57,9 +65,31 @@ describe('the search', () => {
 
   it('does not blame a switch for a violation that etcd has without it', () => {
     // In etcd 3.6, only the member that received a txn runs its ranges, so the others apply a txn that failed there.
-    const put = { type: 'put', key: 'x', value: '1', lease: ZERO_ID, prevKv: false, ignoreValue: false, ignoreLease: false } as const;
-    const request: ApiRequest = { type: 'txn', compare: [], success: [put, { type: 'range', key: 'x', rangeEnd: '', serializable: false, ...DEFAULT_RANGE_OPTIONS, revision: 99 }], failure: [] };
-    const action: Action = { type: 'call', client: 1, call: 1, endpoints: [1], request, timeout: SECOND, requireLeader: false, text: '' };
+    const put = {
+      type: 'put',
+      key: 'x',
+      value: '1',
+      lease: ZERO_ID,
+      prevKv: false,
+      ignoreValue: false,
+      ignoreLease: false,
+    } as const;
+    const request: ApiRequest = {
+      type: 'txn',
+      compare: [],
+      success: [put, { type: 'range', key: 'x', rangeEnd: '', serializable: false, ...DEFAULT_RANGE_OPTIONS, revision: 99 }],
+      failure: [],
+    };
+    const action: Action = {
+      type: 'call',
+      client: 1,
+      call: 1,
+      endpoints: [1],
+      request,
+      timeout: SECOND,
+      requireLeader: false,
+      text: '',
+    };
     const scenario = withSwitches(freshScenario(3, 1), ['forget-vote']);
     const execution = executeJournal(scenario, [{ at: 3 * SECOND, order: 0, action }], 4 * SECOND);
     expect(execution.violation?.rule).toBe('replicaAgreement');

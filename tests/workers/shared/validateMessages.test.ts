@@ -193,7 +193,7 @@ describe('a historian', () => {
     await historian.start(scenario);
     const run = createInlineRun(scenario);
     advanceInline(run, 2 * SECOND);
-    const hash = await historian.replay([], 2 * SECOND);
+    const { hash } = await historian.replay([], 2 * SECOND);
     const questions = fc.sample(fc.tuple(fc.constantFrom('memberAt', 'digestsAt', 'follow'), odd, odd), { numRuns: 200, seed: 4 });
     let refused = 0;
     for (const [what, a, b] of questions) {
@@ -211,7 +211,7 @@ describe('a historian', () => {
     expect(refused).toBeGreaterThan(100);
     actInline(run, { type: 'crash', member: 1 });
     advanceInline(run, 3 * SECOND);
-    expect(await historian.replay([], 2 * SECOND)).toBe(hash);
+    expect((await historian.replay([], 2 * SECOND)).hash).toBe(hash);
     await historian.replay(run.kernel.journal, 3 * SECOND);
     expect(await historian.query('digests', 3 * SECOND, [])).toHaveProperty('0', '');
   });

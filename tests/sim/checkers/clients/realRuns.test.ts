@@ -18,7 +18,19 @@ import {
   type UnsafeSwitch,
   withSwitches,
 } from '../../../../src/sim/index.ts';
-import { act, ask, createLedCluster, endOf, followersOf, healAll, isolate, leaderOf, messagesOf, pass, watch } from '../../support.ts';
+import {
+  act,
+  ask,
+  createLedCluster,
+  endOf,
+  followersOf,
+  healAll,
+  isolate,
+  leaderOf,
+  messagesOf,
+  pass,
+  watch,
+} from '../../support.ts';
 import { playRandomRun } from './randomRuns.ts';
 import { type Checked, check, checkOutput, outputOf, putOf, range, send } from './support.ts';
 
