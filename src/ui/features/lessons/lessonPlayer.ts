@@ -70,6 +70,7 @@ export function createLessonPlayer(
   let requestCount = 0;
   /** The player itself is replacing the run. */
   let isReplacing = false;
+  let isOpeningNextScene = false;
   let assignedLessons: readonly AssignedLesson[] = [];
 
   const led = () => store.getState().led;
@@ -201,6 +202,13 @@ export function createLessonPlayer(
     scheduler.wake();
   }
 
+  /** Ignores a repeated Next, which would discard the run that is starting and begin again. */
+  async function openNextScene(now: LessonState, to: number): Promise<void> {
+    if (isOpeningNextScene) return;
+    isOpeningNextScene = true;
+    await openScene(now, to).finally(() => (isOpeningNextScene = false));
+  }
+
   async function open(id: string, step = 0, playsIntro = true): Promise<void> {
     const loaded = await load(assignedLessons.find(({ copyOf }) => copyOf === id)?.lesson.id ?? id, step, []);
     if (loaded === undefined) return;
@@ -258,7 +266,7 @@ export function createLessonPlayer(
     const to = Math.min(stepAfter(now.steps, now.at, run.playhead()), lastStepOf(now));
     const goal = now.steps[to];
     if (goal === undefined) return;
-    if (goal.scene !== step?.scene) void openScene(now, to);
+    if (goal.scene !== step?.scene) void openNextScene(now, to);
     else if (goal.at === run.playhead() || run.state().playing) show(to);
     else {
       run.play();
