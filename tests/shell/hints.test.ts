@@ -194,7 +194,7 @@ test('etcdutl reads what snapshot save wrote', async () => {
   expect((await enter('etcdutl snapshot status b.db --write-out=table')).out).toContain('| TOTAL KEYS |');
   const restored = await enter('etcdutl snapshot restore a.db --data-dir=new.etcd');
   expect(restored.err).toMatch(/restoring snapshot[\s\S]*"data-dir": "new\.etcd"[\s\S]*restored snapshot/);
-  expect(restored.hint).toContain('To restore a new cluster from the file');
+  expect(restored.hint).toBe('');
   expect((await enter('etcdutl snapshot restore b.db --data-dir=new.etcd')).err).toBe(
     'Error: data-dir "new.etcd" not empty or could not be read\n',
   );

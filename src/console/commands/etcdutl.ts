@@ -145,7 +145,6 @@ function* restore(files: readonly Bytes[], flags: ParsedFlags, options: CommandO
   for (const [path, data] of Object.entries(outputFiles)) yield { type: 'keep', path: utf8Decode(path), data };
   yield* log('snapshot/v3_snapshot.go:333', 'restored snapshot', logFields);
   yield { type: 'offerRestore', path: utf8Decode(file), bump: textFlag(flags, FLAGS.bump) };
-  yield* emitHint({ code: 'restoreHere' });
   return EXIT.success;
 }
 
