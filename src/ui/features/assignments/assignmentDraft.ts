@@ -12,6 +12,7 @@ import type { Language } from '../../../i18n/index.ts';
 import { type Challenge, DRILLS, LESSONS, loadDrill, loadLesson } from '../../../lessons/index.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { annotationFromDraft, type Draft } from '../annotations/annotationDraft.ts';
+import { withShuffledAnswers } from '../lessons/steps.ts';
 
 export type PickType = 'lesson' | 'challenge' | 'drill';
 
@@ -107,7 +108,9 @@ export async function buildAssignment(draft: AssignmentDraft): Promise<Assignmen
     pickedTasks(draft).map(async ({ type, id }) => {
       if (type === 'drill') return challengeItem(await loadDrill(id));
       const lesson = await loadLesson(id);
-      return type === 'lesson' ? lessonItem(lesson) : challengeItem(lesson);
+      if (type === 'challenge') return challengeItem(lesson);
+      // Shuffled here and not by the player, so that the results name the letters that the students saw.
+      return lessonItem({ ...lesson, scenes: lesson.scenes.map(withShuffledAnswers) });
     }),
   );
   const challenges = draft.challenges

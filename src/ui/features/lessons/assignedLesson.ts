@@ -19,36 +19,32 @@ export interface AssignedLesson {
   readonly number: number;
   /** Shown at the last step. */
   readonly TasksButton: ComponentType;
-  /** The first answer to each question, as an index into its answers before they are shuffled. */
+  /** The first answer to each question, as an index into its answers. */
   answers(): readonly (number | undefined)[];
   commit(question: number, answer: number): void;
   onStep(step: number, isLast: boolean): void;
 }
 
-/** Pairs each 'ask' step, whose answers are shuffled, with the answers in their stored order. */
-function questionsOf({ lesson }: AssignedLesson, steps: readonly Step[]) {
-  const stored = lesson.scenes.flatMap(({ marks }) => marks.filter((mark) => mark.type === 'question'));
-  return steps
-    .flatMap((step, at) => (step.type === 'ask' ? [{ at, shown: step.mark.answers }] : []))
-    .map((question, index) => ({ ...question, index, stored: stored[index]?.answers ?? [] }));
+/** The indexes of the steps that ask a question. */
+function questionSteps(steps: readonly Step[]): readonly number[] {
+  return steps.flatMap((step, at) => (step.type === 'ask' ? [at] : []));
 }
 
 /** The first answers, in the form of `LessonState.chosen`. */
 export function committedAnswers(assigned: AssignedLesson, steps: readonly Step[]): ReadonlyMap<number, number> {
   const answers = assigned.answers();
   return new Map(
-    questionsOf(assigned, steps).flatMap(({ at, index, shown, stored }) => {
-      const answer = stored[answers[index] ?? -1];
-      return answer === undefined ? [] : [[at, shown.indexOf(answer)] as const];
+    questionSteps(steps).flatMap((at, question) => {
+      const [step, answer] = [steps[at], answers[question] ?? -1];
+      return step?.type === 'ask' && step.mark.answers[answer] !== undefined ? [[at, answer] as const] : [];
     }),
   );
 }
 
-/** @param answer an index into the step's shuffled answers */
 export function commitAnswer(assigned: AssignedLesson, steps: readonly Step[], step: number, answer: number): void {
-  const question = questionsOf(assigned, steps).find(({ at }) => at === step);
-  const chosen = question?.shown[answer];
-  if (question !== undefined && chosen !== undefined) assigned.commit(question.index, question.stored.indexOf(chosen));
+  const question = questionSteps(steps).indexOf(step);
+  const asked = steps[step];
+  if (asked?.type === 'ask' && asked.mark.answers[answer] !== undefined) assigned.commit(question, answer);
 }
 
 /** The last step that may be shown: the first unanswered question, or the end. */

@@ -223,7 +223,7 @@ export function createLessonPlayer(
     const assigned = assignedLessons.find(({ lesson }) => lesson.id === id);
     const stored = assigned?.lesson ?? (await loadLesson(id).catch(() => void actions.reportChunkError()));
     if (stored === undefined) return undefined;
-    const lesson = { ...stored, scenes: stored.scenes.map(withShuffledAnswers) };
+    const lesson = assigned ? stored : { ...stored, scenes: stored.scenes.map(withShuffledAnswers) };
     const steps = stepsOf(lesson);
     const chosen = assigned ? committedAnswers(assigned, steps) : new Map(answers);
     const first: LessonState = { lesson, assigned, steps, at: 0, where: 'between', chosen, isAutoplay: false, isMet: false };

@@ -32,6 +32,12 @@ const QUIZ: Assignment = { title: '第 3 周', items: [{ type: 'question', text:
 
 const attemptUntil = (end: number): Attempt => ({ journal: [{ at: 1, order: 0, action: { type: 'crash', member: 1 } }], end });
 
+test('an assignment stores the answers of a lesson in the order in which the page shows them', async () => {
+  const { items } = await buildAssignment({ ...EMPTY_DRAFT, picks: { lesson: ['L20'], challenge: [], drill: [] } });
+  const shown = (await loadLesson('L20')).scenes.map((scene) => withShuffledAnswers(scene).marks);
+  expect(items.flatMap((item) => (item.type === 'lesson' ? item.scenes.map(({ marks }) => marks) : []))).toEqual(shown);
+});
+
 test('a draft survives a reload, and builds the same assignment in the order of the course', async () => {
   const items = stubWebStorage('localStorage');
   const own = ownChallengeOf((await loadLesson('L01')).challenge, 'Mine');
@@ -92,7 +98,7 @@ test('the first answer and the best attempt count', () => {
   expect(withAttempt(tried, { journal: [], end: 9 }, 'timeout')).toBe(tried);
 });
 
-test('in every lesson, an answer is committed by its stored index, and unlocks the steps up to the next question', async () => {
+test('in every lesson, a committed answer unlocks the steps up to the next question', async () => {
   for (const { id } of LESSONS) {
     const lesson = { ...lessonItem(await loadLesson(id)), id };
     const given: number[] = [];
@@ -105,7 +111,7 @@ test('in every lesson, an answer is committed by its stored index, and unlocks t
       commit: (question, answer) => given.splice(question, 1, answer),
       onStep: () => {},
     };
-    const steps = stepsOf({ scenes: lesson.scenes.map(withShuffledAnswers) });
+    const steps = stepsOf(lesson);
     for (const [at, step] of steps.entries()) {
       if (step.type !== 'ask') continue;
       expect(lastAllowedStep(steps, committedAnswers(assigned, steps))).toBe(at);
