@@ -27,6 +27,11 @@ export function ChallengeBar() {
     const page = place.current?.ownerDocument;
     if (page !== undefined && page.activeElement === page.body) place.current?.focus({ preventScroll: true });
   }, []);
+  const hintPlace = useRef<HTMLParagraphElement>(null);
+  // In a short window a hint can begin below the visible part of the headline.
+  useEffect(() => {
+    if (hint >= 0) hintPlace.current?.scrollIntoView({ block: 'nearest' });
+  }, [hint]);
   if (challenge === undefined) return undefined;
   const { hints } = challenge;
   const hasPassed = verdict !== undefined && isPassed(verdict);
@@ -81,7 +86,7 @@ export function ChallengeBar() {
           )}
         </div>
       </div>
-      <p className={styles.hint} aria-live="polite">
+      <p ref={hintPlace} className={styles.hint} aria-live="polite">
         {shownHint && (
           <>
             <b>{texts.hint(hint + 1, hints.length)}</b> <InlineMarkup>{shownHint[language]}</InlineMarkup>
