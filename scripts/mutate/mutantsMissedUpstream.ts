@@ -611,7 +611,7 @@ export const UNDETECTED: readonly Mutant[] = [
     'progress.ts',
     'Math.max(Math.min(rejected, hint + 1), progress.matchIndex + 1)',
     'Math.max(Math.min(rejected, hint + 1), 1)',
-    edit('invariants.ts', "    if (!(peer.matchIndex < peer.nextIndex)) failInvariant(raft, 'matchIndex trails nextIndex');\n", ''),
+    edit('invariants.ts', "peer.matchIndex < peer.nextIndex || peer.state === 'StateSnapshot'", 'true'),
   ),
   mutant(
     '9.2/35',

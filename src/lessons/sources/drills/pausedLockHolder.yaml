@@ -29,12 +29,12 @@ challenge:
         - wait 200ms
         # The holder is client 7. The page numbers its consoles from 1, and the user's must not be paused.
         - holder = n3$ lock /locks/billing --ttl 3600
-        - wait 600ms
+        - wait 1s
         - n3$ put /workers/worker-2 10.0.0.12 --lease=$holder
         - wait 200ms
         - pause client 7
         - next = n2$ lock /locks/billing --ttl 3600
-        - wait 600ms
+        - wait 1s
         - waiter = n2$ get /locks/billing/ --prefix --keys-only --sort-by=CREATE --order=DESCEND --limit=1
         - wait 200ms
         - n2$ put /workers/worker-1 10.0.0.11 --lease=$waiter
