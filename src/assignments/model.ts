@@ -41,7 +41,7 @@ export interface QuestionItem {
   readonly answers: readonly Answer[];
 }
 
-/** What a student hands in. It has no results and no scenario: grading takes neither from the student. */
+/** A student's work. It has no results and no scenario: grading takes neither from the student. */
 export interface Submission {
   /** The assignment's digest. */
   readonly assignment: string;
@@ -65,7 +65,7 @@ export interface Attempt {
   readonly end: SimTime;
 }
 
-/** What a file or link holds. */
+/** The content of a file or link. */
 export type Document =
   | { readonly type: 'assignment'; readonly assignment: Assignment }
   | { readonly type: 'submission'; readonly submission: Submission };

@@ -31,7 +31,7 @@ export interface DrillHead {
 }
 
 export interface Drill extends DrillHead {
-  /** What the operator on call is told. */
+  /** The incident report. */
   readonly story: BilingualText;
   readonly challenge: Challenge;
 }

@@ -3,11 +3,11 @@ import type { UnsafeSwitch } from '../../runs/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
 
 interface SwitchTexts {
-  /** What the cluster does with the switch on. */
+  /** The cluster's behaviour with the switch on. */
   readonly title: string;
-  /** What etcd does. */
+  /** etcd's behaviour. */
   readonly rule: string;
-  /** What the rule prevents. */
+  /** The damage that the rule prevents. */
   readonly purpose: string;
 }
 

@@ -71,7 +71,7 @@ const risks: Partial<Record<CheckedInvariant, string>> = {
   durability: 'The leader counted this copy towards a majority. An entry may now be committed, but on too few disks to survive.',
 };
 
-/** What an entry does, as a noun phrase; undefined if only its index and term are known. */
+/** An entry's command, as a noun phrase; undefined if only its index and term are known. */
 function content({ kind, key, value }: EntrySummary, { text }: FactWording): string | undefined {
   if (kind === 'put') return `“put ${text(key)} ${text(value)}”`;
   if (kind === 'delete') return `“del ${text(key)}”`;

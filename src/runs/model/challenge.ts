@@ -9,7 +9,7 @@ export const FAULT_KINDS = [
   ...(['cut', 'heal', 'slow', 'messages', 'disk', 'clock', 'clients', 'workload'] as const),
 ] as const;
 
-/** What a challenge can allow or forbid. */
+/** The kinds of actions that a challenge can allow or forbid. */
 export const ACTION_KINDS = [...REQUEST_KINDS, ...FAULT_KINDS] as const;
 export type ActionKind = (typeof ACTION_KINDS)[number];
 

@@ -1,4 +1,4 @@
-/** What a worker of the search does: a batch of tries, or the shrinking of one. Tasks and reports are plain data. */
+/** The task of a search worker: a batch of tries, or the shrinking of one. Tasks and reports are plain data. */
 import type { SimTime } from '../run/scenario.ts';
 import type { UnsafeSwitch } from '../run/unsafeSwitches.ts';
 import { type Counterexample, counterexampleOf } from './counterexample.ts';

@@ -1,4 +1,4 @@
-/** What a bar of the client history says about its operation, and why a set of operations has no valid order. */
+/** Summarizes an operation for its bar in the client history, and gives the reason why a set of operations has no valid order. */
 import { replaceControlChars, utf8Decode } from '../../base/index.ts';
 import { callText, type HistoryOperation, type HistoryPage } from '../../sim/index.ts';
 

@@ -1,4 +1,4 @@
-/** What the client checkers report: the rules, and the facts that a violation cites. */
+/** The findings of the client checkers: the rules, and the facts that a violation cites. */
 import type { Bytes, Id64 } from '../../../base/index.ts';
 import type { SimTime } from '../../run/scenario.ts';
 
@@ -72,7 +72,7 @@ export type ClientFact = FactBase &
 
 export interface Contradiction {
   readonly rule: ClientRule;
-  /** What was established, and what contradicts it. */
+  /** The earlier fact, and the one that contradicts it. */
   readonly facts: readonly [ClientFact, ClientFact];
 }
 

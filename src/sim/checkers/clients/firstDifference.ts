@@ -66,7 +66,7 @@ export function fieldDifference(
   return { expected: { field, key, value: expected?.toString() }, observed: { field, key, value: observed?.toString() } };
 }
 
-/** What a version says about its key. */
+/** A key's value at this version, as a detail of a fact. */
 export function valueDetail({ key, version, value }: KeyValue): Detail {
   return { field: 'value', key, value: version === 0 ? undefined : value };
 }

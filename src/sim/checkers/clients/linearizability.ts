@@ -80,7 +80,7 @@ function resultIn(response: UnaryResponse): Result {
 }
 
 function verdictOf(checker: ClientChecker, operation: Operation, access: Access, observed: Result | StateError): Verdict {
-  // What returned under an earlier baseline may be gone.
+  // The result of an operation that returned under an earlier baseline may be gone.
   if (operation.after?.server?.baseline !== checker.baseline) operation.after = undefined;
   if (operation.afterCompaction?.server?.baseline !== checker.baseline) operation.afterCompaction = undefined;
   if (typeof observed === 'string') {

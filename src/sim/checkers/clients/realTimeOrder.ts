@@ -69,7 +69,7 @@ export function checkAgainstWrites(checker: ClientChecker, read: Operation, resu
   return { rule: 'readsByRevision', facts: keyFacts(write, read, result) };
 }
 
-/** What a write stored in its key, and what a read of that key returned, as far as request and response show it. */
+/** The value that a write stored and the value that a read of its key returned, as far as request and response show it. */
 function keyFacts(write: Operation, read: Operation, result: Result): Contradiction['facts'] {
   const [written, asked] = [write.action.request, read.action.request];
   const isPlain = asked.type === 'range' && !asked.keysOnly && result.type === 'range' && result.count === result.kvs.length;

@@ -123,7 +123,7 @@ export interface Model {
   status: 'current' | 'stalled' | 'diverged';
 }
 
-/** What the responses since the last baseline have established. */
+/** The state that responses have acknowledged since the last baseline. */
 export interface Acknowledged {
   /** The operation with the highest revision, and the one that it replaced in an earlier instant. */
   newest: Operation | undefined;

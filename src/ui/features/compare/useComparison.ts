@@ -15,7 +15,7 @@ export interface Comparison {
   readonly first: number | undefined;
   /** Only for runs of the same actions. `first` is then the time of the first action whose outcome differs. */
   readonly outcomes: OutcomeComparison | undefined;
-  /** What the second run has in place of the first one's violation, if one was given. */
+  /** The second run's facts in place of the first one's violation, if one was given. */
   readonly restored: readonly RestoredFact[];
 }
 

@@ -7,7 +7,7 @@ import { useMessages } from '../../core/appContext.tsx';
 interface Simulation<Task extends ExhibitTask> {
   /** The latest result with its task, which may be an earlier one. Undefined: there is none yet, or the worker has failed. */
   readonly done: { readonly task: Task; readonly result: ExhibitResults[Task['type']] } | undefined;
-  /** What to show without a result. */
+  /** The text that is shown while there is no result. */
   readonly status: string;
 }
 

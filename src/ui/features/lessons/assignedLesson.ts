@@ -4,7 +4,7 @@ import type { Challenge, Lesson } from '../../../lessons/index.ts';
 import type { SavedRun } from '../../../workers/index.ts';
 import type { Step } from './steps.ts';
 
-/** What the player needs of a lesson. An assigned one has no challenge: that is a task of its own. */
+/** The fields of a lesson that the player needs. An assigned one has no challenge: that is a task of its own. */
 export interface PlayedLesson extends Pick<Lesson, 'id' | 'title' | 'scenes'> {
   readonly look?: Lesson['look'] | undefined;
   readonly challenge?: Challenge;

@@ -19,7 +19,7 @@ import { draftOf, type GoalDraft, newDraft, problemsOf, rulesOf, typed, withGoal
 import { type GoalStart, startAtPlayhead, startOfChallenge } from './goalStart.ts';
 import { templateOf, templatesFor } from './goalTemplates.ts';
 
-/** What was typed stays when the dialog is closed, for example to move the playhead. */
+/** The draft is kept when the dialog is closed, for example to move the playhead. */
 const drafts = new WeakMap<Run, GoalDraft>();
 
 export function GoalDialog() {

@@ -35,7 +35,7 @@ export interface Command {
   readonly client: 1 | 2;
 }
 
-/** What the user does in a run, and where the result is. */
+/** The user's actions in a run, and where their result appears. */
 export interface Exercise {
   /** The bar offers them one after the other. */
   readonly commands?: readonly Command[];

@@ -109,7 +109,7 @@ export interface Target {
   readonly to: Point;
 }
 
-/** What is painted. */
+/** The content of one painted canvas. */
 export interface Picture {
   /** The area of the lanes, between the names and below the axis. */
   readonly plot: Box;
