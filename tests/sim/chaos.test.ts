@@ -45,3 +45,8 @@ test.each([1, 2])('all faults give the same trace with horizons and one instant 
   });
   expect(oneByOne).toBe(withHorizons);
 });
+
+test('a member writes no snapshot of its own while a newer one from the leader is pending', () => {
+  const { violations } = runExperiment(planRun({ ...drawMix(2014), ...WORK, seed: 2014, duration: 60 * SECOND }));
+  expect(violations.map(describeViolation)).toEqual([]);
+});

@@ -47,6 +47,8 @@ export function takeSnapshots(member: Member): void {
   if (appliedIndex > raft.log.applied) return; // a received snapshot is applied but not yet durable, so the storage ends before it
   const isDiskDue = appliedIndex - member.disk.snapshotIndex > config.snapshotCount;
   if (!isDiskDue && appliedIndex <= storage.snapshot.index + Math.min(MEMORY_SNAPSHOT_COUNT, config.snapshotCount)) return;
+  // A newer snapshot has been received, and has replaced the entries after this one. It is written instead.
+  if (isDiskDue && (raft.log.unstable.snapshot?.index ?? 0) > appliedIndex) return;
   createSnapshot(storage, appliedIndex, confStateOf(raft), ''); // no data: the applied state is captured when it is sent
   if (isDiskDue) writeSnapshot(member, storage.snapshot);
   if (member.disk.sentSnapshots.length > 0) return; // the receiver needs the entries that follow its snapshot
