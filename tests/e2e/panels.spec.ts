@@ -1,6 +1,6 @@
 // The panels for keys, watches, leases and a member's log: their shortcuts, their past states, highlighting linked with the log, the
 // stage and the console, and accessibility in each layout.
-import { expect, type Page } from '@playwright/test';
+import { expect, type Page, type Route } from '@playwright/test';
 import { expectAccessible, expectAccessibleInBothThemes } from './axe.ts';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, advanceUntilAnswered, inPage, openPage, prompt, runLine, SECOND, typeLine } from './helpers.ts';
@@ -220,7 +220,15 @@ test.describe('on a phone', () => {
     await phoneTab(page, 'Keys').tap();
     await expect(panel(page, 'keys').locator('[data-key="color"] [data-bar]').first()).toBeVisible();
     await expectAccessible(page);
-    await phoneTab(page, 'Inspect').tap();
+    await test.step('the buttons keep their size while a panel loads', async () => {
+      const requested = new Promise<Route>((resolve) => void page.route('**/InspectorPanel-*.js', resolve, { times: 1 }));
+      await phoneTab(page, 'Inspect').tap();
+      const chunk = await requested;
+      const whileLoading = await panelButton(page, 'leases').boundingBox();
+      await chunk.continue();
+      await expect(panel(page, 'inspector')).toBeVisible();
+      expect((await panelButton(page, 'leases').boundingBox())?.height).toBe(whileLoading?.height);
+    });
     for (const id of ['leases', 'memberLog', 'watches'] as const) {
       await panelButton(page, id).tap();
       await expect(panel(page, id)).toBeVisible();
