@@ -1,10 +1,10 @@
 /** Answers the `clientHistory` query: a window of operations as they stood at a past time. */
-import { type Bytes, chunkAt } from '../../../base/index.ts';
+import { type Bytes, chunkAt, firstWhere } from '../../../base/index.ts';
 import { type ApiError, describeApiError } from '../../../engine/server/index.ts';
 import type { SimTime } from '../../run/scenario.ts';
 import { accessOf } from './linearizability.ts';
 import { rangesOf } from './modelRequests.ts';
-import { contains, firstWhere, type KeyRange } from './modelStore.ts';
+import { contains, type KeyRange } from './modelStore.ts';
 import type { HistoryOperation, HistoryPage, HistoryWindow, Outcome } from './operation.ts';
 import type { ClientChecker, Operation } from './state.ts';
 
@@ -12,15 +12,16 @@ import type { ClientChecker, Operation } from './state.ts';
 export function clientHistoryAt(checker: ClientChecker, time: SimTime, { around, key, limit }: HistoryWindow): HistoryPage {
   const { operations } = checker;
   const at = (position: number) => chunkAt(operations, position) as Operation; // positions are within the list
-  const end = firstWhere(operations.start, operations.end, (position) => at(position).called >= time);
-  const middle = firstWhere(operations.start, end, (position) => at(position).called > around);
+  const { start } = operations;
+  const end = start + firstWhere(operations.end - start, (i) => at(start + i).called >= time);
+  const middle = start + firstWhere(end - start, (i) => at(start + i).called > around);
   /** One more than the limit, to tell whether there are others. */
   const collect = (from: number, to: number, step: number) => {
     const found: Operation[] = [];
     for (let i = from; i !== to && found.length <= limit; i += step) if (key === '' || touches(at(i), key)) found.push(at(i));
     return found;
   };
-  const before = collect(middle - 1, operations.start - 1, -1);
+  const before = collect(middle - 1, start - 1, -1);
   const after = collect(middle, end, 1);
   const countAfter = Math.min(after.length, Math.max(Math.floor(limit / 2), limit - before.length));
   const countBefore = Math.min(before.length, limit - countAfter);

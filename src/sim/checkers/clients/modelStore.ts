@@ -8,6 +8,7 @@ import {
   chunkPush,
   chunkTruncate,
   createChunks,
+  firstWhere,
   type Id64,
   ZERO_ID,
 } from '../../../base/index.ts';
@@ -157,22 +158,10 @@ function reindex({ keys, keysByLease }: ModelStore, before: KeyValue | undefined
 }
 
 function positionOf(keys: readonly Bytes[], key: Bytes): number {
-  return firstWhere(0, keys.length, (i) => (keys[i] ?? '') >= key);
+  return firstWhere(keys.length, (i) => (keys[i] ?? '') >= key);
 }
 
 function countUpTo(versions: readonly KeyValue[], revision: number): number {
   if ((versions.at(-1)?.modRevision ?? 0) <= revision) return versions.length;
-  return firstWhere(0, versions.length, (i) => (versions[i]?.modRevision ?? 0) > revision);
-}
-
-/** Binary search for the first position in [from, to) at which a monotonic condition holds; `to` if there is none. */
-export function firstWhere(from: number, to: number, holds: (position: number) => boolean): number {
-  let low = from;
-  let high = to;
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if (holds(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  return firstWhere(versions.length, (i) => (versions[i]?.modRevision ?? 0) > revision);
 }
