@@ -50,7 +50,7 @@ const switches: Readonly<Record<UnsafeSwitch, SwitchTexts>> = {
   },
   'answer-before-commit': {
     title: 'Respond before the commit',
-    rule: 'A write gets its response only after it is committed and applied.',
+    rule: 'A leader responds to a write only after it is committed and applied.',
     purpose: 'Until a majority has the entry, one crash can lose it. Asynchronous replication takes that risk.',
   },
   'lease-read': {

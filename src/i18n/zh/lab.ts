@@ -54,7 +54,7 @@ export const lab: typeof english = {
     },
     'answer-before-commit': {
       title: '未提交就返回 OK',
-      rule: '写入提交并应用之后才响应客户端。',
+      rule: 'Leader 在写入提交并应用之后才响应客户端。',
       purpose: '条目复制到多数派之前，一次宕机就可能让它丢失。异步主从复制冒的正是这个风险。',
     },
     'lease-read': {

@@ -26,7 +26,7 @@ const REPLACEMENTS: Readonly<Record<ListedSwitch, Replacement>> = {
   'no-fsync': {}, // acts on the disk: `crashDamage.ts`
   'half-is-quorum': { raft: { quorumSize: (voterCount) => Math.max(1, Math.ceil(voterCount / 2)) } },
   'local-read': { server: { needsReadIndex: ({ isLeader }) => !isLeader } },
-  'answer-before-commit': { server: { mayAnswerWrite: () => true } },
+  'answer-before-commit': { server: { mayAnswerWrite: ({ applied, isLeader }) => applied || isLeader } },
   // The same as Raft's ReadOnlyLeaseBased: a leader trusts its lease until CheckQuorum makes it step down.
   'lease-read': { raft: { mustConfirmRead: () => false } },
   'no-joint-consensus': { raft: { needsJoint: () => false, maySwitchInOneStep: () => true } },

@@ -252,6 +252,14 @@ describe('a new baseline', () => {
   });
 });
 
+test('with answer-before-commit, only a leader acknowledges a write that cannot commit', () => {
+  const acknowledgedAt = (member: number) => {
+    const script: Script = [[2, isolate(1), isolate(2), write(member, 'x', '1')]];
+    return play(scenarioWith(['answer-before-commit']), script, 3).monitor.clients.acknowledged.writes.size;
+  };
+  expect([1, 2].map(acknowledgedAt)).toEqual([1, 0]);
+});
+
 test('availability is measured at any time, and violates nothing', () => {
   const script: Script = [
     [2, crash(1), crash(2)],

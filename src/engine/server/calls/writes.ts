@@ -68,7 +68,8 @@ function enqueueWrite(
   member.writes.pending.set(requestId, write);
   member.writes.waitingProposals = [...member.writes.waitingProposals, { requestId, call, data }];
   proposeWaiting(member);
-  if (member.config.serverRules.mayAnswerWrite({ applied: false })) answerEarly(member, write);
+  if (member.config.serverRules.mayAnswerWrite({ applied: false, isLeader: member.raft.role === 'StateLeader' }))
+    answerEarly(member, write);
   return ok(requestId);
 }
 

@@ -5,7 +5,7 @@ export interface ServerRules {
    * May the client of a write be answered? Only when its entry was committed and applied here: then a quorum has it on disk.
    * Raft §8, "the leader … returns the result of that execution to the client".
    */
-  readonly mayAnswerWrite: (write: { readonly applied: boolean }) => boolean;
+  readonly mayAnswerWrite: (write: { readonly applied: boolean; readonly isLeader: boolean }) => boolean;
   /** Must a linearizable read wait for ReadIndex? Always, because a leader may have been replaced without knowing it. Raft §8. */
   readonly needsReadIndex: (member: { readonly isLeader: boolean }) => boolean;
   /**
