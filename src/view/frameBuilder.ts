@@ -242,6 +242,7 @@ function memberFrame(member: FoldedMember, ordinal: number, name: string, fold: 
     since: member.since,
     ending: member.ending,
     isWiped: member.isWiped,
+    wasWiped: member.wasWiped,
     former: isFormer(fold, member) ? tablesOf(recording, member.generation) : undefined,
   };
 }

@@ -12,11 +12,12 @@ export interface Recovery {
   readonly since: number;
   /**
    * `wiped`: it has not been started since. `former`: `--force-new-cluster` has left it out; `rejected`: and it has exited on
-   * learning that. The others are the reasons for which its process ended.
+   * learning that. `unsafePanic`: it has panicked although no data was discarded, so an unsafe switch is the cause. The others are
+   * the reasons for which its process ended.
    */
-  readonly problem: 'wiped' | 'former' | 'rejected' | 'panic' | 'alreadyBootstrapped' | 'noPeers' | 'notListed';
-  /** A membership change needs a quorum; `quorum` means that there is none. */
-  readonly step: 'quorum' | 'remove' | 'add';
+  readonly problem: 'wiped' | 'former' | 'rejected' | 'panic' | 'unsafePanic' | 'alreadyBootstrapped' | 'noPeers' | 'notListed';
+  /** A membership change needs a quorum; `quorum` means that there is none. Undefined: replacing the member is not the remedy. */
+  readonly step: 'quorum' | 'remove' | 'add' | undefined;
   /** For `former`: the member that forced the new cluster, and the number of committed entries that it lacked. */
   readonly forced: { readonly name: string; readonly lost: number } | undefined;
 }
@@ -29,23 +30,24 @@ export function recoveryOf(frame: Frame): Recovery | undefined {
   if (member === undefined || problem === undefined) return undefined;
   const active = withPausedHealth(withFormerStopped(frame));
   const hasQuorum = active.members.some((other) => other.health === 'up' && canLead(active, other));
+  const step = !hasQuorum ? 'quorum' : isPresent(member) ? 'remove' : 'add';
   const { newCluster } = frame;
   return {
     member: member.ordinal,
     name: member.name,
     since: member.since,
     problem,
-    step: !hasQuorum ? 'quorum' : isPresent(member) ? 'remove' : 'add',
+    step: problem === 'unsafePanic' ? undefined : step,
     forced: newCluster && { name: frame.members[newCluster.member - 1]?.name ?? '', lost: newCluster.lost },
   };
 }
 
-function problemOf({ newCluster }: Frame, member: MemberFrame): Recovery['problem'] | undefined {
+function problemOf({ newCluster, members }: Frame, member: MemberFrame): Recovery['problem'] | undefined {
   const { health, ending, isWiped, former } = member;
   if (health === 'up') return undefined;
   if (ending === 'alreadyBootstrapped' || ending === 'noPeers' || ending === 'notListed') return ending;
   if (isWiped === true) return 'wiped';
-  if (ending === 'panic') return ending;
+  if (ending === 'panic') return newCluster !== undefined || members.some(({ wasWiped }) => wasWiped) ? ending : 'unsafePanic';
   if (former === undefined || isPresent(member) || newCluster?.index === 0) return undefined;
   return ending === 'removed' ? 'rejected' : 'former';
 }

@@ -108,7 +108,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: Fo
 }
 
 function wipeMember(member: FoldedMember): void {
-  Object.assign(member, { isWiped: true, log: emptyLog(), term: 0, vote: 0, durableIndex: 0, firstIndex: 1 });
+  Object.assign(member, { isWiped: true, wasWiped: true, log: emptyLog(), term: 0, vote: 0, durableIndex: 0, firstIndex: 1 });
 }
 
 /** From here on, the configuration, the committed log and the last leader are those of the new cluster. */

@@ -45,6 +45,7 @@ export interface FoldedMember {
   startedAt: number | undefined;
   ending: MemberFrame['ending'];
   isWiped: boolean;
+  wasWiped: boolean;
   /** As in its boot row. */
   generation: number;
   /** Incremented on every change. */
@@ -126,6 +127,7 @@ export function createFold(members: number): Fold {
       startedAt: i < members ? 0 : undefined,
       ending: undefined,
       isWiped: false,
+      wasWiped: false,
       generation: 0,
       version: 0,
     })),

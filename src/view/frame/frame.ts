@@ -121,6 +121,8 @@ export interface MemberFrame {
   readonly ending?: StopReason | 'shuttingDown' | undefined;
   /** Its data directory has been deleted, and no process has booted since. */
   readonly isWiped?: boolean | undefined;
+  /** It has been wiped at some time. */
+  readonly wasWiped?: boolean | undefined;
   /** Present if its data is that of a cluster which another has replaced: the lookup tables for its own log. */
   readonly former?: Pick<Frame, 'texts' | 'changes' | 'revisionAt'> | undefined;
 }

@@ -1,4 +1,4 @@
-/** The notice below the headline after a wipe or a forced new cluster: what happened, etcd's last log line, and the steps to recover. */
+/** The notice below the headline after a wipe, a forced new cluster or a panic: what happened, etcd's last log line, and how to recover. */
 import { type ReactNode, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { recoveryMessages } from '../../../i18n/index.ts';
@@ -31,7 +31,7 @@ export function RecoveryNotice() {
       </button>
       <p role="status">{texts.what[problem](recovery)}</p>
       {problem !== 'wiped' && problem !== 'former' && <ExitLine key={key} recovery={recovery} />}
-      {step === 'quorum' ? <p>{texts.noQuorum}</p> : <Steps recovery={recovery} />}
+      {step === 'quorum' ? <p>{texts.noQuorum}</p> : step !== undefined && <Steps recovery={recovery} />}
     </section>
   );
 }
