@@ -84,6 +84,7 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
     const dialog = page.getByRole('dialog', { name: 'Restore a cluster from cluster.db' });
     await expect(dialog.getByRole('button', { name: 'Start the cluster' })).toBeFocused();
     await expect(dialog.getByRole('definition').first()).toHaveText('8 compacted to 5');
+    await expect(dialog).toContainText('No acknowledged write has changed a key since this snapshot.');
     await dialog.getByRole('radio', { name: '3', exact: true }).press('Space');
     await page.keyboard.press('Enter');
     await expect(dialog).toBeHidden();

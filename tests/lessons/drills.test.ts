@@ -59,8 +59,7 @@ describe('the restore of a backup', async () => {
     ];
     const { violations, report, monitor } = play(challenge.run.scenario, script, 12);
     expect([...violations, ...monitor.panics]).toEqual([]);
-    const restores = report.baselines.filter(({ cause }) => cause === 'restore');
-    expect(restores.map(({ revision, loss }) => [revision, loss?.writes.map(({ entry }) => entry.key)])).toEqual([
+    expect(report.baselines.map(({ revision, loss }) => [revision, loss?.writes.map(({ entry }) => entry.key)])).toEqual([
       [4, undefined],
       [1_004, ['lost']],
       [4, ['x']],

@@ -91,8 +91,13 @@ function describe(path: string, { scenario }: SavedRun, checked: CheckedFile): s
 }
 
 function describeBaseline({ cause, time, member, loss, revision }: Baseline): string {
-  if (cause === 'restore') return `baseline: a restored snapshot at revision ${revision}`;
-  const reason = `${cause === 'wipe' ? 'a wipe' : '--force-new-cluster'} of member ${member}`;
+  if (cause === 'restore' && time === 0)
+    return `baseline: a restored snapshot at revision ${revision}; the run has no record of the writes that it lost`;
+  const reason = {
+    wipe: `a wipe of member ${member}`,
+    forceNewCluster: `--force-new-cluster of member ${member}`,
+    restore: `a restore at revision ${revision}`,
+  }[cause];
   const lost =
     loss === undefined
       ? ''

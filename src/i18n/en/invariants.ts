@@ -45,11 +45,14 @@ export const invariants = {
 
   baselines: 'Discarded data',
   baselinesWhy: 'Raft assumes that disks keep their contents, so this is no violation. Checking continues from what is left.',
-  baseline: ({ cause, revision }: Baseline, name: string): string =>
+  baseline: ({ cause, time, revision }: Baseline, name: string): string =>
     ({
       wipe: `${name === '' ? 'A member' : name} was wiped.`,
       forceNewCluster: `${name} forced a new cluster.`,
-      restore: `The cluster was restored from a snapshot at revision ${revision}. Any later writes are lost.`,
+      restore:
+        time === 0
+          ? `This run starts from a snapshot, at revision ${revision}. It has no record of later writes, so it cannot list the lost ones.`
+          : `The cluster was restored from a snapshot, and starts again at revision ${revision}.`,
     })[cause],
   loss: ({ fromIndex, entryCount, writeCount }: Loss) =>
     `Lost: committed ${entries(fromIndex, fromIndex + entryCount - 1)}${writeCount === 0 ? '' : `, with ${counted(writeCount, 'acknowledged write')}`}.`,
@@ -71,7 +74,7 @@ export const invariants = {
   /** @param name the switch, if the run has several */
   ruleOff: (name: string | undefined) => (name === undefined ? 'The rule that is off:' : `The rule that ${name} turns off:`),
   noRuleOff:
-    'No rule is off in this run. etcd 3.6 itself lets stores diverge if a range fails inside a writing txn. Anything else is a bug: please report it with this run.',
+    'No rule is off in this run, but etcd 3.6 itself has two bugs that the simulation reproduces. If a txn that writes also has a get that fails, as at a compacted or future revision, the other members still apply its writes: stores and revisions differ from then on. And a leader that removes itself and leaves one voter can serve a stale read. Any other cause is a bug in etcdscope: please report it with this run.',
   restore: (count: number): string => (count === 1 ? 'Compare with the rule restored' : 'Compare with the rules restored'),
   resume: 'Continue',
 

@@ -38,11 +38,14 @@ export const invariants: typeof english = {
 
   baselines: '被丢弃的数据',
   baselinesWhy: 'Raft 假设磁盘数据不会丢失，所以这不算违反。之后以剩余的数据为基线继续检查。',
-  baseline: ({ cause, revision }, name) =>
+  baseline: ({ cause, time, revision }, name) =>
     ({
       wipe: `${name === '' ? '某个节点' : `${name} `}的数据被清空。`,
       forceNewCluster: `${name} 强制建立了新集群。`,
-      restore: `集群从 revision ${revision} 的快照恢复，此后的写入（如果有）已丢失。`,
+      restore:
+        time === 0
+          ? `本次运行从快照启动，起始 revision 为 ${revision}。它没有快照之后的写入记录，无法列出丢失了哪些。`
+          : `集群已从快照恢复，从 revision ${revision} 重新开始。`,
     })[cause],
   loss: ({ fromIndex, entryCount, writeCount }) =>
     `丢失了从索引 ${fromIndex} 起的 ${entryCount} 条已提交日志${writeCount === 0 ? '' : `，其中 ${writeCount} 条是已确认的写入`}。`,
@@ -63,7 +66,7 @@ export const invariants: typeof english = {
   consequence: '后果：',
   ruleOff: (name) => (name === undefined ? '被关闭的规则：' : `被 ${name} 关闭的规则：`),
   noRuleOff:
-    '本次运行没有关闭任何规则。在 etcd 3.6 中，写事务里的 range 失败会导致各节点数据不一致；其他情况属于 bug，请附上本次运行反馈。',
+    '本次运行没有关闭任何规则，但模拟如实复现了 etcd 3.6 自身的两个 bug。一是写事务里的 get 失败时（如 revision 已压缩或尚不存在），其他节点仍会应用其中的写入，此后各节点的数据和 revision 不再一致。二是 Leader 移除自己且只剩一个投票节点时，可能返回过期的读结果。其他原因都属于 etcdscope 的 bug，请附上本次运行反馈。',
   restore: () => '恢复规则后对比',
   resume: '继续',
 

@@ -76,8 +76,11 @@ export function beginGeneration(model: ClusterModel, member: MemberModel, row: R
   const isRestored = member.isWiped && row.index > 0;
   const isSameHistory = isSameGeneration && !isRestored && !member.hasDiverged && !model.isMixed;
   const loss = takeLoss(model, Math.min(row.index + 1, isSameGeneration ? Number.POSITIVE_INFINITY : model.generationStart));
-  if (isRestored) addBaseline(model, 'restore', 0, row, loss);
-  else addBaseline(model, member.isWiped ? 'wipe' : 'forceNewCluster', member.ordinal, row, loss);
+  if (isRestored) {
+    // The wipes at this instant are part of the restore.
+    model.baselines = model.baselines.filter(({ cause, time }) => cause !== 'wipe' || time < row.time);
+    addBaseline(model, 'restore', 0, row, loss);
+  } else addBaseline(model, member.isWiped ? 'wipe' : 'forceNewCluster', member.ordinal, row, loss);
   if (!isSameHistory) {
     model.committed = createChunks(1);
     model.applied = createChunks(1);

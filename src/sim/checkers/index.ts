@@ -3,8 +3,8 @@
 export type { Availability, WaitingRequest } from './availability.ts';
 export { type ClientCall, type ClientHistory, createClientHistory, recordClientCalls } from './clientHistory.ts';
 export type { ClientFact, ClientRule, ClientViolation, Detail } from './clients/findings.ts';
-export { clientHistoryAt, countUndecidedKeys } from './clients/historyQuery.ts';
-export type { HistoryOperation, HistoryPage, HistoryWindow } from './clients/operation.ts';
+export { clientHistoryAt, countUndecidedKeys, writesAfterSnapshot } from './clients/historyQuery.ts';
+export type { HistoryOperation, HistoryPage, HistoryWindow, LaterWrites } from './clients/operation.ts';
 export type { AcknowledgedWrite, Baseline, EntrySummary, Fact, FactOf, Loss, StoreSummary } from './facts.ts';
 export { checkAgreement } from './finalAgreement.ts';
 export { checkReleased, createMonitor, type MemberPanic, type Monitor, watchRun } from './monitor.ts';

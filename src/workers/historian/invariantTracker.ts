@@ -19,6 +19,7 @@ export interface InvariantTracker {
   readonly monitor: Monitor;
   readonly invariantReport: MonitorCode['invariantReport'];
   readonly clientHistoryAt: MonitorCode['clientHistoryAt'];
+  readonly writesAfterSnapshot: MonitorCode['writesAfterSnapshot'];
   check(released: ReleasedOutput): void;
   /** Continues from the end of the backfill to the time of `current`, and follows `current` from then on. */
   catchUp(backfilled: InlineRun, current: InlineRun): void;
@@ -28,13 +29,16 @@ export interface InvariantTracker {
 
 /** @param run must stay at time 0 until this resolves */
 export async function loadInvariantTracker(run: InlineRun): Promise<InvariantTracker> {
-  const { checkReleased, clientHistoryAt, createMonitor, invariantReport, watchRun } = await import('./monitorChunk.ts');
+  const { checkReleased, clientHistoryAt, createMonitor, invariantReport, watchRun, writesAfterSnapshot } = await import(
+    './monitorChunk.ts'
+  );
   const monitor = createMonitor(run);
   let sent = { violations: monitor.findings.violations, panics: monitor.panics };
   return {
     monitor,
     invariantReport,
     clientHistoryAt,
+    writesAfterSnapshot,
     check: (released) => checkReleased(monitor, released),
     catchUp(backfilled, current) {
       const copy = cloneInlineRun(backfilled);

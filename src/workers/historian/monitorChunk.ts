@@ -1,2 +1,2 @@
 /** The entry of the invariant monitor's lazy chunk. */
-export { checkReleased, clientHistoryAt, createMonitor, invariantReport, watchRun } from '../../sim/index.ts';
+export { checkReleased, clientHistoryAt, createMonitor, invariantReport, watchRun, writesAfterSnapshot } from '../../sim/index.ts';

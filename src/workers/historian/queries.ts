@@ -11,6 +11,7 @@ import {
   type HistoryPage,
   type HistoryWindow,
   type InvariantReport,
+  type LaterWrites,
   leasesAt,
   linesAt,
   memberAt,
@@ -174,6 +175,11 @@ const QUERIES = {
   async clientHistory({ whenBackfilled, invariants }, time, window: HistoryWindow): Promise<HistoryPage> {
     const [{ monitor, clientHistoryAt }] = await Promise.all([invariants(), whenBackfilled()]);
     return clientHistoryAt(monitor.clients, time, window);
+  },
+  /** The acknowledged writes that a snapshot file lacks; undefined if this cluster has not saved it. */
+  async writesAfterSnapshot({ whenBackfilled, invariants }, time, fileId: string): Promise<LaterWrites | undefined> {
+    const [{ monitor, writesAfterSnapshot }] = await Promise.all([invariants(), whenBackfilled()]);
+    return writesAfterSnapshot(monitor.clients, time, fileId);
   },
   /** Each member's state digest, by ordinal - 1; '' for a stopped one. */
   digests: ({ history }, time): readonly string[] => digestsAt(history, time),

@@ -1,6 +1,12 @@
 /** Validates and summarizes a file written by `snapshot save`, before a cluster is restored from it. */
 import { type Bytes, fail, ok, type Result, readText, utf8Decode } from '../../base/index.ts';
-import { countKeys, decodeSnapshotFile, type SnapshotFileError, type StateSnapshot } from '../../engine/server/index.ts';
+import {
+  countKeys,
+  decodeSnapshotFile,
+  type SnapshotFileError,
+  type StateSnapshot,
+  snapshotFileId,
+} from '../../engine/server/index.ts';
 import { clusterToken } from '../../sim/index.ts';
 
 export { snapshotStatus } from '../../engine/server/index.ts';
@@ -8,6 +14,7 @@ export { snapshotStatus } from '../../engine/server/index.ts';
 export interface SnapshotSummary {
   /** The file's original bytes, without any changes made by an editor. */
   readonly file: Bytes;
+  readonly fileId: string;
   readonly revision: number;
   /** -1: never compacted. */
   readonly compactRevision: number;
@@ -68,6 +75,7 @@ function summarize(file: Bytes, { kv, leases, auth }: StateSnapshot): SnapshotSu
   const { revision, compactRevision } = kv;
   return {
     file,
+    fileId: snapshotFileId(file),
     revision,
     compactRevision,
     keyCount: countKeys(kv),

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Id64 } from '../../../src/base/index.ts';
-import type { TxnOperation } from '../../../src/engine/server/index.ts';
+import { snapshotFileId, type TxnOperation } from '../../../src/engine/server/index.ts';
 import { RETAINED_ENTRIES } from '../../../src/sim/checkers/clusterModel.ts';
 import { count, countBefore, createFindings } from '../../../src/sim/checkers/findings.ts';
 import {
@@ -23,6 +23,7 @@ import {
   type Scenario,
   SECOND,
   type UnsafeSwitch,
+  writesAfterSnapshot,
 } from '../../../src/sim/index.ts';
 import { get, put } from '../support.ts';
 import {
@@ -250,6 +251,25 @@ describe('a new baseline', () => {
     expect(violations).toEqual([]);
     expect(report.baselines).toMatchObject([{ cause: 'restore', revision: 8 }]);
   });
+});
+
+test('the acknowledged writes after a snapshot are known to the run that saved it', () => {
+  const named = (key: string): Action => ({ ...send(1, put(key, '1')), text: `put ${key} 1` }) as Action; // it is a call
+  const script: Script = [
+    [2, named('kept')],
+    [2.1, send(1, { type: 'snapshot' })],
+    [2.2, named('lost')],
+    [2.3, isolate(1), named('unacknowledged')],
+  ];
+  const run = createInlineRun(scenarioWith(), { journal: journalOf(script) });
+  const monitor = createMonitor(run);
+  const released = advanceInline(run, 3 * SECOND);
+  checkReleased(monitor, released);
+  const chunks = released.news.map((item) => (item.type === 'message' && 'blob' in item.response ? item.response.blob : ''));
+  const fileId = snapshotFileId(chunks.join(''));
+  expect(writesAfterSnapshot(monitor.clients, 3 * SECOND, fileId)).toEqual({ count: 1, first: ['put lost 1'] });
+  expect(writesAfterSnapshot(monitor.clients, 2.2 * SECOND, fileId)).toEqual({ count: 0, first: [] });
+  expect(writesAfterSnapshot(monitor.clients, 3 * SECOND, '00000000')).toBeUndefined();
 });
 
 test('with answer-before-commit, only a leader acknowledges a write that cannot commit', () => {

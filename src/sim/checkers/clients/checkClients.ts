@@ -1,5 +1,6 @@
 /** Feeds a run's released output to the client checkers in time order, and bounds their memory. */
 import { chunkDrop, chunkPush, chunkSlice } from '../../../base/index.ts';
+import { snapshotFileId } from '../../../engine/server/index.ts';
 import { withMachineFault } from '../../environment/machine.ts';
 import type { ClientNotification, ReleasedOutput } from '../../kernel/index.ts';
 import type { CallAction, JournalEntry } from '../../run/action.ts';
@@ -105,7 +106,10 @@ function onNotification(checker: ClientChecker, item: ClientNotification): void 
   const operation = checker.byCall.get(item.call);
   if (item.type === 'message') {
     const watch = checker.watches.get(item.call);
-    if (watch !== undefined && item.response.type === 'watch') checkWatchMessage(checker, watch, item.response, item.time);
+    const { response } = item;
+    if (watch !== undefined && response.type === 'watch') checkWatchMessage(checker, watch, response, item.time);
+    else if (response.type === 'snapshot' && response.remainingBytes === 0)
+      checker.acknowledged.snapshots.set(snapshotFileId(response.blob), response.header.revision);
   } else if (operation === undefined) {
     if (item.type === 'end') checker.watches.delete(item.call);
   } else if (item.type === 'failed') operation.isRetried = true;

@@ -1,12 +1,22 @@
-/** Answers the `clientHistory` query: a window of operations as they stood at a past time. */
+/** Answers the queries about clients' operations at a past time: a window of them, and the writes that a snapshot lacks. */
 import { type Bytes, chunkAt, firstWhere } from '../../../base/index.ts';
 import { type ApiError, describeApiError } from '../../../engine/server/index.ts';
 import type { SimTime } from '../../run/scenario.ts';
 import { accessOf } from './linearizability.ts';
 import { rangesOf } from './modelRequests.ts';
 import { contains, type KeyRange } from './modelStore.ts';
-import type { HistoryOperation, HistoryPage, HistoryWindow, Outcome } from './operation.ts';
+import type { HistoryOperation, HistoryPage, HistoryWindow, LaterWrites, Outcome } from './operation.ts';
 import type { ClientChecker, Operation } from './state.ts';
+
+const MAX_LISTED_WRITES = 3;
+
+/** The writes that were acknowledged before `time` and are newer than a snapshot. Undefined if it is not from this baseline. */
+export function writesAfterSnapshot({ acknowledged }: ClientChecker, time: SimTime, fileId: string): LaterWrites | undefined {
+  const saved = acknowledged.snapshots.get(fileId);
+  if (saved === undefined) return undefined;
+  const writes = [...acknowledged.writes.values()].filter(({ revision, returned }) => revision > saved && returned < time);
+  return { count: writes.length, first: writes.slice(0, MAX_LISTED_WRITES).map(({ action }) => action.text) };
+}
 
 /** The operations that were called before `time`, with what was known about them then. */
 export function clientHistoryAt(checker: ClientChecker, time: SimTime, { around, key, limit }: HistoryWindow): HistoryPage {

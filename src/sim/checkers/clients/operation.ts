@@ -64,3 +64,10 @@ export interface HistoryPage {
   /** The first violation of linearizability, with the operations of its smallest set, whatever the window. */
   readonly conflict: (ClientViolation & { readonly operations: readonly HistoryOperation[] }) | undefined;
 }
+
+/** The acknowledged writes that a restore from a snapshot loses. */
+export interface LaterWrites {
+  readonly count: number;
+  /** The commands of the first few. */
+  readonly first: readonly string[];
+}

@@ -1,6 +1,6 @@
 /** The state of the client checkers. */
 import { type Bytes, type Chunks, chunkPush, createChunks, type Id64 } from '../../../base/index.ts';
-import type { WatchEvent, WatchRequest } from '../../../engine/server/index.ts';
+import { snapshotFileId, type WatchEvent, type WatchRequest } from '../../../engine/server/index.ts';
 import type { Machines } from '../../environment/machine.ts';
 import type { EntryRecord } from '../../kernel/index.ts';
 import type { CallAction } from '../../run/action.ts';
@@ -132,6 +132,8 @@ export interface Acknowledged {
   readonly writes: Map<number, Operation>;
   /** The put or single delete with the highest revision. */
   readonly writeOfKey: Map<Bytes, Operation>;
+  /** By file id: the revision of each snapshot that a client has saved; 0 for the one that the run starts from. */
+  readonly snapshots: Map<string, number>;
 }
 
 export interface ClientChecker {
@@ -196,7 +198,7 @@ export function createClientChecker(scenario: Scenario, onVerdict: VerdictListen
     scenario,
     bumpRevision: 0,
     model: createModel(restored),
-    acknowledged: createAcknowledged(),
+    acknowledged: createAcknowledged(scenario.snapshot),
   };
 }
 
@@ -219,6 +221,8 @@ export function createModel(restored?: ReturnType<typeof restoredStateOf>): Mode
   };
 }
 
-export function createAcknowledged(): Acknowledged {
-  return { newest: undefined, newestBefore: undefined, compaction: undefined, writes: new Map(), writeOfKey: new Map() };
+/** @param restoredFrom the snapshot file that precedes all writes */
+export function createAcknowledged(restoredFrom?: Bytes): Acknowledged {
+  const snapshots = new Map(restoredFrom === undefined ? [] : [[snapshotFileId(restoredFrom), 0]]);
+  return { newest: undefined, newestBefore: undefined, compaction: undefined, writes: new Map(), writeOfKey: new Map(), snapshots };
 }

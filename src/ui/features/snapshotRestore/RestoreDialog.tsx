@@ -13,9 +13,10 @@ import { Dialog } from '../../components/Dialog.tsx';
 import notice from '../../components/dialogContent.module.css';
 import { CLUSTER_SIZES } from '../../components/format/clusterSizes.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useRun } from '../../core/hooks.ts';
+import { useFrameValue, useRun } from '../../core/hooks.ts';
 import { backupOf } from '../../core/run/backup.ts';
 import type { OverlayProps, SnapshotFile, SnapshotFileError } from '../../core/stores/overlay.ts';
+import { useHistoryQuery } from '../../regions/panels/shared/useHistoryQuery.ts';
 import { openUserFile } from '../openRun/openUserFile.ts';
 import styles from './RestoreDialog.module.css';
 
@@ -92,6 +93,7 @@ function RestoreForm({
         <Fact name={said.leases}>{store.leaseCount}</Fact>
         <Fact name={said.size}>{said.bytes(given.size)}</Fact>
       </dl>
+      <LostWrites fileId={store.fileId} />
       {store.hasAuth && <p className={notice.note}>{said.auth}</p>}
       {!isBackup && (
         <fieldset className={styles.sizes}>
@@ -148,6 +150,25 @@ function RestoreForm({
         </button>
       </footer>
     </form>
+  );
+}
+
+/** The acknowledged writes of the current cluster that the snapshot lacks. */
+function LostWrites({ fileId }: Pick<SnapshotSummary, 'fileId'>) {
+  const texts = useMessages().snapshotRestore;
+  const playhead = useFrameValue((frame) => frame.time);
+  const answer = useHistoryQuery(`${fileId} ${playhead}`, async (run, time) => ({
+    writes: await run.query('writesAfterSnapshot', time, fileId),
+  }));
+  const describe = ({ writes }: NonNullable<typeof answer>) => {
+    if (writes === undefined) return texts.unknownLoss;
+    return writes.count === 0 ? texts.noLoss : texts.loss(writes.count, writes.first);
+  };
+  // The line is reserved, so that the buttons do not move when the result arrives.
+  return (
+    <p className={notice.note} data-lost-writes>
+      {answer === undefined ? '\u00a0' : describe(answer)}
+    </p>
   );
 }
 

@@ -49,7 +49,15 @@ describe('a file', () => {
     const given = await take(FILE);
     expect(given).toMatchObject({ name: 's.db', size: FILE.length });
     const token = expect.stringMatching(/^etcd-cluster-[0-9a-f]{8}$/);
-    const told = { revision: 4, compactRevision: 2, keyCount: 1, leaseCount: 1, hasAuth: true, token };
+    const told = {
+      revision: 4,
+      compactRevision: 2,
+      keyCount: 1,
+      leaseCount: 1,
+      hasAuth: true,
+      token,
+      fileId: expect.stringMatching(/^[0-9a-f]{8}$/),
+    };
     expect(given.outcome).toEqual({ ok: true, value: { file: FILE, ...told } });
   });
 

@@ -6,6 +6,7 @@ import controls from '../../../components/controls.module.css';
 import { formatClock } from '../../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrameValue, useRun, useRunState } from '../../../core/hooks.ts';
+import { backupOf } from '../../../core/run/backup.ts';
 import { useLatestViolation } from '../../../core/useLatestViolation.ts';
 import shared from '../shared/List.module.css';
 import { Panel } from '../shared/Panel.tsx';
@@ -54,7 +55,8 @@ export function InvariantsPanel() {
         {answer !== undefined && (
           <>
             <Panics panics={answer.report.panics} />
-            <Baselines baselines={answer.report.baselines} />
+            {/* A challenge starts from its backup, so its start has discarded nothing. */}
+            <Baselines baselines={answer.report.baselines.filter(({ time }) => time > 0 || backupOf(run) === undefined)} />
             {(['raft', 'etcd'] as const).map((group) => (
               <section key={group}>
                 <h3 className={shared.heading}>{texts.groups[group]}</h3>
