@@ -8,6 +8,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readSession } from '../../src/cli/transcript/readSessionFile.ts';
 import { playSession } from '../../src/cli/transcript/sessionPlayer.ts';
+import { advanceInline, checkReleased, createInlineRun, createMonitor, type InlineRun } from '../../src/sim/index.ts';
 
 interface Played {
   readonly head: unknown;
@@ -41,6 +42,25 @@ const ALLOWED: ReadonlyMap<string, string> = new Map([
   ],
 ]);
 
+/** The sessions in which etcd's members diverge, with the error of the transaction that causes it (docs/simulation.md). */
+const DIVERGING: ReadonlyMap<string, string> = new Map([
+  ['random_0203.3.json', 'compacted'],
+  ['random_0204.3.json', 'compacted'],
+  ['random_650211.3.json', 'futureRevision'],
+  ['random_650214.3.json', 'compacted'],
+]);
+
+/** Replays a run under the invariant monitor, and returns its first violation with the entry at that index and its call's outcome. */
+function firstViolationOf({ kernel: { scenario, journal, now } }: InlineRun): object {
+  const run = createInlineRun(scenario, { journal });
+  const monitor = createMonitor(run);
+  const released = advanceInline(run, now);
+  checkReleased(monitor, released);
+  const [violation] = monitor.findings.violations;
+  const entry = released.entries.find(({ index }) => index === violation?.index);
+  return { rule: violation?.rule, kind: entry?.kind, end: released.news.findLast(({ call }) => call === entry?.call) };
+}
+
 const recorded = new URL('../recorded/etcdctl/', import.meta.url);
 const { normalize, diff }: Normalizer = await import(new URL('normalize.mjs', recorded).href);
 const names = readdirSync(new URL('sessions', recorded)).sort();
@@ -55,12 +75,22 @@ test.each(names)('%s', (name) => {
     'context deadline exceeded',
   );
   const session = JSON.parse(text) as Played; // our own recording
-  const { head, records } = playSession(readSession(file.pathname));
+  let run: InlineRun | undefined;
+  const { head, records } = playSession(readSession(file.pathname), (_, played) => {
+    run = played;
+  });
   const mine = records.map((record) => ({ ...record, group: session.records[0]?.group }));
   const options = { dropClientLog: false };
   const differences = diff(normalize(session, options), normalize({ head, records: mine }, options));
   expect(differences.filter(({ key, field }) => !ALLOWED.has(`${name}: ${key} ${field}`))).toEqual([]);
   expect(records.length).toBe(session.records.length);
+  const code = DIVERGING.get(name);
+  if (code !== undefined)
+    expect(run && firstViolationOf(run)).toMatchObject({
+      rule: 'replicaAgreement',
+      kind: 'txn',
+      end: { outcome: { error: { code } } },
+    });
   compared += records.length;
   logged += text.split('retrying of unary invoker failed').length - 1;
 });

@@ -101,6 +101,13 @@ test('the way out of a wipe is to remove the member, then to add it', () => {
   ]);
 });
 
+test('a member that panics is to be replaced only if data was discarded', () => {
+  const frame = framesOf(playCase(['stop 2', 'wipe 2', 'start 2 --initial-cluster-state existing', 'wait 1']))();
+  expect(recoveryOf(frame)).toMatchObject({ member: 2, problem: 'panic', step: 'remove' });
+  const members = frame.members.map((member) => ({ ...member, wasWiped: false }));
+  expect(recoveryOf({ ...frame, members })).toMatchObject({ member: 2, problem: 'unsafePanic', step: undefined });
+});
+
 test('the event log gives the cause of each exit', () => {
   const { history } = playCase(['shutdown 2', 'wait 1', 'wipe 2', 'start 2', 'start 2 --initial-cluster-state existing', 'wait 1']);
   const log = eventLogOf(history);
