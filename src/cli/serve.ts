@@ -8,7 +8,7 @@ import { checkWritable, FileError, isSameFile } from './serve/outputFiles.ts';
 import { report, runUntilExit } from './serve/processLifecycle.ts';
 import { type ServerOptions, startServer } from './serve/server.ts';
 import { invocationOf } from './shared/installation.ts';
-import { integerOption, type ParsedArgs, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
+import { integerOption, MAX_SEED, type ParsedArgs, reportUsageError, runCommand, UsageError } from './shared/parseArguments.ts';
 
 const HELP = `usage: ${invocationOf('serve')} [OPTIONS]
 
@@ -64,7 +64,7 @@ function main(typed: ParsedArgs): number {
   const options: ServerOptions = {
     members: withSettings(freshScenario(3, 1), settings).members,
     port: integerOption(args, 'port', 2379, 0, 65_535),
-    seed: integerOption(args, 'seed', 1, 0, 2 ** 32 - 1),
+    seed: integerOption(args, 'seed', 1, 0, MAX_SEED),
     options: memberOptionsOf(args),
     settings,
     isPortRequired: args.values.has('listen-client-urls'),

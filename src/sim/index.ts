@@ -2,7 +2,7 @@
 
 export * from './causality/index.ts';
 export * from './chaos/randomFaults.ts';
-export { drawLinks, drawPartition, linksAmong, shuffled } from './chaos/targets.ts';
+export { drawLinks, drawPartition, shuffled } from './chaos/targets.ts';
 export * from './checkers/index.ts';
 export { type Caller, type Callers, createCallers } from './consoleClients.ts';
 export {
@@ -82,6 +82,7 @@ export { callText } from './run/callText.ts';
 export { exitErrorOf } from './run/exitError.ts';
 export * from './run/initialCluster.ts';
 export * from './run/messageFaults.ts';
+export { plainPut } from './run/plainPut.ts';
 export * from './run/scenario.ts';
 export * from './run/trace.ts';
 export * from './run/unsafeSwitches.ts';

@@ -1,9 +1,10 @@
 /** Builds the timeline (member lanes, term bands and user actions) incrementally from the recorded rows. */
+
 import { type Action, type Fault, isForcedBoot, isStart, MESSAGE_FAULT_CODE, ROW_KIND, type Row } from '../sim/index.ts';
 import { membersOf } from './fold/faults/faultView.ts';
 import { describeAction, isHarmful } from './fold/faults/table.ts';
+import { ROLES } from './fold/members.ts';
 import { type Recording, recordedRow } from './fold/traceRecording.ts';
-import type { Role } from './frame/frame.ts';
 import type { LaneSegment, TermBand, Timeline, TimelineEvent, WorkloadSample } from './frame/timeline.ts';
 import { sampleWorkload } from './frame/workload.ts';
 
@@ -60,8 +61,6 @@ export function restoreTimeline(state: TimelineBuilder, rows: readonly Row[], re
   for (const row of rows) addRow(state, row, recording);
   state.position = recording.first;
 }
-
-const ROLES: readonly Role[] = ['follower', 'preCandidate', 'candidate', 'leader'];
 
 function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
   switch (row.kind) {

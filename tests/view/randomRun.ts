@@ -4,7 +4,7 @@
  * always of the same instant.
  */
 import { below, chance, createPrng, type Prng, pick, ZERO_ID } from '../../src/base/index.ts';
-import { healAll, ordinalsUpTo } from '../../src/cli/sim/randomPlan.ts';
+import { healAll } from '../../src/cli/sim/randomPlan.ts';
 import { rangeRequest } from '../../src/console/program/defaultRequests.ts';
 import {
   type Action,
@@ -17,6 +17,7 @@ import {
   leaderInline,
   MAX_MEMBERS,
   MILLISECOND,
+  ordinalsUpTo,
   type Scenario,
   SECOND,
 } from '../../src/sim/index.ts';

@@ -1,7 +1,7 @@
 /** Reads and validates the steps of a scene in order, tracking which members and command names exist at each step. */
 import { CLUSTER_FUNCTIONS, compileCondition, describeUnknown, type Expression, type Scope } from '../../lessons/index.ts';
 import type { Json, JsonObject, Mark, MarkText } from '../../runs/index.ts';
-import { MAX_MEMBERS, SECOND, type SimTime } from '../../sim/index.ts';
+import { MAX_MEMBERS, ordinalsUpTo, SECOND, type SimTime } from '../../sim/index.ts';
 import { COMMAND_FUNCTIONS } from './commandRunner.ts';
 import { type ActionLine, membersIn, readActionLines, readDuration } from './parseDoLines.ts';
 import { readShow, type ShowSource } from './showKey.ts';
@@ -58,7 +58,7 @@ export class StepReader {
   #waited: SimTime = 0;
 
   constructor(memberCount: number) {
-    this.members = new Set(Array.from({ length: memberCount }, (_, i) => i + 1));
+    this.members = new Set(ordinalsUpTo(memberCount));
   }
 
   /** An independent reader for steps that continue from here. */
@@ -120,7 +120,7 @@ export class StepReader {
 function membersAddedBy(command: string): readonly number[] {
   if (!/\bmem\w* +a/.test(command)) return [];
   const named = [...command.matchAll(/\bn(\d):\d/g)].map(([, ordinal]) => Number(ordinal));
-  return named.length > 0 ? named : Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1);
+  return named.length > 0 ? named : ordinalsUpTo(MAX_MEMBERS);
 }
 
 export function checkMember(node: YamlNode, member: number, members: ReadonlySet<number>): void {

@@ -1,4 +1,5 @@
 /** Parses the control lines of a served cluster: `stop 2`, `slow 1-3 200ms`, `time x10`. */
+
 import { describeFullWidth, fail, ok, type Result } from '../../base/index.ts';
 import {
   FAULT_HELP,
@@ -10,6 +11,7 @@ import {
   parseFaultLine,
 } from '../../runs/index.ts';
 import type { Action } from '../../sim/index.ts';
+import { MAX_SEED } from '../shared/parseArguments.ts';
 
 export type ControlCommand =
   | { readonly type: 'act'; readonly actions: readonly Action[] }
@@ -29,7 +31,6 @@ export const CONTROL_HELP = `${formatFaultHelp([...FAULT_HELP.map(([example, { e
 
 const NAMES = [...FAULT_WORDS, 'reset', 'seed', 'time', 'status'];
 const MAX_PACE = 100;
-const MAX_SEED = 2 ** 32 - 1;
 
 /** Parses one line. Fails with a message if it is malformed or names a member that does not exist. */
 export function parseControlLine(line: string, context: FaultContext): Result<ControlCommand, string> {

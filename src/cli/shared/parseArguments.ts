@@ -4,6 +4,8 @@ import { parseArgs } from 'node:util';
 import { type Bytes, readText } from '../../base/index.ts';
 import { invocationOf } from './installation.ts';
 
+export const MAX_SEED = 2 ** 32 - 1;
+
 /** An error in the user's input, not a bug. It is reported in one line, without a stack trace. */
 export class UsageError extends Error {}
 

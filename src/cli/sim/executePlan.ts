@@ -1,7 +1,7 @@
 /** Executes a planned run under all invariant checkers, then reads back every acknowledged write. */
-import { createInlineRun, type KernelRules, type Pacing, SECOND, type SimTime } from '../../sim/index.ts';
+import { createInlineRun, type KernelRules, ordinalsUpTo, type Pacing, SECOND, type SimTime } from '../../sim/index.ts';
 import { advanceAndCheck, conclude, observe, type Report } from './checkedRun.ts';
-import { ordinalsUpTo, type Plan } from './randomPlan.ts';
+import type { Plan } from './randomPlan.ts';
 
 export interface ExperimentOptions {
   readonly rules?: KernelRules;

@@ -17,6 +17,7 @@ import {
   type KernelRules,
   leaderInline,
   MAX_MEMBERS,
+  ordinalsUpTo,
   type Pacing,
   ROW_KIND,
   type Row,
@@ -25,7 +26,7 @@ import {
   type SimTime,
 } from '../../sim/index.ts';
 import { advanceAndCheck, type CheckedRun, conclude, observe, type Report } from './checkedRun.ts';
-import { drawRequest, healAll, ordinalsUpTo, restoreAll } from './randomPlan.ts';
+import { drawRequest, healAll, restoreAll } from './randomPlan.ts';
 
 export interface ChurnOptions {
   readonly seed: number;

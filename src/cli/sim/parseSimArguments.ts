@@ -2,7 +2,15 @@
 import { availableParallelism } from 'node:os';
 import { suggestName } from '../../base/index.ts';
 import { isUnsafeSwitch, SECOND, type SimTime, UNSAFE_SWITCHES, type UnsafeSwitch } from '../../sim/index.ts';
-import { integerOption, type KnownOptions, type ParsedArgs, quotaOption, toInteger, UsageError } from '../shared/parseArguments.ts';
+import {
+  integerOption,
+  type KnownOptions,
+  MAX_SEED,
+  type ParsedArgs,
+  quotaOption,
+  toInteger,
+  UsageError,
+} from '../shared/parseArguments.ts';
 import { FAULT_KINDS, type FaultKind, type PlanOptions } from './randomPlan.ts';
 
 export type SimConfig = {
@@ -40,7 +48,6 @@ export const SIM_OPTIONS: KnownOptions = {
 };
 /** More runs than this are summarized in batches, and use all cores. */
 export const MAX_LISTED_RUNS = 50;
-export const MAX_SEED = 2 ** 32 - 1;
 const MAX_DURATION = 3_600 * SECOND;
 
 /** Throws {@link UsageError}. */

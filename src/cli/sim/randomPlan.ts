@@ -1,5 +1,5 @@
 /** Generates a random run in advance from its seed: a scenario, and a journal with all faults and calls. */
-import { below, chance, createPrng, type Prng, pick, ZERO_ID } from '../../base/index.ts';
+import { below, chance, createPrng, type Prng, pick } from '../../base/index.ts';
 import { DEFAULT_RANGE_OPTIONS } from '../../engine/kv/index.ts';
 import type { UnaryRequest } from '../../engine/server/index.ts';
 import {
@@ -11,6 +11,8 @@ import {
   type JournalEntry,
   linksAmong,
   MILLISECOND,
+  ordinalsUpTo,
+  plainPut,
   type Scenario,
   SECOND,
   type SimTime,
@@ -161,7 +163,7 @@ export function drawRequest(prng: Prng, call: number): UnaryRequest {
   const key = `k${below(prng, KEYS)}`;
   const dice = below(prng, 20);
   if (dice < 12) {
-    return { type: 'put', key, value: `v${call}`, lease: ZERO_ID, prevKv: false, ignoreValue: false, ignoreLease: false };
+    return plainPut(key, `v${call}`);
   }
   if (dice < 13) return { type: 'deleteRange', key, rangeEnd: '', prevKv: false };
   return readOf(key, 0, dice === 19);
@@ -171,9 +173,4 @@ export function drawRequest(prng: Prng, call: number): UnaryRequest {
 export function readOf(key: string, revision: number, serializable: boolean): UnaryRequest {
   // V8 is much slower to add properties after a leading spread.
   return { type: 'range', key, rangeEnd: '', serializable, ...DEFAULT_RANGE_OPTIONS, revision };
-}
-
-/** 1 … members */
-export function ordinalsUpTo(members: number): number[] {
-  return Array.from({ length: members }, (_, i) => i + 1);
 }

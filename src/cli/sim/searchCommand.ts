@@ -16,9 +16,9 @@ import {
 import { checkWritable, saveRun } from '../serve/outputFiles.ts';
 import { forkChildren, sendToParent, showProgress } from '../shared/childProcesses.ts';
 import { invocationOf } from '../shared/installation.ts';
-import { integerOption, type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
+import { integerOption, MAX_SEED, type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
 import { violationLines } from './describeViolation.ts';
-import { durationOf, MAX_SEED, unsafeOption } from './parseSimArguments.ts';
+import { durationOf, unsafeOption } from './parseSimArguments.ts';
 
 export interface SearchConfig {
   readonly options: SearchOptions;

@@ -1,7 +1,7 @@
 /** Messages of the client history. Operations and times arrive formatted. */
-import { lazyGroup } from './lazyGroup.ts';
 
-const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+import { lazyGroup } from './lazyGroup.ts';
+import { plural } from './lists.ts';
 
 export const clientHistory = {
   hint:
@@ -21,7 +21,7 @@ export const clientHistory = {
 
   results: {
     notFound: 'not found',
-    keys: (count: number) => counted(count, 'key'),
+    keys: (count: number) => plural(count, 'key'),
     deleted: (count: number) => `${count} deleted`,
     written: (revision: number) => `rev ${revision}`,
     txn: (succeeded: boolean): string => (succeeded ? 'SUCCESS' : 'FAILURE'),
@@ -45,7 +45,7 @@ export const clientHistory = {
   allowed: (client: string, read: string) =>
     `${read} by ${client} is stale, which is allowed: a serializable read skips the quorum.`,
   behind: (member: string, revision: number, count: number) =>
-    `${member} was at revision ${revision}, ${counted(count, 'revision')} behind.`,
+    `${member} was at revision ${revision}, ${plural(count, 'revision')} behind.`,
   missed: (write: string, ago: string) => `The read missed ${write}, which returned ${ago} earlier.`,
   missedUnnamed: 'The read missed a write that had already returned.',
   missedNothing: 'No acknowledged write of its keys is missing.',

@@ -10,7 +10,7 @@ import type {
   VoteRejection,
 } from '../../view/explainHeadline.ts';
 import { machineReason } from './headlineMachines.ts';
-import { list, listWithVerb } from './lists.ts';
+import { list, listWithVerb, plural } from './lists.ts';
 import { messageActions } from './messageActions.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
@@ -323,7 +323,7 @@ function votes({ candidate, needed, granted, coming, unaware }: Reason<'votes'>)
   const senders = coming.map((name) => `${name}’s`);
   const inFlight = coming.length === 0 ? '' : `; ${listWithVerb(senders, 'is', 'are')} in flight`;
   const behind = unaware.length === 0 ? '' : ` ${listWithVerb(unaware, 'has', 'have')} not seen this term yet.`;
-  return `${candidate} needs ${needed} ${needed === 1 ? 'vote' : 'votes'} and ${has}${inFlight}.${behind}`;
+  return `${candidate} needs ${plural(needed, 'vote')} and ${has}${inFlight}.${behind}`;
 }
 
 function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>): string {
@@ -336,7 +336,7 @@ function splitVotes({ candidates, needed, isOver, next }: Reason<'splitVotes'>):
 
 /** Counts the acknowledgements that the leader has received. More members may already have the entry on disk. */
 function acks({ leader, counted, needed }: Reason<'counting' | 'firstEntry'>): string {
-  const total = `${needed} ${needed === 1 ? 'ack' : 'acks'}`;
+  const total = plural(needed, 'ack');
   return `${leader} needs ${total} and has ${counted}.`;
 }
 

@@ -1,4 +1,4 @@
-/** Joins member names into an English list. */
+/** English lists of member names, and counted nouns. */
 
 /** "n1, n2 and n3" */
 export function list(names: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
@@ -6,6 +6,11 @@ export function list(names: readonly string[], conjunction: 'and' | 'or' = 'and'
 }
 
 /** The list followed by the verb form that agrees with it: "n1 is", "n1 and n2 are". */
-export function listWithVerb(names: readonly string[], singular: string, plural: string): string {
-  return `${list(names)} ${names.length === 1 ? singular : plural}`;
+export function listWithVerb(names: readonly string[], one: string, many: string): string {
+  return `${list(names)} ${names.length === 1 ? one : many}`;
+}
+
+/** "1 vote", "2 votes" */
+export function plural(count: number, one: string, many = `${one}s`): string {
+  return `${count} ${count === 1 ? one : many}`;
 }

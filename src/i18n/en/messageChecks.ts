@@ -1,6 +1,6 @@
 /** The sentences that say which check decided what a member did with a message. */
 import type { Check } from '../../view/index.ts';
-import { list } from './lists.ts';
+import { list, plural } from './lists.ts';
 
 /** `self` receives the message, and `peer` has sent it. */
 export interface CheckNames {
@@ -15,7 +15,7 @@ export type CheckSentences = {
 };
 
 const position = ({ term, index }: { readonly term: number; readonly index: number }) => `term ${term}, index ${index}`;
-const entries = (count: number) => (count === 1 ? '1 entry' : `${count} entries`);
+const entries = (count: number) => plural(count, 'entry', 'entries');
 const ROLES = {
   StateFollower: 'a follower',
   StatePreCandidate: 'a pre-candidate',

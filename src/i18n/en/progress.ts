@@ -1,6 +1,8 @@
 /** Messages of the log's nextIndex and matchIndex markers. */
+
 import type { LogRepair, PeerProgress } from '../../view/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
+import { plural } from './lists.ts';
 
 interface Names {
   readonly leader: string;
@@ -30,7 +32,7 @@ export const progress = {
     `${leader} was sending to ${follower} without waiting for acks. It resets nextIndex from ${from} to matchIndex + 1 = ${to} and retries.`,
   /** @param byPaper the retries that decrementing would have taken, if they can be compared */
   matched: ({ follower }: Names, match: number, retries: number, byPaper: number | undefined) => {
-    const result = `${follower} accepted after ${retries} ${retries === 1 ? 'retry' : 'retries'}: its matchIndex is now ${match}.`;
+    const result = `${follower} accepted after ${plural(retries, 'retry', 'retries')}: its matchIndex is now ${match}.`;
     return byPaper === undefined || byPaper === retries ? result : `${result} Decrementing by one would have taken ${byPaper}.`;
   },
 };

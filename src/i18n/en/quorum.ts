@@ -1,7 +1,6 @@
 /** Messages of the quorum card. A card's title is complete by itself, because the card folds to that line where height is short. */
-import { list, listWithVerb } from './lists.ts';
+import { list, listWithVerb, plural } from './lists.ts';
 
-const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 const entries = (from: number, to: number) => (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
 const OFFLINE = { unreachable: 'cut off', blocked: 'in fsync', paused: 'paused', stopped: 'down', joining: 'not started' };
 
@@ -42,7 +41,7 @@ export const quorum = {
 
   /** `hasLearners`: some members do not vote. */
   commit: (index: number, needed: number, voters: number, hasLearners: boolean) =>
-    `Entry ${index} needs ${needed} of ${counted(voters, hasLearners ? 'voter' : 'member')}`,
+    `Entry ${index} needs ${needed} of ${plural(voters, hasLearners ? 'voter' : 'member')}`,
   commitJoint: (index: number) => `Entry ${index} needs both majorities`,
   nextAck: 'The next ack commits it.',
   /** `asked` is the member that responds to the client, or '' if there is none. */
@@ -51,13 +50,13 @@ export const quorum = {
     return `With ${from}’s ack, ${leader} commits and applies entry ${index}${then}.`;
   },
   onlyLanded: (leader: string, onDisk: number, index: number) =>
-    `Entry ${index} is on ${counted(onDisk, 'disk')}, but ${leader} counts only the acks it has received.`,
+    `Entry ${index} is on ${plural(onDisk, 'disk')}, but ${leader} counts only the acks it has received.`,
   ownDisk: (leader: string) => `${leader} has yet to persist it.`,
   ownDiskWhy: 'A leader may send an entry while it writes it, but counts itself only once the entry is on disk.',
   ownDiskAlone: 'An entry that is only in memory is lost in a crash.',
   /** `onDisk` is the number of members that have persisted the entry. */
-  moreDisks: (more: number, onDisk: number) => `${counted(more, onDisk === 0 ? 'member' : 'more member')} must persist it.`,
-  moreAcks: (more: number) => `It needs ${counted(more, 'more ack')}.`,
+  moreDisks: (more: number, onDisk: number) => `${plural(more, onDisk === 0 ? 'member' : 'more member')} must persist it.`,
+  moreAcks: (more: number) => `It needs ${plural(more, 'more ack')}.`,
   sentWhy: (leader: string, names: readonly string[]) =>
     `${leader} has sent AppendEntries to ${list(names)}. A follower persists an entry before it acks.`,
   writingWhy: (names: readonly string[]) =>
@@ -68,20 +67,20 @@ export const quorum = {
     `A network fault keeps ${leader}’s AppendEntries from reaching ${list(names)}.`,
   waitingWhy: (leader: string) => `${leader} retries until the followers ack.`,
   tooFew: 'Too few members are reachable.',
-  tooFewWhy: (leader: string, needed: number) => `${leader} needs ${counted(needed, 'ack')}, its own included.`,
+  tooFewWhy: (leader: string, needed: number) => `${leader} needs ${plural(needed, 'ack')}, its own included.`,
   carries: (from: number, to: number, term: number) =>
     `Entry ${to + 1} also commits ${entries(from, to)}: only entries of the current term, ${term}, commit by counting replicas.`,
 
   /** `needed` is undefined during joint consensus. */
   election: (name: string, needed: number | undefined, term: number) =>
-    `${name} needs ${needed === undefined ? 'both majorities' : counted(needed, 'vote')} in term ${term}`,
+    `${name} needs ${needed === undefined ? 'both majorities' : plural(needed, 'vote')} in term ${term}`,
   preVote: (name: string, needed: number | undefined) =>
-    `PreVote: ${name} needs ${needed === undefined ? 'both majorities' : counted(needed, 'pre-vote')}`,
+    `PreVote: ${name} needs ${needed === undefined ? 'both majorities' : plural(needed, 'pre-vote')}`,
   moreVotes: (more: number, name: string) =>
-    more <= 0 ? `${name} has a majority.` : `With ${counted(more, 'more vote')}, ${name} becomes leader.`,
+    more <= 0 ? `${name} has a majority.` : `With ${plural(more, 'more vote')}, ${name} becomes leader.`,
   votesWhy: 'A member votes once per term, and only for a candidate whose log is at least as up to date as its own.',
   morePreVotes: (more: number, name: string) =>
-    more <= 0 ? `${name} has a majority.` : `With ${counted(more, 'more pre-vote')}, ${name} becomes a candidate.`,
+    more <= 0 ? `${name} has a majority.` : `With ${plural(more, 'more pre-vote')}, ${name} becomes a candidate.`,
   preVoteWhy: (term: number) => `It asks who would vote for it in term ${term}, without raising its term.`,
   cannotWin: (name: string, term: number) => `${name} cannot win term ${term}.`,
   tooFewPreVotes: (name: string) => `${name} cannot get enough pre-votes.`,
@@ -132,7 +131,7 @@ export const quorum = {
   conflict: (index: number) => `Log conflict at index ${index}`,
   claim: (what: string, term: number) => `${what}, term ${term}:`,
   claimCommitted: 'committed.',
-  claimDisks: (disks: number) => `on ${counted(disks, 'disk')}.`,
+  claimDisks: (disks: number) => `on ${plural(disks, 'disk')}.`,
   fateIsland: (island: string) => `Group ${island} has no quorum; the committed entry will overwrite it.`,
   fateNext: 'The committed entry will overwrite it.',
   fateOpen: 'The next leader may keep it or overwrite it.',
@@ -160,7 +159,7 @@ export const quorum = {
   readAsks: (member: string, leader: string) => `${member} asks ${leader} for the commit index.`,
   readAsksWhy: 'A follower may be behind; only the leader knows the latest commit index.',
   readConfirms: (leader: string) => `${leader} confirms that it is still the leader.`,
-  readConfirmsWhy: (others: number) => `It needs ${counted(others, 'heartbeat response')} for a quorum; no entry is written.`,
+  readConfirmsWhy: (others: number) => `It needs ${plural(others, 'heartbeat response')} for a quorum; no entry is written.`,
   readAnswers: (member: string, leader: string) => `${member} reads once it has applied the index from ${leader}.`,
   readAnswersWhy: 'The read is linearizable: it sees every write that completed before it began.',
 
@@ -175,7 +174,7 @@ export const quorum = {
   learnerWhy: 'A learner receives the log, but does not count towards the quorum.',
   probingBold: (leader: string) => `${leader} probes for the last matching entry.`,
   probingWhy: 'A follower rejects AppendEntries if it lacks the preceding entry, and hints where to try next.',
-  alsoLate: (others: number) => `${counted(others, 'more member')} ${others === 1 ? 'is' : 'are'} behind.`,
+  alsoLate: (others: number) => `${plural(others, 'more member')} ${others === 1 ? 'is' : 'are'} behind.`,
 
   transfer: (name: string) => `Leadership transfer to ${name}`,
   transferBold: (leader: string, to: string) => `${leader} tells ${to} to start an election now (MsgTimeoutNow).`,
@@ -192,12 +191,12 @@ export const quorum = {
   spreadWhy: (leader: string) => `${leader} sends the commit index with its next message.`,
 
   calm: (index: number, applied: number, voters: number, hasLearners: boolean) =>
-    `Entry ${index} applied on ${applied} of ${counted(voters, hasLearners ? 'voter' : 'member')}`,
+    `Entry ${index} applied on ${applied} of ${plural(voters, hasLearners ? 'voter' : 'member')}`,
   unreliable: 'The network is unreliable.',
   unreliableWhy: 'How many members may fail depends on which messages get through.',
   calmEmpty: 'Nothing is committed yet',
   calmSpare: (spare: number, hasLearners: boolean) =>
-    spare === 0 ? 'No fault tolerance.' : `Any ${counted(spare, hasLearners ? 'voter' : 'member')} may fail.`,
+    spare === 0 ? 'No fault tolerance.' : `Any ${plural(spare, hasLearners ? 'voter' : 'member')} may fail.`,
   calmWhy: (leader: string, members: number) =>
     members === 1 ? `${leader} is a quorum by itself.` : 'The rest would still form a quorum.',
   /** `vital` lists the members without which there is no quorum. */

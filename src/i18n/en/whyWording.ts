@@ -1,6 +1,6 @@
 /** The types of the explanations' sentence tables, and the English phrases that they share. */
 import type { ActionDescription, QuorumCount, Reason, ReasonOf } from '../../view/index.ts';
-import { list } from './lists.ts';
+import { list, plural } from './lists.ts';
 
 export interface Wording {
   name(member: number): string;
@@ -34,9 +34,7 @@ export function quorum({ needed, voters, outgoing }: QuorumCount): string {
 
 /** "2 votes (n1 and n3)" or "no votes" */
 export function counted({ members }: QuorumCount, noun: string, wording: Wording): string {
-  return members.length === 0
-    ? `no ${noun}s`
-    : `${members.length} ${noun}${members.length === 1 ? '' : 's'} (${names(members, wording)})`;
+  return members.length === 0 ? `no ${noun}s` : `${plural(members.length, noun)} (${names(members, wording)})`;
 }
 
 /** "entry 4" or "entries 4–6" */

@@ -1,6 +1,6 @@
 /** The text grammar of faults, shared by `serve` and lessons: `stop 1,2`, `slow leader 200ms`, `split 1,2 | 3,4,5`. */
 import { fail, ok, type Result } from '../../base/index.ts';
-import { type Fault, MAX_MEMBERS } from '../../sim/index.ts';
+import { type Fault, MAX_MEMBERS, ordinalsUpTo } from '../../sim/index.ts';
 import type { FaultContext, FaultText, LineForm } from './row/operands.ts';
 import { FAULT_ROWS, refusalOf } from './table.ts';
 
@@ -14,7 +14,7 @@ export interface FaultLine {
 }
 
 export const FORMS = FAULT_ROWS.flatMap(([, { lines }]) => lines);
-const ORDINALS = Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1);
+const ORDINALS = ordinalsUpTo(MAX_MEMBERS);
 
 /** Only for checking the syntax of a line. */
 const ANY_CLUSTER: Omit<FaultContext, 'leader'> = {

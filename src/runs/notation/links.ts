@@ -2,7 +2,7 @@
  * Parses and prints sets of directed links: `1-3` is both directions, `1>3` one direction, `1,2-3,4,5` all links between two groups,
  * `1,2,3` all links within a group, and `all` every possible link. Parts are separated by spaces.
  */
-import { type Links, MAX_MEMBERS } from '../../sim/index.ts';
+import { type Links, linksAmong, MAX_MEMBERS, ordinalsUpTo } from '../../sim/index.ts';
 import { errorAt, type Shape } from '../validation/shape.ts';
 
 const PART = '([1-9](,[1-9])*[->][1-9](,[1-9])*|[1-9](,[1-9])+)';
@@ -26,11 +26,7 @@ export function linksIn(text: string): Links | undefined {
   return LINKS.check(text, { trail: undefined, ignored: [] }) === undefined ? LINKS.read(text) : undefined;
 }
 
-const ALL = Array.from({ length: MAX_MEMBERS }, (_, i) => i + 1);
-
-function linksAmong(ordinals: readonly number[]): Links {
-  return ordinals.flatMap((from) => ordinals.filter((to) => to !== from).map((to) => [from, to] as const));
-}
+const ALL = ordinalsUpTo(MAX_MEMBERS);
 
 function parse(text: string): Links {
   if (text === 'all') return linksAmong(ALL);

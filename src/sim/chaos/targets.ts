@@ -1,6 +1,6 @@
 /** Draws the members and links that a random fault acts on. `members` are ordinals. */
 import { below, between, chance, type Prng } from '../../base/index.ts';
-import type { Links } from '../run/messageFaults.ts';
+import { type Links, linksAmong } from '../run/messageFaults.ts';
 
 /** Usually one member; otherwise any number up to all. */
 export function drawMembers(prng: Prng, members: readonly number[]): number[] {
@@ -33,10 +33,6 @@ export function drawScope(prng: Prng, members: readonly number[]): Links {
   if (scope === 0) return drawLinks(prng, members);
   const [member = 1] = shuffled(prng, members);
   return linksAmong(members).filter((link) => scope === 1 || link.includes(member));
-}
-
-export function linksAmong(members: readonly number[]): Links {
-  return members.flatMap((from) => members.flatMap((to) => (from === to ? [] : [[from, to] as const])));
 }
 
 export function shuffled<T>(prng: Prng, items: readonly T[]): T[] {

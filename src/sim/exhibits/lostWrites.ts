@@ -2,12 +2,14 @@
  * Simulates the same writes and the same crash on three kinds of store, and reads back what is left. The crash destroys n1's machine:
  * its process, its disk and the messages that it is still sending.
  */
+
 import { assert, prefixEnd } from '../../base/index.ts';
 import { actInline, advanceInline, type InlineRun } from '../driver/inlineDriver.ts';
 import type { ClientNotification } from '../kernel/index.ts';
+import { plainPut } from '../run/plainPut.ts';
 import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../run/scenario.ts';
 import { switchesOf, type UnsafeSwitch, withSwitches } from '../run/unsafeSwitches.ts';
-import { putOf, rangeOf, scenarioOf, send, sendAndWait, startRun } from './shortRun.ts';
+import { rangeOf, scenarioOf, send, sendAndWait, startRun } from './shortRun.ts';
 import { WRITE_PLAN } from './writePlan.ts';
 
 export type StoreKind = 'single' | 'async' | 'etcd';
@@ -57,7 +59,7 @@ function simulate(kind: StoreKind, scenario: Scenario, crashAt: SimTime): CrashO
     const sentAt = start + i * WRITE_PLAN.interval;
     if (sentAt >= start + crashAt) return undefined;
     advanceTo(sentAt);
-    return { key, sentAt, call: send(run, 1, putOf(key, 'x')) };
+    return { key, sentAt, call: send(run, 1, plainPut(key, 'x')) };
   });
   advanceTo(start + crashAt);
   destroyFirstMember(run);

@@ -1,5 +1,5 @@
 /** The parts of a short run that is simulated at once and never shown: a started cluster, its requests, and their outcomes. */
-import { assert, type Bytes, ZERO_ID } from '../../base/index.ts';
+import { assert, type Bytes } from '../../base/index.ts';
 import { DEFAULT_RANGE_OPTIONS } from '../../engine/kv/index.ts';
 import type { UnaryRequest } from '../../engine/server/index.ts';
 import { actInline, advanceInline, createInlineRun, type InlineRun } from '../driver/inlineDriver.ts';
@@ -23,10 +23,6 @@ export function startRun(scenario: Scenario): InlineRun {
   const run = createInlineRun(scenario);
   advanceInline(run, STARTED_AT);
   return run;
-}
-
-export function putOf(key: Bytes, value: Bytes): UnaryRequest {
-  return { type: 'put', key, value, lease: ZERO_ID, prevKv: false, ignoreValue: false, ignoreLease: false };
 }
 
 export function rangeOf(key: Bytes, rangeEnd: Bytes): UnaryRequest {

@@ -1,4 +1,5 @@
 /** Derives the initial cluster from a scenario: member identities, disk contents and the initial store. */
+
 import { assert, utf8Decode, ZERO_ID } from '../../base/index.ts';
 import { makeEntry } from '../../engine/raft/index.ts';
 import {
@@ -14,6 +15,7 @@ import {
   type StateSnapshot,
   snapshotFileId,
 } from '../../engine/server/index.ts';
+import { plainPut } from './plainPut.ts';
 import { addressOf, type PresetLog, type Scenario } from './scenario.ts';
 
 /** Names, addresses and ids of a scenario's initial members, by ordinal - 1. */
@@ -69,8 +71,7 @@ function presetRecords(members: readonly MemberInfo[], log: PresetLog | undefine
 
 /** The request in an entry of a preset log, such as `put i3 t2`. */
 export function presetPut(term: number, index: number): Extract<LoggedRequest, { type: 'put' }> {
-  const [key, value] = [`i${index}`, `t${term}`];
-  return { type: 'put', key, value, lease: ZERO_ID, prevKv: false, ignoreValue: false, ignoreLease: false };
+  return plainPut(`i${index}`, `t${term}`);
 }
 
 /** The members' initial store, for display. */

@@ -62,6 +62,11 @@ export function canDuplicate(message: LinkMessageType): boolean {
   return message !== 'MsgProp' && message !== 'peer';
 }
 
+/** Both directions between every two of these members. */
+export function linksAmong(members: readonly number[]): Links {
+  return members.flatMap((from) => members.flatMap((to) => (from === to ? [] : [[from, to] as const])));
+}
+
 export function hasLink(links: Links, from: number, to: number): boolean {
   return links.some((link) => link[0] === from && link[1] === to);
 }

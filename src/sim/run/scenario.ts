@@ -13,6 +13,11 @@ export const TICK: SimTime = 100 * MILLISECOND;
 /** Number of member slots, for the initial members and those that join later. */
 export const MAX_MEMBERS = 9;
 
+/** 1, 2, …, `count`. */
+export function ordinalsUpTo(count: number): number[] {
+  return Array.from({ length: count }, (_, i) => i + 1);
+}
+
 /** The log and hard state on an initial member's disk at time 0. */
 export interface PresetLog {
   /** The term of each entry, from index 1. The entry at index 3 with term 2 is `put i3 t2`. */

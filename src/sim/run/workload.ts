@@ -3,11 +3,12 @@
  * no state to copy. Requests start at whole milliseconds, and a request's call number encodes its start time.
  */
 
-import { below, chance, createPrng, ZERO_ID } from '../../base/index.ts';
+import { below, chance, createPrng } from '../../base/index.ts';
 import { DEFAULT_RANGE_OPTIONS } from '../../engine/kv/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 import type { CallAction, Workload } from './action.ts';
 import { callText } from './callText.ts';
+import { plainPut } from './plainPut.ts';
 import { MILLISECOND, SECOND, type SimTime } from './scenario.ts';
 
 export const DEFAULT_WORKLOAD: Workload = { rate: 20, reads: 50, keys: 10 };
@@ -51,7 +52,7 @@ export function nextWorkloadCall(seed: number, { rate, reads, keys, endpoints }:
     // Every value is unique, so that the checkers can tell which write a read saw.
     const request: ApiRequest = isRead
       ? { ...DEFAULT_RANGE_OPTIONS, type: 'range', key, rangeEnd: '', serializable: false }
-      : { type: 'put', key, value: `${startMs}`, lease: ZERO_ID, prevKv: false, ignoreValue: false, ignoreLease: false };
+      : plainPut(key, `${startMs}`);
     return {
       type: 'call',
       client: WORKLOAD_CLIENT,

@@ -1,13 +1,15 @@
 /** Turns the operation of a step into plain journal actions, given the cluster's state. */
-import { type Bytes, chance, formatHex, type Id64, type Prng, pick, toId64, ZERO_ID } from '../../base/index.ts';
+
+import { chance, formatHex, type Id64, type Prng, pick, toId64, ZERO_ID } from '../../base/index.ts';
 import { DEFAULT_RANGE_OPTIONS } from '../../engine/kv/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
-import { drawLinks, linksAmong, shuffled } from '../chaos/targets.ts';
+import { drawLinks, shuffled } from '../chaos/targets.ts';
 import { type InlineRun, leaderInline } from '../driver/inlineDriver.ts';
 import { isLinkCut, linkOf } from '../environment/network.ts';
 import type { Action, CutCause } from '../run/action.ts';
 import { callText } from '../run/callText.ts';
-import type { LinkMessageType, Links } from '../run/messageFaults.ts';
+import { type LinkMessageType, type Links, linksAmong } from '../run/messageFaults.ts';
+import { plainPut } from '../run/plainPut.ts';
 import { addressOf, MILLISECOND, SECOND } from '../run/scenario.ts';
 import type { Operation } from './schedule.ts';
 
@@ -28,7 +30,7 @@ const CALL_TIMEOUT = 5 * SECOND;
 const MESSAGES: readonly LinkMessageType[] = ['MsgApp', 'MsgApp', 'MsgAppResp', 'MsgHeartbeat', 'MsgVote', 'MsgVoteResp'];
 
 export const OPERATIONS: Readonly<Record<Operation, (context: OperationContext) => Action[]>> = {
-  put: (context) => call(context, context.member, put(`${nextCall(context)}`)),
+  put: (context) => call(context, context.member, plainPut(KEY, `${nextCall(context)}`)),
   get: (context) =>
     call(context, context.member, { type: 'range', key: KEY, rangeEnd: '', serializable: false, ...DEFAULT_RANGE_OPTIONS }),
   /** Grants the lease the first time, and renews it afterwards. */
@@ -99,10 +101,6 @@ export function commandOf(request: ApiRequest): string {
     default:
       return callText(request);
   }
-}
-
-function put(value: Bytes): ApiRequest {
-  return { type: 'put', key: KEY, value, lease: ZERO_ID, prevKv: false, ignoreValue: false, ignoreLease: false };
 }
 
 /** Each member has its own client, with the member's number. */

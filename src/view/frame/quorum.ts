@@ -1,8 +1,9 @@
 /** Quorum arithmetic for a configuration, including joint consensus. Raft §6. */
+import { ordinalsUpTo } from '../../sim/index.ts';
 import type { ConfigFrame } from './frame.ts';
 
 export function initialConfig(members: number): ConfigFrame {
-  const voters = Array.from({ length: members }, (_, i) => i + 1);
+  const voters = ordinalsUpTo(members);
   const none: readonly number[] = [];
   return { index: 0, voters, votersOutgoing: none, learners: none, learnersNext: none, unplacedVoters: 0, unplacedOutgoing: 0 };
 }

@@ -1,5 +1,7 @@
 /** Writes sequence events as a Mermaid `sequenceDiagram`. Mermaid has no time axis, so a message is placed where it was sent. */
+
 import { replaceControlChars } from '../../base/index.ts';
+import { ordinalsUpTo } from '../../sim/index.ts';
 import type { FlightKind } from '../frame/frame.ts';
 import type { Lane, SequenceEvent, SequenceFilter, TimeRange } from './events.ts';
 import { sequenceEventAt, sequenceIds } from './readEvents.ts';
@@ -38,7 +40,7 @@ export function* mermaidLines(
 ): Generator<string> {
   const ids = sequenceIds(index, range, filter);
   const { from: senders, to: receivers } = index.columns;
-  const lanes = new Set<Lane>(Array.from({ length: index.recording.members }, (_, i) => i + 1));
+  const lanes = new Set<Lane>(ordinalsUpTo(index.recording.members));
   for (const id of ids) lanes.add(senders[id] ?? 0).add(receivers[id] ?? 0);
   const clients = [...lanes].filter((lane) => lane < 0).sort((a, b) => b - a);
   const members = [...lanes].filter((lane) => lane > 0).sort((a, b) => a - b);

@@ -2,7 +2,7 @@
  * Builds the `RunSetup` from which a run is opened: fresh, restored from a snapshot, or saved. A fresh run opens with an elected
  * leader, two keys written and one more example put about to start.
  */
-import { type Bytes, utf8Encode, ZERO_ID } from '../../base/index.ts';
+import { type Bytes, utf8Encode } from '../../base/index.ts';
 import type { RestoreOptions } from '../../engine/server/index.ts';
 import type { Place, SavedRun } from '../../runs/index.ts';
 import {
@@ -11,6 +11,7 @@ import {
   type JournalEntry,
   MILLISECOND,
   type Pacing,
+  plainPut,
   type Scenario,
   SECOND,
   type SimTime,
@@ -76,15 +77,7 @@ export function exampleRunSetup(scenario: Scenario): RunSetup {
         client: 1,
         call: i + 1,
         endpoints: [1],
-        request: {
-          type: 'put',
-          key: utf8Encode(key),
-          value: utf8Encode(value),
-          lease: ZERO_ID,
-          prevKv: false,
-          ignoreValue: false,
-          ignoreLease: false,
-        },
+        request: plainPut(utf8Encode(key), utf8Encode(value)),
         timeout: 5 * SECOND,
         requireLeader: false,
         text: `put ${key} ${value}`,

@@ -1,6 +1,8 @@
 /** The frame of all exhibits: a dialog with the title and summary. Each exhibit has its own chunk. */
+
 import { type ComponentType, createElement } from 'react';
 import { exhibitMessages } from '../../../i18n/index.ts';
+import { ChunkError } from '../../components/ChunkError.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
@@ -10,11 +12,11 @@ import type { ExhibitId, OverlayProps } from '../../core/stores/overlay.ts';
 import styles from './Exhibit.module.css';
 
 const BODIES: Readonly<Record<ExhibitId, ComponentType>> = {
-  lostWrites: lazyComponent(() => import('./LostWrites.tsx').then((m) => m.LostWrites), NotLoaded),
-  majorities: lazyComponent(() => import('./Majorities.tsx').then((m) => m.Majorities), NotLoaded),
-  protocols: lazyComponent(() => import('./Protocols.tsx').then((m) => m.Protocols), NotLoaded),
-  transaction: lazyComponent(() => import('./Transaction.tsx').then((m) => m.Transaction), NotLoaded),
-  goProgram: lazyComponent(() => import('./GoProgram.tsx').then((m) => m.GoProgram), NotLoaded),
+  lostWrites: lazyComponent(() => import('./LostWrites.tsx').then((m) => m.LostWrites), ChunkError),
+  majorities: lazyComponent(() => import('./Majorities.tsx').then((m) => m.Majorities), ChunkError),
+  protocols: lazyComponent(() => import('./Protocols.tsx').then((m) => m.Protocols), ChunkError),
+  transaction: lazyComponent(() => import('./Transaction.tsx').then((m) => m.Transaction), ChunkError),
+  goProgram: lazyComponent(() => import('./GoProgram.tsx').then((m) => m.GoProgram), ChunkError),
 };
 
 export function ExhibitDialog({ exhibit }: OverlayProps['exhibit']) {
@@ -30,8 +32,4 @@ export function ExhibitDialog({ exhibit }: OverlayProps['exhibit']) {
       </div>
     </Dialog>
   );
-}
-
-function NotLoaded() {
-  return <p role="alert">{useMessages().panels.missing}</p>;
 }

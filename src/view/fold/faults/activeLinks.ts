@@ -1,10 +1,10 @@
 /** The entries of the list of active faults for partitions, isolated members, cut links and slow links. */
-import { type CutCause, type Links, MILLISECOND } from '../../../sim/index.ts';
+import { type CutCause, hasLink, type Links, MILLISECOND } from '../../../sim/index.ts';
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
 import { isCut } from '../../frame/links.ts';
 import { presentOrdinals } from '../../frame/membership.ts';
-import { hasLink, membersOf } from './faultView.ts';
+import { membersOf } from './faultView.ts';
 
 /** A partition or an isolation that has been healed in part is listed link by link. */
 export function activeCuts(frame: Frame): readonly ActiveFault[] {
@@ -31,7 +31,7 @@ export function activeLatencies(frame: Frame): readonly ActiveFault[] {
       undo: [{ type: 'slow', links: group }],
     });
     const present = presentOrdinals(frame);
-    const isEverywhere = present.every((from) => present.every((to) => from === to || hasLink(links, [from, to])));
+    const isEverywhere = present.every((from) => present.every((to) => from === to || hasLink(links, from, to)));
     return isEverywhere ? [entry(links, { members: [] })] : byPair(links).map((pair) => entry(pair, namesOf(pair)));
   });
 }
@@ -41,9 +41,9 @@ function describeWhole(frame: Frame, cause: CutCause, links: Links): ActionDescr
   const present = presentOrdinals(frame);
   const isIsolation = cause.startsWith('isolate');
   const member = isIsolation ? Number(cause.slice('isolate:'.length)) : (present[0] ?? 0);
-  const near = present.filter((other) => other === member || !hasLink(links, [member, other]));
+  const near = present.filter((other) => other === member || !hasLink(links, member, other));
   const far = present.filter((other) => !near.includes(other));
-  const isSeparated = far.length > 0 && near.every((a) => far.every((b) => hasLink(links, [a, b]) && hasLink(links, [b, a])));
+  const isSeparated = far.length > 0 && near.every((a) => far.every((b) => hasLink(links, a, b) && hasLink(links, b, a)));
   if (cause === 'hand' || !isSeparated) return undefined;
   return isIsolation
     ? { is: 'isolate', members: [member], text: '' }

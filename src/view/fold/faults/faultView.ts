@@ -29,7 +29,3 @@ export function endsOf(links: Links): readonly number[] {
   const members = membersOf(links);
   return members.length === 2 ? members : [];
 }
-
-export function hasLink(links: Links, [from, to]: Links[number]): boolean {
-  return links.some(([a, b]) => a === from && b === to);
-}

@@ -1,9 +1,9 @@
 /** The views of cuts, partitions and latency. */
-import type { FaultOf, Links } from '../../../sim/index.ts';
+import { type FaultOf, hasLink, type Links } from '../../../sim/index.ts';
 import type { Frame } from '../../frame/frame.ts';
 import { isCut } from '../../frame/links.ts';
 import { activeCuts, activeLatencies } from './activeLinks.ts';
-import { endsOf, type FaultViews, hasLink } from './faultView.ts';
+import { endsOf, type FaultViews } from './faultView.ts';
 
 export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
   cut: {
@@ -19,7 +19,7 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
       if (wall !== undefined) fold.walls = [...fold.walls, { id: Number(cause.slice('wall:'.length)), line: wall, links, since }];
       else {
         const earlier = fold.faults.cuts.find((cut) => cut.cause === cause)?.links ?? [];
-        const merged = { cause, links: [...earlier, ...links.filter((link) => !hasLink(earlier, link))] };
+        const merged = { cause, links: [...earlier, ...links.filter((link) => !hasLink(earlier, ...link))] };
         fold.faults = { ...fold.faults, cuts: [...fold.faults.cuts.filter((cut) => cut.cause !== cause), merged] };
       }
     },
@@ -35,11 +35,11 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
     isHarmful: () => false,
     fold(fold, { cause, links }) {
       const cuts = fold.faults.cuts.map((cut) =>
-        cause === 'all' || cause === cut.cause ? { ...cut, links: cut.links.filter((link) => !hasLink(links, link)) } : cut,
+        cause === 'all' || cause === cut.cause ? { ...cut, links: cut.links.filter((link) => !hasLink(links, ...link)) } : cut,
       );
       fold.faults = { ...fold.faults, cuts: cuts.filter((cut) => cut.links.length > 0) };
       fold.walls = fold.walls.filter((wall) =>
-        cause === 'all' ? !wall.links.every((link) => hasLink(links, link)) : cause !== `wall:${wall.id}`,
+        cause === 'all' ? !wall.links.every((link) => hasLink(links, ...link)) : cause !== `wall:${wall.id}`,
       );
     },
     undo: ({ cause, links }, frame) => cutsOn(frame, links).filter((cut) => cause === 'all' || cut.cause === cause),
@@ -71,8 +71,8 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
 function cutsOn(frame: Frame, links: Links): readonly FaultOf<'cut'>[] {
   const walls = frame.walls.map(
     ({ id, line, links: crossed }) =>
-      ({ type: 'cut', cause: `wall:${id}`, links: crossed.filter((link) => hasLink(links, link)), wall: line }) as const,
+      ({ type: 'cut', cause: `wall:${id}`, links: crossed.filter((link) => hasLink(links, ...link)), wall: line }) as const,
   );
-  const byHand = links.filter((link) => isCut(frame, ...link) && !walls.some((wall) => hasLink(wall.links, link)));
+  const byHand = links.filter((link) => isCut(frame, ...link) && !walls.some((wall) => hasLink(wall.links, ...link)));
   return [...walls, { type: 'cut', cause: 'hand', links: byHand } as const].filter((cut) => cut.links.length > 0);
 }

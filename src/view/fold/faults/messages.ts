@@ -1,6 +1,7 @@
 /** The views of the faults that act on messages. What they do to each message is in the trace, and folded by `../flights.ts`. */
 import {
   endsRule,
+  hasLink,
   isMessageRule,
   type MessageFault,
   type MessageRepair,
@@ -9,7 +10,7 @@ import {
   type SingleMessageFault,
 } from '../../../sim/index.ts';
 import { describeMessageFault } from '../../frame/messageRules.ts';
-import { type FaultView, type FaultViews, hasLink } from './faultView.ts';
+import type { FaultView, FaultViews } from './faultView.ts';
 
 const SINGLE: FaultView<SingleMessageFault> = { describe: describeMessageFault, isHarmful: () => true, undo: () => [] };
 
@@ -23,7 +24,7 @@ const LASTING: FaultView<MessageRule | MessageRepair> = {
     const ending = isMessageRule(fault) ? endingOf(fault) : undefined;
     const restored = rules
       .filter((rule) => endsRule(ending ?? fault, rule))
-      .map((rule) => ({ ...rule, links: rule.links.filter((link) => hasLink(fault.links, link)) }))
+      .map((rule) => ({ ...rule, links: rule.links.filter((link) => hasLink(fault.links, ...link)) }))
       .filter(({ links }) => links.length > 0);
     return ending === undefined ? restored : [ending, ...restored];
   },

@@ -1,10 +1,12 @@
 /** Lays out the sequence diagram of a time range as drawing primitives, and finds the event at a point. It needs no DOM. */
+
 import { detailOf } from '../../../../view/index.ts';
+import { distanceToSegment } from '../../stage/geometry/primitives.ts';
 import { layoutAxis } from './axis.ts';
 import { layoutLanes, layoutTicks } from './lanes.ts';
 import { layoutFaults, layoutMarks } from './marks.ts';
 import { isTransfer, layoutMessages } from './messages.ts';
-import type { Diagram, DiagramInput, Point, Target } from './primitives.ts';
+import type { Diagram, DiagramInput, Point } from './primitives.ts';
 import { createSheet, placeLabels } from './sheet.ts';
 
 /** Events are drawn one by one while each has this much of the width, px. A narrow diagram still has room for an election. */
@@ -35,16 +37,10 @@ export function eventAtPoint({ targets }: Diagram, point: Point, reach: number):
   let nearest: number | undefined;
   let least = reach;
   for (const target of targets) {
-    const distance = distanceTo(target, point) - (target.from === target.to ? POINT_BONUS : 0);
+    const distance = distanceToSegment(target, point) - (target.from === target.to ? POINT_BONUS : 0);
     if (distance >= least) continue;
     least = distance;
     nearest = target.id;
   }
   return nearest;
-}
-
-function distanceTo({ from, to }: Target, { x, y }: Point): number {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
-  const share = Math.max(0, Math.min(1, ((x - from.x) * dx + (y - from.y) * dy) / (dx * dx + dy * dy || 1)));
-  return Math.hypot(from.x + share * dx - x, from.y + share * dy - y);
 }
