@@ -29,32 +29,22 @@ export { decodeNewlines, encodeNewlines } from './parse/newlineSymbol.ts';
 export { canonicalProgramName, locateCommand } from './parse/normalizeInvocation.ts';
 export { quoteWord, type TokenizedLine, type TokenizeError, tokenize, type Variables } from './parse/tokenize.ts';
 export { COMPARE_OPERATORS, etcdctlCommand, formatOperation } from './print/etcdctlCommand.ts';
-export { exampleGoProgram, type GoExampleComments } from './print/exampleGoProgram.ts';
+export { exampleGoProgram } from './print/exampleGoProgram.ts';
 export { goProgram } from './print/generateGoCode.ts';
 export type { FailedAttempt } from './program/clientRetryWarnings.ts';
 export { type CollectedRun, collectRun } from './program/collectOutput.ts';
 export type { ConsoleTarget, TargetCall, TargetHandle, TargetStream } from './program/consoleTarget.ts';
 export { defaultPut, defaultWatch, rangeRequest } from './program/defaultRequests.ts';
-export type {
-  Effect,
-  ExitCode,
-  FaultResult,
-  MemberUrls,
-  OutcomeOf,
-  Program,
-  Reply,
-  StreamEvent,
-  StreamNumber,
-} from './program/effects.ts';
+export type { FaultResult, MemberUrls, OutcomeOf, Program, Reply, StreamEvent } from './program/effects.ts';
 export { diagnoseUnknownAddress, memberAt, withLocalhostAs, withoutBrackets } from './program/endpointAddress.ts';
-export { type Hint, type HintContext, hintFor } from './program/hints.ts';
+export type { Hint } from './program/hints.ts';
 export { runProgram } from './program/interpretEffects.ts';
 export { keyRange } from './program/keyRange.ts';
 export { type PausableTarget, pausable } from './program/pausableClient.ts';
 export type { Disk, ProgramExit, ProgramIo, RunningProgram, Waiting } from './program/programIo.ts';
 export { isLogOrProgressLine } from './program/recognizeLogLines.ts';
 export type { Diagnosis, OpenWrite, UnreachableVoters, WriteOutcome } from './program/timeoutDiagnosis.ts';
-export { type GrpcMessage, type RequestForms, requestForms, responseForms } from './requestForms.ts';
+export { type GrpcMessage, requestForms, responseForms } from './requestForms.ts';
 export { type CommandOptions, type CompiledLine, compileLine, etcdctl, programOf } from './session/compileCommandLine.ts';
 export { type MultilineShell, withMultilineInput } from './session/multilineInput.ts';
 export type { PasteChecker, Script, ScriptShell, Scripts } from './session/scriptRunnerInterface.ts';

@@ -4,7 +4,7 @@ export { primedModelWith } from './compression/primingText.ts';
 export { runOfCounterexample } from './counterexampleRun.ts';
 export { FAULT_NOTES, formatFaultHelp, nextFaultWords, readFaultCommand } from './faults/command.ts';
 export { type FaultContext, parseDuration } from './faults/row/operands.ts';
-export { FAULTS, refusalOf } from './faults/table.ts';
+export { FAULTS } from './faults/table.ts';
 export { FAULT_HELP, FAULT_WORDS, type FaultLine, faultsOfLine, parseFaultLine } from './faults/text.ts';
 export { ANSWERS, SAYING } from './format/annotations.ts';
 export { BOTH } from './format/challenge.ts';

@@ -35,7 +35,7 @@ export {
   type Workload,
 } from '../sim/index.ts';
 export { type ActionOutcome, outcomesOf, type RunOutcomes } from './actionOutcomes.ts';
-export { autoSpeedOf, earliestDeadline, type SpeedMode, type StepLimit, speedModeOf, stepLimitOf } from './autoSpeed.ts';
+export { autoSpeedOf, earliestDeadline, speedModeOf, stepLimitOf } from './autoSpeed.ts';
 export * from './clientHistory/index.ts';
 export {
   leaderHeardByOthers,
@@ -66,7 +66,7 @@ export { committedTerm, type EntryFate, fateOf, finalFateOf, forwardingStateOf, 
 export { entryText } from './frame/entryTexts.ts';
 export { isPaused, linkDelayOf, withPausedHealth } from './frame/faultSelectors.ts';
 export type { MessageActionName } from './frame/faultTypes.ts';
-export { type ActionDescription, type ActiveFault, type ActiveFaults, NO_FAULTS } from './frame/faultTypes.ts';
+export { type ActionDescription, type ActiveFault, NO_FAULTS } from './frame/faultTypes.ts';
 export { progressOf } from './frame/flightProgress.ts';
 export type * from './frame/frame.ts';
 export { type IslandPower, islandOf, islandPower } from './frame/islands.ts';
@@ -82,7 +82,7 @@ export {
   termRuns,
 } from './frame/logGrid.ts';
 export { highestTerm, logEnd, logTerm, topLeader } from './frame/lookup.ts';
-export { clockRateOf, isBlocked, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from './frame/machineSelectors.ts';
+export { clockRateOf, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from './frame/machineSelectors.ts';
 export {
   canDecide,
   catchUp,
@@ -123,15 +123,7 @@ export {
   revisionOfEntry,
   versionAt,
 } from './keysPanelData.ts';
-export {
-  type ExpiredLease,
-  expiredLeases,
-  type LeaseClock,
-  leaseClock,
-  type PastLease,
-  type PastLeases,
-  type PastLock,
-} from './leasesPanelData.ts';
+export { type ExpiredLease, expiredLeases, leaseClock, type PastLease, type PastLeases, type PastLock } from './leasesPanelData.ts';
 export { followedRange, type IndexRange, latestRepair, markedLeader, relevantRange } from './logFocus.ts';
 export * from './quorumStatus/index.ts';
 export { type Recovery, recoveryOf } from './recovery.ts';

@@ -24,7 +24,6 @@ export const headline = {
   /** Why a vote was rejected. Also shown beside the event. */
   refused,
   /** Formats a duration, such as "1.8 s". */
-  seconds,
 };
 
 function describeLeader(status: LeaderStatus): string {

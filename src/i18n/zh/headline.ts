@@ -30,7 +30,6 @@ export const headline: typeof english = {
   said: describeLeader,
   why,
   refused,
-  seconds,
 };
 
 function describeLeader(status: LeaderStatus): string {

@@ -46,7 +46,7 @@ type FollowerCheck =
   | { readonly type: 'prevMismatch'; readonly prev: LogPosition; readonly ownTerm: number; readonly hint: LogPosition }
   /** prevLogIndex is below the commit index, so the receiver only reports its commit index. */
   | { readonly type: 'belowCommit'; readonly prev: LogPosition; readonly commit: number }
-  | { readonly type: 'heartbeatAccepted'; readonly leaderCommit: number; readonly isForRead: boolean }
+  | { readonly type: 'heartbeatAccepted'; readonly leaderCommit: number }
   | { readonly type: 'snapshotInstalled'; readonly snapshot: LogPosition }
   /** `committed`: its index is committed already. `inLog`: the log has its entry, so only the commit index advances. */
   | {

@@ -126,8 +126,7 @@ export function checkOf(host: Host, message: Message, start: StepStart, result: 
 
 function followerCheck(host: Host, message: Message, { state, termAtIndex }: StepStart, result: StepResult): Check {
   const { commit, lastIndex } = state;
-  if (message.type === 'MsgHeartbeat')
-    return { type: 'heartbeatAccepted', leaderCommit: message.commit, isForRead: Boolean(message.context) };
+  if (message.type === 'MsgHeartbeat') return { type: 'heartbeatAccepted', leaderCommit: message.commit };
   if (message.snapshot !== undefined) {
     const snapshot = { term: message.snapshot.term, index: message.snapshot.index };
     if (result.after.firstIndex > state.firstIndex) return { type: 'snapshotInstalled', snapshot };

@@ -3,4 +3,4 @@ export type { BallotState } from '../frame/election.ts';
 export { replacedBy } from './blocked.ts';
 export { countedDisks } from './nextCommit.ts';
 export { quorumStatusOf } from './selectStatus.ts';
-export type { ConflictingEntry, DiskState, EntryName, Half, QuorumStatusData, StuckCall, Voter } from './types.ts';
+export type { ConflictingEntry, DiskState, EntryName, Half, QuorumStatusData, StuckCall } from './types.ts';

@@ -46,28 +46,3 @@ export function removeBranch(tree: BranchTree, id: number): BranchTree {
   });
   return { ...tree, branches };
 }
-
-/** When two branches diverge, virtual µs. Undefined: one of them does not exist. */
-export function divergenceTime(tree: BranchTree, a: number, b: number): number | undefined {
-  const ancestries = [ancestryOf(tree, a), ancestryOf(tree, b)] as const;
-  for (const [id, until] of ancestries[0]) {
-    const other = ancestries[1].get(id);
-    if (other !== undefined) return Math.min(until, other);
-  }
-  return undefined;
-}
-
-/** The branch and its ancestors, nearest first, each with the time until which it shares their history. */
-function ancestryOf(tree: BranchTree, id: number): ReadonlyMap<number, number> {
-  const ancestry = new Map<number, number>();
-  let until = Number.POSITIVE_INFINITY;
-  for (
-    let branch = branchOf(tree, id);
-    branch !== undefined;
-    branch = branch.from === undefined ? undefined : branchOf(tree, branch.from)
-  ) {
-    ancestry.set(branch.id, until);
-    until = Math.min(until, branch.forkAt);
-  }
-  return ancestry;
-}

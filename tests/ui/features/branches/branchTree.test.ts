@@ -1,9 +1,10 @@
 /** Checks the branch tree against a naive model that stores each branch's full history, under random forks and deletions. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { BranchTree } from '../../../../src/ui/core/stores/branches.ts';
 import {
   branchOf,
-  divergenceTime,
   forkBranch,
   removeBranch,
   singleBranchTree,
@@ -21,6 +22,31 @@ const step = fc.record({
   which: fc.nat(20),
   at: fc.integer({ min: 1, max: LENGTH - 1 }),
 });
+
+/** When two branches diverge, virtual µs. Undefined: one of them does not exist. */
+function divergenceTime(tree: BranchTree, a: number, b: number): number | undefined {
+  const ancestries = [ancestryOf(tree, a), ancestryOf(tree, b)] as const;
+  for (const [id, until] of ancestries[0]) {
+    const other = ancestries[1].get(id);
+    if (other !== undefined) return Math.min(until, other);
+  }
+  return undefined;
+}
+
+/** The branch and its ancestors, nearest first, each with the time until which it shares their history. */
+function ancestryOf(tree: BranchTree, id: number): ReadonlyMap<number, number> {
+  const ancestry = new Map<number, number>();
+  let until = Number.POSITIVE_INFINITY;
+  for (
+    let branch = branchOf(tree, id);
+    branch !== undefined;
+    branch = branch.from === undefined ? undefined : branchOf(tree, branch.from)
+  ) {
+    ancestry.set(branch.id, until);
+    until = Math.min(until, branch.forkAt);
+  }
+  return ancestry;
+}
 
 test('branches diverge where their histories do, even after others were deleted', { tags: 'long' }, () => {
   fc.assert(
