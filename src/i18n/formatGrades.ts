@@ -1,4 +1,4 @@
-/** Words the results of grading and the reasons for not grading a file, and lays out the CSV. */
+/** Formats the results of grading and the reasons for not grading a file, and lays out the CSV. */
 import {
   type Assignment,
   type Cell,

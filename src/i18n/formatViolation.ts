@@ -1,4 +1,4 @@
-/** Words an invariant violation, for the page and the command line. */
+/** Formats an invariant violation, for the page and the command line. */
 import { replaceControlChars, truncate } from '../base/index.ts';
 import type { Fact, Invariant, Violation } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';

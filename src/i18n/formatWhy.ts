@@ -1,4 +1,4 @@
-/** Words the facts of `view/why` as questions and sentences. */
+/** Formats the facts of `view/why` as questions and sentences. */
 import type { Reason, Rule, WhyQuestion, WhyStatement } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
 import { type why, whyMessages } from './en/why.ts';

@@ -22,7 +22,7 @@ export interface Recovery {
   readonly forced: { readonly name: string; readonly lost: number } | undefined;
 }
 
-/** Of several, the first that is still a member, or else the first that has been started in vain. */
+/** Of several, the first that is still a member, or else the first that has exited on learning of its removal. */
 export function recoveryOf(frame: Frame): Recovery | undefined {
   const broken = frame.members.filter((member) => problemOf(frame, member) !== undefined);
   const member = broken.find(isPresent) ?? broken.find(({ ending }) => ending === 'removed') ?? broken[0];

@@ -36,10 +36,7 @@ const ALLOWED: ReadonlyMap<string, string> = new Map([
     'auth_watch.3.json: ["auth_watch",18,""] stderr',
     'only in the log: with two endpoints chance says which calls meet the member that no longer knows the token',
   ],
-  [
-    'endpoints.3.json: ["endpoints",55,""] stderr',
-    'a port with a blank behind it is a name, which Go looks up: here are no names, and nobody listens',
-  ],
+  ['endpoints.3.json: ["endpoints",55,""] stderr', 'a port with a trailing space is a service name, which does not resolve'],
 ]);
 
 /** The sessions in which etcd's members diverge, with the error of the transaction that causes it (docs/simulation.md). */

@@ -40,7 +40,7 @@ test(`${lines.length} recorded command lines`, () => {
 
 const more = readLines<Line>('moreCommandLines.json');
 
-test(`${more.length} command lines of everything else, with nobody there`, () => {
+test(`${more.length} other command lines, without a server`, () => {
   expect(more.length).toBeGreaterThan(600);
   for (const line of more) {
     const ran = run(

@@ -1,4 +1,4 @@
-/** docs/curriculum.md lists exactly the catalog, and the paths through the course hold together. */
+/** docs/curriculum.md lists exactly the catalog, and the paths through the course are consistent. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { ENGLISH, labMessages } from '../../src/i18n/index.ts';

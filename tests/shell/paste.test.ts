@@ -356,7 +356,7 @@ describe('refused pastes', () => {
       ['endless', 'nothingRan'],
     ],
     [
-      'a program that waits for somebody to type',
+      'a program that waits for keyboard input',
       'cat > f\nkey: value',
       'bash: line 1: cat takes its input from a pipe or a file here, not what is typed\n',
       ['nothingRan'],

@@ -146,7 +146,7 @@ test('a triggered timeout has the same effect as a natural one', () => {
   const natural = createInlineRun(freshScenario(3, 5));
   const rows = [...advanceInline(natural, 3 * SECOND).rows];
   const first = rows.find((row) => row.kind === ROW_KIND.role && row.p === 1);
-  if (first === undefined) throw new Error('somebody stands in the first three seconds');
+  if (first === undefined) throw new Error('no member campaigns in the first three seconds');
   const told = createInlineRun(freshScenario(3, 5));
   advanceInline(told, first.time - 1);
   const action: Action = { type: 'electionTimeout', members: [first.a] };

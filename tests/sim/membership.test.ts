@@ -67,7 +67,7 @@ function membersOf(cluster: Cluster, endpoint: number): readonly MemberInfo[] {
 function idOf(cluster: Cluster, ordinal: number): Id64 {
   const url = `http://n${ordinal}:2380`;
   const found = membersOf(cluster, leaderOf(cluster)).find(({ peerUrls }) => peerUrls.includes(url));
-  if (found === undefined) throw new Error(`the cluster knows nobody at ${url}`);
+  if (found === undefined) throw new Error(`the cluster has no member at ${url}`);
   return found.id;
 }
 

@@ -237,7 +237,7 @@ describe('TestRestoreCompactionRevBump', () => {
     for (const revision of [3, 6, 1005]) expect(refusal(cluster, get('foo', { revision }), 1), `${revision}`).toBe('compacted');
     expect(refusal(cluster, get('foo', { revision: 1007 }), 1)).toBe('futureRevision');
 
-    // A watch from the saved revision or a later, lost one is told of the compaction; one from the new revision continues.
+    // A watch from the saved revision or a later, lost one gets a compaction error; one from the new revision continues.
     for (const revision of [3, 6, 900])
       expect(watched(cluster, revision)).toMatchObject([{ created: true }, { canceled: true, compactRevision: 1006 }]);
     const call = ask(cluster, watch('foo', 1006), [1], { timeout: undefined, client: 7 });

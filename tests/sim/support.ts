@@ -51,7 +51,7 @@ export function createCluster(
 export function createLedCluster(members: number, options: Parameters<typeof createCluster>[1] = {}): Cluster {
   const cluster = createCluster(members, options);
   pass(cluster, 4 * SECOND);
-  if (leaderOf(cluster) === 0) throw new Error('nobody leads after four seconds');
+  if (leaderOf(cluster) === 0) throw new Error('no leader after four seconds');
   return cluster;
 }
 

@@ -149,7 +149,7 @@ it('a dropped snapshot is reported to the leader, which sends another', () => {
   expect(snapshots.map(({ loss }) => loss?.by)).toEqual(['dropped', undefined]);
 });
 
-it.each([1, 2])('random faults give the same run with any pacing, and each message is drawn as it fared (seed %i)', (seed) => {
+it.each([1, 2])('random faults give the same run with any pacing, and each message is drawn with its outcome (seed %i)', (seed) => {
   const prng = createPrng(seed, 'message faults');
   const cluster = ledByN1();
   for (let step = 0; step < 60; step++) {

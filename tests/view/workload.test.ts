@@ -1,4 +1,4 @@
-/** The page under a background workload: speed, headline and quorum card stay calm, and the chart's samples are right. */
+/** The page under a background workload: speed, headline and quorum card stay stable, and the chart's samples are right. */
 import { expect, it } from 'vitest';
 import { faultsOfLine, parseFaultLine } from '../../src/runs/faults/text.ts';
 import {

@@ -97,7 +97,7 @@ export function advanceAndCheck({ run, monitor, history, thrown, onProgress, onR
  * The final checks of a healed, idle run: every acknowledged write is read back, and the members must agree.
  *
  * @param nextCall the first unused call number
- * @param ordinals the members that are read and must agree; empty if the quorum is lost for good
+ * @param ordinals the members that are read and must agree; empty if the quorum is permanently lost
  */
 export function conclude(checked: CheckedRun, nextCall: number, ordinals: readonly number[]): Report {
   const { run, monitor, history, thrown } = checked;

@@ -112,7 +112,7 @@ function scenarioOf(seed: number, members: number): Scenario {
 }
 
 /**
- * The ordinals of the voters, all of which must serve linearizable reads. Empty if the quorum is lost for good, because an added
+ * The ordinals of the voters, all of which must serve linearizable reads. Empty if the quorum is permanently lost, because an added
  * voter cannot start while another member occupies its slot.
  */
 function voterOrdinals({ kernel, hosts }: InlineRun): number[] {

@@ -4,7 +4,7 @@ import { blockedMembers, clockRateOf, isInFaultySync, syncTimeOf, timingOf, wall
 import { canDecide, isPresent } from '../frame/membership.ts';
 import type { Explanation, Finding, Rationale } from './explanation.ts';
 
-/** Reasons that count running or reachable members, and would pass off a blocked member as one that is down or cut off. */
+/** Reasons that count running or reachable members, and would misreport a blocked member as down or cut off. */
 const COUNTING_MEMBERS: readonly Rationale['type'][] = ['tooFew', 'silent', 'spare'];
 /** Steps of a request that its member or the leader cannot take during an fsync. */
 const REQUEST_STEPS: readonly Rationale['type'][] = ['onMajority', 'passedOn', 'lostOnWay', 'readChecks', 'notRunning'];
@@ -62,7 +62,7 @@ export function explainBlocked(frame: Frame): Finding | undefined {
   return { note: { type: 'blocked', members: blocked.map(({ name }) => name) }, why: waitsForSync(frame, blocked) };
 }
 
-/** A disk or clock fault of a running member that holds nothing up at the moment. The leader's comes first. */
+/** A disk or clock fault of a running member that blocks nothing at the moment. The leader's comes first. */
 export function explainMachineFault(frame: Frame, leader: MemberFrame): Finding | undefined {
   if (frame.faults.machines === undefined) return undefined;
   const members = [leader, ...frame.members.filter((member) => member.health === 'up' && isPresent(member))];

@@ -58,7 +58,7 @@ export interface ActionDescription {
 
 /** An entry in the list of active faults. */
 export interface ActiveFault {
-  /** Worded by the `active` text of its kind. */
+  /** Formatted with the `active` text of its kind. */
   readonly description: ActionDescription;
   /** The actions that end it; empty if none can. */
   readonly undo: readonly Fault[];

@@ -238,7 +238,7 @@ export type QuorumStatusData =
       /** Message faults are active, so `spare` may be too high. */
       readonly isUnreliable: boolean;
     }
-  /** Safety is lost in an unsafe run, so a quorum decides nothing for good. */
+  /** Safety is lost in an unsafe run, so a quorum's decision can be overturned. */
   | { readonly type: 'breach' }
   | { readonly type: 'starting' };
 

@@ -60,7 +60,7 @@ export function explainTerm({ log, time }: WhyContext, member: number): Finding 
   return { question: { type: 'term', member, term }, reasons: [reason], cause: change.cause };
 }
 
-/** The election that a leader won; for any other member, the latest one that a running member knows the winner of. */
+/** The election that a leader won; for any other member, the latest one whose winner is known to a running member. */
 function latestElection({ log, time }: WhyContext, cluster: ClusterState, own: MemberRaftState | undefined): Finding['election'] {
   const led = [...cluster.members.values()].filter(({ lead }) => lead !== 0);
   const known = own?.role === 'StateLeader' ? own : led.sort((a, b) => b.term - a.term)[0];

@@ -1,4 +1,4 @@
-/** The facts that explanations are worded from. Members are ordinals (0 = none), and times and durations are virtual µs. */
+/** The facts from which explanations are formatted. Members are ordinals (0 = none), and times and durations are virtual µs. */
 
 import type { MessageType, RaftRole } from '../../engine/raft/index.ts';
 import type { ApiErrorCode } from '../../engine/server/index.ts';

@@ -98,7 +98,7 @@ describe('access', () => {
     ['another program’s page on this machine', { origin: 'http://localhost:1' }, 403],
     ['a name that was made to lead here', { host: 'example.org' }, 403],
     ['the address that others in the network have', { host: '192.0.2.7' }, 403],
-    ['whoever names no origin', { origin: '' }, 403],
+    ['a client without an origin', { origin: '' }, 403],
   ])('%s', async (_who, asking, status) => {
     const answer = await askKey(asking);
     expect(answer.status).toBe(status);

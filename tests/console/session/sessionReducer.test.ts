@@ -86,7 +86,7 @@ describe('the interpreter', () => {
     run.running.write('two\n');
     expect(calls).toEqual([]);
     run.running.closeInput();
-    run.running.closeInput(); // a second Ctrl-D has nobody to tell
+    run.running.closeInput(); // a second Ctrl-D has no effect
     expect(calls.length).toBe(1);
   });
 });

@@ -90,7 +90,7 @@ test('members that were all wiped form a new cluster', () => {
   expect(recoveryOf(framesOf(played)())).toBeUndefined();
 });
 
-test('the way out of a wipe is to remove the member, then to add it', () => {
+test('a wiped member is recovered by removing it and adding it again', () => {
   const steps = ['stop 2', 'wipe 2', 'start 2', 'wait 6', 'remove 2', 'add 2', 'start 2', 'wait 1'];
   const recoveries = [2, 3, 5, 8].map((count) => recoveryOf(framesOf(playCase(steps.slice(0, count)))()));
   expect(recoveries.map((recovery) => recovery && `${recovery.problem} ${recovery.step}`)).toEqual([
@@ -120,7 +120,7 @@ test('the event log gives the cause of each exit', () => {
 
 const SEEDS = Array.from({ length: 5 * Number(process.env.TEST_SCALE ?? 1) }, (_, i) => i + 1);
 
-test.each(SEEDS)('random steps of seed %i throw nowhere', (seed) => {
+test.each(SEEDS)('random steps of seed %i throw no exception', (seed) => {
   const prng = createPrng(seed, 'lifecycle');
   const lines = [
     'stop N',

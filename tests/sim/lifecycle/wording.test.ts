@@ -7,7 +7,7 @@ import { stopLabelOf } from '../../../src/view/stageSelectors.ts';
 import { frameOf, memberOf } from '../../view/buildFrame.ts';
 import { playCase } from './playCase.ts';
 
-test('texts that do not know how a member ended do not say that it crashed', async () => {
+test('texts without the exit reason do not say that a member crashed', async () => {
   const down = { health: 'stopped', ending: 'shutdown' } as const;
   const explanation = explain(frameOf([memberOf(1, '1', 1, { role: 'leader' }), memberOf(2, '1', 1), memberOf(3, '1', 1, down)]));
   for (const { log, quorum, chrome, panels, headline } of [ENGLISH, await loadMessages('zh')]) {

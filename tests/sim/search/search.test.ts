@@ -96,7 +96,7 @@ describe('the search', () => {
     expect(counterexampleOf(execution)).toBeUndefined();
   });
 
-  it('goes on from a commit without a majority to the damage that it does', () => {
+  it('continues past a commit without a majority until an invariant is violated', () => {
     const scenario = withSwitches(freshScenario(4, 1), ['half-is-quorum']);
     const { violation } = executeSchedule({
       scenario,

@@ -1,4 +1,4 @@
-/** Opens the panel or dock tab that a caption or a question speaks of, without moving the focus. */
+/** Opens the panel or dock tab that a caption or a question refers to, without moving the focus. */
 import type { ShownView } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { PHONE } from '../../core/hooks.ts';

@@ -1,4 +1,4 @@
-/** The button that returns to where the last link to a cause was followed. */
+/** The Back button: restores the playhead and selection from before the last link to a cause was followed. */
 import { type ReactNode, useRef, useSyncExternalStore } from 'react';
 import controls from '../../components/controls.module.css';
 import { formatClock } from '../../components/format/formatTime.ts';

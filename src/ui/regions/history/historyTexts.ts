@@ -1,4 +1,4 @@
-/** The client history's words: the labels of the bars, and sentences about an operation or a violation. */
+/** The client history's texts: the labels of the bars, and sentences about an operation or a violation. */
 import { truncate } from '../../../base/index.ts';
 import { clientHistoryMessages, type Messages, sequenceMessages } from '../../../i18n/index.ts';
 import {

@@ -1,4 +1,4 @@
-/** The Sequence diagram tab: a canvas with its controls, and a caption that words the selected event. */
+/** The Sequence diagram tab: a canvas with its controls, and a caption that describes the selected event. */
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { formatEvent, sequenceMessages } from '../../../i18n/index.ts';

@@ -29,7 +29,7 @@ let healed: Run | undefined;
 const healedRun = () => (healed ??= createSceneRun('healed'));
 
 describe('the event list', { tags: 'long' }, () => {
-  it('tells an election, a write, a partition and a log repair in order', () => {
+  it('lists an election, a write, a partition and a log repair in order', () => {
     const story = [
       'n1 becomes a pre-candidate in term 1.',
       'n1 becomes a candidate in term 2 and votes for itself.',

@@ -3,7 +3,7 @@ import { type Explanation, explain, type Frame, isPresent, quorumStatusOf, topLe
 import type { RunHistory } from '../../../../workers/index.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
 
-/** The request, entry or member that the headline speaks of. */
+/** The request, entry or member that the headline describes. */
 export function headlineSubject(frame: Frame): Selectable | undefined {
   const explanation = explain(frame);
   const { note, why } = explanation;

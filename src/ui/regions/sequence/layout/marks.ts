@@ -34,7 +34,7 @@ const LABEL_RANKS: Partial<Record<LaneEvent['type'], number>> = {
 const MIN_SCALE_FOR_ALL_MARKS = 1.2 / 1_000;
 const OVERVIEW_MARKS: readonly LaneEvent['type'][] = ['commit', 'truncate', 'snapshot', 'stop', 'boot', 'abort'];
 
-/** A member that only learns who leads needs no mark: the arrow that tells it is there. */
+/** Learning the leader needs no mark, because the leader's message is already drawn. */
 function isOnlyNewLeader(event: LaneEvent): boolean {
   if (event.type !== 'role') return false;
   const { role, term, vote, leader, previous } = event;
@@ -107,7 +107,7 @@ export function layoutMarks(sheet: Sheet, events: readonly LaneEvent[]): void {
   layers.labels.push({ type: 'mark', x: sheet.xOf(highlight.at), y, shape: 'ring', size: 2 * size, colour: palette.ink });
 }
 
-/** A label runs away from the neighbouring marks, because it would seem to name one that it stands above. */
+/** A label extends away from the neighbouring marks, because above one it would be read as that mark's label. */
 function requestLabel(sheet: Sheet, { x, y, event, emphasis, isAtLeader }: Mark, marks: readonly Mark[], size: number): void {
   const { palette, pitch, fontSize } = sheet;
   const isSelected = emphasis === 'selected';

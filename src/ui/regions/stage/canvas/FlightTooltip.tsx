@@ -80,7 +80,7 @@ export function useFlightTooltip(layout: StageLayout): FlightTooltipState {
 
 /** Hit radius of a message for touch input, px. */
 const TOUCH_RADIUS = 18;
-/** A moving message is also hit where it was this long ago, in real time, because the hand lags behind the eye. */
+/** A moving message is also hit where it was this long ago, in real time, to allow for the user's reaction time. */
 const LAG_MS = 200;
 /** While the inspector is open, a click is more likely meant for a message than for its link. */
 const INSPECTING_LAG_MS = 500;

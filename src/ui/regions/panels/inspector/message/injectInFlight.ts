@@ -1,4 +1,4 @@
-/** Injects a fault at a time when its message is on the link, wherever the playhead has got to since the user saw it. */
+/** Injects a fault at a time when its message is in flight, even if the playhead has moved since the user saw it. */
 import { type MessageDetails, timeOnLink } from '../../../../../view/index.ts';
 import type { Fault } from '../../../../../workers/index.ts';
 import type { AppServices } from '../../../../core/appContext.tsx';

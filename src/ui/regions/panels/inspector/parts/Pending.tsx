@@ -1,4 +1,4 @@
-/** Stands in for a view whose query has not returned yet, or has found nothing. */
+/** The placeholder for a view whose query has not returned yet, or has found nothing. */
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useInspectorTexts } from './useInspectorTexts.ts';
 import styles from './views.module.css';
