@@ -1,18 +1,22 @@
 /** On a phone, the view that a caption opens, in place of the cluster diagram. Buttons switch between the two. */
 import { type ReactNode, useState } from 'react';
 import { useMessages } from '../core/appContext.tsx';
-import { isPanel, type PanelId } from '../core/stores/panels.ts';
-import type { DockView } from '../core/stores/settings.ts';
+import { useStageTool } from '../core/hooks.ts';
+import type { InlineViewId } from '../core/stores/pageState.ts';
+import { isPanel } from '../core/stores/panels.ts';
 import { LazyView } from '../regions/dock/Dock.tsx';
+import { ReplicatedLog } from '../regions/log/ReplicatedLog.tsx';
 import { LazyPanel } from '../regions/panels/LazyPanel.tsx';
 import tabs from '../regions/panels/PhoneTabs.module.css';
 import { TimelineBar } from '../regions/timeline/TimelineBar.tsx';
 import styles from './InlineView.module.css';
 
-export function InlineView({ view, cluster }: { readonly view: PanelId | DockView; readonly cluster: ReactNode }) {
-  const { chrome, panels, workbench } = useMessages();
-  const [showsCluster, setShowsCluster] = useState(false);
-  const name = isPanel(view) ? panels.names[view] : workbench.tabs[view];
+export function InlineView({ view, cluster }: { readonly view: InlineViewId; readonly cluster: ReactNode }) {
+  const { chrome, log, panels, workbench } = useMessages();
+  const [isClusterChosen, setClusterChosen] = useState(false);
+  // The Cut a link and Partition tools act on the diagram.
+  const showsCluster = useStageTool(({ mode }) => mode !== 'none') || isClusterChosen;
+  const name = view === 'log' ? log.title : isPanel(view) ? panels.names[view] : workbench.tabs[view];
   return (
     <div className={`${tabs.inspect} ${styles.inline}`}>
       <fieldset className={tabs.choice} aria-label={panels.inspect}>
@@ -22,7 +26,7 @@ export function InlineView({ view, cluster }: { readonly view: PanelId | DockVie
             type="button"
             className={tabs.chip}
             aria-pressed={isCluster === showsCluster}
-            onClick={() => setShowsCluster(isCluster)}
+            onClick={() => setClusterChosen(isCluster)}
           >
             {isCluster ? chrome.tabs.stage : name}
           </button>
@@ -33,7 +37,8 @@ export function InlineView({ view, cluster }: { readonly view: PanelId | DockVie
   );
 }
 
-function contentOf(view: PanelId | DockView): ReactNode {
+function contentOf(view: InlineViewId): ReactNode {
+  if (view === 'log') return <ReplicatedLog />;
   if (isPanel(view)) return <LazyPanel panel={view} />;
   return view === 'timeline' ? <TimelineBar form="tall" /> : <LazyView view={view} />;
 }

@@ -11,6 +11,9 @@ import type { DockView } from './settings.ts';
 /** The region that a phone shows. */
 export type PhoneTab = 'stage' | 'log' | 'time' | 'keys' | 'inspect' | 'invariants';
 
+/** A panel, a view of the dock, or the Raft log. */
+export type InlineViewId = PanelId | DockView | 'log';
+
 /** Lets other components control the console. */
 export interface PromptHandle {
   /** Focuses the prompt, opening the console if needed. */
@@ -50,7 +53,7 @@ export interface PortBridge extends ClientBridgeState {
 export interface PageState {
   readonly tab: PhoneTab;
   /** The view that a caption has opened. A phone shows it in place of the cluster diagram. */
-  readonly inlineView: PanelId | DockView | undefined;
+  readonly inlineView: InlineViewId | undefined;
   /** Undefined while no console is mounted. */
   readonly prompt: PromptHandle | undefined;
   /** The key whose value is shown under each member. */

@@ -9,8 +9,12 @@ type Stores = Pick<AppServices, 'pageState' | 'panels' | 'selection' | 'workbenc
   readonly media: (query: string) => { readonly matches: boolean };
 };
 
+/** The function that undoes the view which is open now. */
+const currentUndo = new WeakMap<Stores['pageState'], () => void>();
+
 /**
- * On a phone, the view takes the place of the cluster diagram, because the text is not visible on another tab.
+ * On a phone, the view takes the place of the cluster diagram, because the text is not visible on another tab. An earlier view is undone
+ * first: a caption of a replaced run unmounts only after the next run has opened its view.
  *
  * @returns a function that undoes it, except for what the user has changed since
  */
@@ -18,17 +22,22 @@ export function showView(app: Stores, shown: ShownView): () => void {
   const { pageState, panels, selection } = app;
   const { view, member = 0, line } = shown;
   const subject = subjectOf(shown);
+  currentUndo.get(pageState)?.();
   const memberBefore = panels.getState().member;
   selection.getState().select(subject);
   panels.setState({ member, highlightedLine: line });
   if (view !== 'console') pageState.setState({ inlineView: view });
   const close = app.media(PHONE).matches && view !== 'console' ? undefined : open(app, view);
-  return () => {
+  const undo = () => {
+    if (currentUndo.get(pageState) !== undo) return;
+    currentUndo.delete(pageState);
     close?.();
-    pageState.setState({ inlineView: undefined });
+    if (pageState.getState().inlineView === view) pageState.setState({ inlineView: undefined });
     panels.setState((now) => ({ member: now.member === member ? memberBefore : now.member, highlightedLine: undefined }));
     if (isSameSelectable(selection.getState().selected, subject)) selection.getState().select(undefined);
   };
+  currentUndo.set(pageState, undo);
+  return undo;
 }
 
 function open({ panels, workbench }: Stores, view: ShownView['view']): () => void {

@@ -10,7 +10,11 @@ export function followStepViews(app: Parameters<typeof showView>[0], store: Less
     if (led?.where === 'between' || led?.where === 'away') return app.pageState.setState({ inlineView: undefined });
     if (led?.where === before?.where && led?.at === before?.at && led?.lesson === before?.lesson) return;
     const view = led?.where === 'step' ? viewAt(led.steps, led.at) : undefined;
+    const step = led?.where === 'step' ? led.steps[led.at] : undefined;
+    const pointsAtLog = step !== undefined && step.type !== 'end' && step.mark.of === 'log';
     undo?.();
+    // A phone has no Raft log beside the text, so it shows it inline unless the step opens a view.
+    app.pageState.setState({ inlineView: pointsAtLog ? 'log' : undefined });
     undo = view && showView(app, view);
   });
 }

@@ -6,6 +6,7 @@ import { createPanels } from '../../../../src/ui/core/stores/panels.ts';
 import { createSelection } from '../../../../src/ui/core/stores/selection.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { createWorkbench, visibleDockView } from '../../../../src/ui/core/stores/workbench.ts';
+import { showView } from '../../../../src/ui/features/annotations/showView.ts';
 import { followStepViews } from '../../../../src/ui/features/lessons/followStepViews.ts';
 import { createLessonStore, type LessonState } from '../../../../src/ui/features/lessons/lessonState.ts';
 import { stepsOf } from '../../../../src/ui/features/lessons/steps.ts';
@@ -46,4 +47,15 @@ it('shows the view beside the text on a phone, and the cluster during playback',
   expect(pageState.getState()).toMatchObject({ tab: 'stage', inlineView: 'keys' });
   go(0, 'between');
   expect(pageState.getState().inlineView).toBeUndefined();
+});
+
+it.each([
+  ['L17', 'keys'],
+  ['L10', 'log'],
+])('keeps the view of %s when a caption of the replaced run closes its own', async (id, inlineView) => {
+  const player = await playerOf(id, true);
+  const closeCaption = showView(player, { view: 'keys' });
+  player.go(0);
+  closeCaption();
+  expect(player.pageState.getState().inlineView).toBe(inlineView);
 });

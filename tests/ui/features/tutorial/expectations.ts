@@ -24,6 +24,7 @@ const EMPTY = `${LED} && all(n => keys(n, '') == 0)`;
 const NAMED = `${LED} && all(n => kv(n, name) == etcd)`;
 const JOBS = "all(n => keys(n, '/cron/jobs/') == 2)";
 const THREE_VERSIONS = 'kv(n1, name) == three';
+const RUNNING = `${LED} && count(n => true) == 3`;
 const STOPPED = 'role(n1) == stopped';
 
 type More = Partial<Expectation>;
@@ -63,7 +64,7 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
   20: paused('applied(n1) == 2 && commit(n2) == 1 && commit(n3) == 1', { ends: NAMED }),
   21: lesson(NAMED, { view: 'sequence' }),
   22: playing('all(n => terms(n) == 11)', { members: 5, view: 'log', ends: 'all(n => terms(n) == 111)' }),
-  23: lesson('last(n1) == last(n3) + 3'),
+  23: lesson('last(n1) == last(n3) + 3', { view: 'log' }),
   24: lesson('leader() == n2 && term(n2) == 2 && termAt(n1, 1) == 1', { view: 'timeline' }),
   25: playing(`${NAMED} && last(n1) == 9`, { view: 'log', prints: /^"ModRevision" : 2$/ }),
   26: paused('leader() == 0 && last(n3) < last(n1) && last(n5) > last(n1)', {
@@ -77,9 +78,9 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
     ends: 'leader()',
     seconds: 5,
   }),
-  28: lesson('leader() == 0 && commit(n1) > commit(n2)'),
+  28: lesson('leader() == 0 && commit(n1) > commit(n2)', { view: 'log' }),
   29: lesson('leader() == 0 && terms(n1) == 1111 && terms(n2) == 112', { view: 'memberLog', line: /rejected MsgPreVote/ }),
-  30: lesson('termAt(n1, 2) == 2 && termAt(n5, 2) == 3', { members: 5 }),
+  30: lesson('termAt(n1, 2) == 2 && termAt(n5, 2) == 3', { members: 5, view: 'log' }),
   31: playing(NAMED, { ends: `${STOPPED} && leader()`, prints: /name\netcd$/, seconds: 4 }),
   32: playing(`${EMPTY} && did(cut) == 1`, { ends: `${NAMED} && did(heal) == 1`, seconds: 1 }),
   33: playing(LED, { view: 'protocols' }),
@@ -96,13 +97,11 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
     prints: /^OK\nlease \w+ keepalived with TTL\(20\)\nDELETE\n\/session\n$/,
     seconds: 21,
   }),
-  42: playing(STOPPED, {
-    members: 1,
+  42: playing(RUNNING, {
     prints: /^(?:etcd-v3.5.15-linux-amd64\/etcd\w*\n){3}etcdctl version: 3.6.14\nAPI version: 3.6$/,
   }),
-  43: playing(STOPPED, {
-    members: 1,
-    ends: LED,
+  43: playing(RUNNING, {
+    ends: `${LED} && count(n => true) == 1`,
     prints: /^8e9e05c52164694d, started, n1, http:\/\/localhost:2380, http:\/\/0.0.0.0:2379, false$/,
   }),
   44: playing(NAMED, { ends: 'did(cut) == 1', prints: /http:\/\/n3:2380, http:\/\/n3:2379.*name\netcd$/s }),

@@ -28,11 +28,11 @@ function isTrue(app: AppServices, condition: string): boolean {
   return holds(goal.value, factsOf({ frame: run.frame(), journal: run.journal() }));
 }
 
-/** Everything that is in view besides the cluster. A laptop always shows the Raft log, so the phone's tab stands for it. */
+/** Everything that is in view besides the cluster. A laptop always shows the Raft log, so the phone's state stands for it. */
 function viewsOf({ overlay, pageState, panels, workbench }: AppServices, isPhone: boolean): readonly string[] {
   const { tab, inlineView } = pageState.getState();
   const { dockView, maximized } = workbench.getState();
-  const shown = isPhone ? [inlineView] : [...panels.getState().open, dockView, maximized];
+  const shown = isPhone ? [inlineView] : [...panels.getState().open, dockView, maximized, inlineView === 'log' ? 'log' : undefined];
   return [...shown, tab === 'stage' ? undefined : tab, overlay.getState().opened.exhibit?.exhibit].filter(
     (view) => view !== undefined,
   );

@@ -169,8 +169,8 @@ export const RAFT: readonly Section[] = [
     {
       claim: both('The leader changes while entries are uncommitted', '日志尚未提交时 Leader 发生更替'),
       task: both(
-        'Five members rebuild Figure 8 of the Raft paper, stages (b) to (e). Watch index 2 in the Raft log (the Log tab on a phone).',
-        '用 5 个节点重现 Raft 论文图 8 的 (b) 到 (e) 几个阶段。请留意 Raft 日志的索引 2（手机上点“日志”）。',
+        'Five members rebuild Figure 8 of the Raft paper, stages (b) to (e). Watch index 2 in the Raft log.',
+        '用 5 个节点重现 Raft 论文图 8 的 (b) 到 (e) 几个阶段。请留意 Raft 日志的索引 2。',
       ),
       opens: lesson('L10', 'replicated entry 2 only to n2'),
     },

@@ -7,7 +7,6 @@ const START = `nohup ./etcd --listen-client-urls '${CLIENT_URL}' --advertise-cli
 
 /** The member that {@link START} starts. */
 const INSTALLED = { members: 1, firstMemberUrls: { peerUrls: ['http://localhost:2380'], clientUrls: [CLIENT_URL] } };
-const NOT_STARTED = { stop: 1 };
 
 const JOBS = [
   ['/cron/jobs/job1', '{...job1}'],
@@ -19,16 +18,14 @@ export const USAGE: readonly Section[] = [
     {
       claim: both('Download 3.5.15 and unpack it: etcd, etcdctl, etcdutl', '下载并解压 3.5.15：etcd、etcdctl、etcdutl'),
       task: both(
-        'Run the commands, or paste the tutorial’s. etcd is the server (n1, shown as crashed until it is started), etcdctl its client, and etcdutl works on data files.',
-        '依次执行命令，也可以直接粘贴教程里的。etcd 是服务端（即 n1，启动前显示为“已宕机”），etcdctl 是客户端，etcdutl 用来处理数据文件。',
+        'Run the commands, or paste the tutorial’s. etcd is the server (each member here runs it), etcdctl its client, and etcdutl works on data files.',
+        '依次执行命令，也可以直接粘贴教程里的。etcd 是服务端（这里的每个节点都在运行它），etcdctl 是客户端，etcdutl 用来处理数据文件。',
       ),
       correction: both(
         'Nothing is really downloaded: this page has version 3.6.14 built in.',
         '这里不会真的下载：页面已内置 3.6.14 版。',
       ),
       opens: page({
-        scenario: INSTALLED,
-        fault: NOT_STARTED,
         commands: first(
           `wget https://github.com/etcd-io/etcd/releases/download/v3.5.15/${RELEASE}.tar.gz`,
           `tar zxvf ${RELEASE}.tar.gz`,
@@ -40,14 +37,14 @@ export const USAGE: readonly Section[] = [
     {
       claim: both('Start it with the addresses that clients use', '启动时指定客户端使用的地址'),
       task: both(
-        'Run the commands: the first starts a single member, and the second lists it with the address that it advertises.',
-        '依次执行命令：第 1 条启动单节点 etcd，第 2 条列出这个节点和它的 advertise 地址。',
+        'Run the commands: the first starts a single member in place of this cluster, and the second lists it with the address that it advertises.',
+        '依次执行命令：第 1 条启动单节点 etcd，替换当前集群；第 2 条列出这个节点和它的 advertise 地址。',
       ),
       correction: both(
         '0.0.0.0 works as a listen address, but the advertised address must be reachable by clients.',
         '0.0.0.0 可以用作监听地址，但 advertise 地址必须是客户端能访问的。',
       ),
-      opens: page({ scenario: INSTALLED, fault: NOT_STARTED, commands: first(START, 'member list'), readsOutput: true }),
+      opens: page({ commands: first(START, 'member list'), readsOutput: true }),
     },
     {
       claim: both('Port 2380 is for peers, 2379 for clients', '2380 用于节点间通信，2379 用于客户端'),
