@@ -1,7 +1,7 @@
 /** A goal that is set on the page, shared as a link and solved. Verdicts and the editor's errors are tested without a browser. */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, inPage, openPage, pauseWhenReady, SECOND } from './helpers.ts';
+import { advanceBy, inPage, openPage, pauseWhenReady, prompt, SECOND } from './helpers.ts';
 import { actionButton, chooseMenuItem, linkField } from './navigation.ts';
 
 test('set a goal from a template, open its link, miss it, try again and reach it', async ({ page }) => {
@@ -31,4 +31,12 @@ test('set a goal from a template, open its link, miss it, try again and reach it
   await actionButton(page, 'stopLeader').click();
   await advanceBy(page, 3 * SECOND);
   await expect(bar.getByRole('status')).toHaveText('Challenge solved.');
+
+  await test.step('a phone’s open console leaves the verdict uncovered', async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect(page.getByRole('tabpanel', { name: 'Cluster' })).toBeVisible();
+    await prompt(page).click();
+    await expect(page.getByRole('log')).toBeVisible();
+    await bar.getByRole('status').click({ trial: true });
+  });
 });

@@ -53,6 +53,10 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
   await openTutorialRow(page, 47);
   const marked = page.locator('[data-panel="memberLog"] [aria-current]').filter({ hasText: 'starting local member' });
   await expect(marked).toBeInViewport();
+  const toast = page.locator('[data-tone="done"]');
+  const serverLog = await page.locator('section[data-panel="memberLog"]').boundingBox();
+  const toastTops = await toast.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
+  expect(Math.max(0, ...toastTops), 'the toast is off the server log').toBeLessThan(serverLog?.y ?? 0);
   await page.reload();
   await expect(guide).toContainText('Tutorial 47/56');
   await expect(marked).toBeInViewport();
@@ -61,4 +65,6 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
   await page.setViewportSize({ width: 390, height: 844 });
   await guide.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page.getByRole('log')).toContainText('"MemberID" : 8e9e05c52164694d');
+  // The click fails if the console covers the bar.
+  await guide.getByRole('button', { name: 'Start over' }).click({ trial: true });
 });

@@ -111,6 +111,7 @@ function Desktop() {
   const starting = useStarting();
   const maximized = useWorkbench((state) => state.maximized);
   const isColumnTall = useTallColumn() && maximized === undefined;
+  const hasServerLog = usePanels((panels) => shownPanels(panels).includes('memberLog')) && maximized === undefined;
   return (
     <SharedTimelineScale>
       <div className={styles.desk} data-starting={starting} data-maximized={maximized} data-tall-column={isColumnTall || undefined}>
@@ -122,8 +123,8 @@ function Desktop() {
           <Sidebar />
           <PanelRail />
         </main>
-        <Toasts />
-        <Dock />
+        <Toasts isAtTop={hasServerLog} />
+        <Dock isNarrow={isColumnTall} />
         <Scrubber />
       </div>
     </SharedTimelineScale>
@@ -184,7 +185,7 @@ function StageArea({ phone = false }: { readonly phone?: boolean }) {
         {!phone && <MaximizeButton region="stage" />}
       </div>
       {phone && (
-        <div className={styles.prompt}>
+        <div className={styles.prompt} data-sheet-slot>
           <ConsolePane />
         </div>
       )}

@@ -9,7 +9,8 @@ import styles from './Toasts.module.css';
 /** Wall-clock time until a toast is dismissed. Hover or focus suspends the timer. */
 const DISMISS_AFTER_MS = 9_000;
 
-export function Toasts() {
+/** @param isAtTop moves it to the top of the right column, off the newest lines of the server log */
+export function Toasts({ isAtTop = false }: { readonly isAtTop?: boolean }) {
   const messages = useMessages();
   const { toasts } = useApp();
   const toast = useToasts((state) => state.current);
@@ -28,7 +29,7 @@ export function Toasts() {
   }
 
   return (
-    <div className={styles.place} role="status" aria-live="polite">
+    <div className={styles.place} data-top={isAtTop || undefined} role="status" aria-live="polite">
       {toast !== undefined && (
         <m.div
           key={toast.id}

@@ -20,7 +20,8 @@ const DockConsole = lazyComponent(() => import('./DockConsole.tsx').then((module
 /** Cached, because React remounts a component whose identity changes. */
 const views: Partial<Record<DockView, ComponentType>> = {};
 
-export function Dock() {
+/** @param isNarrow the right column extends beside it */
+export function Dock({ isNarrow = false }: { readonly isNarrow?: boolean }) {
   const messages = useMessages().workbench;
   const { workbench } = useApp();
   const isConsoleOpen = useWorkbench((state) => state.isConsoleOpen);
@@ -41,7 +42,7 @@ export function Dock() {
       {isOpen && <ResizeHandle region="console" side="top" />}
       <div className={styles.tabs} data-dock-tabs>
         {DOCK_TABS.map((tab) => (
-          <Tab key={tab} tab={tab} />
+          <Tab key={tab} tab={tab} isNarrow={isNarrow} />
         ))}
       </div>
       <div className={styles.console}>
@@ -58,13 +59,13 @@ export function Dock() {
 }
 
 /** A toggle button rather than an ARIA tab, because none or two of the tabs may be open. */
-function Tab({ tab }: { readonly tab: DockTab }) {
+function Tab({ tab, isNarrow }: { readonly tab: DockTab; readonly isNarrow: boolean }) {
   const messages = useMessages().workbench;
   const { pageState, workbench } = useApp();
   const isVisible = useWorkbench((state) => isDockTabVisible(state, tab));
   const branchCount = useBranches(({ tree }) => (tab === 'timeline' ? tree?.branches.length : undefined));
   const isLarge = useSettings((settings) => settings.hall);
-  const isCramped = useMedia(isLarge ? '(max-width: 1919px)' : '(max-width: 1279px)');
+  const isCramped = useMedia(isLarge ? '(max-width: 1919px)' : '(max-width: 1279px)') || isNarrow;
   const short = isCramped && (tab === 'sequence' || tab === 'history') ? messages.shortTabs[tab] : undefined;
   return (
     <button
