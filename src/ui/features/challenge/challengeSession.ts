@@ -5,10 +5,12 @@
 import type { ComponentType } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { deepEqual } from '../../../base/index.ts';
-import { type Challenge, challengeOf, Judge, runWithChallenge, type Verdict } from '../../../lessons/index.ts';
+import { type Challenge, challengeOf, isPassed, Judge, runWithChallenge, type Verdict } from '../../../lessons/index.ts';
 import { type JournalEntry, openSavedRun, type Run, type RunChallenge } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
+import { holdsChallenge } from './heldChallenge.ts';
+import { saveCoursePass } from './saveCoursePass.ts';
 
 /** `judgeChallenge(challenge, journal, end)` gives the same verdict. */
 export interface Attempt {
@@ -18,7 +20,7 @@ export interface Attempt {
   readonly end: number;
 }
 
-/** The feature that has opened a challenge: a lesson, a drill or an assignment. It applies to every run that holds the challenge. */
+/** The feature that has opened a challenge: a lesson, an assignment or grading. It applies to every run that holds the challenge. */
 export interface ChallengeOwner {
   /** Called once for each attempt that ends, including branches and retries. */
   readonly onVerdict?: (attempt: Attempt) => void;
@@ -55,8 +57,6 @@ export interface ChallengeSession {
 const FRAME_BUDGET_MS = 6;
 const SLICE = 200_000;
 
-const RULES = ['text', 'goal', 'always', 'impossibleAfter', 'allowed', 'limit'] as const;
-
 interface Judged {
   readonly held: RunChallenge;
   readonly challenge: Challenge;
@@ -86,7 +86,7 @@ function createChallengeSession(app: SessionNeeds): ChallengeSession {
     const held = about.challenge;
     const known = judged.get(run);
     if (known?.held === held) return known;
-    const own = attached && holds(run, attached.challenge) ? attached : undefined;
+    const own = attached && holdsChallenge(run, attached.challenge) ? attached : undefined;
     const challenge = own?.challenge ?? challengeOf({ ...about, scenario: run.scenario });
     if (held === undefined || challenge === undefined) return undefined;
     const fresh = { held, challenge, owner: own?.owner, judge: new Judge(challenge, run.recording()) };
@@ -107,6 +107,8 @@ function createChallengeSession(app: SessionNeeds): ChallengeSession {
     if (verdict !== undefined) {
       const end = verdict.at + 1;
       owner?.onVerdict?.({ verdict, journal: run.journal().filter(({ at }) => at < end), end });
+      // A solved run that the user has only opened, such as a student's, is not their own pass.
+      if (isPassed(verdict) && recent.getState().infoOf(run).isEdited) void saveCoursePass(run);
     } else if (until < run.live()) scheduler.invalidate();
   }
 
@@ -141,7 +143,7 @@ function createChallengeSession(app: SessionNeeds): ChallengeSession {
       };
     },
     nextHint: () => store.setState(({ challenge, hint }) => ({ hint: hint + 1 < (challenge?.hints.length ?? 0) ? hint + 1 : -1 })),
-    isOpen: (challenge) => holds(runs.getState().run, challenge),
+    isOpen: (challenge) => holdsChallenge(runs.getState().run, challenge),
     tryAgain() {
       const { challenge } = store.getState();
       if (challenge === undefined) return;
@@ -155,10 +157,4 @@ function createChallengeSession(app: SessionNeeds): ChallengeSession {
       scheduler.wake();
     },
   };
-}
-
-function holds(run: Run, challenge: Challenge): boolean {
-  const held = run.state().about.challenge;
-  if (held?.at !== challenge.run.end) return false;
-  return RULES.every((name) => deepEqual(held[name], challenge[name]));
 }

@@ -3,7 +3,7 @@
  * earlier steps are in its past. That run is read-only: a user's action starts a branch, from which the user can return to the
  * lesson.
  */
-import { isPassed, LESSONS, loadLesson, runWithChallenge } from '../../../lessons/index.ts';
+import { LESSONS, loadLesson, runWithChallenge } from '../../../lessons/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { LessonControls } from '../../core/stores/pageState.ts';
@@ -91,11 +91,11 @@ export function createLessonPlayer(
     persist(next);
   }
 
-  function persist({ lesson, assigned, steps, at, chosen, where, isMet }: LessonState): void {
+  function persist({ lesson, assigned, steps, at, chosen, where }: LessonState): void {
     const step = where === 'challenge' ? 'challenge' : at;
     saveLessonPosition({ id: lesson.id, step, chosen: [...chosen], isAway: where === 'away' });
     const isDone = steps[at]?.type === 'end';
-    if (assigned === undefined) saveProgress(lesson.id, { step: at, isDone, isMet });
+    if (assigned === undefined) saveProgress(lesson.id, { step: at, isDone });
     else assigned.onStep(at, isDone);
   }
 
@@ -226,7 +226,7 @@ export function createLessonPlayer(
     const lesson = assigned ? stored : { ...stored, scenes: stored.scenes.map(withShuffledAnswers) };
     const steps = stepsOf(lesson);
     const chosen = assigned ? committedAnswers(assigned, steps) : new Map(answers);
-    const first: LessonState = { lesson, assigned, steps, at: 0, where: 'between', chosen, isAutoplay: false, isMet: false };
+    const first: LessonState = { lesson, assigned, steps, at: 0, where: 'between', chosen, isAutoplay: false };
     return { ...first, at: Math.max(0, Math.min(step, lastStepOf(first))) };
   }
 
@@ -318,13 +318,9 @@ export function createLessonPlayer(
     scheduler.wake();
   }
 
-  function attachChallenge({ id, challenge }: PlayedLesson): void {
+  function attachChallenge({ challenge }: PlayedLesson): void {
     if (challenge === undefined) return;
-    detachChallenge = challengeSessionOf(app).attach(challenge, {
-      onVerdict: ({ verdict }) => isPassed(verdict) && led()?.lesson.id === id && change({ isMet: true }),
-      Passed: parts.Passed,
-      hasExit: true,
-    });
+    detachChallenge = challengeSessionOf(app).attach(challenge, { Passed: parts.Passed, hasExit: true });
   }
 
   /** The current question, as the current run's own object. */

@@ -20,8 +20,6 @@ export interface LessonState {
   readonly chosen: ReadonlyMap<number, number>;
   /** Steps advance automatically. */
   readonly isAutoplay: boolean;
-  /** The challenge was met, in this run or an earlier one. */
-  readonly isMet: boolean;
 }
 
 /** Undefined: no lesson is open. */

@@ -18,7 +18,7 @@ async function playerOf(id: string, isPhone = false) {
   followStepViews(app, store);
   const lesson = await loadLesson(id);
   const go = (at: number, where: LessonState['where'] = 'step') =>
-    store.setState({ led: { lesson, steps: stepsOf(lesson), at, where, chosen: new Map(), isAutoplay: false, isMet: false } });
+    store.setState({ led: { lesson, steps: stepsOf(lesson), at, where, chosen: new Map(), isAutoplay: false } });
   return { ...app, go, leave: () => store.setState({ led: undefined }) };
 }
 

@@ -54,7 +54,7 @@ export function GoalDialog() {
     if (invalid) return false;
     close();
     app.pageState.getState().guide?.close();
-    openChallenge(app, { ...rulesOf(draft), run: start.run }, { origin: { isEdited: true } });
+    openChallenge(app, { ...rulesOf(draft), run: start.run }, { isEdited: true });
     return true;
   }
 
