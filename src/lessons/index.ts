@@ -5,6 +5,7 @@ import heads from './compiled/heads.json';
 import { PATHS, type PathId } from './course.ts';
 import type { Catalog, Drill, LabRun, Lesson, LessonHead } from './types.ts';
 
+export { forbiddenKind } from './challenges/actionKinds.ts';
 export { challengeOf, runWithChallenge } from './challenges/challenge.ts';
 export { Judge } from './challenges/judge.ts';
 export { judgeChallenge } from './challenges/judgeChallenge.ts';

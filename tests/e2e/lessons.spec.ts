@@ -79,11 +79,10 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
   // The challenge, on a cluster of its own.
   await page.getByRole('button', { name: 'Try it' }).click();
   await expect(page.getByRole('region', { name: 'Lesson 4: The leader crashes' })).toHaveAttribute('data-where', 'challenge');
-  // An action that is not allowed ends the attempt, which can be restarted.
+  // An action that is not allowed is refused, and the attempt goes on.
+  await expect(page.locator('[data-challenge="open"]')).toBeVisible();
   await actionButton(page, 'stopLeader').click();
-  await advanceUntilShown(page, 'This challenge does not allow crashes.');
-  await page.getByRole('button', { name: 'Try again' }).click();
-  await expect(page.getByText('This challenge does not allow crashes.')).toHaveCount(0);
+  await expect(page.getByText('This challenge does not allow crashes.').first()).toBeVisible();
   await page.locator('[data-stage-member="3"]').click();
   await page.getByRole('menuitem', { name: /Transfer leadership here/ }).click();
   await advanceUntilShown(page, 'Challenge solved.');

@@ -29,6 +29,7 @@ export const console = {
   pauseClientWhy: 'Freezes its programs and their keep-alives (kill -STOP)',
   isolateClientWhy: 'Its programs go on, but reach no member',
   faultInPast: 'the playhead is in the past',
+  faultForbidden: 'the challenge does not allow this',
   clientPaused: 'paused',
   clientIsolated: 'cut off',
   /** A button's label, followed by its longer name. */

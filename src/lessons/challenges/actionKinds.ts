@@ -95,6 +95,11 @@ export function kindOf(action: Action): ActionKind | 'read' | undefined {
   return onlyReads(request) ? 'read' : REQUEST_KINDS[request.type];
 }
 
+/** The kind of the first of these actions that is not allowed. */
+export function forbiddenKind(allowed: readonly ActionKind[], actions: readonly Action[]): ActionKind | undefined {
+  return actions.map(kindOf).find((kind): kind is ActionKind => kind !== undefined && kind !== 'read' && !allowed.includes(kind));
+}
+
 function onlyReads(request: Request): boolean {
   if (request.type === 'alarm') return request.action === 'get';
   return (

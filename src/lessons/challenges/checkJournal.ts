@@ -1,7 +1,7 @@
 /** Checks an attempt's journal without playing it: the start is unchanged, and each later action is possible and allowed. */
 import { checkAction, commonPrefixLength } from '../../runs/index.ts';
 import { type Action, isWorkloadCall, type JournalEntry, WORKLOAD_CLIENT } from '../../sim/index.ts';
-import { kindOf } from './actionKinds.ts';
+import { forbiddenKind, kindOf } from './actionKinds.ts';
 import type { Challenge } from './challenge.ts';
 import type { Verdict } from './verdict.ts';
 
@@ -38,9 +38,9 @@ export function checkJournal({ run, allowed }: Challenge, journal: readonly Jour
     if (!Number.isSafeInteger(at) || at < latest) return { accepted, rejection: { outcome: 'invalid', at: latest } };
     latest = at;
     if (accepted - same === MAX_ATTEMPT_ACTIONS) return { accepted, rejection: { outcome: 'tooLong', at } };
-    const kind = isPossible(action) ? kindOf(action) : undefined;
-    if (kind === undefined) return { accepted, rejection: { outcome: 'invalid', at } };
-    if (kind !== 'read' && !allowed.includes(kind)) return { accepted, rejection: { outcome: 'forbidden', at, kind } };
+    if (!isPossible(action) || kindOf(action) === undefined) return { accepted, rejection: { outcome: 'invalid', at } };
+    const kind = forbiddenKind(allowed, [action]);
+    if (kind !== undefined) return { accepted, rejection: { outcome: 'forbidden', at, kind } };
     if (action.type !== 'call') continue;
     used.add(action.call);
     cancelable.add(action.call);

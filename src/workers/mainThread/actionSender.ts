@@ -3,6 +3,7 @@ import type { Action, Fault, JournalEntry, SimTime, TimedFault } from '../../sim
 import type { BusClient } from './busClient.ts';
 import { createPendingActions } from './pendingActions.ts';
 import { brake, type Clock } from './playbackClock.ts';
+import type { ActionGuard } from './run/actionsInterface.ts';
 import type { StatePublisher } from './statePublisher.ts';
 
 interface Dependencies {
@@ -14,13 +15,15 @@ interface Dependencies {
 }
 
 export interface ActionSender {
-  /** Returns false, and does nothing, while the playhead is in the past or after the run has failed. */
-  perform(action: Action): boolean;
+  /** Returns false, and does nothing, while the playhead is in the past, after the run has failed, or if the guard refuses. */
+  perform(actions: readonly Action[]): boolean;
+  setGuard(guard: ActionGuard): void;
+  refusalCount(): number;
   /** Sends the actions that were held while paused. */
   release(): void;
   /** Removes held actions. Returns false if any of them has already been sent. */
   takeBack(actions: readonly Action[]): boolean;
-  schedule(faults: readonly TimedFault[], isNeeded?: (fault: Fault) => boolean): void;
+  schedule(faults: readonly TimedFault[], isNeeded?: (fault: Fault) => boolean): boolean;
   /** The time of the next scheduled fault, which no advance may pass; infinite if there is none. */
   nextScheduled(): SimTime;
   /** Sends the scheduled faults that are due, also while paused. */
@@ -38,6 +41,14 @@ export function createActionSender({ clock, publisher, bus, afterOpening }: Depe
   let hasActed = false;
   let scheduled: TimedFault[] = [];
   let isScheduledNeeded: ((fault: Fault) => boolean) | undefined;
+  let guard: ActionGuard | undefined;
+  let refusalCount = 0;
+
+  function isRefused(actions: readonly Action[]): boolean {
+    if (guard?.(actions) !== false) return false;
+    refusalCount++;
+    return true;
+  }
 
   function send(action: Action): void {
     hasActed = true;
@@ -51,33 +62,43 @@ export function createActionSender({ clock, publisher, bus, afterOpening }: Depe
     return isRemoved;
   }
 
+  function sendOrHold(action: Action): void {
+    brake(clock);
+    if (state().playing) {
+      pending.trackSent(action);
+      send(action);
+      return;
+    }
+    // A call that is cancelled while still held is dropped, together with its cancellation.
+    const heldCalls = pending
+      .waiting()
+      .filter((other) => action.type === 'cancel' && other.type === 'call' && other.call === action.call);
+    if (heldCalls.length > 0 && takeBack(heldCalls)) return;
+    pending.hold(action);
+    update({ waiting: pending.waiting() });
+  }
+
   return {
-    perform(action) {
-      const { atLive, phase, playing } = state();
-      if (!atLive || phase === 'failed') return false;
-      brake(clock);
-      if (playing) {
-        pending.trackSent(action);
-        send(action);
-        return true;
-      }
-      // A call that is cancelled while still held is dropped, together with its cancellation.
-      const heldCalls = pending
-        .waiting()
-        .filter((other) => action.type === 'cancel' && other.type === 'call' && other.call === action.call);
-      if (heldCalls.length > 0 && takeBack(heldCalls)) return true;
-      pending.hold(action);
-      update({ waiting: pending.waiting() });
+    perform(actions) {
+      const { atLive, phase } = state();
+      if (!atLive || phase === 'failed' || isRefused(actions)) return false;
+      for (const action of actions) sendOrHold(action);
       return true;
     },
+    setGuard(next) {
+      guard = next;
+    },
+    refusalCount: () => refusalCount,
     release() {
       for (const action of pending.release()) send(action);
     },
     takeBack,
     schedule(faults, isNeeded) {
+      if (isRefused(faults.map(({ action }) => action))) return false;
       scheduled = [...faults];
       isScheduledNeeded = isNeeded;
       update({ scheduledUntil: faults.at(-1)?.at });
+      return true;
     },
     nextScheduled: () => scheduled[0]?.at ?? Number.POSITIVE_INFINITY,
     sendDue(live) {

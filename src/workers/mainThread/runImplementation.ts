@@ -83,7 +83,8 @@ export function openPageRun(
   });
   const actions = createActionSender({ clock, bus, publisher: trace.publisher, afterOpening: (act) => void opened.then(act) });
   const { release } = actions;
-  const perform = (action: Action) => !isDisposed && actions.perform(action);
+  const actAll = (all: readonly Action[]) => !isDisposed && actions.perform(all);
+  const perform = (action: Action) => actAll([action]);
   const opened = open().catch((error: unknown) => fail(failureOf(error)));
 
   async function open(): Promise<void> {
@@ -286,10 +287,14 @@ export function openPageRun(
       update({ pace, factor: displayFactor(clock) });
     },
     act: perform,
+    actAll,
+    setGuard: actions.setGuard,
+    refusalCount: actions.refusalCount,
     takeBack: actions.takeBack,
     schedule(faults, isNeeded) {
-      actions.schedule(faults, isNeeded);
+      const isAccepted = actions.schedule(faults, isNeeded);
       actions.sendDue(recording.live);
+      return isAccepted;
     },
     target: callers.of,
     resume(client, calls, begin) {

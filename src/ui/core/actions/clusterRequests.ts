@@ -94,10 +94,19 @@ export function createClusterRequests({
     );
   }
 
+  /** Returns a function that tells whether the run's guard has refused an action since. The guard has then shown its own toast. */
+  function watchGuard(): () => boolean {
+    const at = run();
+    const before = at.refusalCount();
+    return () => at.refusalCount() > before;
+  }
+
   /** Runs a command in the active session and shows a toast, which etcd's error replaces if the command fails. */
   function submit(line: string, need: RequestNeed, text: LocalizedText): void {
     const before = run().state().waiting;
-    enter(line, need, (message) => refused(message.replace(/^Error: /, ''), need));
+    const isForbidden = watchGuard();
+    enter(line, need, (message) => isForbidden() || refused(message.replace(/^Error: /, ''), need));
+    if (isForbidden()) return;
     recordIrreversible(text);
     announce(before, text, undefined);
   }
@@ -135,8 +144,9 @@ export function createClusterRequests({
     putNext() {
       const { followedKey } = pageState.getState();
       const line = `put ${followedKey} ${nextPutValue(run(), followedKey)}`;
+      const isForbidden = watchGuard();
       enter(line, { type: 'any' });
-      recordIrreversible(() => line);
+      if (!isForbidden()) recordIrreversible(() => line);
     },
     runCommand: (line) => enter(line, { type: 'any' }),
     send(client, request, onSent, onReply) {
@@ -173,11 +183,12 @@ export function createClusterRequests({
         const need: RequestNeed = { type: 'replace', member };
         const endpoints = [...bestFor(need), ...others];
         const before = run().state().waiting;
+        const isForbidden = watchGuard();
         const request = { type: 'memberReplace' as const, id, peerUrls: [`http://n${slot}:2380`] };
         run()
           .target(LOOK_UP_CLIENT)
           .request({ endpoints, request, timeout: LOOK_UP_TIMEOUT, token: undefined }, async (outcome) => {
-            if (outcome.ok) return;
+            if (outcome.ok || isForbidden()) return;
             // etcd's error texts are in the console's chunk, which is not part of the first view.
             const reason = await import('../../../console/index.ts').then(
               ({ describeApiError }) => describeApiError(outcome.error).text,
@@ -185,6 +196,7 @@ export function createClusterRequests({
             );
             refused(reason, need);
           });
+        if (isForbidden()) return;
         const text: LocalizedText = (messages) => messages.chrome.replaced(name(member), `n${slot}`);
         recordIrreversible(text);
         announce(before, text, undefined);

@@ -92,7 +92,7 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack 
   }
 
   function perform(actions: readonly Action[]): boolean {
-    const done = actions.every((action) => run().act(action));
+    const done = run().actAll(actions);
     scheduler.wake();
     return done;
   }

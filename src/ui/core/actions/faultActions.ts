@@ -48,8 +48,8 @@ interface WallActions {
 }
 
 export interface FaultActions extends MemberActions, LinkActions, WallActions {
-  /** Calls `schedule` with the run to inject into, which in the past is a new branch, and shows `text`. */
-  scheduleFaults(schedule: (run: Run) => void, text: LocalizedText): void;
+  /** Calls `schedule` with the run to inject into, which in the past is a new branch, and shows `text` if it returns true. */
+  scheduleFaults(schedule: (run: Run) => boolean, text: LocalizedText): void;
   /** Applies any fault or repair, with its toast and Undo. Several are one step, and the toast describes the first. */
   inject(...faults: [Fault, ...Fault[]]): void;
 }
@@ -77,8 +77,7 @@ export function createFaultActions(dispatcher: Dispatcher): FaultActions {
   return {
     inject: (...faults) => injector.inject(faults, 'meanwhile'),
     scheduleFaults(schedule, text) {
-      schedule(dispatcher.run());
-      dispatcher.showToast(text, undefined);
+      if (schedule(dispatcher.run())) dispatcher.showToast(text, undefined);
     },
     ...memberActions(injector),
     ...linkActions(injector),

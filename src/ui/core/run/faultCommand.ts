@@ -19,7 +19,10 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
     const frame = run.frame();
     const freeWall = Math.max(0, ...frame.walls.map(({ id }) => id)) + 1;
     const { faults, output, exit } = readFaultCommand(line, { ...faultContextOf(frame), hasClient, freeWall }, language);
-    if (!faults.every((fault) => run.act(fault))) return { output: `fault: ${messages.console.faultInPast}\n`, exit: 1 };
+    if (faults.length > 0 && !run.actAll(faults)) {
+      const { faultInPast, faultForbidden } = messages.console;
+      return { output: `fault: ${run.state().atLive ? faultForbidden : faultInPast}\n`, exit: 1 };
+    }
     const nameOf = (member: number) => frame.members[member - 1]?.name ?? `n${member}`;
     const done = faults.map((fault) => `${formatAction(messages, describeFault(fault), nameOf).done}\n`);
     // A command that waited for the pause of its own client would be paused too, and block the line that resumes it.

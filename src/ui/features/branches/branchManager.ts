@@ -137,6 +137,8 @@ export function createBranchManager(app: AppServices): BranchManager {
     run.play();
     for (const each of toRun) each();
     const done = toasts.getState().current;
+    // An action that a challenge forbids leaves no branch behind.
+    if (run.refusalCount() > 0 && !run.hasActed()) return makeCurrent(old, family, before);
     family.tree = withDifferences(family.tree, before.present, entriesOf(old), entriesOf(run), from.live);
     publish(run);
     announce(

@@ -1,12 +1,22 @@
 /**
  * Judges the current run while it holds a challenge (`RunState.about.challenge`). Each run, and so each branch, is an attempt of its
- * own. The judge reads the recorded trace, so neither the speed nor the playhead affects the verdict.
+ * own. The judge reads the recorded trace, so neither the speed nor the playhead affects the verdict. Until there is one,
+ * the run refuses the actions that the challenge forbids.
  */
 import type { ComponentType } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { deepEqual } from '../../../base/index.ts';
-import { type Challenge, challengeOf, isPassed, Judge, runWithChallenge, type Verdict } from '../../../lessons/index.ts';
-import { type JournalEntry, openSavedRun, type Run, type RunChallenge } from '../../../workers/index.ts';
+import { challengeMessages, type Messages } from '../../../i18n/index.ts';
+import {
+  type Challenge,
+  challengeOf,
+  forbiddenKind,
+  isPassed,
+  Judge,
+  runWithChallenge,
+  type Verdict,
+} from '../../../lessons/index.ts';
+import { type Action, type JournalEntry, openSavedRun, type Run, type RunChallenge } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { holdsChallenge } from './heldChallenge.ts';
@@ -64,7 +74,7 @@ interface Judged {
   readonly judge: Judge;
 }
 
-type SessionNeeds = Pick<AppServices, 'attachSessions' | 'recent' | 'runs' | 'scheduler'>;
+type SessionNeeds = Pick<AppServices, 'attachSessions' | 'recent' | 'runs' | 'scheduler' | 'toasts'>;
 
 const sessions = new WeakMap<SessionNeeds, ChallengeSession>();
 
@@ -76,7 +86,7 @@ export function challengeSessionOf(app: SessionNeeds): ChallengeSession {
 }
 
 function createChallengeSession(app: SessionNeeds): ChallengeSession {
-  const { recent, runs, scheduler } = app;
+  const { recent, runs, scheduler, toasts } = app;
   const store = createStore<ChallengeState>(() => ({ hint: -1 }));
   let judged = new WeakMap<Run, Judged>();
   let attached: { readonly challenge: Challenge; readonly owner: ChallengeOwner } | undefined;
@@ -91,7 +101,17 @@ function createChallengeSession(app: SessionNeeds): ChallengeSession {
     if (held === undefined || challenge === undefined) return undefined;
     const fresh = { held, challenge, owner: own?.owner, judge: new Judge(challenge, run.recording()) };
     judged.set(run, fresh);
+    run.setGuard((actions) => allows(run, actions));
     return fresh;
+  }
+
+  function allows(run: Run, actions: readonly Action[]): boolean {
+    const now = judgedOf(run);
+    const kind = now === undefined || now.judge.verdict !== undefined ? undefined : forbiddenKind(now.challenge.allowed, actions);
+    if (kind === undefined) return true;
+    const text = (messages: Messages) => challengeMessages(messages).notAllowed(challengeMessages(messages).kinds[kind]);
+    toasts.getState().show({ text, undo: undefined, tone: 'refused' });
+    return false;
   }
 
   function advance(run: Run, { judge, owner }: Judged): void {

@@ -40,9 +40,11 @@ export function ChaosControls({ close }: { readonly close: () => void }) {
       close();
       app.actions.scheduleFaults(
         (target) => {
-          startChaos(target, { seed, duration }, app.sessions(target)?.tabs.map(({ client }) => client) ?? []);
+          const clients = app.sessions(target)?.tabs.map(({ client }) => client) ?? [];
+          if (!startChaos(target, { seed, duration }, clients)) return false;
           target.play();
           app.scheduler.wake();
+          return true;
         },
         (all) => chaosMessages(all).started(seed, duration),
       );

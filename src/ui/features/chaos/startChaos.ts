@@ -8,8 +8,8 @@ export interface ChaosSettings {
   readonly duration: number;
 }
 
-/** @param clients the ordinals of the consoles' clients */
-export function startChaos(run: Run, { seed, duration }: ChaosSettings, clients: readonly number[]): void {
+/** @param clients the ordinals of the consoles' clients @returns false if the run refuses the faults */
+export function startChaos(run: Run, { seed, duration }: ChaosSettings, clients: readonly number[]): boolean {
   const start = run.live();
   const { actions } = drawChaos({
     seed,
@@ -20,7 +20,7 @@ export function startChaos(run: Run, { seed, duration }: ChaosSettings, clients:
     end: start + duration * 1_000_000,
   });
   // If the user has moved the playhead meanwhile, the frame is not the cluster's current state.
-  run.schedule(actions, (fault) => !run.state().atLive || hasEffect(fault, run.frame()));
+  return run.schedule(actions, (fault) => !run.state().atLive || hasEffect(fault, run.frame()));
 }
 
 /** The repairs of all active faults. The workload keeps running. */

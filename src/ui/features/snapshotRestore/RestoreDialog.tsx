@@ -72,9 +72,7 @@ function RestoreForm({
         onDone();
         if (isBackup)
           actions.scheduleFaults(
-            (target) => {
-              for (const fault of restoreFaults(target.frame(), present, options.value.bumpRevision)) target.act(fault);
-            },
+            (target) => target.actAll(restoreFaults(target.frame(), present, options.value.bumpRevision)),
             ({ chrome }) => chrome.restored(given.name),
           );
         else actions.restore(members, { snapshot: store.file, options: options.value }, given.name);

@@ -2,9 +2,18 @@
 import type { ConsoleTarget } from '../../../console/index.ts';
 import type { Action, Fault, JournalEntry, TimedFault } from '../../../sim/index.ts';
 
+/** Returns false to refuse the actions, and tells the user why. */
+export type ActionGuard = (actions: readonly Action[]) => boolean;
+
 export interface RunActions {
-  /** Performs an action at live. Returns false, and does nothing, while the playhead is in the past. */
+  /** Performs an action at live. Returns false, and does nothing, while the playhead is in the past or if the guard refuses it. */
   act(action: Action): boolean;
+  /** Like `act`, for several actions: performs all of them or none. */
+  actAll(actions: readonly Action[]): boolean;
+  /** Sets the check that every later action, request and schedule must pass. */
+  setGuard(guard: ActionGuard): void;
+  /** How often the guard has refused. */
+  refusalCount(): number;
   /** Removes actions that are waiting for playback. Returns false, and removes none, if any of them has already been sent. */
   takeBack(actions: readonly Action[]): boolean;
   /**
@@ -13,8 +22,9 @@ export interface RunActions {
    *
    * @param faults in time order
    * @param isNeeded asked when a fault is due; it is skipped if false
+   * @returns false if the guard refuses the faults, in which case the earlier schedule stays
    */
-  schedule(faults: readonly TimedFault[], isNeeded?: (fault: Fault) => boolean): void;
+  schedule(faults: readonly TimedFault[], isNeeded?: (fault: Fault) => boolean): boolean;
   /** The target through which a console session sends its requests; one per client. */
   target(client: number): ConsoleTarget;
   /**
