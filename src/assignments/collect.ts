@@ -8,6 +8,8 @@ import type { Assignment, DocumentError, Submission } from './model.ts';
 export interface Received {
   readonly source: string;
   readonly read: ReadDocument;
+  /** It was pasted or opened on the page, which numbers such links. */
+  readonly isLink?: boolean;
 }
 
 export interface Accepted {

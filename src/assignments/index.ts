@@ -16,6 +16,7 @@ export {
   readDocuments,
   writeDocumentFile,
 } from './documents.ts';
+export { findLinks } from './findLinks.ts';
 export { digestOf } from './format.ts';
 export { inLanguage } from './inLanguage.ts';
 export { attemptOf, challengeItem, lessonItem, questionsOf, runOfAttempt } from './items.ts';

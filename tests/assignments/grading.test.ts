@@ -14,6 +14,7 @@ import { assert, type Bytes, utf8Decode } from '../../src/base/index.ts';
 import { judgeChallenge } from '../../src/lessons/index.ts';
 import { readRunFile, toRunFile } from '../../src/runs/index.ts';
 import { createGradingSession } from '../../src/ui/features/grading/gradingSession.ts';
+import { readLinks } from '../../src/ui/features/grading/openGrading.ts';
 import { ASSIGNMENT, assignmentIn, bytesOf, readOne, submissionFile, submissionIn } from './support.ts';
 
 const receive = (files: Readonly<Record<string, Bytes>>): Received[] =>
@@ -146,5 +147,21 @@ describe('grading on the page', () => {
     await settled();
     expect(state().graded.map(({ passed }) => passed.count)).toEqual([1, 1]);
     expect(replayed).toEqual(['张三', 'Ann']);
+
+    expect(session.hasUnsavedResults()).toBe(true);
+    session.markSaved();
+    session.retry();
+    expect(session.hasUnsavedResults()).toBe(false);
+  });
+
+  it('names a link after its student, and a damaged one after its end', () => {
+    const session = createGradingSession(() => Promise.reject());
+    const link = bytesOf('submission-1.txt').trim();
+    const cut = link.slice(0, -20);
+    session.add(readLinks(session, link, ENGLISH));
+    expect(readLinks(session, `${cut}\nRegards. ${link}`, ENGLISH).map(({ source }) => source)).toEqual([
+      `Link 2 (…${cut.slice(-10)})`,
+      'Link 3 (张三)',
+    ]);
   });
 });

@@ -6,7 +6,7 @@ const counted = (count: number, one: string, many: string) => `${count} ${count 
 export const grading = {
   title: 'Grade submissions',
   close: 'Close',
-  lead: 'Drop the students’ files here, or paste their links. Nothing leaves this browser.',
+  lead: 'Drop the students’ files here, or paste their links. Nothing leaves this browser. The results are not stored: download the CSV before you reload or close the page.',
   choose: 'Choose files',
   links: 'Links, or a whole mail',
   addLinks: 'Add links',
@@ -24,7 +24,8 @@ export const grading = {
   retry: 'Try again',
   results: 'Results',
   name: 'Name',
-  file: 'File',
+  file: 'File or link',
+  link: (number: number, detail: string) => `Link ${number} (${detail})`,
   note: 'Note',
   challenges: 'Challenges',
   questions: 'Questions*',

@@ -4,7 +4,7 @@ import type { grading as english } from '../en/grading.ts';
 export const grading: typeof english = {
   title: '批改作业',
   close: '关闭',
-  lead: '把学生提交的文件拖到这里，或粘贴他们的链接。所有数据只在本浏览器中处理。',
+  lead: '把学生提交的文件拖到这里，或粘贴他们的链接。所有数据只在本浏览器中处理。成绩不会保存，刷新或关闭页面前请先下载 CSV。',
   choose: '选择文件',
   links: '链接，或整封邮件',
   addLinks: '添加链接',
@@ -19,7 +19,8 @@ export const grading: typeof english = {
   retry: '重试',
   results: '成绩',
   name: '姓名',
-  file: '文件',
+  file: '文件或链接',
+  link: (number, detail) => `链接 ${number}（${detail}）`,
   note: '备注',
   challenges: '挑战',
   questions: '选择题*',

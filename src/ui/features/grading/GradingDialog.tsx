@@ -32,6 +32,7 @@ export function GradingDialog() {
     if (chosen === undefined) return;
     const name = safeFileName(texts.csvName(chosen.assignment.title));
     download(`${name}.csv`, writeCsv(csvRows(messages, language, chosen.assignment, graded)));
+    session.markSaved();
   }
 
   return (
@@ -75,13 +76,14 @@ export function GradingDialog() {
 
 function Inputs({ session }: { readonly session: GradingSession }) {
   const app = useApp();
-  const texts = gradingMessages(useMessages());
+  const messages = useMessages();
+  const texts = gradingMessages(messages);
   const [links, setLinks] = useState('');
   const [hasNoLinks, setHasNoLinks] = useState(false);
 
   function addLinks(event: FormEvent): void {
     event.preventDefault();
-    const received = readLinks(session, links);
+    const received = readLinks(session, links, messages);
     const isLinkless = received.every(({ read }) => !read.ok && (read.error.code === 'foreign' || read.error.code === 'empty'));
     setHasNoLinks(isLinkless);
     if (isLinkless) return;

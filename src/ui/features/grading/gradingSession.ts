@@ -45,6 +45,10 @@ export interface GradingSession {
   add(received: readonly Received[], known?: readonly Assignment[]): void;
   /** Grades against this assignment, instead of the one with the most submissions. */
   choose(assignment: Assignment): void;
+  /** Notes that the current results have been downloaded. */
+  markSaved(): void;
+  /** Whether a reload would lose results, or a replay in progress. */
+  hasUnsavedResults(): boolean;
   retry(): void;
   clear(): void;
 }
@@ -55,6 +59,7 @@ export function createGradingSession(startGraders: (tasks: number) => Promise<Gr
   const judged = new WeakMap<Submission, Verdicts>();
   const known = new Map<string, Assignment>();
   let picked: Assignment | undefined;
+  let saved: readonly Graded[] = [];
   let batch: { isCancelled: boolean; graders?: Graders } = { isCancelled: true };
 
   function update(received: readonly Received[]): void {
@@ -110,6 +115,13 @@ export function createGradingSession(startGraders: (tasks: number) => Promise<Gr
     choose(assignment) {
       picked = assignment;
       update(store.getState().received);
+    },
+    markSaved() {
+      saved = store.getState().graded;
+    },
+    hasUnsavedResults() {
+      const { graded, progress } = store.getState();
+      return progress !== undefined || graded.some(({ submission }) => !saved.some((each) => each.submission === submission));
     },
     retry: () => update(store.getState().received),
     clear() {

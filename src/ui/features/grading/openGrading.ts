@@ -1,6 +1,7 @@
 /** Opens the grading dialog, and adds documents to it. */
-import { type Assignment, type Received, readDocuments } from '../../../assignments/index.ts';
+import { type Assignment, findLinks, MAX_DOCUMENT_LINK_CHARACTERS, type Received, readDocuments } from '../../../assignments/index.ts';
 import { utf8Encode } from '../../../base/index.ts';
+import { ENGLISH, gradingMessages, loadMessages, type Messages } from '../../../i18n/index.ts';
 import { loadGraders } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { loadAssignment } from '../../persistence/storedAssignments.ts';
@@ -15,11 +16,18 @@ export interface GradingInput {
   readonly received?: readonly Received[];
 }
 
+const END_LENGTH = 10;
+
 const sessions = new WeakMap<AppServices, GradingSession>();
 
 export function gradingSessionOf(app: AppServices): GradingSession {
-  const session = sessions.get(app) ?? createGradingSession(async (tasks) => (await loadGraders()).startGraders(tasks));
+  const known = sessions.get(app);
+  if (known !== undefined) return known;
+  const session = createGradingSession(async (tasks) => (await loadGraders()).startGraders(tasks));
   sessions.set(app, session);
+  window.addEventListener('beforeunload', (event) => {
+    if (session.hasUnsavedResults()) event.preventDefault();
+  });
   return session;
 }
 
@@ -27,7 +35,10 @@ export async function openGrading(app: AppServices, input: GradingInput = {}): P
   const { assignment, link } = input;
   const session = gradingSessionOf(app);
   const received = [...(input.received ?? [])];
-  if (link !== undefined) received.push(...readLinks(session, link));
+  if (link !== undefined) {
+    const messages = await loadMessages(app.settings.getState().language).catch(() => ENGLISH);
+    received.push(...readLinks(session, link, messages));
+  }
   if (assignment !== undefined) session.choose(assignment);
   const wanted = new Set(
     received.flatMap(({ read }) => (read.ok && read.value.type === 'submission' ? read.value.submission.assignment : [])),
@@ -39,8 +50,13 @@ export async function openGrading(app: AppServices, input: GradingInput = {}): P
   app.overlay.getState().open('grading');
 }
 
-/** Links have no names, so they are numbered: `#1`, `#2`. */
-export function readLinks({ store }: GradingSession, text: string): readonly Received[] {
-  const before = store.getState().received.filter(({ source }) => /^#\d+$/.test(source)).length;
-  return readDocuments(utf8Encode(text)).map((read, i) => ({ source: `#${before + i + 1}`, read }));
+/** A link has no file name. It is named after its student or, if it is damaged, after its end, which a search finds in the mail. */
+export function readLinks({ store }: GradingSession, text: string, messages: Messages): readonly Received[] {
+  const texts = gradingMessages(messages);
+  const before = store.getState().received.filter(({ isLink }) => isLink).length;
+  const links = findLinks(text, MAX_DOCUMENT_LINK_CHARACTERS);
+  return readDocuments(utf8Encode(text)).map((read, i) => {
+    const name = read.ok && read.value.type === 'submission' ? read.value.submission.name : undefined;
+    return { source: texts.link(before + i + 1, name ?? `…${links[i]?.[0]?.slice(-END_LENGTH) ?? ''}`), read, isLink: true };
+  });
 }
