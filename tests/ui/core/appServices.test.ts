@@ -59,7 +59,7 @@ function appOf(scene: Scene, playing = true) {
   const run = createSceneRun(scene);
   if (playing) run.play();
   const acted: Action[] = [];
-  const watched: Run = { ...run, act: (action) => run.act(action) && acted.push(action) > 0 };
+  const watched: Run = { ...run, actAll: (actions) => run.actAll(actions) && acted.push(...actions) > 0 };
   const app = createAppServices(document.documentElement, createSettings(undefined), watched, () => createSceneRun('open'));
   return { app, run: watched, acted };
 }

@@ -29,7 +29,7 @@ function outcomeOf(app: AppServices): string | undefined {
   return challengeSessionOf(app).store.getState().verdict?.outcome;
 }
 
-test('forbidden faults, requests and schedules are refused with the reason, and leave no trace', { tags: 'long' }, async () => {
+test('forbidden faults, requests and schedules are refused with the reason, and leave no trace', { tags: ['long'] }, async () => {
   const { challenge } = await loadLesson('L20');
   const app = await open(challenge);
   const run = runOf(app);
@@ -62,7 +62,7 @@ test('forbidden faults, requests and schedules are refused with the reason, and 
   expect(run.act({ type: 'pause', member: 1 })).toBe(true);
 });
 
-test('the pass of a drill is stored, however its run was opened and whatever its title', { tags: 'long' }, async () => {
+test('the pass of a drill is stored, however its run was opened and whatever its title', { tags: ['long'] }, async () => {
   const { challenge } = await loadDrill('oneWayPartition');
   const app = await open({ ...challenge, run: { ...challenge.run, title: 'Mine' } });
   app.actions.stop(1);
