@@ -11,6 +11,7 @@ import {
   writeCsv,
 } from '../../src/assignments/index.ts';
 import { assert, type Bytes, utf8Decode } from '../../src/base/index.ts';
+import { ENGLISH } from '../../src/i18n/index.ts';
 import { judgeChallenge } from '../../src/lessons/index.ts';
 import { readRunFile, toRunFile } from '../../src/runs/index.ts';
 import { createGradingSession } from '../../src/ui/features/grading/gradingSession.ts';

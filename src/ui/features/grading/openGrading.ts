@@ -1,5 +1,11 @@
 /** Opens the grading dialog, and adds documents to it. */
-import { type Assignment, findLinks, MAX_DOCUMENT_LINK_CHARACTERS, type Received, readDocuments } from '../../../assignments/index.ts';
+import {
+  type Assignment,
+  findLinks,
+  MAX_DOCUMENT_LINK_CHARACTERS,
+  type Received,
+  readDocuments,
+} from '../../../assignments/index.ts';
 import { utf8Encode } from '../../../base/index.ts';
 import { ENGLISH, gradingMessages, loadMessages, type Messages } from '../../../i18n/index.ts';
 import { loadGraders } from '../../../workers/index.ts';
