@@ -36,12 +36,13 @@ export async function compile({ title, scenes, challenge }: LessonSource): Promi
 /** The challenge opens where its steps end. Its solution and its temptation are played, and judged as a user's attempt is. */
 export async function compileChallenge(title: BilingualText, source: ChallengeSource, report: ReportEntry[]): Promise<Challenge> {
   const opening = await withBackup(source, report);
-  const { text, why, goal, always, impossibleAfter, allowed, limit, hints, solution, temptation, missed } = source;
+  const { text, why, show, goal, always, impossibleAfter, allowed, limit, hints, solution, temptation, missed } = source;
   const { player } = await playScene(opening, report);
   const { at } = player;
   const challenge: Challenge = {
     text,
     ...(why && { why }),
+    ...(show && { show }),
     run: toRun(player, title, at + 1, []),
     goal: goal?.text ?? 'false',
     ...(always && { always: always.text }),

@@ -9,6 +9,7 @@ import {
   type JsonObject,
   MAX_CHALLENGE_LIMIT,
   MAX_HINTS,
+  type ShownView,
 } from '../../runs/index.ts';
 import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../../sim/index.ts';
 import { readDuration } from './parseDoLines.ts';
@@ -22,6 +23,7 @@ import {
   StepReader,
   stepFields,
 } from './readSteps.ts';
+import { readView } from './showKey.ts';
 import { readRunPart } from './validateRunFields.ts';
 import { readYaml, type YamlNode } from './yaml.ts';
 
@@ -47,6 +49,7 @@ export interface ChallengeSource {
   readonly text: BilingualText;
   /** Shown when the goal is reached. */
   readonly why: BilingualText | undefined;
+  readonly show: ShownView['view'] | undefined;
   /** Steps that end in `snapshot save backup.db`. The cluster of `opening` starts from that file, and the user has it. */
   readonly backup: SceneSource | undefined;
   readonly opening: SceneSource;
@@ -81,6 +84,7 @@ const LESSON_KEYS = ['title', 'chapter', 'minutes', 'look', 'scenario', 'steps',
 const GOAL_KEYS = [
   'backup',
   'why',
+  'show',
   'always',
   'impossibleAfter',
   'allowed',
@@ -175,7 +179,7 @@ function readChallenge(
   base: JsonObject,
   allMembers: Set<number>,
 ): ChallengeSource {
-  const { text, why, goal, always, impossibleAfter, allowed, limit, hints, missed } = fields;
+  const { text, why, show, goal, always, impossibleAfter, allowed, limit, hints, missed } = fields;
   if (goal === undefined) for (const key of GOAL_KEYS) fields[key]?.refuse('has no effect without a goal');
   if (why === undefined) impossibleAfter?.refuse('needs why, to explain that the goal cannot be reached');
   for (const list of [hints, missed]) list?.oneOrMore()[MAX_HINTS]?.refuse(`at most ${MAX_HINTS} entries are possible`);
@@ -201,6 +205,7 @@ function readChallenge(
   return {
     text: readBoth(text ?? node.refuse('text is missing')),
     why: why && readBoth(why),
+    show: show && readView(show),
     backup: fields.backup && { node: fields.backup, scenario, steps: readSteps(fields.backup, new StepReader(scenario.members)) },
     opening: { node, scenario, steps },
     goal: goal && readCondition(goal, scope),

@@ -34,7 +34,7 @@ export function readShow(node: YamlNode, members: readonly number[], commands: r
   const fields: Partial<Record<(typeof KEYS)[number], YamlNode>> = node.isMapping() ? node.fields(...KEYS) : { view: node };
   const { view: viewNode, member, ...subjects } = fields;
   const { line, entry, command, message } = subjects;
-  const view = oneOf(viewNode ?? node.refuse('view is missing'), 'view', VIEW_NAMES);
+  const view = readView(viewNode ?? node.refuse('view is missing'));
   Object.values(subjects)[1]?.refuse('a view shows only one of line, entry, command and message');
   if (view !== 'memberLog') line?.refuse('has no effect on this view; it belongs to memberLog');
   if (entry !== undefined && !/^[1-9]\d*$/.test(entry.text())) entry.refuse('expected a log index');
@@ -42,6 +42,10 @@ export function readShow(node: YamlNode, members: readonly number[], commands: r
   if (message !== undefined) oneOf(message, 'message type', Object.keys(MESSAGE_KINDS));
   const names = members.map((ordinal) => `n${ordinal}`);
   return { view, member: member && Number(oneOf(member, 'member', names).slice(1)), ...subjects };
+}
+
+export function readView(node: YamlNode): ShownView['view'] {
+  return oneOf(node, 'view', VIEW_NAMES);
 }
 
 function oneOf<T extends string>(node: YamlNode, what: string, known: readonly T[]): T {

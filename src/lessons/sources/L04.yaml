@@ -67,32 +67,36 @@ steps:
     show: {view: keys, member: n1}
 challenge:
   text:
-    en: "A new cluster of three was stopped before its first election. Start only as many members as it takes to elect a leader. Predict the index of its no-op entry."
-    zh: "一个新建的 3 节点集群在首次选举前停机了。请启动尽量少的节点，选出 Leader。先猜一猜：它的空条目索引是几？"
+    en: "A new cluster of three was stopped before its first election. Predict the index of the first leader's no-op entry. Then get a leader elected, check, and run `put noop INDEX`."
+    zh: "一个新建的 3 节点集群在首次选举前停机了。先猜一猜：首任 Leader 的空条目索引是几？然后启动节点选出 Leader，核对后执行 `put noop INDEX`（INDEX 换成该索引）。"
   why:
-    en: "Two of three are a quorum. Entries 1 to 3 each add one member, so the first leader's no-op entry has index 4."
-    zh: "3 个节点的多数派是 2 个。条目 1 到 3 各添加一个节点，所以首任 Leader 的空条目索引是 4。"
+    en: "Entries 1 to 3 each add one member, running or not, so the first leader's no-op entry has index 4."
+    zh: "条目 1 到 3 各添加一个节点（无论它是否在运行），所以首任 Leader 的空条目索引是 4。"
   scenario: {members: 3, electionTimeouts: {1: [10], 2: [13], 3: [17]}}
   steps:
     - do: [wait 20ms, "stop n1,n2,n3"]
-  goal: leader() > 0 && termAt(leader(), 4) >= 2 && count(n => true) == 2
-  always: count(n => true) < 3
-  allowed: [start]
+  goal: kv(leader(), noop) == 4
+  allowed: [write, start]
   limit: 10m
   hints:
-    - en: "Start one member from its menu, and read its server log. How many votes does it get?"
-      zh: "先从菜单启动一个节点，查看它的服务日志：它得到了几票？"
-    - en: "The quorum is counted over all three members, running or not."
-      zh: "多数派按全部 3 个节点计算，与是否在运行无关。"
+    - en: "Start n1 from its menu, and read its server log. It needs the vote of a second member."
+      zh: "先从菜单启动 n1，查看它的服务日志：它还需要另一个节点的一票。"
+    - en: "The no-op entry is the first entry of the leader's term. Find it in the Raft log."
+      zh: "空条目是 Leader 任期内的第一个条目，在 Raft 日志里找到它。"
   solution:
     - do: start n1,n2
     - until: leader() > 0
     - expect: termAt(leader(), 3) == 1 && termAt(leader(), 4) == 2
+    - do: [n1$ put noop 4, wait 200ms]
   temptation:
-    - do: [start n1, wait 3s]
+    - do: ["start n1,n2", wait 3s, n1$ put noop 2, wait 200ms]
   missed:
-    - when: count(n => true) == 3
-      text: {en: "Three members are more than it takes.", zh: "用不着启动 3 个节点。"}
+    - when: ver(leader(), noop) > 0
+      text:
+        en: "That is not its index. How many entries did the log have before the election?"
+        zh: "索引不对。选举之前，日志里已经有几个条目？"
+    - when: leader() > 0
+      text: {en: "There is a leader. Which entry is the first of its term?", zh: "已经选出 Leader。它任期内的第一个条目是哪一个？"}
     - when: count(n => true) == 1 && any(n => role(n) == preCandidate)
       text:
         en: "In a cluster of three, a member's own vote is not enough, so it stays a pre-candidate."

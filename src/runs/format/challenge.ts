@@ -2,6 +2,7 @@
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import { ACTION_KINDS, type BilingualText, type Miss, type RunChallenge } from '../model/challenge.ts';
 import { DEFAULT_CHALLENGE_LIMIT, MAX_CHALLENGE_LIMIT, MAX_CONDITION_LENGTH, MAX_HINTS } from '../model/limits.ts';
+import { VIEW_NAMES } from '../model/shownView.ts';
 import { MOMENT } from '../notation/sharedShapes.ts';
 import { list, optional, record, required, withDefault } from '../validation/containers.ts';
 import { scaled, text, word } from '../validation/scalars.ts';
@@ -29,6 +30,7 @@ export const CHALLENGE = record<ChallengeFields>({
   text: required(BOTH, 'The task'),
   story: optional(BOTH, 'An incident report, shown before the task'),
   why: optional(BOTH, 'Shown when the challenge is passed'),
+  show: optional(word(...VIEW_NAMES), 'The view to open'),
   goal: required(CONDITION, 'The condition to make true'),
   always: optional(CONDITION, 'A condition that must hold throughout'),
   impossibleAfter: optional(CONDITION, 'For a goal that cannot be reached: when the user has tried enough'),

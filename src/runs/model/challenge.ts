@@ -1,5 +1,6 @@
 /** Types of a challenge: a task with a goal and rules. `src/lessons/challenges` judges attempts. */
 import type { JournalEntry, SimTime } from '../../sim/index.ts';
+import type { ShownView } from './shownView.ts';
 
 /** The kinds of requests that change the cluster. Requests that only read are always allowed. */
 export const REQUEST_KINDS = ['write', 'lease', 'maintenance', 'member', 'moveLeader', 'auth'] as const;
@@ -25,6 +26,8 @@ export interface ChallengeRules {
   readonly story?: BilingualText | undefined;
   /** Shown when the challenge is passed. */
   readonly why?: BilingualText | undefined;
+  /** The panel or dock tab that opens with the challenge. */
+  readonly show?: ShownView['view'] | undefined;
   /** The condition to make true. */
   readonly goal: string;
   /** A condition that must hold at every moment until the goal is reached. */

@@ -7,9 +7,10 @@ import controls from '../../components/controls.module.css';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
-import { useFrameValue } from '../../core/hooks.ts';
+import { PHONE, useFrameValue, useMedia } from '../../core/hooks.ts';
 import { VerdictIcon } from '../annotations/AnswerButtons.tsx';
 import { InlineMarkup } from '../annotations/InlineMarkup.tsx';
+import { showView } from '../annotations/showView.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
 import styles from './ChallengeBar.module.css';
 import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
@@ -32,6 +33,10 @@ export function ChallengeBar() {
   useEffect(() => {
     if (hint >= 0) hintPlace.current?.scrollIntoView({ block: 'nearest' });
   }, [hint]);
+  // On a phone, the view would replace the cluster diagram, on which the user has to act.
+  const isPhone = useMedia(PHONE);
+  const view = isPhone ? undefined : challenge?.show;
+  useEffect(() => view && showView(app, { view }), [app, view]);
   if (challenge === undefined) return undefined;
   const { hints } = challenge;
   const hasPassed = verdict !== undefined && isPassed(verdict);

@@ -14,7 +14,7 @@ const SECOND = 1_000_000;
 export const MAX_SECONDS = MAX_CHALLENGE_LIMIT / SECOND;
 
 /** A text that is typed replaces both languages. One from a template or a file keeps its translation until then. */
-export interface GoalDraft extends Pick<ChallengeRules, 'text' | 'goal' | 'allowed' | 'impossibleAfter' | 'missed'> {
+export interface GoalDraft extends Pick<ChallengeRules, 'text' | 'show' | 'goal' | 'allowed' | 'impossibleAfter' | 'missed'> {
   /** Undefined: the goal was typed. */
   readonly template: { readonly id: TemplateId; readonly value: number } | undefined;
   /** The task was typed, so a template does not replace it. */
@@ -38,6 +38,7 @@ export function newDraft(start: RunMoment): GoalDraft {
 
 export function draftOf({
   text,
+  show,
   goal,
   always = '',
   impossibleAfter,
@@ -52,6 +53,7 @@ export function draftOf({
     template: undefined,
     hasOwnText: true,
     text,
+    show,
     goal,
     always,
     impossibleAfter,
@@ -99,11 +101,23 @@ export function problemsOf(draft: GoalDraft, start: RunMoment): Problems {
 }
 
 /** @param draft has no problems */
-export function rulesOf({ text, goal, always, impossibleAfter, allowed, missed, why, hints, seconds }: GoalDraft): ChallengeRules {
+export function rulesOf({
+  text,
+  show,
+  goal,
+  always,
+  impossibleAfter,
+  allowed,
+  missed,
+  why,
+  hints,
+  seconds,
+}: GoalDraft): ChallengeRules {
   const chinese = linesOf(hints.zh);
   return {
     text,
     ...(why.en.trim() !== '' && { why }),
+    ...(show !== undefined && { show }),
     goal: goal.trim(),
     ...(always.trim() !== '' && { always: always.trim() }),
     ...(impossibleAfter !== undefined && { impossibleAfter }),
