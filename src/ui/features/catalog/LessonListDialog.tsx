@@ -8,11 +8,11 @@ import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import type { ContentLink } from '../../core/stores/overlay.ts';
+import { readProgress } from '../../persistence/courseProgress.ts';
 import { useLanguage } from '../annotations/useLanguage.ts';
 import { CopyLinkButton, usePageUrl } from '../lessons/CopyLinkButton.tsx';
 import { startLesson } from '../lessons/openLesson.ts';
 import { PATH_CHOICES, type PathChoice, readPathChoice, savePathChoice } from '../lessons/storedPath.ts';
-import { readProgress } from '../lessons/storedProgress.ts';
 import styles from './LessonListDialog.module.css';
 
 export function LessonListDialog() {

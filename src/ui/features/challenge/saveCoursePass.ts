@@ -5,7 +5,7 @@
 import { deepEqual } from '../../../base/index.ts';
 import { type Challenge, DRILLS, LESSONS, loadDrill, loadLesson } from '../../../lessons/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import { saveProgress } from '../lessons/storedProgress.ts';
+import { saveProgress } from '../../persistence/courseProgress.ts';
 import { holdsChallenge } from './heldChallenge.ts';
 
 /** Never rejects. Does nothing if the run's challenge is not built in. */

@@ -9,6 +9,7 @@ import type { AppServices } from '../../core/appContext.tsx';
 import type { LessonControls } from '../../core/stores/pageState.ts';
 import type { PanelId } from '../../core/stores/panels.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
+import { saveProgress } from '../../persistence/courseProgress.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../annotations/annotationHelpers.ts';
 import { type ChallengeOwner, challengeSessionOf } from '../challenge/challengeSession.ts';
@@ -26,7 +27,6 @@ import { isUnmodifiedScene, type Question, questionIn, sceneUpTo } from './scene
 import { speedUpLongWaits } from './speedUp.ts';
 import { stepAfter, stepAt, stepBefore, stepsOf, withShuffledAnswers } from './steps.ts';
 import { type LessonPosition, saveLessonPosition } from './storedPosition.ts';
-import { saveProgress } from './storedProgress.ts';
 
 /** The root branch of a scene's run is the lesson itself. */
 const LESSON_BRANCH = 1;

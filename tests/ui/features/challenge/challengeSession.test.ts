@@ -8,7 +8,7 @@ import { createBranchManager } from '../../../../src/ui/features/branches/branch
 import { challengeSessionOf } from '../../../../src/ui/features/challenge/challengeSession.ts';
 import { openChallenge } from '../../../../src/ui/features/challenge/openChallenge.ts';
 import { startChaos } from '../../../../src/ui/features/chaos/startChaos.ts';
-import { readProgress } from '../../../../src/ui/features/lessons/storedProgress.ts';
+import { readProgress } from '../../../../src/ui/persistence/courseProgress.ts';
 import { consolesOf, createInlineApp, pass, printed } from '../tutorial/inlineApp.ts';
 
 const runOf = (app: AppServices) => app.runs.getState().run;

@@ -1,7 +1,7 @@
 /** Lesson progress is persisted, and invalid stored data is ignored. */
 import { expect, test } from 'vitest';
-import { readProgress, saveProgress } from '../../../../src/ui/features/lessons/storedProgress.ts';
-import { stubWebStorage } from '../../persistence/stubWebStorage.ts';
+import { readProgress, saveProgress } from '../../../src/ui/persistence/courseProgress.ts';
+import { stubWebStorage } from './stubWebStorage.ts';
 
 test('completion is never reset, and each lesson has its own position', () => {
   stubWebStorage('localStorage');

@@ -1,5 +1,5 @@
-/** Persists lesson progress in localStorage. It never leaves the browser. */
-import { WEB_STORAGE } from '../../persistence/storage.ts';
+/** Persists the progress in lessons and drills in localStorage. It never leaves the browser. */
+import { WEB_STORAGE } from './storage.ts';
 
 export interface Progress {
   /** The step seen last, from 0. */
@@ -9,7 +9,7 @@ export interface Progress {
   readonly isMet: boolean;
 }
 
-/** By lesson id. */
+/** By the id of the lesson or drill. */
 export type ProgressByLesson = Readonly<Record<string, Progress>>;
 
 /** Invalid records are ignored. */
