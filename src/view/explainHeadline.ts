@@ -26,6 +26,7 @@ import { withFormerStopped, withPausedHealth } from './frame/faultSelectors.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { timingOf, withBlockedHealth } from './frame/machineSelectors.ts';
 import { firstTimer, votersOf } from './frame/membership.ts';
+import { ruleAgainstQuorum } from './frame/messageRules.ts';
 import { canLead, hears, isHeardByQuorum, reaches, reachesQuorum, votersReached } from './frame/reachability.ts';
 
 export type {
@@ -92,7 +93,7 @@ function explainNoLeader(frame: Frame): Explanation {
 }
 
 function explainTwoLeaders(frame: Frame, current: MemberFrame, old: MemberFrame, leaders: number): Explanation {
-  const able = reachesQuorum(frame, current);
+  const able = reachesQuorum(frame, current) && ruleAgainstQuorum(frame, current, 'MsgApp') === undefined;
   const said: LeaderStatus = { type: 'twoLeaders', leaders, current: current.name, able };
   // The old leader learns the new term from the current leader's messages, or from any other member's response. With PreVote and
   // CheckQuorum both off, a member does not respond to a leader of an earlier term.

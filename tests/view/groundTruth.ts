@@ -5,9 +5,23 @@
 import { formatHex } from '../../src/base/index.ts';
 import { DEFAULT_RANGE_OPTIONS, range } from '../../src/engine/kv/index.ts';
 import { type Message, raftFirstIndex, raftLastIndex, raftTermAt } from '../../src/engine/raft/index.ts';
-import { type Action, type InlineRun, TICK } from '../../src/sim/index.ts';
+import { type Action, type InlineRun, type MessageRule, machineOf, SECOND, TICK, wallClockError } from '../../src/sim/index.ts';
 
-export interface Being {
+/** The faults of a member's process and machine. */
+interface Condition {
+  /** It runs, and is neither paused nor blocked in an fsync of an election timeout or more. */
+  readonly isActive: boolean;
+  readonly isPaused: boolean;
+  readonly isShuttingDown: boolean;
+  /** It waits for an fsync on a faulty disk. */
+  readonly isInSync: boolean;
+  /** Of a faulty disk, µs; Infinity if it is stalled. */
+  readonly syncTime: number | undefined;
+  readonly clockRate: number;
+  readonly wallClockError: number;
+}
+
+export interface Being extends Condition {
   readonly ordinal: number;
   readonly isUp: boolean;
   readonly role: 'leader' | 'candidate' | 'pre-candidate' | 'follower';
@@ -50,6 +64,10 @@ export interface Truth {
   readonly isCut: (from: number, to: number) => boolean;
   /** A partition is among the causes that cut the link, in either direction. */
   readonly isWalled: (a: number, b: number) => boolean;
+  readonly rules: readonly MessageRule[];
+  readonly isolatedClients: ReadonlySet<number>;
+  /** A pause, a disk or a clock may have held back a member's timers. */
+  readonly hasLostTicks: boolean;
   /** The Raft messages in flight. */
   readonly messages: readonly InFlight[];
   readonly life: Life;
@@ -70,8 +88,9 @@ export interface Life {
   readonly decided: Map<number, number>;
   /** The terms of the uncommitted entries that each member last held, because a commit may compact them at once. */
   readonly held: Map<string, number>;
-  /** The last known configuration, for when no member is running. */
+  /** The latest configuration that any member has applied, even one that has stopped since, and its applied index. */
   config: Pick<Truth, 'voters' | 'outgoing' | 'learners'>;
+  configIndex: number;
   /** The clients' requests, by call. */
   readonly calls: Map<number, Asked>;
   /** Each member's vote by term, because a stopped member cannot be queried. */
@@ -97,6 +116,7 @@ export function newLife(): Life {
     decided: new Map(),
     held: new Map(),
     config: { voters: [], outgoing: [], learners: [] },
+    configIndex: 0,
     calls: new Map(),
     votes: new Map(),
     ran: new Set(),
@@ -116,6 +136,7 @@ export function broken({ life }: Truth): readonly string[] {
 
 export interface Asked {
   readonly words: string;
+  readonly client: number;
   readonly request: Extract<Action, { type: 'call' }>['request'];
   /** Ordinal of the member that it was sent to. */
   readonly at: number;
@@ -134,7 +155,24 @@ const ROLES = {
   StateFollower: 'follower',
 } as const;
 
-export function truthOf({ kernel, hosts }: InlineRun, life: Life): Truth {
+function conditionOf({ kernel, hosts }: InlineRun, ordinal: number): Condition {
+  const { isPaused = false, isShuttingDown = false } = kernel.members[ordinal - 1] ?? {};
+  const { clock, syncTime: setting } = machineOf(kernel.machines, ordinal);
+  const syncTime = setting === 'stall' ? Number.POSITIVE_INFINITY : setting;
+  const isInSync = syncTime !== undefined && hosts.get(ordinal)?.sync !== undefined;
+  return {
+    isActive: hosts.has(ordinal) && !isPaused && !(isInSync && syncTime >= SECOND),
+    isPaused,
+    isShuttingDown,
+    isInSync,
+    syncTime,
+    clockRate: clock.rate,
+    wallClockError: wallClockError(clock, kernel.now - 1),
+  };
+}
+
+export function truthOf(run: InlineRun, life: Life): Truth {
+  const { kernel, hosts } = run;
   const placeOf = (id: string) => kernel.places.get(id as never) ?? 0; // a member's id, or the zero id
   const beings = kernel.members.map(({ ordinal, disk }): Being => {
     const host = hosts.get(ordinal);
@@ -171,6 +209,7 @@ export function truthOf({ kernel, hosts }: InlineRun, life: Life): Truth {
       return {
         ordinal,
         isUp: false,
+        ...conditionOf(run, ordinal),
         ...none,
         first,
         last,
@@ -181,6 +220,7 @@ export function truthOf({ kernel, hosts }: InlineRun, life: Life): Truth {
     return {
       ordinal,
       isUp: true,
+      ...conditionOf(run, ordinal),
       role: ROLES[raft.role],
       term: raft.term,
       vote: placeOf(raft.vote),
@@ -200,7 +240,9 @@ export function truthOf({ kernel, hosts }: InlineRun, life: Life): Truth {
       patience:
         raft.role === 'StateLeader'
           ? 0
-          : host.nextTick + Math.max(0, raft.randomizedElectionTimeout - raft.electionElapsed - 1) * TICK,
+          : host.nextTick +
+            Math.max(0, raft.randomizedElectionTimeout - raft.electionElapsed - 1) *
+              Math.ceil(TICK / machineOf(kernel.machines, ordinal).clock.rate),
       connected: new Map([...host.member.links.peers].map(([id, { since }]) => [placeOf(id), since])),
       matches: new Map(raft.tracker.progress.map(({ id, matchIndex }) => [placeOf(id), matchIndex])),
     };
@@ -210,8 +252,9 @@ export function truthOf({ kernel, hosts }: InlineRun, life: Life): Truth {
     kernel.journal.flatMap(({ action }) => (action.type === 'cut' && action.wall !== undefined ? [action.cause] : [])),
   );
   const newest = [...hosts.values()].sort((a, b) => b.member.appliedIndex - a.member.appliedIndex)[0];
-  const config = newest?.member.raft.tracker.config;
-  if (config !== undefined) {
+  if (newest !== undefined && newest.member.appliedIndex >= life.configIndex) {
+    const { config } = newest.member.raft.tracker;
+    life.configIndex = newest.member.appliedIndex;
     const [voters, outgoing, learners] = [config.voters, config.votersOutgoing, config.learners].map((ids) => ids.map(placeOf));
     life.config = { voters: voters ?? [], outgoing: outgoing ?? [], learners: learners ?? [] };
   }
@@ -219,6 +262,9 @@ export function truthOf({ kernel, hosts }: InlineRun, life: Life): Truth {
     now: kernel.now,
     beings,
     ...life.config,
+    rules: kernel.messageFaults.rules,
+    isolatedClients: new Set([...kernel.clients].flatMap(([number, { client }]) => (client.isIsolated ? [number] : []))),
+    hasLostTicks: kernel.machines !== undefined || kernel.journal.some(({ action }) => action.type === 'pause'),
     messages: kernel.members.flatMap(({ ordinal: to, inbox }) =>
       inbox.flatMap(({ from, input }) => (input.type === 'message' ? { from, to, message: input.message } : [])),
     ),
@@ -241,7 +287,7 @@ export function being({ beings }: Truth, ordinal: number): Being {
 
 /** Both run and hear each other. */
 export function meet(truth: Truth, a: number, b: number): boolean {
-  return being(truth, a).isUp && being(truth, b).isUp && (a === b || !(truth.isCut(a, b) || truth.isCut(b, a)));
+  return being(truth, a).isActive && being(truth, b).isActive && (a === b || !(truth.isCut(a, b) || truth.isCut(b, a)));
 }
 
 export function isMajority({ voters, outgoing }: Truth, of: readonly number[]): boolean {
@@ -260,7 +306,7 @@ export function allVoters({ voters, outgoing }: Truth): readonly number[] {
 }
 
 export function leaders({ beings }: Truth): readonly Being[] {
-  return beings.filter(({ isUp, role }) => isUp && role === 'leader').sort((a, b) => b.term - a.term);
+  return beings.filter(({ isActive, role }) => isActive && role === 'leader').sort((a, b) => b.term - a.term);
 }
 
 /** Whether the cluster survives these failures: the latest leader keeps a majority, or another member can be elected. */
@@ -268,7 +314,7 @@ export function goesOnWithout(truth: Truth, lost: readonly number[]): boolean {
   const [leader] = leaders(truth);
   return truth.beings.some((candidate) => {
     const { ordinal } = candidate;
-    if (lost.includes(ordinal) || !candidate.isUp) return false;
+    if (lost.includes(ordinal) || !candidate.isActive) return false;
     const left = company(truth, ordinal).filter((other) => !lost.includes(other));
     if (ordinal === leader?.ordinal) return isMajority(truth, left);
     if (!allVoters(truth).includes(ordinal)) return false;
@@ -302,7 +348,7 @@ export function sharedEntries({ life }: Truth, one: Being, leader: Being): numbe
 
 /** How many running voters may fail, whichever they are; -1 = the cluster is already unavailable. */
 export function mayFail(truth: Truth): number {
-  const running = allVoters(truth).filter((voter) => being(truth, voter).isUp);
+  const running = allVoters(truth).filter((voter) => being(truth, voter).isActive);
   const lastOf = ({ ordinal, last, termAt, role, term }: Being) =>
     `${ordinal} ${last} ${termAt(last)} ${role === 'leader' ? term : ''}`;
   const situation = JSON.stringify([

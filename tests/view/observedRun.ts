@@ -44,6 +44,7 @@ export function observe(run: InlineRun, members: number): (until: number) => Mom
       if (action.type === 'call')
         life.calls.set(action.call, {
           words: wordsOf(action.request),
+          client: action.client,
           request: action.request,
           at: action.endpoints[0] ?? 0,
           endedAt: undefined,

@@ -1,6 +1,7 @@
 /** The oracle: decides for each sentence that the page can show whether it is true. An unknown sentence is rejected. */
 
 import { allVoters, being, company, goesOnWithout, isMajority, leaders, mayFail, meet, type Truth } from './groundTruth.ts';
+import { ABOUT_FAULTS, canReplicate } from './oracleFaultRules.ts';
 import {
   best,
   canCommit,
@@ -52,7 +53,7 @@ const LEADING: readonly Rule[] = [
   rule(`(Two|Several) leaders, but (?:only ${N}|neither|none) can commit\\.`, (truth, many, name) => {
     const newest = top(truth)?.ordinal ?? 1;
     const isCounted = many === 'Two' ? leaders(truth).length === 2 : leaders(truth).length > 2;
-    return isCounted && canCommit(truth, newest) === (name !== undefined) && (name === undefined || name === `n${newest}`);
+    return isCounted && canReplicate(truth, newest) === (name !== undefined) && (name === undefined || name === `n${newest}`);
   }),
   rule('(?:No leader yet|No leader|Election timers are running)\\.?', (truth) => leaders(truth).length === 0),
   rule(`Leader ${N} is down\\.`, (truth, name) => leaders(truth).length === 0 && !member(truth, name).isUp),
@@ -66,7 +67,7 @@ const LEADING: readonly Rule[] = [
   ),
   rule(`It sends a heartbeat every ${I}\u00a0ms\\.`, (truth, ms) => {
     const { heartbeatInterval = 100_000 } = truth.hosts.get(top(truth)?.ordinal ?? 0)?.config.member.options ?? {};
-    return leaders(truth).length === 1 && Number(ms) * 1000 === heartbeatInterval;
+    return leaders(truth).length === 1 && Number(ms) === Math.round(heartbeatInterval / 1000 / (top(truth)?.clockRate ?? 1));
   }),
   rule(
     `Any ${I} of ${V} may fail\\.`,
@@ -174,8 +175,10 @@ const ELECTIONS: readonly Rule[] = [
   ),
   rule(
     `${L} (?:rejected|ignored) ${N}: (?:it|they) had heard from leader ${N} within the last ([\\d.]+) s\\.`,
-    ({ life }, some, whom, leader, ago) =>
-      life.asked.has(Number(whom.slice(1))) && !members(some).some((one) => [leader, whom].includes(`n${one}`)) && Number(ago) <= 1,
+    ({ life, hasLostTicks }, some, whom, leader, ago) =>
+      life.asked.has(Number(whom.slice(1))) &&
+      !members(some).some((one) => [leader, whom].includes(`n${one}`)) &&
+      (Number(ago) <= 1 || hasLostTicks),
   ),
   rule(
     `${N} cannot win term ${I}\\.`,
@@ -339,6 +342,7 @@ export const RULES: readonly Rule[] = [
   ...ABOUT_MEMBERS,
   ...ABOUT_STORE,
   ...ABOUT_REPAIR,
+  ...ABOUT_FAULTS,
 ];
 
 /** undefined for an unknown sentence. */

@@ -6,7 +6,7 @@ export type Rule = readonly [sentence: RegExp, holds: (truth: Truth, ...words: s
 export const members = (words: string) => (words.match(/n\d/g) ?? []).map((name) => Number(name.slice(1)));
 export const member = (truth: Truth, name: string): Being => being(truth, Number(name.slice(1)));
 
-export const ranked = (truth: Truth) => allVoters(truth).filter((voter) => being(truth, voter).isUp);
+export const ranked = (truth: Truth) => allVoters(truth).filter((voter) => being(truth, voter).isActive);
 /** The most voters that any member reaches directly. */
 export const best = (truth: Truth) =>
   Math.max(0, ...ranked(truth).map((voter) => company(truth, voter).filter((other) => allVoters(truth).includes(other)).length));
@@ -20,7 +20,9 @@ export const top = (truth: Truth) => leaders(truth)[0];
 /** Checks a phrase such as "5 members", which must count only voters, and call them that if there are learners. */
 export const isAll = (truth: Truth, words: string) =>
   Number.parseInt(words, 10) === allVoters(truth).length && words.includes('voter') === truth.learners.length > 0;
-export const tolerates = (truth: Truth, spare: string) => mayFail(truth) === Number(spare);
+/** A voter with a stalled disk runs, but cannot help to commit the next write. */
+export const tolerates = (truth: Truth, spare: string) =>
+  mayFail(truth) === Number(spare) && ranked(truth).every((one) => being(truth, one).syncTime !== Number.POSITIVE_INFINITY);
 /** The voters of each majority that has to agree, with its size. */
 export const halves = ({ voters, outgoing }: Truth) =>
   [voters, outgoing].filter((half) => half.length > 0).map((half) => ({ voters: half, needed: Math.floor(half.length / 2) + 1 }));

@@ -9,7 +9,9 @@ import { rangeRequest } from '../../src/console/program/defaultRequests.ts';
 import {
   type Action,
   actInline,
+  type ChaosKind,
   createInlineRun,
+  drawChaos,
   drawLinks,
   drawPartition,
   freshScenario,
@@ -30,8 +32,12 @@ const LINE = { x1: 0.5, y1: 0, x2: 0.5, y2: 1 };
 /** With heartbeats alone in flight, one step in this many yields a moment. */
 const IDLE_STRIDES = 40;
 
-/** Runs for this many virtual seconds, and yields a moment every few ms while anything but heartbeats is in flight. */
-export function liveAndLook(seed: number, seconds: number, look: (moment: Moment) => void): void {
+/**
+ * Runs for this many virtual seconds, and yields a moment every few ms while anything but heartbeats is in flight.
+ *
+ * @param kinds further faults, drawn as for Chaos
+ */
+export function liveAndLook(seed: number, seconds: number, kinds: readonly ChaosKind[], look: (moment: Moment) => void): void {
   const members = 3 + 2 * (seed % 3);
   const prng = createPrng(seed, 'lived');
   const run = createInlineRun({
@@ -44,7 +50,13 @@ export function liveAndLook(seed: number, seconds: number, look: (moment: Moment
   const advance = observe(run, members);
   const calls = { next: 1 };
   let nextAct = below(prng, 3 * SECOND);
+  const targets = { members: ordinalsUpTo(members), clients: [1, 2, 3] };
+  const faults = [...drawChaos({ seed, ...targets, kinds, start: SECOND, end: seconds * SECOND }).actions];
   for (let step = 0; run.kernel.now < seconds * SECOND; step++) {
+    while (faults[0] !== undefined && faults[0].at <= run.kernel.now) {
+      actInline(run, faults[0].action);
+      faults.shift();
+    }
     if (run.kernel.now >= nextAct) {
       for (const action of drawActs(run, prng, calls)) actInline(run, action);
       nextAct = run.kernel.now + below(prng, 700 * MILLISECOND);

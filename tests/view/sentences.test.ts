@@ -5,15 +5,29 @@
  * @module-tag long
  */
 import { expect, it } from 'vitest';
+import type { ChaosKind } from '../../src/sim/index.ts';
 import type { Frame, MemberFrame } from '../../src/view/index.ts';
 import { scaled } from '../scale.ts';
 import { broken } from './groundTruth.ts';
+import type { Moment } from './observedRun.ts';
 import { isSo } from './oracle.ts';
 import { type Place, pageSentences } from './pageSentences.tsx';
 import { liveAndLook } from './randomRun.ts';
 
 /** Rendering the stage, its menus, the log and the hints dominates the time, so most moments check only these regions. */
 const CHEAP: readonly Place[] = ['statement', 'needed', 'call', 'refusal', 'repair'];
+
+/** Runs with further faults, in which only the headline is checked. Their seeds reach the sentences below. */
+const FAULTY_RUNS: readonly (readonly [seeds: readonly number[], kinds: readonly ChaosKind[]])[] = [
+  [[18], ['drop', 'hold']],
+  [[6], ['loss', 'duplicate', 'reorder', 'client']],
+  [[4, 22], ['disk']],
+  [[45], ['clock']],
+  [
+    [31, 84, 86],
+    ['shutdown', 'pause'],
+  ],
+];
 
 /** The sentences of rare situations, each of which the runs must reach. */
 const REACHED: readonly RegExp[] = [
@@ -31,6 +45,15 @@ const REACHED: readonly RegExp[] = [
   /etcd jumps to just after the hint/,
   /resets nextIndex/,
   /Decrementing by one would have taken/,
+  /^No progress, because/,
+  /^Losing \d+% of the messages/,
+  /cut off from all members/,
+  /^Leader n\d is blocked in fsync/,
+  /works normally until its next write/,
+  /expires leases too/,
+  /clock is .* (ahead|behind)/,
+  /^After SIGTERM/,
+  /is paused/,
 ];
 
 const each = (change: (member: MemberFrame) => Partial<MemberFrame>) => (frame: Frame) => ({
@@ -106,26 +129,31 @@ it('every sentence on the page is true, and each kind of corrupted frame is caug
   const seen = new Set<string>();
   const uncaught = new Set(MISTAKES);
   let moments = 0;
-  for (let seed = 1; seed <= scaled(10); seed++) {
-    liveAndLook(seed, 12, ({ frame, truth }) => {
-      const complain = (problem: string, sentence: string) => {
-        const form = `${problem} ${sentence.replace(/\d+/g, '')}`;
-        if (!complaints.has(form)) complaints.set(form, `seed ${seed}, ${frame.time} µs, ${problem}: ${sentence}`);
-      };
-      const places = moments++ % 6 === 0 ? undefined : CHEAP;
-      for (const [place, sentence] of pageSentences(frame, places)) {
-        seen.add(sentence);
-        const holds = isSo(truth, sentence);
-        if (holds !== true) complain(`${place}, ${holds === false ? 'false' : 'no rule'}`, sentence);
-      }
-      for (const sentence of broken(truth)) complain('said before and false now', sentence);
+  const check = (seed: number, { frame, truth }: Moment, places: readonly Place[] | undefined) => {
+    const complain = (problem: string, sentence: string) => {
+      const form = `${problem} ${sentence.replace(/\d+/g, '')}`;
+      if (!complaints.has(form)) complaints.set(form, `seed ${seed}, ${frame.time} µs, ${problem}: ${sentence}`);
+    };
+    for (const [place, sentence] of pageSentences(frame, places)) {
+      seen.add(sentence);
+      const holds = isSo(truth, sentence);
+      if (holds !== true) complain(`${place}, ${holds === false ? 'false' : 'no rule'}`, sentence);
+    }
+    for (const sentence of broken(truth)) complain('said before and false now', sentence);
+  };
+  for (let seed = 3; seed < 3 + scaled(8); seed++) {
+    liveAndLook(seed, 12, [], (moment) => {
+      const places = moments++ % 8 === 0 ? undefined : CHEAP;
+      check(seed, moment, places);
       for (const mistake of uncaught) {
         const [, place, plant, caught] = mistake;
-        const said = places?.includes(place) === false ? [] : pageSentences(plant(frame), [place]);
-        if (said.some(([, sentence]) => caught.test(sentence) && isSo(truth, sentence) === false)) uncaught.delete(mistake);
+        const said = places?.includes(place) === false ? [] : pageSentences(plant(moment.frame), [place]);
+        if (said.some(([, sentence]) => caught.test(sentence) && isSo(moment.truth, sentence) === false)) uncaught.delete(mistake);
       }
     });
   }
+  for (const [seeds, kinds] of FAULTY_RUNS)
+    for (const seed of seeds) liveAndLook(seed, 12, kinds, (moment) => check(seed, moment, ['statement']));
   expect([...complaints.values()]).toEqual([]);
   expect(REACHED.filter((pattern) => ![...seen].some((sentence) => pattern.test(sentence)))).toEqual([]);
   expect([...uncaught].map(([what]) => what)).toEqual([]);

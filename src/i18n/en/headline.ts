@@ -166,6 +166,8 @@ function why(reason: Rationale): string {
       return `${reason.member} cannot complete the request: its link to ${reason.leader} is cut.`;
     case 'lostOnWay':
       return `${reason.member} forwarded the request, but it was lost. It is not sent again.`;
+    case 'notConnected':
+      return reason.isCutOff ? 'The client is cut off from all members.' : 'The client is waiting to reconnect.';
     case 'notRunning':
       return `${reason.member} is ${reason.isPaused ? 'paused' : 'not running'}, so it cannot respond.`;
     case 'knowsNoLeader':

@@ -170,6 +170,8 @@ function why(reason: Rationale): string {
       return `${reason.member} 与 ${reason.leader} 之间的链路已断开，请求无法完成。`;
     case 'lostOnWay':
       return `${reason.member} 转发的请求在途中丢失，不会重发。`;
+    case 'notConnected':
+      return reason.isCutOff ? '客户端与所有节点的网络都已断开。' : '客户端正在等待重连。';
     case 'notRunning':
       return `${reason.member} ${reason.isPaused ? '已暂停' : '没在运行'}，无法响应。`;
     case 'knowsNoLeader':

@@ -28,10 +28,15 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
     if (call.term < leader.term) return explainFirstEntry(frame, leader);
     return { note: { type: 'copied', work }, why: { type: 'counting', ...acksOf(frame, leader, call.index) } };
   }
-  if (asked === undefined || asked.health !== 'up')
+  // A process that has booted since the request arrived does not have it.
+  if (asked === undefined || (call.index === 0 && asked.health === 'up' && asked.since > call.arrivesAt)) {
+    const isCutOff = frame.faults.isolatedClients.includes(call.client);
+    return { note: { type: 'waits', work }, why: { type: 'notConnected', isCutOff } };
+  }
+  if (asked.health !== 'up')
     return {
       note: { type: 'waits', work },
-      why: { type: 'notRunning', member: name, ...(asked?.health === 'paused' && { isPaused: true }) },
+      why: { type: 'notRunning', member: name, ...(asked.health === 'paused' && { isPaused: true }) },
     };
   if (call.index > 0) {
     // A leader that has since been deposed appended the entry, and no member forwards the request again.

@@ -184,6 +184,8 @@ export type Rationale =
   | { readonly type: 'lostOnWay'; readonly member: string }
   /** The member that was contacted is not running. */
   | { readonly type: 'notRunning'; readonly member: string; readonly isPaused?: true }
+  /** No member has the request. */
+  | { readonly type: 'notConnected'; readonly isCutOff: boolean }
   /** The member that was contacted knows no leader. */
   | { readonly type: 'knowsNoLeader'; readonly member: string }
   | { readonly type: 'counting'; readonly leader: string; readonly counted: number; readonly needed: number }

@@ -1,7 +1,7 @@
 /** Explains disk and clock faults: as the reason for what the headline reports, or by themselves in an idle cluster. */
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { blockedMembers, clockRateOf, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from '../frame/machineSelectors.ts';
-import { canDecide, isPresent } from '../frame/membership.ts';
+import { canDecide, votersOf } from '../frame/membership.ts';
 import type { Explanation, Finding, Rationale } from './explanation.ts';
 
 /** Reasons that count running or reachable members, and would misreport a blocked member as down or cut off. */
@@ -11,7 +11,7 @@ const REQUEST_STEPS: readonly Rationale['type'][] = ['onMajority', 'passedOn', '
 
 /** Names the fsync where it is the real reason. */
 export function withDiskReason(frame: Frame, explanation: Explanation): Explanation {
-  if (frame.faults.syncs === undefined) return explanation;
+  if (frame.faults.machines === undefined) return explanation;
   const { said, note, why } = explanation;
   const blocked = blockedMembers(frame);
   const leader = blocked.find(({ role, term }) => role === 'leader' && term === frame.lastLedTerm);
@@ -25,7 +25,17 @@ export function withDiskReason(frame: Frame, explanation: Explanation): Explanat
     };
   }
   const waiting = blocked.length > 0 && COUNTING_MEMBERS.includes(why.type) ? blocked : delayingMembers(frame, explanation);
-  return waiting.length === 0 ? explanation : { said, note, why: waitsForSync(frame, waiting) };
+  if (waiting.length > 0) return { said, note, why: waitsForSync(frame, waiting) };
+  if (why.type !== 'calm' && why.type !== 'spare') return explanation;
+  // The fault tolerance would count a voter that cannot persist the next write.
+  const stalled = votersOf(frame).find(
+    ({ health, ordinal }) => health === 'up' && syncTimeOf(frame, ordinal) === Number.POSITIVE_INFINITY,
+  );
+  return stalled === undefined ? explanation : { said, note, why: diskReason(stalled, Number.POSITIVE_INFINITY) };
+}
+
+function diskReason({ name, durableIndex, log }: MemberFrame, syncTime: number): Rationale {
+  return { type: 'disk', member: name, syncTime, isIdle: durableIndex >= log.end - 1 };
 }
 
 /** The members whose fsync keeps the latest request waiting. */
@@ -41,6 +51,7 @@ function delayingMembers(frame: Frame, { said, note, why }: Explanation): readon
       : syncing;
   }
   if (said.type !== 'leads' || note?.type === 'answered' || !REQUEST_STEPS.includes(why.type)) return [];
+  if ('member' in why) return syncing.filter(({ name }) => name === why.member);
   const asked = frame.calls.findLast(({ state, kind }) => state === 'open' && kind !== 'watch')?.member;
   const waitsForLeader = why.type === 'onMajority' || why.type === 'readChecks';
   return syncing.filter(({ ordinal, name }) => ordinal === asked || (waitsForLeader && name === said.leader));
@@ -62,17 +73,16 @@ export function explainBlocked(frame: Frame): Finding | undefined {
   return { note: { type: 'blocked', members: blocked.map(({ name }) => name) }, why: waitsForSync(frame, blocked) };
 }
 
-/** A disk or clock fault of a running member that blocks nothing at the moment. The leader's comes first. */
+/** A disk or clock fault of a running voter that blocks nothing at the moment. The leader's comes first. */
 export function explainMachineFault(frame: Frame, leader: MemberFrame): Finding | undefined {
   if (frame.faults.machines === undefined) return undefined;
-  const members = [leader, ...frame.members.filter((member) => member.health === 'up' && isPresent(member))];
+  const members = [leader, ...votersOf(frame).filter(({ health }) => health === 'up')];
   for (const member of members) {
     const { name, ordinal } = member;
     const syncTime = syncTimeOf(frame, ordinal);
     if (syncTime === undefined) continue;
     const note = { type: 'disk', member: name, isStalled: syncTime === Number.POSITIVE_INFINITY } as const;
-    const isIdle = member.durableIndex >= member.log.end - 1;
-    return { note, why: { type: 'disk', member: name, syncTime, isIdle } };
+    return { note, why: diskReason(member, syncTime) };
   }
   const skewed = members.find(({ ordinal }) => clockRateOf(frame, ordinal) !== 1);
   if (skewed !== undefined) {

@@ -38,7 +38,7 @@ export interface FoldedMember {
   refusals: readonly Refusal[];
   progress: (PeerProgress | undefined)[];
   heardAt: number[];
-  passed: Pick<Flight, 'id' | 'sentAt' | 'arrivesAt'> | undefined;
+  passed: Pick<Flight, 'id' | 'to' | 'sentAt' | 'arrivesAt'> | undefined;
   changedAt: number;
   since: number;
   /** The time of its last start action; undefined after a crash. */

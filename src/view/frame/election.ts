@@ -134,6 +134,10 @@ export function splitVote(frame: Frame): SplitVote | undefined {
   const term = Math.max(0, ...running.map((member) => member.term));
   if (term <= frame.lastLedTerm || leaderWithQuorum(frame) !== undefined) return undefined;
   if (running.some((member) => member.role === 'preCandidate')) return undefined; // the next election has begun
+  // A member that is paused or blocked in fsync keeps its queued messages, so it may still vote or win.
+  const mayDecide = ({ health, role, term: own, vote }: MemberFrame) =>
+    (health === 'paused' || health === 'blocked') && (role === 'candidate' || own < term || vote === 0);
+  if (voters.some(mayDecide)) return undefined;
   const ofTerm = voters.filter((member) => member.term === term);
   const candidates = ofTerm
     .filter((member) => member.vote === member.ordinal)

@@ -5,6 +5,7 @@
 import { type Chunks, chunkPush } from '../../base/index.ts';
 import type { CallFrame, Flight, Frame, MemberFrame } from './frame.ts';
 import { logEnd, logTerm } from './lookup.ts';
+import { isInFaultySync } from './machineSelectors.ts';
 import { votersOf } from './membership.ts';
 import { hasQuorum } from './quorum.ts';
 import { hasNewerLog, leaderWithQuorum } from './reachability.ts';
@@ -77,15 +78,19 @@ export function isDoomed(frame: Frame, { term, index }: Pick<CallFrame, 'term' |
  * The state of a write that no leader has received: not forwarded yet ('ahead'), in flight, or lost, after which it is never
  * resent. Valid only for the latest request that the member received.
  */
-export function forwardingStateOf(
-  { flights, time }: Frame,
-  { passed }: MemberFrame,
-  { arrivesAt }: CallFrame,
-): 'ahead' | 'flies' | 'lost' {
+export function forwardingStateOf(frame: Frame, { passed }: MemberFrame, { arrivesAt }: CallFrame): 'ahead' | 'flies' | 'lost' {
   if (passed === undefined || passed.sentAt < arrivesAt) return 'ahead';
-  const flight = flights.find(({ id }) => id === passed.id);
-  const isLost = flight === undefined ? time > passed.arrivesAt : flight.lostAt !== undefined;
+  const flight = frame.flights.find(({ id }) => id === passed.id);
+  const isLost =
+    flight === undefined ? frame.time > passed.arrivesAt && !mayStillPassOn(frame, passed.to) : flight.lostAt !== undefined;
   return isLost ? 'lost' : 'flies';
+}
+
+/** Whether a member that was sent a proposal may still have it queued, or has forwarded it because it no longer leads. */
+function mayStillPassOn(frame: Frame, ordinal: number): boolean {
+  const member = frame.members[ordinal - 1];
+  if (frame.faults.paused.includes(ordinal) || (member !== undefined && isInFaultySync(frame, member))) return true;
+  return frame.flights.some(({ kind, from, lostAt }) => kind === 'forward' && from === ordinal && lostAt === undefined);
 }
 
 /**

@@ -112,7 +112,7 @@ export interface MemberFrame {
   /** Leaders: when it last heard each peer, by ordinal - 1; 0 = not in this term. */
   readonly heardAt: readonly number[];
   /** The latest message in which it forwarded a client request to the leader; undefined = none yet. */
-  readonly passed: Pick<Flight, 'id' | 'sentAt' | 'arrivesAt'> | undefined;
+  readonly passed: Pick<Flight, 'id' | 'to' | 'sentAt' | 'arrivesAt'> | undefined;
   /** Last instant at which its role, term or leader changed. */
   readonly changedAt: number;
   /** When it last booted or stopped. */
