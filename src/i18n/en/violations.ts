@@ -138,7 +138,7 @@ const facts: FactSentences = {
     return `${request(fact.text)}, sent at ${wording.clock(fact.called)}, was answered${from}: ${result}${revision}.`;
   },
   storeState: (fact, wording) =>
-    `Entry ${fact.index} left the store at revision ${fact.revision}${fact.detail === undefined ? '' : `, with ${detail(fact.detail, wording)}`}.`,
+    `Entry ${fact.index}${fact.text === '' ? '' : `, ${request(fact.text)},`} left the store at revision ${fact.revision}${fact.detail === undefined ? '' : `, with ${detail(fact.detail, wording)}`}.`,
   watchMessage: (fact, wording) => {
     const event = fact.detail === undefined ? 'an event' : detail(fact.detail, wording);
     const verb = {

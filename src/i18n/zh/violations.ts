@@ -64,7 +64,7 @@ const facts: FactSentences = {
     return `${wording.clock(fact.called)} 发出的${fact.text === '' ? '请求' : `“${fact.text}”`}${from}：${result}${revision}。`;
   },
   storeState: (fact, wording) =>
-    `应用日志 ${fact.index} 后，存储的 revision 为 ${fact.revision}${fact.detail === undefined ? '' : `，${detail(fact.detail, wording)}`}。`,
+    `应用日志 ${fact.index}${fact.text === '' ? ' ' : `（${fact.text}）`}后，存储的 revision 为 ${fact.revision}${fact.detail === undefined ? '' : `，${detail(fact.detail, wording)}`}。`,
   watchMessage: (fact, wording) => {
     const outcome = {
       event: `收到 revision ${fact.revision} 的事件${fact.detail === undefined ? '' : `：${detail(fact.detail, wording)}`}`,
