@@ -14,7 +14,7 @@ export const snapshotRestore = {
     size < 10_000 ? `${size.toLocaleString('en')} bytes` : `${Math.round(size / 1000).toLocaleString('en')} kB`,
   /** @param first the commands of the first few */
   loss: (count: number, first: readonly string[]) =>
-    `The restore loses ${count.toLocaleString('en')} acknowledged ${count === 1 ? 'write' : 'writes'}: ${first.join(', ')}${count > first.length ? ', …' : '.'}`,
+    `The restore loses ${count.toLocaleString('en')} acknowledged ${count === 1 ? 'write' : 'writes'} to keys: ${first.join(', ')}${count > first.length ? ', …' : '.'}`,
   noLoss: 'No acknowledged write has changed a key since this snapshot.',
   unknownLoss: 'Any writes after this snapshot are lost. The page cannot tell which.',
   auth: 'Users and passwords are restored: clients must authenticate.',

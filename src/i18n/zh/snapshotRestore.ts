@@ -13,7 +13,7 @@ export const snapshotRestore: typeof english = {
   leases: '租约',
   size: '文件大小',
   bytes: (size) => (size < 10_000 ? `${size} 字节` : `${Math.round(size / 1000)} kB`),
-  loss: (count, first) => `恢复会丢失 ${count} 条已确认的写入：${first.join('、')}${count > first.length ? ' 等' : ''}。`,
+  loss: (count, first) => `恢复会丢失 ${count} 条已确认的 key 写入：${first.join('、')}${count > first.length ? ' 等' : ''}。`,
   noLoss: '快照之后，没有已确认的写入修改过 key。',
   unknownLoss: '快照之后的写入（如果有）都会丢失，页面无法得知是哪些。',
   auth: '用户和密码会一并恢复，客户端需要认证才能访问。',

@@ -2,6 +2,7 @@
 import { type Bytes, chunkAt, firstWhere } from '../../../base/index.ts';
 import { type ApiError, describeApiError } from '../../../engine/server/index.ts';
 import type { SimTime } from '../../run/scenario.ts';
+import { callFields } from './facts.ts';
 import { accessOf } from './linearizability.ts';
 import { rangesOf } from './modelRequests.ts';
 import { contains, type KeyRange } from './modelStore.ts';
@@ -15,7 +16,7 @@ export function writesAfterSnapshot({ acknowledged }: ClientChecker, time: SimTi
   const saved = acknowledged.snapshots.get(fileId);
   if (saved === undefined) return undefined;
   const writes = [...acknowledged.writes.values()].filter(({ revision, returned }) => revision > saved && returned < time);
-  return { count: writes.length, first: writes.slice(0, MAX_LISTED_WRITES).map(({ action }) => action.text) };
+  return { count: writes.length, first: writes.slice(0, MAX_LISTED_WRITES).map(({ action }) => callFields(action).text) };
 }
 
 /** The operations that were called before `time`, with what was known about them then. */
