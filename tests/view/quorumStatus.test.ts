@@ -142,6 +142,13 @@ describe('votes', () => {
     ]);
   });
 
+  it('may still come from a voter that waits for its disk, but not from a stopped one', () => {
+    const withVoter = (health: MemberFrame['health']) =>
+      quorumStatusOf(frameOf(split({}).map((member) => (member.ordinal === 5 ? { ...member, health } : member))));
+    expect(withVoter('blocked')).toMatchObject({ type: 'votes', possible: true });
+    expect(withVoter('stopped')).toMatchObject({ type: 'votes', possible: false });
+  });
+
   it('of a PreVote name the next term', () => {
     const frame = frameOf(split({ role: 'preCandidate', term: 1 }));
     expect(quorumStatusOf(frame)).toMatchObject({ type: 'votes', rehearsal: true, term: 2 });

@@ -28,17 +28,8 @@ export type BallotState =
   /** It has never run. */
   | 'joining';
 
-/** States from which no vote can come any more. */
-const CLOSED: readonly BallotState[] = [
-  'refusalSent',
-  'refused',
-  'ignored',
-  'unreachable',
-  'blocked',
-  'paused',
-  'stopped',
-  'joining',
-];
+/** States from which no vote can come unless a fault is repaired. A slow fsync (`blocked`) ends by itself. */
+const CLOSED: readonly BallotState[] = ['refusalSent', 'refused', 'ignored', 'unreachable', 'paused', 'stopped', 'joining'];
 /** The voter received the request and did not grant it. */
 const REFUSED: readonly BallotState[] = ['refusalSent', 'refused', 'ignored'];
 /** Votes that the candidate has, or will have unless a message is lost. */
