@@ -41,7 +41,7 @@ export interface AppServices {
   readonly attachSessions: (arrived: { readonly run: Run; readonly sessions: Sessions | undefined }) => void;
   /** The branches of the current run. */
   readonly branches: BranchStore;
-  /** Which runs hold the user's work, and the way back to those that were replaced. */
+  /** Which runs hold the user's work, and how to restore those that were replaced. */
   readonly recent: RecentStore;
   /** Which dialogs and banners are open. */
   readonly overlay: OverlayStore;

@@ -1,4 +1,4 @@
-/** The banner of an open assignment: its title, how many tasks are done, and the way to the task list. */
+/** The banner of an open assignment: its title, how many tasks are done, and a button for the task list. */
 import { assignmentMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';

@@ -39,7 +39,7 @@ export interface AssignmentSession {
   close(): boolean;
 }
 
-/** @param TasksButton the way back to the task list, shown after a lesson and after a passed challenge */
+/** @param TasksButton opens the task list, shown after a lesson and after a passed challenge */
 export function createAssignmentSession(
   app: AppServices,
   player: LessonPlayer,

@@ -34,7 +34,7 @@ export interface Attempt {
 export interface ChallengeOwner {
   /** Called once for each attempt that ends, including branches and retries. */
   readonly onVerdict?: (attempt: Attempt) => void;
-  /** Rendered after a pass, for the way on. */
+  /** Rendered after a pass: the button that continues. */
   readonly Passed?: ComponentType;
   /** The owner has its own control for leaving, so the bar has none. */
   readonly hasExit?: boolean;

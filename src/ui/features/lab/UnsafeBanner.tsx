@@ -1,4 +1,4 @@
-/** Marks a run with unsafe switches, so that nobody takes it for etcd: in a banner above the page, and in the document's title. */
+/** Marks a run with unsafe switches, so that it is not mistaken for etcd: in a banner above the page, and in the document's title. */
 import { useEffect } from 'react';
 import { switchesOf } from '../../../workers/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';

@@ -25,7 +25,7 @@ export async function startFirstLesson(app: AppServices): Promise<void> {
 }
 
 /**
- * Resumes the tab's lesson after a reload. @param hasLink the page opened a linked run, so only offer the way back to the lesson
+ * Resumes the tab's lesson after a reload. @param hasLink the page opened a linked run, so only offer to return to the lesson
  */
 export function resumeLesson(app: AppServices, hasLink: boolean): void {
   const position = loadLessonPosition();

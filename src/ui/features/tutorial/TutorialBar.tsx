@@ -25,7 +25,7 @@ export function TutorialBar({ number, isOpening = false }: OverlayProps['tutoria
   const exercise = exerciseOf(row.opens);
   const { commands, exhibit } = exercise;
   const related = LESSONS.find(({ id }) => id === row.related);
-  // The related lesson has replaced the run that the task speaks of.
+  // The related lesson has replaced the run that the task refers to.
   const isAside = isInLesson && !isOpening && row.opens.type !== 'lesson';
   const restart = () => void openRow(app, number, messages.run(number));
   const navButton = (to: number, label: string, icon: React.ReactNode) => (

@@ -115,7 +115,7 @@ function RowButton({ row, isVisited, onOpen }: RowButtonProps) {
           number
         )}
       </span>
-      <span className={styles.says}>{localize(language, claim)}</span>
+      <span>{localize(language, claim)}</span>
       <span className={styles.opens}>{targetName(opens)}</span>
       {correction !== undefined && <span className={styles.care}>{localize(language, correction)}</span>}
     </button>

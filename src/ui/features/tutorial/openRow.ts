@@ -1,4 +1,4 @@
-/** Opens a row of the tutorial: a lesson step, a scene or a prepared cluster, with the view that the row speaks of. */
+/** Opens a row of the tutorial: a lesson step, a scene or a prepared cluster, with the view that the row refers to. */
 import { loadLesson, loadScene } from '../../../lessons/index.ts';
 import { loadRunFormat, openSavedRun, type SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -107,7 +107,7 @@ async function replaceRun(app: AppServices, target: RowTarget, title: string, is
     clearPage(app, 'name');
     // A step's dock tab would otherwise remember an earlier row's console, and reopen it when the step ends.
     if (recent.getState().infoOf(replaced).isGuided) app.workbench.setState({ isConsoleOpen: false });
-    // The bar speaks of the step already, so the lesson must not play up to it first.
+    // The bar already describes the step, so the lesson must not play up to it first.
     await openLesson(app, target.id, step, false);
     if (runs.getState().run !== replaced) actions.announceReplacement((messages) => messages.persistence.opened(title, []));
     return;

@@ -1,4 +1,4 @@
-/** A violation: its two facts side by side, the rules that are off, the way to the same run with those rules, and why it is bad. */
+/** A violation: its two facts side by side, the rules that are off, a comparison with those rules restored, and why it is bad. */
 import { useEffect, useRef } from 'react';
 import { invariantMessages, labMessages } from '../../../../i18n/index.ts';
 import type { Fact, FirstViolation } from '../../../../view/index.ts';
