@@ -100,6 +100,8 @@ export function* leaseKeepAlive(context: CommandContext): Steps<ExitCode> {
       const exit = yield* display(event.response, client);
       if (exit !== EXIT.success) return exit;
     }
+    if (event.type === 'answer' && !event.outcome.ok)
+      return yield* exitForLeaseError(client, 'leaseKeepAlive', event.outcome.error);
     if (event.type !== 'expired') continue;
     if (client.writer === 'simple') yield* print(`lease ${signedHex(lease.value)} expired or revoked.\n`);
     return EXIT.success;

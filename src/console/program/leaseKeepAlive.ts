@@ -101,6 +101,7 @@ export function* nextKeeperEvent(keeper: LeaseKeeper, input = false, until = Num
       if (reply.call < keeper.firstValidCall) continue;
       if (!reply.outcome.ok) {
         yield* reopenStream(keeper);
+        if (reply.outcome.error.code === 'canceled') return reply; // the run has refused to send it
         continue;
       }
       const { response } = reply.outcome;

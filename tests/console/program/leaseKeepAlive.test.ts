@@ -74,6 +74,10 @@ test('after an error, the next endpoint is tried half a second later and earlier
   expect(drive(['a', 'b'], answers, 9 * SECOND)).toEqual({ asked: ['0 a', '5 a', '12 b'], heard: ['kept'] });
 });
 
+test('a canceled keep-alive is reported to the program', () => {
+  expect(drive(['a'], [{ at: 1, asked: 1, error: 'canceled' }], SECOND / 4).heard).toEqual(['answer']);
+});
+
 test('an expired lease is reported once, even with several requests in flight', () => {
   const answers = [1, 2, 3].map((asked) => ({ at: 1.2 * SECOND + asked, asked, ttl: 0 }));
   expect(drive(['a'], answers, 9 * SECOND).heard).toEqual(['expired']);
