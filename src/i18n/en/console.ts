@@ -41,15 +41,13 @@ export const console = {
   earlier: 'Show earlier lines',
   past: 'A command entered here starts a new branch.',
   backToLive: 'Back to live',
-  waits: (line: string) => `${line} is waiting. Ctrl-C cancels it.`,
   /** Shown while playback is paused: the pending command and those queued after it. */
   standsWith: ([line = '', next, ...more]: readonly string[]) =>
     `On play: ${line}${next === undefined ? '' : `, then ${next}`}${more.length === 0 ? '' : ` and ${more.length} more`}`,
   /** Shown beside the button that cancels the command. */
   pausedPlaceholder: 'This client is paused. Resume it in its menu.',
-  waitsShort: (line: string) => `waiting: ${line}`,
-  watchesShort: (line: string) => `running: ${line}`,
-  watches: (line: string) => `${line} is running. Ctrl-C stops it.`,
+  runningShort: (line: string) => `running: ${line}`,
+  running: (line: string) => `${line} is running. Ctrl-C stops it.`,
   secret: 'Password (input is hidden).',
   reads: 'Reading standard input. Ctrl-D ends the input.',
   goesOn: 'The command continues on this line.',

@@ -30,6 +30,5 @@ export function placeholderOf(
     return console.standsWith([line, ...next]);
   }
   if (queue.length > 0) return console.queued(queue.length);
-  if (isStream) return (room === 'desk' ? console.watches : console.watchesShort)(line);
-  return (room === 'desk' ? console.waits : console.waitsShort)(line);
+  return (room === 'desk' ? console.running : console.runningShort)(line);
 }

@@ -17,7 +17,7 @@ export function startMember(app: AppServices, urls: MemberUrls, consoles: Consol
   const scenario = { ...defaultScenario(1), members: 1, firstMemberUrls: urls };
   const run = openPlannedRun({ scenario, openAt: OPEN_AT });
   const session = { ...createSession([]), history, queue };
-  const tab: ConsoleTab = { client: 1, member: 1, session, begun: '', asked: [{ fromLine: 0, member: 1 }], seen: 0 };
+  const tab: ConsoleTab = { client: 1, member: 1, session, begun: '', asked: [{ fromLine: 0, member: 1 }], seen: session.nextLine };
   app.attachSessions({ run, sessions: { tabs: [tab], active: tab.client, open: consoles.open } });
   recent.getState().track(run, { isGuided: overlay.getState().opened.tutorialBar !== undefined });
   pageState.getState().guide?.close();
