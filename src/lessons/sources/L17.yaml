@@ -6,7 +6,7 @@ steps:
   - until: leader() == n1 && commit(n1) >= 1
   - expect: rev(n1) == 1
   - say:
-      en: "An empty store is at revision 1. Watch three writes: `put a 1`, `put b 1`, `put a 2`."
+      en: "An empty store is at revision 1. Three writes follow: `put a 1`, `put b 1`, `put a 2`."
       zh: "空的存储处于 revision 1。接下来有三次写入：`put a 1`、`put b 1`、`put a 2`。"
     show: keys
   - do: [n1$ put a 1, wait 20ms, n1$ put b 1, wait 20ms, n1$ put a 2, wait 20ms]

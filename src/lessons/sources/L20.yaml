@@ -99,6 +99,10 @@ challenge:
   temptation:
     - do: [stop n1, wait 11s]
   missed:
+    - when: any(n => applied(n) >= 3 && kv(n, '/svc/c') != up)
+      text:
+        en: "The lease has expired, and /svc/c is deleted. Which member counts down, and what restarts its countdown?"
+        zh: "租约已过期，/svc/c 被删除了。倒计时由哪个节点负责？怎样才能让它重新计时？"
     - when: leader() && term(leader()) == 2 && kv(leader(), '/svc/c') == up
       text:
         en: "The new leader has restarted the countdown at 6 s. Will that be enough?"
