@@ -157,6 +157,7 @@ test('a lesson’s question, the annotation editor and a banner leave the ring i
   await page.keyboard.press('Escape');
 
   await openTutorialRow(page, 22);
+  await expect(prompt(page), 'the row has opened and taken the focus').toBeFocused();
   await pauseWhenReady(page);
   await openConsole(page);
   await page.locator('[data-edge="console"]').press('End');
