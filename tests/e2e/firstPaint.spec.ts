@@ -10,6 +10,8 @@ interface Seen {
   readonly pictures: { readonly places: string; readonly roles: string; readonly look: string; readonly statement: string }[];
   /** Layout shifts below the top bar. */
   readonly jumps: string[];
+  /** The explanations below the headline; one entry per change. */
+  readonly reasons: string[];
 }
 declare global {
   interface Window {
@@ -18,19 +20,20 @@ declare global {
 }
 /** The DOM library lacks it. */
 interface LayoutShift extends PerformanceEntry {
-  readonly sources: readonly { readonly node: Node | null }[];
+  readonly sources: readonly { readonly node: Node | null; readonly previousRect: DOMRect; readonly currentRect: DOMRect }[];
 }
 
 /** Inspects the page in every frame until playback has started. */
 async function recordFirstFrames(page: Page, address: string, settings: object): Promise<Seen> {
   await page.addInitScript((stored) => {
     localStorage.setItem('etcdscope.settings', JSON.stringify(stored));
-    const seen: Seen = { pictures: [], jumps: [] };
+    const seen: Seen = { pictures: [], jumps: [], reasons: [] };
     new PerformanceObserver((list) => {
       for (const entry of list.getEntries() as LayoutShift[]) {
         // The top bar is excluded, because its speed label changes when playback starts.
-        const moved = entry.sources.filter(({ node }) => node?.parentElement?.closest('main') != null);
-        if (moved.length > 0) seen.jumps.push(JSON.stringify(moved));
+        for (const { node, previousRect, currentRect } of entry.sources)
+          if (node?.parentElement?.closest('main') != null)
+            seen.jumps.push(`${node.nodeName} "${node.textContent}" ${JSON.stringify([previousRect, currentRect])}`);
       }
     }).observe({ type: 'layout-shift', buffered: true });
     const look = () => {
@@ -50,9 +53,12 @@ async function recordFirstFrames(page: Page, address: string, settings: object):
           statement: page.querySelector('[data-region="statement"] h2')?.textContent ?? '',
         };
         if (JSON.stringify(picture) !== JSON.stringify(seen.pictures.at(-1))) seen.pictures.push(picture);
+        const reason = page.querySelector('[data-region="statement"] h2 + p')?.textContent;
+        if (reason && reason !== seen.reasons.at(-1)) seen.reasons.push(reason);
       }
       const isPlaying = run?.state().phase === 'ready' && run.playhead() > 4_100_000;
-      if (isPlaying && document.getElementById('opening') === null) window.seen = seen;
+      // A copy, because the observer continues, and playback soon changes the texts.
+      if (isPlaying && document.getElementById('opening') === null) window.seen = structuredClone(seen);
       else requestAnimationFrame(look);
     };
     requestAnimationFrame(look);
@@ -113,10 +119,12 @@ test.describe('on a phone', () => {
 });
 
 test('another seed starts with its members in place, without roles until they are known', async ({ page }) => {
-  const { pictures, jumps } = await recordFirstFrames(page, './?seed=7', SETTINGS);
+  const { pictures, jumps, reasons } = await recordFirstFrames(page, './?seed=7', SETTINGS);
   expect(new Set(pictures.map(({ places }) => places)).size).toBe(1);
   expect(pictures[0]?.roles).toBe(Array(5).fill('stopped follower').join(', '));
   expect(pictures.at(-1)?.roles).toContain('up leader');
+  // No frame explains the cluster as it was before it started.
+  expect(reasons.filter((reason) => !reason.includes('web worker'))).toEqual([expect.stringContaining('It sends a heartbeat')]);
   expect(jumps).toEqual([]);
 });
 

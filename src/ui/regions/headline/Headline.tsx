@@ -3,22 +3,11 @@
  * replace it.
  */
 import { m } from 'framer-motion';
-import { type ReactNode, useRef, useState } from 'react';
-import { type Explanation, explain, withTimersDue } from '../../../view/index.ts';
+import { type ReactNode, useRef } from 'react';
 import type { Mark } from '../../../workers/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import {
-  hasVisibleFrame,
-  PHONE,
-  useFrame,
-  useMedia,
-  usePageState,
-  usePainter,
-  useRun,
-  useRunState,
-  useStageTool,
-} from '../../core/hooks.ts';
+import { hasVisibleFrame, PHONE, useFrame, useMedia, usePageState, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import { useCurrentAnnotations } from '../../features/annotations/useCurrentAnnotations.ts';
@@ -26,6 +15,7 @@ import { useHideExplanation } from '../../features/annotations/useHideExplanatio
 import { ActionBar } from './ActionBar.tsx';
 import { FailureAlerts } from './FailureAlerts.tsx';
 import styles from './Headline.module.css';
+import { useExplanation } from './useExplanation.ts';
 import { useFitText } from './useFitText.ts';
 
 /** The captions and questions at the playhead. Lazy-loaded when a run has annotations. */
@@ -185,24 +175,4 @@ function CaptionPlaceholder({ marks, usual }: CaptionFallbackProps) {
       {usual}
     </div>
   );
-}
-
-/**
- * The facts behind the headline at the playhead. Recomputed whenever the run state changes or 100 virtual ms pass, since timeouts
- * depend on time alone. React re-renders only if the result differs.
- */
-function useExplanation(): Explanation {
-  const run = useRun();
-  const compute = () => explain(withTimersDue(run.frame(), run.state().waiting));
-  const [explanation, setExplanation] = useState(compute);
-  const seen = useRef({ text: '', stamp: '' });
-  usePainter((shown) => {
-    const stamp = `${shown.state().revision} ${Math.floor(shown.playhead() / 100_000)}`;
-    if (stamp === seen.current.stamp && shown.state().playing) return;
-    const next = compute();
-    const text = JSON.stringify(next);
-    if (text !== seen.current.text) setExplanation(next);
-    seen.current = { text, stamp };
-  });
-  return explanation;
 }
