@@ -58,15 +58,18 @@ function webLocks(): LockManager | undefined {
   return navigator.locks ?? undefined;
 }
 
-/** @returns false if another tab holds the lock */
-function lock(locks: LockManager, name: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    const holdForever = () => {
-      resolve(true);
-      return new Promise<void>(() => {});
-    };
-    locks.request(LOCK_PREFIX + name, { signal: AbortSignal.timeout(LOCK_TIMEOUT_MS) }, holdForever).catch(() => resolve(false));
-  });
+/** Exported for tests. @returns false if another tab holds the lock */
+export async function lock(locks: Pick<LockManager, 'request'>, name: string): Promise<boolean> {
+  const request = (options: LockOptions) =>
+    new Promise<boolean>((resolve) => {
+      const holdForever = (granted: Lock | null) => {
+        resolve(granted !== null);
+        return granted && new Promise<void>(() => {});
+      };
+      locks.request(LOCK_PREFIX + name, options, holdForever).catch(() => resolve(false));
+    });
+  // The first request has no timeout, which on a busy machine could expire before a free lock is granted.
+  return (await request({ ifAvailable: true })) || request({ signal: AbortSignal.timeout(LOCK_TIMEOUT_MS) });
 }
 
 function holdWithoutLocks(name: string): void {
