@@ -48,6 +48,16 @@ export const recoverButton = (page: Page) => page.getByRole('status').getByRole(
 export const toastUndoButton = (page: Page) => page.getByRole('status').getByRole('button', { name: 'Undo' });
 export const branchList = (page: Page) => page.getByRole('list', { name: 'Branches of this run' });
 
+/**
+ * Waits until a page without `?seed=` has started autosave, which on a first visit may be after it is idle. An earlier reload loses the run.
+ *
+ * @returns the name under which the tab's run is stored
+ */
+export async function whenAutosaving(page: Page): Promise<string> {
+  const stored = await page.waitForFunction(() => sessionStorage.getItem('etcdscope.tab'));
+  return String(await stored.jsonValue());
+}
+
 // Share
 
 export const openShare = (page: Page) => page.locator('[data-action="send"]').click();

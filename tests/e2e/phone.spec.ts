@@ -29,13 +29,14 @@ test('the stage, the tabs and the menu', async ({ page }) => {
     await tabs.nth(2).tap();
     const slider = timeline(page);
     await expect(slider).toBeVisible();
+    await expect(slider, 'it has been painted, and so has a scale').not.toHaveAttribute('aria-valuenow', '0');
     const box = await slider.boundingBox();
     if (box === null) throw new Error('the timeline has no box');
     await page.touchscreen.tap(box.x + 60, box.y + box.height / 2);
     expect(await inPage(page, (run) => run.state().atLive)).toBe(false);
     // Tapping an event in the list seeks to just before it.
     await page.getByRole('button', { name: /put name etcd$/ }).tap();
-    expect(await inPage(page, (run) => run.playhead())).toBe(2_999_999);
+    await expect.poll(() => inPage(page, (run) => run.playhead())).toBe(2_999_999);
     await backToLiveButton(page).tap();
     await tabs.nth(0).tap();
     await expect(memberState(page, 1)).toHaveAttribute('data-health', 'up');
@@ -49,12 +50,16 @@ test('the stage, the tabs and the menu', async ({ page }) => {
       const box = element.getBoundingClientRect();
       return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
     });
-    await page.touchscreen.tap(middle.x, middle.y);
-    await advanceBy(page, 1_000);
+    const tapLink = async () => {
+      await page.touchscreen.tap(middle.x, middle.y);
+      // The click follows the touch in a later task.
+      await page.waitForFunction(() => window.etcdscope?.run().state().waiting.length === 1);
+      await advanceBy(page, 1_000);
+    };
+    await tapLink();
     await expect(link).toHaveAttribute('data-cut', 'both');
     await expect(page.getByText('Cut n1 – n2')).toBeVisible();
-    await page.touchscreen.tap(middle.x, middle.y);
-    await advanceBy(page, 1_000);
+    await tapLink();
     await expect(link).toHaveAttribute('data-cut', 'none');
   });
 

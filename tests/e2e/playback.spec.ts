@@ -6,25 +6,19 @@ import { backToLiveButton, timeline } from './navigation.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
-test('a paused page paints nothing; steps go forward to decisions and rows, and back', async ({ page }) => {
+test('steps go forward to decisions and rows, and back; a paused page paints nothing', async ({ page }) => {
   await openPage(page);
-  await page.getByRole('group', { name: 'Playback' }).getByRole('button', { name: 'Play' }).click();
-  await expect.poll(() => inPage(page, (run) => run.state().playing)).toBe(true);
-  const before = await page.evaluate(() => window.etcdscope?.paints() ?? 0);
-  await expect.poll(() => page.evaluate(() => window.etcdscope?.paints() ?? 0)).toBeGreaterThan(before);
-  await page.getByRole('button', { name: 'Pause' }).click();
-  await inPage(page, (run) => run.whenIdle());
-  // The frame loop lingers briefly; then a hundred browser frames pass without a paint.
-  await expect.poll(() => framesWithoutPaint(page.evaluate(framesAndPaints))).toBe(true);
-
+  // The steps come first, because they need a known start: the last example put is in flight.
+  await advanceBy(page, 55_000);
   const clock = page.locator('[data-clock]');
-  const pausedAt = await clock.textContent();
+  const pausedAt = '00:04.155';
+  await expect(clock).toHaveText(pausedAt);
   const start = await inPage(page, (run) => run.live());
   await page.getByRole('button', { name: 'Next step' }).click();
   await expect.poll(() => inPage(page, (run) => run.live())).toBeGreaterThan(start);
   await inPage(page, (run) => run.whenIdle());
   const decided = await inPage(page, (run) => run.playhead());
-  await expect(clock).not.toHaveText(pausedAt ?? '');
+  await expect(clock).not.toHaveText(pausedAt);
 
   await page.locator('body').press('Shift+ArrowRight');
   await expect.poll(() => inPage(page, (run) => run.live())).toBeGreaterThan(decided);
@@ -48,6 +42,15 @@ test('a paused page paints nothing; steps go forward to decisions and rows, and 
   expect(await inPage(page, (run) => run.playhead())).toBe(back.at);
   await page.locator('body').press('l');
   expect(await inPage(page, (run) => run.state().atLive)).toBe(true);
+
+  await page.getByRole('group', { name: 'Playback' }).getByRole('button', { name: 'Play' }).click();
+  await expect.poll(() => inPage(page, (run) => run.state().playing)).toBe(true);
+  const before = await page.evaluate(() => window.etcdscope?.paints() ?? 0);
+  await expect.poll(() => page.evaluate(() => window.etcdscope?.paints() ?? 0)).toBeGreaterThan(before);
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await inPage(page, (run) => run.whenIdle());
+  // The frame loop lingers briefly; then a hundred browser frames pass without a paint.
+  await expect.poll(() => framesWithoutPaint(page.evaluate(framesAndPaints))).toBe(true);
 });
 
 test('seeking and scripting', async ({ page }) => {

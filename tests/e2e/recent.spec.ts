@@ -37,6 +37,7 @@ import {
   recoverButton,
   runNameField,
   savedRunList,
+  whenAutosaving,
 } from './navigation.ts';
 
 const SMALL_RUN = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
@@ -106,11 +107,16 @@ test('in a random sequence of replacements, undo and reload, every run that was 
     const replace = replacements[step];
     if (replace !== undefined) await replacing(page, replace);
     else if (step === 'reload') {
+      await whenAutosaving(page);
       await reload(page);
       await expect.poll(async () => (await workOf(page))[0], trail).toBe(before);
     } else if (step === 'undo') {
-      // Without a toast there is nothing to undo.
-      const undo = await page.evaluateHandle(() => document.querySelector<HTMLElement>('[data-action="undo"]'));
+      // Without a toast there is nothing to undo. The focus keeps the toast from timing out before the click.
+      const undo = await page.evaluateHandle(() => {
+        const button = document.querySelector<HTMLElement>('[data-action="undo"]');
+        button?.focus();
+        return button;
+      });
       if (undo.asElement() !== null) await replacing(page, () => undo.evaluate((button) => button?.click()));
     } else if (step === 'back' && previous !== undefined) {
       await replacing(page, () => backButton(page).click());
@@ -155,6 +161,7 @@ test('a link in the address of a reload keeps the run of the tab with its branch
   await replacing(page, () => actionButton(page, 'stopLeader').click());
   const branches = branchList(page).getByRole('listitem');
   await expect(branches).toHaveCount(2);
+  await whenAutosaving(page);
   await page.goto('about:blank');
   await page.goto(`./${smallLink()}`);
   await ready(page);
@@ -175,10 +182,9 @@ function removeSecureApis(): void {
 
 test('without Web Locks, a duplicated tab and its duplicate stay apart from the original', async ({ page, context }) => {
   await context.addInitScript(removeSecureApis);
-  const tabOf = (tab: Page) => tab.evaluate(() => sessionStorage.getItem('etcdscope.tab'));
   await openUnseeded(page);
   await runLine(page, 'put mine shared');
-  const name = await tabOf(page);
+  const name = await whenAutosaving(page);
   const tabs = [page];
   for (const i of [0, 1]) {
     const original = tabs[i] ?? page;
@@ -193,7 +199,7 @@ test('without Web Locks, a duplicated tab and its duplicate stay apart from the 
     await reload(tab);
     expect(await workOf(tab)).toEqual(['shared', `tab${i}`]);
   }
-  expect(await tabOf(page)).toBe(name);
+  expect(await whenAutosaving(page)).toBe(name);
   expect(await storedKeys(page, 'etcdscope', 'places')).toHaveLength(3);
 });
 
@@ -261,6 +267,7 @@ test('work survives a simulator failure, and a database that opens only later', 
   });
   await openUnseeded(page);
   await runLine(page, 'put mine first');
+  await whenAutosaving(page);
   await reload(page);
   await inPage(page, (run) => run.act({ type: 'crash', member: 99 }));
   await advanceBy(page, SECOND);

@@ -18,7 +18,7 @@ import {
   SECOND,
   typeLine,
 } from './helpers.ts';
-import { backToLiveButton, chooseMenuItem, menuButton, menuItem, openConsole } from './navigation.ts';
+import { backToLiveButton, chooseMenuItem, menuButton, menuItem, openConsole, toastUndoButton } from './navigation.ts';
 
 /** Runs a command that may send several requests, and returns etcdctl's output. */
 async function runCommand(page: Page, line: string): Promise<readonly string[]> {
@@ -165,8 +165,9 @@ test('a dropped snapshot', async ({ page }) => {
       .getByRole('dialog', { name: 'Restore a cluster from cluster.db' })
       .getByRole('button', { name: 'Start the cluster' })
       .click();
-    await pauseWhenReady(page);
     await expect(page.getByText('Restored from cluster.db')).toBeVisible();
+    await toastUndoButton(page).hover(); // keeps the toast while the run starts
+    await pauseWhenReady(page);
     await page.getByRole('button', { name: 'Undo' }).click();
     await pauseWhenReady(page);
     expect(await inPage(page, (run) => run.scenario.snapshot === undefined)).toBe(true);

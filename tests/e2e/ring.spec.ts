@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openPage, ready, SECOND, setInitialSettings } from './helpers.ts';
-import { actionButton, chooseMenuItem, closeConsole, openConsole, openPanel, pressShortcut } from './navigation.ts';
+import { actionButton, chooseMenuItem, closeConsole, openConsole, openPanel, panel, pressShortcut } from './navigation.ts';
 import { inspectRing } from './ringChecks.ts';
 
 const SHORT = { width: 1280, height: 600 };
@@ -73,6 +73,7 @@ test('partitioned members stay a ring with each region open', async ({ page }) =
         await openConsole(page);
         await check('console');
         await openPanel(page, 'keys');
+        await expect(panel(page, 'keys'), 'its chunk has loaded').toBeFocused();
         await check('console and panel');
         await pressShortcut(page, 'm');
         await expect(page.locator('[data-region="writer"]')).toBeVisible();
@@ -92,6 +93,9 @@ test('the cluster of a lesson stays a ring, also with the console open', async (
   await setInitialSettings(page, { language: 'en', visits: 9 });
   await page.goto('./?lesson=L12');
   await expect(page.locator('[data-lesson]').first()).toBeVisible();
+  // The lesson plays up to its question, which changes the stage's size and adds a wall.
+  await inPage(page, (run) => run.advanceTo(run.state().about.marks[0]?.at ?? 0));
+  await expect(page.locator('[data-answer]').first()).toBeVisible();
   await ready(page);
   await inEachWindow(page, async (window, size) => {
     await expectRing(page, `${window}, lesson`, {});

@@ -10,6 +10,7 @@ import {
   advanceBy,
   advanceUntil,
   advanceUntilAnswered,
+  allAgree,
   blockStoreWrites,
   consoleLines,
   drop,
@@ -22,9 +23,11 @@ import {
   runLine,
   SECOND,
   setInitialSettings,
+  storedKeys,
+  storedValue,
   typeLine,
 } from './helpers.ts';
-import { linkField, openShare, shareLink, toastUndoButton } from './navigation.ts';
+import { linkField, openShare, shareLink, toastUndoButton, whenAutosaving } from './navigation.ts';
 
 /** A link to three members at six seconds, one of them stopped. */
 function preparedLink(): string {
@@ -70,6 +73,7 @@ function summaryOf(page: Page): Promise<RunSummary> {
 }
 
 async function reload(page: Page): Promise<void> {
+  await whenAutosaving(page);
   await page.reload();
   await ready(page);
   await inPage(page, (run) => run.whenIdle());
@@ -104,6 +108,9 @@ test('a link opens the same state in another browser, with command history and w
   await page.getByRole('tab').nth(1).click();
   await advanceUntil(page, (run) => run.frame().islands.length === 1 && run.frame().members.every((m) => m.leader > 0));
   await runLine(page, 'put color green');
+  // The watch is on another member, which may apply the write later.
+  await advanceUntil(page, allAgree);
+  await advanceBy(page, 10_000);
   await page.getByRole('tab', { name: 'watch color' }).click();
   await expect.poll(async () => (await consoleLines(page)).map(({ text }) => text)).toContain('green');
 
@@ -202,7 +209,7 @@ test('a reload continues from a checkpoint, and the history is rebuilt in the ba
   const busy = { format: 'etcdscope run 1', journal: [...puts, { at: 9.5, stop: 4 }], place: { at: 10 } };
   await drop(page, 'busy.json', Buffer.from(JSON.stringify(busy)));
   await page.waitForFunction(() => window.etcdscope?.run().live() === 10_000_000);
-  await expect.poll(async () => (await keysByStore(page)).checkpoints).toHaveLength(1);
+  await expect.poll(() => storedKeys(page, 'etcdscope', 'checkpoints')).toHaveLength(1);
   await advanceBy(page, SECOND);
   const before = await summaryOf(page);
   const members = await inPage(page, (run) => run.digestsAt(7_000_000));
@@ -309,6 +316,7 @@ test('a link or file replaces the run of a tab, with Undo', async ({ page }) => 
       window.location.hash = hash;
     }, new URL(link).hash);
     await expect(page.getByRole('status')).toContainText('Opened a run');
+    await toastUndoButton(page).hover(); // keeps the toast while the run starts
     await ready(page);
     expect((await summaryOf(page)).live).toBe(later.live - SECOND);
     await toastUndoButton(page).click();
@@ -317,9 +325,11 @@ test('a link or file replaces the run of a tab, with Undo', async ({ page }) => 
 
   await test.step('a link opened in a tab that had a run keeps that run for Undo', async () => {
     const own = await summaryOf(page);
+    await whenAutosaving(page);
     await page.goto('about:blank');
     await page.goto(preparedLink());
     await expect(page.getByRole('status')).toContainText('Opened a run');
+    await toastUndoButton(page).hover();
     await ready(page);
     expect(await inPage(page, (run) => [run.live(), run.scenario.members])).toEqual([6_000_000, 3]);
     await toastUndoButton(page).click();
@@ -369,6 +379,9 @@ test('each tab autosaves its own run, also if it is a duplicate', async ({ page,
   await openUnseeded(page);
   await advanceBy(page, 2 * SECOND);
   const first = await summaryOf(page);
+  // A duplicate reads the run from the database.
+  const tab = await whenAutosaving(page);
+  await expect.poll(() => storedValue(page, 'etcdscope', 'places', tab)).toMatchObject({ live: first.live });
   // A tab that another one opens starts with a copy of its sessionStorage, as a duplicate does.
   const [second] = await Promise.all([context.waitForEvent('page'), page.evaluate(() => void window.open('./'))]);
   await ready(second);

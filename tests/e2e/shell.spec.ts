@@ -24,6 +24,15 @@ async function waitForLine(page: Page, line: string): Promise<void> {
   await expect.poll(printed, { intervals: [20] }).toContain(line);
 }
 
+/** Advances time until the running command has ended. The shell loads in real time, so a script starts at any point of an advance. */
+async function waitForPrompt(page: Page): Promise<void> {
+  const waiting = async () => {
+    await advanceBy(page, SECOND / 10);
+    return prompt(page).getAttribute('data-waiting');
+  };
+  await expect.poll(waiting, { intervals: [20] }).toBeNull();
+}
+
 const LOOP = `i=0
 while true; do
   i=$((i+1))
@@ -60,7 +69,7 @@ test('pasted and typed scripts', async ({ page }) => {
     await expect(prompt(page)).toBeFocused();
     for (const line of ['for i in 1 2; do', 'put k$i "turn $i"', 'done']) await typeLine(page, line);
     await waitForLine(page, 'OK');
-    await expect(prompt(page)).not.toHaveAttribute('data-waiting', /./);
+    await waitForPrompt(page);
     expect((await consoleLines(page)).map(({ text }) => text)).toEqual([
       'n1 $ for i in 1 2; do\nput k$i "turn $i"\ndone',
       'OK',
@@ -110,7 +119,7 @@ test('a loop prints as it runs, Ctrl-C stops it, and the CSP is not violated', a
   await advanceUntilAnswered(page);
   // Check that the listener sees violations.
   await page.evaluate(() => document.head.append(Object.assign(document.createElement('script'), { textContent: '1' })));
-  expect(await refused()).toEqual([expect.stringMatching(/^script-src/)]);
+  await expect.poll(refused).toEqual([expect.stringMatching(/^script-src/)]);
   await paste(page, LOOP);
   await waitForLine(page, 'turn 1');
   await waitForLine(page, 'turn 3');

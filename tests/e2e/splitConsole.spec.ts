@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openUnseeded, ready, runLine, SECOND, typeLine } from './helpers.ts';
-import { actionButton, chooseEndpoint } from './navigation.ts';
+import { actionButton, chooseEndpoint, whenAutosaving } from './navigation.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
@@ -43,6 +43,7 @@ test('a watch on an isolated member stays beside its writer, catches up after he
   await right.getByRole('textbox').press('Control+\\');
   await expect(left.getByRole('textbox')).toBeFocused();
 
+  await whenAutosaving(page);
   await page.reload();
   await ready(page);
   await expect(left).toHaveAttribute('data-active');

@@ -1,8 +1,8 @@
 // Autosave when the tab's process crashes, and when the storage quota is exhausted.
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntilAnswered, inPage, pauseWhenReady, ready, runLine, SECOND } from './helpers.ts';
-import { recoverButton } from './navigation.ts';
+import { advanceBy, advanceUntilAnswered, inPage, pauseWhenReady, ready, runLine, SECOND, storedValue } from './helpers.ts';
+import { recoverButton, whenAutosaving } from './navigation.ts';
 
 async function open(page: Page): Promise<void> {
   await page.goto('./');
@@ -18,7 +18,8 @@ test('the run of a crashed tab continues in a new one', async ({ page, context }
   await advanceBy(page, SECOND);
   const before = await summaryOf(page);
   // Autosave must write while the page is paused, because a crash fires no unload event.
-  await expect.poll(() => savedAt(page)).toBe(before.live);
+  const tab = await whenAutosaving(page);
+  await expect.poll(() => storedValue(page, 'etcdscope', 'places', tab)).toMatchObject({ live: before.live });
   const session = await context.newCDPSession(page);
   const crashed = page.waitForEvent('crash');
   session.send('Page.crash').catch(() => undefined); // the crashed page cannot reply
@@ -40,15 +41,3 @@ test('with a full disk the page says so, and works', async ({ page, context, bas
   await advanceUntilAnswered(page);
   await runLine(page, 'put color blue');
 });
-
-/** The virtual time up to which the run has been autosaved. */
-function savedAt(page: Page): Promise<number | undefined> {
-  return page.evaluate(async () => {
-    const opening = indexedDB.open('etcdscope');
-    await new Promise((resolve) => opening.addEventListener('success', resolve));
-    const places = opening.result.transaction('places').objectStore('places').getAll();
-    await new Promise((resolve) => places.addEventListener('success', resolve));
-    opening.result.close();
-    return (places.result as { live: number }[])[0]?.live;
-  });
-}

@@ -5,7 +5,7 @@
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntilAnswered, inPage, openUnseeded, ready, SECOND } from './helpers.ts';
-import { nextTutorialRow, openTutorial, openTutorialRow } from './navigation.ts';
+import { nextTutorialRow, openTutorial, openTutorialRow, whenAutosaving } from './navigation.ts';
 
 test('the tutorial menu lists all rows, and opens one of each kind', async ({ page }) => {
   await openUnseeded(page);
@@ -57,6 +57,7 @@ test('the tutorial menu lists all rows, and opens one of each kind', async ({ pa
   const serverLog = await page.locator('section[data-panel="memberLog"]').boundingBox();
   const toastTops = await toast.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
   expect(Math.max(0, ...toastTops), 'the toast is off the server log').toBeLessThan(serverLog?.y ?? 0);
+  await whenAutosaving(page);
   await page.reload();
   await expect(guide).toContainText('Tutorial 47/56');
   await expect(marked).toBeInViewport();
