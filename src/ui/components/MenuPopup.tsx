@@ -1,6 +1,6 @@
 /** An open menu beside an anchor element. Its owner mounts it to open it, and moves the focus back when it closes. */
 import { Menu } from '@base-ui/react/menu';
-import { useState } from 'react';
+import { useCallback, useState } from 'react';
 import { isKeyboardFocus } from '../core/focusOrigin.ts';
 import { Backdrop, closeUnlessPressed } from './Backdrop.tsx';
 import { Icon } from './Icon.tsx';
@@ -31,6 +31,8 @@ const WITHOUT_FOCUS = { initialFocus: false };
 export function MenuPopup({ anchor, side, align, label, className = '', items, onChoose, onClose }: MenuPopupProps) {
   // An embedded page must not take the focus from its host, whose arrow keys turn the slides.
   const [hasFocus] = useState(() => document.hasFocus());
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new ref moves the focus to items that load after the menu has opened
+  const focusRef = useCallback((menu: HTMLElement | null) => takeFocus(menu), [items.length === 0]);
   return (
     <Menu.Root open modal={false} highlightItemOnHover={hasFocus} onOpenChange={closeUnlessPressed(onClose)}>
       {/* A landmark, since the portal is outside those of the page. */}
@@ -38,7 +40,7 @@ export function MenuPopup({ anchor, side, align, label, className = '', items, o
         <Backdrop onClose={onClose}>
           <Menu.Positioner {...POSITIONER} anchor={anchor} side={side} align={align}>
             <Menu.Popup
-              {...(hasFocus ? { ref: takeFocus } : WITHOUT_FOCUS)}
+              {...(hasFocus ? { ref: focusRef } : WITHOUT_FOCUS)}
               className={`${popup.card} ${styles.menu} ${className}`}
               aria-label={label}
               finalFocus={false}
