@@ -61,22 +61,22 @@ function OpenInAppButton() {
   const messages = useMessages();
   const { actions, sessions } = useApp();
   const run = useRun();
-  const [isOpening, setOpening] = useState(false);
+  const [isLoading, setLoading] = useState(true);
   const [format, setFormat] = useState<Awaited<ReturnType<typeof loadRunFormat>>>();
   // Preloaded, because browsers allow `window.open` only during the click itself.
   useEffect(() => {
-    loadRunFormat().then(setFormat, () => setOpening(false));
+    void loadRunFormat()
+      .then(setFormat, () => undefined) // a click reports the failure
+      .then(() => setLoading(false));
   }, []);
   const open = () => {
     if (format === undefined) return actions.reportChunkError();
-    setOpening(true);
     const linkWith = (address: string) => runLinkUrl(window.location, address, canonicalUrl(document), switchesOf(run.scenario));
     const moment = exportToPlayhead(run, sessions(run), messages);
     window.open(buildShareLink(format, moment, linkWith) ?? window.location.pathname, '_blank', 'noopener');
-    setOpening(false);
   };
   return (
-    <button type="button" className={controls.button} data-kind="quiet" data-action="whole" disabled={isOpening} onClick={open}>
+    <button type="button" className={controls.button} data-kind="quiet" data-action="whole" disabled={isLoading} onClick={open}>
       <Icon name="send" />
       {messages.persistence.whole}
     </button>

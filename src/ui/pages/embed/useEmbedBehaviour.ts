@@ -32,9 +32,10 @@ function usePauseOffScreen(): void {
   const { runs, scheduler } = useApp();
   useEffect(() => {
     let isAutoPaused = false;
-    const observer = new IntersectionObserver(([entry]) => {
+    const observer = new IntersectionObserver((entries) => {
       const { run } = runs.getState();
-      const isVisible = entry?.isIntersecting === true;
+      // A busy page receives several changes at once, oldest first.
+      const isVisible = entries.at(-1)?.isIntersecting === true;
       if (!isVisible && run.state().playing) {
         run.pause();
         isAutoPaused = true;
