@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { resetBrowser, test } from './fixtures.ts';
-import { advanceBy, drop, inPage, openUnseeded, ready, SECOND } from './helpers.ts';
+import { advanceBy, drop, inPage, openUnseeded, ready, SECOND, storedValue } from './helpers.ts';
 import { linkField, openShare, toastUndoButton } from './navigation.ts';
 
 /** Adds a note at the playhead. */
@@ -63,7 +63,7 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
   await advanceBy(page, SECOND / 4);
   await addNote(page, 'Here it ends.');
   const second = await playhead(page);
-  await expect.poll(() => savedAnnotations(page)).toBe(2);
+  await expect.poll(async () => (await savedPlace(page)) ?? {}).toHaveProperty('about.marks.length', 2);
   await page.reload();
   await ready(page);
   await expect(page.getByRole('heading', { name: 'Here it ends.' })).toBeVisible();
@@ -102,16 +102,10 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeVisible();
 });
 
-/** The number of annotations in the autosaved run. */
-function savedAnnotations(page: Page): Promise<number> {
-  return page.evaluate(async () => {
-    const opening = indexedDB.open('etcdscope');
-    await new Promise((resolve) => opening.addEventListener('success', resolve));
-    const places = opening.result.transaction('places').objectStore('places').getAll();
-    await new Promise((resolve) => places.addEventListener('success', resolve));
-    opening.result.close();
-    return places.result.at(-1)?.about.marks.length ?? 0;
-  });
+/** The tab's autosaved record; undefined until autosave has written it. */
+async function savedPlace(page: Page): Promise<unknown> {
+  const tab = await page.evaluate(() => sessionStorage.getItem('etcdscope.tab') ?? '');
+  return storedValue(page, 'etcdscope', 'places', tab);
 }
 
 test('a run that diverges from its saved digests says from when', async ({ page }) => {

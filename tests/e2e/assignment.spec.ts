@@ -4,6 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, SECOND } from './helpers.ts';
 import { chooseMenuItem, linkField } from './navigation.ts';
+import { slowDownPlayback } from './realTime.ts';
 
 const QUESTION = 'Is <b>2</b> of 4 a quorum?';
 const NAME = '<i>Li</i> 雷';
@@ -11,6 +12,7 @@ const NAME = '<i>Li</i> 雷';
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
 test('set homework, answer it, hand it in and grade it', async ({ page }) => {
+  await slowDownPlayback(page);
   await openUnseeded(page);
   const link = await test.step('the teacher makes the link', async () => {
     await chooseMenuItem(page, 'learn', 'assignments');

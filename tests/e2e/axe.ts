@@ -10,9 +10,12 @@ interface AxeScope {
   readonly rules?: readonly string[] | undefined;
 }
 
-/** Fails if axe finds a violation, after running animations have finished. */
+/** Fails if axe finds a violation, after lazy components have loaded and animations have finished. */
 export async function expectAccessible(page: Page, { within, rules }: AxeScope = {}): Promise<void> {
   const isInjected = await page.evaluate(async () => {
+    await window.etcdscope?.whenIdle();
+    // A new headline or toast is rendered translucent in one frame, and starts to fade in in the next.
+    for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
     await Promise.allSettled(document.getAnimations().map((animation) => animation.finished));
     return 'axe' in window;
   });

@@ -75,6 +75,7 @@ test('stopping the leader in the past starts a branch, and Undo returns to the o
   await inPage(page, (run, time) => run.seek(time), at);
   await actionButton(page, 'stopLeader').click();
   await waitForBranch(page);
+  await toastUndoButton(page).hover(); // suspends the toast's timer
   await advanceBy(page, 3 * SECOND);
   const stopped = await inPage(page, (run) => run.journal().find(({ action }) => action.type === 'crash'));
   expect(stopped?.at).toBe(at + 1);
@@ -118,6 +119,7 @@ test('two branches are compared side by side on one clock, and the list switches
   await comparison.getByRole('button', { name: 'Previous step' }).click();
   await expect(comparison.getByText('Identical at this point')).toBeVisible();
   const playheads = comparison.getByRole('slider', { name: 'Timeline' });
+  await page.evaluate(() => new Promise(requestAnimationFrame)); // the sliders are painted in the next frame
   await expect(playheads.nth(1)).toHaveAttribute('aria-valuetext', (await playheads.first().getAttribute('aria-valuetext')) ?? '');
   await page.keyboard.press('Escape');
   await expect(comparison).toHaveCount(0);

@@ -1,7 +1,7 @@
 /** Pausing a console's client from its menu, and resuming it from the list of active faults. */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { ACTIVE_PANE, advanceBy, openPage, SECOND, sessionTab, typeLine } from './helpers.ts';
+import { ACTIVE_PANE, advanceBy, openPage, prompt, SECOND, sessionTab, typeLine } from './helpers.ts';
 
 /** Writes only if the lock's key still exists, with the revision at which it was acquired. */
 const FENCED_WRITE = String.raw`printf "create(\"%s\") = \"%s\"\n\nput data late\n\n\n" $ETCD_LOCK_KEY $ETCD_LOCK_REV | etcdctl txn`;
@@ -28,6 +28,7 @@ test('a paused lock holder loses its lock, and a fencing txn rejects its late wr
   await advanceUntilPrinted(/Cut n1 → n3/);
 
   await sessionTab(page, 1).click();
+  await expect(prompt(page), 'the input takes the focus in the next frame').toBeFocused();
   const faults = page.locator('[data-action="faults"]');
   await expect(faults).toHaveText('Faults 2');
   await faults.press('Enter');

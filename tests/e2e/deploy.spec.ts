@@ -8,6 +8,8 @@ for (const base of ['/', '/courses/distributed systems/etcd/'.replaceAll(' ', '%
     const problems: string[] = [];
     const requested: string[] = [];
     page.on('console', (message) => {
+      // The page registers its service worker after four seconds, which a slow machine reaches.
+      if (message.text() === 'Service Worker registration blocked by Playwright') return;
       if (message.type() === 'error' || message.type() === 'warning') problems.push(message.text());
     });
     page.on('pageerror', (error) => problems.push(error.message));

@@ -87,9 +87,12 @@ test('an external put is shown on the stage, waits while the run is paused, and 
   await page.reload();
   await expect(bar(page)).toContainText('No clients connected');
   expect(await endpoints(page)).toEqual(before);
-  expect(await (await dialMember(page, 4)).ask(RANGE, { 1: 'from', 4: 0 })).toContain('the other side');
+  const fourth = await dialMember(page, 4);
+  expect(await fourth.ask(RANGE, { 1: 'from', 4: 0 })).toContain('the other side');
 
+  const dropped = new Promise((resolve) => fourth.session.once('close', resolve));
   await bar(page).getByRole('button', { name: 'Close the ports' }).click();
+  await dropped;
   const late = dial(before[3] ?? '');
   clients.push(late);
   await expect(late.ask(RANGE, { 1: 'from' })).rejects.toThrow('-1');

@@ -188,8 +188,11 @@ test('the page works where a site requires Trusted Types', async ({ page }) => {
   await prompt(page).focus();
   await typeLine(page, 'put a 1; put b 2 | cat');
   await advanceBy(page, SECOND);
-  for (let tenths = 0; tenths < 50 && (await prompt(page).getAttribute('data-waiting')) !== null; tenths++)
+  const waiting = async () => {
     await advanceBy(page, SECOND / 10);
+    return prompt(page).getAttribute('data-waiting');
+  };
+  await expect.poll(waiting, { intervals: [0] }).toBeNull();
   expect(await inPage(page, async (run) => (await run.storeAt(1, run.live(), 'b')).keys.length)).toBe(1);
   expect(refused).toEqual([]);
   expect(

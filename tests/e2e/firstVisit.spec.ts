@@ -1,7 +1,7 @@
 // The first visit's banner, and links that name a lesson or scene.
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { inPage, pauseWhenReady } from './helpers.ts';
+import { inPage, pauseWhenReady, storedKeys } from './helpers.ts';
 
 test('a first visit offers a start, and links open a scene or lesson that a reload continues', async ({ page }) => {
   const welcome = page.getByRole('region', { name: 'Welcome' });
@@ -19,6 +19,7 @@ test('a first visit offers a start, and links open a scene or lesson that a relo
     run.act({ type: 'crash', member: 4 });
     await run.advanceTo(run.live() + 1_000);
   });
+  await expect.poll(() => storedKeys(page, 'etcdscope', 'places'), 'autosave has started').not.toEqual([]);
   await page.reload();
   await pauseWhenReady(page);
   await expect(task).toBeVisible();

@@ -2,6 +2,7 @@
 // page starts anyway and keeps the system font.
 import { expect, type Page, test } from '@playwright/test';
 import { openPage } from './helpers.ts';
+import { ignoreFontDeadlines } from './realTime.ts';
 
 declare global {
   interface Window {
@@ -17,6 +18,7 @@ function families(page: Page): Promise<string[]> {
 }
 
 test('the bundled fonts are used from the first render on', async ({ page }) => {
+  await ignoreFontDeadlines(page);
   await page.addInitScript(() => {
     const jumps: string[] = [];
     window.jumps = jumps;

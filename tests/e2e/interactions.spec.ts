@@ -10,10 +10,12 @@ import {
   openPage,
   pause,
   prompt,
+  ready,
   SECOND,
   stageMember,
 } from './helpers.ts';
 import { actionButton, endpointButton, helpButton, memberMenu, menuButton, panel, phoneTab, timeline } from './navigation.ts';
+import { SLOWEST } from './realTime.ts';
 
 /** Opens the page paused, with a leader and no open requests. */
 async function openQuiet(page: Page): Promise<void> {
@@ -43,6 +45,7 @@ test('the space bar toggles playback after any click, and presses a button that 
     expect(await isPlaying(page), `after a click on ${target}`).toBe(true);
     await page.keyboard.press('Space');
     expect(await isPlaying(page), `again, after ${target}`).toBe(false);
+    await ready(page); // the cell opens the inspector, which takes the focus once it has loaded
     await page.keyboard.press('Escape');
   }
   const help = helpButton(page);
@@ -242,6 +245,7 @@ test('moving through time', async ({ page }) => {
       await page.mouse.move(box.x + box.width - 5, box.y + y);
     }
     expect(await inPage(page, (run) => run.frame().calls.some(({ state }) => state === 'open'))).toBe(false);
+    await inPage(page, (run, pace) => run.setPace(pace), SLOWEST); // the replay must not reach the live edge
     await page.getByRole('button', { name: 'Replay' }).click();
     await expect.poll(playhead).toBeGreaterThan(put);
     await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);

@@ -39,6 +39,7 @@ import {
   pressShortcut,
   timeline,
 } from './navigation.ts';
+import { ignoreFontDeadlines } from './realTime.ts';
 
 /** For tests that a wider font does not affect: Chinese always uses a system font, and box widths are fixed. */
 const BUNDLED_FONTS = { tag: '@bundled-fonts' };
@@ -69,6 +70,7 @@ const LARGE: Size = { width: 1920, height: 1080 };
 const PHONE: Size = { width: 390, height: 844 };
 
 test.use({ viewport: DESKTOP });
+test.beforeEach(({ page }) => ignoreFontDeadlines(page));
 
 const region = (page: Page, name: string) => page.locator(`[data-region="${name}"]`);
 
@@ -277,6 +279,7 @@ test(
     await edge('column').press('End');
     await expectSize('column', 536);
     await openPanel(page, 'keys');
+    await expect(region(page, 'panel'), 'the panel has loaded and taken the focus').toBeFocused();
     await expectSize('panels', 500);
 
     await openTimeline(page);

@@ -17,13 +17,17 @@ import {
   openPanel,
   openShare,
 } from './navigation.ts';
+import { SLOWEST, slowDownPlayback } from './realTime.ts';
 
 const next = (page: Page) => page.getByRole('button', { name: /^(Next|Skip)$/ });
 const answers = (page: Page) => page.getByRole('group', { name: 'Answers' });
 const heading = (page: Page, name: string | RegExp) => page.getByRole('heading', { name });
 const isPlaying = (page: Page) => inPage(page, (run) => run.state().playing);
 
-/** Skips the playback that has just started. */
+/** Makes the current run's next playback last until it is skipped. */
+const slowDown = (page: Page) => inPage(page, (run, pace) => run.setPace(pace), SLOWEST);
+
+/** Skips the playback that has just started. It must be slowed down, or it may end first. */
 async function skip(page: Page): Promise<void> {
   await expect.poll(() => isPlaying(page)).toBe(true);
   await next(page).click();
@@ -39,6 +43,7 @@ async function advanceUntilShown(page: Page, text: string): Promise<void> {
 }
 
 test('a lesson by pointer: answer, playback, explanation, a detour on a branch, and the challenge', async ({ page }) => {
+  await slowDownPlayback(page);
   await openUnseeded(page);
   await openLesson(page, /The leader crashes/);
   await skip(page);
@@ -90,6 +95,7 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
 });
 
 test('a lesson by keyboard only, with a reload in the middle', async ({ page }) => {
+  await slowDownPlayback(page);
   await openUnseeded(page);
   const focused = (target: Locator) => target.and(page.locator(':focus'));
   const tabTo = async (target: Locator) => {
@@ -162,6 +168,7 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   await next(page).click();
   // The answers are announced with the question.
   await expect(lesson.locator('[aria-live]')).toHaveText(/When does the client get its OK\? A: .* B: .* C: .* D: /);
+  await slowDown(page);
   await answers(page)
     .getByRole('button', { name: /As soon as n1 has it/ })
     .click();
@@ -207,6 +214,7 @@ test.describe('on a phone', () => {
       expect(box?.height).toBeGreaterThanOrEqual(44);
       expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(390);
     }
+    await slowDown(page);
     await choices.first().tap();
     await expect.poll(() => isPlaying(page)).toBe(true);
     await nextButton.tap();

@@ -12,7 +12,7 @@ test('a lost quorum is recovered with --force-new-cluster, and an old member joi
   await openPage(page);
   await advanceUntilAnswered(page);
   await advanceBy(page, SECOND / 5);
-  const value = await memberState(page, 1).getAttribute('data-value');
+  await expect(memberState(page, 1)).toHaveAttribute('data-value', 'green');
   await inPage(page, (run) => [2, 3, 4, 5].map((member) => run.act({ type: 'crash', member })));
   await advanceBy(page, 2 * SECOND);
   const headline = page.locator('[data-region="statement"]');
@@ -35,6 +35,6 @@ test('a lost quorum is recovered with --force-new-cluster, and an old member joi
     return members[1]?.health === 'up' && members[1].appliedIndex === flag;
   });
   await expect(memberState(page, 2)).toHaveAttribute('data-standing', 'voter');
-  await expect(memberState(page, 2)).toHaveAttribute('data-value', value ?? 'a value');
+  await expect(memberState(page, 2)).toHaveAttribute('data-value', 'green');
   await expect(page.locator('[data-failure]')).toHaveCount(0);
 });

@@ -1,0 +1,37 @@
+/** Init scripts for the parts of the page that depend on the wall clock. Call them before the page is opened. */
+import type { Page } from '@playwright/test';
+
+/** The slowest playback speed. */
+export const SLOWEST = 1 / 1_000;
+
+/** Sets every run to the slowest speed, so that a lesson's playback, which takes about a second, lasts until the test skips it. */
+export async function slowDownPlayback(page: Page): Promise<void> {
+  await page.addInitScript((pace) => {
+    const slowDown = () => {
+      window.etcdscope?.run().setPace(pace);
+      requestAnimationFrame(slowDown);
+    };
+    slowDown();
+  }, SLOWEST);
+}
+
+/**
+ * Makes the page use its bundled fonts on a slow machine too. It keeps the system font if its scripts downloaded slowly, or if a
+ * timeout passes before the fonts have loaded, so this hides the download times and defers timers while a font is loading.
+ */
+export async function ignoreFontDeadlines(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    const entriesOf = performance.getEntriesByType.bind(performance);
+    performance.getEntriesByType = (type) => (type === 'resource' ? [] : entriesOf(type));
+    let loadingCount = 0;
+    const { load } = FontFace.prototype;
+    FontFace.prototype.load = function () {
+      loadingCount++;
+      return load.call(this).finally(() => loadingCount--);
+    };
+    const startTimer = window.setTimeout.bind(window);
+    const deferrable = (callback: () => void, delayMs?: number): number =>
+      startTimer(() => (loadingCount > 0 ? deferrable(callback, 10) : callback()), delayMs);
+    Object.assign(window, { setTimeout: deferrable });
+  });
+}
