@@ -75,7 +75,10 @@ export const legend = {
     link: row('Link', 'Messages travel both ways.'),
     leaderLink: row('The leader’s link', 'Drawn thicker.'),
     slow: row('Slow link', 'Labelled with its latency.'),
-    unreliable: row('Unreliable link', 'It drops, holds, duplicates or reorders messages, as its label says.'),
+    unreliable: row(
+      'Unreliable link',
+      'It drops, holds, duplicates or reorders messages, as the label on it or inside the ring says.',
+    ),
     cut: row('Cut link', 'Messages are lost in both directions.'),
     oneWay: row('Cut one way', 'The dotted lane loses messages; the solid one delivers them.'),
     wall: row('Partition', 'A red line. The links that it cuts are dotted.'),

@@ -108,6 +108,7 @@ export const stage = {
   quicken: 'Reset latency',
   /** Label of a slow link. */
   takes: (ms: number) => `${ms} ms`,
+  onLinks: (count: number, total: number) => `${count === total ? 'all' : count} links:`,
 
   stop: (name: string) => `Crash ${name}`,
   start: (name: string) => `Start ${name}`,

@@ -95,6 +95,7 @@ export const stage: typeof english = {
   slow: (ms) => `延迟设为 ${ms} ms`,
   quicken: '重置延迟',
   takes: (ms) => `${ms} ms`,
+  onLinks: (count, total) => (count === total ? '所有链路：' : `${count} 条链路：`),
 
   stop: (name) => `让 ${name} 宕机`,
   start: (name) => `启动 ${name}`,

@@ -9,6 +9,8 @@ import { memberPairs, type StageLayout } from '../geometry/layout.ts';
 import type { Segment } from '../geometry/primitives.ts';
 import { describeLink, type LinkView, linkView, pendingLinkAction } from './linkView.ts';
 import { LinkControls, PeerLink } from './PeerLink.tsx';
+import { SharedLinkLabel } from './SharedLinkLabel.tsx';
+import { rulesOf, sharedLabels } from './sharedLabels.ts';
 import type { Menus } from './useMenus.ts';
 
 interface LinkLayerProps {
@@ -74,6 +76,7 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk, wa
   );
   const onMove = useCallback((a: number, b: number, pressed: string) => roving.move(`${a}-${b}`, pressed), [roving.move]);
   const name = (member: number) => names[member - 1] ?? '';
+  const shared = sharedLabels(views, layout.members.length);
   return (
     <>
       {/* biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset */}
@@ -85,7 +88,11 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk, wa
             view={view}
             layout={layout}
             tabbable={roving.tabbable === `${view.a}-${view.b}`}
-            label={[describeLink(view, name, messages), ...(view.rules === '' ? [] : view.rules.split('\n'))].join('. ')}
+            label={[describeLink(view, name, messages), ...rulesOf(view)].join('. ')}
+            ownRules={rulesOf(view)
+              .filter((rule) => !shared.rules.has(rule))
+              .join('\n')}
+            isLatencyShared={shared.latency !== undefined}
             buttonRef={roving.refFor(`${view.a}-${view.b}`)}
             onPress={onPress}
             onMenu={onMenu}
@@ -94,6 +101,7 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk, wa
           />
         ))}
       </g>
+      <SharedLinkLabel shared={shared} total={views.length} layout={layout} />
       {children}
       {views.map(
         (view) =>

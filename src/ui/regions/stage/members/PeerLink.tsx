@@ -15,6 +15,9 @@ interface PeerLinkProps {
   readonly layout: StageLayout;
   readonly tabbable: boolean;
   readonly label: string;
+  /** Those of `view.rules` that have no shared label. */
+  readonly ownRules: string;
+  readonly isLatencyShared: boolean;
   readonly buttonRef: Ref<SVGGElement>;
   readonly onPress: (a: number, b: number) => void;
   readonly onMenu: (a: number, b: number, x: number, y: number) => void;
@@ -26,7 +29,7 @@ interface PeerLinkProps {
 const LONG_PRESS_MS = 500;
 
 export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
-  const { view, layout, tabbable, label, buttonRef, onPress, onMenu, onHover, onMove } = props;
+  const { view, layout, tabbable, label, ownRules, isLatencyShared, buttonRef, onPress, onMenu, onHover, onMove } = props;
   const { a, b, cut } = view;
   const { stage } = useMessages();
   const longPressTimer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
@@ -120,8 +123,8 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
         <path className={styles.focus} d={`M-4 -15H${round(length + 4)}V15H-4Z`} />
         <path className={styles.hit} d={`M0 0H${round(length)}`} />
       </g>
-      {view.rules !== '' && !view.showsControls && <RuleLabel rules={view.rules} segment={segment} layout={layout} />}
-      {view.slowness !== undefined && (
+      {ownRules !== '' && !view.showsControls && <RuleLabel rules={ownRules} segment={segment} layout={layout} />}
+      {view.slowness !== undefined && !isLatencyShared && (
         <text
           className={styles.slowness}
           x={round(latencyAt.x)}
@@ -141,6 +144,8 @@ function sameProps(a: PeerLinkProps, b: PeerLinkProps): boolean {
     a.layout === b.layout &&
     a.tabbable === b.tabbable &&
     a.label === b.label &&
+    a.ownRules === b.ownRules &&
+    a.isLatencyShared === b.isLatencyShared &&
     a.onPress === b.onPress &&
     a.onMenu === b.onMenu &&
     a.onHover === b.onHover &&
