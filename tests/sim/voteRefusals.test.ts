@@ -12,6 +12,7 @@ import {
   createRecording,
   explain,
   type Frame,
+  mainVoteRejection,
   project,
   record,
   roleLabelOf,
@@ -43,6 +44,28 @@ test('a member that cannot hear its leader campaigns forever, and those that can
   const asked = cluster.rows.filter((row) => row.kind === ROW_KIND.refusal && row.b === deaf);
   expect(new Set(asked.map((row) => row.a))).toEqual(new Set([leader, other]));
   for (const { a, q, r, ref } of asked) expect([q, ref, a === leader || r <= 110 * MILLISECOND]).toEqual([leader, 0, true]);
+});
+
+test('a member that is blocked in fsync ignores a request long after it last heard its leader', () => {
+  const cluster = createLedCluster(3);
+  const leader = leaderOf(cluster);
+  const [blocked = 0, other = 0] = followersOf(cluster);
+  act(cluster, { type: 'disk', member: blocked, syncTime: 'stall' });
+  ask(cluster, put('k', 'v'), [leader]);
+  pass(cluster, 100 * MILLISECOND);
+  act(cluster, { type: 'crash', member: leader });
+  pass(cluster, 6 * SECOND);
+  const shown = () => {
+    const frame = frameOf(cluster);
+    const refused = mainVoteRejection(frame, frame.members[other - 1] as Frame['members'][number]);
+    return refused && ENGLISH.headline.why({ type: 'refused', refused });
+  };
+  const reason = `n${blocked} ignored n${other}: it still followed n${leader}, because a member blocked in fsync does not tick.`;
+  expect(shown()).toBe(reason);
+  // The refusal keeps its cause after the repair.
+  act(cluster, { type: 'disk', member: blocked });
+  pass(cluster, 10 * MILLISECOND);
+  expect(shown()).toBe(reason);
 });
 
 test('a log that is behind is refused by its last entry', () => {

@@ -181,6 +181,11 @@ const ELECTIONS: readonly Rule[] = [
       (Number(ago) <= 1 || hasLostTicks),
   ),
   rule(
+    `${L} (?:rejected|ignored) ${N}: (?:it|they) still followed ${N}, because a member blocked in fsync does not tick\\.`,
+    ({ life, hasLostTicks }, some, whom, leader) =>
+      hasLostTicks && life.asked.has(Number(whom.slice(1))) && !members(some).some((one) => [leader, whom].includes(`n${one}`)),
+  ),
+  rule(
     `${N} cannot win term ${I}\\.`,
     (truth, name, term) =>
       member(truth, name).role === 'candidate' &&

@@ -104,7 +104,7 @@ export const events = {
       `its own log is more up to date (term ${term}, index ${index} against term ${candidateTerm}, index ${candidateIndex})`,
     /** `name` is undefined if it voted for itself. */
     voted: (name: string | undefined, term: number) => `it has voted for ${name ?? 'itself'} in term ${term}`,
-    hearsLeader: (leader: string, ms: number) => `it heard from the leader ${leader} ${ms} ms ago`,
+    hearsLeader: (leader: string, ms: number) => `it still follows the leader ${leader}, last heard ${ms} ms ago`,
     isLeader: 'it is the leader',
     laterTerm: (term: number, asked: number) => `it is in term ${term} and the request is for term ${asked}`,
   },

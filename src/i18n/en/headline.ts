@@ -294,6 +294,7 @@ function refused(reason: VoteRejection): string {
     case 'hearsLeader': {
       const { voters, leader, candidate, ago, isAnswered } = reason;
       const who = `${list(voters)} ${isAnswered ? 'rejected' : 'ignored'} ${candidate}: ${voters.length === 1 ? 'it' : 'they'}`;
+      if (reason.isOverdue) return `${who} still followed ${leader}, because a member blocked in fsync does not tick.`;
       return `${who} had heard from leader ${leader} within the last ${seconds(Math.ceil(ago / 100_000) * 100_000)}.`;
     }
     default:

@@ -306,6 +306,8 @@ function voteCheck({ member, candidate, isPreVote, outcome, check, votedAt }: Re
       return `It has one vote in term ${check.term}, and had given it to ${check.vote === member ? 'itself' : name(check.vote)}${votedAt === undefined ? '' : ` at ${clock(votedAt)}`}.`;
     case 'leaderAlive':
       if (check.lead === member) return 'It was the leader itself.';
+      if (outcome === 'ignored' && check.heardAgo > check.minTimeout)
+        return `It had heard from leader ${name(check.lead)} ${duration(check.heardAgo)} earlier, but had counted too few ticks for the minimum election timeout of ${duration(check.minTimeout)}. A member does not tick while it is blocked in fsync or paused.`;
       return outcome === 'ignored'
         ? `It had heard from leader ${name(check.lead)} ${duration(check.heardAgo)} earlier, and ignores candidates for the minimum election timeout of ${duration(check.minTimeout)} after that.`
         : `It already knew ${name(check.lead)} as the leader of that term.`;

@@ -78,7 +78,7 @@ export const events: typeof english = {
     newerLog: (term, index, candidateTerm, candidateIndex) =>
       `自己的日志比对方新（自己：任期 ${term}、索引 ${index}；对方：任期 ${candidateTerm}、索引 ${candidateIndex}）`,
     voted: (name, term) => `它在任期 ${term} 已投给${name === undefined ? '自己' : ` ${name}`}`,
-    hearsLeader: (leader, ms) => `它 ${ms} ms 前刚收到 Leader ${leader} 的消息`,
+    hearsLeader: (leader, ms) => `它仍在跟随 Leader ${leader}（上次收到消息是 ${ms} ms 前）`,
     isLeader: '它自己就是 Leader',
     laterTerm: (term, asked) => `它已在任期 ${term}，而请求的任期是 ${asked}`,
   },

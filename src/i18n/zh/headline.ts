@@ -293,7 +293,10 @@ function refused(reason: VoteRejection): string {
     case 'hearsLeader': {
       const { voters, leader, candidate, ago, isAnswered } = reason;
       const heard = seconds(Math.ceil(ago / 100_000) * 100_000);
-      return `${list(voters)} ${isAnswered ? '拒绝' : '忽略'}了 ${candidate} 的投票请求：${heard}内刚收到过 Leader ${leader} 的消息。`;
+      const cause = reason.isOverdue
+        ? `阻塞在 fsync 上时不会 tick，所以仍认为 ${leader} 是 Leader`
+        : `${heard}内刚收到过 Leader ${leader} 的消息`;
+      return `${list(voters)} ${isAnswered ? '拒绝' : '忽略'}了 ${candidate} 的投票请求：${cause}。`;
     }
     default:
       return unreachable(reason);

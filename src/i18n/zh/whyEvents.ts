@@ -257,6 +257,8 @@ function voteCheck({ member, candidate, isPreVote, outcome, check, votedAt }: Re
       return `它在任期 ${check.term} 只有一票，已${votedAt === undefined ? '' : `在 ${clock(votedAt)} `}投给${check.vote === member ? '自己' : ` ${name(check.vote)}`}。`;
     case 'leaderAlive':
       if (check.lead === member) return '当时它自己就是 Leader。';
+      if (outcome === 'ignored' && check.heardAgo > check.minTimeout)
+        return `它上次收到 Leader ${name(check.lead)} 的消息是在 ${duration(check.heardAgo)} 前，但累计的 tick 数还没达到最小选举超时（${duration(check.minTimeout)}）。节点阻塞在 fsync 上或被暂停时不会 tick。`;
       return outcome === 'ignored'
         ? `它 ${duration(check.heardAgo)} 前刚收到 Leader ${name(check.lead)} 的消息，此后的最小选举超时（${duration(check.minTimeout)}）内不理会投票请求。`
         : `它已经知道该任期的 Leader 是 ${name(check.lead)}。`;

@@ -46,6 +46,8 @@ export type VoteRejection =
       readonly leader: string;
       readonly candidate: string;
       readonly ago: number;
+      /** `ago` exceeds the election timeout, because they were blocked in fsync. */
+      readonly isOverdue: boolean;
       readonly isAnswered: boolean;
     };
 

@@ -14,9 +14,11 @@ export function mainVoteRejection(frame: Frame, candidate: MemberFrame): VoteRej
   const [first] = refusals;
   if (first === undefined) return undefined;
   if (first.type !== 'hearsLeader') return toVoteRejection(frame, candidate, first);
-  // Group the voters that hear the same leader, leaving out the leader itself.
+  // Group the voters that follow the same leader for the same reason, leaving out the leader itself.
   const alike = refusals.filter((other) => other.type === 'hearsLeader' && other.leader === first.leader);
-  const followers = alike.filter((other) => other.voter !== first.leader);
+  const all = alike.filter((other) => other.voter !== first.leader);
+  const overdue = all.filter((other) => isOverdue(frame, other));
+  const followers = overdue.length > 0 ? overdue : all;
   if (followers.length === 0) return toVoteRejection(frame, candidate, first);
   return {
     type: 'hearsLeader',
@@ -24,8 +26,14 @@ export function mainVoteRejection(frame: Frame, candidate: MemberFrame): VoteRej
     leader: nameOf(frame, first.leader),
     candidate: candidate.name,
     ago: Math.max(...followers.map((other) => (other.type === 'hearsLeader' ? other.ago : 0))),
+    isOverdue: overdue.length > 0,
     isAnswered: first.isAnswered,
   };
+}
+
+/** Whether the voter followed its leader beyond the election timeout, because it does not tick while it is blocked in fsync. */
+function isOverdue({ timing }: Frame, refusal: Refusal): boolean {
+  return refusal.type === 'hearsLeader' && refusal.wasBlocked === true && refusal.ago > timing.electionTimeout;
 }
 
 /**
@@ -62,6 +70,7 @@ export function toVoteRejection(frame: Frame, candidate: MemberFrame, refusal: R
         leader: nameOf(frame, refusal.leader),
         candidate: candidate.name,
         ago,
+        isOverdue: isOverdue(frame, refusal),
         isAnswered,
       };
     }

@@ -3,6 +3,7 @@ import { chunkDrop, chunkPush, chunkTruncate, createChunks } from '../../base/in
 import { isFailedStart, isForcedBoot, MAX_MEMBERS, REFUSAL_CODE, ROW_KIND, type Row, stopReasonOf } from '../../sim/index.ts';
 import { extendCommitted } from '../frame/entryFate.ts';
 import type { ConfigFrame, PeerProgress, PeerProgressState, Refusal, Role, Vote } from '../frame/frame.ts';
+import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { linkCalls } from './calls.ts';
 import { foldInternalWrites } from './internalWrites.ts';
 import { withRepair } from './logRepair.ts';
@@ -171,9 +172,12 @@ function foldRole(fold: Fold, member: FoldedMember, row: Row): void {
 /** Stores a vote refusal with the candidate that received it. */
 export function foldRefusal(fold: Fold, row: Row): void {
   const candidate = fold.members[row.b - 1];
+  const voter = fold.members[row.a - 1];
   const refusal = refusalOf(row);
-  if (candidate === undefined || refusal === undefined) return;
-  candidate.refusals = [...candidate.refusals.filter(({ voter }) => voter !== row.a), refusal];
+  if (candidate === undefined || voter === undefined || refusal === undefined) return;
+  const wasBlocked = refusal.type === 'hearsLeader' && isInFaultySync(fold, { ...voter, ordinal: row.a });
+  const stored = wasBlocked ? { ...refusal, wasBlocked } : refusal;
+  candidate.refusals = [...candidate.refusals.filter((other) => other.voter !== row.a), stored];
   candidate.version++;
 }
 

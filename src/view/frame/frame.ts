@@ -35,8 +35,11 @@ export type Refusal = { readonly voter: number; readonly at: number; readonly is
     }
   /** It has already voted in that term. */
   | { readonly type: 'voted'; readonly term: number; readonly vote: number }
-  /** It had heard from a leader `ago` µs earlier; the leader may be itself. Thesis §4.2.3. */
-  | { readonly type: 'hearsLeader'; readonly leader: number; readonly ago: number }
+  /**
+   * It had heard from a leader `ago` µs earlier; the leader may be itself. Thesis §4.2.3. `wasBlocked`: it was waiting for an fsync
+   * on a faulty disk, and so did not tick.
+   */
+  | { readonly type: 'hearsLeader'; readonly leader: number; readonly ago: number; readonly wasBlocked?: boolean }
   /** It was in `term` when the candidate campaigned for an earlier one. */
   | { readonly type: 'laterTerm'; readonly term: number; readonly asked: number }
 );

@@ -26,7 +26,10 @@ export function timingOf(frame: Frame, ordinal: number): RaftTiming {
 }
 
 /** Whether etcd's Ready loop waits for an fsync on a faulty disk. The member then sends nothing, applies nothing and does not tick. */
-export function isInFaultySync({ faults }: Frame, { ordinal, health, since }: MemberFrame): boolean {
+export function isInFaultySync(
+  { faults }: Pick<Frame, 'faults'>,
+  { ordinal, health, since }: Pick<MemberFrame, 'ordinal' | 'health' | 'since'>,
+): boolean {
   const sync = faults.syncs?.[ordinal];
   // No row ends the sync of a process that crashes.
   return sync?.isBlocking === true && sync.since >= since && (health === 'up' || health === 'blocked');
