@@ -2,7 +2,6 @@
 import type { ComponentType } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type Assignment, attemptOf, digestOf } from '../../../assignments/index.ts';
-import { deepEqual } from '../../../base/index.ts';
 import { type Challenge, type Outcome, runWithChallenge } from '../../../lessons/index.ts';
 import type { JournalEntry, Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -124,7 +123,7 @@ export function createAssignmentSession(
   function followChallenge(): void {
     const isOpen = (index: number | undefined) => {
       const challenge = challengeAt(index);
-      return challenge && challenges.isOpen(challenge) && deepEqual(challenge.run.scenario, runs.getState().run.scenario);
+      return challenge && challenges.isOpen(challenge);
     };
     const { id } = recent.getState().infoOf(runs.getState().run);
     if ('grading' in overlay.getState().opened) gradedId = id;

@@ -5,11 +5,11 @@ import type { Run } from '../../../workers/index.ts';
 
 const RULES = ['text', 'goal', 'always', 'impossibleAfter', 'allowed', 'limit'] as const;
 
-/** Whether the run's challenge has the same start time and rules. */
+/** Whether the run's challenge has the same scenario, start time and rules. */
 export function holdsChallenge(run: Run, challenge: Challenge): boolean {
   const held = run.state().about.challenge;
   if (held?.at !== challenge.run.end) return false;
-  return RULES.every((name) => deepEqual(held[name], challenge[name]));
+  return RULES.every((name) => deepEqual(held[name], challenge[name])) && deepEqual(run.scenario, challenge.run.scenario);
 }
 
 /**

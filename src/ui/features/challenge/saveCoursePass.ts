@@ -2,8 +2,7 @@
  * Stores the pass of a built-in drill or of a lesson's challenge. A run does not store which one it came from, so it is recognized by
  * its rules and scenario. That also works after a reload, and for a recent or saved run.
  */
-import { deepEqual } from '../../../base/index.ts';
-import { type Challenge, DRILLS, LESSONS, loadDrill, loadLesson } from '../../../lessons/index.ts';
+import { DRILLS, LESSONS, loadDrill, loadLesson } from '../../../lessons/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { saveProgress } from '../../persistence/courseProgress.ts';
 import { holdsChallenge } from './heldChallenge.ts';
@@ -17,9 +16,8 @@ export async function saveCoursePass(run: Run): Promise<void> {
   // Each is a chunk of its own. The title finds the right one first, unless the user has changed it.
   const { title } = run.state().about;
   const named = all.filter((each) => title.includes(each.title.en) || title.includes(each.title.zh));
-  const isHeld = (challenge: Challenge) => holdsChallenge(run, challenge) && deepEqual(challenge.run.scenario, run.scenario);
   for (const { id, load, isDone } of new Set([...named, ...all])) {
     const loaded = await load(id).catch(() => undefined);
-    if (loaded !== undefined && isHeld(loaded.challenge)) return saveProgress(id, { isDone, isMet: true });
+    if (loaded !== undefined && holdsChallenge(run, loaded.challenge)) return saveProgress(id, { isDone, isMet: true });
   }
 }

@@ -1,14 +1,12 @@
 /** Fits the console's sheet on a phone between the banners or the task above it and the on-screen keyboard. */
 import { useLayoutEffect } from 'react';
+import { PORTRAIT } from '../../core/theme/mediaQueries.ts';
 
 /** With less room than this, as in landscape with the keyboard open, the sheet uses its compact layout; px. */
 const LOW_SHEET = 300;
 
 /** The compact layout with two lines of output. With less room, the sheet covers the end of the task; px. */
 const MIN_SHEET = 180;
-
-/** In portrait the page reserves a slot for the sheet (App.module.css). */
-const PORTRAIT = '(max-width: 719px) and (min-height: 560px)';
 
 /**
  * The sheet's top edge, and the room from there to the keyboard; px.

@@ -29,6 +29,13 @@ function outcomeOf(app: AppServices): string | undefined {
   return challengeSessionOf(app).store.getState().verdict?.outcome;
 }
 
+test('a run does not hold a challenge that differs only in its scenario', async () => {
+  const { challenge } = await loadLesson('L20');
+  const { isOpen } = challengeSessionOf(await open(challenge));
+  const scenario = { ...challenge.run.scenario, seed: challenge.run.scenario.seed + 1 };
+  expect([isOpen(challenge), isOpen({ ...challenge, run: { ...challenge.run, scenario } })]).toEqual([true, false]);
+});
+
 test('forbidden faults, requests and schedules are refused with the reason, and leave no trace', { tags: ['long'] }, async () => {
   const { challenge } = await loadLesson('L20');
   const app = await open(challenge);
