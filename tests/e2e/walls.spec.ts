@@ -1,7 +1,7 @@
 // Moving a partition's wall by its label: it then separates other members, Undo moves it back, and dragging it away removes it.
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openPage } from './helpers.ts';
+import { advanceBy, advanceUntilAnswered, inPage, leaderOf, openPage, ready } from './helpers.ts';
 import { actionButton, putHereButton } from './navigation.ts';
 
 test.use({ reducedMotion: 'no-preference' });
@@ -15,7 +15,8 @@ async function dragLabel(page: Page, by: { readonly x: number; readonly y: numbe
   const [x, y] = [box.x + 20, box.y + box.height / 2];
   await page.mouse.move(x, y);
   await page.mouse.down();
-  await page.mouse.move(x + by.x / 2, y + by.y / 2, { steps: 3 });
+  // The stage captures the pointer with the first move, which must therefore stay on it.
+  await page.mouse.move(x + Math.sign(by.x) * 10, y + Math.sign(by.y) * 10);
   await expect(page.locator('[data-drawing="true"]')).toBeVisible();
   await page.mouse.move(x + by.x, y + by.y, { steps: 3 });
   await page.mouse.up();
@@ -95,6 +96,15 @@ test('moving a wall', async ({ page }) => {
     await dragLabel(page, { x: -towards * width, y: 0 });
     await expect(page.locator('[data-wall]')).toHaveCount(0);
     await expect.poll(() => islands(page)).toHaveLength(0); // islands are listed only during a partition
+
+    // A press that leaves the stage in one move, and is released there, starts no drag.
+    await page.mouse.move(40, 500);
+    await page.mouse.down();
+    await page.mouse.move(40, 20);
+    await page.mouse.up();
+    await page.mouse.move(300, 500, { steps: 3 });
+    await ready(page);
+    await expect(page.locator('[data-drawing="true"]')).toHaveCount(0);
 
     // A click on the label still removes the wall.
     await splitOnce(page);

@@ -91,6 +91,8 @@ export function useWallDrag(layout: StageLayout, walls: readonly WallView[]): Wa
     },
     move(event) {
       if (drag.current === undefined) return;
+      // The button was released outside the stage, before the pointer had been captured.
+      if (event.buttons === 0) return cancel();
       const { from } = drag.current;
       const to = at(event);
       if (draft === undefined && Math.hypot(to.x - from.x, to.y - from.y) < DRAG_THRESHOLD) return;
