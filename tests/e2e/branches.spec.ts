@@ -75,7 +75,6 @@ test('stopping the leader in the past starts a branch, and Undo returns to the o
   await inPage(page, (run, time) => run.seek(time), at);
   await actionButton(page, 'stopLeader').click();
   await waitForBranch(page);
-  await toastUndoButton(page).hover(); // suspends the toast's timer
   await advanceBy(page, 3 * SECOND);
   const stopped = await inPage(page, (run) => run.journal().find(({ action }) => action.type === 'crash'));
   expect(stopped?.at).toBe(at + 1);

@@ -1,9 +1,11 @@
 /**
  * The `test` of most specs. Each test starts with empty storage, and its pages are transparent: Chromium lays them out and hit-tests
  * them as usual, but does not rasterize and composite them, which without a GPU is a quarter of the work. With `--headed` they are
- * visible. Specs about the first paint or about frames of another origin use Playwright's own `test`.
+ * visible. The bundled fonts apply however late they load, and toasts do not time out. Specs about the first paint or about frames
+ * of another origin use Playwright's own `test`.
  */
 import { test as base, type Page } from '@playwright/test';
+import { ignoreFontDeadlines, keepToasts } from './realTime.ts';
 
 declare global {
   interface Window {
@@ -19,6 +21,7 @@ export const test = base.extend({
   page: async ({ page, context, headless, baseURL }, use) => {
     // When Playwright resets a reused context, it does not wait until the databases are deleted.
     await deleteDatabases(page, String(baseURL));
+    await Promise.all([ignoreFontDeadlines(context), keepToasts(context)]);
     if (headless) await context.addInitScript(makeTransparent);
     await use(page);
   },

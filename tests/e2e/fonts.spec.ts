@@ -18,7 +18,7 @@ function families(page: Page): Promise<string[]> {
 }
 
 test('the bundled fonts are used from the first render on', async ({ page }) => {
-  await ignoreFontDeadlines(page);
+  await ignoreFontDeadlines(page.context());
   await page.addInitScript(() => {
     const jumps: string[] = [];
     window.jumps = jumps;

@@ -24,17 +24,21 @@ export interface PageOptions {
 export async function openPage(page: Page, options: PageOptions = {}): Promise<void> {
   const { seed = 1, theme = 'light', language = 'en', chips = false, firstVisit = false, hall = false } = options;
   await setInitialSettings(page, { theme, language, visits: firstVisit ? 0 : chips ? 1 : 9, chipsDone: [], hall });
-  const pausing = await page.addInitScript(pauseFirstRun);
-  await page.goto(`./?seed=${seed}`);
-  await pausing.dispose();
-  await ready(page);
+  await openPaused(page, `./?seed=${seed}`);
 }
 
 /** Opens the page without a seed, so that a reload continues its run, and pauses it. */
 export async function openUnseeded(page: Page, address = './'): Promise<void> {
   await setInitialSettings(page, { theme: 'light', language: 'en', visits: 9, chipsDone: [] });
+  await openPaused(page, address);
+  await pauseWhenReady(page); // a link may replace the first run
+}
+
+async function openPaused(page: Page, address: string): Promise<void> {
+  const pausing = await page.addInitScript(pauseFirstRun);
   await page.goto(address);
-  await pauseWhenReady(page);
+  await pausing.dispose();
+  await ready(page);
 }
 
 /** Applies only where no settings are stored yet, so that choices made in the page survive a reload. */
@@ -225,7 +229,7 @@ export function logCell(page: Page, member: number, index: number): Locator {
   return page.locator(`td[data-member="${member}"][data-index="${index}"]`);
 }
 
-/** Closes the toast, unless it has already timed out, as it may on a slow machine. */
+/** Closes the toast, if there is one. */
 export async function closeToast(page: Page): Promise<void> {
   await page
     .getByRole('status')

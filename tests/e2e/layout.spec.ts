@@ -39,7 +39,6 @@ import {
   pressShortcut,
   timeline,
 } from './navigation.ts';
-import { ignoreFontDeadlines } from './realTime.ts';
 
 /** For tests that a wider font does not affect: Chinese always uses a system font, and box widths are fixed. */
 const BUNDLED_FONTS = { tag: '@bundled-fonts' };
@@ -70,7 +69,6 @@ const LARGE: Size = { width: 1920, height: 1080 };
 const PHONE: Size = { width: 390, height: 844 };
 
 test.use({ viewport: DESKTOP });
-test.beforeEach(({ page }) => ignoreFontDeadlines(page));
 
 const region = (page: Page, name: string) => page.locator(`[data-region="${name}"]`);
 

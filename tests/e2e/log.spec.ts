@@ -4,10 +4,8 @@ import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { logCell, ready, setInitialSettings } from './helpers.ts';
 import { openConsole, openShare, phoneTab } from './navigation.ts';
-import { ignoreFontDeadlines } from './realTime.ts';
 
 async function openFigure7(page: Page): Promise<void> {
-  await ignoreFontDeadlines(page);
   await setInitialSettings(page, { language: 'en', visits: 9 });
   await page.goto('./?scene=figure7');
   await expect(logCell(page, 5, 12)).toHaveAttribute('data-term', '7');

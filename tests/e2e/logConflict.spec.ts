@@ -3,11 +3,9 @@ import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, inPage, openPage, ready } from './helpers.ts';
 import { chooseMenuItem, putHereButton, switchLanguage } from './navigation.ts';
-import { ignoreFontDeadlines } from './realTime.ts';
 
 test('the explanation of a conflict fits, also in presentation mode', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await ignoreFontDeadlines(page);
   await openPage(page, { seed: 7 });
   await advanceBy(page, 350_000);
   await inPage(page, (run) => {
@@ -21,7 +19,6 @@ test('the explanation of a conflict fits, also in presentation mode', async ({ p
   );
   await expectFit(page);
   await switchLanguage(page, 'zh');
-  await expect(page.locator('[data-region="needed"]'), 'the Chinese texts have loaded').toContainText('任期');
   await expectFit(page);
   await page.setViewportSize({ width: 1920, height: 1080 });
   await chooseMenuItem(page, 'view', 'hall');

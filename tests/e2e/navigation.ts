@@ -17,6 +17,7 @@ export const helpButton = (page: Page) => button(page, 'Help');
 export async function switchLanguage(page: Page, to: Language): Promise<void> {
   await page.locator('[data-action="language"]').click();
   await expect(page.locator('html')).toHaveAttribute('lang', to === 'en' ? 'en' : 'zh-CN');
+  await expect(menuButton(page, 'learn'), 'the texts have loaded').toHaveText(to === 'en' ? /Learn/ : /\p{Script=Han}/u);
 }
 
 // The top bar's menus

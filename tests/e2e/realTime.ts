@@ -1,5 +1,6 @@
 /** Init scripts for the parts of the page that depend on the wall clock. Call them before the page is opened. */
-import type { Page } from '@playwright/test';
+import type { BrowserContext, Page } from '@playwright/test';
+import { DISMISS_AFTER_MS } from '../../src/ui/core/stores/toasts.ts';
 
 /** The slowest playback speed. */
 export const SLOWEST = 1 / 1_000;
@@ -19,8 +20,8 @@ export async function slowDownPlayback(page: Page): Promise<void> {
  * Makes the page use its bundled fonts on a slow machine too. It keeps the system font if its scripts downloaded slowly, or if a
  * timeout passes before the fonts have loaded, so this hides the download times and defers timers while a font is loading.
  */
-export async function ignoreFontDeadlines(page: Page): Promise<void> {
-  await page.addInitScript(() => {
+export async function ignoreFontDeadlines(context: BrowserContext): Promise<void> {
+  await context.addInitScript(() => {
     const entriesOf = performance.getEntriesByType.bind(performance);
     performance.getEntriesByType = (type) => (type === 'resource' ? [] : entriesOf(type));
     let loadingCount = 0;
@@ -34,4 +35,13 @@ export async function ignoreFontDeadlines(page: Page): Promise<void> {
       startTimer(() => (loadingCount > 0 ? deferrable(callback, 10) : callback()), delayMs);
     Object.assign(window, { setTimeout: deferrable });
   });
+}
+
+/** Keeps a toast until it is closed or replaced. Its timer is recognized by its delay. */
+export async function keepToasts(context: BrowserContext): Promise<void> {
+  await context.addInitScript((toastDelayMs) => {
+    const startTimer = window.setTimeout.bind(window);
+    const setTimeout = (callback: () => void, delayMs?: number) => (delayMs === toastDelayMs ? 0 : startTimer(callback, delayMs));
+    Object.assign(window, { setTimeout });
+  }, DISMISS_AFTER_MS);
 }

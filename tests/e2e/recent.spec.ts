@@ -111,12 +111,8 @@ test('in a random sequence of replacements, undo and reload, every run that was 
       await reload(page);
       await expect.poll(async () => (await workOf(page))[0], trail).toBe(before);
     } else if (step === 'undo') {
-      // Without a toast there is nothing to undo. The focus keeps the toast from timing out before the click.
-      const undo = await page.evaluateHandle(() => {
-        const button = document.querySelector<HTMLElement>('[data-action="undo"]');
-        button?.focus();
-        return button;
-      });
+      // Without a toast there is nothing to undo.
+      const undo = await page.evaluateHandle(() => document.querySelector<HTMLElement>('[data-action="undo"]'));
       if (undo.asElement() !== null) await replacing(page, () => undo.evaluate((button) => button?.click()));
     } else if (step === 'back' && previous !== undefined) {
       await replacing(page, () => backButton(page).click());

@@ -18,7 +18,7 @@ import {
   SECOND,
   typeLine,
 } from './helpers.ts';
-import { backToLiveButton, chooseMenuItem, menuButton, menuItem, openConsole, toastUndoButton } from './navigation.ts';
+import { backToLiveButton, chooseMenuItem, menuButton, menuItem, openConsole } from './navigation.ts';
 
 /** Runs a command that may send several requests, and returns etcdctl's output. */
 async function runCommand(page: Page, line: string): Promise<readonly string[]> {
@@ -166,7 +166,6 @@ test('a dropped snapshot', async ({ page }) => {
       .getByRole('button', { name: 'Start the cluster' })
       .click();
     await expect(page.getByText('Restored from cluster.db')).toBeVisible();
-    await toastUndoButton(page).hover(); // keeps the toast while the run starts
     await pauseWhenReady(page);
     await page.getByRole('button', { name: 'Undo' }).click();
     await pauseWhenReady(page);

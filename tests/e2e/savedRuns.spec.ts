@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, advanceUntil, consoleLines, inPage, openPage, openUnseeded, ready, runLine, SECOND } from './helpers.ts';
-import { openMyRuns, openShare, runNameField, savedRunList, toastUndoButton } from './navigation.ts';
+import { openMyRuns, openShare, runNameField, savedRunList } from './navigation.ts';
 
 function stateOf(page: Page): Promise<unknown> {
   return inPage(page, async (run) => ({ live: run.live(), hash: run.traceHash(), digests: await run.digests() }));
@@ -35,7 +35,6 @@ test('a run is saved under a name, deleted, undeleted and opened after a reload'
   await page.getByRole('button', { name: 'Undo' }).click();
   await mine.click();
   await expect.poll(() => inPage(page, (run) => run.scenario.seed)).toBe(1);
-  await toastUndoButton(page).hover(); // keeps the toast while the run starts
   await ready(page);
   await inPage(page, (run) => run.whenIdle());
   expect(await stateOf(page)).toEqual(saved);

@@ -316,7 +316,6 @@ test('a link or file replaces the run of a tab, with Undo', async ({ page }) => 
       window.location.hash = hash;
     }, new URL(link).hash);
     await expect(page.getByRole('status')).toContainText('Opened a run');
-    await toastUndoButton(page).hover(); // keeps the toast while the run starts
     await ready(page);
     expect((await summaryOf(page)).live).toBe(later.live - SECOND);
     await toastUndoButton(page).click();
@@ -329,7 +328,6 @@ test('a link or file replaces the run of a tab, with Undo', async ({ page }) => 
     await page.goto('about:blank');
     await page.goto(preparedLink());
     await expect(page.getByRole('status')).toContainText('Opened a run');
-    await toastUndoButton(page).hover();
     await ready(page);
     expect(await inPage(page, (run) => [run.live(), run.scenario.members])).toEqual([6_000_000, 3]);
     await toastUndoButton(page).click();

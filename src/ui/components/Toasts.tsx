@@ -3,11 +3,9 @@ import { m } from 'framer-motion';
 import { useEffect, useState } from 'react';
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { useToasts } from '../core/hooks.ts';
+import { DISMISS_AFTER_MS } from '../core/stores/toasts.ts';
 import { Icon } from './Icon.tsx';
 import styles from './Toasts.module.css';
-
-/** Wall-clock time until a toast is dismissed. Hover or focus suspends the timer. */
-const DISMISS_AFTER_MS = 9_000;
 
 /** @param isAtTop moves it to the top of the right column, off the newest lines of the server log */
 export function Toasts({ isAtTop = false }: { readonly isAtTop?: boolean }) {

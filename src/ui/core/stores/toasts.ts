@@ -2,6 +2,9 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Messages } from '../../../i18n/index.ts';
 
+/** Wall-clock time until a toast is dismissed. Hover or focus suspends the timer. */
+export const DISMISS_AFTER_MS = 9_000;
+
 export interface Toast {
   /** Unique on this page. */
   readonly id: number;
