@@ -23,12 +23,14 @@ import {
   SECOND,
   traceDigest,
 } from '../../src/sim/index.ts';
+import { headlineSubject } from '../../src/ui/regions/panels/inspector/subjects.ts';
 import { undoFault } from '../../src/view/fold/faults/table.ts';
 import {
   activityAt,
   createFrameBuilder,
   createRecording,
   explain,
+  islandPower,
   project,
   record,
   sequenceEvents,
@@ -63,6 +65,33 @@ function withAppendInFlight() {
 }
 
 const lastIndexOf = (cluster: Cluster, member: number) => viewOf(cluster).frame.members[member - 1]?.log.end;
+
+it.each([
+  ['no other fault', [], 'commit'],
+  ['held appends', [{ type: 'hold', message: 'MsgApp', links: ALL }], 'none'],
+  ['a paused follower', [{ type: 'pause', member: 2 }], 'none'],
+  ['a stalled disk', [{ type: 'disk', member: 2, syncTime: 'stall' }], 'none'],
+])('the majority of a partition is said to commit only if it does, with %s', (_, faults, power) => {
+  const cluster = ledByN1();
+  act(cluster, { type: 'cut', cause: 'hand', links: ALL.filter((link) => link.includes(3)) });
+  for (const fault of faults) act(cluster, fault);
+  const before = viewOf(cluster).frame.flag;
+  ask(cluster, put('a', '1'), [1]);
+  pass(cluster, 300 * MILLISECOND);
+  const { frame } = viewOf(cluster);
+  expect(frame.islands.map((island) => islandPower(frame, island))).toEqual([power, 'none']);
+  expect(frame.flag > before).toBe(power === 'commit');
+});
+
+it('"Why?" opens the member whose stalled disk prevents an election', () => {
+  const cluster = ledByN1();
+  act(cluster, { type: 'disk', member: 2, syncTime: 'stall' });
+  ask(cluster, put('a', '1'), [1]);
+  pass(cluster, 100 * MILLISECOND);
+  act(cluster, { type: 'crash', member: 1 });
+  pass(cluster, 6 * SECOND);
+  expect(headlineSubject(viewOf(cluster).frame)).toEqual({ type: 'member', member: 2 });
+});
 
 it('a dropped AppendEntries is repaired after a rejection, and a second drop finds nothing', () => {
   const { cluster, target, subject } = withAppendInFlight();

@@ -1,8 +1,11 @@
 /** Computes islands, the connected components of the running members, and whether each has a quorum. */
 import { connectedComponents } from '../../sim/index.ts';
+import { withPausedHealth } from './faultSelectors.ts';
 import type { ConfigFrame, Frame, Island, MemberFrame } from './frame.ts';
+import { withBlockedHealth } from './machineSelectors.ts';
+import { ruleAgainstElection, ruleAgainstQuorum } from './messageRules.ts';
 import { quorumOf } from './quorum.ts';
-import { canLead, leaderWithQuorum, reachesQuorum, type Topology, votersReached } from './reachability.ts';
+import { canLead, leaderWithQuorum, votersReached } from './reachability.ts';
 
 /**
  * The islands in order of their lowest ordinal.
@@ -32,12 +35,15 @@ export function islandOf({ islands }: Pick<Frame, 'islands'>, member: number): I
 /** Whether an island can commit under its leader, can elect a leader first, or can do neither. */
 export type IslandPower = 'commit' | 'elect' | 'none';
 
-export function islandPower(net: Topology, island: Island): IslandPower {
-  if (!island.hasQuorum) return 'none';
+/** Unlike `hasQuorum`, which follows from the links alone, this also considers pauses, blocked disks and message faults. */
+export function islandPower(current: Frame, island: Island): IslandPower {
+  const frame = withBlockedHealth(withPausedHealth(current));
+  const able = frame.members.filter((member) => island.members.includes(member.ordinal) && canLead(frame, member));
   // If half is a quorum, two islands can each have a leader that commits.
-  const own = net.members[leaderAmong(net.members, island.members) - 1];
-  if (net.config.isHalfQuorum && own !== undefined && reachesQuorum(net, own)) return 'commit';
-  return island.members.includes(leaderWithQuorum(net)?.ordinal ?? 0) ? 'commit' : 'elect';
+  const ordinal = frame.config.isHalfQuorum ? leaderAmong(frame.members, island.members) : leaderWithQuorum(frame)?.ordinal;
+  const leader = able.find((member) => member.ordinal === ordinal);
+  if (leader !== undefined) return ruleAgainstQuorum(frame, leader, 'MsgApp') === undefined ? 'commit' : 'none';
+  return able.some((member) => ruleAgainstElection(frame, member) === undefined) ? 'elect' : 'none';
 }
 
 function leaderAmong(members: readonly MemberFrame[], ordinals: readonly number[]): number {

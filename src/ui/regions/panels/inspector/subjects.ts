@@ -25,11 +25,12 @@ export function headlineSubject(frame: Frame): Selectable | undefined {
   return member && { type: 'member', member: member.ordinal };
 }
 
-/** The candidate, the stale leader or the crashed leader, if the headline names one. */
+/** The candidate, the stale leader, the member blocked in fsync or the crashed leader, if the headline names one. */
 function nameIn({ said, note, why }: Explanation): string | undefined {
   if (note !== undefined && 'candidate' in note) return note.candidate;
   if (note !== undefined && 'candidates' in note) return note.candidates[0];
   if (why.type === 'resigns' || why.type === 'learns') return why.old;
+  if (why.type === 'waitsForSync') return why.members[0];
   return said.type === 'nobody' ? said.stopped : undefined;
 }
 

@@ -26,11 +26,12 @@ export interface PartitionViews {
 export function usePartitionViews(layout: StageLayout): PartitionViews {
   const messages = useMessages().stage;
   const frame = useFrame((current) => current, isSamePartitioning);
+  const unable = frame.islands.filter((island) => islandPower(frame, island) === 'none').map(({ label }) => label);
   const islandsKey = frame.islands
-    .map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, ...members].join())
+    .map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, unable.includes(label), ...members].join())
     .join(' ');
   // biome-ignore lint/correctness/useExhaustiveDependencies: the frame changes with every message, and `islandsKey` covers what matters
-  const placed = useMemo(() => placePartition(frame, layout, messages), [islandsKey, frame.walls, layout, messages]);
+  const placed = useMemo(() => placePartition(frame, layout, messages, unable), [islandsKey, frame.walls, layout, messages]);
   return useMemo(() => {
     const islands = placed.islands.map((before): IslandView => {
       const island = frame.islands.find(({ label }) => label === before.label) ?? before;
@@ -44,14 +45,18 @@ export function usePartitionViews(layout: StageLayout): PartitionViews {
 /** An unpartitioned cluster has no island labels, so changes to its members are ignored. */
 function isSamePartitioning(a: Frame, b: Frame): boolean {
   const isWhole = a.islands.length < 2 && b.islands.length < 2;
-  return a.walls === b.walls && (isWhole || (a.islands === b.islands && a.members === b.members && a.cut === b.cut));
+  return (
+    a.walls === b.walls &&
+    (isWhole || (a.islands === b.islands && a.members === b.members && a.cut === b.cut && a.faults === b.faults))
+  );
 }
 
-/** Positions everything that a partition adds to the stage. */
+/** Positions everything that a partition adds to the stage. @param unable the labels of islands that cannot commit despite a quorum */
 export function placePartition(
   frame: Pick<Frame, 'islands' | 'walls'>,
   layout: StageLayout,
   messages: Pick<Messages['stage'], 'wall' | 'split' | 'power'>,
+  unable: readonly string[] = [],
 ) {
   const groups = frame.islands.length < 2 ? [] : frame.islands;
   const captions: Rect[] = [];
@@ -71,7 +76,7 @@ export function placePartition(
       const areas = withAreas.flatMap((other) =>
         other === island || other.polygon === undefined || (other.hasQuorum && !other.walled) ? [] : [other.polygon],
       );
-      const status = !island.hasQuorum ? none : commit.length > elect.length ? commit : elect;
+      const status = !island.hasQuorum || unable.includes(island.label) ? none : commit.length > elect.length ? commit : elect;
       const caption = islandLabel(island, status, { taken: captions, walls: lines, areas }, layout);
       captions.push(caption.rect);
       return { ...island, caption };
