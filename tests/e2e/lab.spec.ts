@@ -13,6 +13,8 @@ test('loses an acknowledged write without fsync', MEMBER_WORKERS, async ({ page 
   await expect(banner).toBeVisible();
   await expect(page).toHaveTitle(/^Unsafe: no-fsync/);
   await pauseWhenReady(page);
+  // Before any seek, because a new violation moves a playhead that has passed it.
+  await expect.poll(() => inPage(page, (run) => run.state().violations.map(({ rule }) => rule))).toContain('lostWrite');
 
   await seekToCaption(1);
   await expect(page.getByText('x=1 is committed, and the client got OK')).toBeVisible();
@@ -20,7 +22,6 @@ test('loses an acknowledged write without fsync', MEMBER_WORKERS, async ({ page 
   await seekToCaption(-1);
   await expect(page.getByText('The acknowledged write is on no disk')).toBeVisible();
   await expect(memberState(page, 2)).toHaveAttribute('data-value', '');
-  await expect.poll(() => inPage(page, (run) => run.state().violations.map(({ rule }) => rule))).toContain('lostWrite');
   expect(await shareLink(page)).toContain('?unsafe=no-fsync#run=2');
 
   await chooseClusterSize(page, 3);
