@@ -126,7 +126,6 @@ test('clicking a message inspects it and does not cut its link', async ({ page }
   expect(await pendingActions(page)).toEqual([]);
   // It stays selected after it has arrived.
   await advanceBy(page, 50_000);
-  await page.evaluate(() => window.etcdscope?.wake()); // heartbeats alone do not repaint a scripted advance
   await expect(inspector.locator('[data-fate="received"]')).toBeVisible();
   await expect(inspector).toContainText(says);
   await page.keyboard.press('Escape');

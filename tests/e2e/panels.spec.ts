@@ -159,7 +159,6 @@ test('a stopped member has no store to show, but its earlier state is available'
   await expect(panel(page, 'memberLog').getByRole('listitem').filter({ hasText: 'became leader' }).first()).toBeAttached();
   await openPanel(page, 'keys');
   await inPage(page, (run, time) => run.seek(time - 1_000), before);
-  await page.evaluate(() => window.etcdscope?.wake());
   await expect(keys.locator('[data-key="color"] [data-bar]').first()).toBeVisible();
 });
 

@@ -42,6 +42,7 @@ export function createStatePublisher(
   const listeners = new Set<() => void>();
   let state = initial;
   let published = current().frame;
+  let publishedTime = published.time;
   /** Browser timestamp of the latest tick, the number of ticks, and the interval until the next one. */
   let lastTickMs = Number.NEGATIVE_INFINITY;
   let ticks = 0;
@@ -53,13 +54,21 @@ export function createStatePublisher(
     const keys = Object.keys(changes) as (keyof RunState)[];
     if (keys.every((key) => state[key] === changes[key])) return;
     state = { ...state, ...changes };
+    notify();
+  }
+
+  function notify(): void {
     for (const listener of listeners) listener();
   }
 
   function publishNow(changes: Partial<RunState>): void {
     const { frame, revision } = current();
+    const [before, hasMoved] = [state, frame.time !== publishedTime];
     published = frame;
+    publishedTime = frame.time;
     update({ ...changes, revision });
+    // The revision ignores time and heartbeats, but an idle page must still redraw its clock.
+    if (hasMoved && state === before) notify();
   }
 
   return {

@@ -5,84 +5,94 @@ import type { RunState } from '../../../src/workers/index.ts';
 import { createStatePublisher } from '../../../src/workers/mainThread/statePublisher.ts';
 
 /** A fake run whose frame changes on demand, and whose page takes `busy` ms to render each tick. */
-function told(playing: boolean, busy = 17) {
-  const picture = { frame: { time: 0 } as Frame, revision: 0 };
+function fakeRun(playing: boolean, busy = 17) {
+  const current = { frame: { time: 0 } as Frame, revision: 0 };
   const first = { phase: 'ready', playing, revision: 0 } as RunState;
-  const teller = createStatePublisher(first, () => ({ ...picture }));
-  const heard: number[] = [];
+  const publisher = createStatePublisher(first, () => ({ ...current }));
+  const notifiedAt: number[] = [];
   let now = 0;
-  let beats = 0;
-  teller.subscribe(() => heard.push(now));
+  let ticks = 0;
+  publisher.subscribe(() => notifiedAt.push(now));
   const change = () => {
-    picture.revision++;
-    picture.frame = { time: picture.revision } as Frame;
-    teller.publish();
+    current.revision++;
+    current.frame = { time: current.revision } as Frame;
+    publisher.publish();
   };
   /** Runs animation frames until then, with a change in each. */
   const run = (until: number) => {
     while (now < until) {
       change();
-      teller.onAnimationFrame(now);
-      now += teller.tickCount() === beats ? 17 : busy;
-      beats = teller.tickCount();
+      publisher.onAnimationFrame(now);
+      now += publisher.tickCount() === ticks ? 17 : busy;
+      ticks = publisher.tickCount();
     }
   };
-  return { teller, picture, heard, change, run };
+  return { publisher, current, notifiedAt, change, run };
 }
 
 describe('during playback', () => {
   test('changes of many frames are published together, ten times a second', () => {
-    const { heard, run, teller, picture } = told(true);
+    const { notifiedAt, run, publisher, current } = fakeRun(true);
     run(1_000);
-    expect(heard.length).toBeGreaterThanOrEqual(8);
-    expect(heard.length).toBeLessThanOrEqual(10);
-    expect(teller.publishedFrame().time).toBeLessThanOrEqual(picture.revision);
+    expect(notifiedAt.length).toBeGreaterThanOrEqual(8);
+    expect(notifiedAt.length).toBeLessThanOrEqual(10);
+    expect(publisher.publishedFrame().time).toBeLessThanOrEqual(current.revision);
   });
 
   test('the result of an action is published in the next frame', () => {
-    const { teller, change, heard, run } = told(true);
+    const { publisher, change, notifiedAt, run } = fakeRun(true);
     run(200);
-    teller.onAnimationFrame(210);
-    const before = heard.length;
-    teller.forceTick();
+    publisher.onAnimationFrame(210);
+    const before = notifiedAt.length;
+    publisher.forceTick();
     change();
-    teller.onAnimationFrame(215);
-    expect(heard.length).toBe(before + 1);
+    publisher.onAnimationFrame(215);
+    expect(notifiedAt.length).toBe(before + 1);
     change();
-    teller.onAnimationFrame(232);
-    expect(heard.length).toBe(before + 1);
+    publisher.onAnimationFrame(232);
+    expect(notifiedAt.length).toBe(before + 1);
   });
 
   test('a page that renders slowly gets fewer ticks, and keeps most of its time for animation', () => {
-    const { heard, run } = told(true, 100);
+    const { notifiedAt, run } = fakeRun(true, 100);
     run(4_000);
-    expect(heard.length).toBeGreaterThanOrEqual(7);
-    expect(heard.length).toBeLessThanOrEqual(10);
+    expect(notifiedAt.length).toBeGreaterThanOrEqual(7);
+    expect(notifiedAt.length).toBeLessThanOrEqual(10);
   });
 });
 
 test('while paused everything is published immediately', () => {
-  const { heard, change, teller, picture } = told(false);
+  const { notifiedAt, change, publisher, current } = fakeRun(false);
   change();
   change();
-  expect(heard).toHaveLength(2);
-  expect(teller.publishedFrame()).toBe(picture.frame);
+  expect(notifiedAt).toHaveLength(2);
+  expect(publisher.publishedFrame()).toBe(current.frame);
 });
 
 test('a pause publishes the current frame', () => {
-  const { teller, change, picture, run } = told(true);
+  const { publisher, change, current, run } = fakeRun(true);
   run(40);
   change();
-  teller.pause();
-  expect([teller.state().playing, teller.publishedFrame()]).toEqual([false, picture.frame]);
+  publisher.pause();
+  expect([publisher.state().playing, publisher.publishedFrame()]).toEqual([false, current.frame]);
 });
 
 test('a fast-forward publishes only its final frame', async () => {
-  const { teller, heard, change } = told(false);
-  await teller.withhold(async () => {
+  const { publisher, notifiedAt, change } = fakeRun(false);
+  await publisher.withhold(async () => {
     for (let step = 0; step < 5; step++) change();
-    expect(heard).toEqual([]);
+    expect(notifiedAt).toEqual([]);
   });
-  expect(heard.length).toBe(1);
-  expect(teller.publishedFrame().time).toBe(5);
+  expect(notifiedAt.length).toBe(1);
+  expect(publisher.publishedFrame().time).toBe(5);
+});
+
+test('a fast-forward in which only time passes is published once', async () => {
+  const { publisher, notifiedAt, current } = fakeRun(false);
+  await publisher.withhold(async () => {
+    current.frame = { time: 9_000_000 } as Frame;
+  });
+  expect(notifiedAt).toHaveLength(1);
+  publisher.publish();
+  expect(notifiedAt).toHaveLength(1);
 });
