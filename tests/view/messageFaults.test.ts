@@ -66,7 +66,7 @@ function withAppendInFlight() {
 
 const lastIndexOf = (cluster: Cluster, member: number) => viewOf(cluster).frame.members[member - 1]?.log.end;
 
-it.each([
+it.each<[string, Fault[], string]>([
   ['no other fault', [], 'commit'],
   ['held appends', [{ type: 'hold', message: 'MsgApp', links: ALL }], 'none'],
   ['a paused follower', [{ type: 'pause', member: 2 }], 'none'],
