@@ -148,9 +148,14 @@ const SCREEN_READER_INTERVAL_MS = 500;
 /** Selects a number or string from the frame at the playhead that can change with time alone. */
 export function useFrameValue<T extends number | string | undefined>(select: (frame: Frame) => T): T {
   const run = useRun();
-  const [, setSeen] = useState<T>();
-  usePainter((shown) => setSeen(select(shown.frame())));
-  return select(run.frame());
+  const { scheduler } = useApp();
+  const snapshot = () => select(run.frame());
+  // React must know of the value. Otherwise it may discard a render that read a new one, and skip the effects that depend on it.
+  return useSyncExternalStore(
+    useCallback((listener: () => void) => scheduler.register(listener, 'words'), [scheduler]),
+    snapshot,
+    snapshot,
+  );
 }
 
 /** Subscribes to a media query. */
