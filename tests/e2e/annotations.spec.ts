@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { resetBrowser, test } from './fixtures.ts';
 import { advanceBy, drop, inPage, openUnseeded, ready, SECOND, storedValue } from './helpers.ts';
-import { linkField, openShare, toastUndoButton } from './navigation.ts';
+import { linkField, openShare, toastUndoButton, whenAutosaving } from './navigation.ts';
 
 /** Adds a note at the playhead. */
 async function addNote(page: Page, text: string): Promise<void> {
@@ -63,7 +63,10 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
   await advanceBy(page, SECOND / 4);
   await addNote(page, 'Here it ends.');
   const second = await playhead(page);
-  await expect.poll(async () => (await savedPlace(page)) ?? {}).toHaveProperty('about.marks.length', 2);
+  const tab = await whenAutosaving(page);
+  await expect
+    .poll(async () => (await storedValue(page, 'etcdscope', 'places', tab)) ?? {})
+    .toHaveProperty('about.marks.length', 2);
   await page.reload();
   await ready(page);
   await expect(page.getByRole('heading', { name: 'Here it ends.' })).toBeVisible();
@@ -101,12 +104,6 @@ test('playback pauses at a note, also after a reload; notes can be moved and del
   await toastUndoButton(page).click();
   await expect(page.getByRole('heading', { name: 'Here it begins.' })).toBeVisible();
 });
-
-/** The tab's autosaved record; undefined until autosave has written it. */
-async function savedPlace(page: Page): Promise<unknown> {
-  const tab = await page.evaluate(() => sessionStorage.getItem('etcdscope.tab') ?? '');
-  return storedValue(page, 'etcdscope', 'places', tab);
-}
 
 test('a run that diverges from its saved digests says from when', async ({ page }) => {
   const file = readFileSync(new URL('../recorded/runs/marks.etcdscope.json', import.meta.url), 'utf8');

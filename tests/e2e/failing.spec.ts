@@ -9,7 +9,18 @@ import { expect, type Page } from '@playwright/test';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { expectAccessible } from './axe.ts';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntilAnswered, inPage, pause, pauseWhenReady, prompt, ready, SECOND, typeLine } from './helpers.ts';
+import {
+  advanceBy,
+  advanceUntilAnswered,
+  inPage,
+  pause,
+  pauseWhenReady,
+  prompt,
+  ready,
+  SECOND,
+  typeLine,
+  waitForPrompt,
+} from './helpers.ts';
 import { chooseMenuItem } from './navigation.ts';
 
 /** A site whose files can be removed while a page is open. */
@@ -188,11 +199,7 @@ test('the page works where a site requires Trusted Types', async ({ page }) => {
   await prompt(page).focus();
   await typeLine(page, 'put a 1; put b 2 | cat');
   await advanceBy(page, SECOND);
-  const waiting = async () => {
-    await advanceBy(page, SECOND / 10);
-    return prompt(page).getAttribute('data-waiting');
-  };
-  await expect.poll(waiting, { intervals: [0] }).toBeNull();
+  await waitForPrompt(page);
   expect(await inPage(page, async (run) => (await run.storeAt(1, run.live(), 'b')).keys.length)).toBe(1);
   expect(refused).toEqual([]);
   expect(

@@ -172,6 +172,15 @@ export async function typeLine(page: Page, line: string): Promise<void> {
   await prompt(page).press('Enter');
 }
 
+/** Advances time until the running command has ended. The shell loads in real time, so a script starts at any point of an advance. */
+export async function waitForPrompt(page: Page): Promise<void> {
+  const waiting = async () => {
+    await advanceBy(page, SECOND / 10);
+    return prompt(page).getAttribute('data-waiting');
+  };
+  await expect.poll(waiting, { intervals: [20] }).toBeNull();
+}
+
 /** Enters a command that sends a request, advances time until it is answered, and returns etcdctl's output, without hints. */
 export async function runLine(page: Page, line: string): Promise<readonly string[]> {
   const before = (await consoleLines(page)).length;

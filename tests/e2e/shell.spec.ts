@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, advanceUntilAnswered, consoleLines, openPage, prompt, SECOND, typeLine } from './helpers.ts';
+import { advanceBy, advanceUntilAnswered, consoleLines, openPage, prompt, SECOND, typeLine, waitForPrompt } from './helpers.ts';
 import { playButton } from './navigation.ts';
 
 /** Pastes into the line, as Ctrl-V does. */
@@ -22,15 +22,6 @@ async function waitForLine(page: Page, line: string): Promise<void> {
     return (await consoleLines(page)).map(({ text }) => text);
   };
   await expect.poll(printed, { intervals: [20] }).toContain(line);
-}
-
-/** Advances time until the running command has ended. The shell loads in real time, so a script starts at any point of an advance. */
-async function waitForPrompt(page: Page): Promise<void> {
-  const waiting = async () => {
-    await advanceBy(page, SECOND / 10);
-    return prompt(page).getAttribute('data-waiting');
-  };
-  await expect.poll(waiting, { intervals: [20] }).toBeNull();
 }
 
 const LOOP = `i=0

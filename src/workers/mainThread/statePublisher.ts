@@ -42,7 +42,6 @@ export function createStatePublisher(
   const listeners = new Set<() => void>();
   let state = initial;
   let published = current().frame;
-  let publishedTime = published.time;
   /** Browser timestamp of the latest tick, the number of ticks, and the interval until the next one. */
   let lastTickMs = Number.NEGATIVE_INFINITY;
   let ticks = 0;
@@ -63,9 +62,8 @@ export function createStatePublisher(
 
   function publishNow(changes: Partial<RunState>): void {
     const { frame, revision } = current();
-    const [before, hasMoved] = [state, frame.time !== publishedTime];
+    const [before, hasMoved] = [state, frame.time !== published.time];
     published = frame;
-    publishedTime = frame.time;
     update({ ...changes, revision });
     // The revision ignores time and heartbeats, but an idle page must still redraw its clock.
     if (hasMoved && state === before) notify();
