@@ -27,16 +27,19 @@ export interface InlineRun {
   probe?: HostProbe;
 }
 
-/**
- * A run at time 0.
- *
- * @param options `journal` holds scheduled actions; more can be added as the run proceeds
- */
-export function createInlineRun(
-  scenario: Scenario,
-  options: { readonly journal?: readonly JournalEntry[]; readonly rules?: KernelRules; readonly pacing?: Pacing } = {},
-): InlineRun {
+interface InlineRunOptions {
+  /** Scheduled actions; more can be added as the run proceeds. */
+  readonly journal?: readonly JournalEntry[];
+  readonly rules?: KernelRules;
+  readonly pacing?: Pacing;
+  /** The row budget; none by default. An advance ends early at it, and `isAtRowBudget` is then true. */
+  readonly maxRows?: number;
+}
+
+/** A run at time 0. */
+export function createInlineRun(scenario: Scenario, options: InlineRunOptions = {}): InlineRun {
   const kernel = createKernel(scenario, options.rules);
+  kernel.maxRows = options.maxRows ?? kernel.maxRows;
   loadJournal(kernel, options.journal ?? []);
   return { kernel, hosts: new Map(), pacing: options.pacing ?? 'horizons' };
 }

@@ -14,6 +14,7 @@ import { nextEvent, planHorizons } from './horizons.ts';
 import { horizonBeforeRefusal, takeDeliveries } from './messageTransport.ts';
 import { bootWork } from './processLifecycle.ts';
 import { hasStopRow, releaseRows } from './releaseRows.ts';
+import { isNearRowBudget, maxLeadOf } from './rowBudget.ts';
 import type { Kernel } from './state.ts';
 import type { Work, WorkGenerator } from './workItems.ts';
 
@@ -26,7 +27,7 @@ const ROWS_PER_RELEASE = 64;
 /**
  * Simulates every event before `until`. Yields work, and expects the results in the same order.
  *
- * @returns the virtual time reached: `until`, or just after the first row that matches `stop`
+ * @returns the virtual time reached: `until`, just after the first row that matches `stop`, or the end of the row budget
  */
 export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: StopAt): WorkGenerator<SimTime> {
   if (!kernel.hasStarted) {
@@ -37,14 +38,17 @@ export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: 
     );
     settleConnections(kernel, 0);
   }
-  while (kernel.now < until) {
+  const maxLead = maxLeadOf(kernel);
+  while (kernel.now < Math.min(until, kernel.budgetEnd)) {
     const action = kernel.journal[kernel.done];
-    const bound = Math.min(until, action?.at ?? until);
     const next = nextEvent(kernel);
+    if (isNearRowBudget(kernel)) releaseRows(kernel, Math.min(next, until, action?.at ?? until));
+    const end = Math.min(until, kernel.budgetEnd);
+    const bound = Math.min(end, action?.at ?? end);
     if (next >= bound) {
       releaseRows(kernel, bound);
       kernel.now = bound;
-      if (action !== undefined && action.at < until) {
+      if (action !== undefined && action.at < end) {
         const released = kernel.released.rows.length;
         // The loop condition has read this entry.
         while (kernel.journal[kernel.done]?.at === bound) yield* executeAction(kernel, kernel.journal[kernel.done] as JournalEntry);
@@ -60,7 +64,7 @@ export function* advance(kernel: Kernel, until: SimTime, pacing: Pacing, stop?: 
       }
       return kernel.now;
     }
-    const work = planRound(kernel, next, bound, pacing === 'oneByOne' || stop !== undefined);
+    const work = planRound(kernel, next, Math.min(bound, next + maxLead), pacing === 'oneByOne' || stop !== undefined);
     if (work.length > 0) {
       // `performWork`, without a generator for each round.
       const stops = commitResults(kernel, work, yield work);

@@ -3,6 +3,7 @@
 import type { SimTime } from '../run/scenario.ts';
 import { endsStep, hashRow, hashVisibleText, type Row, type StopAt } from '../run/trace.ts';
 import { compareOrder } from './eventQueue.ts';
+import { maxLeadOf } from './rowBudget.ts';
 import type { ClientNotification, Kernel, PendingRow } from './state.ts';
 
 export function addRow(kernel: Kernel, source: number, sequence: number, row: Row, news?: ClientNotification): void {
@@ -18,10 +19,16 @@ export function releaseRows(kernel: Kernel, bound: SimTime): void {
   if (due.length === 0) return;
   due.sort(compareOrder);
   kernel.pendingRows = rest;
-  for (const { row, news } of due) {
+  for (const pending of due) {
+    const { row, news, time } = pending;
+    if (time >= kernel.budgetEnd) {
+      rest.push(pending);
+      continue;
+    }
     if (row !== undefined) {
       hashRow(kernel.hash, row);
       kernel.released.rows.push(row);
+      if (kernel.hash.rows === kernel.maxRows) kernel.budgetEnd = Math.min(kernel.budgetEnd, time + maxLeadOf(kernel));
     }
     if (news === undefined) continue;
     hashVisibleText(kernel.hash, JSON.stringify(news));

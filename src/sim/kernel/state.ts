@@ -203,6 +203,10 @@ export interface Kernel {
   readonly changesTold: number[];
   actionSequence: number;
   readonly hash: TraceHash;
+  /** The row budget (`rowBudget.ts`), counted in the rows of `hash`; Infinity = none. Set it before the first advance. */
+  maxRows: number;
+  /** The time at which the budget ends the run; Infinity until the trace has `maxRows` rows. */
+  budgetEnd: SimTime;
   hasStarted: boolean;
   /** Remove it before the kernel is cloned or serialized. */
   observer?: RunObserver | undefined;
@@ -251,6 +255,8 @@ export function createKernel(scenario: Scenario, rules: KernelRules = rulesOf(sc
     changesTold: [0],
     actionSequence: 0,
     hash: createTraceHash(),
+    maxRows: Number.POSITIVE_INFINITY,
+    budgetEnd: Number.POSITIVE_INFINITY,
     hasStarted: false,
   };
 }

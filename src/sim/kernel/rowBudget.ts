@@ -1,0 +1,25 @@
+/**
+ * Ends a run when its trace reaches a number of rows. Nodes run ahead of the released rows, so the run cannot end at that very row.
+ * It ends one round trip later, and no node may run further ahead than that. The end therefore depends on the run alone, not on the
+ * driver or on the lengths of the advances, and a run that was saved at its budget replays to the same time.
+ */
+import type { SimTime } from '../run/scenario.ts';
+import type { Kernel } from './state.ts';
+
+/** The budget of a run on the page, and the default of the commands that replay a run file (docs/run-format.md). */
+export const MAX_RUN_ROWS = 6_500_000;
+
+/** Whether the run has ended at its budget. Further advances then do nothing, so every loop over advances must check this. */
+export function isAtRowBudget(kernel: Kernel): boolean {
+  return kernel.now >= kernel.budgetEnd;
+}
+
+/** Whether releasing the pending rows could reach the budget. */
+export function isNearRowBudget(kernel: Kernel): boolean {
+  return kernel.hash.rows + kernel.pendingRows.length >= kernel.maxRows;
+}
+
+/** How far a node may run ahead of the earliest pending event: a round trip on the fastest link, or without limit if there is no budget. */
+export function maxLeadOf({ maxRows, scenario }: Kernel): SimTime {
+  return Number.isFinite(maxRows) ? 2 * Math.min(scenario.latency, ...Object.values(scenario.uneven)) : Number.POSITIVE_INFINITY;
+}

@@ -1,0 +1,52 @@
+/** The row budget ends a run inside an advance, at a time that depends on the run alone. */
+import { expect, test } from 'vitest';
+import {
+  type Action,
+  advanceInline,
+  createInlineRun,
+  digestsInline,
+  freshScenario,
+  isAtRowBudget,
+  MILLISECOND,
+  type Pacing,
+  type Scenario,
+  SECOND,
+  traceDigest,
+} from '../../src/sim/index.ts';
+
+const WORKLOAD: Action = { type: 'workload', rate: 100, reads: 50, keys: 10 };
+const DAY = 86_400 * SECOND;
+
+const RUNS: readonly (readonly [string, Scenario, readonly Action[]])[] = [
+  ['an idle cluster', freshScenario(5, 1), []],
+  ['a workload', freshScenario(3, 2), [WORKLOAD]],
+  ['a single member', freshScenario(1, 3), [WORKLOAD]],
+  ['uneven links', { ...freshScenario(3, 4), uneven: { '1>3': SECOND, '2>3': SECOND } }, [WORKLOAD]],
+];
+
+test.each(RUNS)(
+  '%s ends at the same time however it is advanced, as the run without a budget would be then',
+  (_, scenario, actions) => {
+    const journal = actions.map((action, order) => ({ at: 2 * SECOND, order, action }));
+    for (const maxRows of [700, 1_003, 1_501]) {
+      const ended = (stride: number, pacing: Pacing) => {
+        const run = createInlineRun(scenario, { journal, maxRows, pacing });
+        while (!isAtRowBudget(run.kernel)) advanceInline(run, run.kernel.now + stride);
+        return run;
+      };
+      const whole = ended(DAY, 'horizons');
+      const { now, hash } = whole.kernel;
+      expect(hash.rows).toBeGreaterThanOrEqual(maxRows);
+      expect(hash.rows).toBeLessThan(maxRows + 200);
+      expect(advanceInline(whole, DAY).rows).toEqual([]);
+      const unlimited = createInlineRun(scenario, { journal });
+      advanceInline(unlimited, now);
+      for (const run of [ended(7 * MILLISECOND, 'horizons'), ended(SECOND, 'oneByOne'), unlimited])
+        expect([run.kernel.now, traceDigest(run.kernel.hash), digestsInline(run)]).toEqual([
+          now,
+          traceDigest(hash),
+          digestsInline(whole),
+        ]);
+    }
+  },
+);
