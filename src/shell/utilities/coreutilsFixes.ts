@@ -7,7 +7,7 @@ import { formatSequence, parseSeqFormat } from './seq.ts';
 
 /** Utilities that work on bytes, and so get non-UTF-8 input unescaped. */
 export const BYTEWISE: ReadonlySet<string> = new Set(
-  'cat tee wc head tail base64 md5sum sha1sum sha256sum gzip gunzip zcat file strings split'.split(' '),
+  'cat tee wc head tail base64 md5sum gzip gunzip zcat file strings split'.split(' '),
 );
 
 /** Rewrites arguments into the forms that just-bash accepts. */

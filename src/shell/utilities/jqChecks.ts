@@ -18,6 +18,7 @@ def __expect(name; types): type as $type | if (types | contains($type)) then . e
 def __indexes: if type == "array" then range(length) elif type == "object" then keys_unsorted[] else error("Cannot iterate over \(__shown)") end;
 def __index(i): i as $i | if [type, ($i | type)] | .[0] == "null" or . == ["array", "number"] or . == ["object", "string"] then $i
   else error("Cannot index \(type) with \($i | tojson)") end;
+def __multiply: if (.[0] | type) == "number" and (.[1] | type) == "string" then .[1] * .[0] else .[0] * .[1] end;
 def __computed: if . == null then error("the operands of an arithmetic operator have the wrong types") else . end;
 `;
 
@@ -69,16 +70,42 @@ function checkIterations(path: string): string {
 }
 
 /** Passes each operand of the arithmetic operators through `__exact`. A sign alone changes no digits. */
-function guardOperands(tokens: readonly string[]): string {
-  const isOperator = (token: string) => OPERATOR.test(token.trim());
-  if (!tokens.some((token, at) => isOperator(token) && at > 0)) return tokens.join('');
+function guardOperands(tokens: readonly string[]): readonly string[] {
+  if (!tokens.some((token, at) => isOperator(token) && at > 0)) return tokens;
   const guard = (operand: string) => (operand === '' ? '' : ` (${operand} | __exact)`);
-  let [done, operand] = ['', ''];
+  const guarded: string[] = [];
+  let operand = '';
   for (const token of tokens) {
-    if (isOperator(token)) [done, operand] = [done + guard(operand) + token, ''];
-    else operand += token;
+    if (isOperator(token)) guarded.push(guard(operand), token);
+    operand = isOperator(token) ? '' : operand + token;
   }
-  return done + guard(operand);
+  return [...guarded, guard(operand)];
+}
+
+/** Passes the products of an expression through `__multiply`, because just-bash repeats a string only if it is the left operand. */
+function commuteProducts(tokens: readonly string[]): string {
+  let [done, left, operator, right] = ['', '', '', ''];
+  const term = () =>
+    operator.trim() === '*' && !/^\s*[\d.]*\d$/.test(right)
+      ? ` ((${right}) as $__right | (${left}) | [., $__right] | __multiply)`
+      : left + operator + right;
+  for (const token of tokens) {
+    if (!isOperator(token) || right === '') right += token;
+    else if (/[-+]/.test(token)) [done, left, operator, right] = [done + term() + token, '', '', ''];
+    else [left, operator, right] = [term(), token, ''];
+  }
+  return done + term();
+}
+
+/** `.n *= "x"` is `.n |= . * "x"`, which {@link commuteProducts} corrects. That holds only for a factor that ignores its input. */
+function expandRepeatAssignments(filter: string): string {
+  return filter.replace(/"(?:[^"\\]|\\.)*"|\*=(?=\s*(?:"(?:[^"\\]|\\[^(])*"|\$\w+)\s*(?:[|,;)\]}]|$))/g, (found) =>
+    found === '*=' ? '|= . *' : found,
+  );
+}
+
+function isOperator(token: string): boolean {
+  return OPERATOR.test(token.trim());
 }
 
 interface CheckedFilter {
@@ -90,7 +117,8 @@ interface CheckedFilter {
 }
 
 /** @param standIns for the 64-bit integers of the input and the filter */
-export function addChecks(filter: string, standIns: ReadonlyMap<string, string>): CheckedFilter {
+export function addChecks(given: string, standIns: ReadonlyMap<string, string>): CheckedFilter {
+  const filter = expandRepeatAssignments(given);
   const hasIds = standIns.size > 0;
   const usesPaths = USES_PATHS.test(filter.replace(/"(?:[^"\\]|\\.)*"/g, ''));
   const seen: string[] = [];
@@ -173,7 +201,8 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
     const spaced = checked.map((token, place) =>
       /^[[?]/.test(token) || (token.startsWith('.') && place > 0) || tokens[place - 1] === '.' ? token : ` ${token}`,
     );
-    const text = hasIds ? guardOperands(spaced) : spaced.join('');
+    const guarded = hasIds ? guardOperands(spaced) : spaced;
+    const text = guarded.join('');
     // `as` extends to the end of the pipeline, so the check fits only at the start of a stage.
     if (isAssigned && /^(?:\||then|else|)$/.test(before)) return checkIterations(text) + text;
     const operators = tokens.filter((token) => OPERATOR.test(token));
@@ -182,8 +211,8 @@ export function addChecks(filter: string, standIns: ReadonlyMap<string, string>)
       operators.some((each) => each !== '+') || (operators.length > 0 && tokens.some((token) => /^[\d"]/.test(token)));
     const isWhole =
       isPlain && !/^(?:try|catch|end)$/.test(before) && ![tokens[0], tokens.at(-1)].some((edge) => operators.includes(edge ?? ''));
-    const bound = needsInput ? ` (. as $__input | ${text})` : text;
-    return computes && isWhole && after !== 'as' ? ` ((${bound}) | __computed)` : bound;
+    const bind = (expression: string) => (needsInput ? ` (. as $__input | ${expression})` : expression);
+    return computes && isWhole && after !== 'as' ? ` ((${bind(commuteProducts(guarded))}) | __computed)` : bind(text);
   };
 
   const rewritten = readUntil('');

@@ -1,11 +1,12 @@
 /** The table of utilities that we implement because just-bash lacks them, and the smallest of them. */
 import type { ExecResult } from 'just-bash/browser';
-import type { Bytes } from '../../base/index.ts';
+import { type Bytes, sha1, sha256 } from '../../base/index.ts';
 import { toText } from '../system/binaryText.ts';
 import { failed } from '../system/commandResult.ts';
 import { readBytes, saveBytes } from '../system/fileSystem.ts';
 import { sizeOf } from '../system/parseSize.ts';
 import { calculate } from './bc.ts';
+import { checksumTool } from './checksums.ts';
 import { parseNegativeHead } from './coreutilsFixes.ts';
 import { touch } from './fileTimes.ts';
 import { dumpOctal, dumpPairs, dumpWords, readFlags } from './hexDumps.ts';
@@ -23,6 +24,8 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
   // Ubuntu's alias.
   ['ll', (args, input) => list(['-alF', ...args], input)],
   ['touch', touch],
+  ['sha1sum', checksumTool('sha1sum', sha1)],
+  ['sha256sum', checksumTool('sha256sum', sha256)],
   ...GENERATORS,
   ['yes', repeatLine],
   ['truncate', setSize],
