@@ -34,6 +34,11 @@ export function describeFullWidth(text: string): string | undefined {
   return `“${found}” (${codePointName(found)}) is not ASCII: write ${ascii === ' ' ? 'a plain space' : ascii} instead`;
 }
 
+/** Whether a character is drawn as a blank, or not at all. */
+export function isInvisible(character: string): boolean {
+  return /[\p{Z}\p{Cc}\p{Cf}\p{Default_Ignorable_Code_Point}\u2800]/u.test(character);
+}
+
 /** For example `U+FF08`. */
 export function codePointName(character: string): string {
   return `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;

@@ -1,5 +1,5 @@
 /** Formats the parse and validation errors of a run file or link as translated text. */
-import { unreachable } from '../base/index.ts';
+import { asciiOf, codePointName, isInvisible, unreachable } from '../base/index.ts';
 import type { Problem, RunReadError } from '../runs/index.ts';
 import type { LazyMessages, Messages } from './en/messages.ts';
 import { runReadErrorMessages } from './en/runReadErrors.ts';
@@ -19,7 +19,7 @@ export function formatRunReadError(messages: Messages, refusal: RunReadError): F
     }
     case 'syntax': {
       const { found, line, column } = refusal;
-      return { why: found === '' ? texts.ends : texts.syntax(found), where: texts.column(line, column) };
+      return { why: formatUnexpected(texts, found), where: texts.column(line, column) };
     }
     case 'foreign':
     case 'damaged':
@@ -35,6 +35,18 @@ export function formatRunReadError(messages: Messages, refusal: RunReadError): F
     default:
       return unreachable(refusal);
   }
+}
+
+/** Names a character that cannot be seen or looks like another, and says what to write instead. */
+function formatUnexpected(texts: LazyMessages['runReadErrors'], found: string): string {
+  if (found === '') return texts.ends;
+  if (/[ -~]/.test(found)) return texts.syntax(found);
+  // Outside a string, these are white space.
+  if (/[\n\r]/.test(found)) return texts.lineBreakInString;
+  if (found === '\t') return texts.tabInString;
+  const code = codePointName(found);
+  if (isInvisible(found)) return texts.invisible(code, /\p{Zs}/u.test(found));
+  return texts.nonAscii(found, code, asciiOf(found) === found ? undefined : asciiOf(found));
 }
 
 function formatProblem(texts: LazyMessages['runReadErrors'], problem: Problem): string {

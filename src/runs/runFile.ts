@@ -1,7 +1,7 @@
 /** Reads and writes run files (`*.etcdscope.json`), and reports errors with their line. */
 import { type Bytes, fail, ok, type Result, readText, utf8Encode } from '../base/index.ts';
 import { readRun, writeRun } from './format/run.ts';
-import { locateError, misspellingIn, parseJsonText, suggestionOf, withoutLine } from './jsonText.ts';
+import { locateError, parseJsonText, suggestionOf, withoutLine } from './jsonText.ts';
 import type { RunReadError } from './model/errors.ts';
 import { MAX_FILE_BYTES } from './model/limits.ts';
 import type { SavedRun } from './model/savedRun.ts';
@@ -12,8 +12,6 @@ export interface ReadRun {
   readonly run: SavedRun;
   /** Unknown fields that were ignored, for display: `consoles.colour`, or `jornal (journal?)` for a likely misspelling. */
   readonly ignored: readonly string[];
-  /** The first ignored field that is a likely misspelling, as an error for callers that reject such a file. */
-  readonly misspelling?: RunReadError;
 }
 
 /**
@@ -53,6 +51,5 @@ export function readRunText(text: string): Result<ReadRun, RunReadError> {
     const suggestion = suggestionOf(flaw);
     return suggestion === undefined ? pathOf(flaw.trail) : `${pathOf(flaw.trail)} (${suggestion}?)`;
   });
-  const misspelled = misspellingIn(run.value.ignored);
-  return ok({ run: run.value.run, ignored, ...(misspelled && { misspelling: locateError(misspelled, text) }) });
+  return ok({ run: run.value.run, ignored });
 }

@@ -1,8 +1,8 @@
-/** Unknown and misspelled fields of a run file: the page opens the file and names them, `serve --run` rejects a misspelling. */
+/** Unknown and misspelled fields of a run file: the page and the command line open the file and name them. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it, vi } from 'vitest';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { readRun } from '../../src/cli/shared/readRunFile.ts';
 import { readRunFile } from '../../src/runs/index.ts';
 
@@ -18,12 +18,18 @@ function fileOf(fields: string): string {
 }
 
 it.each([
-  ['"jornal": []', 'jornal', 'journal'],
-  ['"Scenario": {"members": 3}', 'Scenario', 'scenario'],
-  ['"place": {"ta": 4}', 'place.ta', 'at'],
-])('opens %s on the page with a suggestion, and rejects it in serve', (fields, path, suggestion) => {
-  expect(readRunFile(textOf(fields))).toMatchObject({ ok: true, value: { ignored: [`${path} (${suggestion}?)`] } });
-  expect(() => readRun(fileOf(fields), 'serve')).toThrow(`Line 2, ${path}: Unknown field. Did you mean “${suggestion}”?`);
+  ['"jornal": []', 'jornal (journal?)'],
+  ['"Scenario": {"members": 3}', 'Scenario (scenario?)'],
+  ['"place": {"ta": 4}', 'place.ta (at?)'],
+  ['"remarks": "week 5"', 'remarks'],
+  ['"replace": true', 'replace'],
+  ['"comment": "mine", "title": "t", "titles": []', 'comment, titles'],
+])('opens %s with a warning, on the page and the command line', (fields, named) => {
+  expect(readRunFile(textOf(fields))).toMatchObject({ ok: true, value: { ignored: named.split(', ') } });
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  readRun(fileOf(fields), 'serve');
+  expect(write.mock.calls).toEqual([[expect.stringContaining(`ignoring unknown fields: ${named}\n`)]]);
 });
 
 it.each([
@@ -33,13 +39,4 @@ it.each([
 ])('rejects %s everywhere, with a suggestion', (fields, path, suggestion) => {
   const error = { code: 'content', path, line: 2, problem: { code: 'unknown', suggestion } };
   expect(readRunFile(textOf(fields))).toEqual({ ok: false, error });
-});
-
-it('serve warns about other unknown fields and opens the file', () => {
-  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  const run = readRun(fileOf('"comment": "mine", "title": "t", "titles": []'), 'serve');
-  const written = write.mock.calls.map(([text]) => text);
-  write.mockRestore();
-  expect(run.title).toBe('t');
-  expect(written).toEqual([expect.stringContaining('ignoring unknown fields: comment, titles')]);
 });

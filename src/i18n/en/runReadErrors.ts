@@ -1,9 +1,24 @@
 /** Error messages for invalid run files and links. Field paths and the format's keywords are not translated. */
 import { lazyGroup } from './lazyGroup.ts';
 
+const CHARACTER_NAMES: Readonly<Record<string, string>> = {
+  'U+00A0': 'no-break space',
+  'U+00AD': 'soft hyphen',
+  'U+200B': 'zero-width space',
+  'U+202F': 'narrow no-break space',
+  'U+3000': 'full-width space',
+  'U+FEFF': 'byte-order mark',
+};
+
 export const runReadErrors = {
   encoding: (encoding: string) => `The file is not valid ${encoding} text.`,
   syntax: (found: string) => `Invalid JSON: unexpected “${found}”.`,
+  nonAscii: (found: string, code: string, ascii: string | undefined) =>
+    `Invalid JSON: unexpected “${found}” (${code}), which is not ASCII.${ascii === undefined ? '' : ` Write ${ascii} instead.`}`,
+  invisible: (code: string, isSpace: boolean) =>
+    `Invalid JSON: unexpected ${CHARACTER_NAMES[code] ?? (isSpace ? 'special space' : 'invisible character')} (${code}). ${isSpace ? 'Write a plain space instead.' : 'Delete it.'}`,
+  lineBreakInString: 'Invalid JSON: a line break inside a string. Close the string with ", or write \\n instead.',
+  tabInString: 'Invalid JSON: a tab inside a string. Write \\t instead.',
   ends: 'Invalid JSON: unexpected end of input.',
   foreign: 'This is not an etcdscope run file, which begins with “"format": "etcdscope run 1"”.',
   newer: (version: number, known: number) =>

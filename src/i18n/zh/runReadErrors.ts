@@ -1,9 +1,24 @@
 /** Chinese messages for invalid run files and links. */
 import type { runReadErrors as english } from '../en/runReadErrors.ts';
 
+const CHARACTER_NAMES: Readonly<Record<string, string>> = {
+  'U+00A0': '不换行空格',
+  'U+00AD': '软连字符',
+  'U+200B': '零宽空格',
+  'U+202F': '窄不换行空格',
+  'U+3000': '全角空格',
+  'U+FEFF': '字节顺序标记',
+};
+
 export const runReadErrors: typeof english = {
   encoding: (encoding) => `文件不是有效的 ${encoding} 文本。`,
   syntax: (found) => `JSON 格式错误：此处不应出现“${found}”。`,
+  nonAscii: (found, code, ascii) =>
+    `JSON 格式错误：此处不应出现非 ASCII 字符“${found}”（${code}）${ascii === undefined ? '。' : `，请改为半角的 ${ascii}`}`,
+  invisible: (code, isSpace) =>
+    `JSON 格式错误：此处不应出现${CHARACTER_NAMES[code] ?? (isSpace ? '特殊空格' : '不可见字符')}（${code}），${isSpace ? '请改为普通空格' : '请删除'}。`,
+  lineBreakInString: 'JSON 格式错误：字符串中不能换行。请用 " 结束字符串，或把换行写成 \\n。',
+  tabInString: 'JSON 格式错误：字符串中不能有制表符，请写成 \\t。',
   ends: 'JSON 格式错误：内容不完整。',
   foreign: '这不是 etcdscope 的运行记录：文件应以“"format": "etcdscope run 1"”开头。',
   newer: (version, known) =>

@@ -44,6 +44,7 @@ interface Parser {
 
 function parseAll(parser: Parser): Json | undefined {
   const json = parseValue(parser);
+  if (json === undefined) return undefined;
   skipSpace(parser);
   return parser.at === parser.text.length ? json : undefined;
 }

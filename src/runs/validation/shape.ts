@@ -1,5 +1,5 @@
 /** `Shape`: one declaration that validates, decodes and encodes a JSON value, and describes it as JSON Schema (draft 7). */
-import { suggestName } from '../../base/index.ts';
+import { codePointName, isInvisible, suggestName } from '../../base/index.ts';
 import type { Problem } from '../model/errors.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
@@ -45,14 +45,29 @@ export function errorAt({ trail }: CheckContext, problem: Problem): ShapeError {
 
 /** The problem of an unknown field, with a suggestion if its name is close to one of the candidates. */
 export function unknownField(name: string, candidates: readonly string[]): Extract<Problem, { code: 'unknown' }> {
-  const suggestion = suggestName(name, candidates);
+  // A prefix makes another word: `remarks` is no misspelling of `marks`.
+  const stem = /^[a-z]{2}(.+)/i.exec(name)?.[1];
+  const suggestion = suggestName(
+    name,
+    candidates.filter((candidate) => candidate !== stem),
+  );
   return { code: 'unknown', ...(suggestion !== undefined && { suggestion }) };
+}
+
+/** Spells out the characters that make a name look like another: invisible ones, and Cyrillic or Greek letters among Latin ones. */
+function revealCharacters(name: string): string {
+  const isLatin = /[a-z]/i.test(name);
+  return name.replace(/[^ -~]/gu, (character) =>
+    isInvisible(character) || (isLatin && /[\p{Script=Cyrillic}\p{Script=Greek}]/u.test(character))
+      ? `<${codePointName(character)}>`
+      : character,
+  );
 }
 
 /** Formats a path as `journal[3].put[0]`; '' for the root. */
 export function pathOf(trail: JsonPath | undefined): string {
   return keysOf(trail).reduce<string>(
-    (path, key) => (typeof key === 'number' ? `${path}[${key}]` : path === '' ? key : `${path}.${key}`),
+    (path, key) => (typeof key === 'number' ? `${path}[${key}]` : `${path}${path === '' ? '' : '.'}${revealCharacters(key)}`),
     '',
   );
 }
