@@ -1,5 +1,5 @@
 /** The errors of the parser and the type checker, in English and Chinese: the page shows them while a teacher types a goal. */
-import { asciiOf, codePointName, describeFullWidth, suggestName } from '../../base/index.ts';
+import { asciiOf, codePointName, describeFullWidth, isInvisible, suggestName } from '../../base/index.ts';
 import type { BilingualText } from '../../runs/index.ts';
 
 export interface ConditionError {
@@ -45,6 +45,11 @@ export const ERRORS = {
       return both(
         fullWidth,
         `“${character}”（${codePointName(character)}）不是半角字符，请改为${ascii === ' ' ? '普通空格' : ` ${ascii}`}`,
+      );
+    if (isInvisible(character))
+      return both(
+        `unexpected invisible character (${codePointName(character)}): delete it`,
+        `这里有不可见字符（${codePointName(character)}），请删除`,
       );
     const isLetter = /\p{L}/u.test(character);
     return both(

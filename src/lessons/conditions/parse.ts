@@ -15,7 +15,7 @@ export type Syntax = { readonly at: number } & (
   | { readonly type: 'binary'; readonly operator: Operator; readonly left: Syntax; readonly right: Syntax }
 );
 
-/** `text` is the literal as written, without quotes. A `time` has the unit `ms` or `s`. */
+/** `text` is the literal as written, without quotes. A `time` has a unit: see {@link microsecondsOf}. */
 export interface Literal {
   readonly type: 'number' | 'time' | 'string' | 'word';
   readonly text: string;
@@ -25,8 +25,16 @@ export interface Literal {
 const OPERATORS = [['||'], ['&&'], ['==', '!=', '<=', '>=', '<', '>'], ['+', '-']] as const;
 export type Operator = (typeof OPERATORS)[number][number];
 
-const TOKEN =
-  /(?<number>\d+(?:\.\d+)?)(?<unit>ms|s)?(?![\w.])|'(?<single>[^']*)'|"(?<double>[^"]*)"|(?<word>[A-Za-z_/][\w/]*)|(?<symbol>=>|\|\||&&|==|!=|<=|>=|[<>!+\-(),])/y;
+const SECONDS = /s|secs?|seconds?|秒钟?/;
+const MILLISECONDS = /ms|msecs?|milliseconds?|毫秒/;
+/** Units that a time cannot have. They are refused with their number, which names the cause better than an unexpected word does. */
+const OTHER_UNITS = /m|mins?|minutes?|h|hours?|[nuµμ]s|分钟?|小时|微秒/;
+
+const NUMBER = new RegExp(
+  String.raw`(?<number>\d+(?:\.\d+)?)(?<unit>\s*(?:${SECONDS.source}|${MILLISECONDS.source}))?(?![\w.]|\s*(?:${OTHER_UNITS.source})(?!\w))`,
+);
+const OTHER_TOKEN = /'(?<single>[^']*)'|"(?<double>[^"]*)"|(?<word>[A-Za-z_/][\w/]*)|(?<symbol>=>|\|\||&&|==|!=|<=|>=|[<>!+\-(),])/;
+const TOKEN = new RegExp(`${NUMBER.source}|${OTHER_TOKEN.source}`, 'iy');
 
 interface Token {
   readonly at: number;
@@ -41,6 +49,11 @@ const MAX_TOKENS = 500;
 export function parseCondition(text: string): Result<Syntax, ConditionError> {
   const tokens = tokenize(text);
   return tokens.ok ? new Parser(tokens.value).parse() : tokens;
+}
+
+/** The value of a `time` literal, such as `2s`, `500 ms` or `2 seconds`. */
+export function microsecondsOf(time: string): number {
+  return Math.round(Number.parseFloat(time) * (MILLISECONDS.test(time.toLowerCase()) ? 1e3 : 1e6));
 }
 
 function tokenize(text: string): Result<readonly Token[], ConditionError> {

@@ -6,7 +6,7 @@ import { fail, ok, type Result, unreachable, utf8Encode } from '../../base/index
 import { type BilingualText, FAULTS } from '../../runs/index.ts';
 import { type ConditionError, ERRORS, type ValueType } from './errors.ts';
 import type { Expression, Value } from './evaluate.ts';
-import { type Literal, parseCondition, type Syntax } from './parse.ts';
+import { type Literal, microsecondsOf, parseCondition, type Syntax } from './parse.ts';
 
 export interface Signature {
   readonly parameters: readonly ValueType[];
@@ -179,7 +179,7 @@ class Checker {
       case 'number':
         return /^\d+(\.\d+)?$/.test(text) ? constant(Number(text)) : mismatch();
       case 'time':
-        if (node.type === 'time') return constant(Math.round(Number.parseFloat(text) * (text.endsWith('ms') ? 1e3 : 1e6)));
+        if (node.type === 'time') return constant(microsecondsOf(text));
         if (node.type !== 'number') return mismatch();
         return Number(text) === 0 ? constant(0) : reject(ERRORS.missingUnit(text));
       case 'member': {
