@@ -192,7 +192,7 @@ function ExportButtons({ picture, isStale, outputWidth, name }: ExportButtonsPro
       <p className={styles.note} role="status">
         {outcome === 'failed' ? messages.failed : messages.svgNote}
       </p>
-      {'ClipboardItem' in window && (
+      {'ClipboardItem' in window && 'clipboard' in navigator && (
         <button type="button" className={controls.button} disabled={isStale} onClick={copy}>
           {outcome === 'copied' ? messages.copied : messages.copy}
         </button>

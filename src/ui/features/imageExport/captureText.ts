@@ -98,6 +98,10 @@ function lineOf(text: string, box: DOMRect, ascent: number, descent: number, fon
   return { type: 'words', text, x: box.left, y, anchor: 'start', matrix: IDENTITY, font, fill, stroke: undefined };
 }
 
+/** A flag, or a character with its accents, skin tone and joined emoji. `Intl.Segmenter` would need Firefox 125. */
+export const GRAPHEME =
+  /\p{Regional_Indicator}{2}|.(?:\u200d\p{Extended_Pictographic}|\u200d|\p{Grapheme_Extend}|\p{M}|\p{Emoji_Modifier})*/gsu;
+
 /** Finds the browser's line breaks by measuring a Range per word, and per character within a word that wraps. */
 function linesOf(node: Text): readonly { readonly text: string; readonly box: DOMRect }[] {
   const range = node.ownerDocument.createRange();
@@ -113,8 +117,9 @@ function linesOf(node: Text): readonly { readonly text: string; readonly box: DO
     const boxes = range.getClientRects();
     const [box] = boxes;
     const last = lines.at(-1);
-    if (boxes.length > 1 && part.length > 1) {
-      for (const { segment, index: at } of new Intl.Segmenter().segment(part)) add(segment, index + at, at === 0 ? before : '');
+    const graphemes = boxes.length > 1 ? [...part.matchAll(GRAPHEME)] : [];
+    if (graphemes.length > 1) {
+      for (const { 0: grapheme, index: at } of graphemes) add(grapheme, index + at, at === 0 ? before : '');
     } else if (last !== undefined && box !== undefined && Math.abs(last.box.top - box.top) < 2) last.text += before + part;
     else if (box !== undefined) lines.push({ text: part, box });
   };
