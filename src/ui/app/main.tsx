@@ -8,6 +8,7 @@ import { DEFAULT_RUN, openRestoredRun, openRun, type Run } from '../../workers/i
 import type { AppServices } from '../core/appContext.tsx';
 import { PRELOADED_FONTS } from '../core/fonts/preloadFonts.ts';
 import { installFonts } from '../core/fonts/webFonts.ts';
+import { blockInputMethodKeys } from '../core/keyEvents.ts';
 import { afterFirstPaint } from '../core/lazy/afterFirstPaint.ts';
 import { type StartRun, whenStarted } from '../core/stores/runs.ts';
 import { loadClass } from '../features/classroom/storedClass.ts';
@@ -23,6 +24,7 @@ import { readUrlParams } from './urlParams.ts';
 /** The service worker is registered this long after startup, when the first view has loaded, ms. */
 const SERVICE_WORKER_DELAY_MS = 4_000;
 
+blockInputMethodKeys();
 const { seed: givenSeed, quotaBytes, embed, notes, isLive, contentLink } = readUrlParams(window.location.search);
 /** Pages with `?seed=` or `?embed=` must start the same way each time, so they never continue the tab's stored run. */
 const resumes = givenSeed === undefined && embed === undefined;

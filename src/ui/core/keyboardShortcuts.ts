@@ -1,10 +1,11 @@
 /**
- * Dispatches key presses to the table of shortcuts. It is the only keyboard listener on `window`, and sees each press twice: before
+ * Dispatches key presses to the table of shortcuts. It listens on `window`, and sees each press twice: before
  * and after the focused element. Its state is per module, like the window that it listens on.
  */
 import { useLayoutEffect, useRef } from 'react';
 import { type AppServices, useApp } from './appContext.tsx';
 import { isKeyboardFocus, recordKeyPress, trackFocusOrigin } from './focusOrigin.ts';
+import { shortcutKeyOf } from './keyEvents.ts';
 import { type ComponentShortcut, isOnPage, type KeyPress, SHORTCUTS, type Shortcut } from './shortcutTable.ts';
 
 /** Undefined on the pages without a cluster (live page, presenter notes), which have only their components' shortcuts. */
@@ -73,15 +74,15 @@ function onKeyUp(): void {
 
 /** The relevant part of a keyboard event; a plain object in tests. */
 export type ShortcutEvent = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'target'> & {
-  readonly isComposing?: boolean;
+  readonly code?: string;
 };
 
 /** Runs the first shortcut that accepts the key in this phase of the event. Returns whether there is one. */
 export function handleShortcut(app: AppServices | undefined, event: ShortcutEvent, isCapturing = false): boolean {
   if (event.altKey) return false;
-  const { key, shiftKey, isComposing = false } = event;
+  const key = shortcutKeyOf(event);
   const target = event.target instanceof Element ? event.target : undefined;
-  const press = { key, shiftKey, isComposing, target, isKeyboardFocus: isKeyboardFocus() };
+  const press = { key, typed: event.key, shiftKey: event.shiftKey, target, isKeyboardFocus: isKeyboardFocus() };
   return SHORTCUTS.some(
     ({ key: pattern, ctrl = false, when = isOnPage, capture, run }) =>
       pattern?.test(key) &&

@@ -5,9 +5,11 @@ import { goToAnnotation } from './run/annotationNavigation.ts';
 import { MAXIMIZABLE_REGIONS } from './stores/workbench.ts';
 
 export interface KeyPress {
+  /** See `shortcutKeyOf`. */
   readonly key: string;
+  /** The key as the layout has it. */
+  readonly typed: string;
   readonly shiftKey: boolean;
-  readonly isComposing: boolean;
   readonly target: Element | undefined;
   /** The target was focused by keyboard, not by a click. */
   readonly isKeyboardFocus: boolean;
@@ -17,7 +19,7 @@ export interface KeyPress {
 export type ComponentShortcut = 'backFromCause' | 'chooseAnswer' | 'notesNext' | 'notesBack' | 'notesReveal';
 
 export interface Shortcut {
-  /** Matches `KeyboardEvent.key`. Omitted: a widget handles the keys itself, and the row is only listed in the help. */
+  /** Matches {@link KeyPress.key}. Omitted: a widget handles the keys itself, and the row is only listed in the help. */
   readonly key?: RegExp;
   /** Needs Ctrl or Cmd. All other shortcuts need Ctrl, Cmd and Alt to be up. */
   readonly ctrl?: true;
@@ -36,7 +38,7 @@ const ESCAPE = /^Escape$/;
 /** By priority: a key goes to the first row that matches and does not return false. */
 export const SHORTCUTS: readonly Shortcut[] = [
   {
-    key: /^k$/i,
+    key: /^k$/,
     ctrl: true,
     when: (press) => !press.shiftKey && !isIn(press, '[role="menu"]'),
     capture: (press) => !hasTextAfterCaret(press),
@@ -48,18 +50,18 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { key: /^ArrowLeft$/, when: areArrowsFree, capture: isClicked, help: ['← →', 'step'], run: stepBack },
   { key: /^ArrowRight$/, when: areArrowsFree, capture: isClicked, help: ['Shift →', 'stepEvent'], run: stepForward },
   { key: /^Page(Up|Down)$/, help: ['PgUp PgDn', 'goToAnnotation'], run: turnPage },
-  { key: /^m$/i, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },
+  { key: /^m$/, help: ['M', 'annotate'], run: (app) => app.actions.editAnnotation() },
   { help: ['← ↑ ↓ →', 'moveWall'] },
   { key: /^\/$/, when: (press) => !isTyping(press), help: ['/', 'focusConsole'], run: focusConsole },
   { help: ['Ctrl \\', 'otherConsole'] },
   { key: /^\d$/, help: ['1 – 5', 'togglePanel'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
-  { key: /^l$/i, help: ['L', 'backToLive'], run: (app) => app.runs.getState().run.backToLive() },
-  { key: /^z$/i, ctrl: true, when: isUndoFree, help: ['Ctrl Z', 'undo'], run: (app) => app.actions.undo() },
-  { key: /^[a-z]$/i, when: (press) => !isTyping(press), run: 'chooseAnswer' },
-  { key: /^i$/i, help: ['I', 'toggleInspector'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
+  { key: /^l$/, help: ['L', 'backToLive'], run: (app) => app.runs.getState().run.backToLive() },
+  { key: /^z$/, ctrl: true, when: isUndoFree, help: ['Ctrl Z', 'undo'], run: (app) => app.actions.undo() },
+  { key: /^[a-z]$/, when: (press) => !isTyping(press), run: 'chooseAnswer' },
+  { key: /^i$/, help: ['I', 'toggleInspector'], run: (app, { key }) => app.panels.getState().toggleByKey(key) },
   { key: /^Backspace$/, help: ['Backspace', 'backFromCause'], run: 'backFromCause' },
-  { key: /^t$/i, help: ['T', 'toggleTimeline'], run: (app) => app.workbench.getState().toggleDockTab('timeline') },
-  { key: /^f$/i, help: ['F', 'maximize'], run: toggleMaximized },
+  { key: /^t$/, help: ['T', 'toggleTimeline'], run: (app) => app.workbench.getState().toggleDockTab('timeline') },
+  { key: /^f$/, help: ['F', 'maximize'], run: toggleMaximized },
 
   // Esc leaves one thing at a time. Tooltips, menus and dialogs close by themselves, before these rows.
   // The help was requested, but its chunk has not loaded yet.
@@ -113,10 +115,10 @@ function isUndoFree(press: KeyPress): boolean {
   return !shiftKey && (target instanceof HTMLInputElement ? target.value === '' : !isIn(press, 'textarea, dialog'));
 }
 
-/** Popups, dialogs and input methods have their own use for Esc. */
+/** Popups and dialogs have their own use for Esc. */
 function isEscapeFree(press: KeyPress): boolean {
   const openTerm = '[aria-expanded="true"][aria-describedby]';
-  return !press.isComposing && !isIn(press, `dialog, [role="dialog"], [role="menu"], ${openTerm}, [data-branch] input`);
+  return !isIn(press, `dialog, [role="dialog"], [role="menu"], ${openTerm}, [data-branch] input`);
 }
 
 function isInDockOrPanel(press: KeyPress): boolean {
@@ -141,11 +143,11 @@ function openPalette({ overlay }: AppServices): void {
 }
 
 /** Keeps the keys that are typed while the palette's chunk loads from reaching the console or other shortcuts. */
-function typeIntoLoadingPalette({ overlay }: AppServices, { key }: KeyPress): boolean {
+function typeIntoLoadingPalette({ overlay }: AppServices, { key, typed }: KeyPress): boolean {
   const { opened, open, close } = overlay.getState();
   if (opened.palette === undefined) return false;
   if (key === 'Escape') close('palette');
-  else if (key !== 'Enter') open('palette', { query: opened.palette.query + key });
+  else if (key !== 'Enter') open('palette', { query: opened.palette.query + typed });
   return true;
 }
 

@@ -62,6 +62,12 @@ it('leaves other keys to a field, to an element that uses them, and to the brows
   );
 });
 
+it('matches a letter with Caps Lock and on a non-Latin layout', () => {
+  const { Bind, press, render } = setUp();
+  render(<Bind id="chooseAnswer" />);
+  for (const key of ['A', 'ф', 'α']) expect(press(key, undefined, { code: 'KeyA' })).toEqual(['chooseAnswer']);
+});
+
 it('lists each description of the help once', () => {
   expect(SHORTCUTS.flatMap(({ help }) => help?.[1] ?? [])).toEqual(Object.keys(helpMessages(ENGLISH).shortcuts));
 });

@@ -60,8 +60,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
     close();
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    // In an IME, as used for Chinese, Enter confirms the composition and must not save.
-    const saves = event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing && isTextField(event.target);
+    const saves = event.key === 'Enter' && !event.shiftKey && isTextField(event.target);
     if (!saves && event.key !== 'Escape') return;
     event.preventDefault();
     if (saves) save();

@@ -149,7 +149,7 @@ function Rename({ name, onDone }: { readonly name: string; readonly onDone: (typ
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.select(), []);
   const press = (event: KeyboardEvent<HTMLInputElement>) => {
-    if (event.nativeEvent.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
+    if (event.key !== 'Enter' && event.key !== 'Escape') return;
     event.preventDefault();
     event.stopPropagation();
     onDone(event.key === 'Enter' ? event.currentTarget.value : undefined);

@@ -89,7 +89,7 @@ function Rename({ note, onDone }: RenameProps) {
     field.current?.select();
   }, []);
   const press = (event: KeyboardEvent<HTMLInputElement>) => {
-    if (event.nativeEvent.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
+    if (event.key !== 'Enter' && event.key !== 'Escape') return;
     // Keep Esc from closing the dialog.
     event.preventDefault();
     event.stopPropagation();

@@ -12,6 +12,7 @@ import {
 } from '../../../console/index.ts';
 import { loadRunFormat } from '../../../workers/index.ts';
 import { useHeldKey } from '../../core/keyboardShortcuts.ts';
+import { shortcutKeyOf } from '../../core/keyEvents.ts';
 import type { ConsoleTab } from '../../core/stores/consoles.ts';
 import { applyCompletion, type CompletionList } from './Completions.tsx';
 import styles from './ConsolePane.module.css';
@@ -83,20 +84,20 @@ export function InputLine(props: InputLineProps) {
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     // Opens on the first real key, since a user who arrived by Tab may just be passing through.
     if (event.key.length === 1 || event.key === 'Enter' || event.key.startsWith('Arrow')) onOpen();
-    if (event.nativeEvent.isComposing) return;
     const element = event.currentTarget;
-    if (event.ctrlKey && !event.metaKey && !event.altKey) {
-      const edited = editByControl(event.key, lineOf(element));
+    const control = controlKeyOf(event);
+    if (control !== undefined) {
+      const edited = editByControl(control, lineOf(element));
       if (edited !== undefined) write(edited);
-      else if (event.key === 'r') search();
-      else if (event.key === 'l') shell?.clear();
-      else if (event.key === 'd' && element.value === '') shell?.endOfInput();
+      else if (control === 'r') search();
+      else if (control === 'l') shell?.clear();
+      else if (control === 'd' && element.value === '') shell?.endOfInput();
       else if (isInterrupt(event) && element.selectionStart === element.selectionEnd) shell?.interrupt();
       else return;
       event.preventDefault();
       return;
     }
-    if (event.metaKey || event.altKey) return;
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
     // Tab on an empty line, and Shift-Tab, move the focus as usual.
     if (event.key === 'Tab') {
       if (event.shiftKey || element.value === '' || wantsInput(session)) return;
@@ -139,6 +140,8 @@ export function InputLine(props: InputLineProps) {
       onChange={(event) => {
         // Typing overrides a pending caret position.
         caret.current = undefined;
+        // An input method's text arrives without a key press.
+        onOpen();
         shell?.edit(lineOf(event.currentTarget).text);
       }}
       onFocus={() => !isTabbing() && onOpen()}
@@ -167,7 +170,12 @@ interface InputLineProps {
   readonly namesOf: (prefix: string) => Promise<Omit<CompletionData, 'endpoints' | 'peerUrls'>>;
 }
 
+/** The key that is pressed with Ctrl alone. With Shift too, it is the browser's, such as Ctrl-Shift-R. */
+function controlKeyOf(event: KeyboardEvent): string | undefined {
+  return event.ctrlKey && !event.shiftKey && !event.metaKey && !event.altKey ? shortcutKeyOf(event) : undefined;
+}
+
 /** Whether this is Ctrl-C with no text selected to copy. */
 export function isInterrupt(event: KeyboardEvent): boolean {
-  return event.key === 'c' && event.ctrlKey && !event.metaKey && !event.altKey && (getSelection()?.isCollapsed ?? true);
+  return controlKeyOf(event) === 'c' && (getSelection()?.isCollapsed ?? true);
 }

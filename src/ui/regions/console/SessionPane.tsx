@@ -2,6 +2,7 @@
 import { type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
+import { shortcutKeyOf } from '../../core/keyEvents.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
 import { AccessoryKeys } from './AccessoryKeys.tsx';
 import { CommandLine } from './CommandLine.tsx';
@@ -149,7 +150,7 @@ export function SessionPane({ store, tabs, tab, open, isActive, side, toolbar, o
 }
 
 /** Whether a letter, with which every command begins, was typed in the scrollback. */
-function isTypedIntoLog({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
-  const isLetter = /^[A-Za-z]$/.test(key) && !ctrlKey && !metaKey && !altKey;
+function isTypedIntoLog({ key, code, target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+  const isLetter = /^[a-z]$/.test(shortcutKeyOf({ key, code })) && !ctrlKey && !metaKey && !altKey;
   return isLetter && target instanceof Element && target.getAttribute('role') === 'log';
 }

@@ -82,6 +82,26 @@ it('runs an entered command, follows its key, and supports Ctrl-C and history', 
   expect(output()).toEqual([]);
 });
 
+it.each([
+  ['Caps Lock', 'C', 'R'],
+  ['a Russian layout', 'с', 'к'],
+  ['a Greek layout', 'ψ', 'ρ'],
+])('supports Ctrl-C and Ctrl-R with %s', { tags: 'long' }, async (_, c, r) => {
+  await type('put name raft');
+  await press('Enter');
+  await press(c, { code: 'KeyC', ctrlKey: true, shiftKey: true });
+  expect(output()).toEqual(['n1 $ put name raft']);
+  await press(c, { code: 'KeyC', ctrlKey: true });
+  expect(output()).toEqual(['n1 $ put name raft', '^C']);
+  await press(r, { code: 'KeyR', ctrlKey: true });
+  expect(input().value).toBe('put name raft');
+});
+
+it('opens for text that arrives without a key press', { tags: 'long' }, async () => {
+  await type('你好');
+  expect(page.querySelector('[role="log"]')).not.toBeNull();
+});
+
 it('lists the commands that will run on play while paused', { tags: 'long' }, async () => {
   await act(async () => input().focus());
   const shown: string[] = [];

@@ -1,6 +1,8 @@
 /** One interactive link between two members. A click cuts or heals it; the arrow beside the scissors opens its menu. */
+
 import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, type Ref, useRef } from 'react';
 import { useMessages } from '../../../core/appContext.tsx';
+import { shortcutKeyOf } from '../../../core/keyEvents.ts';
 import { latencyLabelPosition } from '../geometry/latencyLabel.ts';
 import { linkSegment, nearestLink, type StageLayout, scissorsFraction, scissorsPosition } from '../geometry/layout.ts';
 import type { Point, Segment } from '../geometry/primitives.ts';
@@ -52,7 +54,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
     if (event.key === 'Enter' || event.key === ' ') {
       event.preventDefault();
       onPress(a, b);
-    } else if (event.key === 'm' || event.key === 'M') {
+    } else if (shortcutKeyOf(event) === 'm') {
       event.preventDefault();
       onMenu(a, b, scissors.x, scissors.y);
     } else if (event.key.startsWith('Arrow') || event.key === 'Home' || event.key === 'End') {
