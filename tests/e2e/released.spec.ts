@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
 import { resetTab, test } from './fixtures.ts';
 import { advanceBy, consoleLines, drop, inPage, openPage, pause, ready, SECOND } from './helpers.ts';
-import { leaveLessonButton, openMyRuns, openTimeline } from './navigation.ts';
+import { chooseMenuItem, leaveLessonButton, openLessonList, openMyRuns, openTimeline } from './navigation.ts';
 
 const fileOf = (path: string) => readFileSync(new URL(`../released/recorded/${path}`, import.meta.url));
 const jsonOf = (path: string) => JSON.parse(fileOf(path).toString());
@@ -33,8 +33,17 @@ for (const release of readdirSync(new URL('../released/recorded', import.meta.ur
   });
 }
 
-test.describe('7237d82', () => {
-  const { hash, current, otherBranch } = jsonOf('7237d82/run.json');
+/** Opens the page with the recorded IndexedDB databases and web storage. */
+async function openWithStorage(page: Page, path: string, isSameTab: boolean): Promise<void> {
+  const { sessionStorage: session, ...stored } = jsonOf(path);
+  await resetTab(page);
+  await page.context().setStorageState({ cookies: [], origins: [{ ...stored, origin: new URL(page.url()).origin }] });
+  if (isSameTab) await page.evaluate((items) => void Object.assign(sessionStorage, items), session);
+  await page.goto('./');
+}
+
+function testStoredRuns(release: string): void {
+  const { hash, current, otherBranch } = jsonOf(`${release}/run.json`);
 
   async function expectRun(page: Page, expected: object): Promise<void> {
     await ready(page);
@@ -55,42 +64,71 @@ test.describe('7237d82', () => {
     await expectRun(page, otherBranch);
   }
 
-  /** Opens the page with the recorded IndexedDB databases and web storage. */
-  async function openWithStorage(page: Page, file: string, isSameTab: boolean): Promise<void> {
-    const { sessionStorage: session, ...stored } = jsonOf(`7237d82/${file}`);
-    await resetTab(page);
-    await page.context().setStorageState({ cookies: [], origins: [{ ...stored, origin: new URL(page.url()).origin }] });
-    if (isSameTab) await page.evaluate((items) => void Object.assign(sessionStorage, items), session);
-    await page.goto('./');
-  }
-
   test('a link and a run file open with their console', async ({ page }) => {
     await page.goto(`./${hash}`);
     await expectRun(page, current);
     await expectConsole(page);
     await openPage(page, { seed: 3 });
-    await drop(page, 'run.etcdscope.json', fileOf('7237d82/run.etcdscope.json'));
+    await drop(page, 'run.etcdscope.json', fileOf(`${release}/run.etcdscope.json`));
     await expectRun(page, current);
     await expectConsole(page);
   });
 
   test('an autosaved run continues with its branches', async ({ page }) => {
-    await openWithStorage(page, 'storage.json', true);
+    await openWithStorage(page, `${release}/storage.json`, true);
     await expectBothBranches(page);
   });
 
   test('a saved run opens with its branches', async ({ page }) => {
-    await openWithStorage(page, 'storage.json', false);
+    await openWithStorage(page, `${release}/storage.json`, false);
     await openMyRuns(page);
     await page.getByRole('button', { name: /^Saved 了 \d/ }).click();
     await expectBothBranches(page);
   });
 
   test('a tab that was in a lesson continues it, and returns to the run before it', async ({ page }) => {
-    await openWithStorage(page, 'storage-in-lesson.json', true);
+    await openWithStorage(page, `${release}/storage-in-lesson.json`, true);
     await expect(page.getByRole('region', { name: /^Lesson 2/ })).toBeVisible();
     await leaveLessonButton(page).click();
     await expectBothBranches(page);
+  });
+}
+
+for (const release of ['7237d82', '4eb0599c']) test.describe(release, () => testStoredRuns(release));
+
+test('4eb0599c: an assignment continues with its answers and its attempt; the draft and the path are kept', async ({ page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await openWithStorage(page, '4eb0599c/storage-in-assignment.json', true);
+
+  await test.step('handing in again gives the same submission', async () => {
+    await button('Tasks').click();
+    await button('Hand in…').click();
+    await expect(page.getByRole('textbox', { name: 'Your name' })).toHaveValue('张三');
+    const [download] = await Promise.all([page.waitForEvent('download'), button('Save as file').click()]);
+    expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject(jsonOf('4eb0599c/submissions/passed.json'));
+    await page.keyboard.press('Escape');
+    await button('Leave the assignment').click();
+  });
+
+  await test.step('the draft and the path', async () => {
+    await chooseMenuItem(page, 'learn', 'assignments');
+    await expect(page.getByRole('textbox', { name: 'Title' })).toHaveValue('Week 4 草稿');
+    await expect(page.getByText(/^3 tasks/)).toBeVisible();
+    await page.keyboard.press('Escape');
+    await openLessonList(page);
+    await expect(page.locator('[data-path="operators"]')).toHaveAttribute('aria-pressed', 'true');
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('links are graded against the stored assignment', async () => {
+    await drop(page, 'submissions.txt', fileOf('4eb0599c/submissions.txt'));
+    const cellsOf = (name: string) =>
+      page
+        .getByRole('row')
+        .filter({ has: page.getByRole('rowheader', { name }) })
+        .getByRole('cell');
+    await expect(cellsOf('张三')).toContainText(['1/1', '1/2', '0/1', /passed/i, '1/1']);
+    await expect(cellsOf('Ann')).toContainText(['0/1', '0/2', '0/1', /not attempted/i, '0/1']);
   });
 });
 

@@ -41,9 +41,11 @@ function expectSame(stdout: string, before: Program): void {
   const object = readObject(before.stdout);
   if (object !== undefined) expect(readObject(stdout)).toMatchObject(withLooseFields(object));
   else if (before.line.endsWith(' --help')) expect(optionsIn(stdout)).toEqual(expect.arrayContaining(optionsIn(before.stdout)));
+  else if (before.stdout.startsWith('{')) expect(objectsIn(stdout)).toMatchObject(objectsIn(before.stdout));
   else expect(stdout.split('\n')).toEqual(before.stdout.split('\n').map((line) => expect.stringContaining(line)));
 }
 
+const objectsIn = (lines: string) => lines.trimEnd().split('\n').map(readObject);
 const optionsIn = (help: string) => help.match(/--[a-z]+/g) ?? [];
 
 /** Timings and member digests differ between builds, so only their types are compared. */

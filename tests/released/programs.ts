@@ -71,7 +71,7 @@ function readable(text: string): string {
   return `{\n${fields.join(',\n')}\n}`;
 }
 
-/** Parses output as a JSON object; undefined if it is not one. */
+/** Parses output as a JSON object; undefined if it is not one, or is one on each of several lines. */
 export function readObject(text: string): object | undefined {
-  return text.startsWith('{') ? (JSON.parse(text) as object) : undefined;
+  return text.startsWith('{') && !text.includes('}\n{') ? (JSON.parse(text) as object) : undefined;
 }

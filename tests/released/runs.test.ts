@@ -1,0 +1,21 @@
+/** Run files and links of version 2 open whole. `commands.txt` has their trace hashes. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { decodeRunLink, readRunFile, writeRunFile } from '../../src/runs/index.ts';
+
+const fileOf = (name: string) => readFileSync(new URL(`recorded/4eb0599c/${name}`, import.meta.url), 'latin1');
+const links: Readonly<Record<string, string>> = JSON.parse(fileOf('links.json'));
+
+function writtenAgain(read: ReturnType<typeof readRunFile>): unknown {
+  if (!read.ok) expect.fail(JSON.stringify(read.error));
+  return JSON.parse(writeRunFile(read.value.run));
+}
+
+test.each(Object.entries(links))('4eb0599c: the file and the link of %s lose no field', (name, hash) => {
+  const file = fileOf(`${name}.etcdscope.json`);
+  const { $schema, ...inFile } = JSON.parse(file);
+  expect(writtenAgain(readRunFile(file))).toMatchObject(inFile);
+  // A link may omit these two, to stay short.
+  const { consoles, digests, ...inLink } = inFile;
+  expect(writtenAgain(decodeRunLink(hash.slice('#run='.length)))).toMatchObject(inLink);
+});
