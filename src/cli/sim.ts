@@ -39,7 +39,7 @@ With --search, it tries short random fault schedules until one violates an invar
 same counterexample. It takes --unsafe, --seed, --json, --jobs (default: one for each core, up to 8) and these:
 
   --search           search for a counterexample: --unsafe no-fsync --search --out lost.etcdscope.json
-  --timeout T        real time after which no more schedules are tried (default 120s)
+  --timeout T        real time after which the search ends, within 3 more seconds (default 120s)
   --out FILE         write the counterexample as a run file; nothing is written if none is found
 
 Exit code: 0 all invariants held, 1 one was violated, 2 invalid arguments or an invalid file.

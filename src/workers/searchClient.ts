@@ -1,5 +1,12 @@
 /** Runs a counterexample search in workers of its own, which end with it. */
-import { type SearchOptions, type SearchReport, type SearchState, type SearchTask, startCoordinator } from '../sim/index.ts';
+import {
+  SEARCH_GRACE_MS,
+  type SearchOptions,
+  type SearchReport,
+  type SearchState,
+  type SearchTask,
+  startCoordinator,
+} from '../sim/index.ts';
 import type { WorkerFailure } from './shared/protocol.ts';
 import { failureOfEvent, isFailure } from './shared/workerFailure.ts';
 import { parallelWorkerCount, startWorker } from './startWorker.ts';
@@ -12,7 +19,7 @@ export interface SearchListener {
 }
 
 /**
- * @param timeoutMs after this time, no more schedules are started
+ * @param timeoutMs after this time, no more schedules are started; `SEARCH_GRACE_MS` later, the search ends with what it has
  * @returns a function that cancels the search; the listener is not called after it
  */
 export function startSearch(options: SearchOptions, timeoutMs: number, { onState, onFailure }: SearchListener): () => void {
@@ -22,7 +29,10 @@ export function startSearch(options: SearchOptions, timeoutMs: number, { onState
     if (state.phase === 'found' || state.phase === 'notFound') cancel();
     onState(state);
   });
-  const timer = setTimeout(coordinator.stop, timeoutMs);
+  let timer = setTimeout(() => {
+    coordinator.stop();
+    timer = setTimeout(coordinator.finish, SEARCH_GRACE_MS);
+  }, timeoutMs);
 
   function cancel(): void {
     clearTimeout(timer);

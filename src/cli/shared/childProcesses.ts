@@ -14,7 +14,15 @@ export function forkChildren(command: string, count: number): ChildProcess[] {
   const childArgs = parse(script).name === command ? args : [command, ...args];
   const env = { ...process.env, [CHILD_VARIABLE]: '1' };
   // As between workers; JSON would turn `undefined` in an array into `null`.
-  return Array.from({ length: count }, () => fork(script, childArgs, { env, serialization: 'advanced' }));
+  const children = Array.from({ length: count }, () => fork(script, childArgs, { env, serialization: 'advanced' }));
+  // A busy child would not notice that its parent has ended.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+    process.once(signal, () => {
+      for (const child of children) child.kill();
+      process.kill(process.pid, signal);
+    });
+  }
+  return children;
 }
 
 export function sendToParent(message: object): void {

@@ -4,6 +4,7 @@ import { runOfCounterexample, writeRunFile } from '../../runs/index.ts';
 import {
   MILLISECOND,
   runSearchTask,
+  SEARCH_GRACE_MS,
   SECOND,
   type SearchOptions,
   type SearchReport,
@@ -76,14 +77,15 @@ export async function searchAndPrint(config: SearchConfig): Promise<number> {
     print({ ok: true, tries, ranMicroseconds: duration }, [`${subject}, seed ${options.seed}: no violation in ${tried}`]);
     return 0;
   }
-  const { found, counterexample } = state;
+  const { found, counterexample, isShrunk } = state;
   const { scenario, journal, violation } = counterexample;
   const file = writeRunFile(runOfCounterexample(counterexample, `Counterexample: ${subject}`));
   const failure = config.out === undefined ? undefined : saveRun(config.out, Buffer.from(file, 'latin1'));
   const out = failure === undefined ? config.out : undefined;
   const size = `${journal.length} ${journal.length === 1 ? 'action' : 'actions'} on ${scenario.members} members`;
-  print({ ok: false, tries: found, members: scenario.members, actions: journal.length, violations: [violation], out }, [
-    `${subject}, seed ${options.seed}: schedule ${found} violates an invariant; shrunk to ${size}`,
+  const json = { ok: false, tries: found, members: scenario.members, actions: journal.length, violations: [violation], out };
+  print(isShrunk ? json : { ...json, timedOut: true }, [
+    `${subject}, seed ${options.seed}: schedule ${found} violates an invariant; ${isShrunk ? 'shrunk to' : 'the timeout ended shrinking at'} ${size}`,
     ...violationLines(violation),
     ...(config.out === undefined ? ['  --out FILE saves the run'] : []),
     ...(out === undefined ? [] : [`  saved as ${out}: drop it on the page, or check it with ${invocationOf('sim')} --run`]),
@@ -103,7 +105,10 @@ async function search({ options, timeout, jobs }: SearchConfig): Promise<SearchS
         if (state.phase === 'found' || state.phase === 'notFound') resolve(state);
         else showProgress(state.phase === 'shrinking' ? `shrinking schedule ${state.found} ` : `${state.tries} schedules tried `);
       });
-      timer = setTimeout(coordinator.stop, timeout / MILLISECOND);
+      timer = setTimeout(() => {
+        coordinator.stop();
+        timer = setTimeout(coordinator.finish, SEARCH_GRACE_MS);
+      }, timeout / MILLISECOND);
       for (const [index, child] of children.entries()) {
         child.on('message', (report) => coordinator.receive(index, report as SearchReport)); // sent by `serveSearchTasks`
         child.on('exit', () => reject(new Error('a search process exited')));

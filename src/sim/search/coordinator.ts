@@ -2,9 +2,9 @@
  * Hands the tries of a search to workers in numbered batches. The result is the successful try with the lowest number, so it does
  * not depend on how many workers there are or how fast they run. The caller carries the messages and keeps the time.
  */
+import { assert } from '../../base/index.ts';
 import type { SimTime } from '../run/scenario.ts';
-import type { Counterexample } from './counterexample.ts';
-import type { SearchOptions, SearchReport, SearchTask } from './searchTask.ts';
+import type { Find, SearchOptions, SearchReport, SearchTask } from './searchTask.ts';
 
 export type SearchState = {
   /** Schedules that have been run, and their total virtual time in µs. */
@@ -12,9 +12,9 @@ export type SearchState = {
   readonly duration: SimTime;
 } & (
   | { readonly phase: 'searching' | 'notFound' }
-  /** `actions` is undefined until the first report. */
-  | { readonly phase: 'shrinking'; readonly found: number; readonly actions: number | undefined }
-  | { readonly phase: 'found'; readonly found: number; readonly counterexample: Counterexample }
+  | { readonly phase: 'shrinking'; readonly found: number; readonly actions: number }
+  /** `isShrunk` is false if the time ran out first. */
+  | (Find & { readonly phase: 'found'; readonly isShrunk: boolean })
 );
 
 export interface Coordinator {
@@ -22,7 +22,12 @@ export interface Coordinator {
   receive(worker: number, report: SearchReport): void;
   /** Starts no more batches. A counterexample from those that are running is still shrunk. */
   stop(): void;
+  /** Reports the result so far as the last state, without waiting for the workers. */
+  finish(): void;
 }
+
+/** Real time from `stop` at the timeout to `finish`. */
+export const SEARCH_GRACE_MS = 3_000;
 
 /** A fraction of a second of work, so that progress is steady and a search ends promptly. */
 const BATCH_SIZE = 10;
@@ -36,7 +41,7 @@ export function startCoordinator(
   const totals = { tries: 0, duration: 0 };
   let nextTry = 1;
   let running = 0;
-  let found = Number.POSITIVE_INFINITY;
+  let best: Find | undefined;
   let isStopped = false;
 
   function startBatch(worker: number): void {
@@ -45,27 +50,37 @@ export function startCoordinator(
     nextTry += BATCH_SIZE;
   }
 
-  function endBatch(worker: number, report: Extract<SearchReport, { type: 'batch' }>): SearchState {
+  function endBatch(worker: number, { tries, duration, find }: Extract<SearchReport, { type: 'batch' }>): SearchState {
     running--;
-    totals.tries += report.tries;
-    totals.duration += report.duration;
-    found = Math.min(found, report.found ?? found);
-    if (!isStopped && found > nextTry) startBatch(worker);
+    totals.tries += tries;
+    totals.duration += duration;
+    if (find !== undefined && (best === undefined || find.found < best.found)) best = find;
+    if (!isStopped && best === undefined) startBatch(worker);
     if (running > 0) return { ...totals, phase: 'searching' };
-    if (found > nextTry) return { ...totals, phase: 'notFound' };
-    workers[worker]?.({ ...options, type: 'shrink', found });
-    return { ...totals, phase: 'shrinking', found, actions: undefined };
+    if (best === undefined) return result(false);
+    workers[worker]?.({ ...options, type: 'shrink', found: best.found });
+    return shrinking(best);
+  }
+
+  function shrinking({ found, counterexample }: Find): SearchState {
+    return { ...totals, phase: 'shrinking', found, actions: counterexample.journal.length };
+  }
+
+  function result(isShrunk: boolean): SearchState {
+    return best === undefined ? { ...totals, phase: 'notFound' } : { ...totals, ...best, phase: 'found', isShrunk };
   }
 
   for (const worker of workers.keys()) startBatch(worker);
   return {
     receive(worker, report) {
-      if (report.type === 'batch') onState(endBatch(worker, report));
-      else if (report.type === 'shrinking') onState({ ...totals, phase: 'shrinking', found, actions: report.actions });
-      else onState({ ...totals, phase: 'found', found, counterexample: report.counterexample });
+      if (report.type === 'batch') return onState(endBatch(worker, report));
+      assert(best !== undefined, 'only a find is shrunk');
+      best = { ...best, counterexample: report.counterexample };
+      onState(report.type === 'shrunk' ? result(true) : shrinking(best));
     },
     stop() {
       isStopped = true;
     },
+    finish: () => onState(result(false)),
   };
 }

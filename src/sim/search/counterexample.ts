@@ -17,8 +17,9 @@ const RESTORED_MARGIN = 3 * SECOND;
 /** Without a switch there is no rule to restore, and any violation counts: it is a bug in the engine or in a checker. */
 export function counterexampleOf({ scenario, journal, violation }: Execution): Counterexample | undefined {
   if (violation === undefined) return undefined;
-  const isBlameless =
-    switchesOf(scenario).length > 0 &&
-    executeJournal(withSwitches(scenario, []), journal, violation.time + RESTORED_MARGIN).violation !== undefined;
-  return isBlameless ? undefined : { scenario, journal, violation };
+  if (switchesOf(scenario).length > 0) {
+    const restored = executeJournal(withSwitches(scenario, []), journal, violation.time + RESTORED_MARGIN);
+    if (restored.violation !== undefined || restored.isCutShort) return undefined;
+  }
+  return { scenario, journal, violation };
 }

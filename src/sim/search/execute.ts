@@ -1,8 +1,9 @@
-/** Executes a schedule or a journal under the monitor, up to the first violation. */
+/** Executes a schedule or a journal under the monitor, up to the first violation or the row budget. */
 import { createPrng, type Prng, pick } from '../../base/index.ts';
 import { checkReleased, createMonitor, type Monitor } from '../checkers/monitor.ts';
 import { isSupportingRule, makeViolation, type Violation } from '../checkers/violation.ts';
 import { actInline, advanceInline, createInlineRun, type InlineRun, leaderInline } from '../driver/inlineDriver.ts';
+import { isAtRowBudget } from '../kernel/index.ts';
 import type { Action, JournalEntry } from '../run/action.ts';
 import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../run/scenario.ts';
 import { MESSAGE_CODE, REPEATED_ROW, ROLE_CODE, ROW_KIND, type Row, type StopAt } from '../run/trace.ts';
@@ -18,6 +19,8 @@ export interface Execution {
   readonly duration: SimTime;
   /** The earliest one. */
   readonly violation: Violation | undefined;
+  /** The row budget ended the run, so a later violation is not ruled out. */
+  readonly isCutShort: boolean;
 }
 
 interface MonitoredRun {
@@ -33,6 +36,8 @@ interface Roles {
   formerLeader: number;
 }
 
+/** The budget of one execution. Messages can multiply without end (docs/simulation.md), so virtual time alone bounds nothing. */
+const MAX_EXECUTION_ROWS = 30_000;
 /** How long a step waits for its event: an election, or a few round trips. */
 const MAX_WAIT: Readonly<Record<Trigger, SimTime>> = {
   elected: 2_500 * MILLISECOND,
@@ -56,11 +61,11 @@ const TRIGGER_MEMBER: Readonly<Record<Trigger, (row: Row) => number>> = {
 /** Resolves each step against the state of the run, and records it as plain actions. */
 export function executeSchedule({ scenario, steps }: Schedule): Execution {
   const monitored = start(scenario, []);
-  const { run, monitor } = monitored;
+  const { run } = monitored;
   const roles: Roles = { trigger: 0, same: 0, leader: 0, formerLeader: 0 };
   for (const step of steps) {
     waitFor(monitored, step.wait, roles);
-    if (firstViolation(monitor) !== undefined) break;
+    if (hasEnded(monitored)) break;
     for (const action of actionsOf(run, step, roles)) actInline(run, action);
   }
   advanceTo(monitored, run.kernel.now + TAIL);
@@ -74,14 +79,18 @@ export function executeJournal(scenario: Scenario, journal: readonly JournalEntr
 }
 
 function start(scenario: Scenario, journal: readonly JournalEntry[]): MonitoredRun {
-  const run = createInlineRun(scenario, { journal });
+  const run = createInlineRun(scenario, { journal, maxRows: MAX_EXECUTION_ROWS });
   return { run, monitor: createMonitor(run) };
 }
 
 function executionOf({ run: { kernel }, monitor }: MonitoredRun): Execution {
   const violation = firstViolation(monitor);
   const journal = kernel.journal.filter(({ at }) => at <= (violation?.time ?? kernel.now));
-  return { scenario: kernel.scenario, journal, duration: kernel.now, violation };
+  return { scenario: kernel.scenario, journal, duration: kernel.now, violation, isCutShort: isAtRowBudget(kernel) };
+}
+
+function hasEnded({ run, monitor }: MonitoredRun): boolean {
+  return isAtRowBudget(run.kernel) || firstViolation(monitor) !== undefined;
 }
 
 /** With a switch on, only damage counts: the breach of a supporting rule would merely restate what the switch does. */
@@ -100,8 +109,7 @@ function advanceOnce({ run, monitor }: MonitoredRun, until: SimTime, stop?: Stop
 
 function advanceTo(monitored: MonitoredRun, until: SimTime): void {
   const { kernel } = monitored.run;
-  while (kernel.now < until && firstViolation(monitored.monitor) === undefined)
-    advanceOnce(monitored, Math.min(until, kernel.now + SECOND));
+  while (kernel.now < until && !hasEnded(monitored)) advanceOnce(monitored, Math.min(until, kernel.now + SECOND));
 }
 
 function waitFor(monitored: MonitoredRun, wait: Step['wait'], roles: Roles): void {
@@ -111,7 +119,7 @@ function waitFor(monitored: MonitoredRun, wait: Step['wait'], roles: Roles): voi
     advanceTo(monitored, kernel.now + Math.max(1, wait));
     return;
   }
-  for (const until = kernel.now + MAX_WAIT[wait]; kernel.now < until && firstViolation(monitored.monitor) === undefined; ) {
+  for (const until = kernel.now + MAX_WAIT[wait]; kernel.now < until && !hasEnded(monitored); ) {
     const member = advanceOnce(monitored, until, 'decision').map(TRIGGER_MEMBER[wait]).find(Boolean);
     if (member === undefined) continue;
     roles.trigger = member;

@@ -1,4 +1,4 @@
 /** Public API of the counterexample search. */
-export { type SearchState, startCoordinator } from './coordinator.ts';
+export { SEARCH_GRACE_MS, type SearchState, startCoordinator } from './coordinator.ts';
 export type { Counterexample } from './counterexample.ts';
 export { runSearchTask, type SearchOptions, type SearchReport, type SearchTask } from './searchTask.ts';

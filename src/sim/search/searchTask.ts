@@ -18,26 +18,31 @@ export type SearchTask = SearchOptions &
     | { readonly type: 'shrink'; readonly found: number }
   );
 
+/** The try that ended a batch, with its counterexample before shrinking. */
+export interface Find {
+  readonly found: number;
+  readonly counterexample: Counterexample;
+}
+
 export type SearchReport =
-  /** `found` is the number of the try that found a counterexample and ended the batch. */
-  | { readonly type: 'batch'; readonly tries: number; readonly duration: SimTime; readonly found: number | undefined }
-  | { readonly type: 'shrinking'; readonly actions: number }
-  | { readonly type: 'shrunk'; readonly counterexample: Counterexample };
+  | { readonly type: 'batch'; readonly tries: number; readonly duration: SimTime; readonly find: Find | undefined }
+  | { readonly type: 'shrinking' | 'shrunk'; readonly counterexample: Counterexample };
 
 export function runSearchTask(task: SearchTask, report: (report: SearchReport) => void): void {
   const scheduleOf = (tryNumber: number) => drawSchedule(task.seed, tryNumber, task.unsafe);
   if (task.type === 'shrink') {
-    const counterexample = shrink(scheduleOf(task.found), ({ journal }) => report({ type: 'shrinking', actions: journal.length }));
+    const counterexample = shrink(scheduleOf(task.found), (best) => report({ type: 'shrinking', counterexample: best }));
     report({ type: 'shrunk', counterexample });
     return;
   }
   let tries = 0;
   let duration = 0;
-  let found: number | undefined;
-  for (; tries < task.count && found === undefined; tries++) {
+  let find: Find | undefined;
+  for (; tries < task.count && find === undefined; tries++) {
     const execution = executeSchedule(scheduleOf(task.first + tries));
     duration += execution.duration;
-    if (counterexampleOf(execution) !== undefined) found = task.first + tries;
+    const counterexample = counterexampleOf(execution);
+    if (counterexample !== undefined) find = { found: task.first + tries, counterexample };
   }
-  report({ type: 'batch', tries, duration, found });
+  report({ type: 'batch', tries, duration, find });
 }

@@ -29,7 +29,7 @@ const SIMPLER: Partial<Readonly<Record<Operation, Operation>>> = {
   rebootAll: 'reboot',
 };
 
-/** @param onProgress called with the counterexample after each stage */
+/** @param onProgress called with the first counterexample, and with each better one */
 export function shrink(schedule: Schedule, onProgress: (found: Counterexample) => void): Counterexample {
   const check = (candidate: Schedule) => counterexampleOf(executeSchedule(candidate));
   const first = check(schedule);
@@ -40,15 +40,19 @@ export function shrink(schedule: Schedule, onProgress: (found: Counterexample) =
     const found = check(candidate);
     if (found === undefined || found.journal.length > best.journal.length) return undefined;
     best = found;
+    onProgress(best);
     return candidate;
   });
   const improve = (candidatesOf: (entries: Entries) => Entries[]) => {
     best = minimize(
       best,
       ({ journal }) => candidatesOf(journal),
-      (entries, current) => replay(current, entries),
+      (entries, current) => {
+        const found = replay(current, entries);
+        if (found !== undefined) onProgress(found);
+        return found;
+      },
     );
-    onProgress(best);
   };
   improve((entries) => [...withoutRanges(entries), ...withShorterGaps(entries), ...withoutPairs(entries)]);
   improve((entries) => [...withRounderTimes(entries)]);

@@ -1,6 +1,13 @@
 /** The coordinator of the search, with workers whose reports the test makes up. */
 import { describe, expect, it } from 'vitest';
-import { type SearchState, type SearchTask, startCoordinator } from '../../../src/sim/index.ts';
+import { makeViolation } from '../../../src/sim/checkers/violation.ts';
+import { type Counterexample, freshScenario, type SearchState, type SearchTask, startCoordinator } from '../../../src/sim/index.ts';
+
+const withActions = (length: number): Counterexample => ({
+  scenario: freshScenario(3, 1),
+  journal: Array.from({ length }, (_, order) => ({ at: 1, order, action: { type: 'crash', member: 1 } })),
+  violation: makeViolation('threw', 1, { members: [1] }),
+});
 
 function start() {
   const tasks: SearchTask[] = [];
@@ -8,7 +15,12 @@ function start() {
   const post = (task: SearchTask) => void tasks.push(task);
   const coordinator = startCoordinator({ unsafe: [], seed: 1 }, [post, post], (state) => states.push(state));
   const endBatch = (worker: number, found?: number) =>
-    coordinator.receive(worker, { type: 'batch', tries: 10, duration: 5, found });
+    coordinator.receive(worker, {
+      type: 'batch',
+      tries: 10,
+      duration: 5,
+      find: found === undefined ? undefined : { found, counterexample: withActions(9) },
+    });
   return { tasks, states, coordinator, endBatch };
 }
 
@@ -41,5 +53,28 @@ describe('the coordinator', () => {
     endBatch(1, 12);
     endBatch(0);
     expect(states.at(-1)).toMatchObject({ phase: 'shrinking', found: 12 });
+  });
+
+  it('finishes without a worker that never reports', () => {
+    const { states, coordinator, endBatch } = start();
+    endBatch(1);
+    coordinator.finish();
+    expect(states.at(-1)).toEqual({ phase: 'notFound', tries: 10, duration: 5 });
+  });
+
+  it('finishes with a counterexample that waits for a lower batch', () => {
+    const { states, coordinator, endBatch } = start();
+    endBatch(1, 12);
+    coordinator.finish();
+    expect(states.at(-1)).toMatchObject({ phase: 'found', found: 12, counterexample: withActions(9), isShrunk: false });
+  });
+
+  it('finishes with the best counterexample so far while it shrinks', () => {
+    const { states, coordinator, endBatch } = start();
+    endBatch(1, 12);
+    endBatch(0);
+    coordinator.receive(0, { type: 'shrinking', counterexample: withActions(4) });
+    coordinator.finish();
+    expect(states.at(-1)).toMatchObject({ phase: 'found', counterexample: withActions(4), isShrunk: false });
   });
 });

@@ -22,6 +22,7 @@ import { counterexampleOf } from '../../../src/sim/search/counterexample.ts';
 import { executeJournal, executeSchedule } from '../../../src/sim/search/execute.ts';
 import { drawSchedule, type Schedule, type Step } from '../../../src/sim/search/schedule.ts';
 import { shrink } from '../../../src/sim/search/shrink.ts';
+import { multiplyingMessages, STORM_SCENARIO } from '../../multiplyingMessages.ts';
 import { scaled } from '../../scale.ts';
 
 const step = (wait: Step['wait'], operation: Step['operation'], target: Step['target']): Step => ({
@@ -60,7 +61,7 @@ describe('the search', () => {
   it('finds nothing without a switch', () => {
     const reports: SearchReport[] = [];
     runSearchTask({ type: 'batch', unsafe: [], seed: 1, first: 1, count: scaled(15) }, (report) => reports.push(report));
-    expect(reports).toMatchObject([{ tries: scaled(15), found: undefined }]);
+    expect(reports).toMatchObject([{ tries: scaled(15), find: undefined }]);
   });
 
   it('does not blame a switch for a violation that etcd has without it', () => {
@@ -103,6 +104,33 @@ describe('the search', () => {
       steps: [step(3 * SECOND, 'partition', 'leader'), step(0, 'put', 'same'), step(4 * SECOND, 'put', 'leader')],
     });
     expect(violation && isSupportingRule(violation.rule)).toBe(false);
+  });
+});
+
+describe('the row budget', () => {
+  it('ends a schedule whose messages multiply, and its batch goes on', () => {
+    expect(executeSchedule(drawSchedule(881_001, 425, ['always-truncate']))).toMatchObject({
+      isCutShort: true,
+      violation: undefined,
+    });
+    const reports: SearchReport[] = [];
+    runSearchTask({ type: 'batch', unsafe: ['always-truncate'], seed: 881_001, first: 425, count: 2 }, (report) =>
+      reports.push(report),
+    );
+    expect(reports).toMatchObject([{ tries: 2, find: undefined }]);
+  });
+
+  it.each([100, 20])('ends a journal without a switch that duplicates %i percent', (percent) => {
+    const { isCutShort, duration } = executeJournal(STORM_SCENARIO, multiplyingMessages(2 * SECOND, percent), 60 * SECOND);
+    expect([isCutShort, duration < 4 * SECOND]).toEqual([true, true]);
+  });
+
+  it('accepts no counterexample if it ends the run with the rules restored', () => {
+    const { violation } = executeSchedule(LOST_WRITE);
+    const scenario = withSwitches(STORM_SCENARIO, ['forget-vote']);
+    const execution = { scenario, journal: [], duration: 0, violation, isCutShort: false };
+    expect(counterexampleOf(execution)).toBeDefined();
+    expect(counterexampleOf({ ...execution, journal: multiplyingMessages(2 * SECOND, 100) })).toBeUndefined();
   });
 });
 

@@ -51,7 +51,7 @@ function SearchControls({ unsafe, onOpen }: Props) {
         {/* The count changes several times a second, so it is outside the live region. */}
         <span role="status">{describe(messages, status, unsafe)}</span>{' '}
         {status.phase === 'searching' && messages.tried(status.tries)}
-        {status.phase === 'shrinking' && status.actions !== undefined && messages.actionsLeft(status.actions)}
+        {status.phase === 'shrinking' && messages.actionsLeft(status.actions)}
         {status.phase === 'searching' && (
           <progress aria-label={messages.timeUsed} max={SEARCH_TIMEOUT_MS} value={status.elapsedMs} />
         )}
