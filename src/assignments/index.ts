@@ -20,7 +20,15 @@ export { findLinks } from './findLinks.ts';
 export { digestOf } from './format.ts';
 export { inLanguage } from './inLanguage.ts';
 export { attemptOf, challengeItem, lessonItem, questionsOf, runOfAttempt } from './items.ts';
-export { type GradingTask, judgeSubmission, type Verdicts } from './judgeSubmission.ts';
+export {
+  type AttemptTask,
+  attemptsOf,
+  type GradingTask,
+  judgeSubmission,
+  replayAttempt,
+  tooSlowVerdict,
+  type Verdicts,
+} from './judgeSubmission.ts';
 export * from './model.ts';
 export { type Grader, judgeAll } from './pool.ts';
 export { printable } from './printable.ts';

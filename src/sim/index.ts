@@ -61,6 +61,7 @@ export {
   nextEvent,
   type Pacing,
   type ReleasedOutput,
+  renewRowBudget,
   takeReleased,
   trimJournal,
   type Work,

@@ -1,5 +1,6 @@
-/** Starts the workers that replay submissions. */
-import type { Grader, Verdicts } from '../assignments/index.ts';
+/** Starts the workers that replay submissions, and replaces one whose replay passes its limit of real time. */
+import { type AttemptTask, attemptsOf, type Grader, tooSlowVerdict, type Verdicts } from '../assignments/index.ts';
+import type { GraderReport } from './grader/graderWorker.ts';
 import type { WorkerFailure } from './shared/protocol.ts';
 import { failureOfEvent, isFailure } from './shared/workerFailure.ts';
 import { parallelWorkerCount, startWorker } from './startWorker.ts';
@@ -12,21 +13,52 @@ export interface Graders {
 
 /** @param tasks how many there are to do */
 export function startGraders(tasks: number): Graders {
-  const workers = Array.from({ length: Math.min(tasks, parallelWorkerCount()) }, () => startWorker('grader'));
+  const started = Array.from({ length: Math.min(tasks, parallelWorkerCount()) }, () => startGrader(() => startWorker('grader')));
   return {
-    graders: workers.map(graderOf),
+    graders: started.map(({ grader }) => grader),
     stop() {
-      for (const worker of workers) worker.terminate();
+      for (const { stop } of started) stop();
     },
   };
 }
 
-function graderOf(worker: Worker): Grader {
-  return (task) =>
-    new Promise((resolve, reject) => {
+export function startGrader(createWorker: () => Worker): { readonly grader: Grader; stop(): void } {
+  let worker = createWorker();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  function stop(): void {
+    clearTimeout(timer);
+    worker.onmessage = null;
+    worker.onerror = null;
+    worker.terminate();
+  }
+
+  const replay = (attempt: AttemptTask) =>
+    new Promise<Verdicts[number]>((resolve, reject) => {
+      let startMs: number | undefined;
       const fail = ({ failure }: WorkerFailure) => reject(new Error(failure));
-      worker.onmessage = ({ data }: MessageEvent<Verdicts | WorkerFailure>) => (isFailure(data) ? fail(data) : resolve(data));
+      function interrupt(): void {
+        stop();
+        worker = createWorker();
+        resolve(tooSlowVerdict(attempt));
+      }
+      worker.onmessage = ({ data }: MessageEvent<GraderReport | WorkerFailure>) => {
+        clearTimeout(timer);
+        if (isFailure(data)) return fail(data);
+        if ('verdict' in data) return resolve(data.verdict);
+        startMs ??= performance.now();
+        timer = setTimeout(interrupt, startMs + data.timeLimitMs - performance.now());
+      };
       worker.onerror = (event) => fail(failureOfEvent('grader', event));
-      worker.postMessage(task);
+      worker.postMessage(attempt);
     });
+
+  return {
+    async grader(task) {
+      const verdicts: Verdicts[number][] = [];
+      for (const attempt of attemptsOf(task)) verdicts.push(attempt && (await replay(attempt)));
+      return verdicts;
+    },
+    stop,
+  };
 }

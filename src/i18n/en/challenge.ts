@@ -45,6 +45,7 @@ export const challenge = {
     changedStart: 'The start was changed.',
     invalid: 'The run has an action that the page cannot make.',
     tooLong: 'The attempt has too many actions or messages.',
+    tooSlow: 'The attempt takes too long to replay.',
     unfinished: 'The goal was not reached.',
     unreadable: 'This challenge cannot be checked: one of its conditions has an error.',
   },

@@ -45,6 +45,7 @@ export const challenge: typeof english = {
     changedStart: '初始状态已被改动。',
     invalid: '记录中含有页面无法发出的操作。',
     tooLong: '本次尝试的操作或消息过多。',
+    tooSlow: '本次尝试重放耗时过长。',
     unfinished: '尚未达成目标。',
     unreadable: '无法判定：这个挑战的条件有误。',
   },

@@ -16,6 +16,8 @@ import type { Outcome, Verdict } from './verdict.ts';
 const SAMPLE_INTERVAL = 100 * MILLISECOND;
 /** Bounds the cost of a verdict. Nine idle members stay below it for the longest limit. */
 const MAX_ATTEMPT_ROWS = 600_000;
+/** Duplication can multiply messages without end (docs/simulation.md), and each moment costs time for every message in flight. */
+const MAX_COPIES_IN_FLIGHT = 2_000;
 
 export class Judge {
   readonly #challenge: Challenge;
@@ -94,7 +96,14 @@ export class Judge {
     else if (isTrue(goal)) this.verdict = { outcome: 'solved', at };
     else if (impossibleAfter !== undefined && isTrue(impossibleAfter)) this.verdict = { outcome: 'impossible', at };
     else if (at === run.end + limit) this.fail('timeout', at);
-    else if (this.#frames.fold.position - this.#firstRow > MAX_ATTEMPT_ROWS) this.fail('tooLong', at);
+    else if (this.#frames.fold.position - this.#firstRow > MAX_ATTEMPT_ROWS || this.#hasTooManyCopies()) this.fail('tooLong', at);
+  }
+
+  #hasTooManyCopies(): boolean {
+    const { flights } = this.#frames.frame;
+    return (
+      flights.length > MAX_COPIES_IN_FLIGHT && flights.filter(({ fault }) => fault === 'duplicated').length > MAX_COPIES_IN_FLIGHT
+    );
   }
 
   /** Ends the attempt with the latest feedback. */

@@ -19,6 +19,8 @@ export type Outcome =
   | 'invalid'
   /** The attempt has too many actions or events. */
   | 'tooLong'
+  /** Only in grading: the replay was stopped at its limit of real time, so the attempt has not been judged. */
+  | 'tooSlow'
   /** The attempt was handed in before any other outcome. */
   | 'unfinished'
   /** One of the challenge's own conditions has an error. */

@@ -2,7 +2,7 @@
 export { advance, type Pacing } from './advance.ts';
 export { nextEvent } from './horizons.ts';
 export { act, loadJournal, trimJournal, withdrawCalls } from './journal.ts';
-export { isAtRowBudget, MAX_RUN_ROWS } from './rowBudget.ts';
+export { isAtRowBudget, MAX_RUN_ROWS, renewRowBudget } from './rowBudget.ts';
 export {
   ADDRESS_SOURCE,
   CLIENT_SOURCE,

@@ -23,3 +23,9 @@ export function isNearRowBudget(kernel: Kernel): boolean {
 export function maxLeadOf({ maxRows, scenario }: Kernel): SimTime {
   return Number.isFinite(maxRows) ? 2 * Math.min(scenario.latency, ...Object.values(scenario.uneven)) : Number.POSITIVE_INFINITY;
 }
+
+/** Between two advances: replaces the budget with `count` more rows, also if the run has ended at it. The trace is not affected. */
+export function renewRowBudget(kernel: Kernel, count: number): void {
+  kernel.maxRows = kernel.hash.rows + count;
+  kernel.budgetEnd = Number.POSITIVE_INFINITY;
+}
