@@ -10,11 +10,12 @@ import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright';
 import { build } from 'vite';
+import type { Figure } from '../../src/cli/bench/figure.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
 import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
-import { median } from './median.ts';
 import { startPutWorkload } from './putWorkload.ts';
+import { CASES, type Case, type FrameStats, frameFigures, startupFigures } from './raftscopeFigures.ts';
 import { ETCDSCOPE, measureStartup } from './startupTime.ts';
 
 const SECONDS = 8;
@@ -23,26 +24,6 @@ const PACE = 1 / 100;
 
 /** RaftScope's simulation runs from the load event on. */
 const LOADED = "performance.getEntriesByType('navigation')[0].loadEventEnd";
-
-/** A load case that both pages are measured under. */
-interface Case {
-  readonly name: string;
-  readonly requestsPerSecond: number;
-  /** CPU throttling factor of the main thread. */
-  readonly slower: number;
-  /** Pins the browser to one core. */
-  readonly oneCore?: true;
-  /** RaftScope is fixed at five members and skips such a case. */
-  readonly members?: 9;
-}
-
-const CASES: readonly Case[] = [
-  { name: 'idle', requestsPerSecond: 0, slower: 1 },
-  { name: 'requests=10', requestsPerSecond: 10, slower: 1 },
-  { name: 'requests=10/cpu=quarter', requestsPerSecond: 10, slower: 4 },
-  { name: 'requests=10/cores=1', requestsPerSecond: 10, slower: 1, oneCore: true },
-  { name: 'requests=10/members=9', requestsPerSecond: 10, slower: 1, members: 9 },
-];
 
 interface Peer {
   readonly name: string;
@@ -60,7 +41,7 @@ async function main(folder: string): Promise<void> {
   if (process.env.ETCDSCOPE_BUILT !== '1') await build({ logLevel: 'error' });
   const [own, other] = [await serve({ root: 'dist' }), await serve({ root: folder })];
   const peers = [raftscope(other.url), etcdscope(own.url)];
-  const figures: { readonly id: string; readonly value: number; readonly unit: string }[] = [];
+  const figures: Figure[] = [];
   try {
     for (const each of CASES) {
       const found = new Map<string, FrameStats[]>(peers.map(({ name }) => [name, []]));
@@ -74,37 +55,16 @@ async function main(folder: string): Promise<void> {
           }
         });
       }
-      for (const [name, stats] of found) {
-        if (stats.length === 0) continue;
-        const id = `ui/features/compare/${each.name}/${name}`;
-        figures.push(
-          { id: `${id}/frames`, value: median(stats.map((one) => one.frames)), unit: '/s' },
-          { id: `${id}/interval-p99`, value: median(stats.map((one) => one.p99)), unit: 'ms' },
-          { id: `${id}/work`, value: median(stats.map((one) => one.work)), unit: 'ms' },
-        );
-      }
+      for (const [name, stats] of found) if (stats.length > 0) figures.push(...frameFigures(each, name, stats));
     }
-    for (const [name, { content, alive }] of await measureStartup([
-      ETCDSCOPE,
-      { name: 'raftscope', root: folder, aliveSince: LOADED },
-    ])) {
-      figures.push({ id: `ui/beside/first-content/${name}`, value: content, unit: 'ms' });
-      figures.push({ id: `ui/beside/alive/${name}`, value: alive, unit: 'ms' });
+    for (const [name, times] of await measureStartup([ETCDSCOPE, { name: 'raftscope', root: folder, aliveSince: LOADED }])) {
+      figures.push(...startupFigures(name, times));
     }
     process.stdout.write(`${JSON.stringify({ figures })}\n`);
   } finally {
     await own.close();
     await other.close();
   }
-}
-
-interface FrameStats {
-  /** Stage redraws per second. */
-  readonly frames: number;
-  /** 99th percentile of the interval between redraws, ms. */
-  readonly p99: number;
-  /** Main-thread CPU time per redraw, ms. */
-  readonly work: number;
 }
 
 async function measure(browser: Browser, peer: Peer, { requestsPerSecond, slower, members }: Case): Promise<FrameStats> {

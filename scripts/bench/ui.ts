@@ -9,6 +9,7 @@
 import { loadavg } from 'node:os';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright';
 import { build } from 'vite';
+import type { Figure } from '../../src/cli/bench/figure.ts';
 import { serve } from '../../src/cli/page/staticServer.ts';
 import { measureBundle } from '../checks/checkSize.ts';
 import { CHROMIUM_ARGS, obtainChromium } from '../test/findChromium.ts';
@@ -16,12 +17,6 @@ import { type DrawTimesScope, recordDrawTimes } from './drawTimes.ts';
 import { measureInputLatency } from './inputLatency.ts';
 import { countCalls, loadedScripts, measureDiagram, measureInspector } from './inspection.ts';
 import { ETCDSCOPE, measureStartup } from './startupTime.ts';
-
-interface Figure {
-  readonly id: string;
-  readonly value: number;
-  readonly unit: string;
-}
 
 /** The part of the scripting API (src/ui/app/scriptingApi.ts) that this benchmark uses. */
 interface ScriptingApi {

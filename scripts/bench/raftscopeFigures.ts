@@ -1,0 +1,51 @@
+/** The cases and figures of the comparison with RaftScope. Their ids are released (tests/released/figures.test.ts). */
+import type { Figure } from '../../src/cli/bench/figure.ts';
+import { median } from './median.ts';
+
+/** A load case that both pages are measured under. */
+export interface Case {
+  readonly name: string;
+  readonly requestsPerSecond: number;
+  /** CPU throttling factor of the main thread. */
+  readonly slower: number;
+  /** Pins the browser to one core. */
+  readonly oneCore?: true;
+  /** RaftScope is fixed at five members and skips such a case. */
+  readonly members?: 9;
+}
+
+export const CASES: readonly Case[] = [
+  { name: 'idle', requestsPerSecond: 0, slower: 1 },
+  { name: 'requests=10', requestsPerSecond: 10, slower: 1 },
+  { name: 'requests=10/cpu=quarter', requestsPerSecond: 10, slower: 4 },
+  { name: 'requests=10/cores=1', requestsPerSecond: 10, slower: 1, oneCore: true },
+  { name: 'requests=10/members=9', requestsPerSecond: 10, slower: 1, members: 9 },
+];
+
+export interface FrameStats {
+  /** Stage redraws per second. */
+  readonly frames: number;
+  /** 99th percentile of the interval between redraws, ms. */
+  readonly p99: number;
+  /** Main-thread CPU time per redraw, ms. */
+  readonly work: number;
+}
+
+/** Release 0.2.0 reported the frame figures under the second prefix, so they are reported under both. */
+const FRAME_PREFIXES = ['ui/beside', 'ui/features/compare'];
+
+/** @param rounds the measurements of one page in one case */
+export function frameFigures({ name }: Case, page: string, rounds: readonly FrameStats[]): readonly Figure[] {
+  return FRAME_PREFIXES.flatMap((prefix) => [
+    { id: `${prefix}/${name}/${page}/frames`, value: median(rounds.map(({ frames }) => frames)), unit: '/s' },
+    { id: `${prefix}/${name}/${page}/interval-p99`, value: median(rounds.map(({ p99 }) => p99)), unit: 'ms' },
+    { id: `${prefix}/${name}/${page}/work`, value: median(rounds.map(({ work }) => work)), unit: 'ms' },
+  ]);
+}
+
+export function startupFigures(page: string, times: { readonly content: number; readonly alive: number }): readonly Figure[] {
+  return [
+    { id: `ui/beside/first-content/${page}`, value: times.content, unit: 'ms' },
+    { id: `ui/beside/alive/${page}`, value: times.alive, unit: 'ms' },
+  ];
+}
