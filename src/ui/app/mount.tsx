@@ -3,6 +3,7 @@ import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
 import '../components/styles/tokens.css';
 import '../components/styles/base.css';
+import '../components/styles/banner.css';
 import { ENGLISH, loadMessages } from '../../i18n/index.ts';
 import type { Run } from '../../workers/index.ts';
 import { type AppServices, createAppServices } from '../core/appContext.tsx';
