@@ -1,5 +1,5 @@
 // Scripts, files, links and browser storage of earlier releases keep working on the page (tests/released/README.md).
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -162,23 +162,32 @@ test('stored settings still apply, and a dropped snapshot becomes a cluster with
 
 const PAGE_TITLE = '<title>built by npm start</title>';
 
-test('npm start -- --port builds the page and serves it there', async ({ request }) => {
+test('npm start -- --port builds the page, serves it there and prints only the address', async ({ request }) => {
   const port = await freePort();
   const cwd = copyOfCheckout();
-  const child = spawn('npm', ['start', '--', '--port', String(port)], {
+  const child = spawn('npm', ['start', '--silent', '--', '--port', String(port)], {
     cwd,
     detached: true,
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   try {
     const url = `http://127.0.0.1:${port}/`;
-    for await (const line of createInterface({ input: child.stdout })) if (line === url) break;
+    const [firstLine] = await once(createInterface({ input: child.stdout }), 'line');
+    expect(firstLine).toBe(url);
     expect(await (await request.get(url)).text()).toContain(PAGE_TITLE);
   } finally {
     if (child.pid !== undefined) process.kill(-child.pid); // npm, its shell, and the server
     await once(child, 'close');
     rmSync(cwd, { recursive: true });
   }
+});
+
+test('npm start shows a build error, and serves nothing', () => {
+  const cwd = copyOfCheckout();
+  writeFileSync(join(cwd, 'index.html'), '<script type="module" src="/missing.ts"></script>');
+  const ran = spawnSync('npm', ['start', '--silent', '--', '--port', '0'], { cwd, encoding: 'utf8' });
+  rmSync(cwd, { recursive: true });
+  expect(ran).toMatchObject({ status: 1, stdout: '', stderr: expect.stringContaining('missing.ts') });
 });
 
 /**
