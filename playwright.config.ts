@@ -1,6 +1,7 @@
 import { defineConfig } from '@playwright/test';
 import { CHROMIUM_ARGS, obtainChromium } from './scripts/test/findChromium.ts';
 import { writeTestFontConfig } from './scripts/test/fontConfig.ts';
+import { scaled } from './tests/scale.ts';
 
 const chromium = obtainChromium();
 if (process.env.CHROME !== chromium.path) console.error(`Chromium: ${chromium.path} (${chromium.source})`);
@@ -40,7 +41,7 @@ export default defineConfig({
   forbidOnly: true,
   retries: 0,
   // Generous: tests wait for states, and a slow machine must not fail them.
-  timeout: 240_000,
+  timeout: scaled(240_000),
   expect: { timeout: 45_000 },
   reporter: 'list',
   use: {

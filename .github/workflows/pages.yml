@@ -1,16 +1,10 @@
 name: pages
 
-on:
-  push:
-    branches: [main]
-  workflow_dispatch:
+# Called by ci.yml after the tests have passed, for the same commit.
+on: workflow_call
 
 permissions:
   contents: read
-
-concurrency:
-  group: pages
-  cancel-in-progress: false
 
 jobs:
   build:
