@@ -1,8 +1,8 @@
 /** `etcdscope sim`: runs seeded random workloads under random faults, and checks all invariants. */
-import { CHAOS_KINDS, SECOND, UNSAFE_SWITCHES } from '../sim/index.ts';
+import { CHAOS_KINDS, MAX_RUN_ROWS, SECOND, UNSAFE_SWITCHES } from '../sim/index.ts';
 import { isChildProcess } from './shared/childProcesses.ts';
 import { invocationOf } from './shared/installation.ts';
-import { type ParsedArgs, runCommand } from './shared/parseArguments.ts';
+import { type ParsedArgs, runCommand, UsageError } from './shared/parseArguments.ts';
 import { checkRunFile } from './sim/checkRunFile.ts';
 import { violationLines } from './sim/describeViolation.ts';
 import { MAX_LISTED_RUNS, readSimConfig, SIM_OPTIONS, type SimConfig } from './sim/parseSimArguments.ts';
@@ -30,7 +30,8 @@ back from every member. Runs are deterministic: the same options give exactly th
   --quota BYTES      storage quota per member, like etcd's --quota-backend-bytes; -1: none (default 2147483648)
   --lives            also add, promote and remove members, transfer leadership, and take frequent snapshots; the seed
                      decides everything but --members (default 3, 5 or 7, by seed) and --duration (default 30s)
-  --run FILE         replay a saved run instead, and name the invariants that it violates; takes no option but --json
+  --run FILE         replay a saved run instead, and name the invariants that it violates; takes only --json and --max-rows
+  --max-rows N       with --run: the most trace rows to replay (default ${MAX_RUN_ROWS})
   --jobs N           processes that run seeds (default: one for each core if there are more than ${MAX_LISTED_RUNS} seeds, else 1)
   --json             print one JSON object, with a traceHash and counts for each run
   --help             print this help
@@ -42,7 +43,7 @@ same counterexample. It takes --unsafe, --seed, --json, --jobs (default: one for
   --timeout T        real time after which the search ends, within 3 more seconds (default 120s)
   --out FILE         write the counterexample as a run file; nothing is written if none is found
 
-Exit code: 0 all invariants held, 1 one was violated, 2 invalid arguments or an invalid file.
+Exit code: 0 all invariants held, 1 one was violated, 2 invalid arguments, an invalid file or a run above --max-rows.
 `;
 
 const BATCH = 100;
@@ -78,6 +79,7 @@ function main(args: ParsedArgs): number {
     process.stdout.write(output);
     return exitCode;
   }
+  if (args.values.has('max-rows')) throw new UsageError('--max-rows needs --run');
   const search = readSearchConfig(args);
   if (search !== undefined) {
     if (isChildProcess()) serveSearchTasks();

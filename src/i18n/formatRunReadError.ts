@@ -28,6 +28,8 @@ export function formatRunReadError(messages: Messages, refusal: RunReadError): F
       return { why: texts.newer(refusal.version, refusal.known), where: '' };
     case 'long':
       return { why: texts.long[refusal.unit](refusal.most), where: '' };
+    case 'rows':
+      return { why: messages.chrome.rowLimit(refusal.most), where: '' };
     case 'content': {
       const { problem, line, path } = refusal;
       return { why: formatProblem(texts, problem), where: line === 0 ? path : `${texts.line(line)}, ${path}` };

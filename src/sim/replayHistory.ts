@@ -6,7 +6,7 @@
 import { assert } from '../base/index.ts';
 import { describeApiError, type WatchEvent, type WatchRequest } from '../engine/server/index.ts';
 import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun } from './driver/inlineDriver.ts';
-import { type ClientNotification, loadJournal, type ReleasedOutput } from './kernel/index.ts';
+import { type ClientNotification, isAtRowBudget, loadJournal, type ReleasedOutput } from './kernel/index.ts';
 import type { JournalEntry } from './run/action.ts';
 import { type Scenario, SECOND, type SimTime } from './run/scenario.ts';
 import { traceDigest } from './run/trace.ts';
@@ -60,9 +60,9 @@ export interface EndedWatch extends WatchOrigin {
   readonly reason: string;
 }
 
-/** The history of a run at time 0. */
-export function createHistory(scenario: Scenario, observer?: HistoryObserver): History {
-  return historyFrom({ run: createInlineRun(scenario), watchCalls: new Map(), endedWatches: [] }, observer);
+/** The history of a run at time 0. @param maxRows its row budget */
+export function createHistory(scenario: Scenario, observer?: HistoryObserver, maxRows = Number.POSITIVE_INFINITY): History {
+  return historyFrom({ run: createInlineRun(scenario, { maxRows }), watchCalls: new Map(), endedWatches: [] }, observer);
 }
 
 /** A history that starts in the middle of a run. It takes ownership of its arguments. */
@@ -88,7 +88,7 @@ export function prependHistory({ run, checkpoints, watchEvents }: History, earli
 }
 
 /**
- * Replays the run up to `until`.
+ * Replays the run up to `until`, or to its row budget.
  *
  * @param entries the journal entries since the previous call
  * @returns the digest of the trace so far
@@ -101,7 +101,7 @@ export function replayHistory(history: History, entries: readonly JournalEntry[]
     const { client, request, text } = action;
     history.watchCalls.set(action.call, { client, request, text });
   }
-  while (run.kernel.now < until) {
+  while (run.kernel.now < until && !isAtRowBudget(run.kernel)) {
     const last = checkpoints.at(-1)?.kernel.now ?? 0;
     const released = advanceInline(run, Math.min(until, last + CHECKPOINT_INTERVAL));
     for (const item of released.news) recordWatchNotification(history, item);

@@ -27,6 +27,8 @@ export interface RunPlan {
   readonly openAt?: number;
   /** How the bus schedules work, for tests. It does not affect the result. */
   readonly pacing?: Pacing;
+  /** Another row budget than the page's, for tests. */
+  readonly maxRows?: number;
 }
 
 /**
@@ -68,9 +70,9 @@ export function openSavedRun(saved: SavedRun, examples?: ExampleCalls, from?: Ch
 }
 
 /** Opens a scripted run in its own workers. Throws if the scenario is invalid. */
-export function openPlannedRun({ scenario: overrides = {}, journal = [], openAt = 0, pacing = 'horizons' }: RunPlan): Run {
+export function openPlannedRun({ scenario: overrides = {}, journal = [], openAt = 0, pacing = 'horizons', maxRows }: RunPlan): Run {
   const scenario: Scenario = { ...freshScenario(overrides.members ?? 5, overrides.seed ?? 1), ...overrides };
   assertScenario(scenario);
   const nextCall = 1 + journal.reduce((last, { action }) => (action.type === 'call' ? Math.max(last, action.call) : last), 0);
-  return openPageRun({ scenario, journal, openAt, nextCall, exampleCalls: 0, pacing }, startWorker);
+  return openPageRun({ scenario, journal, openAt, nextCall, exampleCalls: 0, pacing, maxRows }, startWorker);
 }

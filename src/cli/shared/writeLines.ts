@@ -17,11 +17,17 @@ export async function writeLines(lines: Iterable<string>, output: Writable): Pro
 
 function* chunksOf(lines: Iterable<string>): Generator<string> {
   let chunk = '';
-  for (const line of lines) {
-    chunk += `${line}\n`;
-    if (chunk.length < CHUNK_LENGTH) continue;
+  try {
+    for (const line of lines) {
+      chunk += `${line}\n`;
+      if (chunk.length < CHUNK_LENGTH) continue;
+      yield chunk;
+      chunk = '';
+    }
+  } catch (error) {
+    // The lines before the error are still written.
     yield chunk;
-    chunk = '';
+    throw error;
   }
   if (chunk !== '') yield chunk;
 }

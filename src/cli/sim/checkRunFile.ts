@@ -9,6 +9,8 @@ import {
   type InvariantReport,
   invariantOf,
   invariantReport,
+  isAtRowBudget,
+  MAX_RUN_ROWS,
   SECOND,
   type SimTime,
   switchesOf,
@@ -17,6 +19,7 @@ import {
 } from '../../sim/index.ts';
 import { type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
 import { readRun } from '../shared/readRunFile.ts';
+import { rowBudgetError, rowBudgetFor } from '../shared/rowBudget.ts';
 import { violationsOf } from './checkedRun.ts';
 import { violationLines } from './describeViolation.ts';
 
@@ -29,21 +32,26 @@ export interface CheckedFile extends InvariantReport {
   readonly violations: readonly Violation[];
 }
 
-export function checkSavedRun({ scenario, journal, end }: SavedRun): CheckedFile {
-  const run = createInlineRun(scenario, { journal });
+/** Throws {@link UsageError} if the run exceeds `maxRows`. */
+export function checkSavedRun({ scenario, journal, end }: SavedRun, maxRows = MAX_RUN_ROWS): CheckedFile {
+  const run = createInlineRun(scenario, { journal, maxRows });
   const monitor = createMonitor(run);
-  const ran = (journal.at(-1)?.at ?? 0) < end ? end : end + TIME_AFTER_LAST_ACTION;
-  while (run.kernel.now < ran) checkReleased(monitor, advanceInline(run, Math.min(ran, run.kernel.now + SECOND)));
+  const until = (journal.at(-1)?.at ?? 0) < end ? end : end + TIME_AFTER_LAST_ACTION;
+  while (run.kernel.now < until && !isAtRowBudget(run.kernel))
+    checkReleased(monitor, advanceInline(run, Math.min(until, run.kernel.now + SECOND)));
+  const ran = run.kernel.now;
+  // A run that was saved at its budget is complete at `end`, even with an action pending there.
+  if (ran < until && ran !== end) throw rowBudgetError(maxRows, ran);
   return { ...invariantReport(monitor, run), ran, traceHash: traceDigest(run.kernel.hash), violations: violationsOf(monitor) };
 }
 
 /** Throws {@link UsageError} for a bad file. @returns the exit code and what to print */
 export function checkRunFile(path: string, args: ParsedArgs): { readonly exitCode: number; readonly output: string } {
-  const other = [...args.values.keys(), ...args.flags].find((option) => option !== 'run' && option !== 'json');
+  const other = [...args.values.keys(), ...args.flags].find((option) => !['run', 'json', 'max-rows'].includes(option));
   if (other !== undefined) throw new UsageError(`--run cannot be combined with --${other}: the file describes the whole run`);
   if (args.operands.length > 0) throw new UsageError(`one run file at a time, not also ${args.operands[0]}`);
   const saved = readRun(path, 'sim');
-  const checked = checkSavedRun(saved);
+  const checked = checkSavedRun(saved, rowBudgetFor(args, saved, saved.end));
   const output = args.flags.has('json') ? JSON.stringify(toJson(saved, checked)) : describe(path, saved, checked).join('\n');
   return { exitCode: checked.violations.length > 0 ? 1 : 0, output: `${output}\n` };
 }

@@ -41,6 +41,7 @@ export const SIM_OPTIONS: KnownOptions = {
     'quota',
     'jobs',
     'run',
+    'max-rows',
     'unsafe',
     'timeout',
     'out',

@@ -19,8 +19,8 @@ import { causalEvents } from './causalEvents.ts';
 /** Undefined fields are left out. */
 export type EventFields = Readonly<Record<string, Json | undefined>>;
 
-export function* jsonLines(run: SavedRun, range: TimeRange): Generator<string> {
-  for (const event of causalEvents(run, range)) {
+export function* jsonLines(run: SavedRun, range: TimeRange, maxRows: number): Generator<string> {
+  for (const event of causalEvents(run, range, maxRows)) {
     const { id, at, kind, cause } = event;
     yield toJson({ id, at: at / SECOND, kind, cause: cause?.id ?? null, ...fieldsOf(event) });
   }

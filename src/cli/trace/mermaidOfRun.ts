@@ -1,15 +1,26 @@
 /** Replays a run into the page's sequence model, and writes a range of it as Mermaid text. */
 import { ENGLISH, eventMessages, mermaidLabels } from '../../i18n/index.ts';
 import type { SavedRun } from '../../runs/index.ts';
-import { advanceInline, createInlineRun, MESSAGE_FAULT_CODE, packRows, ROW_KIND, type Row, SECOND } from '../../sim/index.ts';
+import {
+  advanceInline,
+  createInlineRun,
+  isAtRowBudget,
+  MESSAGE_FAULT_CODE,
+  packRows,
+  ROW_KIND,
+  type Row,
+  SECOND,
+} from '../../sim/index.ts';
 import { createRecording, MERMAID_MAX_TEXT_SIZE, mermaidLines, record, sequenceOf, type TimeRange } from '../../view/index.ts';
+import { rowBudgetError } from '../shared/rowBudget.ts';
 
 export function* mermaidOfRun(
   { scenario, journal, end }: SavedRun,
   range: TimeRange,
+  maxRows: number,
   warn: (text: string) => void,
 ): Generator<string> {
-  const run = createInlineRun(scenario, { journal });
+  const run = createInlineRun(scenario, { journal, maxRows });
   const recording = createRecording(scenario.members, scenario);
   // Most rows are messages and timers. The model needs neither from before the range.
   const isNeeded = ({ kind, time }: Row) =>
@@ -17,7 +28,7 @@ export function* mermaidOfRun(
   // The replay continues until the range's last message has arrived, because it may still be lost.
   let until = range.to;
   const held = new Set<number>();
-  while (run.kernel.now <= (held.size > 0 ? end : Math.min(until, end))) {
+  while (run.kernel.now <= (held.size > 0 ? end : Math.min(until, end)) && !isAtRowBudget(run.kernel)) {
     const released = advanceInline(run, Math.min(run.kernel.now + SECOND, end + 1));
     for (const { kind, time, p, r, ref } of released.rows) {
       if (kind === ROW_KIND.lost) held.delete(ref);
@@ -29,6 +40,7 @@ export function* mermaidOfRun(
     }
     record(recording, { ...released, rows: packRows(released.rows.filter(isNeeded)) }, run.kernel.now);
   }
+  if (run.kernel.now < range.to) throw rowBudgetError(maxRows, run.kernel.now);
   let length = 0;
   for (const line of mermaidLines(sequenceOf(recording), range, { hidden: [] }, mermaidLabels(ENGLISH))) {
     length += line.length + 1;

@@ -15,12 +15,12 @@ const AT_CLIENT: readonly EventKind[] = ['request', 'requestLoss', 'delivery', '
 
 type VectorClock = Readonly<Record<string, number>>;
 
-export function* shivizLines(run: SavedRun, range: TimeRange): Generator<string> {
+export function* shivizLines(run: SavedRun, range: TimeRange, maxRows: number): Generator<string> {
   yield* HEADER;
   const clocks = new Map<string, VectorClock>();
   /** The clocks that the messages in flight carry, by event id. */
   const inFlight = new Map<string, { readonly receiver: string; readonly clock: VectorClock }>();
-  for (const event of causalEvents(run, range)) {
+  for (const event of causalEvents(run, range, maxRows)) {
     if (event.kind === 'start') continue;
     const host = hostOf(event);
     const clock: Record<string, number> = { ...clocks.get(host) };

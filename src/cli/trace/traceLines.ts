@@ -4,21 +4,22 @@ import { SECOND, type SimTime } from '../../sim/index.ts';
 import type { TimeRange } from '../../view/index.ts';
 import { type KnownOptions, type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
 import { readRun } from '../shared/readRunFile.ts';
+import { rowBudgetFor } from '../shared/rowBudget.ts';
 import { jsonLines } from './jsonLines.ts';
 import { mermaidOfRun } from './mermaidOfRun.ts';
 import { shivizLines } from './shivizLines.ts';
 
-export const TRACE_OPTIONS: KnownOptions = { flags: [], values: ['from', 'to', 'format'] };
+export const TRACE_OPTIONS: KnownOptions = { flags: [], values: ['from', 'to', 'format', 'max-rows'] };
 
 type Warn = (text: string) => void;
 
-const FORMATS = new Map<string, (run: SavedRun, range: TimeRange, warn: Warn) => Iterable<string>>([
+const FORMATS = new Map<string, (run: SavedRun, range: TimeRange, maxRows: number, warn: Warn) => Iterable<string>>([
   ['json', jsonLines],
   ['mermaid', mermaidOfRun],
   ['shiviz', shivizLines],
 ]);
 
-/** Throws {@link UsageError} at once. The run is replayed as the lines are read. */
+/** Throws {@link UsageError} at once. The run is replayed as the lines are read, which throws it at the row budget. */
 export function traceLines(args: ParsedArgs, warn: Warn): Iterable<string> {
   const [path, another] = args.operands;
   if (path === undefined) throw new UsageError('no run file given');
@@ -33,7 +34,8 @@ export function traceLines(args: ParsedArgs, warn: Warn): Iterable<string> {
   const run = readRun(path, 'trace');
   if ((to ?? from) > run.end || run.end === 0)
     warn(`${path}: the run ends at ${run.end / SECOND} s; set "end" in the file to replay more`);
-  return format(run, { from, to: Math.min(to ?? run.end, run.end) }, warn);
+  const range = { from, to: Math.min(to ?? run.end, run.end) };
+  return format(run, range, rowBudgetFor(args, run, range.to), warn);
 }
 
 /** Seconds (`2.5`), a number with a unit (`500ms`, `2m`), or the page's clock (`01:05.250`). */

@@ -14,6 +14,8 @@ export type RunReadError =
   | { readonly code: 'damaged' }
   /** A size limit is exceeded. */
   | { readonly code: 'long'; readonly unit: 'bytes' | 'characters' | 'things'; readonly count: number; readonly most: number }
+  /** The run's trace would exceed the row budget. */
+  | { readonly code: 'rows'; readonly most: number }
   /** A field is invalid. `path` looks like `journal[3].at`; `line` is 1-based, and 0 for a link. */
   | { readonly code: 'content'; readonly path: string; readonly line: number; readonly problem: Problem };
 

@@ -10,7 +10,6 @@ export const MAX_LINK_CHARACTERS = 16_000;
 /** Decompressed size of a link; decoding stops there. */
 export const MAX_LINK_JSON_BYTES = 100_000;
 
-export const MAX_RUN_TIME: SimTime = 24 * 3600 * SECOND;
 export const MAX_JOURNAL_ENTRIES = 100_000;
 export const MAX_MARKS = 1_000;
 export const MAX_ANSWERS = 10;

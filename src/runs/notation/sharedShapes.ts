@@ -1,6 +1,6 @@
 /** Shapes that many fields share. */
-import { MAX_MEMBERS, SECOND, type SimTime } from '../../sim/index.ts';
-import { MAX_RUN_TIME, MAX_TEXT_LENGTH } from '../model/limits.ts';
+import { MAX_MEMBERS, MAX_RUN_TIME, SECOND, type SimTime } from '../../sim/index.ts';
+import { MAX_TEXT_LENGTH } from '../model/limits.ts';
 import { named, required } from '../validation/containers.ts';
 import { bytes, integer, scaled, text } from '../validation/scalars.ts';
 import type { Shape } from '../validation/shape.ts';

@@ -8,6 +8,8 @@ export type SimTime = number;
 
 export const MILLISECOND: SimTime = 1_000;
 export const SECOND: SimTime = 1_000_000;
+/** The longest run that a file can hold, and the time at which the page stops. */
+export const MAX_RUN_TIME: SimTime = 24 * 3_600 * SECOND;
 /** etcd: TickMs = 100. */
 export const TICK: SimTime = 100 * MILLISECOND;
 /** Number of member slots, for the initial members and those that join later. */

@@ -9,6 +9,7 @@ import {
   deserializeHost,
   deserializeKernel,
   initialStoreOf,
+  isAtRowBudget,
   type JournalEntry,
   type Kernel,
   loadJournal,
@@ -39,7 +40,7 @@ import { validateAction, validateAdvance } from '../shared/validateMessages.ts';
 import { failureOf } from '../shared/workerFailure.ts';
 import { createMemberPool } from './memberWorkerPool.ts';
 
-/** Delay from the first batch to the start of the member workers, ms. Loading their code earlier would slow the page's startup. */
+/** Delay from the run's opening to the start of the member workers, ms. Loading their code earlier would slow the page's startup. */
 const MEMBER_WORKER_DELAY_MS = 1_000;
 
 /**
@@ -50,7 +51,8 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
   const pool = createMemberPool((member) => startWorker(`member:${member}`));
   let kernel: Kernel | undefined;
   let pacing: Pacing = 'horizons';
-  let hasSentBatch = false;
+  /** When the member workers are due, in virtual time; Infinity once they have been scheduled. */
+  let workersDueAt: SimTime = 0;
   let markStarted = () => {};
   /** Tail of the task queue. A new task waits for it, and the first one waits for `start`. */
   let queue: Promise<unknown> = new Promise<void>((resolve) => {
@@ -95,17 +97,25 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
   }
 
   async function handleAdvance(kernel: Kernel, request: AdvanceRequest): Promise<Batch> {
-    const problem = validateAdvance(request, kernel.now);
+    const problem = validateAdvance(request);
     if (problem !== undefined) throw new Error(problem);
     await advanceKernel(kernel, request.until, request.stop);
     const { rows: released, ...rest } = takeReleased(kernel);
-    return { now: kernel.now, rows: packRows(released), hash: traceDigest(kernel.hash), ...rest };
+    return {
+      now: kernel.now,
+      rows: packRows(released),
+      hash: traceDigest(kernel.hash),
+      ...(isAtRowBudget(kernel) && { isAtRowBudget: true }),
+      ...rest,
+    };
   }
 
   const control: BusControl = {
-    async start(scenario, journal, chosen, from) {
-      pacing = chosen;
+    async start(scenario, journal, options, from) {
+      pacing = options.pacing;
+      workersDueAt = options.openAt;
       kernel = await startKernel(scenario, journal, from);
+      kernel.maxRows = options.maxRows;
       markStarted();
       return initialStoreOf(scenario);
     },
@@ -125,8 +135,9 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
       enqueue((kernel) => handleAdvance(kernel, event.data)).then(
         (batch) => {
           rows.postMessage(batch, batchBuffers(batch.rows));
-          if (!hasSentBatch) setTimeout(() => pool.startWorkers(), MEMBER_WORKER_DELAY_MS);
-          hasSentBatch = true;
+          if (batch.now < workersDueAt) return;
+          workersDueAt = Number.POSITIVE_INFINITY;
+          setTimeout(() => pool.startWorkers(), MEMBER_WORKER_DELAY_MS);
         },
         (error: unknown) => rows.postMessage(failureOf(error)),
       );

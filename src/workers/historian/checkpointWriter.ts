@@ -49,11 +49,13 @@ interface PageState {
 /**
  * @param from the checkpoint to start from; omitted: the start of the run
  * @param onRelease receives all output that the kernel releases
+ * @param maxRows the row budget of a run from its start; a checkpoint contains its own
  */
 export function createCheckpointWriter(
   scenario: Scenario,
   from?: Checkpoint,
   onRelease?: (released: ReleasedOutput) => void,
+  maxRows?: number,
 ): CheckpointWriter {
   const parts = from && readCheckpoint(from);
   const pageState = pageStateOf(parts?.page() ?? { picture: createViewCheckpoint(scenario.members), news: [], thrown: [] });
@@ -69,7 +71,7 @@ export function createCheckpointWriter(
   const history = startHistory();
 
   function startHistory(): History {
-    if (from === undefined || parts === undefined) return createHistory(scenario, observer);
+    if (from === undefined || parts === undefined) return createHistory(scenario, observer, maxRows);
     const hosts = new Map(from.members.map((member) => [member, parts.host(member)]));
     const { watchCalls, endedWatches } = parts.history();
     const run = deserializeCluster({ kernel: parts.kernel(), hosts }, scenario, []);

@@ -69,27 +69,35 @@ export function startHistorian(init: WorkerInit): void {
   }
 
   const control: HistorianControl = {
-    start(scenario, from) {
+    start(scenario, from, maxRows) {
       digests = createDigestTracker();
       tracker = undefined;
       trackerLoaded = undefined;
       bufferedEvents = [];
-      writer = createCheckpointWriter(scenario, from, (released) =>
-        earlier === undefined ? observe(released) : bufferedEvents.push(released.news),
+      writer = createCheckpointWriter(
+        scenario,
+        from,
+        (released) => (earlier === undefined ? observe(released) : bufferedEvents.push(released.news)),
+        maxRows,
       );
       earlier =
         from &&
-        createCheckpointWriter(scenario, undefined, (released) => {
-          backfilledRows = backfilledRows.concat(released.rows);
-          observe(released);
-        });
+        createCheckpointWriter(
+          scenario,
+          undefined,
+          (released) => {
+            backfilledRows = backfilledRows.concat(released.rows);
+            observe(released);
+          },
+          maxRows,
+        );
       startedAt = from?.at ?? 0;
       detailed = undefined;
     },
     async replay(entries, until) {
       const invariants = await loadedTracker();
       const { history } = startedWriter();
-      const problem = validateTime(until, history.run.kernel.now);
+      const problem = validateTime(until);
       if (problem !== undefined) throw new Error(problem);
       return { hash: replayHistory(history, entries, until), update: invariants.takeUpdate() };
     },

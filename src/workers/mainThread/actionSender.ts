@@ -15,7 +15,7 @@ interface Dependencies {
 }
 
 export interface ActionSender {
-  /** Returns false, and does nothing, while the playhead is in the past, after the run has failed, or if the guard refuses. */
+  /** Returns false, and does nothing, while the playhead is in the past, after the run has failed or reached a limit, or if the guard refuses. */
   perform(actions: readonly Action[]): boolean;
   setGuard(guard: ActionGuard): void;
   refusalCount(): number;
@@ -45,7 +45,7 @@ export function createActionSender({ clock, publisher, bus, afterOpening }: Depe
   let refusalCount = 0;
 
   function isRefused(actions: readonly Action[]): boolean {
-    if (guard?.(actions) !== false) return false;
+    if (state().limit === undefined && guard?.(actions) !== false) return false;
     refusalCount++;
     return true;
   }

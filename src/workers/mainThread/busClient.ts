@@ -1,18 +1,14 @@
 /** Main-thread RPC client of the bus worker. Advances are queued and sent one at a time; user actions are sent immediately. */
 import { type Remote, releaseProxy, wrap } from 'comlink';
-import type { Action, InitialStore, JournalEntry, Pacing, Scenario, SimTime, StopAt } from '../../sim/index.ts';
+import { type Action, type InitialStore, MAX_RUN_ROWS, type SimTime, type StopAt } from '../../sim/index.ts';
 import type { AdvanceRequest, Batch, BusControl, BusStartState, WorkerFailure, WorkerInit } from '../shared/protocol.ts';
+import type { RunSetup } from '../shared/runSetup.ts';
 import { failureOf, failureOfEvent } from '../shared/workerFailure.ts';
 import { withdrawExamplesOnFirstAction } from './withdrawExampleCalls.ts';
 
 export interface BusClient {
   /** See {@link BusControl.start}. */
-  readonly start: (
-    scenario: Scenario,
-    journal: readonly JournalEntry[],
-    pacing: Pacing,
-    from?: BusStartState,
-  ) => Promise<InitialStore>;
+  readonly start: (setup: RunSetup, from?: BusStartState) => Promise<InitialStore>;
   /** Resolves when the bus has advanced and the listener has processed the batch. */
   advance(until: SimTime, stop?: StopAt): Promise<void>;
   act(action: Action): void;
@@ -74,8 +70,8 @@ export function createBusClient(worker: Worker, examples: number, { onBatch, onF
   }
 
   return {
-    start(scenario, journal, pacing, from) {
-      const store = bus.start(scenario, journal, pacing, from);
+    start({ scenario, journal, pacing, openAt, maxRows = MAX_RUN_ROWS }, from) {
+      const store = bus.start(scenario, journal, { pacing, openAt, maxRows }, from);
       started = store;
       return store;
     },

@@ -3,10 +3,11 @@
  * determinism, and sends queries about past states.
  */
 import { type Remote, releaseProxy, wrap } from 'comlink';
-import type { JournalEntry, RowBatch, Scenario, SimTime } from '../../sim/index.ts';
+import { type JournalEntry, MAX_RUN_ROWS, type RowBatch, type SimTime } from '../../sim/index.ts';
 import type { QueryArgs, QueryName, QueryResult } from '../historian/queries.ts';
 import type { Checkpoint } from '../shared/checkpoint.ts';
 import type { Batch, HistorianControl, MonitorUpdate, WorkerFailure, WorkerInit } from '../shared/protocol.ts';
+import type { RunSetup } from '../shared/runSetup.ts';
 import { failureOf, failureOfEvent } from '../shared/workerFailure.ts';
 import type { Run, RunState } from './runInterface.ts';
 
@@ -50,7 +51,7 @@ interface Listener {
 
 /** @param startWorker starts the historian; called lazily, so that the members' workers load first */
 export function createHistorianClient(
-  scenario: Scenario,
+  { scenario, maxRows = MAX_RUN_ROWS }: Pick<RunSetup, 'scenario' | 'maxRows'>,
   startWorker: () => Worker,
   { onCompared, onChecked, onFailure }: Listener,
 ): HistorianClient {
@@ -77,7 +78,7 @@ export function createHistorianClient(
     worker.onmessage = (event: MessageEvent<WorkerFailure>) => fail(event.data); // everything but failures arrives on the channel
     worker.postMessage({ control: channel.port2 } satisfies WorkerInit, [channel.port2]);
     const control: Remote<HistorianControl> = wrap<HistorianControl>(channel.port1);
-    const started = unlessFailed(control.start(scenario, from));
+    const started = unlessFailed(control.start(scenario, from, maxRows));
     started.catch(() => undefined); // the failure is reported elsewhere
     return { worker, control, started };
   }

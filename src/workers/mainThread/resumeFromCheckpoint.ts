@@ -66,10 +66,10 @@ export async function resumeFromCheckpoint(
   { setup, bus, historian, frameBuilder, history }: RunParts,
 ): Promise<ResumedRun | undefined> {
   if (!checkpointMatches(from, ENGINE_ID, setup)) return undefined;
-  const { scenario, journal, pacing } = setup;
+  const { journal } = setup;
   const executed = journal.slice(0, from.done);
   const read = async () => readCheckpoint(from).page();
-  const [initialStore, page] = await Promise.all([bus.start(scenario, journal.slice(from.done), pacing, from), read()]);
+  const [initialStore, page] = await Promise.all([bus.start({ ...setup, journal: journal.slice(from.done) }, from), read()]);
   frameBuilder.recording.begun = initialStore;
   restoreRecording(frameBuilder, history, page.picture, executed, from.at);
   historian.startFrom(from);

@@ -3,8 +3,8 @@
  * (`src/workers/mainThread/traceBuffer.ts`) and the action sender (`src/workers/mainThread/actionSender.ts`).
  */
 import { memberAt } from '../../console/index.ts';
-import type { Action, InitialStore, JournalEntry } from '../../sim/index.ts';
-import { addressOf, createCallers, MAX_MEMBERS } from '../../sim/index.ts';
+import type { Action, InitialStore, JournalEntry, StopAt } from '../../sim/index.ts';
+import { addressOf, createCallers, MAX_MEMBERS, MAX_RUN_TIME } from '../../sim/index.ts';
 import { stepLimitOf } from '../../view/index.ts';
 import { type Batch, FROM_PREBUILT, type WorkerFailure, type WorkerRole } from '../shared/protocol.ts';
 import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
@@ -76,7 +76,7 @@ export function openPageRun(
       if (place > 0) perform({ type: 'restart', member: place });
     },
   });
-  const historian = createHistorianClient(scenario, () => startWorker('historian'), {
+  const historian = createHistorianClient(setup, () => startWorker('historian'), {
     onCompared: (proof) => update({ proof }),
     onChecked: trace.applyFindings,
     onFailure: fail,
@@ -85,15 +85,17 @@ export function openPageRun(
   const { release } = actions;
   const actAll = (all: readonly Action[]) => !isDisposed && actions.perform(all);
   const perform = (action: Action) => actAll([action]);
+  const advance = (until: number, stop?: StopAt) => bus.advance(Math.min(until, MAX_RUN_TIME), stop);
+  const canAdvance = () => state().phase !== 'failed' && state().limit === undefined;
   const opened = open().catch((error: unknown) => fail(failureOf(error)));
 
   async function open(): Promise<void> {
     if (setup.prebuiltBatch !== undefined) return openPrebuilt(setup.prebuiltBatch);
     const isResumed = await tryResume().catch(() => false);
-    const started = isResumed ? undefined : bus.start(scenario, setup.journal, setup.pacing).then(setInitialStore);
+    const started = isResumed ? undefined : bus.start(setup).then(setInitialStore);
     // Request the advance without awaiting `start`: by the time its response is read, the page is busy with its first frame.
-    do await Promise.all([started, bus.advance(Math.min(setup.openAt, recording.live + OPENING_STRIDE))]);
-    while (recording.live < setup.openAt && state().phase === 'starting');
+    do await Promise.all([started, advance(Math.min(setup.openAt, recording.live + OPENING_STRIDE))]);
+    while (recording.live < setup.openAt && canAdvance());
     if (state().phase !== 'starting') return;
     // Reset the playhead, which the user may have moved while the run was opening.
     if (setup.place !== undefined) seekTo(setup.openAt);
@@ -109,7 +111,7 @@ export function openPageRun(
     isAwaitingBus = true;
     handleBatch(prebuilt);
     update({ phase: 'ready' });
-    setInitialStore(await bus.start(scenario, setup.journal, setup.pacing, FROM_PREBUILT));
+    setInitialStore(await bus.start(setup, FROM_PREBUILT));
     isAwaitingBus = false;
   }
 
@@ -206,12 +208,16 @@ export function openPageRun(
     const { atLive, playing, phase } = state();
     hasSkippedFrame = playing && atLive && bus.isBusy();
     if (!playing || phase !== 'ready' || hasSkippedFrame) return;
+    if (atLive && !canAdvance()) {
+      pause();
+      return;
+    }
     const budget = frameBudget(clock, nowMs, frameBuilder.frame);
     update({ factor: displayFactor(clock) });
     if (budget === 0) return;
     const before = trace.playhead();
     const goal = Math.min(trace.nextStop(before), clampToDeadline(clock, before, before + budget, frameBuilder.frame));
-    if (atLive) void bus.advance(clampToNextWake(goal));
+    if (atLive) void advance(clampToNextWake(goal));
     else {
       seekTo(goal);
       pauseAtMark(before);
@@ -258,7 +264,7 @@ export function openPageRun(
       if (!atLive) {
         seekTo(Math.min(mark, nextStepTime(history.timeline, recording, before, unit)));
         pauseAtMark(before);
-      } else if (phase === 'ready') {
+      } else if (phase === 'ready' && canAdvance()) {
         // A pending action may lead to a decision immediately.
         const isQuiet = unit === 'decision' && waiting.length === 0;
         const { stop, until } = isQuiet ? stepLimitOf(frameBuilder.frame) : { stop: unit, until: Number.POSITIVE_INFINITY };
@@ -266,7 +272,7 @@ export function openPageRun(
         // An advance excludes its end time, hence `until + 1`.
         void bus
           .whenActionsRecorded()
-          .then(() => bus.advance(Math.min(mark, until + 1, recording.live + MAX_STEP, actions.nextScheduled()), stop));
+          .then(() => advance(Math.min(mark, until + 1, recording.live + MAX_STEP, actions.nextScheduled()), stop));
       }
     },
     stepBack() {
@@ -311,10 +317,10 @@ export function openPageRun(
       pause();
       await settled(opened);
       await trace.publisher.withhold(async () => {
-        while (recording.live < time && state().phase !== 'failed' && stopWhen?.() !== true) {
+        while (recording.live < time && canAdvance() && stopWhen?.() !== true) {
           release();
           await settled(bus.whenActionsRecorded());
-          await bus.advance(clampToNextWake(Math.min(time, recording.live + SCRIPT_STRIDE)));
+          await advance(clampToNextWake(Math.min(time, recording.live + SCRIPT_STRIDE)));
         }
       });
     },

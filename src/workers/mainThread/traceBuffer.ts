@@ -1,4 +1,5 @@
 /** Buffers the trace received from the bus, and projects it to the frame at the playhead. */
+import { MAX_RUN_ROWS, MAX_RUN_TIME } from '../../sim/index.ts';
 import {
   createFrameBuilder,
   createRecording,
@@ -16,6 +17,7 @@ import type { Batch, MonitorUpdate } from '../shared/protocol.ts';
 import type { RunSetup } from '../shared/runSetup.ts';
 import { nextAnnotationTime } from './annotationStops.ts';
 import { type Clock, displayFactor, resetFrameTiming } from './playbackClock.ts';
+import type { RunLimit } from './run/playbackInterface.ts';
 import { createStatePublisher, type StatePublisher } from './statePublisher.ts';
 
 export interface TraceBuffer {
@@ -24,7 +26,7 @@ export interface TraceBuffer {
   readonly history: TimelineBuilder;
   readonly publisher: StatePublisher;
   playhead(): number;
-  /** Appends a batch; a playhead at live follows it. Returns the previous playhead. */
+  /** Appends a batch; a playhead at live follows it, and playback pauses if the run has reached a limit. Returns the previous playhead. */
   append(batch: Batch): number;
   movePlayhead(time: number): void;
   /** Moves the playhead, clamped to the recorded range, and publishes the change. */
@@ -92,6 +94,11 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
     publisher.publish({ atLive: playhead >= recording.live });
   }
 
+  function limitOf({ isAtRowBudget, now }: Batch): RunLimit | undefined {
+    if (isAtRowBudget) return { type: 'rows', maxRows: setup.maxRows ?? MAX_RUN_ROWS };
+    return now >= MAX_RUN_TIME ? { type: 'time' } : undefined;
+  }
+
   function pendingViolations(after: number): readonly number[] {
     return violationTimes(state().violations).filter((time) => time > after && !stops.has(time));
   }
@@ -115,8 +122,13 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       record(recording, batch, batch.now);
       updateTimeline(history, recording);
       const before = playhead;
+      const limit = state().limit ?? limitOf(batch);
       // Nothing is shown while fast-forwarding to `openAt`, because it would only flicker.
-      if (state().atLive && batch.now >= setup.openAt) movePlayhead(batch.now);
+      if (state().atLive && (batch.now >= setup.openAt || limit !== undefined)) movePlayhead(batch.now);
+      if (limit !== state().limit) {
+        publisher.update({ limit });
+        pause();
+      }
       return before;
     },
     movePlayhead,

@@ -29,7 +29,7 @@ export function startMember(respond: (message: MemberResponse) => void): (messag
         return { type: 'ready', number };
       case 'run': {
         if (host === undefined) return { type: 'refused', number, reason: 'the member has not booted' };
-        const problem = validateTime(request.until, host.nextTick);
+        const problem = validateTime(request.until);
         if (problem !== undefined) return { type: 'refused', number, reason: problem };
         return { type: 'result', number, result: runHost(host, request.until, request.deliveries) };
       }

@@ -60,6 +60,16 @@ export interface Batch {
   readonly thrown: readonly MemberException[];
   /** Digest of the whole trace up to `now`. */
   readonly hash: string;
+  /** The run has reached its row budget at `now`, and cannot advance any further. */
+  readonly isAtRowBudget?: boolean;
+}
+
+export interface BusOptions {
+  readonly pacing: Pacing;
+  /** The row budget. */
+  readonly maxRows: number;
+  /** Up to this time the members stay in the bus, where a replay is faster than across workers. */
+  readonly openAt: SimTime;
 }
 
 /** Page → bus, by comlink. */
@@ -70,7 +80,7 @@ export interface BusControl {
    * @param from the state to resume from; `journal` then holds only the later entries
    * @returns the members' initial store
    */
-  start(scenario: Scenario, journal: readonly JournalEntry[], pacing: Pacing, from?: BusStartState): Promise<InitialStore>;
+  start(scenario: Scenario, journal: readonly JournalEntry[], options: BusOptions, from?: BusStartState): Promise<InitialStore>;
   /** Submits an action as soon as the current advance, if any, has ended. Returns its journal entry. */
   act(action: Action): Promise<JournalEntry>;
   /** Withdraws the calls up to this number that have not started yet. */
@@ -93,8 +103,11 @@ export interface Replayed {
 
 /** Page → historian, by comlink. */
 export interface HistorianControl {
-  /** @param from the checkpoint to start from; {@link backfill} replays the part before it */
-  start(scenario: Scenario, from?: Checkpoint): void;
+  /**
+   * @param from the checkpoint to start from; {@link backfill} replays the part before it
+   * @param maxRows the bus's row budget, so that a run resumed from a checkpoint ends at the same time
+   */
+  start(scenario: Scenario, from?: Checkpoint, maxRows?: number): void;
   /**
    * Replays the run up to `until`.
    *

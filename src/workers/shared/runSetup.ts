@@ -30,6 +30,8 @@ export interface RunSetup {
   readonly exampleCalls: number;
   /** How the bus schedules work. It does not affect the result. */
   readonly pacing: Pacing;
+  /** The row budget. Omitted: `MAX_RUN_ROWS`. */
+  readonly maxRows?: number | undefined;
   /** Title and annotations of a saved run. */
   readonly about?: RunAnnotations;
   /** Playback position of a saved run. Omitted: at its end, playing. */

@@ -5,25 +5,22 @@
  */
 import { truncate } from '../../base/index.ts';
 import { checkAction, keysOf, type Problem, pathOf } from '../../runs/index.ts';
-import { SECOND, type SimTime } from '../../sim/index.ts';
+import { MAX_RUN_TIME } from '../../sim/index.ts';
 
-/** Limit on a single advance. The number of advances is unlimited. */
-const MAX_ADVANCE: SimTime = 3_600 * SECOND;
-
-/** Validates the end time of an advance that starts at `now`. */
-export function validateTime(until: unknown, now: SimTime): string | undefined {
+/** Validates the end time of an advance. */
+export function validateTime(until: unknown): string | undefined {
   if (!Number.isSafeInteger(until) || (until as number) < 0)
     return `a time is a whole number of microseconds from 0, not ${formatValue(until)}`;
-  if ((until as number) > now + MAX_ADVANCE) return `an advance goes an hour at most, from ${now} not to ${formatValue(until)}`;
+  if ((until as number) > MAX_RUN_TIME) return `a run ends after 24 hours, not at ${formatValue(until)}`;
   return undefined;
 }
 
-export function validateAdvance(message: unknown, now: SimTime): string | undefined {
+export function validateAdvance(message: unknown): string | undefined {
   if (!isRecord(message)) return `an advance says how far, not ${formatValue(message)}`;
   const { stop } = message;
   if (stop !== undefined && stop !== 'decision' && stop !== 'heartbeat' && stop !== 'row')
     return `an advance stops at a decision, a heartbeat or a row, not at ${formatValue(stop)}`;
-  return validateTime(message.until, now);
+  return validateTime(message.until);
 }
 
 export function validateAction(given: unknown): string | undefined {

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { encodeRun } from '../../../src/cli/serve/encodeRunFile.ts';
 import { replayRun } from '../../../src/cli/serve/initialRun.ts';
 import { createRecorder, type Recorder } from '../../../src/cli/serve/runRecorder.ts';
-import { MAX_RUN_TIME, readRunFile } from '../../../src/runs/index.ts';
-import { actInline, advanceInline, type InlineRun, SECOND } from '../../../src/sim/index.ts';
+import { readRunFile } from '../../../src/runs/index.ts';
+import { actInline, advanceInline, type InlineRun, MAX_RUN_TIME, SECOND } from '../../../src/sim/index.ts';
 import { newRun, put, send, stateOf } from './keepSupport.ts';
 
 /** 6 MB as JSON: seven of them exceed a run file. */

@@ -5,6 +5,7 @@
  */
 import { wrap } from 'comlink';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { MAX_RUN_ROWS } from '../../../src/sim/index.ts';
 import { startBus } from '../../../src/workers/bus/bus.ts';
 import { PREBUILT_BATCH } from '../../../src/workers/prebuilt/prebuiltBatch.ts';
 import {
@@ -36,10 +37,10 @@ async function play(from: BusStartState | undefined, goals: readonly number[]) {
   ports.push(control.port1, rows.port1);
   startBus(noWorker)({ control: control.port2, rows: rows.port2 });
   const bus = wrap<BusControl>(control.port1);
-  const { scenario, journal, pacing } = FIRST;
+  const { scenario, journal, pacing, openAt } = FIRST;
   // Requested before the bus has started, as the page does.
   const first = advance(goals[0] ?? 0);
-  await bus.start(scenario, journal, pacing, from);
+  await bus.start(scenario, journal, { pacing, openAt, maxRows: MAX_RUN_ROWS }, from);
   const batches = [await first];
   for (const goal of goals.slice(1)) batches.push(await advance(goal));
   return { batches, digests: await bus.digests() };

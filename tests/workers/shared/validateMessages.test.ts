@@ -14,6 +14,7 @@ import {
   advanceInline,
   createInlineRun,
   freshScenario,
+  MAX_RUN_ROWS,
   SECOND,
   type Work,
 } from '../../../src/sim/index.ts';
@@ -288,7 +289,7 @@ async function openBus(): Promise<OpenBus> {
   const rows = channel();
   startBus(startStandIn)({ control: controls.port2, rows: rows.port2 });
   const control: Remote<BusControl> = wrap<BusControl>(controls.port1);
-  await control.start(freshScenario(3, 5), [], 'horizons');
+  await control.start(freshScenario(3, 5), [], { pacing: 'horizons', openAt: 0, maxRows: MAX_RUN_ROWS });
   let now = 0;
   return {
     get now() {

@@ -20,8 +20,9 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
     const freeWall = Math.max(0, ...frame.walls.map(({ id }) => id)) + 1;
     const { faults, output, exit } = readFaultCommand(line, { ...faultContextOf(frame), hasClient, freeWall }, language);
     if (faults.length > 0 && !run.actAll(faults)) {
-      const { faultInPast, faultForbidden } = messages.console;
-      return { output: `fault: ${run.state().atLive ? faultForbidden : faultInPast}\n`, exit: 1 };
+      const { faultInPast, faultForbidden, faultAtLimit } = messages.console;
+      const { atLive, limit } = run.state();
+      return { output: `fault: ${!atLive ? faultInPast : limit === undefined ? faultForbidden : faultAtLimit}\n`, exit: 1 };
     }
     const nameOf = (member: number) => frame.members[member - 1]?.name ?? `n${member}`;
     const done = faults.map((fault) => `${formatAction(messages, describeFault(fault), nameOf).done}\n`);

@@ -77,7 +77,9 @@ export function useComparison(
       const first = outcomes === undefined ? firstVisibleDifference(left, right, violation) : outcomes.difference?.outcomes[0].at;
       const marks = first === undefined ? [] : [{ type: 'caption' as const, at: first, text: caption.current }];
       for (const run of runs) run.setAnnotations({ title: '', marks });
-      const together = createSyncedPlayback([left, right], end, violation?.time ?? first ?? end);
+      // Either run may have stopped at its row budget.
+      const reached = Math.min(left.live(), right.live());
+      const together = createSyncedPlayback([left, right], reached, Math.min(reached, violation?.time ?? first ?? end));
       stop = together.pause;
       setOpened({ playback: together, first, outcomes, restored });
     })();

@@ -265,7 +265,8 @@ export function useSavedRuns(app: AppServices): SavedRuns {
           return openUserFiles(app, files.slice(files.indexOf(file)));
         }
         const data = await bytesOfFile(file);
-        const read = (await loadRunFormat()).readRunFile(data);
+        const { readRunFile, withinRowBudget } = await loadRunFormat();
+        const read = withinRowBudget(readRunFile(data));
         if (!read.ok) return overlay.getState().open('openError', { name: file.name, error: read.error });
         const { title, end: length, scenario } = read.value.run;
         const name = normalizeName(title === '' ? file.name.replace(/(\.etcdscope)?\.json$/, '') : title);

@@ -19,7 +19,8 @@ export interface OpenedRun {
 
 /** @param link the value of `#run=` */
 export async function readLink(link: string): Promise<Result<ReadRun, RunReadError>> {
-  return (await loadRunFormat()).decodeRunLink(link);
+  const { decodeRunLink, withinRowBudget } = await loadRunFormat();
+  return withinRowBudget(decodeRunLink(link));
 }
 
 export function startImportedRun({ run }: ReadRun): OpenedRun {
@@ -38,7 +39,8 @@ export async function importRunLink(app: AppServices, link: string): Promise<voi
 export async function importRunFile(app: AppServices, file: File): Promise<void> {
   try {
     const data = await bytesOfFile(file);
-    importRun(app, file.name, (await loadRunFormat()).readRunFile(data));
+    const { readRunFile, withinRowBudget } = await loadRunFormat();
+    importRun(app, file.name, withinRowBudget(readRunFile(data)));
   } catch (error) {
     // For example, the file has been deleted.
     const message = error instanceof Error ? error.message : String(error);

@@ -60,8 +60,10 @@ function versionOf(digest: string): string {
 export async function warnIfReplayDiffers({ runs, toasts }: AppServices, run: Run, digests: readonly Digest[]): Promise<void> {
   if (digests.length === 0) return;
   await run.whenIdle();
+  // A replay that stopped at the row budget has no results for later times.
+  const reached = digests.filter(({ at }) => at <= run.live());
   // A disposed run needs no warning, and a failed run has shown its own error.
-  const time = await lastMatchingTime(run, digests).catch(() => undefined);
+  const time = await lastMatchingTime(run, reached).catch(() => undefined);
   if (time === undefined || runs.getState().run !== run) return;
   const clock = time === 0 ? '' : formatClock(time);
   toasts.getState().show({ text: (messages) => shareMessages(messages).departs(clock), undo: undefined, tone: 'done' });

@@ -1,5 +1,6 @@
 /**
- * Alerts for internal errors (a member that threw, a failed run, a replay that diverged), with recovery buttons and stack traces.
+ * Alerts for internal errors (a member that threw, a failed run, a replay that diverged), with recovery buttons and stack traces,
+ * and for a run that has reached a limit.
  */
 
 import { shallow } from 'zustand/vanilla/shallow';
@@ -13,11 +14,18 @@ export function FailureAlerts() {
   const thrown = useRunState((state) => state.thrown);
   const failure = useRunState((state) => state.failure);
   const differs = useRunState((state) => state.proof === 'differs');
+  const limit = useRunState((state) => (state.atLive ? state.limit : undefined));
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
-  if (thrown.length === 0 && failure === '' && !differs) return undefined;
+  if (thrown.length === 0 && failure === '' && !differs && limit === undefined) return undefined;
   return (
     <div className={styles.failures} role="alert">
       {failure !== '' && <RunFailure failure={failure} />}
+      {limit !== undefined && (
+        <div className={styles.failure} data-limit={limit.type}>
+          <strong>{limit.type === 'rows' ? messages.chrome.rowLimit(limit.maxRows) : messages.chrome.timeLimit}</strong>
+          <p>{messages.chrome.atLimit}</p>
+        </div>
+      )}
       {differs && (
         <p className={styles.failure} data-failure="proof">
           {messages.chrome.differs}

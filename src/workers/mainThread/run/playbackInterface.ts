@@ -6,6 +6,9 @@ import type { RunAnnotations } from '../../shared/runSetup.ts';
 /** Playback speed: 'auto' adapts to the cluster's activity; a number is virtual seconds per real second (1/1000 … 10). */
 export type Pace = 'auto' | number;
 
+/** The row budget, or the longest duration of a run. */
+export type RunLimit = { readonly type: 'rows'; readonly maxRows: number } | { readonly type: 'time' };
+
 /** The run state that changes in discrete steps, suitable for rendering with React. */
 export interface RunState {
   readonly phase: 'starting' | 'ready' | 'failed';
@@ -13,6 +16,8 @@ export interface RunState {
   readonly failure: string;
   /** The run failed because a code chunk could not be loaded; reloading the page helps. */
   readonly isPartMissing: boolean;
+  /** Set once the run has reached a limit. It then neither advances nor accepts actions; its past can be shown and branched. */
+  readonly limit?: RunLimit | undefined;
   readonly playing: boolean;
   /** The playhead is at the latest instant. Actions are only possible then. */
   readonly atLive: boolean;
