@@ -52,5 +52,5 @@ export function browserSettings(embed?: EmbedOptions): SettingsStore {
   if (embed === undefined) return createSettings(storage, {}, language);
   const { theme, language: given } = embed;
   const fixed = { ...(theme && { theme }), ...(given && { language: given }) };
-  return createSettings({ ...storage, write: () => undefined }, fixed, language);
+  return createSettings({ ...storage, write: () => false }, fixed, language);
 }

@@ -16,12 +16,14 @@ export const DATABASES = {
   savedRuns: { name: 'etcdscope.saved', version: 1 },
 } as const;
 
-/** One key of web storage. Neither method throws: the page works without storage. */
+/** One key of web storage. No method throws: the page works without storage. */
 export interface StorageItem<T = unknown> {
   /** Undefined: the key is missing, its JSON is invalid, or storage is unavailable. */
   read(): T | undefined;
-  /** Undefined removes the key. Does nothing if storage is full or unavailable. */
-  write(value: T | undefined): void;
+  /** Undefined removes the key. @returns false if storage is full or unavailable */
+  write(value: T | undefined): boolean;
+  /** Calls `onChange` when another tab has changed the key. @returns a function that unsubscribes */
+  subscribe(onChange: () => void): () => void;
 }
 
 export const WEB_STORAGE = {
@@ -69,7 +71,11 @@ export function selectSeededKeys(): void {
 
 function autosaveItem<T>(create: (area: Area, key: string) => StorageItem<T>, key: string): StorageItem<T> {
   const current = () => create('sessionStorage', key + autosaveSuffix);
-  return { read: () => current().read(), write: (value) => current().write(value) };
+  return {
+    read: () => current().read(),
+    write: (value) => current().write(value),
+    subscribe: (onChange) => current().subscribe(onChange),
+  };
 }
 
 function jsonItem(area: Area, key: string): StorageItem {
@@ -95,6 +101,17 @@ function item<T>(area: Area, key: string, parse: (text: string) => T, serialize:
         return text === null ? undefined : parse(text);
       }),
     write: (value) =>
-      attempt((storage) => (value === undefined ? storage.removeItem(key) : storage.setItem(key, serialize(value)))),
+      attempt((storage) => {
+        if (value === undefined) storage.removeItem(key);
+        else storage.setItem(key, serialize(value));
+        return true;
+      }) ?? false,
+    subscribe(onChange) {
+      const listener = (event: StorageEvent) => {
+        if (event.key === key || event.key === null) onChange(); // null: the storage was cleared
+      };
+      window.addEventListener('storage', listener);
+      return () => window.removeEventListener('storage', listener);
+    },
   };
 }

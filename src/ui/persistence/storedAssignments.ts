@@ -33,8 +33,7 @@ export function storeAssignment(assignment: Assignment, isOwn: boolean): boolean
   const file = writeDocumentFile(assignment);
   if (!file.ok) return false;
   const stored: StoredAssignment = { digest, title: assignment.title, isOwn, storedAt: Date.now(), file: file.value };
-  WEB_STORAGE.assignments.write([stored, ...all.filter((each) => each !== known)]);
-  return storedAssignments().some((each) => each.digest === digest);
+  return WEB_STORAGE.assignments.write([stored, ...all.filter((each) => each !== known)]) || known !== undefined;
 }
 
 /** The work on it stays, and returns with its link. */

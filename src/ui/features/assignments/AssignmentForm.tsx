@@ -1,15 +1,17 @@
-/** The form for a new assignment. Every change is saved as the draft. */
-import { useState } from 'react';
+/** The form for a new assignment. Every change is saved as the draft, and the form follows changes in other tabs. */
+import { useEffect, useState } from 'react';
 import { type Assignment, MAX_ITEMS } from '../../../assignments/index.ts';
 import { assignmentMessages, LANGUAGES } from '../../../i18n/index.ts';
 import { MAX_TITLE_LENGTH } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
 import styles from './Assignments.module.css';
 import {
   type AssignmentDraft,
   buildAssignment,
   EMPTY_DRAFT,
+  isDraftStored,
   loadDraft,
   questionFromDraft,
   saveDraft,
@@ -25,13 +27,21 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
   const [error, setError] = useState<string>();
   const { count, minutes } = sizeOf(draft);
 
-  function replace(next: AssignmentDraft): void {
-    setDraft(next);
-    saveDraft(next);
+  useEffect(
+    () =>
+      WEB_STORAGE.assignmentDraft.subscribe(() => {
+        setDraft(loadDraft());
+        setCleared(undefined); // Undo would overwrite the other tab's change
+      }),
+    [],
+  );
+
+  function change(part: Partial<AssignmentDraft>): void {
+    saveDraft(part);
+    setDraft(loadDraft());
     setError(undefined);
-    setCleared(next === EMPTY_DRAFT ? draft : undefined);
+    setCleared(part === EMPTY_DRAFT ? draft : undefined);
   }
-  const change = (part: Partial<AssignmentDraft>) => replace({ ...draft, ...part });
 
   function create(): void {
     const invalid = draft.questions.findIndex((question) => questionFromDraft(question) === undefined);
@@ -48,6 +58,11 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
   return (
     <>
       <h3 className={styles.heading}>{texts.newAssignment}</h3>
+      {!isDraftStored() && (
+        <p className={styles.warning} role="alert">
+          {texts.draftNotStored}
+        </p>
+      )}
       <div className={styles.fields}>
         <label className={styles.field}>
           {texts.title}
@@ -82,7 +97,7 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
       <footer className={styles.foot}>
         <span role="status">{error === undefined ? texts.size(count, minutes) : <b>{error}</b>}</span>
         {(cleared !== undefined || draft !== EMPTY_DRAFT) && (
-          <button type="button" className={controls.button} data-kind="quiet" onClick={() => replace(cleared ?? EMPTY_DRAFT)}>
+          <button type="button" className={controls.button} data-kind="quiet" onClick={() => change(cleared ?? EMPTY_DRAFT)}>
             {cleared === undefined ? texts.clear : texts.undoClear}
           </button>
         )}

@@ -88,7 +88,7 @@ export function OwnChallenges({ draft: { challenges }, onChange }: SectionProps)
   }, [about, scenario]);
   // A challenge that is unchecked stays listed, so that it can be checked again.
   const [listed] = useState(challenges);
-  const all = current === undefined || listed.some(({ file }) => file === current.file) ? listed : [...listed, current];
+  const all = [...new Map([...listed, ...challenges, ...(current ? [current] : [])].map((each) => [each.file, each])).values()];
   const isChosen = (file: string) => challenges.some((each) => each.file === file);
   return (
     <Section name={texts.ownChallenges} count={challenges.length}>

@@ -44,7 +44,10 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
           <HandIn session={session} onBack={() => setHandingIn(false)} />
         ) : (
           <>
-            <p className={content.lead}>{texts.rules}</p>
+            <p className={content.lead}>
+              {texts.rules}
+              {isStored && (session.isAssignmentStored ? texts.progressKept : texts.onlyProgressKept)}
+            </p>
             <ol className={styles.list} aria-label={texts.tasks}>
               {items.map((item, i) => {
                 const own = progress.items[i] ?? { answers: [] };

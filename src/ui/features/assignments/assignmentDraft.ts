@@ -8,6 +8,7 @@ import {
   readDocuments,
   writeDocumentFile,
 } from '../../../assignments/index.ts';
+import { deepEqual } from '../../../base/index.ts';
 import type { Language } from '../../../i18n/index.ts';
 import { type Challenge, DRILLS, LESSONS, loadDrill, loadLesson } from '../../../lessons/index.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
@@ -46,7 +47,20 @@ const CHALLENGE_MINUTES = 5;
 const QUESTION_MINUTES = 1;
 const MAX_CHALLENGE_TITLE_LENGTH = 80;
 
+/** The changes that could not be stored. They last as long as the page, which asks before it unloads. */
+let unstored: Partial<AssignmentDraft> | undefined;
+
+const confirmUnload = (event: Event) => event.preventDefault();
+
+export function isDraftStored(): boolean {
+  return unstored === undefined;
+}
+
 export function loadDraft(): AssignmentDraft {
+  return unstored === undefined ? storedDraft() : { ...storedDraft(), ...unstored };
+}
+
+function storedDraft(): AssignmentDraft {
   // Written by `saveDraft`. A record with another shape is ignored.
   const draft = WEB_STORAGE.assignmentDraft.read() as Partial<AssignmentDraft> | null | undefined;
   const { title, picks, challenges, questions } = draft ?? {};
@@ -55,8 +69,14 @@ export function loadDraft(): AssignmentDraft {
   return isValid ? { ...EMPTY_DRAFT, ...draft } : EMPTY_DRAFT;
 }
 
-export function saveDraft(draft: AssignmentDraft): void {
-  WEB_STORAGE.assignmentDraft.write(draft === EMPTY_DRAFT ? undefined : draft);
+/** Changes only the given fields, because another tab may have changed the others. */
+export function saveDraft(change: Partial<AssignmentDraft>): void {
+  const draft = { ...loadDraft(), ...change };
+  const isEmpty = deepEqual(draft, EMPTY_DRAFT);
+  const isStored = WEB_STORAGE.assignmentDraft.write(isEmpty ? undefined : draft) || isEmpty;
+  unstored = isStored ? undefined : { ...unstored, ...change };
+  if (isStored) window.removeEventListener('beforeunload', confirmUnload);
+  else window.addEventListener('beforeunload', confirmUnload);
 }
 
 /** Undefined: no file can hold it. @param runTitle without one, the task is the title */

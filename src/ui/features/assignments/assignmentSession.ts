@@ -12,13 +12,13 @@ import { challengeSessionOf } from '../challenge/challengeSession.ts';
 import type { AssignedLesson } from '../lessons/assignedLesson.ts';
 import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
 import { endTutorial } from '../recentRuns/endTutorial.ts';
-import { type ItemProgress, merge, noProgress, type Progress, withAnswer, withAttempt } from './progress.ts';
-import { loadProgress, saveProgress } from './storedProgress.ts';
+import { type ItemProgress, withAnswer, withAttempt, withName, withStep } from './progress.ts';
+import { openProgress, type ProgressState } from './progressStore.ts';
 
-export interface AssignmentState {
-  readonly progress: Progress;
-  /** False while storage is full or unavailable: the work then lasts only as long as the page. */
-  readonly isStored: boolean;
+/** The journal is polled, as in autosave. */
+const POLL_INTERVAL_MS = 400;
+
+export interface AssignmentState extends ProgressState {
   /** Index of the challenge that the current run holds. */
   readonly challengeAt: number | undefined;
 }
@@ -26,6 +26,8 @@ export interface AssignmentState {
 export interface AssignmentSession {
   readonly assignment: Assignment;
   readonly digest: string;
+  /** False: after a reload, the student needs its link or file again. */
+  readonly isAssignmentStored: boolean;
   readonly store: StoreApi<AssignmentState>;
   /** Opens the task list, and pauses a challenge so that its time does not run out meanwhile. */
   showTasks(): void;
@@ -50,34 +52,23 @@ export function createAssignmentSession(
   const digest = digestOf(assignment);
   const challenges = challengeSessionOf(app);
   const isAssignmentStored = storeAssignment(assignment, false);
-  const store = createStore<AssignmentState>(() => ({
-    progress: loadProgress(digest, assignment) ?? noProgress(assignment),
-    isStored: isAssignmentStored,
-    challengeAt: undefined,
-  }));
+  const progress = openProgress(digest, assignment);
+  const store = createStore<AssignmentState>(() => ({ ...progress.store.getState(), challengeAt: undefined }));
+  const unsubscribeProgress = progress.store.subscribe((state) => store.setState(state));
+  /** When the student last acted in this tab. A run that was only left open or reloaded must not replace a later attempt. */
+  let actedAt = 0;
+  /** The length of the run's journal at that time; undefined until the run that the page loaded has opened. */
+  let actionCount: number | undefined;
   let detachChallenge = (): void => {};
   /** The `RunInfo.id` of the run that was last opened from the results of grading: someone else's attempt. */
   let gradedId: string | undefined;
 
-  /** Storage is read every time, because the assignment may be open in another tab too. */
-  function latest(): Progress {
-    const { progress, isStored } = store.getState();
-    const stored = loadProgress(digest, assignment);
-    if (stored === undefined) return progress;
-    return isStored ? stored : { ...progress, items: progress.items.map((own, i) => merge(stored.items[i] ?? own, own)) };
-  }
-
-  function save(progress: Progress): void {
-    store.setState({ progress, isStored: saveProgress(digest, progress) && isAssignmentStored });
-  }
-
   function change(index: number, update: (item: ItemProgress) => ItemProgress): void {
-    const progress = latest();
-    save({ ...progress, items: progress.items.map((item, i) => (i === index ? update(item) : item)) });
+    progress.change((before) => ({ ...before, items: before.items.map((item, i) => (i === index ? update(item) : item)) }));
   }
 
   const answer: AssignmentSession['answer'] = (index, question, chosen) =>
-    change(index, (item) => withAnswer(item, question, chosen));
+    change(index, (item) => withAnswer(item, question, chosen, Date.now()));
 
   const lessons = items.map((item, index): AssignedLesson | undefined =>
     item.type === 'lesson'
@@ -86,11 +77,11 @@ export function createAssignmentSession(
           copyOf: item.id,
           number: index + 1,
           TasksButton,
-          answers: () => latest().items[index]?.answers ?? [],
+          answers: () => progress.sync().items[index]?.answers ?? [],
           commit: (question, chosen) => answer(index, question, chosen),
           onStep(step, isLast) {
             if (step !== store.getState().progress.items[index]?.step)
-              change(index, (before) => ({ ...before, step, hasEnded: before.hasEnded || isLast }));
+              change(index, (before) => withStep(before, step, isLast, Date.now()));
           },
         }
       : undefined,
@@ -108,11 +99,22 @@ export function createAssignmentSession(
     const attempt = attemptOf(challenge, journal, end);
     const keepsStart = journal.length - attempt.journal.length === challenge.run.journal.length;
     if (keepsStart && (outcome !== 'unfinished' || attempt.journal.length > 0))
-      change(index, (item) => withAttempt(item, attempt, outcome));
+      change(index, (item) => withAttempt(item, attempt, outcome, actedAt));
+  }
+
+  /** Updates `actedAt`. @returns whether the run has executed an action since the last call */
+  function noteActions(run: Run): boolean {
+    if (run.state().phase === 'starting') return false;
+    const before = actionCount;
+    actionCount = run.journal().length;
+    if (before === undefined || before === actionCount) return false;
+    actedAt = Math.max(Date.now(), actedAt + 1);
+    return true;
   }
 
   /** Keeps what the student has tried so far, unless there is a better attempt. */
   function recordUnfinished(run: Run): void {
+    noteActions(run);
     const index = store.getState().challengeAt;
     const end = run.live();
     const journal = run.journal().filter(({ at }) => at < end);
@@ -133,7 +135,10 @@ export function createAssignmentSession(
     detachChallenge();
     if (index === undefined || challenge === undefined) return;
     detachChallenge = challenges.attach(challenge, {
-      onVerdict: ({ verdict, journal, end }) => recordAttempt(index, journal, end, verdict.outcome),
+      onVerdict({ verdict, journal, end }) {
+        noteActions(runs.getState().run);
+        recordAttempt(index, journal, end, verdict.outcome);
+      },
       Passed: TasksButton,
       hasExit: true,
     });
@@ -151,7 +156,7 @@ export function createAssignmentSession(
     }
     if (overlay.getState().opened.tutorialBar !== undefined) endTutorial(app, 'scene');
     if (lesson !== undefined) {
-      const { step = 0, hasEnded } = latest().items[index] ?? {};
+      const { step = 0, hasEnded } = progress.sync().items[index] ?? {};
       if (player.store.getState().led?.lesson.id !== lesson.id) await player.open(lesson.id, hasEnded ? 0 : step);
     } else if (challenge !== undefined) {
       pageState.getState().guide?.close();
@@ -167,11 +172,20 @@ export function createAssignmentSession(
   const unsubscribe = runs.subscribe(({ run }, before) => {
     if (run === before.run) return;
     recordUnfinished(before.run);
+    actionCount = 0;
     followChallenge();
   });
+  // Another tab may hand in at any time, so an attempt is recorded while it is being made.
+  const timer = setInterval(() => {
+    const { run } = runs.getState();
+    if (store.getState().challengeAt !== undefined && noteActions(run)) recordUnfinished(run);
+  }, POLL_INTERVAL_MS);
+  const recordCurrent = () => recordUnfinished(runs.getState().run);
+  window.addEventListener('pagehide', recordCurrent);
   player.setAssigned(lessons.filter((lesson) => lesson !== undefined));
   pageState.setState({ isInAssignment: true, editedAnnotation: undefined });
   WEB_STORAGE.openAssignment.write(digest);
+  noteActions(runs.getState().run);
   followChallenge();
   if (store.getState().challengeAt !== undefined) {
     // A reload makes it a scene, from which leaving would not return to the student's own run.
@@ -183,21 +197,26 @@ export function createAssignmentSession(
   return {
     assignment,
     digest,
+    isAssignmentStored,
     store,
     openItem,
     answer,
-    setName: (name) => save({ ...latest(), name }),
+    setName: (name) => progress.change((before) => withName(before, name, Date.now())),
     showTasks() {
       const { run } = runs.getState();
       if (store.getState().challengeAt !== undefined) run.pause();
       recordUnfinished(run);
-      store.setState({ progress: latest() });
+      progress.sync();
       overlay.getState().open('assignmentTasks');
     },
     close() {
       const hadTask = isInLesson() || store.getState().challengeAt !== undefined;
-      recordUnfinished(runs.getState().run);
+      recordCurrent();
+      clearInterval(timer);
+      window.removeEventListener('pagehide', recordCurrent);
       unsubscribe();
+      unsubscribeProgress();
+      progress.close();
       detachChallenge();
       if (isInLesson()) pageState.getState().guide?.close();
       player.setAssigned([]);

@@ -1,5 +1,9 @@
-/** A student's progress in an assignment, and the rules for changing it: the first answer and the best attempt count. Pure. */
+/**
+ * A student's progress in an assignment, and the rules for changing it: the first answer and the best attempt count. Pure.
+ * Each part has the time of its change, in ms since 1970, so that copies merge in any order. Version 0.2 stored no times; they count as 0.
+ */
 import { type Assignment, type Attempt, type Item, questionsOf, type Submission, type Work } from '../../../assignments/index.ts';
+import { deepEqual } from '../../../base/index.ts';
 import { isPassed, type Outcome } from '../../../lessons/index.ts';
 
 export interface ItemProgress extends Work {
@@ -9,10 +13,15 @@ export interface ItemProgress extends Work {
   readonly step?: number | undefined;
   /** The lesson's last step has been reached. */
   readonly hasEnded?: boolean | undefined;
+  /** One for each of `answers`. */
+  readonly answeredAt?: readonly number[] | undefined;
+  readonly attemptedAt?: number | undefined;
+  readonly steppedAt?: number | undefined;
 }
 
 export interface Progress {
   readonly name: string;
+  readonly namedAt?: number | undefined;
   /** One for each item of the assignment. */
   readonly items: readonly ItemProgress[];
 }
@@ -23,24 +32,79 @@ export function noProgress({ items }: Assignment): Progress {
   return { name: '', items: items.map((item) => ({ answers: questionsOf(item).map(() => undefined) })) };
 }
 
-export function withAnswer(progress: ItemProgress, question: number, answer: number): ItemProgress {
-  return { ...progress, answers: progress.answers.map((first, i) => (i === question ? (first ?? answer) : first)) };
+/** A change must be later than the one that it replaces, also within a millisecond or after the clock was set back. */
+function after(replacedAt: number | undefined, now: number): number {
+  return Math.max(now, (replacedAt ?? 0) + 1);
 }
 
-/** The first pass stays. Until then the latest attempt is kept, except that one with a verdict outranks an unfinished one. */
-export function withAttempt(progress: ItemProgress, attempt: Attempt, outcome: Outcome): ItemProgress {
-  const best = progress.outcome;
-  if (best !== undefined && (isPassed({ outcome: best }) || (outcome === 'unfinished' && best !== outcome))) return progress;
+export function withName(progress: Progress, name: string, now: number): Progress {
+  return { ...progress, name, namedAt: after(progress.namedAt, now) };
+}
+
+export function withStep(progress: ItemProgress, step: number, isLast: boolean, now: number): ItemProgress {
+  return { ...progress, step, hasEnded: progress.hasEnded || isLast, steppedAt: after(progress.steppedAt, now) };
+}
+
+export function withAnswer(progress: ItemProgress, question: number, answer: number, now: number): ItemProgress {
+  const { answers, answeredAt } = progress;
+  if (answers[question] !== undefined) return progress;
+  return {
+    ...progress,
+    answers: answers.map((first, i) => (i === question ? answer : first)),
+    answeredAt: answers.map((_, i) => (i === question ? now : (answeredAt?.[i] ?? 0))),
+  };
+}
+
+/** @param attemptedAt when the student last acted in it */
+export function withAttempt(progress: ItemProgress, attempt: Attempt, outcome: Outcome, attemptedAt: number): ItemProgress {
+  const next = { ...progress, attempt, outcome, attemptedAt };
+  return isBetterAttempt(next, progress) ? next : progress;
+}
+
+const RANK = { none: 0, idle: 1, unfinished: 2, failed: 3, passed: 4 };
+
+function rankOf({ attempt, outcome }: ItemProgress): number {
+  if (attempt === undefined || outcome === undefined) return RANK.none;
+  if (isPassed({ outcome })) return RANK.passed;
   // A run that was left alone until its time ran out must not replace real work.
-  if (attempt.journal.length === 0 && progress.attempt !== undefined && !isPassed({ outcome })) return progress;
-  return { ...progress, attempt, outcome };
+  if (attempt.journal.length === 0) return RANK.idle;
+  return outcome === 'unfinished' ? RANK.unfinished : RANK.failed;
 }
 
-/** Combines the stored progress with that which this tab could not store. Stored answers were given first. */
-export function merge(stored: ItemProgress, own: ItemProgress): ItemProgress {
-  const answers = own.answers.map((answer, i) => stored.answers[i] ?? answer);
-  const merged = { ...stored, answers, step: own.step ?? stored.step, hasEnded: own.hasEnded || stored.hasEnded };
-  return own.attempt === undefined || own.outcome === undefined ? merged : withAttempt(merged, own.attempt, own.outcome);
+/** The first pass stays. Among other attempts of one rank the latest counts, as far as it was played. */
+function isBetterAttempt(a: ItemProgress, b: ItemProgress): boolean {
+  const later = (a.attemptedAt ?? 0) - (b.attemptedAt ?? 0);
+  const further = (a.attempt?.end ?? 0) - (b.attempt?.end ?? 0);
+  return (rankOf(a) - rankOf(b) || (rankOf(a) === RANK.passed ? -later : later || further)) > 0;
+}
+
+/** Combines two copies. Where their times are equal, `a` counts. */
+export function merge(a: Progress, b: Progress): Progress {
+  const { name, namedAt } = (b.namedAt ?? 0) > (a.namedAt ?? 0) || (a.name === '' && a.namedAt === undefined) ? b : a;
+  return { name, namedAt, items: a.items.map((item, i) => mergeItem(item, b.items[i] ?? item)) };
+}
+
+/** Whether `b` adds nothing to `a`. */
+export function includes(a: Progress, b: Progress): boolean {
+  return deepEqual(merge(a, b), merge(a, a));
+}
+
+function mergeItem(a: ItemProgress, b: ItemProgress): ItemProgress {
+  const answerTime = ({ answers, answeredAt }: ItemProgress, i: number) =>
+    answers[i] === undefined ? Number.POSITIVE_INFINITY : (answeredAt?.[i] ?? 0);
+  const firsts = a.answers.map((_, i) => (answerTime(b, i) < answerTime(a, i) ? b : a));
+  const { attempt, outcome, attemptedAt } = isBetterAttempt(b, a) ? b : a;
+  const { step, steppedAt } = (b.steppedAt ?? 0) > (a.steppedAt ?? 0) || a.step === undefined ? b : a;
+  return {
+    answers: firsts.map(({ answers }, i) => answers[i]),
+    answeredAt: firsts.map(({ answeredAt }, i) => answeredAt?.[i] ?? 0),
+    attempt,
+    outcome,
+    attemptedAt,
+    step,
+    steppedAt,
+    hasEnded: a.hasEnded === true || b.hasEnded === true,
+  };
 }
 
 export function answeredCount({ answers }: ItemProgress): number {

@@ -6,8 +6,9 @@ import { type ItemProgress, noProgress, type Progress, submissionOf } from './pr
 interface StoredProgress {
   /** May be empty, unlike the name in a submission. */
   readonly name: string;
+  readonly namedAt?: number | undefined;
   readonly file: string;
-  readonly items: readonly Pick<ItemProgress, 'outcome' | 'step' | 'hasEnded'>[];
+  readonly items: readonly Omit<ItemProgress, 'answers' | 'attempt'>[];
 }
 
 function readAll(): Readonly<Record<string, Partial<StoredProgress> | null>> {
@@ -17,12 +18,13 @@ function readAll(): Readonly<Record<string, Partial<StoredProgress> | null>> {
 
 /** Undefined: there is no valid record. */
 export function loadProgress(digest: string, assignment: Assignment): Progress | undefined {
-  const { name, file, items } = readAll()[digest] ?? {};
+  const { name, namedAt, file, items } = readAll()[digest] ?? {};
   const [read] = typeof file === 'string' ? readDocuments(file) : [];
   if (read?.ok !== true || read.value.type !== 'submission' || typeof name !== 'string' || !Array.isArray(items)) return undefined;
   const works = read.value.submission.items;
   return {
     name,
+    namedAt,
     items: noProgress(assignment).items.map(({ answers }, i) => ({
       ...items[i],
       answers: answers.map((_, question) => works[i]?.answers[question]),
@@ -35,8 +37,7 @@ export function loadProgress(digest: string, assignment: Assignment): Progress |
 export function saveProgress(digest: string, progress: Progress): boolean {
   const file = writeDocumentFile(submissionOf(digest, '', { ...progress, name: '-' }));
   if (!file.ok) return false;
-  const items = progress.items.map(({ outcome, step, hasEnded }) => ({ outcome, step, hasEnded }));
-  const stored: StoredProgress = { name: progress.name, file: file.value, items };
-  WEB_STORAGE.assignmentProgress.write({ ...readAll(), [digest]: stored });
-  return readAll()[digest]?.file === stored.file;
+  const items = progress.items.map(({ answers: _answers, attempt: _attempt, ...rest }) => rest);
+  const stored: StoredProgress = { name: progress.name, namedAt: progress.namedAt, file: file.value, items };
+  return WEB_STORAGE.assignmentProgress.write({ ...readAll(), [digest]: stored });
 }

@@ -7,12 +7,13 @@ import {
   type AssignmentDraft,
   buildAssignment,
   EMPTY_DRAFT,
+  isDraftStored,
   loadDraft,
   ownChallengeOf,
   saveDraft,
   sizeOf,
 } from '../../../../src/ui/features/assignments/assignmentDraft.ts';
-import { type ItemProgress, merge, noProgress, withAnswer, withAttempt } from '../../../../src/ui/features/assignments/progress.ts';
+import { type ItemProgress, noProgress, withAnswer, withAttempt } from '../../../../src/ui/features/assignments/progress.ts';
 import { loadProgress, saveProgress } from '../../../../src/ui/features/assignments/storedProgress.ts';
 import {
   type AssignedLesson,
@@ -40,6 +41,7 @@ test('an assignment stores the answers of a lesson in the order in which the pag
 
 test('a draft survives a reload, and builds the same assignment in the order of the course', async () => {
   const items = stubWebStorage('localStorage');
+  vi.stubGlobal('window', new EventTarget());
   const own = ownChallengeOf((await loadLesson('L01')).challenge, 'Mine');
   const draft: AssignmentDraft = {
     ...EMPTY_DRAFT,
@@ -67,6 +69,23 @@ test('a draft survives a reload, and builds the same assignment in the order of 
   }
 });
 
+test('a change to the draft keeps the changes of other tabs, and stays in memory while storage is full', () => {
+  const items = stubWebStorage('localStorage');
+  vi.stubGlobal('window', new EventTarget());
+  const asksOnUnload = () => !window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+  const setItem = vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
+    throw new Error('full');
+  });
+  saveDraft({ title: 'Week 3' });
+  expect([loadDraft().title, isDraftStored(), asksOnUnload()]).toEqual(['Week 3', false, true]);
+  setItem.mockRestore();
+  const picks = { lesson: ['L01'], challenge: [], drill: [] };
+  items.set('etcdscope.assignments.draft.1', JSON.stringify({ ...EMPTY_DRAFT, picks }));
+  saveDraft({ language: 'zh' });
+  expect([isDraftStored(), asksOnUnload()]).toEqual([true, false]);
+  expect(loadDraft()).toEqual({ ...EMPTY_DRAFT, title: 'Week 3', picks, language: 'zh' });
+});
+
 test('opening an own assignment keeps it own, and full storage is reported', () => {
   stubWebStorage('localStorage').set('etcdscope.assignments.1', '[null, 3, {"digest": 1}]');
   expect([storeAssignment(QUIZ, false), storeAssignment(QUIZ, true), storeAssignment(QUIZ, false)]).toEqual([true, true, true]);
@@ -87,15 +106,17 @@ test('progress is stored for each assignment, also without a name', () => {
 });
 
 test('the first answer and the best attempt count', () => {
-  expect(withAnswer(withAnswer({ answers: [undefined, undefined] }, 1, 0), 1, 2).answers).toEqual([undefined, 0]);
-  expect(merge({ answers: [0, undefined] }, { answers: [1, 1] }).answers).toEqual([0, 1]);
+  expect(withAnswer(withAnswer({ answers: [undefined, undefined] }, 1, 0, 5), 1, 2, 4).answers).toEqual([undefined, 0]);
   const kept = (...outcomes: readonly Outcome[]) =>
-    outcomes.reduce<ItemProgress>((item, outcome, i) => withAttempt(item, attemptUntil(i), outcome), { answers: [] }).attempt?.end;
+    outcomes.reduce<ItemProgress>((item, outcome, i) => withAttempt(item, attemptUntil(i), outcome, i), { answers: [] }).attempt
+      ?.end;
   expect(kept('unfinished', 'unfinished')).toBe(1);
   expect(kept('timeout', 'forbidden', 'unfinished')).toBe(1);
   expect(kept('timeout', 'impossible', 'timeout', 'solved')).toBe(1);
-  const tried = withAttempt({ answers: [] }, attemptUntil(1), 'unfinished');
-  expect(withAttempt(tried, { journal: [], end: 9 }, 'timeout')).toBe(tried);
+  const tried = withAttempt({ answers: [] }, attemptUntil(1), 'unfinished', 1);
+  expect(withAttempt(tried, { journal: [], end: 9 }, 'timeout', 2)).toBe(tried);
+  const idle = withAttempt({ answers: [] }, { journal: [], end: 9 }, 'timeout', 1);
+  expect(withAttempt(idle, attemptUntil(1), 'unfinished', 2).outcome).toBe('unfinished');
 });
 
 test('in every lesson, a committed answer unlocks the steps up to the next question', async () => {

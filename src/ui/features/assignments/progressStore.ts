@@ -1,0 +1,100 @@
+/**
+ * Keeps a student's progress the same in every tab. Each tab holds a copy in memory, merges into it what it finds in localStorage,
+ * and writes the result back. This also repairs a write that another tab has overwritten, since localStorage has no transactions.
+ * What cannot be stored goes to the other tabs over a BroadcastChannel.
+ */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Assignment } from '../../../assignments/index.ts';
+import { deepEqual } from '../../../base/index.ts';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
+import { includes, merge, noProgress, type Progress } from './progress.ts';
+import { loadProgress, saveProgress } from './storedProgress.ts';
+
+export interface ProgressState {
+  readonly progress: Progress;
+  /** False while storage is full or unavailable: the work then lasts only as long as the page. */
+  readonly isStored: boolean;
+}
+
+export interface ProgressStore {
+  readonly store: StoreApi<ProgressState>;
+  /** Merges with what is stored, and stores the result. */
+  sync(): Progress;
+  change(update: (progress: Progress) => Progress): void;
+  /** Handles what another tab has sent. */
+  receive(progress: Progress): void;
+}
+
+/** @param send posts to the other tabs */
+export function createProgressStore(digest: string, assignment: Assignment, send: (progress: Progress) => void): ProgressStore {
+  const store = createStore<ProgressState>(() => ({ progress: noProgress(assignment), isStored: true }));
+
+  function sync(update = (progress: Progress) => progress): Progress {
+    const before = store.getState().progress;
+    const stored = loadProgress(digest, assignment);
+    const next = update(merge(stored ?? before, before));
+    const progress = deepEqual(next, before) ? before : next;
+    store.setState({ progress, isStored: (stored !== undefined && includes(stored, next)) || saveProgress(digest, next) });
+    return progress;
+  }
+
+  function change(update: (progress: Progress) => Progress): void {
+    const progress = sync(update);
+    if (!store.getState().isStored) send(progress);
+  }
+
+  // Even if it is stored: another tab may have work that is not.
+  send(sync());
+  return {
+    store,
+    sync: () => sync(),
+    change,
+    receive(other) {
+      const progress = sync((own) => merge(own, other));
+      if (!store.getState().isStored && !includes(other, progress)) send(progress);
+    },
+  };
+}
+
+interface OpenProgress extends ProgressStore {
+  /** Stops following the other tabs. Progress that is not stored stays in memory, and returns when the assignment is opened again. */
+  close(): void;
+}
+
+const opened = new Map<string, OpenProgress>();
+
+/** The page asks before it unloads while the progress is not stored. */
+export function openProgress(digest: string, assignment: Assignment): OpenProgress {
+  const known = opened.get(digest);
+  if (known !== undefined) return known;
+  const channel = openChannel(`etcdscope.assignments.progress.1/${digest}`);
+  const created = createProgressStore(digest, assignment, (progress) => channel?.postMessage(progress));
+  channel?.addEventListener('message', ({ data }: MessageEvent<Progress>) => created.receive(data));
+  const unsubscribe = WEB_STORAGE.assignmentProgress.subscribe(created.sync);
+  const confirmUnload = (event: Event) => {
+    created.sync();
+    if (!created.store.getState().isStored) event.preventDefault();
+  };
+  window.addEventListener('beforeunload', confirmUnload);
+  const progress: OpenProgress = {
+    ...created,
+    close() {
+      if (!created.store.getState().isStored) return;
+      opened.delete(digest);
+      channel?.close();
+      unsubscribe();
+      window.removeEventListener('beforeunload', confirmUnload);
+    },
+  };
+  opened.set(digest, progress);
+  return progress;
+}
+
+/** Undefined: the browser blocks it together with storage, as Firefox does. */
+function openChannel(name: string): BroadcastChannel | undefined {
+  try {
+    return new BroadcastChannel(name);
+  } catch {
+    return undefined;
+  }
+}
