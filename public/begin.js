@@ -56,17 +56,22 @@
 
   if (!isNewEnough()) return showUnsupportedBrowser();
 
+  var isChunkMissing = false;
+  window.addEventListener('vite:preloadError', function () {
+    isChunkMissing = true;
+  });
+
   window.addEventListener(
     'error',
     function (event) {
       var isScript = event.target && event.target.tagName === 'SCRIPT';
       // React may unmount the app before or after it reports the error, so check the root in a later task.
       setTimeout(function () {
-        if (isScript)
+        if (isScript || isChunkMissing)
           showError(
             'Part of this page failed to load. Reload it. If that does not help, the site may be updating, or you may need to clear the browser cache.',
             '部分页面加载失败，请刷新。如果仍然失败，可能是网站正在更新，或需要清除浏览器缓存。',
-            event.target.src
+            event.target.src || event.message
           );
         else if (event.message)
           showError('This page hit an error. Reload it to try again.', '页面出错了，请刷新重试。', event.message);

@@ -4,6 +4,7 @@
  */
 import type { WorkerFailure, WorkerInit, WorkerRole } from './shared/protocol.ts';
 import { installTrustedTypesPolicy } from './shared/trustedTypes.ts';
+import { isChunkError } from './shared/workerFailure.ts';
 
 const scope = self as unknown as DedicatedWorkerScope; // the DOM library types `self` as a window
 
@@ -20,7 +21,7 @@ const buffered: MessageEvent<unknown>[] = [];
 const buffer = (event: MessageEvent<unknown>) => void buffered.push(event);
 scope.addEventListener('message', buffer);
 
-scope.addEventListener('unhandledrejection', ({ reason }) => reportFailure(reason, false));
+scope.addEventListener('unhandledrejection', ({ reason }) => reportFailure(reason, isChunkError(reason)));
 installTrustedTypesPolicy();
 void start(scope.name as WorkerRole); // workers are only ever named by a role
 

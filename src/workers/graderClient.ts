@@ -2,7 +2,7 @@
 import { type AttemptTask, attemptsOf, type Grader, tooSlowVerdict, type Verdicts } from '../assignments/index.ts';
 import type { GraderReport } from './grader/graderWorker.ts';
 import type { WorkerFailure } from './shared/protocol.ts';
-import { failureOfEvent, isFailure } from './shared/workerFailure.ts';
+import { errorOf, failureOfEvent, isFailure } from './shared/workerFailure.ts';
 import { parallelWorkerCount, startWorker } from './startWorker.ts';
 
 export interface Graders {
@@ -36,7 +36,7 @@ export function startGrader(createWorker: () => Worker): { readonly grader: Grad
   const replay = (attempt: AttemptTask) =>
     new Promise<Verdicts[number]>((resolve, reject) => {
       let startMs: number | undefined;
-      const fail = ({ failure }: WorkerFailure) => reject(new Error(failure));
+      const fail = (failure: WorkerFailure) => reject(errorOf(failure));
       function interrupt(): void {
         stop();
         worker = createWorker();

@@ -77,6 +77,7 @@ export { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
 export type { Checkpoint } from './shared/checkpoint.ts';
 export { ENGINE_ID } from './shared/engineId.ts';
 export { DEFAULT_RUN, defaultScenario, type ExampleCalls, plannedEntries, type RunAnnotations } from './shared/runSetup.ts';
+export { isChunkError } from './shared/workerFailure.ts';
 
 /** Lazy-loads the reader for files written by `snapshot save`. */
 export const loadSnapshotReader = () => import('./mainThread/readSnapshot.ts');

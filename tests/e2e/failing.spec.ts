@@ -5,14 +5,18 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { type Assignment, challengeItem, digestOf, encodeDocumentLink } from '../../src/assignments/index.ts';
 import { ENGLISH } from '../../src/i18n/index.ts';
+import { readLesson } from '../../src/lessons/load.ts';
 import { expectAccessible } from './axe.ts';
 import { test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntilAnswered,
+  drop,
   inPage,
+  openUnseeded,
   pause,
   pauseWhenReady,
   prompt,
@@ -21,7 +25,7 @@ import {
   typeLine,
   waitForPrompt,
 } from './helpers.ts';
-import { chooseMenuItem } from './navigation.ts';
+import { chooseMenuItem, panel } from './navigation.ts';
 
 /** A site whose files can be removed while a page is open. */
 interface Site {
@@ -57,12 +61,14 @@ async function openSite(headers: Readonly<Record<string, string>> = {}): Promise
   return site;
 }
 
+const shield = (page: Page) => page.locator('[data-invariants]');
 const failure = (page: Page) => page.locator('[data-failure="run"]');
 
 for (const [language, part] of [
   ['en', 'entry'],
   ['zh', 'bus'],
   ['en', 'historian'],
+  ['zh', 'monitorChunk'],
 ] as const) {
   test(`a page whose ${part} cannot be loaded says so, in ${language}`, async ({ page }) => {
     const site = await openSite();
@@ -76,7 +82,8 @@ for (const [language, part] of [
     const heading = language === 'en' ? 'Part of this page failed to load' : '部分页面加载失败';
     await expect(page.getByRole('alert').getByRole('heading', { name: heading })).toBeVisible();
     await expect(page.getByText(language === 'en' ? 'Starting the cluster' : '正在启动集群')).toHaveCount(0);
-    if (part !== 'historian') await expectAccessible(page, { within: '[data-failure]' }); // once in each language
+    await expect(shield(page)).toContainText(language === 'en' ? 'Not checked' : '未检查');
+    if (part === 'entry' || part === 'bus') await expectAccessible(page, { within: '[data-failure]' }); // once in each language
     // Once the file is back, the suggested reload works.
     site.missing = [];
     await failure(page)
@@ -84,9 +91,59 @@ for (const [language, part] of [
       .click();
     await ready(page);
     await expect(failure(page)).toHaveCount(0);
+    await expect(shield(page)).toHaveAttribute('data-invariants', 'hold');
     site.close();
   });
 }
+
+test('a missing chunk of a query or of a dialog’s worker is reported in place, and the run continues', async ({ page }) => {
+  const site = await openSite();
+  await openUnseeded(page, site.url);
+  await expect(shield(page)).toHaveAttribute('data-invariants', 'unchecked'); // the historian has not started
+  const expectReported = async (within: Locator) => {
+    const alert = within.getByRole('alert').filter({ hasText: ENGLISH.panels.missing }).first();
+    await expect(alert.getByRole('button', { name: ENGLISH.chrome.reload })).toBeVisible();
+    await expect(within.getByText(ENGLISH.panels.asking)).toHaveCount(0);
+  };
+  site.missing = ['whyChunk', 'eventLogChunk', 'searchWorker', 'exhibitWorker', 'graderWorker'];
+  await advanceUntilAnswered(page);
+  await page.getByRole('button', { name: 'Why?' }).first().click();
+  await expectReported(panel(page, 'inspector'));
+  await expect(shield(page)).toHaveAttribute('data-invariants', 'hold');
+  await expect(failure(page)).toHaveCount(0);
+
+  const dialog = page.getByRole('dialog');
+  await chooseMenuItem(page, 'learn', 'lab');
+  await dialog.getByRole('button', { name: 'Find a counterexample' }).click();
+  await expectReported(dialog);
+  await page.keyboard.press('Escape');
+
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox').fill('Lost writes after a crash');
+  await page.getByRole('option').filter({ hasText: 'Demonstration' }).first().click();
+  await expectReported(dialog);
+  await page.keyboard.press('Escape');
+
+  const lesson = readLesson(JSON.parse(readFileSync('src/lessons/compiled/lessons/L02.json', 'utf8')));
+  const assignment: Assignment = { title: 'Quiz', items: [challengeItem(lesson)] };
+  const items = [{ answers: [], attempt: { journal: [], end: lesson.challenge.run.end } }];
+  const links = [assignment, { assignment: digestOf(assignment), title: 'Quiz', name: 'Li', items }].map(encodeDocumentLink);
+  await drop(page, 'both.txt', Buffer.from(links.map((link) => (link.ok ? site.url + link.value : '')).join('\n')));
+  await expectReported(dialog);
+  site.close();
+});
+
+for (const chunk of ['popups', 'painterWorker', 'motionFeatures'])
+  test(`a missing chunk that has no place on the page (${chunk}) gets a toast with Reload`, async ({ page }) => {
+    const site = await openSite();
+    site.missing = [chunk];
+    await page.goto(site.url);
+    const toast = page.getByRole('status').filter({ hasText: ENGLISH.panels.missing });
+    await expect(toast).toBeVisible();
+    site.missing = [];
+    await Promise.all([page.waitForEvent('load'), toast.getByRole('button', { name: ENGLISH.chrome.reload }).click()]);
+    site.close();
+  });
 
 test('a new cluster that cannot start keeps the previous one, and a failed run keeps its history', async ({ page }) => {
   const site = await openSite();
@@ -104,6 +161,7 @@ test('a new cluster that cannot start keeps the previous one, and a failed run k
   await inPage(page, (run) => run.act({ type: 'crash', member: 99 }));
   await advanceBy(page, SECOND);
   await expect(failure(page)).toContainText('You can still review the run so far');
+  await expect(shield(page)).toHaveAttribute('data-invariants', 'unchecked');
   await inPage(page, (run) => run.seek(4_000_000));
   await expect(page.locator('[data-region="stage"]')).toBeVisible();
   site.close();
@@ -153,6 +211,14 @@ test('a rejection inside a worker reaches the page', async ({ page }) => {
   await expect(failure(page)).toContainText('The simulation stopped: a worker failed');
   await failure(page).getByText('Error details').click();
   await expect(failure(page)).toContainText('bus: Error: nobody caught it');
+  site.close();
+});
+
+test('the page of a live cluster shows a message if its chunk is missing', async ({ page }) => {
+  const site = await openSite();
+  site.missing = ['mountLivePage'];
+  await page.goto(`${site.url}?live`);
+  await expect(page.getByRole('alert')).toContainText('Part of this page failed to load.');
   site.close();
 });
 

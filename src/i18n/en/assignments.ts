@@ -42,7 +42,6 @@ export const assignments = {
   needsTasks: (most: number) => `Choose 1 to ${most} tasks.`,
   needsTitle: 'Enter a title.',
   invalidQuestion: (number: number) => `Question ${number} needs a text, two answers and a right one.`,
-  notLoaded: 'A lesson could not be loaded. Check the connection.',
 
   sendToStudents: 'Send your students the link, or the file, which they drop on the page.',
   keepFile:

@@ -22,7 +22,6 @@ export const counterexampleSearch = {
     `Found a counterexample after ${schedules(tries)}: ${actions(count)} on ${members} members.`,
   notFound: (tries: number) => `No violation in ${schedules(tries)}. That does not prove that there is none.`,
   cancelled: (tries: number) => `Cancelled after ${schedules(tries)}.`,
-  notLoaded: 'The search could not be loaded. Check the connection and try again.',
   failed: (error: string) => `The search stopped because of a bug in etcdscope: ${error}`,
   runTitle: 'Counterexample',
 };

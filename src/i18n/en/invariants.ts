@@ -21,6 +21,7 @@ const counted = (count: number, one: string, many = `${one}s`) => `${count.toLoc
 
 export const invariants = {
   upTo: (clock: string) => `up to ${clock}`,
+  notChecked: 'The invariants are not checked.',
   allHold: 'All invariants hold.',
   allHoldWhy: 'They are checked after every event. Crashes, partitions and delays do not violate them.',
   unsafeWhy: 'They are checked after every event. A rule is off in this run, so the right fault can violate them.',

@@ -17,6 +17,7 @@ export const panels = {
   /** The indicator and the timeline. The panel's own messages are in `invariants.ts`. */
   invariants: {
     hold: 'Invariants hold',
+    notChecked: 'Not checked',
     names: {
       electionSafety: 'Election Safety',
       leaderAppendOnly: 'Leader Append-Only',

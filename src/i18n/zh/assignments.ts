@@ -41,7 +41,6 @@ export const assignments: typeof english = {
   needsTasks: (most) => `请选择 1 到 ${most} 项任务。`,
   needsTitle: '请填写标题。',
   invalidQuestion: (number) => `第 ${number} 题需要题干、至少两个选项和正确答案。`,
-  notLoaded: '课程加载失败，请检查网络。',
 
   sendToStudents: '把链接发给学生；也可以发文件，让学生拖到页面上。',
   keepFile: '作业已保存在此浏览器中。换设备批改时需要作业文件或链接。内容一旦改动，就是另一份作业。',

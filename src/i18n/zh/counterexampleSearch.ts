@@ -18,7 +18,6 @@ export const counterexampleSearch: typeof english = {
   found: (tries, count, members) => `尝试 ${tries} 个故障序列后找到反例：${members} 节点集群，${count} 个操作。`,
   notFound: (tries) => `尝试了 ${tries} 个故障序列，没有违反不变式。这不能证明反例不存在。`,
   cancelled: (tries) => `已取消，共尝试 ${tries} 个故障序列。`,
-  notLoaded: '搜索功能加载失败，请检查网络后重试。',
   failed: (error) => `etcdscope 内部出错，搜索已停止：${error}`,
   runTitle: '反例',
 };

@@ -4,6 +4,7 @@ import { duration } from '../en/whyWording.ts';
 
 export const invariants: typeof english = {
   upTo: (clock) => `截至 ${clock}`,
+  notChecked: '不变式未检查。',
   allHold: '所有不变式都成立。',
   allHoldWhy: '每个事件之后都会检查。宕机、网络分区和延迟都不会破坏它们。',
   unsafeWhy: '每个事件之后都会检查。本次运行关闭了规则，特定的故障可能破坏它们。',

@@ -8,6 +8,7 @@ export const panels: typeof english = {
   inspect: '详情',
   invariants: {
     hold: '不变式\u200b成立',
+    notChecked: '未检查',
     names: {
       electionSafety: '选举安全',
       leaderAppendOnly: 'Leader 只追加',

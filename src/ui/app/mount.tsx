@@ -29,6 +29,8 @@ export function mount(
   const page = document.documentElement;
   const app = createAppServices(page, settings, first, start);
   installBranchLoader(app);
+  // The build dispatches this for every dynamic import that rejects, so a chunk is reported even if its importer can do without it.
+  window.addEventListener('vite:preloadError', app.actions.reportChunkError);
   const root = createRoot(element);
   // Apply language, theme and sizes before the first render, so that nothing flashes.
   const chosen = settings.getState();

@@ -7,10 +7,7 @@ import { pack } from '../../base/index.ts';
 import { bootHost, type Host, type HostResult, hostDigest, runHost, serializeHost, type Work } from '../../sim/index.ts';
 import type { Checkpoint } from '../shared/checkpoint.ts';
 import type { MemberRequest, MemberResponse, SentHostConfig, WorkerFailure } from '../shared/protocol.ts';
-import { failureOfEvent, isFailure } from '../shared/workerFailure.ts';
-
-/** A worker's code could not be loaded. This is not a failure of its member. */
-class WorkerLoadError extends Error {}
+import { errorOf, failureOfEvent, isChunkError, isFailure } from '../shared/workerFailure.ts';
 
 interface MemberWorker {
   readonly worker: Worker;
@@ -45,8 +42,8 @@ export function createMemberPool(start: (member: number) => Worker): MemberPool 
 
   function launch(member: number): MemberWorker {
     const handle: MemberWorker = { worker: start(member), waiting: new Map(), error: undefined, isReady: false };
-    const fail = ({ failure, isMissing }: WorkerFailure) => {
-      const error = isMissing ? new WorkerLoadError(failure) : new Error(failure);
+    const fail = (failure: WorkerFailure) => {
+      const error = errorOf(failure);
       handle.error = error;
       for (const waiting of handle.waiting.values()) waiting.reject(error);
       handle.waiting.clear();
@@ -85,7 +82,7 @@ export function createMemberPool(start: (member: number) => Worker): MemberPool 
       if (response.type === 'result') return response.result;
       return failedResult(response.type === 'refused' ? response.reason : `unexpected response: ${response.type}`, '', at);
     } catch (error) {
-      if (error instanceof WorkerLoadError) throw error;
+      if (isChunkError(error)) throw error; // not a failure of the member
       const thrown = error instanceof Error ? error : new Error(String(error));
       return failedResult(thrown.message, thrown.stack ?? '', at);
     }

@@ -79,6 +79,7 @@ export function openPageRun(
   const historian = createHistorianClient(setup, () => startWorker('historian'), {
     onCompared: (proof) => update({ proof }),
     onChecked: trace.applyFindings,
+    onPartMissing: () => update({ isPartMissing: true }),
     onFailure: fail,
   });
   const actions = createActionSender({ clock, bus, publisher: trace.publisher, afterOpening: (act) => void opened.then(act) });

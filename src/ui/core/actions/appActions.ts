@@ -87,7 +87,13 @@ export function createAppActions({
     ...clusterActions(dispatcher, runs, recent, undoStack),
     ...annotationActions(dispatcher, pageState, undoStack),
     refuse: (reason) => dispatcher.showError(() => reason),
-    reportChunkError: () => dispatcher.showError((messages) => messages.panels.missing),
+    reportChunkError: () =>
+      toasts.getState().show({
+        text: (messages) => messages.panels.missing,
+        undo: () => window.location.reload(),
+        button: (messages) => messages.chrome.reload,
+        tone: 'refused',
+      }),
     reportStorageUnavailable: () => dispatcher.showError((messages) => messages.persistence.unkept),
     undo() {
       if (!undoStack.undo()) dispatcher.showError((messages) => messages.chrome.nothingToUndo);

@@ -1,10 +1,12 @@
 /** The form for a new assignment. Every change is saved as the draft, and the form follows changes in other tabs. */
-import { useEffect, useState } from 'react';
+
+import { type ReactNode, useEffect, useState } from 'react';
 import { type Assignment, MAX_ITEMS } from '../../../assignments/index.ts';
 import { assignmentMessages, LANGUAGES } from '../../../i18n/index.ts';
 import { MAX_TITLE_LENGTH } from '../../../workers/index.ts';
+import { ChunkError } from '../../components/ChunkError.tsx';
 import controls from '../../components/controls.module.css';
-import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useMessages } from '../../core/appContext.tsx';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import styles from './Assignments.module.css';
 import {
@@ -20,11 +22,10 @@ import {
 import { BuiltInTasks, OwnChallenges, OwnQuestions } from './DraftSections.tsx';
 
 export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: Assignment) => void }) {
-  const { actions } = useApp();
   const texts = assignmentMessages(useMessages());
   const [draft, setDraft] = useState(loadDraft);
   const [cleared, setCleared] = useState<AssignmentDraft>();
-  const [error, setError] = useState<string>();
+  const [error, setError] = useState<ReactNode>();
   const { count, minutes } = sizeOf(draft);
 
   useEffect(
@@ -48,11 +49,7 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
     if (count === 0 || count > MAX_ITEMS) setError(texts.needsTasks(MAX_ITEMS));
     else if (invalid !== -1) setError(texts.invalidQuestion(invalid + 1));
     else if (draft.title.trim() === '') setError(texts.needsTitle);
-    else
-      buildAssignment(draft).then(onCreate, () => {
-        setError(texts.notLoaded);
-        actions.reportChunkError();
-      });
+    else buildAssignment(draft).then(onCreate, () => setError(<ChunkError />));
   }
 
   return (

@@ -1,14 +1,16 @@
 /** Simulates an exhibit's task in a worker, which ends when the component unmounts. */
-import { useEffect, useRef, useState } from 'react';
+
+import { createElement, type ReactNode, useEffect, useRef, useState } from 'react';
 import { exhibitMessages } from '../../../i18n/index.ts';
 import { type ExhibitClient, type ExhibitResults, type ExhibitTask, startExhibitClient } from '../../../workers/index.ts';
+import { ChunkError } from '../../components/ChunkError.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 
 interface Simulation<Task extends ExhibitTask> {
   /** The latest result with its task, which may be an earlier one. Undefined: there is none yet, or the worker has failed. */
   readonly done: { readonly task: Task; readonly result: ExhibitResults[Task['type']] } | undefined;
-  /** The text that is shown while there is no result. */
-  readonly status: string;
+  /** What is shown while there is no result. */
+  readonly status: ReactNode;
 }
 
 /** @param task is simulated again whenever its identity changes */
@@ -23,5 +25,5 @@ export function useSimulation<Task extends ExhibitTask>(task: Task): Simulation<
   }, []);
   useEffect(() => client.current?.run(task), [task]);
   if (failure === undefined) return { done, status: exhibitMessages(messages).simulating };
-  return { done: undefined, status: failure.isMissing ? messages.panels.missing : failure.failure };
+  return { done: undefined, status: failure.isMissing ? createElement(ChunkError) : failure.failure };
 }

@@ -1,8 +1,11 @@
 /** The "Grade submissions" dialog: takes files and links, and shows the progress and the results. */
+
 import { type FormEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { printable, writeCsv } from '../../../assignments/index.ts';
 import { csvRows, formatDocumentError, gradingMessages } from '../../../i18n/index.ts';
+import { isChunkError } from '../../../workers/index.ts';
+import { ChunkError } from '../../components/ChunkError.tsx';
 import { chooseFiles } from '../../components/chooseFile.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -151,7 +154,7 @@ function Status({ session, state: { received, chosen, graded, rejected, progress
           {texts.progress(progress.done, progress.count)} <progress value={progress.done} max={progress.count} />
         </label>
       )}
-      <span role="status">{text}</span>
+      {isChunkError(failure) ? <ChunkError /> : <span role="status">{text}</span>}
       {failure !== undefined && (
         <button type="button" className={controls.button} onClick={session.retry}>
           {texts.retry}

@@ -1,6 +1,8 @@
 /** Explains a subject as of the playhead: the reason, the rule, a link to the cause, and the chain of causes. */
+
 import { type ReactNode, useId, useState } from 'react';
 import type { WhyAnswer, WhyStatement, WhyStep, WhySubject } from '../../../view/index.ts';
+import { ChunkError } from '../../components/ChunkError.tsx';
 import controls from '../../components/controls.module.css';
 import { formatClock } from '../../components/format/formatTime.ts';
 import { useFrameValue, useRunState } from '../../core/hooks.ts';
@@ -20,7 +22,8 @@ function Explanation({ subject, isNested = false }: { readonly subject: WhySubje
   const headingId = useId();
   const [showsChain, setShowsChain] = useState(false);
   const answer = useAnswer(subject, showsChain);
-  if (answer === undefined) return null;
+  const isPartMissing = useRunState((state) => state.isPartMissing);
+  if (answer === undefined) return isPartMissing ? <ChunkError /> : null;
   const [cause] = answer.chain;
   const Heading = isNested ? 'h5' : 'h4';
   return (

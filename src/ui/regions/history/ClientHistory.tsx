@@ -8,6 +8,7 @@ import { type HistoryOperation, isStale } from '../../../view/index.ts';
 import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useFrameValue, usePainter, useRun, useSelection, useSequenceView } from '../../core/hooks.ts';
+import { QueryPending } from '../panels/shared/QueryPending.tsx';
 import diagram from '../sequence/SequenceDiagram.module.css';
 import { useDiagramSurface } from '../sequence/useDiagramSurface.ts';
 import { ZoomButtons } from '../sequence/ZoomButtons.tsx';
@@ -85,9 +86,7 @@ export function ClientHistory() {
         ))}
       </div>
       {operations.length === 0 && (
-        <p className={styles.empty}>
-          {shown === undefined ? messages.panels.asking : key === '' ? words.none : words.noneForKey(key)}
-        </p>
+        <p className={styles.empty}>{shown === undefined ? <QueryPending /> : key === '' ? words.none : words.noneForKey(key)}</p>
       )}
       <div className={`${diagram.tools} ${styles.tools}`}>
         <ZoomButtons controller={controller} showAllLabel={words.fit} />

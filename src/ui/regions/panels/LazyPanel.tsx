@@ -1,10 +1,10 @@
 /** Renders a panel by its id. It lazy-loads the panel's chunk, and shows an error if that fails. */
 import { type ComponentType, createElement } from 'react';
-import { useMessages } from '../../core/appContext.tsx';
+import { ChunkError } from '../../components/ChunkError.tsx';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import type { PanelId } from '../../core/stores/panels.ts';
 import { PANEL_TABLE } from './panelTable.ts';
-import { EmptyState, Panel } from './shared/Panel.tsx';
+import { Panel } from './shared/Panel.tsx';
 
 /** Cached, because React remounts a component whose identity changes. */
 const components: Partial<Record<PanelId, ComponentType>> = {};
@@ -15,10 +15,9 @@ export function LazyPanel({ panel }: { readonly panel: PanelId }) {
 }
 
 function LoadFailed({ panel }: { readonly panel: PanelId }) {
-  const messages = useMessages().panels;
   return (
     <Panel panel={panel}>
-      <EmptyState title={messages.missing} />
+      <ChunkError />
     </Panel>
   );
 }

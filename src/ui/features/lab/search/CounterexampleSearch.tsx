@@ -1,7 +1,9 @@
 /** The lab's search for a counterexample: starts and cancels it, shows its progress, and opens the result as a run. */
-import { useRef } from 'react';
+
+import { type ReactNode, useRef } from 'react';
 import { counterexampleSearchMessages } from '../../../../i18n/index.ts';
 import type { SavedRun, UnsafeSwitch } from '../../../../workers/index.ts';
+import { ChunkError } from '../../../components/ChunkError.tsx';
 import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { importRun } from '../../../persistence/importExport/importRun.ts';
@@ -76,7 +78,7 @@ function SearchControls({ unsafe, onOpen }: Props) {
   );
 }
 
-function describe(messages: SearchMessages, status: SearchStatus, unsafe: Props['unsafe']): string {
+function describe(messages: SearchMessages, status: SearchStatus, unsafe: Props['unsafe']): ReactNode {
   switch (status.phase) {
     case 'idle':
       if (unsafe.length === 0) return messages.aboutNoSwitch;
@@ -86,6 +88,8 @@ function describe(messages: SearchMessages, status: SearchStatus, unsafe: Props[
     case 'notFound':
     case 'cancelled':
       return messages[status.phase](status.tries);
+    case 'notLoaded':
+      return <ChunkError />;
     case 'failed':
       return messages.failed(status.error);
     default:

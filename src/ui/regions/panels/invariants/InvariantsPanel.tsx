@@ -7,9 +7,11 @@ import { formatClock } from '../../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrameValue, useRun, useRunState } from '../../../core/hooks.ts';
 import { backupOf } from '../../../core/run/backup.ts';
+import { useIsChecked } from '../../../core/useIsChecked.ts';
 import { useLatestViolation } from '../../../core/useLatestViolation.ts';
 import shared from '../shared/List.module.css';
 import { Panel } from '../shared/Panel.tsx';
+import { QueryPending } from '../shared/QueryPending.tsx';
 import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
 import styles from './Invariants.module.css';
 import { Availability, Baselines, Panics } from './ReportSections.tsx';
@@ -26,10 +28,12 @@ export function InvariantsPanel() {
   const showHistory = useShowHistory();
   const playhead = useFrameValue((frame) => frame.time);
   const atLive = useRunState((state) => state.atLive && state.revision);
-  const answer = useHistoryQuery(`${playhead} ${atLive}`, async (history, time) => ({
+  const queried = useHistoryQuery(`${playhead} ${atLive}`, async (history, time) => ({
     time: time - 1,
     report: await history.query('invariants', time),
   }));
+  const answer = useIsChecked() ? queried : undefined;
+  const differs = useRunState((state) => state.proof === 'differs');
   const latest = useLatestViolation();
   // Several invariants can fail at one instant, so the time alone does not say which one was picked.
   const [picked, pick] = useState<FirstViolation>();
@@ -45,12 +49,14 @@ export function InvariantsPanel() {
       <div className={shared.body}>
         {shown !== undefined ? (
           <ViolationView key={`${shown.violation.rule} ${shown.violation.time}`} first={shown} />
+        ) : answer === undefined ? (
+          <p className={styles.summary}>
+            <b>{texts.notChecked}</b> {!differs && <QueryPending />}
+          </p>
         ) : (
-          answer !== undefined && (
-            <p className={styles.summary}>
-              <b>{texts.allHold}</b> {run.scenario.unsafe === undefined ? texts.allHoldWhy : texts.unsafeWhy}
-            </p>
-          )
+          <p className={styles.summary}>
+            <b>{texts.allHold}</b> {run.scenario.unsafe === undefined ? texts.allHoldWhy : texts.unsafeWhy}
+          </p>
         )}
         {answer !== undefined && (
           <>

@@ -1,4 +1,5 @@
 /** The keys panel: the version history of every key in one member's store, and the store's contents at any revision. */
+
 import { useDeferredValue, useState } from 'react';
 import { keyRows, oldestReadable, type PastLease, type PastStore } from '../../../../view/index.ts';
 import controls from '../../../components/controls.module.css';
@@ -8,6 +9,7 @@ import { LockQueues } from '../locks/LockQueues.tsx';
 import shared from '../shared/List.module.css';
 import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
 import { EmptyState, Panel } from '../shared/Panel.tsx';
+import { QueryPending } from '../shared/QueryPending.tsx';
 import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
 import styles from './Keys.module.css';
 import { KeyTable } from './KeyTable.tsx';
@@ -66,7 +68,13 @@ export function KeysPanel() {
           onChange={(event) => setPrefix(event.target.value)}
         />
       )}
-      {result === undefined ? <p className={shared.aside}>{messages.asking}</p> : <Body {...result} leases={leases ?? NO_LEASES} />}
+      {result === undefined ? (
+        <p className={shared.aside}>
+          <QueryPending />
+        </p>
+      ) : (
+        <Body {...result} leases={leases ?? NO_LEASES} />
+      )}
     </Panel>
   );
 }

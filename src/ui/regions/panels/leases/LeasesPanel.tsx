@@ -2,6 +2,7 @@
  * The leases panel: each lease's remaining TTL by the leader's clock, and its attached keys, between the locks that they back and
  * the leases that have expired. Countdowns are updated outside React.
  */
+
 import { useRef } from 'react';
 import { defaultStoreMember, leaseClock, type PastLease } from '../../../../view/index.ts';
 import controls from '../../../components/controls.module.css';
@@ -11,6 +12,7 @@ import { writeAttribute, writeText } from '../../../core/rendering/domWrites.ts'
 import { LockQueues } from '../locks/LockQueues.tsx';
 import shared from '../shared/List.module.css';
 import { EmptyState, Panel } from '../shared/Panel.tsx';
+import { QueryPending } from '../shared/QueryPending.tsx';
 import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
 import { ExpiredLeases, useExpiredLeases } from './ExpiredLeases.tsx';
 import { LeaseRing } from './LeaseRing.tsx';
@@ -27,7 +29,9 @@ export function LeasesPanel() {
   if (leases === undefined) {
     return (
       <Panel panel="leases">
-        <p className={shared.aside}>{messages.asking}</p>
+        <p className={shared.aside}>
+          <QueryPending />
+        </p>
       </Panel>
     );
   }

@@ -1,4 +1,5 @@
 /** The server log panel: the lines that one etcd member has logged up to the playhead. Clicking a line seeks to its time. */
+
 import { Fragment, useDeferredValue, useLayoutEffect, useRef, useState } from 'react';
 import {
   jsonLine,
@@ -21,6 +22,7 @@ import { useFrame, usePanels, useRun, useRunState } from '../../../core/hooks.ts
 import shared from '../shared/List.module.css';
 import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
 import { Panel } from '../shared/Panel.tsx';
+import { QueryPending } from '../shared/QueryPending.tsx';
 import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
 import styles from './ServerLog.module.css';
 
@@ -93,7 +95,9 @@ export function ServerLogPanel() {
         </fieldset>
       </div>
       {answer === undefined ? (
-        <p className={shared.aside}>{messages.asking}</p>
+        <p className={shared.aside}>
+          <QueryPending />
+        </p>
       ) : (
         <Lines key={answer.member} answer={answer} isJson={isJson} isFiltered={deferredText !== ''} />
       )}

@@ -87,6 +87,7 @@ export function StageCanvas({ className, layout, sunk, lit }: StageCanvasProps) 
 
 /** Starts the painter worker once the run is ready. Undefined until then, and where OffscreenCanvas is unsupported. */
 function usePaintingWorker(canvas: RefObject<HTMLCanvasElement | null>): Worker | undefined {
+  const { actions } = useApp();
   const [worker, setWorker] = useState<Worker | undefined>(undefined);
   const isReady = useRunState((state) => state.phase === 'ready');
   const wanted = useRef(false);
@@ -99,7 +100,7 @@ function usePaintingWorker(canvas: RefObject<HTMLCanvasElement | null>): Worker 
     const loaded = afterFirstPaint().then(() => import('./startPainter.ts'));
     loaded.then(
       ({ startPainter }) => {
-        if (!isDisposed) end = startPainter(setWorker);
+        if (!isDisposed) end = startPainter(setWorker, actions.reportChunkError);
       },
       () => undefined, // the main thread keeps drawing
     );
@@ -107,7 +108,7 @@ function usePaintingWorker(canvas: RefObject<HTMLCanvasElement | null>): Worker 
       isDisposed = true;
       end?.();
     };
-  }, [isWanted, canvas]);
+  }, [isWanted, canvas, actions]);
   return worker;
 }
 

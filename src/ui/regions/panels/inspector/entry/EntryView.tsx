@@ -9,6 +9,7 @@ import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
 import { Why } from '../../../../features/why/Why.tsx';
 import { describeEntry } from '../../../log/LogCell.tsx';
+import { QueryPending } from '../../shared/QueryPending.tsx';
 import { useHistoryQuery } from '../../shared/useHistoryQuery.ts';
 import { Code, Field, Fields, InspectLink, Note, Section, ViewHeader } from '../parts/parts.tsx';
 import { TxnSection } from '../txn/TxnSection.tsx';
@@ -22,7 +23,6 @@ const MAX_LINK_LENGTH = 80;
 
 export function EntryView({ term, index }: EntryId) {
   const messages = requestInspectorMessages(useMessages());
-  const { asking } = useMessages().panels;
   const status = useFrame((frame) => entryStatus(frame, { term, index }), deepEqual);
   const rivals = useFrame((frame) => rivalTerms(frame, { term, index }), deepEqual);
   const result = useHistoryQuery(JSON.stringify([status, rivals]), async (run, time) => ({
@@ -30,7 +30,7 @@ export function EntryView({ term, index }: EntryId) {
   }));
   const report = result?.report;
   const title = messages.entry.title(index, term);
-  if (report === undefined) return <ViewHeader title={title}>{result ? messages.entry.notYet : asking}</ViewHeader>;
+  if (report === undefined) return <ViewHeader title={title}>{result ? messages.entry.notYet : <QueryPending />}</ViewHeader>;
   const isCommitted = status.state === 'committed';
   const others = report.otherTerms.length > 0 && (
     <Section title={messages.entry.others(index)}>

@@ -1,10 +1,9 @@
 /** The placeholder for a view whose query has not returned yet, or has found nothing. */
-import { useMessages } from '../../../../core/appContext.tsx';
+import { QueryPending } from '../../shared/QueryPending.tsx';
 import { useInspectorTexts } from './useInspectorTexts.ts';
 import styles from './views.module.css';
 
 export function Pending({ isMissing }: { readonly isMissing: boolean }) {
-  const { panels } = useMessages();
   const texts = useInspectorTexts();
-  return <p className={styles.aside}>{isMissing ? texts.missing : panels.asking}</p>;
+  return <p className={styles.aside}>{isMissing ? texts.missing : <QueryPending needsChunk />}</p>;
 }

@@ -7,6 +7,7 @@ import { requestInspectorMessages } from '../../../../../i18n/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
 import { Why } from '../../../../features/why/Why.tsx';
+import { QueryPending } from '../../shared/QueryPending.tsx';
 import { useHistoryQuery } from '../../shared/useHistoryQuery.ts';
 import { Code, Field, Fields, InspectLink, ViewHeader } from '../parts/parts.tsx';
 import { TxnSection } from '../txn/TxnSection.tsx';
@@ -18,7 +19,6 @@ const MAX_TITLE_LENGTH = 80;
 
 export function RequestView({ call }: { readonly call: number }) {
   const { request: messages, entry: entryMessages } = requestInspectorMessages(useMessages());
-  const { asking } = useMessages().panels;
   const run = useRun();
   /** When the call ended, once that is known. Later, only its entry's fate can change the report. */
   const endedAt = useRef(Number.POSITIVE_INFINITY);
@@ -50,7 +50,7 @@ export function RequestView({ call }: { readonly call: number }) {
           result ? (
             messages.notYet
           ) : (
-            asking
+            <QueryPending />
           )
         ) : (
           <span data-request-state={report.state}>

@@ -1,0 +1,13 @@
+/** The text of a view whose query has not returned. A failed run answers no queries, so it then says why. */
+import { ChunkError } from '../../../components/ChunkError.tsx';
+import { useMessages } from '../../../core/appContext.tsx';
+import { useRunState } from '../../../core/hooks.ts';
+
+/** @param needsChunk the query lazy-loads code in the historian, which may be missing while the run continues */
+export function QueryPending({ needsChunk = false }: { readonly needsChunk?: boolean }) {
+  const { chrome, panels } = useMessages();
+  const hasFailed = useRunState((state) => state.phase === 'failed');
+  const isPartMissing = useRunState((state) => state.isPartMissing);
+  if (isPartMissing && (hasFailed || needsChunk)) return <ChunkError />;
+  return hasFailed ? chrome.runFailed : panels.asking;
+}
