@@ -139,9 +139,10 @@ for (const chunk of ['popups', 'painterWorker', 'motionFeatures'])
     site.missing = [chunk];
     await page.goto(site.url);
     const toast = page.getByRole('status').filter({ hasText: ENGLISH.panels.missing });
-    await expect(toast).toBeVisible();
+    const reload = toast.getByRole('button', { name: ENGLISH.chrome.reload });
+    await expect(reload).toBeVisible();
     site.missing = [];
-    await Promise.all([page.waitForEvent('load'), toast.getByRole('button', { name: ENGLISH.chrome.reload }).click()]);
+    await Promise.all([page.waitForEvent('load'), reload.click()]);
     site.close();
   });
 
