@@ -47,7 +47,7 @@ export const panels = {
   followLeader: 'Current leader',
   member: (name: string, role: string) => (role === '' ? name : `${name}, ${role}`),
   asking: 'Loading …',
-  missing: 'This panel failed to load. Reload the page to try again.',
+  missing: 'Part of this page failed to load. Reload the page to try again.',
   stopped: (name: string) => `${name} is down`,
   stoppedWhy: (name: string) =>
     `It cannot serve reads, so no keys are shown. Its store and log are on disk: when ${name} restarts, it opens the store and applies the remaining committed entries.`,

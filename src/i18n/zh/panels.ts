@@ -36,7 +36,7 @@ export const panels: typeof english = {
   followLeader: '当前 Leader',
   member: (name, role) => (role === '' ? name : `${name}，${role}`),
   asking: '加载中…',
-  missing: '面板加载失败，请刷新页面重试。',
+  missing: '部分页面加载失败，请刷新页面重试。',
   stopped: (name) => `${name} 已停止`,
   stoppedWhy: (name) =>
     `节点无法处理读请求，因此不显示 key。数据和日志仍在磁盘上：${name} 重启后会加载存储，并继续应用已提交的日志。`,
