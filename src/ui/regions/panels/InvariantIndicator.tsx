@@ -19,7 +19,7 @@ export function InvariantIndicator({ isCompact = false }: { readonly isCompact?:
   const isChecked = useIsChecked();
   if (latest === undefined && !isChecked)
     return (
-      <span className={styles.indicator} data-invariants="unchecked">
+      <span className={styles.indicator} data-invariants="unchecked" data-compact={isCompact}>
         <OutlineIcon path={UNCHECKED_ICON} />
         <span className="visually-hidden">{names.invariants} </span>
         {texts.notChecked}
