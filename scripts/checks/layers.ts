@@ -16,6 +16,7 @@ export interface Layer {
 }
 
 const ENGINE = ['engine/server', 'engine/raft', 'engine/kv'];
+const INPUTS = 'assignments:inputs/index';
 const WIRE =
   'engine/server:api/index,api/errors,codec/descriptor,codec/messages,codec/encode,codec/decode,codec/messageSize,codec/annotate';
 
@@ -24,7 +25,7 @@ export const LAYERS: readonly Layer[] = [
   layer(
     'ui',
     10,
-    ['workers', 'channel', 'shell', 'i18n', 'assignments', 'console', 'lessons', 'view', 'base'],
+    ['workers', 'channel', 'shell', 'i18n', INPUTS, 'console', 'lessons', 'view', 'base'],
     ['react', 'react-dom', '@base-ui', 'framer-motion', 'zustand', 'idb', 'uqr', '@fontsource-variable', 'GLOSSARY.md'],
   ),
   layer('workers', 9, ['channel', 'assignments', 'console', 'view', 'runs', 'sim', 'engine/server', 'base'], ['comlink']),
@@ -32,7 +33,12 @@ export const LAYERS: readonly Layer[] = [
   layer('i18n', 7, ['assignments', 'console', 'view:explainHeadline', 'runs', 'engine/server:api/errors', 'base'], []),
   layer('channel', 6, ['console', 'base'], []),
   // Not through the index of lessons, so that the workers' bundle gets no copy of the built-in lessons.
-  layer('assignments', 6, ['lessons:challenges/challenge,challenges/judgeChallenge,challenges/verdict', 'runs', 'sim', 'base'], []),
+  layer(
+    'assignments',
+    6,
+    ['lessons:challenges/challenge,challenges/judgeChallenge,challenges/verdict', 'runs', 'sim', 'base'],
+    ['postal-mime', '@zip.js/zip.js', 'htmlparser2'],
+  ),
   layer('console', 5, [WIRE, 'base'], []),
   layer('lessons', 5, ['view', 'runs', 'sim', 'base'], []),
   layer('view', 4, ['sim', ...ENGINE, 'base'], []),
@@ -45,7 +51,7 @@ export const LAYERS: readonly Layer[] = [
   layer(
     'cli',
     undefined,
-    ['channel', 'shell', 'i18n', 'assignments', 'console', 'lessons', 'view', 'runs', 'sim', ...ENGINE, 'base'],
+    ['channel', 'shell', 'i18n', INPUTS, 'console', 'lessons', 'view', 'runs', 'sim', ...ENGINE, 'base'],
     ['node:', 'ws', 'yaml'],
   ),
 ];

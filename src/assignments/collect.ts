@@ -1,22 +1,16 @@
 /** Sorts the documents that a teacher has collected into submissions to grade, and the rest with the reason. */
-import type { ReadDocument } from './documents.ts';
 import { digestOf } from './format.ts';
+import { workKeyOf } from './identicalWork.ts';
 import { questionsOf } from './items.ts';
-import type { Assignment, DocumentError, Submission } from './model.ts';
-
-/** A document and where it came from: a file's name, with a number if the file has several links. */
-export interface Received {
-  readonly source: string;
-  readonly read: ReadDocument;
-  /** It was pasted or opened on the page, which numbers such links. */
-  readonly isLink?: boolean;
-}
+import type { Assignment, DocumentError, Received, Submission } from './model.ts';
 
 export interface Accepted {
   readonly source: string;
   readonly submission: Submission;
   /** A different submission has the same name. */
   readonly hasSharedName: boolean;
+  /** The other names under which the same answers, actions and times were handed in. */
+  readonly identicalTo: readonly string[];
 }
 
 export type RejectionCause =
@@ -25,6 +19,8 @@ export type RejectionCause =
   | { readonly code: 'otherAssignment'; readonly name: string; readonly title: string; readonly hasSameTitle: boolean }
   /** Another assignment. */
   | { readonly code: 'assignment'; readonly title: string }
+  /** The assignment itself, without a submission. */
+  | { readonly code: 'onlyAssignment' }
   /** It has the assignment's digest, but other items or answers. */
   | { readonly code: 'mismatch' }
   /** The same submission as that of the source `of`. */
@@ -39,21 +35,20 @@ export interface Collection {
   /** In the order received. */
   readonly accepted: readonly Accepted[];
   readonly rejected: readonly Rejected[];
+  /** Not graded, and no student's work is missing for that. */
+  readonly skipped: readonly Rejected[];
 }
 
-/** Names each of a file's documents. */
-export function receivedFrom(file: string, reads: readonly ReadDocument[]): readonly Received[] {
-  return reads.map((read, i) => ({ source: reads.length === 1 ? file : `${file} #${i + 1}`, read }));
-}
-
-/** The assignment itself may be among the documents, and is skipped. */
-export function collect(assignment: Assignment, received: readonly Received[]): Collection {
-  const digest = digestOf(assignment);
+/** @param assignment undefined while it is missing: only the errors are sorted then */
+export function collect(assignment: Assignment | undefined, received: readonly Received[]): Collection {
+  const digest = assignment && digestOf(assignment);
   const sources = new Map<string, string>();
-  const kept: Omit<Accepted, 'hasSharedName'>[] = [];
+  const kept: { source: string; submission: Submission; name: string; work: string | undefined }[] = [];
   const rejected: Rejected[] = [];
+  const skipped: Rejected[] = [];
 
-  function causeOf(submission: Submission, source: string): RejectionCause | undefined {
+  /** @returns why it is not kept */
+  function keep(submission: Submission, source: string, assignment: Assignment): RejectionCause | undefined {
     const { name, title } = submission;
     if (submission.assignment !== digest) return { code: 'otherAssignment', name, title, hasSameTitle: title === assignment.title };
     if (!fits(submission, assignment)) return { code: 'mismatch' };
@@ -61,21 +56,31 @@ export function collect(assignment: Assignment, received: readonly Received[]): 
     const of = sources.get(key);
     if (of !== undefined) return { code: 'duplicate', of };
     sources.set(key, source);
+    kept.push({ source, submission, name: comparableName(name), work: workKeyOf(assignment, submission) });
     return undefined;
   }
 
-  for (const { source, read } of received) {
-    if (!read.ok) rejected.push({ source, cause: read.error });
+  for (const { source, read, role } of received) {
+    if (role === 'quoted') continue;
+    const list = role === 'extra' ? skipped : rejected;
+    if (!read.ok) list.push({ source, cause: read.error });
+    else if (assignment === undefined) continue;
     else if (read.value.type === 'submission') {
-      const cause = causeOf(read.value.submission, source);
-      if (cause === undefined) kept.push({ source, submission: read.value.submission });
-      else rejected.push({ source, cause });
-    } else if (digestOf(read.value.assignment) !== digest)
-      rejected.push({ source, cause: { code: 'assignment', title: read.value.assignment.title } });
+      const cause = keep(read.value.submission, source, assignment);
+      if (cause !== undefined) list.push({ source, cause });
+    } else if (digestOf(read.value.assignment) === digest) list.push({ source, cause: { code: 'onlyAssignment' } });
+    else rejected.push({ source, cause: { code: 'assignment', title: read.value.assignment.title } });
   }
-  const names = kept.map(({ submission }) => comparableName(submission.name));
-  const isShared = (name: string | undefined, i: number) => names.some((other, j) => other === name && j !== i);
-  return { accepted: kept.map((each, i) => ({ ...each, hasSharedName: isShared(names[i], i) })), rejected };
+  const accepted = kept.map(({ source, submission, name, work }) => {
+    const copies = work === undefined ? [] : kept.filter((other) => other.work === work && other.name !== name);
+    return {
+      source,
+      submission,
+      hasSharedName: kept.some((other) => other.name === name && other.submission !== submission),
+      identicalTo: [...new Set(copies.map((other) => other.submission.name))],
+    };
+  });
+  return { accepted, rejected, skipped };
 }
 
 function fits({ items }: Submission, assignment: Assignment): boolean {

@@ -11,9 +11,10 @@ import {
   printJson,
   withoutLine,
 } from '../runs/index.ts';
-import { findLinks } from './findLinks.ts';
+import { findLinks, type LinkText } from './findLinks.ts';
 import { FORMAT_VERSION, readDocument, typeOf, writeDocument } from './format.ts';
-import type { Assignment, Document, DocumentError, Submission } from './model.ts';
+import { createLinkReader, type LinkReader } from './linkReader.ts';
+import type { Assignment, Document, DocumentError, ReadDocument, Submission } from './model.ts';
 import { primedDocumentModel } from './primingText.ts';
 
 /** Half of what every supported browser opens. */
@@ -26,7 +27,8 @@ const LINK: LinkFormat = {
   model: primedDocumentModel,
 };
 
-export type ReadDocument = Result<Document, DocumentError>;
+/** The start of a JSON object, as text or as bytes in UTF-8 or UTF-16. */
+export const JSON_START = /^(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\s\0]*\{(?!\\rtf)/;
 
 /** Fails with the error that reading the file would give. */
 export function writeDocumentFile(content: Assignment | Submission): Result<Bytes, DocumentError> {
@@ -45,37 +47,52 @@ export function encodeDocumentLink(content: Assignment | Submission): Result<str
   return address.ok ? ok(`#${typeOf(content)}=${address.value}`) : address;
 }
 
-/** Reads a JSON file, or any text with links, such as a mail. @returns at least one result: one for each link */
+/** A document or an error, from a JSON text or from one link. */
+export interface Found {
+  readonly read: ReadDocument;
+  readonly link?: LinkText;
+}
+
+/** Reads a JSON file, or a plain text with links. Mails, archives and HTML need `readInputs`. @returns at least one result */
 export function readDocuments(file: Bytes): readonly ReadDocument[] {
   if (file.length > MAX_FILE_BYTES) return [tooLong(file)];
-  if (file.startsWith('PK\x03\x04')) return [fail({ code: 'archive' })];
   const text = readText(file);
+  if (!text.ok && JSON_START.test(file)) return [fail({ code: 'encoding', flaw: text.error })];
   // Links are ASCII, so they can also be found in a text of another code page.
-  const searched = text.ok ? text.value : file;
-  if (searched.trim() === '') return [fail({ code: 'empty' })];
-  const isJson = /^(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\s\0]*\{(?!\\rtf)/.test(file);
-  if (isJson) return [text.ok ? readJsonText(text.value) : fail({ code: 'encoding', flaw: text.error })];
-  const links = findLinks(searched, MAX_DOCUMENT_LINK_CHARACTERS);
-  if (links.length > 0) return links.map(readLink);
+  return Array.from(documentsIn(text.ok ? text.value : file, documentLinkReader()), ({ read }) => read);
+}
+
+export function documentLinkReader(): LinkReader {
+  return createLinkReader(
+    (address) => decodeLink(address, LINK),
+    (text) => withoutLine(readJsonText(text)),
+  );
+}
+
+/** Yields at least one result. A link that is repeated counts once. */
+export function* documentsIn(text: string, readLink: LinkReader): Generator<Found> {
+  const json = JSON_START.test(text) ? readJsonText(text) : undefined;
+  // Other JSON may have links, as the export of a chat does.
+  if (json !== undefined && (json.ok || (json.error.code !== 'foreign' && json.error.code !== 'syntax'))) {
+    yield { read: json };
+    return;
+  }
+  const seen = new Set<Document | string>();
+  for (const link of findLinks(text, MAX_DOCUMENT_LINK_CHARACTERS)) {
+    const read = readLink(link);
+    const key = read.ok ? read.value : link.pieces.join('');
+    if (!seen.has(key)) yield { read, link };
+    seen.add(key);
+  }
   // With other text around its JSON, a document is damaged rather than foreign.
-  if (text.ok && /"etcdscope (?:assignment|submission) /.test(text.value)) return [readJsonText(text.value)];
-  return [fail({ code: searched.includes('#run=') ? 'run' : 'foreign' })];
+  const hasJson = text.includes('"etcdscope submission ') || (seen.size === 0 && text.includes('"etcdscope assignment '));
+  if (hasJson) yield { read: json ?? readJsonText(text) };
+  else if (seen.size === 0)
+    yield { read: json ?? fail({ code: text.trim() === '' ? 'empty' : text.includes('#run=') ? 'run' : 'foreign' }) };
 }
 
 function tooLong({ length }: Bytes): ReadDocument {
   return fail({ code: 'long', unit: 'bytes', count: length, most: MAX_FILE_BYTES });
-}
-
-/** A link ends with the piece after which its checksum is right. */
-function readLink(pieces: readonly string[]): ReadDocument {
-  let address = '';
-  for (const piece of pieces) {
-    address += piece;
-    const text = decodeLink(address, LINK);
-    if (text.ok) return withoutLine(readJsonText(text.value));
-    if (text.error.code !== 'damaged') return text;
-  }
-  return fail({ code: 'damaged' });
 }
 
 function readJsonText(text: string): ReadDocument {

@@ -1,24 +1,49 @@
-/** Finds the links of assignments and submissions in a text, as mail and chat programs leave them. */
+/** Finds the links of assignments and submissions in a text, as mail programs, chat programs and link scanners leave them. */
+import type { Document } from './model.ts';
 
-/** `=3D` is quoted-printable. The percent signs come from a link scanner that wraps the URL in its own. */
-const START = /(?:#|%23)(?:assignment|submission)(?:=3D|=|%3D)/g;
-/** A piece of a link's value, after a line break with its quote marks or quoted-printable's `=`. */
-const PIECE = /[\s>\u00ad\u200b]*([\w-]+)/y;
+export interface LinkText {
+  readonly type: Document['type'];
+  /** What follows the `=`, split at line breaks and spaces. The link may end anywhere in it, because other words may follow. */
+  readonly pieces: readonly string[];
+}
 
-/**
- * @param most a link's largest length
- * @returns for each link, the pieces that follow its `=`; those at the end may be other words of the text
- */
-export function findLinks(mail: string, most: number): readonly (readonly string[])[] {
-  const text = mail.replace(/(#(?:assignment|submission))?=\r?\n/g, (all, start) => (start === undefined ? '' : all));
-  return Array.from(text.matchAll(START), (start) => {
-    const pieces: string[] = [];
-    PIECE.lastIndex = start.index + start[0].length;
-    for (let length = 0, piece = PIECE.exec(text)?.[1]; piece !== undefined; piece = PIECE.exec(text)?.[1]) {
-      length += piece.length;
-      if (length > most) break;
-      pieces.push(piece);
-    }
-    return pieces;
-  });
+/** White space, quote marks and the invisible characters that allow a line break. */
+const GAP = '[\\s>|＞\\u00ad\\u200b-\\u200d\\u2060]*';
+const spaced = (word: string): string => [...word].join(GAP);
+/** Proofpoint's scanner writes `*` for `#`. `=3D` is from a fragment of a mail's source, which has no headers to decode it by. */
+const START = new RegExp(`[#＃*]${GAP}(?:(${spaced('assignment')})|${spaced('submission')})${GAP}(?:=3D|=|＝)`, 'g');
+const PIECE = new RegExp(`${GAP}([\\w-]+)`, 'y');
+const SOFT_BREAK = /(#(?:assignment|submission))?=\r?\n/g;
+const BREAK = '(?:\\r?\\n[ >]{0,20})?';
+/** Each scanner that wraps a URL in its own adds a `25`. */
+const PERCENT_ESCAPE = new RegExp(`%${BREAK}(?:2${BREAK}5${BREAK}){0,8}([0-7])${BREAK}([0-9a-f])`, 'gi');
+/** Version 2 of Proofpoint's scanner writes `-` for `%`. */
+const PROOFPOINT = /-23(?:assignment|submission)-3D[\w-]+/g;
+/** A rule such as that above a quoted mail. */
+const DASHES = '-'.repeat(8);
+
+/** @param most a link's largest length */
+export function* findLinks(source: string, most: number): Generator<LinkText> {
+  const text = source
+    .replace(SOFT_BREAK, (all, start) => (start === undefined ? '' : all))
+    .replace(PROOFPOINT, (link) => link.replaceAll('-', '%'))
+    .replace(PERCENT_ESCAPE, (_, high, low) => String.fromCharCode(Number.parseInt(high + low, 16)));
+  for (const start of text.matchAll(START)) {
+    const pieces = piecesAt(text, start.index + start[0].length, most);
+    // In Markdown and in code, an asterisk is no sign of a link.
+    if (start[0].startsWith('*') && !/^\d[\w-]{20}/.test(pieces.join(''))) continue;
+    yield { type: start[1] === undefined ? 'submission' : 'assignment', pieces };
+  }
+}
+
+function piecesAt(text: string, index: number, most: number): readonly string[] {
+  const pieces: string[] = [];
+  PIECE.lastIndex = index;
+  for (let room = most; room > 0; ) {
+    const word = PIECE.exec(text)?.[1]?.slice(0, room) ?? '';
+    const [piece = ''] = word.split(DASHES, 1);
+    if (piece !== '') pieces.push(piece);
+    room = piece === '' || piece !== word ? 0 : room - piece.length;
+  }
+  return pieces;
 }

@@ -3,20 +3,16 @@ export {
   type Accepted,
   type Collection,
   collect,
-  type Received,
   type Rejected,
   type RejectionCause,
-  receivedFrom,
 } from './collect.ts';
 export { type Cell, writeCsv } from './csv.ts';
 export {
   encodeDocumentLink,
   MAX_DOCUMENT_LINK_CHARACTERS,
-  type ReadDocument,
   readDocuments,
   writeDocumentFile,
 } from './documents.ts';
-export { findLinks } from './findLinks.ts';
 export { digestOf } from './format.ts';
 export { inLanguage } from './inLanguage.ts';
 export { attemptOf, challengeItem, lessonItem, questionsOf, runOfAttempt } from './items.ts';

@@ -1,4 +1,5 @@
 /** Types of an assignment and a submission (docs/assignments.md). */
+import type { Result } from '../base/index.ts';
 import type { Challenge } from '../lessons/challenges/challenge.ts';
 import type { Answer, BilingualText, MarkText, RunReadError, SavedRun } from '../runs/index.ts';
 import type { JournalEntry, SimTime } from '../sim/index.ts';
@@ -76,7 +77,37 @@ export type DocumentError =
   | { readonly code: 'empty' }
   /** A run file or a link to a run. */
   | { readonly code: 'run' }
-  /** A ZIP file, which includes Office documents. */
+  /** An archive other than ZIP. */
   | { readonly code: 'archive' }
+  /** A ZIP archive or an entry of one. */
+  | { readonly code: 'encrypted' | 'damagedArchive' | 'compression' }
+  /** A mail that cannot be parsed, and one without a link or an attachment. */
+  | { readonly code: 'damagedMail' | 'emptyMail' }
+  /** A PDF, an Outlook message or an Office document in which no link was found. */
+  | { readonly code: 'opaque' }
+  /** A picture in a mail's text, or its digital signature. */
+  | { readonly code: 'mailPart' }
+  | { readonly code: 'hidden' | 'emptyFolder' }
+  /** The search for the link's end was given up. */
+  | { readonly code: 'manyDamagedLinks' }
+  | { readonly code: 'limit'; readonly limit: 'unpacked' | 'depth' | 'parts' | 'files'; readonly most: number }
   /** The file could not be read. */
   | { readonly code: 'unreadable'; readonly message: string };
+
+export type ReadDocument = Result<Document, DocumentError>;
+
+/** A document or an error, and where it came from. */
+export interface Received {
+  /** A path, which continues into archives and mails, with a number if it has several links or mails. */
+  readonly source: string;
+  readonly read: ReadDocument;
+  /**
+   * `quoted`: a link to an assignment beside a submission, which is not listed.
+   * `extra`: no student's work is missing if it is not graded, so it is listed as skipped.
+   */
+  readonly role?: 'quoted' | 'extra' | undefined;
+  /** The last characters of a link's first line, by which a search finds it. */
+  readonly linkEnd?: string | undefined;
+  /** It was pasted or opened on the page, which numbers such links. */
+  readonly isLink?: boolean;
+}

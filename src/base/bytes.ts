@@ -175,3 +175,12 @@ export function octetsOf(bytes: Bytes): Uint8Array<ArrayBuffer> {
   for (let i = 0; i < bytes.length; i++) octets[i] = bytes.charCodeAt(i);
   return octets;
 }
+
+export function bytesOfOctets(octets: Uint8Array): Bytes {
+  const parts: string[] = [];
+  const size = 0x8000; // an argument count that every JavaScript engine accepts
+  // Spreading uses an iterator and is eight times slower. `apply` accepts any array-like, although its type requires an array.
+  for (let at = 0; at < octets.length; at += size)
+    parts.push(String.fromCharCode.apply(undefined, octets.subarray(at, at + size) as unknown as number[]));
+  return parts.join('');
+}

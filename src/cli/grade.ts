@@ -12,8 +12,8 @@ Grades submissions and prints a table (reference: docs/assignments.md). Each cha
 the student's actions from the assignment's own start. Answers to questions are self-reported.
 
   ASSIGNMENT     the assignment's file, or its link in quotes
-  FILE           a submission's file or link, a text with links (such as a saved mail), a folder
-                 of these, or - for standard input
+  FILE           a submission's file or link, a text or HTML with links, a mail (.eml, mbox),
+                 a ZIP archive or a folder of these, or - for standard input
 
   --csv FILE     also write the results as CSV, in UTF-8 that Excel opens
   --json         print JSON instead of the table
@@ -21,8 +21,8 @@ the student's actions from the assignment's own start. Answers to questions are 
   --jobs N       number of processes (default: one for each core, fewer for a small class)
   --help         print this help
 
-Exit code: 0 everything was graded, whatever the results; 1 a file was damaged, foreign or a duplicate, and the
-rest was graded; 2 invalid arguments, an invalid assignment, or the output could not be written.
+Exit code: 0 everything was graded, whatever the results; 1 an input was not graded (it is named), and the
+rest was; 2 invalid arguments, an invalid assignment, or the output could not be written.
 `;
 
 if (isChildProcess()) serveParent();

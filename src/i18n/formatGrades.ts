@@ -23,8 +23,21 @@ export function formatDocumentError(messages: Messages, cause: RejectionCause): 
     case 'foreign':
     case 'run':
     case 'archive':
+    case 'encrypted':
+    case 'damagedArchive':
+    case 'compression':
+    case 'damagedMail':
+    case 'emptyMail':
+    case 'opaque':
+    case 'mailPart':
+    case 'hidden':
+    case 'emptyFolder':
+    case 'manyDamagedLinks':
+    case 'onlyAssignment':
     case 'mismatch':
       return errors[cause.code];
+    case 'limit':
+      return errors.limit[cause.limit](cause.most);
     case 'unreadable':
       return errors.unreadable(cause.message);
     case 'newer':
@@ -42,6 +55,18 @@ export function formatDocumentError(messages: Messages, cause: RejectionCause): 
       return where === '' ? why : errors.at(why, where);
     }
   }
+}
+
+const NAMES_SHOWN = 3;
+
+/** What the teacher should check about a graded submission. */
+export function formatFlags(messages: Messages, { hasSharedName, identicalTo }: Graded): readonly string[] {
+  const texts = gradingMessages(messages);
+  const names = identicalTo.slice(0, NAMES_SHOWN);
+  return [
+    ...(hasSharedName ? [texts.sharedName] : []),
+    ...(names.length > 0 ? [texts.identical(names, identicalTo.length - names.length)] : []),
+  ];
 }
 
 /** For example `2. Why 2N+1?`. @param index from 0 */
@@ -97,13 +122,13 @@ export function csvRows(
           result.right.count,
           result.answers.map((index) => (index === undefined ? '?' : String.fromCharCode(65 + index))).join(' '),
         ];
-  const rows = graded.map(({ submission, passed, right, items, source, hasSharedName }) => [
-    submission.name,
-    passed.count,
-    right.count,
-    ...items.flatMap(cellsOf),
-    source,
-    hasSharedName ? texts.sharedName : '',
+  const rows = graded.map((each) => [
+    each.submission.name,
+    each.passed.count,
+    each.right.count,
+    ...each.items.flatMap(cellsOf),
+    each.source,
+    formatFlags(messages, each).join('; '),
   ]);
   return [header, ...rows];
 }

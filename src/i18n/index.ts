@@ -45,7 +45,15 @@ export { workloadMessages } from './en/workload.ts';
 export { formatAction } from './formatAction.ts';
 export { formatCurrentDiagnosis } from './formatDiagnosis.ts';
 export { formatEvent, mermaidLabels } from './formatEvent.ts';
-export { csvRows, formatDocumentError, formatItem, formatItemResult, formatMarkedItem, formatScore } from './formatGrades.ts';
+export {
+  csvRows,
+  formatDocumentError,
+  formatFlags,
+  formatItem,
+  formatItemResult,
+  formatMarkedItem,
+  formatScore,
+} from './formatGrades.ts';
 export { formatHint } from './formatHint.ts';
 export { type FormattedRunReadError, formatRunReadError } from './formatRunReadError.ts';
 export { formatViolation, type ViolationTexts } from './formatViolation.ts';

@@ -83,8 +83,8 @@ describe('a submission', () => {
     expect(submissionIn(file)).toEqual(SUBMISSION);
   });
 
-  it('is read from each link of a text, also after a truncated one', () => {
-    expect(readDocuments(`${LINK}\n${LINK.slice(0, -5)}\n${LINK}`).map((read) => read.ok)).toEqual([true, false, true]);
+  it('is read from each link of a text, also after a truncated one, and once', () => {
+    expect(readDocuments(`${LINK.slice(0, -5)}\n${LINK}\n${LINK}`).map((read) => read.ok)).toEqual([false, true]);
   });
 
   it.each([
@@ -97,7 +97,6 @@ describe('a submission', () => {
     ['foreign', 'Dear teacher'],
     ['run', '{"format": "etcdscope run 1"}'],
     ['run', 'https://example.org/#run=1abcdef'],
-    ['archive', 'PK\x03\x04'],
     ['newer', submissionFile({ format: 'etcdscope submission 2' })],
     ['content', submissionFile({ name: ' ' })],
     ['content', submissionFile({ items: [{ answer: [0] }, {}, {}] })],

@@ -100,12 +100,24 @@ describe('grading', () => {
       'other false',
     ]);
     expect(rejected).toMatchObject([
+      { source: 'assignment', cause: { code: 'onlyAssignment' } },
       { source: 'link', cause: { code: 'duplicate', of: 'first' } },
       { source: 'short', cause: { code: 'mismatch' } },
       { source: 'noSuchAnswer', cause: { code: 'mismatch' } },
       { source: 'damaged', cause: { code: 'syntax' } },
     ]);
   });
+});
+
+it('flags the same answers, actions and times under another name, unless they can be equal by chance', () => {
+  const work = (name: string, at: number | undefined, end = 7, answers = [0]) =>
+    submissionFile({ name, items: [{ answers }, at === undefined ? {} : { attempt: { journal: [{ at, start: 2 }], end } }, {}] });
+  const files = [
+    ...[work('Ann', 2.1), work('Bo', 2.1, 9), work('ANN', 2.1), work('Later', 2.100001), work('Other answer', 2.1, 7, [1])],
+    ...[work('At the start 1', 2), work('At the start 2', 2), work('Answers 1', undefined), work('Answers 2', undefined)],
+  ];
+  const { accepted } = collect(ASSIGNMENT, receive(Object.fromEntries(files.entries())));
+  expect(accepted.map(({ identicalTo }) => identicalTo.join())).toEqual(['Bo', 'Ann,ANN', 'Bo', '', '', '', '', '', '']);
 });
 
 it('writes CSV in which names stay text', () => {
@@ -155,12 +167,12 @@ describe('grading on the page', () => {
     expect(session.hasUnsavedResults()).toBe(false);
   });
 
-  it('names a link after its student, and a damaged one after its end', () => {
+  it('names a link after its student, and a damaged one after its end', async () => {
     const session = createGradingSession(() => Promise.reject());
     const link = bytesOf('submission-1.txt').trim();
     const cut = link.slice(0, -20);
-    session.add(readLinks(session, link, ENGLISH));
-    expect(readLinks(session, `${cut}\nRegards. ${link}`, ENGLISH).map(({ source }) => source)).toEqual([
+    session.add(await readLinks(session, link, ENGLISH));
+    expect((await readLinks(session, `${cut}\nRegards. ${link}`, ENGLISH)).map(({ source }) => source)).toEqual([
       `Link 2 (…${cut.slice(-10)})`,
       'Link 3 (张三)',
     ]);

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { GRADE_OPTIONS, gradeCommand } from '../../src/cli/grade/gradeCommand.ts';
 import { parseCommandLine } from '../../src/cli/shared/parseArguments.ts';
+import { linkOf } from '../assignments/containers.ts';
 import { bytesOf, pathOf, submissionFile } from '../assignments/support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'grade-'));
@@ -41,6 +42,20 @@ it('takes links as operands, and prints JSON', async () => {
     { name: '张三', source: 'link 1', items: [{ selfReported: true, answers: [0, null] }, { passed: true }, { right: 1 }] },
   ]);
   expect(exitCode).toBe(0);
+});
+
+it('flags identical work in the table, the CSV and JSON, and names what it skips without failing', async () => {
+  const csv = join(folder, 'results.csv');
+  const operands = [ASSIGNMENT, ASSIGNMENT, pathOf('assignment-1.txt'), linkOf('Ann'), linkOf('Bo')];
+  const { lines, problems, exitCode } = await grade(...operands, '--csv', csv);
+  expect(lines[6]).toMatch(/^Ann .* link 1 \(identical to the work of Bo\)$/);
+  expect(readFileSync(csv, 'utf8')).toContain('"link 2","identical to the work of Ann"');
+  expect(problems).toEqual([`skipped ${pathOf('assignment-1.txt')}: This has the assignment itself, and no submission.`]);
+  expect(exitCode).toBe(0);
+  expect(JSON.parse((await grade(...operands, '--json')).lines.join(''))).toMatchObject({
+    graded: [{ identicalTo: ['Bo'] }, { identicalTo: ['Ann'] }],
+    skipped: [{ cause: 'onlyAssignment' }],
+  });
 });
 
 it.each([

@@ -1,8 +1,9 @@
 /** The steps of `etcdscope grade`: read, replay, report. */
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { byName, collect, gradedOf, printable, writeCsv } from '../../assignments/index.ts';
-import { csvRows, formatDocumentError, loadMessages } from '../../i18n/index.ts';
+import { resolve } from 'node:path';
+import { byName, collect, gradedOf, printable, type Received, type Rejected, writeCsv } from '../../assignments/index.ts';
+import { csvRows, formatDocumentError, gradingMessages, loadMessages } from '../../i18n/index.ts';
 import { integerOption, type KnownOptions, type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
 import { judgeInProcesses } from './judgeInProcesses.ts';
 import { readAssignment, readOperand, readOperands } from './readOperands.ts';
@@ -27,11 +28,14 @@ export async function gradeCommand(args: ParsedArgs): Promise<GradeOutput> {
   const language = args.values.get('language') ?? 'en';
   if (language !== 'en' && language !== 'zh') throw new UsageError(`--language is en or zh, not "${language}"`);
   const csv = args.values.get('csv');
-  if (csv !== undefined && existsSync(csv) && statSync(csv).isFile() && readOperand(csv).some(({ read }) => read.ok))
+  if (csv !== undefined && existsSync(csv) && statSync(csv).isFile() && (await readOperand(csv)).some(({ read }) => read.ok))
     throw new UsageError(`--csv would overwrite ${printable(csv)}, which holds a submission or an assignment`);
 
-  const assignment = readAssignment(first);
-  const { accepted, rejected } = collect(assignment, readOperands(operands, csv));
+  const assignment = await readAssignment(first);
+  const isFirstOperand = ({ source, read }: Received) =>
+    read.ok && read.value.type === 'assignment' && resolve(source) === resolve(first);
+  const received = (await readOperands(operands, csv)).filter((each) => !isFirstOperand(each));
+  const { accepted, rejected, skipped } = collect(assignment, received);
   if (accepted.length + rejected.length === 0) throw new UsageError('found no submissions');
   const usualJobs = Math.min(availableParallelism(), Math.ceil(accepted.length / SUBMISSIONS_PER_PROCESS));
   const jobs = Math.min(integerOption(args, 'jobs', usualJobs, 1, 1_024), accepted.length);
@@ -40,9 +44,10 @@ export async function gradeCommand(args: ParsedArgs): Promise<GradeOutput> {
   const graded = byName(accepted.map((each, i) => gradedOf(assignment, each, verdicts[i] ?? [])));
 
   const messages = await loadMessages(language);
-  const report = { messages, language, assignment, graded, rejected } as const;
+  const report = { messages, language, assignment, graded, rejected, skipped } as const;
   const lines = args.flags.has('json') ? [jsonReport(report)] : tableLines(report);
-  const problems = rejected.map(({ source, cause }) => printable(`${source}: ${formatDocumentError(messages, cause)}`));
+  const describe = ({ source, cause }: Rejected) => printable(`${source}: ${formatDocumentError(messages, cause)}`);
+  const problems = [...rejected.map(describe), ...skipped.map((each) => gradingMessages(messages).skippedLine(describe(each)))];
   try {
     if (csv !== undefined) writeFileSync(csv, writeCsv(csvRows(messages, language, assignment, graded)), 'latin1');
   } catch (error) {

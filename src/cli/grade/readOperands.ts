@@ -1,17 +1,14 @@
-/** Reads the operands of `etcdscope grade`: files, folders, links and standard input. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+/** Turns the operands of `etcdscope grade` into inputs: files, folders, links and standard input. */
+import { existsSync, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type Assignment, printable, type Received, readDocuments, receivedFrom } from '../../assignments/index.ts';
-import { fail, utf8Encode } from '../../base/index.ts';
+import { type Assignment, printable, type Received } from '../../assignments/index.ts';
+import { type Input, inputOfText, readInputs } from '../../assignments/inputs/index.ts';
 import { ENGLISH, formatDocumentError } from '../../i18n/index.ts';
 import { UsageError } from '../shared/parseArguments.ts';
 
-/** Hidden files, and what operating systems and archivers add to a folder. */
-const SYSTEM_FILE = /^(?:\.|__MACOSX$|Thumbs\.db$|desktop\.ini$)/i;
-
-/** Throws {@link UsageError} unless the operand holds exactly one assignment. */
-export function readAssignment(operand: string): Assignment {
-  const received = readOperand(operand);
+/** Rejects with {@link UsageError} unless the operand holds exactly one assignment. */
+export async function readAssignment(operand: string): Promise<Assignment> {
+  const received = await readOperand(operand);
   const [assignment, another] = received.flatMap(({ read }) =>
     read.ok && read.value.type === 'assignment' ? read.value.assignment : [],
   );
@@ -24,40 +21,59 @@ export function readAssignment(operand: string): Assignment {
   throw new UsageError(printable(`${isLink(operand) ? 'the link' : operand}: ${why}`));
 }
 
-/** @param skipped the path of the output, which an earlier run may have left among the files */
-export function readOperands(operands: readonly string[], skipped: string | undefined): readonly Received[] {
+/** @param csv the path of the output, which an earlier run may have left among the files */
+export function readOperands(operands: readonly string[], csv: string | undefined): Promise<readonly Received[]> {
   const links = operands.filter(isLink);
-  return operands
-    .flatMap(filesOf)
-    .filter((path) => skipped === undefined || resolve(path) !== resolve(skipped))
-    .flatMap((operand) => readOperand(operand, `link ${links.indexOf(operand) + 1}`));
+  const isInput = (path: string) => csv === undefined || resolve(path) !== resolve(csv);
+
+  /** Links to folders are not followed. */
+  function folderAt(path: string): Input {
+    const list = async () =>
+      readdirSync(path, { withFileTypes: true })
+        .map((entry) => (entry.isDirectory() ? folderAt : fileAt)(join(path, entry.name)))
+        .filter(({ name }) => isInput(name));
+    return { name: path, list };
+  }
+
+  return readInputs(
+    operands
+      .filter(isInput)
+      .map((operand) =>
+        statsOf(operand)?.isDirectory() ? folderAt(operand) : inputOf(operand, `link ${links.indexOf(operand) + 1}`),
+      ),
+  );
 }
 
-export function readOperand(operand: string, linkName = 'link'): readonly Received[] {
-  if (isLink(operand)) return receivedFrom(linkName, readDocuments(utf8Encode(operand)));
-  const source = operand === '-' ? 'standard input' : operand;
+export function readOperand(operand: string): Promise<readonly Received[]> {
+  return readInputs([inputOf(operand, 'link')]);
+}
+
+function inputOf(operand: string, linkName: string): Input {
+  if (isLink(operand)) return inputOfText(linkName, operand);
+  return operand === '-' ? { name: 'standard input', read: async () => readFileSync(0) } : fileAt(operand);
+}
+
+function fileAt(path: string): Input {
+  async function read(): Promise<Uint8Array> {
+    try {
+      return readFileSync(path);
+    } catch (error) {
+      const { code, message } = error as NodeJS.ErrnoException; // readFileSync throws nothing else
+      throw new Error(code === 'ENOENT' ? 'no such file' : code === 'EISDIR' ? 'it is a folder' : message);
+    }
+  }
+  return { name: path, size: statsOf(path)?.size, read };
+}
+
+/** Undefined on any error, which reading then reports. */
+function statsOf(path: string): Stats | undefined {
   try {
-    return receivedFrom(source, readDocuments(readFileSync(operand === '-' ? 0 : operand, 'latin1')));
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException; // only readFileSync throws
-    const why = code === 'ENOENT' ? 'no such file' : code === 'EISDIR' ? 'it is a folder' : message;
-    return [{ source, read: fail({ code: 'unreadable', message: why }) }];
+    return statSync(path);
+  } catch {
+    return undefined;
   }
 }
 
 function isLink(operand: string): boolean {
   return /^https?:|(?:#|%23)(?:assignment|submission)/.test(operand) && !existsSync(operand);
-}
-
-/** A folder's files at any depth, by name; links to folders are not followed. Anything else stays, and reading it gives the error. */
-function filesOf(operand: string): readonly string[] {
-  try {
-    if (!statSync(operand).isDirectory()) return [operand];
-    return readdirSync(operand, { withFileTypes: true })
-      .filter(({ name }) => !SYSTEM_FILE.test(name))
-      .sort((a, b) => (a.name < b.name ? -1 : 1))
-      .flatMap((entry) => (entry.isDirectory() ? filesOf(join(operand, entry.name)) : join(operand, entry.name)));
-  } catch {
-    return [operand];
-  }
 }

@@ -2,6 +2,7 @@
 import { type Assignment, digestOf, type Graded, printable, type Rejected } from '../../assignments/index.ts';
 import {
   formatDocumentError,
+  formatFlags,
   formatItem,
   formatItemResult,
   formatMarkedItem,
@@ -18,6 +19,7 @@ export interface Report {
   readonly assignment: Assignment;
   readonly graded: readonly Graded[];
   readonly rejected: readonly Rejected[];
+  readonly skipped: readonly Rejected[];
 }
 
 /** The items are listed above the table, whose columns have their numbers. */
@@ -30,7 +32,7 @@ export function tableLines({ messages, language, assignment, graded, rejected }:
     formatScore(each.passed),
     formatScore(each.right),
     ...each.items.map((result) => formatItemResult(messages, result)),
-    each.hasSharedName ? `${each.source} (${texts.sharedName})` : each.source,
+    [each.source, ...formatFlags(messages, each).map((flag) => `(${flag})`)].join(' '),
   ]);
   const header = [texts.name, texts.challenges, texts.questions, ...numbers, texts.file];
   return [
@@ -44,15 +46,17 @@ export function tableLines({ messages, language, assignment, graded, rejected }:
   ];
 }
 
-export function jsonReport({ messages, language, assignment, graded, rejected }: Report): string {
+export function jsonReport({ messages, language, assignment, graded, rejected, skipped }: Report): string {
+  const named = ({ source, cause }: Rejected) => ({ source, cause: cause.code, message: formatDocumentError(messages, cause) });
   const json = JSON.stringify({
     title: assignment.title,
     digest: digestOf(assignment),
     items: assignment.items.map((item, i) => ({ type: item.type, label: formatItem(item, i, language) })),
-    graded: graded.map(({ submission: { name }, source, hasSharedName, passed, right, items }) => ({
+    graded: graded.map(({ submission: { name }, source, hasSharedName, identicalTo, passed, right, items }) => ({
       name,
       source,
       hasSharedName,
+      identicalTo: identicalTo.length === 0 ? undefined : identicalTo,
       challenges: passed,
       questions: right,
       items: items.map((result) =>
@@ -66,7 +70,8 @@ export function jsonReport({ messages, language, assignment, graded, rejected }:
             },
       ),
     })),
-    rejected: rejected.map(({ source, cause }) => ({ source, cause: cause.code, message: formatDocumentError(messages, cause) })),
+    rejected: rejected.map(named),
+    skipped: skipped.length === 0 ? undefined : skipped.map(named),
   });
   // JSON.stringify escapes only the control characters below U+0020.
   return json.replace(/[\p{Cc}\p{Bidi_Control}]/gu, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);

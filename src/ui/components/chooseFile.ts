@@ -1,17 +1,22 @@
 /** Opens the browser's file picker and calls `take` unless it is cancelled. Must be called from a user gesture. */
 export function chooseFile(take: (file: File) => void): void {
-  openPicker(false, ([file]) => file !== undefined && take(file));
+  openPicker({}, ([file]) => file !== undefined && take(file));
 }
 
 /** Like {@link chooseFile}, for any number of files. */
 export function chooseFiles(take: (files: readonly File[]) => void): void {
-  openPicker(true, take);
+  openPicker({ multiple: true }, take);
 }
 
-function openPicker(multiple: boolean, take: (files: readonly File[]) => void): void {
+/** Like {@link chooseFile}, for the files of a folder at any depth. */
+export function chooseFolder(take: (files: readonly File[]) => void): void {
+  openPicker({ webkitdirectory: true }, take);
+}
+
+function openPicker(options: { multiple?: boolean; webkitdirectory?: boolean }, take: (files: readonly File[]) => void): void {
   const input = document.createElement('input');
   input.type = 'file';
-  input.multiple = multiple;
+  Object.assign(input, options);
   input.hidden = true;
   input.addEventListener('change', () => {
     take([...(input.files ?? [])]);

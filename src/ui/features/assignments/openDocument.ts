@@ -7,14 +7,14 @@ import { loadAssignment } from '../../persistence/storedAssignments.ts';
 import { enterAssignment, openAssignment } from './currentAssignment.tsx';
 
 /** A single assignment opens for the student, unless grading is waiting for it. Everything else goes to grading. */
-export async function openDocumentFiles(app: AppServices, files: readonly File[]): Promise<void> {
-  const [{ readFiles }, { openGrading }] = await Promise.all([
+export async function openDocumentFiles(app: AppServices, files: readonly (File | FileSystemEntry)[]): Promise<void> {
+  const [{ readFiles, soleAssignment }, { openGrading }] = await Promise.all([
     import('../grading/openDocuments.ts'),
     import('../grading/openGrading.ts'),
   ]);
-  const received = await readFiles(files);
-  const read = received.length === 1 && !isGrading(app) ? received[0]?.read : undefined;
-  if (read?.ok === true && read.value.type === 'assignment') await openAssignment(app, read.value.assignment);
+  const received = await readFiles(app, files);
+  const assignment = files.length === 1 && !isGrading(app) ? soleAssignment(received) : undefined;
+  if (assignment !== undefined) await openAssignment(app, assignment);
   else await openGrading(app, { received });
 }
 

@@ -1,12 +1,11 @@
 /** The "Grade submissions" dialog: takes files and links, and shows the progress and the results. */
-
 import { type FormEvent, useState } from 'react';
 import { useStore } from 'zustand';
-import { printable, writeCsv } from '../../../assignments/index.ts';
+import { printable, type Rejected, writeCsv } from '../../../assignments/index.ts';
 import { csvRows, formatDocumentError, gradingMessages } from '../../../i18n/index.ts';
 import { isChunkError } from '../../../workers/index.ts';
 import { ChunkError } from '../../components/ChunkError.tsx';
-import { chooseFiles } from '../../components/chooseFile.ts';
+import { chooseFiles, chooseFolder } from '../../components/chooseFile.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
@@ -28,7 +27,7 @@ export function GradingDialog() {
   const language = useLanguage();
   const session = gradingSessionOf(app);
   const state = useStore(session.store);
-  const { received, chosen, graded, rejected, progress, failure } = state;
+  const { received, chosen, graded, rejected, skipped, progress, failure } = state;
   const close = () => app.overlay.getState().close('grading');
 
   function downloadCsv(): void {
@@ -59,21 +58,34 @@ export function GradingDialog() {
           )}
         </div>
         {chosen !== undefined && graded.length > 0 && <ResultsTable assignment={chosen.assignment} graded={graded} />}
-        {rejected.length > 0 && (
-          <section className={styles.rejected} aria-labelledby="not-graded">
-            <h3 id="not-graded">{texts.notGraded}</h3>
-            <ul>
-              {rejected.map(({ source, cause }, i) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: two files may have the same name.
-                <li key={i}>
-                  <b>{printable(source)}:</b> {printable(formatDocumentError(messages, cause))}
-                </li>
-              ))}
-            </ul>
-          </section>
-        )}
+        <NamedInputs id="not-graded" title={texts.notGraded} inputs={rejected} />
+        <NamedInputs id="skipped-inputs" title={texts.skipped} inputs={skipped} />
       </div>
     </Dialog>
+  );
+}
+
+interface NamedInputsProps {
+  readonly id: string;
+  readonly title: string;
+  readonly inputs: readonly Rejected[];
+}
+
+function NamedInputs({ id, title, inputs }: NamedInputsProps) {
+  const messages = useMessages();
+  if (inputs.length === 0) return undefined;
+  return (
+    <section className={styles.rejected} aria-labelledby={id}>
+      <h3 id={id}>{title}</h3>
+      <ul>
+        {inputs.map(({ source, cause }, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two files may have the same name.
+          <li key={i}>
+            <b>{printable(source)}:</b> {printable(formatDocumentError(messages, cause))}
+          </li>
+        ))}
+      </ul>
+    </section>
   );
 }
 
@@ -84,20 +96,25 @@ function Inputs({ session }: { readonly session: GradingSession }) {
   const [links, setLinks] = useState('');
   const [hasNoLinks, setHasNoLinks] = useState(false);
 
-  function addLinks(event: FormEvent): void {
+  const addFiles = (files: readonly File[]) => void openDocuments(app, files).catch(app.actions.reportChunkError);
+
+  async function addLinks(event: FormEvent): Promise<void> {
     event.preventDefault();
-    const received = readLinks(session, links, messages);
+    const received = await readLinks(session, links, messages);
     const isLinkless = received.every(({ read }) => !read.ok && (read.error.code === 'foreign' || read.error.code === 'empty'));
     setHasNoLinks(isLinkless);
     if (isLinkless) return;
     setLinks('');
-    void openGrading(app, { received });
+    await openGrading(app, { received });
   }
 
   return (
-    <form className={styles.row} onSubmit={addLinks}>
-      <button type="button" className={controls.button} onClick={() => chooseFiles((files) => void openDocuments(app, files))}>
+    <form className={styles.row} onSubmit={(event) => void addLinks(event).catch(app.actions.reportChunkError)}>
+      <button type="button" className={controls.button} onClick={() => chooseFiles(addFiles)}>
         {texts.choose}
+      </button>
+      <button type="button" className={controls.button} onClick={() => chooseFolder(addFiles)}>
+        {texts.chooseFolder}
       </button>
       <textarea
         rows={1}
@@ -138,12 +155,13 @@ function AssignmentChoice({ session, state: { candidates, chosen } }: StateProps
   );
 }
 
-function Status({ session, state: { received, chosen, graded, rejected, progress, failure } }: StateProps) {
+function Status({ session, state: { received, chosen, graded, rejected, reading, progress, failure } }: StateProps) {
   const texts = gradingMessages(useMessages());
   const submissions = received.flatMap(({ read }) => (read.ok && read.value.type === 'submission' ? read.value.submission : []));
   const [first] = submissions;
   let text = '';
-  if (failure !== undefined) text = texts.failed(failure);
+  if (reading > 0) text = texts.reading;
+  else if (failure !== undefined) text = texts.failed(failure);
   else if (chosen === undefined && first !== undefined)
     text = texts.needsAssignment(submissions.length, printable(first.title) || texts.untitled);
   else if (received.length > 0 && progress === undefined) text = texts.summary(graded.length, rejected.length);

@@ -1,7 +1,7 @@
 /** The results, with a row for each submission. The attempts are buttons with one tab stop; the arrow keys move between them. */
 import { type KeyboardEvent, memo, useEffect, useRef } from 'react';
 import { type Assignment, type Graded, printable } from '../../../assignments/index.ts';
-import { formatItemResult, formatMarkedItem, formatScore, gradingMessages } from '../../../i18n/index.ts';
+import { formatFlags, formatItemResult, formatMarkedItem, formatScore, gradingMessages } from '../../../i18n/index.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../annotations/useLanguage.ts';
@@ -78,7 +78,9 @@ export const ResultsTable = memo(function ResultsTable({ assignment, graded }: R
               <tr key={i}>
                 <th scope="row">
                   {printable(row.submission.name)}
-                  {row.hasSharedName && <small>{texts.sharedName}</small>}
+                  {formatFlags(messages, row).map((flag) => (
+                    <small key={flag}>{printable(flag)}</small>
+                  ))}
                 </th>
                 <td>{formatScore(row.passed)}</td>
                 <td>{formatScore(row.right)}</td>

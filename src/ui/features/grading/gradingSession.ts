@@ -32,6 +32,9 @@ export interface GradingState {
   /** Undefined: the assignment is still missing. */
   readonly chosen?: Candidate | undefined;
   readonly rejected: readonly Rejected[];
+  readonly skipped: readonly Rejected[];
+  /** The number of drops and choices of files that are being read. */
+  readonly reading: number;
   /** By name; the rows that have been replayed when a batch begins, and all when it ends. */
   readonly graded: readonly Graded[];
   /** Defined during a replay. */
@@ -43,6 +46,8 @@ export interface GradingSession {
   readonly store: StoreApi<GradingState>;
   /** @param known assignments of this browser, which count once a submission is for them */
   add(received: readonly Received[], known?: readonly Assignment[]): void;
+  /** Shows that inputs are being read until the promise settles. */
+  whileReading<T>(reading: Promise<T>): Promise<T>;
   /** Grades against this assignment, instead of the one with the most submissions. */
   choose(assignment: Assignment): void;
   /** Notes that the current results have been downloaded. */
@@ -54,7 +59,14 @@ export interface GradingSession {
 }
 
 export function createGradingSession(startGraders: (tasks: number) => Promise<Graders>): GradingSession {
-  const store = createStore<GradingState>(() => ({ received: [], candidates: [], rejected: [], graded: [] }));
+  const store = createStore<GradingState>(() => ({
+    received: [],
+    candidates: [],
+    rejected: [],
+    skipped: [],
+    reading: 0,
+    graded: [],
+  }));
   // A submission is only ever judged against the assignment of its digest.
   const judged = new WeakMap<Submission, Verdicts>();
   const known = new Map<string, Assignment>();
@@ -69,15 +81,15 @@ export function createGradingSession(startGraders: (tasks: number) => Promise<Gr
     const [chosen] = candidates;
     store.setState({ received, candidates, chosen, failure: undefined, progress: undefined });
     if (chosen === undefined) {
-      const rejected = received.flatMap(({ source, read }) => (read.ok ? [] : { source, cause: read.error }));
-      store.setState({ rejected, graded: [] });
+      const { rejected, skipped } = collect(undefined, received);
+      store.setState({ rejected, skipped, graded: [] });
     } else void grade(chosen.assignment, received);
   }
 
   async function grade(assignment: Assignment, received: readonly Received[]): Promise<void> {
     const own: typeof batch = { isCancelled: false };
     batch = own;
-    const { accepted, rejected } = collect(assignment, received);
+    const { accepted, rejected, skipped } = collect(assignment, received);
     const rows = () =>
       byName(
         accepted.flatMap((each) => {
@@ -88,7 +100,7 @@ export function createGradingSession(startGraders: (tasks: number) => Promise<Gr
     const waiting = accepted.map(({ submission }) => submission).filter((submission) => !judged.has(submission));
     const count = accepted.length;
     let done = count - waiting.length;
-    store.setState({ rejected, graded: rows(), progress: done < count ? { done, count } : undefined });
+    store.setState({ rejected, skipped, graded: rows(), progress: done < count ? { done, count } : undefined });
     if (done === count) return;
     let failure: string | undefined;
     try {
@@ -111,6 +123,11 @@ export function createGradingSession(startGraders: (tasks: number) => Promise<Gr
     add(received, assignments = []) {
       for (const assignment of assignments) known.set(digestOf(assignment), assignment);
       update([...store.getState().received, ...received]);
+    },
+    whileReading(promise) {
+      const count = (change: number) => store.setState(({ reading }) => ({ reading: reading + change }));
+      count(1);
+      return promise.finally(() => count(-1));
     },
     choose(assignment) {
       picked = assignment;

@@ -1,12 +1,6 @@
 /** Opens the grading dialog, and adds documents to it. */
-import {
-  type Assignment,
-  findLinks,
-  MAX_DOCUMENT_LINK_CHARACTERS,
-  type Received,
-  readDocuments,
-} from '../../../assignments/index.ts';
-import { utf8Encode } from '../../../base/index.ts';
+import type { Assignment, Received } from '../../../assignments/index.ts';
+import { inputOfText, readInputs } from '../../../assignments/inputs/index.ts';
 import { ENGLISH, gradingMessages, loadMessages, type Messages } from '../../../i18n/index.ts';
 import { loadGraders } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -21,8 +15,6 @@ export interface GradingInput {
   /** Documents that have been read already. */
   readonly received?: readonly Received[];
 }
-
-const END_LENGTH = 10;
 
 const sessions = new WeakMap<AppServices, GradingSession>();
 
@@ -43,7 +35,7 @@ export async function openGrading(app: AppServices, input: GradingInput = {}): P
   const received = [...(input.received ?? [])];
   if (link !== undefined) {
     const messages = await loadMessages(app.settings.getState().language).catch(() => ENGLISH);
-    received.push(...readLinks(session, link, messages));
+    received.push(...(await readLinks(session, link, messages)));
   }
   if (assignment !== undefined) session.choose(assignment);
   const wanted = new Set(
@@ -57,12 +49,14 @@ export async function openGrading(app: AppServices, input: GradingInput = {}): P
 }
 
 /** A link has no file name. It is named after its student or, if it is damaged, after its end, which a search finds in the mail. */
-export function readLinks({ store }: GradingSession, text: string, messages: Messages): readonly Received[] {
+export async function readLinks({ store }: GradingSession, text: string, messages: Messages): Promise<readonly Received[]> {
   const texts = gradingMessages(messages);
-  const before = store.getState().received.filter(({ isLink }) => isLink).length;
-  const links = findLinks(text, MAX_DOCUMENT_LINK_CHARACTERS);
-  return readDocuments(utf8Encode(text)).map((read, i) => {
-    const name = read.ok && read.value.type === 'submission' ? read.value.submission.name : undefined;
-    return { source: texts.link(before + i + 1, name ?? `…${links[i]?.[0]?.slice(-END_LENGTH) ?? ''}`), read, isLink: true };
+  const received = await readInputs([inputOfText(texts.pasted, text)]);
+  let number = store.getState().received.filter(({ isLink }) => isLink).length;
+  return received.map((each) => {
+    const { read, role, linkEnd } = each;
+    if (linkEnd === undefined || role === 'quoted') return each;
+    const detail = read.ok && read.value.type === 'submission' ? read.value.submission.name : `…${linkEnd}`;
+    return { ...each, source: texts.link(++number, detail), isLink: true };
   });
 }

@@ -24,7 +24,7 @@ export function FileDropTarget() {
       if (!hasFiles(event)) return;
       event.preventDefault();
       setOver(false);
-      void openUserFiles(app, [...(event.dataTransfer?.files ?? [])]);
+      void openUserFiles(app, droppedFiles(event));
     };
     window.addEventListener('dragover', move);
     window.addEventListener('dragleave', leave);
@@ -40,6 +40,14 @@ export function FileDropTarget() {
       <p>{messages.drop}</p>
     </div>
   ) : undefined;
+}
+
+/** A folder can be listed only through its entry, which is available only during the event. */
+function droppedFiles({ dataTransfer }: DragEvent): readonly (File | FileSystemEntry)[] {
+  return [...(dataTransfer?.items ?? [])].flatMap<File | FileSystemEntry>((item) => {
+    const entry = item.webkitGetAsEntry();
+    return entry?.isDirectory ? entry : (item.getAsFile() ?? []);
+  });
 }
 
 function hasFiles(event: DragEvent): boolean {

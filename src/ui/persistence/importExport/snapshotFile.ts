@@ -1,5 +1,5 @@
 /** Reads and validates a snapshot file for the restore dialog. */
-import { type Bytes, fail } from '../../../base/index.ts';
+import { type Bytes, bytesOfOctets, fail } from '../../../base/index.ts';
 import { loadSnapshotReader } from '../../../workers/index.ts';
 import type { OverlayStore, SnapshotFile } from '../../core/stores/overlay.ts';
 
@@ -29,11 +29,5 @@ async function read(file: Blob): Promise<SnapshotFile['outcome']> {
 }
 
 export async function bytesOfFile(file: Blob): Promise<Bytes> {
-  const data = new Uint8Array(await file.arrayBuffer());
-  const parts: string[] = [];
-  const size = 0x8000; // an argument count that every JavaScript engine accepts
-  // Spreading uses an iterator and is eight times slower. `apply` accepts any array-like, although its type requires an array.
-  for (let at = 0; at < data.length; at += size)
-    parts.push(String.fromCharCode.apply(undefined, data.subarray(at, at + size) as unknown as number[]));
-  return parts.join('');
+  return bytesOfOctets(new Uint8Array(await file.arrayBuffer()));
 }

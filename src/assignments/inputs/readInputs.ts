@@ -1,0 +1,187 @@
+/**
+ * Reads whatever a teacher has collected: files, folders, mails, mailboxes and ZIP archives, also inside each other. Each file, mail,
+ * attachment and entry gives at least one result.
+ */
+import { type Bytes, bytesOfOctets, fail, octetsOf, readText, utf8Encode } from '../../base/index.ts';
+import { MAX_FILE_BYTES } from '../../runs/index.ts';
+import { documentLinkReader } from '../documents.ts';
+import { digestOf } from '../format.ts';
+import type { DocumentError, Received } from '../model.ts';
+import { decodeText, isUtf16 } from './decodeText.ts';
+import { isSystemFile, readFolder } from './folder.ts';
+import { formatOf, hasMarkup, splitMailbox, withoutPreamble } from './formats.ts';
+import {
+  type Input,
+  type InputFile,
+  LIMITS,
+  MAX_ENTRY_BYTES,
+  MAX_INPUT_BYTES,
+  named,
+  overLimit,
+  tooLarge,
+  unreadable,
+} from './input.ts';
+import { type Budget, isNothing, readTexts } from './readTexts.ts';
+import type { ZipEntry } from './zip.ts';
+
+type Results = Promise<readonly Received[]>;
+
+/** Where a file is read. */
+interface Place {
+  readonly source: string;
+  /** The number of archives and mails around it. */
+  readonly depth: number;
+  readonly budget: Budget;
+}
+
+/** Rejects only if the code for a format cannot be loaded. */
+export async function readInputs(inputs: readonly Input[]): Results {
+  const results: (readonly Received[])[] = [];
+  for (const input of inputs) results.push(await ('list' in input ? readFolder(input, readFile) : readFile(input)));
+  return results.flat();
+}
+
+async function readFile(file: InputFile): Results {
+  const { name: source, size = 0 } = file;
+  if (size > MAX_INPUT_BYTES) return named(source, tooLarge(size, MAX_INPUT_BYTES));
+  let data: Uint8Array;
+  try {
+    data = await file.read();
+  } catch (error) {
+    return named(source, unreadable(error));
+  }
+  if (data.length > MAX_INPUT_BYTES) return named(source, tooLarge(data.length, MAX_INPUT_BYTES));
+  const budget = { unpacked: LIMITS.unpacked, parts: LIMITS.parts, readLink: documentLinkReader() };
+  const received = await readData(data, { source, depth: 0, budget });
+  const [first, second] = received;
+  // The teacher's own file or link often lies among the submissions. In a mail or a page, it is what a student has sent instead of one.
+  const isAssignment = first?.read.ok === true && first.read.value.type === 'assignment' && second === undefined;
+  const isOwn = isAssignment && (formatOf(data) === 'json' || /^\s*[^\s<]+\s*$/.test(decodeText(data)));
+  return isOwn ? [{ ...first, role: 'extra' }] : received;
+}
+
+async function readData(data: Uint8Array, place: Place): Results {
+  const { source, depth, budget } = place;
+  const format = formatOf(data);
+  if (format === 'archive') return named(source, { code: 'archive' });
+  if (format === 'zip' || format === 'mail' || format === 'mailbox') {
+    if (depth >= LIMITS.depth) return named(source, overLimit('depth'));
+    if (format === 'zip') return readZip(data, place);
+    const bytes = withoutPreamble(isUtf16(data) ? utf8Encode(decodeText(data)) : bytesOfOctets(data));
+    return withRepeatsSkipped(await (format === 'mail' ? readMail(bytes, place) : readMailbox(bytes, place)));
+  }
+  if (data.length > MAX_FILE_BYTES) return named(source, tooLarge(data.length, MAX_FILE_BYTES));
+  if (format === 'opaque') {
+    // Without its NULs, UTF-16 reads as ASCII.
+    const text = bytesOfOctets(data.filter((byte) => byte !== 0));
+    return ifNothing(readTexts(source, [text], budget), { code: 'opaque' });
+  }
+  if (format === 'json') {
+    // Decoded strictly, so that a student's name is never misread.
+    const json = readText(bytesOfOctets(data));
+    return json.ok ? readTexts(source, [json.value], budget) : named(source, { code: 'encoding', flaw: json.error });
+  }
+  const text = decodeText(data);
+  return readTexts(source, hasMarkup(text) ? [await textOfHtml(text), text] : [text], budget);
+}
+
+async function textOfHtml(html: string): Promise<string> {
+  return (await import('./html.ts')).textOfHtml(html);
+}
+
+function ifNothing(received: readonly Received[], error: DocumentError): readonly Received[] {
+  return received.map((each) => (isNothing(each) ? { ...each, read: fail(error) } : each));
+}
+
+function inside({ source, depth, budget }: Place, name: string): Place {
+  return { source: `${source}/${name}`, depth: depth + 1, budget };
+}
+
+/** An entry that is too large is named and never unpacked. If the others exceed the budget, none is. */
+async function readZip(data: Uint8Array, place: Place): Results {
+  const { source, budget } = place;
+  const listed = await (await import('./zip.ts')).listZip(data, budget.parts);
+  if (!listed.ok) return named(source, listed.error);
+  budget.parts -= listed.value.length;
+  const isOffice = listed.value.some(({ name }) => name === '[Content_Types].xml' || name === 'META-INF/manifest.xml');
+  const entries = listed.value.filter(({ name }) => (isOffice ? /\.(?:xml|rels)$/.test(name) : !isSystemFile(name)));
+  if (entries.length === 0) return named(source, { code: 'empty' });
+  const size = entries.reduce((sum, { size }) => sum + (size > MAX_ENTRY_BYTES && !isOffice ? 0 : size), 0);
+  if (isOffice && size > MAX_ENTRY_BYTES) return named(source, tooLarge(size, MAX_ENTRY_BYTES));
+  if (size > budget.unpacked) return named(source, overLimit('unpacked'));
+  budget.unpacked -= size;
+  if (isOffice) return readOfficeDocument(entries, place);
+  const received: Received[] = [];
+  for (const entry of entries) {
+    const within = inside(place, entry.name);
+    const unpacked = entry.size > MAX_ENTRY_BYTES ? fail(tooLarge(entry.size, MAX_ENTRY_BYTES)) : await entry.unpack();
+    received.push(...(unpacked.ok ? await readData(unpacked.value, within) : named(within.source, unpacked.error)));
+  }
+  return received;
+}
+
+/** It is one input, with the text of all its XML files. */
+async function readOfficeDocument(entries: readonly ZipEntry[], { source, budget }: Place): Results {
+  const files: string[] = [];
+  for (const entry of entries) {
+    const unpacked = await entry.unpack();
+    if (!unpacked.ok) return named(source, unpacked.error);
+    files.push(decodeText(unpacked.value));
+  }
+  return ifNothing(readTexts(source, [await textOfHtml(files.join('\n'))], budget), { code: 'opaque' });
+}
+
+async function readMailbox(mailbox: Bytes, place: Place): Results {
+  const { source, budget } = place;
+  const mails = splitMailbox(mailbox, budget.parts + 1);
+  if (mails.length > budget.parts) return named(source, overLimit('parts'));
+  budget.parts -= mails.length;
+  const received: Received[] = [];
+  for (const [i, mail] of mails.entries())
+    received.push(...(await readMail(mail, { ...place, source: `${source} #${i + 1}` }, true)));
+  return received;
+}
+
+/** @param namesSender the mail has no file name by which the teacher could find it */
+async function readMail(bytes: Bytes, outer: Place, namesSender = false): Results {
+  if (bytes.length > MAX_FILE_BYTES) return named(outer.source, tooLarge(bytes.length, MAX_FILE_BYTES));
+  const mail = await (await import('./mail.ts')).parseMail(octetsOf(bytes));
+  if (mail === undefined) return named(outer.source, { code: 'damagedMail' });
+  const place = namesSender && mail.from !== '' ? { ...outer, source: `${outer.source} (${mail.from})` } : outer;
+  const { source, budget } = place;
+  if (mail.attachments.length > budget.parts) return named(source, overLimit('parts'));
+  budget.parts -= mail.attachments.length;
+
+  const attached: Received[] = [];
+  for (const { name, data, isMailPart } of mail.attachments) {
+    const within = inside(place, name);
+    attached.push(...(isMailPart ? named(within.source, { code: 'mailPart' }, 'extra') : await readData(data, within)));
+  }
+  const isAnswered = attached.some(({ role }) => role === undefined);
+  const versions = [mail.text, await textOfHtml(mail.html), mail.subject];
+  const written = ifNothing(readTexts(source, versions, budget, isAnswered), { code: 'emptyMail' });
+  const received = [...written, ...attached];
+  // Text that only resembles a mail, or has more after it, may have links outside the mail's parts.
+  const known = new Set(received.map(submissionKey));
+  const outside = readTexts(source, [bytes], { ...budget }).filter(
+    (each) => submissionKey(each) !== undefined && !known.has(submissionKey(each)),
+  );
+  const isSuperseded = ({ read }: Received) => outside.length > 0 && !read.ok && read.error.code === 'emptyMail';
+  return [...received.filter((each) => !isSuperseded(each)), ...outside];
+}
+
+function submissionKey({ read }: Received): string | undefined {
+  return read.ok && read.value.type === 'submission' ? digestOf(read.value.submission) : undefined;
+}
+
+/** A mail often has both the link and the file, and later mails quote it. */
+function withRepeatsSkipped(received: readonly Received[]): readonly Received[] {
+  const seen = new Set<string>();
+  return received.map((each) => {
+    const key = submissionKey(each);
+    if (key === undefined) return each;
+    if (seen.has(key)) return { ...each, role: 'extra' };
+    seen.add(key);
+    return each;
+  });
+}

@@ -1,0 +1,66 @@
+/** Reads the documents in a text that may have several versions, such as the plain and the HTML part of a mail. */
+import { documentsIn, type Found } from '../documents.ts';
+import type { LinkReader } from '../linkReader.ts';
+import type { Received } from '../model.ts';
+import { named, overLimit } from './input.ts';
+
+/** What is left of the limits of one file, with all that is in it. */
+export interface Budget {
+  unpacked: number;
+  parts: number;
+  readonly readLink: LinkReader;
+}
+
+const LINK_END_LENGTH = 10;
+
+/**
+ * Takes the intact links of all versions, and the errors of the best one: a link may be damaged in only one of them.
+ * @param isAnswered an attachment stands for the mail, so its text needs no submission
+ */
+export function readTexts(source: string, versions: readonly string[], budget: Budget, isAnswered = false): readonly Received[] {
+  const results: Found[][] = [];
+  for (const text of versions) {
+    const found: Found[] = [];
+    for (const each of documentsIn(text, budget.readLink)) {
+      if (found.push(each) > budget.parts + 1) {
+        budget.parts = 0;
+        return named(source, overLimit('parts'));
+      }
+    }
+    results.push(found);
+  }
+  const [best = [], ...others] = results.sort(byQuality);
+  const intact = others.flat().filter(({ read }) => read.ok);
+  const hasLinks = intact.length > 0;
+  const all = [...best.filter((each) => !(isNothing(each) && (hasLinks || isAnswered))), ...intact];
+  const found = [...new Map(all.map((each) => [each.read.ok ? each.read.value : each, each])).values()];
+  budget.parts = Math.max(0, budget.parts - found.filter(({ link }) => link !== undefined).length);
+  const hasWork = isAnswered || found.some((each) => !isAssignment(each));
+  return found.map((each, i) => ({
+    source: found.length === 1 ? source : `${source} #${i + 1}`,
+    read: each.read,
+    role: hasWork && isAssignment(each) ? 'quoted' : undefined,
+    linkEnd: each.link && (each.link.pieces[0] ?? '').slice(-LINK_END_LENGTH),
+  }));
+}
+
+function isAssignment({ read, link }: Found): boolean {
+  return (read.ok ? read.value.type : link?.type) === 'assignment';
+}
+
+/** The text has no document, not even a damaged one. */
+export function isNothing({ read }: Pick<Found, 'read'>): boolean {
+  return !read.ok && (read.error.code === 'foreign' || read.error.code === 'empty');
+}
+
+/** The most intact submissions first, then one that has any submission, then any document, then the fewest errors. */
+function byQuality(a: readonly Found[], b: readonly Found[]): number {
+  const scoresOf = (found: readonly Found[]) => [
+    found.filter((each) => each.read.ok && !isAssignment(each)).length,
+    Number(found.some((each) => !isNothing(each) && !isAssignment(each))),
+    Number(!found.every(isNothing)),
+    -found.filter(({ read }) => !read.ok).length,
+  ];
+  const [first, second] = [scoresOf(a), scoresOf(b)];
+  return second.map((score, i) => score - (first[i] ?? 0)).find((difference) => difference !== 0) ?? 0;
+}

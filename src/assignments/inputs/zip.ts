@@ -1,0 +1,62 @@
+/** Lists and unpacks ZIP archives with zip.js, which stops an entry that outgrows its declared size. Lazy-loaded. */
+import {
+  ERR_ENCRYPTED_CENTRAL_DIRECTORY,
+  ERR_UNSUPPORTED_COMPRESSION,
+  type FileEntry,
+  Uint8ArrayReader,
+  Uint8ArrayWriter,
+  ZipReader,
+} from '@zip.js/zip.js/lib/zip-core-custom.js';
+import { fail, ok, type Result } from '../../base/index.ts';
+import type { DocumentError } from '../model.ts';
+import { decodeGb18030 } from './decodeText.ts';
+import { overLimit } from './input.ts';
+
+export interface ZipEntry {
+  readonly name: string;
+  /** Unpacked. */
+  readonly size: number;
+  unpack(): Promise<Result<Uint8Array, DocumentError>>;
+}
+
+/** @param most the number of entries above which the archive is refused */
+export async function listZip(data: Uint8Array, most: number): Promise<Result<readonly ZipEntry[], DocumentError>> {
+  const reader = new ZipReader(new Uint8ArrayReader(data), {
+    useWebWorkers: false,
+    checkCrc32: true,
+    // Names are only shown, and nothing is written.
+    filenameValidation: 'tolerant',
+    // Chinese Windows writes names in GBK without saying so.
+    decodeText: (name, encoding) => (encoding === 'utf-8' ? undefined : decodeGb18030(name)),
+  });
+  const entries: ZipEntry[] = [];
+  let count = 0;
+  try {
+    for await (const entry of reader.getEntriesGenerator()) {
+      if (++count > most) return fail(overLimit('parts'));
+      if (!entry.directory) entries.push({ name: entry.filename, size: entry.uncompressedSize, unpack: () => unpack(entry) });
+    }
+  } catch (error) {
+    return fail(causeOf(error));
+  }
+  return ok(entries);
+}
+
+async function unpack(entry: FileEntry): Promise<Result<Uint8Array, DocumentError>> {
+  if (entry.encrypted) return fail({ code: 'encrypted' });
+  // Deflate64 would need a codec that is not bundled.
+  if (entry.compressionMethod === DEFLATE64) return fail({ code: 'compression' });
+  try {
+    return ok(await entry.getData(new Uint8ArrayWriter()));
+  } catch (error) {
+    return fail(causeOf(error));
+  }
+}
+
+const DEFLATE64 = 9;
+
+function causeOf(error: unknown): DocumentError {
+  const message = error instanceof Error ? error.message : '';
+  if (message === ERR_ENCRYPTED_CENTRAL_DIRECTORY) return { code: 'encrypted' };
+  return { code: message === ERR_UNSUPPORTED_COMPRESSION ? 'compression' : 'damagedArchive' };
+}
