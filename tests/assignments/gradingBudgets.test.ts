@@ -8,9 +8,18 @@ import { type Attempt, type GradingTask, judgeSubmission } from '../../src/assig
 import { judgeInTime } from '../../src/cli/grade/judgeInProcesses.ts';
 import { DEFAULT_RANGE_OPTIONS } from '../../src/engine/kv/index.ts';
 import type { ApiRequest } from '../../src/engine/server/index.ts';
+import { replayChallenge } from '../../src/lessons/challenges/judgeChallenge.ts';
 import { type Challenge, Judge, judgeChallenge } from '../../src/lessons/index.ts';
 import { ACTION_KINDS } from '../../src/runs/index.ts';
-import { type Action, type JournalEntry, MILLISECOND, type Scenario, SECOND, type SimTime } from '../../src/sim/index.ts';
+import {
+  type Action,
+  freshScenario,
+  type JournalEntry,
+  MILLISECOND,
+  type Scenario,
+  SECOND,
+  type SimTime,
+} from '../../src/sim/index.ts';
 import { type GraderReport, startGraderWorker } from '../../src/workers/grader/graderWorker.ts';
 import { startGrader } from '../../src/workers/graderClient.ts';
 import { multiplyingMessages, putAtLeader, STORM_SCENARIO } from '../multiplyingMessages.ts';
@@ -71,6 +80,12 @@ it.each([
   const challenge = { ...challengeAt(start, STORM_SCENARIO, setup), goal: 'since() > 6s && leaders() == 1' };
   const verdict = judgeChallenge(challenge, [...setup, ...journalOf([putAtLeader(1, 'x', '1')], start)]);
   expect([verdict.outcome, verdict.at > start + SECOND]).toEqual(['solved', true]);
+});
+
+it('does not replay a start that exceeds the budget of a run', () => {
+  const start = 23 * 3_600 * SECOND;
+  const replay = replayChallenge(challengeAt(start, freshScenario(9, 1)), [], start + SECOND);
+  expect(replay.next()).toEqual({ done: true, value: { outcome: 'tooLong', at: start } });
 });
 
 describe('the limit of real time', () => {

@@ -54,5 +54,6 @@ export async function gradeCommand(args: ParsedArgs): Promise<GradeOutput> {
     const { message } = error as Error; // writeFileSync throws nothing else
     return { lines, problems: [...problems, printable(`cannot write ${csv}: ${message}`)], exitCode: 2 };
   }
-  return { lines, problems, exitCode: rejected.length === 0 ? 0 : 1 };
+  const isAllReplayed = verdicts.flat().every((verdict) => verdict?.outcome !== 'tooSlow');
+  return { lines, problems, exitCode: rejected.length === 0 && isAllReplayed ? 0 : 1 };
 }

@@ -1,4 +1,5 @@
 /** Judges an attempt by replaying its journal on the challenge's own scenario. */
+import { minRows } from '../../runs/index.ts';
 import {
   advanceInline,
   createInlineRun,
@@ -42,6 +43,7 @@ export function* replayChallenge(challenge: Challenge, journal: readonly Journal
   const { scenario, journal: setup, end: start } = challenge.run;
   const { accepted, rejection } = checkJournal(challenge, journal);
   if (rejection?.outcome === 'changedStart') return rejection;
+  if (minRows(challenge.run, start) > MAX_RUN_ROWS) return { outcome: 'tooLong', at: start };
   const played = [...setup, ...journal.slice(setup.length, accepted)].map(({ at, action }, order) => ({ at, order, action }));
   const run = createInlineRun(scenario, { journal: played });
   const recording = createRecording(scenario.members, scenario);
