@@ -13,10 +13,12 @@ const spaced = (word: string): string => [...word].join(GAP);
 /** Proofpoint's scanner writes `*` for `#`. `=3D` is from a fragment of a mail's source, which has no headers to decode it by. */
 const START = new RegExp(`[#＃*]${GAP}(?:(${spaced('assignment')})|${spaced('submission')})${GAP}(?:=3D|=|＝)`, 'g');
 const PIECE = new RegExp(`${GAP}([\\w-]+)`, 'y');
-const SOFT_BREAK = /(#(?:assignment|submission))?=\r?\n/g;
+const SOFT_BREAK = /(?<!#(?:assignment|submission))=\r?\n/g;
 const BREAK = '(?:\\r?\\n[ >]{0,20})?';
 /** Each scanner that wraps a URL in its own adds a `25`. */
 const PERCENT_ESCAPE = new RegExp(`%${BREAK}(?:2${BREAK}5${BREAK}){0,8}([0-7])${BREAK}([0-9a-f])`, 'gi');
+/** `replace` holds all its matches in memory, so escapes are decoded in blocks that end between two of them. */
+const PERCENT_BLOCK = /%.{0,50000}[^%]{0,500}/gs;
 /** Version 2 of Proofpoint's scanner writes `-` for `%`. */
 const PROOFPOINT = /-23(?:assignment|submission)-3D[\w-]+/g;
 /** A rule such as that above a quoted mail. */
@@ -25,9 +27,11 @@ const DASHES = '-'.repeat(8);
 /** @param most a link's largest length */
 export function* findLinks(source: string, most: number): Generator<LinkText> {
   const text = source
-    .replace(SOFT_BREAK, (all, start) => (start === undefined ? '' : all))
+    .replace(SOFT_BREAK, '')
     .replace(PROOFPOINT, (link) => link.replaceAll('-', '%'))
-    .replace(PERCENT_ESCAPE, (_, high, low) => String.fromCharCode(Number.parseInt(high + low, 16)));
+    .replace(PERCENT_BLOCK, (block) =>
+      block.replace(PERCENT_ESCAPE, (_, high, low) => String.fromCharCode(Number.parseInt(high + low, 16))),
+    );
   for (const start of text.matchAll(START)) {
     const pieces = piecesAt(text, start.index + start[0].length, most);
     // In Markdown and in code, an asterisk is no sign of a link.

@@ -90,7 +90,7 @@ export type DocumentError =
   | { readonly code: 'hidden' | 'emptyFolder' }
   /** The search for the link's end was given up. */
   | { readonly code: 'manyDamagedLinks' }
-  | { readonly code: 'limit'; readonly limit: 'unpacked' | 'depth' | 'parts' | 'files'; readonly most: number }
+  | { readonly code: 'limit'; readonly limit: 'unpacked' | 'depth' | 'parts' | 'lines' | 'files'; readonly most: number }
   /** The file could not be read. */
   | { readonly code: 'unreadable'; readonly message: string };
 

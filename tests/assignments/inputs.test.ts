@@ -145,6 +145,8 @@ it.each<[string, Bytes | Input, readonly string[]]>([
   ['deep nesting', [1, 2, 3, 4, 5, 6].reduce((inner) => zip({ z: inner }), ANN), ['f/z/z/z/z/z: depth']],
   ['too many mails', mailbox(...Array(10_001).fill('To: a\n')), ['f: parts']],
   ['too many links', Array.from({ length: 10_002 }, (_, i) => `#submission=x${i}.`).join(''), ['f: parts']],
+  ['too many lines', mail('\n'.repeat(5_000_001)), ['f: lines']],
+  ['a page without text', '<p><br></p>', ['f: foreign']],
   ['too large a file', { name: 'f', size: 3e8, read: () => Promise.reject() }, ['f: long']],
   [
     'a folder',
@@ -223,7 +225,7 @@ describe('random inputs', () => {
   });
 });
 
-it('refuses archives that unpack to gigabytes, under a heap of 200 MB', { timeout: 60_000 }, () => {
+it('refuses archives that unpack to gigabytes, under a heap of 200 MB', { timeout: 120_000 }, () => {
   const directory = mkdtempSync(join(tmpdir(), 'grade-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const zeros = pack(Buffer.alloc(19_000_000));
@@ -231,6 +233,7 @@ it('refuses archives that unpack to gigabytes, under a heap of 200 MB', { timeou
   const bombs = {
     flat: zip(copies(200, zeros)),
     nested: zip({ inner: zip(copies(200, zeros)) }),
+    percent: zip({ escapes: '%41'.repeat(6_000_000) }),
     understated: zip({ small: { ...zeros, size: 100 } }),
   };
   for (const [name, file] of Object.entries(bombs)) writeFileSync(join(directory, name), file, 'latin1');
@@ -244,6 +247,11 @@ it('refuses archives that unpack to gigabytes, under a heap of 200 MB', { timeou
     '--json',
   ];
   const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-  expect(JSON.parse(stdout).rejected).toMatchObject([{ cause: 'limit' }, { cause: 'limit' }, { cause: 'damagedArchive' }]);
+  expect(JSON.parse(stdout).rejected).toMatchObject([
+    { cause: 'limit' },
+    { cause: 'limit' },
+    { cause: 'foreign' },
+    { cause: 'damagedArchive' },
+  ]);
   expect(status).toBe(1);
 });

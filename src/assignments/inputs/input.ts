@@ -29,6 +29,8 @@ export const LIMITS = {
   depth: 5,
   /** Entries, mails, attachments and links in one file. */
   parts: 10_000,
+  /** Lines of all mails in one file. The parser's time grows with them. */
+  lines: 5_000_000,
   /** Files and folders below one folder. */
   files: 10_000,
 } as const;

@@ -51,7 +51,7 @@ async function readFile(file: InputFile): Results {
     return named(source, unreadable(error));
   }
   if (data.length > MAX_INPUT_BYTES) return named(source, tooLarge(data.length, MAX_INPUT_BYTES));
-  const budget = { unpacked: LIMITS.unpacked, parts: LIMITS.parts, readLink: documentLinkReader() };
+  const budget = { unpacked: LIMITS.unpacked, parts: LIMITS.parts, lines: LIMITS.lines, readLink: documentLinkReader() };
   const received = await readData(data, { source, depth: 0, budget });
   const [first, second] = received;
   // The teacher's own file or link often lies among the submissions. In a mail or a page, it is what a student has sent instead of one.
@@ -145,6 +145,8 @@ async function readMailbox(mailbox: Bytes, place: Place): Results {
 /** @param namesSender the mail has no file name by which the teacher could find it */
 async function readMail(bytes: Bytes, outer: Place, namesSender = false): Results {
   if (bytes.length > MAX_FILE_BYTES) return named(outer.source, tooLarge(bytes.length, MAX_FILE_BYTES));
+  for (let at = bytes.indexOf('\n'); at >= 0; at = bytes.indexOf('\n', at + 1)) outer.budget.lines--;
+  if (outer.budget.lines < 0) return named(outer.source, overLimit('lines'));
   const mail = await (await import('./mail.ts')).parseMail(octetsOf(bytes));
   if (mail === undefined) return named(outer.source, { code: 'damagedMail' });
   const place = namesSender && mail.from !== '' ? { ...outer, source: `${outer.source} (${mail.from})` } : outer;

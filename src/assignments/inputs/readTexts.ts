@@ -8,6 +8,7 @@ import { named, overLimit } from './input.ts';
 export interface Budget {
   unpacked: number;
   parts: number;
+  lines: number;
   readonly readLink: LinkReader;
 }
 
@@ -53,13 +54,14 @@ export function isNothing({ read }: Pick<Found, 'read'>): boolean {
   return !read.ok && (read.error.code === 'foreign' || read.error.code === 'empty');
 }
 
-/** The most intact submissions first, then one that has any submission, then any document, then the fewest errors. */
+/** The most intact submissions first, then one that has any submission, then any document, the fewest errors, any text. */
 function byQuality(a: readonly Found[], b: readonly Found[]): number {
   const scoresOf = (found: readonly Found[]) => [
     found.filter((each) => each.read.ok && !isAssignment(each)).length,
     Number(found.some((each) => !isNothing(each) && !isAssignment(each))),
     Number(!found.every(isNothing)),
     -found.filter(({ read }) => !read.ok).length,
+    Number(found.some(({ read }) => read.ok || read.error.code !== 'empty')),
   ];
   const [first, second] = [scoresOf(a), scoresOf(b)];
   return second.map((score, i) => score - (first[i] ?? 0)).find((difference) => difference !== 0) ?? 0;

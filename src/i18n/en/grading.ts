@@ -93,6 +93,7 @@ export const grading = {
       depth: (most: number) => `Archives and mails are nested too deeply: the limit is ${most} levels.`,
       parts: (most: number) =>
         `Too many entries, mails, attachments and links: the limit for one file is ${most.toLocaleString('en')}.`,
+      lines: (most: number) => `Too many lines of mail: the limit for one file is ${most.toLocaleString('en')}.`,
       files: (most: number) => `Too many files: the limit for one folder is ${most.toLocaleString('en')}.`,
     },
     unreadable: (message: string) => `The file cannot be read: ${message}`,

@@ -85,6 +85,7 @@ export const grading: typeof english = {
       unpacked: (most) => `解压后过大，单个文件的上限为 ${most.toLocaleString('zh')} 字节。`,
       depth: (most) => `压缩包和邮件嵌套过深，上限为 ${most} 层。`,
       parts: (most) => `包含的文件、邮件、附件和链接过多，单个文件的上限为 ${most.toLocaleString('zh')} 个。`,
+      lines: (most) => `邮件行数过多，单个文件的上限为 ${most.toLocaleString('zh')} 行。`,
       files: (most) => `文件过多，单个文件夹的上限为 ${most.toLocaleString('zh')} 个。`,
     },
     unreadable: (message) => `无法读取文件：${message}`,
