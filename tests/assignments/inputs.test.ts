@@ -75,6 +75,7 @@ describe('one link', () => {
     ['in a flowed mail', mail(part('text/plain; format=flowed; delsp=yes', wrap(ANN, 37, ' \r\n')))],
     ['in a GB18030 mail', mail(part('text/plain; charset=gb18030', `\xc0\xcf\x81\x30\x81\x30${ANN}\xd0\xbb`))],
     ['in a UTF-16 part', mail(part('text/plain; charset=utf-16', utf16(ANN)))],
+    ['in a mail whose lines end in CR', mail(plain(ANN)).replaceAll('\n', '')],
     ['in a mail saved as UTF-16', utf16(mail(plain(ANN)))],
     ['in a subject', `From: ann@example.org\nSubject: =?utf-8?b?${bufferOf(ANN).toString('base64')}?=\n\n`],
     ['below lines that resemble headers', `From: Ann\nLink: ${ANN}`],

@@ -24,14 +24,15 @@ export function formatOf(data: Uint8Array): Format {
   if (OTHER_ARCHIVE.some((magic) => head.startsWith(magic)) || head.startsWith('ustar', TAR_OFFSET)) return 'archive';
   if (head.startsWith('%PDF') || head.startsWith('\xd0\xcf\x11\xe0')) return 'opaque';
   if (JSON_START.test(head)) return 'json';
-  const text = withoutPreamble(decodeText(start));
+  const text = normalizeMail(decodeText(start));
   if (text.search(MAILBOX_LINE) === 0) return 'mailbox';
   const [headers = ''] = text.split(/\n\r?\n/, 1);
   return HEADER.test(headers) && MAIL_HEADER.test(headers) ? 'mail' : 'text';
 }
 
-export function withoutPreamble(mail: Bytes): Bytes {
-  return mail.replace(PREAMBLE, '');
+/** Removes the preamble. A lone CR counts as a line ending only in a mail that has no LF. */
+export function normalizeMail(mail: Bytes): Bytes {
+  return (mail.includes('\n') ? mail : mail.replaceAll('\r', '\n')).replace(PREAMBLE, '');
 }
 
 /** @param most the number of mails after which the rest is dropped */

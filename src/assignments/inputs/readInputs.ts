@@ -9,7 +9,7 @@ import { digestOf } from '../format.ts';
 import type { DocumentError, Received } from '../model.ts';
 import { decodeText, isUtf16 } from './decodeText.ts';
 import { isSystemFile, readFolder } from './folder.ts';
-import { formatOf, hasMarkup, splitMailbox, withoutPreamble } from './formats.ts';
+import { formatOf, hasMarkup, normalizeMail, splitMailbox } from './formats.ts';
 import {
   type Input,
   type InputFile,
@@ -67,7 +67,7 @@ async function readData(data: Uint8Array, place: Place): Results {
   if (format === 'zip' || format === 'mail' || format === 'mailbox') {
     if (depth >= LIMITS.depth) return named(source, overLimit('depth'));
     if (format === 'zip') return readZip(data, place);
-    const bytes = withoutPreamble(isUtf16(data) ? utf8Encode(decodeText(data)) : bytesOfOctets(data));
+    const bytes = normalizeMail(isUtf16(data) ? utf8Encode(decodeText(data)) : bytesOfOctets(data));
     return withRepeatsSkipped(await (format === 'mail' ? readMail(bytes, place) : readMailbox(bytes, place)));
   }
   if (data.length > MAX_FILE_BYTES) return named(source, tooLarge(data.length, MAX_FILE_BYTES));
