@@ -5,10 +5,11 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { parseCommandLine } from '../../src/cli/shared/parseArguments.ts';
 import { readRun } from '../../src/cli/shared/readRunFile.ts';
-import { checkRunFile } from '../../src/cli/sim/checkRunFile.ts';
+import { checkRunFile, checkSavedRun } from '../../src/cli/sim/checkRunFile.ts';
 import { SIM_OPTIONS } from '../../src/cli/sim/parseSimArguments.ts';
 import { TRACE_OPTIONS, traceLines } from '../../src/cli/trace/traceLines.ts';
 import { advanceInline, createInlineRun, SECOND } from '../../src/sim/index.ts';
+import { multiplyingMessages, STORM_SCENARIO } from '../multiplyingMessages.ts';
 import { runCli } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'budget-'));
@@ -44,6 +45,18 @@ test.each([
   expect(() => sim(path, '--max-rows', '1000')).toThrow(/limit is 1,000 trace rows.* stopped at \d/);
   expect(sim(path, '--max-rows', '100000')).toEqual(sim(path));
 });
+
+test.each([100, 20])(
+  'messages that multiply at %i percent duplicates stop within the virtual second that is being replayed',
+  (percent) => {
+    const saved = {
+      ...readRun(fileOf({ end: 60 }), 'test'),
+      scenario: STORM_SCENARIO,
+      journal: multiplyingMessages(2 * SECOND, percent),
+    };
+    expect(() => checkSavedRun(saved, 5_000)).toThrow(/stopped at [23]\.\d+ s/);
+  },
+);
 
 test('a run that was saved at its budget replays to its end, and one that goes further does not', () => {
   const { scenario, journal } = readRun(fileOf({ journal: [WORKLOAD] }), 'test');

@@ -16,7 +16,7 @@ import { killProcess, pauseProcess, resumeProcess } from './processLifecycle.ts'
 import { addRow } from './releaseRows.ts';
 import { restoreCluster } from './restoreCluster.ts';
 import { startMember, wipeMember } from './startMember.ts';
-import { clientOf, type Kernel, type KernelMember, memberOf, notifyMember } from './state.ts';
+import { clientOf, type Kernel, type KernelMember, memberOf, notifyMember, sortedInbox } from './state.ts';
 import type { WorkGenerator } from './workItems.ts';
 import { setWorkload } from './workload.ts';
 
@@ -138,6 +138,6 @@ export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerat
 
 /** The time just after the last in-flight message from a stopped member reaches this member; 0 if there is none. */
 function quietFrom(kernel: Kernel, member: KernelMember): SimTime {
-  const last = member.inbox.findLast(({ from }) => from > 0 && !memberOf(kernel, from).isUp);
+  const last = sortedInbox(member).findLast(({ from }) => from > 0 && !memberOf(kernel, from).isUp);
   return last === undefined ? 0 : last.time + 1;
 }

@@ -7,7 +7,7 @@ import { isActive } from '../environment/client/state.ts';
 import { linkIndex } from '../environment/linkTable.ts';
 import { lookaheadTable } from '../environment/network.ts';
 import type { SimTime } from '../run/scenario.ts';
-import type { Kernel, KernelClient, KernelMember } from './state.ts';
+import { type Kernel, type KernelClient, type KernelMember, sortedInbox } from './state.ts';
 
 /** No other node can affect a node before its horizon. */
 export interface Horizons {
@@ -51,7 +51,7 @@ export function nextEvent(kernel: Kernel): SimTime {
 
 function nextOfMember(member: KernelMember): SimTime {
   if (member.isPaused) return Number.POSITIVE_INFINITY;
-  return Math.min(member.inbox[0]?.time ?? Number.POSITIVE_INFINITY, member.nextLocal);
+  return Math.min(sortedInbox(member)[0]?.time ?? Number.POSITIVE_INFINITY, member.nextLocal);
 }
 
 function nextOfClient({ inbox }: KernelClient): SimTime {

@@ -6,7 +6,7 @@ import { canDuplicate, type MessageFault, rulesAfter, type SingleMessageFault } 
 import type { SimTime } from '../run/scenario.ts';
 import { MESSAGE_FAULT_CODE } from '../run/trace.ts';
 import { duplicate, type FaultSite, hold, reportFault, reportLoss, typeOf } from './faultyLinks.ts';
-import { enqueue, type Kernel, memberOf, type Queued } from './state.ts';
+import { enqueue, type Kernel, memberOf, type Queued, sortedInbox } from './state.ts';
 
 export function executeMessageFault(kernel: Kernel, fault: MessageFault, { at, order }: JournalEntry): void {
   const siteOf = (from: number, to: number): FaultSite => {
@@ -78,7 +78,7 @@ function takeInFlight(kernel: Kernel, from: number, to: number, at: SimTime, mat
   const target = memberOf(kernel, to);
   // A message that has already reached a paused process is no longer on the link.
   const isTaken = (queued: Queued) => queued.from === from && queued.time >= at && matches(queued);
-  const taken = target.inbox.filter(isTaken);
+  const taken = sortedInbox(target).filter(isTaken);
   target.inbox = target.inbox.filter((queued) => !isTaken(queued));
   return taken;
 }

@@ -20,6 +20,7 @@ import {
   memberOf,
   notifyMember,
   type Queued,
+  sortedInbox,
 } from './state.ts';
 
 /** Matches no process, so that a message for a member that no longer occupies its slot is refused. */
@@ -126,8 +127,9 @@ function targetOf(kernel: Kernel, member: KernelMember, to: MemberId, time: SimT
  * after the member's earlier events, however far the member could run ahead.
  */
 export function horizonBeforeRefusal(member: KernelMember, until: SimTime): SimTime {
-  const { inbox, incarnation, nextLocal } = member;
+  const { incarnation, nextLocal } = member;
   if (!member.isUp || member.isPaused) return until;
+  const inbox = sortedInbox(member);
   const next = Math.min(nextLocal, inbox[0]?.time ?? until);
   for (const queued of inbox) {
     if (queued.time >= until) break;
@@ -138,8 +140,8 @@ export function horizonBeforeRefusal(member: KernelMember, until: SimTime): SimT
 
 /** Dequeues a member's deliveries before `until`. Those addressed to a process that is no longer running are refused here. */
 export function takeDeliveries(kernel: Kernel, member: KernelMember, until: SimTime): readonly Queued[] {
-  const { inbox } = member;
   if (member.isPaused) return NO_DELIVERIES;
+  const inbox = sortedInbox(member);
   let count = 0;
   while (count < inbox.length && (inbox[count] as Queued).time < until) count++; // count < length
   if (count === 0) return NO_DELIVERIES;

@@ -9,7 +9,7 @@ import { clusterOf } from '../run/initialCluster.ts';
 import { addressOf, MAX_MEMBERS, type SimTime } from '../run/scenario.ts';
 import { notifyClient } from './clients.ts';
 import { compareOrder, filterEvents } from './eventQueue.ts';
-import { ADDRESS_SOURCE, type Kernel, type KernelMember, type Queued } from './state.ts';
+import { ADDRESS_SOURCE, type Kernel, type KernelMember, type Queued, sortedInbox } from './state.ts';
 import type { Work } from './workItems.ts';
 
 export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Extract<Work, { type: 'boot' }> {
@@ -93,7 +93,7 @@ export function resumeProcess(kernel: Kernel, member: KernelMember, time: SimTim
   unpause(member, time);
   for (const client of kernel.clients.values())
     client.inbox = filterEvents(client.inbox, ({ event }) => event.type !== 'silent' || event.member !== member.ordinal);
-  member.inbox = withoutCancelled(member.inbox);
+  member.inbox = withoutCancelled(sortedInbox(member));
 }
 
 /** Moves the input that arrived during the pause to `time`, when it is handled or refused. */
@@ -101,7 +101,9 @@ function unpause(member: KernelMember, time: SimTime): void {
   if (!member.isPaused) return;
   member.isPaused = false;
   member.nextLocal = Math.max(member.nextLocal, time);
-  member.inbox = member.inbox.map((queued) => (queued.time < time ? { ...queued, time } : queued)).sort(compareOrder);
+  member.inbox = sortedInbox(member)
+    .map((queued) => (queued.time < time ? { ...queued, time } : queued))
+    .sort(compareOrder);
 }
 
 /** Drops requests that were sent and cancelled during the pause, because their connections were never established. */

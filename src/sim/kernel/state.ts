@@ -109,8 +109,9 @@ export interface KernelMember {
   memberList: readonly MemberInfo[];
   /** The end of its last process, with the log lines of that instant, which no host holds any more. */
   lastStop: { readonly time: SimTime; readonly lines: readonly HostLine[] } | undefined;
-  /** In order. */
+  /** Read it through {@link sortedInbox} where the order matters. */
   inbox: Queued[];
+  isInboxSorted: boolean;
   disk: Disk;
   nextLocal: SimTime;
   /** Messages sent so far. */
@@ -344,6 +345,7 @@ function createMember(ordinal: number, id: MemberId, records: readonly DiskRecor
     memberList: [],
     lastStop: undefined,
     inbox: [],
+    isInboxSorted: true,
     disk,
     nextLocal: Number.POSITIVE_INFINITY,
     sent: 0,
@@ -351,11 +353,23 @@ function createMember(ordinal: number, id: MemberId, records: readonly DiskRecor
   };
 }
 
+/** An insertion that would move more entries is left to one sort, or a round in which messages multiply would take quadratic time. */
+const MAX_MOVED_ENTRIES = 32;
+
 export function enqueue(member: KernelMember, queued: Queued): void {
   const { inbox } = member;
   let at = inbox.length;
-  for (; at > 0 && compareOrder(inbox[at - 1] as Queued, queued) > 0; at--) inbox[at] = inbox[at - 1] as Queued; // in range
+  if (at > MAX_MOVED_ENTRIES && compareOrder(inbox[at - 1 - MAX_MOVED_ENTRIES] as Queued, queued) > 0) member.isInboxSorted = false; // in range
+  if (member.isInboxSorted)
+    for (; at > 0 && compareOrder(inbox[at - 1] as Queued, queued) > 0; at--) inbox[at] = inbox[at - 1] as Queued; // in range
   inbox[at] = queued;
+}
+
+/** The member's inbox, in the order of delivery. */
+export function sortedInbox(member: KernelMember): Queued[] {
+  if (!member.isInboxSorted) member.inbox.sort(compareOrder);
+  member.isInboxSorted = true;
+  return member.inbox;
 }
 
 /** Queues an input that comes from the simulation itself, not from a member or a client. */

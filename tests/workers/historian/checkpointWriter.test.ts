@@ -7,7 +7,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FAULT_KINDS, planRun } from '../../../src/cli/sim/randomPlan.ts';
-import { digestsAt, leasesAt, replayHistory, SECOND, watchesAt } from '../../../src/sim/index.ts';
+import { digestsAt, freshScenario, leasesAt, replayHistory, SECOND, watchesAt } from '../../../src/sim/index.ts';
 import {
   type CheckpointWriter,
   createCheckpointWriter,
@@ -61,4 +61,17 @@ test('a history from a checkpoint matches that of the whole run', () => {
     }),
     { numRuns: 3, seed: 14 },
   );
+});
+
+test('a run that resumes from a checkpoint at its row budget stays there', () => {
+  const scenario = freshScenario(3, 1);
+  const writer = createCheckpointWriter(scenario, undefined, undefined, 200);
+  replayHistory(writer.history, [], 60 * SECOND);
+  const end = writer.history.run.kernel.now;
+  expect(end).toBeLessThan(10 * SECOND);
+  for (const at of [end, end - 1]) {
+    const { history } = createCheckpointWriter(scenario, writer.checkpointAt(at, []));
+    replayHistory(history, [], 60 * SECOND);
+    expect(history.run.kernel.now).toBe(end);
+  }
 });
