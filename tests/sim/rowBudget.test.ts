@@ -7,6 +7,7 @@ import {
   digestsInline,
   freshScenario,
   isAtRowBudget,
+  MAX_RUN_ROWS,
   MILLISECOND,
   type Pacing,
   type Scenario,
@@ -57,4 +58,15 @@ test('an inbox that is filled far out of order is read in order, and equal entri
   const entries = Array.from({ length: 300 }, (_, ref) => ({ time: (ref * 37) % 100, source: 1, sequence: 0, ref }) as Queued); // only these are read
   for (const entry of entries) enqueue(member, entry);
   expect(sortedInbox(member)).toEqual(entries.toSorted((a, b) => a.time - b.time));
+});
+
+test.each([
+  [MAX_RUN_ROWS, true],
+  [2 * MAX_RUN_ROWS, false],
+])('with a budget of %i, a million rows in one second end the run: %s', (maxRows, isEnded) => {
+  const run = createInlineRun(freshScenario(5, 1), { maxRows });
+  advanceInline(run, 3.5 * SECOND);
+  run.kernel.hash.rows += 1_000_000; // in place of simulating them
+  advanceInline(run, 5 * SECOND);
+  expect(isAtRowBudget(run.kernel)).toBe(isEnded);
 });

@@ -107,7 +107,8 @@ export const chrome = {
   waitCancel: 'cancel a command',
   memberThrew: (name: string, message: string) => `${name} stopped with an internal error: ${message}`,
   differs: 'Replaying this run gave a different result. This is a bug in etcdscope.',
-  rowLimit: (most: number) => `The run is too long: the limit is ${most.toLocaleString('en')} trace rows (recorded events).`,
+  rowLimit: (most: number) =>
+    `The run is too long: the limit is ${most.toLocaleString('en')} trace rows (recorded events), or fewer if messages multiply.`,
   timeLimit: 'The run has reached the limit of 24 virtual hours.',
   atLimit: 'The simulation has stopped here. You can still review, save and share the run, or rewind and start a branch.',
   runFailed: 'The simulation stopped: a worker failed',

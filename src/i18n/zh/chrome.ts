@@ -99,7 +99,7 @@ export const chrome: typeof english = {
   waitCancel: '取消命令',
   memberThrew: (name, message) => `${name} 因内部错误停止：${message}`,
   differs: '重放结果与原运行不一致，这是 etcdscope 的 bug。',
-  rowLimit: (most) => `运行过长：轨迹（记录的事件）上限为 ${most.toLocaleString('zh')} 行。`,
+  rowLimit: (most) => `运行过长：轨迹（记录的事件）上限为 ${most.toLocaleString('zh')} 行，消息激增时会提前停止。`,
   timeLimit: '运行已达到虚拟时间 24 小时的上限。',
   atLimit: '模拟已在此停止。仍可回看、保存和分享这次运行，也可以回退后创建分支。',
   runFailed: 'Worker 出错，模拟已停止',

@@ -3,7 +3,7 @@
 import type { SimTime } from '../run/scenario.ts';
 import { endsStep, hashRow, hashVisibleText, type Row, type StopAt } from '../run/trace.ts';
 import { compareOrder } from './eventQueue.ts';
-import { maxLeadOf } from './rowBudget.ts';
+import { endIfBudgetSpent, enterRowSecond } from './rowBudget.ts';
 import type { ClientNotification, Kernel, PendingRow } from './state.ts';
 
 export function addRow(kernel: Kernel, source: number, sequence: number, row: Row, news?: ClientNotification): void {
@@ -26,9 +26,10 @@ export function releaseRows(kernel: Kernel, bound: SimTime): void {
       continue;
     }
     if (row !== undefined) {
+      enterRowSecond(kernel, time);
       hashRow(kernel.hash, row);
       kernel.released.rows.push(row);
-      if (kernel.hash.rows === kernel.maxRows) kernel.budgetEnd = Math.min(kernel.budgetEnd, time + maxLeadOf(kernel));
+      endIfBudgetSpent(kernel, time);
     }
     if (news === undefined) continue;
     hashVisibleText(kernel.hash, JSON.stringify(news));

@@ -208,6 +208,8 @@ export interface Kernel {
   maxRows: number;
   /** The time at which the budget ends the run; Infinity until the trace has `maxRows` rows. */
   budgetEnd: SimTime;
+  /** The virtual second of the last released row, and the number of rows before that second. */
+  rowSecond: { readonly index: number; readonly rowsBefore: number };
   hasStarted: boolean;
   /** Remove it before the kernel is cloned or serialized. */
   observer?: RunObserver | undefined;
@@ -258,6 +260,7 @@ export function createKernel(scenario: Scenario, rules: KernelRules = rulesOf(sc
     hash: createTraceHash(),
     maxRows: Number.POSITIVE_INFINITY,
     budgetEnd: Number.POSITIVE_INFINITY,
+    rowSecond: { index: 0, rowsBefore: 0 },
     hasStarted: false,
   };
 }
