@@ -11,7 +11,7 @@ import { initialConfig, quorumOf } from './frame/quorum.ts';
 /** Rows between two keyframes. */
 const KEYFRAME_INTERVAL = 2_048;
 /** During a long fold, messages that have arrived are cleared after this many rows. */
-export const SETTLE_INTERVAL = 256;
+const SETTLE_INTERVAL = 256;
 
 export interface FrameBuilder {
   readonly recording: Recording;
@@ -82,8 +82,7 @@ export function project(frameBuilder: FrameBuilder, time: number): Frame {
   const { recording, fold } = frameBuilder;
   while (fold.position < recording.count && recordedTime(recording, fold.position) <= time) {
     const row = recordedRow(recording, fold.position);
-    // Messages that arrived before this row must be processed before it.
-    if (fold.position % SETTLE_INTERVAL === 0) settleFold(fold, row.time);
+    settleIfDue(fold, row.time);
     foldRow(fold, row, recording);
     addKeyframeIfDue(frameBuilder.keyframes, fold);
   }
@@ -99,10 +98,23 @@ export function resetFrameBuilder(frameBuilder: FrameBuilder, fold: Fold): void 
   loadKeyframe(frameBuilder, fold);
 }
 
+/**
+ * Whether work that visits every message in flight is due. With thousands of them the interval grows in proportion, or folding a run
+ * whose messages multiply would take quadratic time and memory.
+ */
+function isDue({ position, flights }: Fold, interval: number): boolean {
+  return position % (flights.size > KEYFRAME_INTERVAL ? 2 ** Math.ceil(Math.log2(flights.size)) : interval) === 0;
+}
+
+/** Call before each row: now and then, processes the messages that arrived before its `time`. */
+export function settleIfDue(fold: Fold, time: number): void {
+  if (isDue(fold, SETTLE_INTERVAL)) settleFold(fold, time);
+}
+
 /** Stores a copy of the fold the first time that it reaches a keyframe position. */
 export function addKeyframeIfDue(keyframes: Fold[], fold: Fold): void {
   const last = keyframes.at(-1)?.position ?? -1;
-  if (fold.position % KEYFRAME_INTERVAL === 0 && fold.position > last) keyframes.push(cloneFold(fold));
+  if (isDue(fold, KEYFRAME_INTERVAL) && fold.position > last) keyframes.push(cloneFold(fold));
 }
 
 /** Counts discrete changes of the frame. */

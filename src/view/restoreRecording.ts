@@ -4,8 +4,8 @@ import { type JournalEntry, type RowBatch, rowAt } from '../sim/index.ts';
 import { addRevision } from './fold/logTables.ts';
 import { createFold, type Fold } from './fold/state.ts';
 import { record } from './fold/traceRecording.ts';
-import { foldRow, settleFold } from './foldTrace.ts';
-import { addKeyframeIfDue, type FrameBuilder, resetFrameBuilder, SETTLE_INTERVAL } from './frameBuilder.ts';
+import { foldRow } from './foldTrace.ts';
+import { addKeyframeIfDue, type FrameBuilder, resetFrameBuilder, settleIfDue } from './frameBuilder.ts';
 import { restoreTimeline, type TimelineBuilder } from './timelineBuilder.ts';
 import { timelineRows, type ViewCheckpoint } from './viewCheckpoint.ts';
 
@@ -63,7 +63,7 @@ export function appendBackfill({ batches, keyframes, fold }: Backfill, rows: Row
   batches.push(rows);
   for (let i = 0; i < rows.count; i++) {
     const row = rowAt(rows, i);
-    if (fold.position % SETTLE_INTERVAL === 0) settleFold(fold, row.time);
+    settleIfDue(fold, row.time);
     foldRow(fold, row, recording);
     addKeyframeIfDue(keyframes, fold);
   }

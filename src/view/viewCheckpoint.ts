@@ -6,12 +6,12 @@ import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '.
 import type { Action, ChangeNote, EntryRecord, ReleasedOutput, StoreNote } from '../sim/index.ts';
 import { MESSAGE_FAULT_CODE, makeRow, ROW_KIND, type Row, type SimTime } from '../sim/index.ts';
 import { cloneFold, createFold, type Fold } from './fold/state.ts';
-import { foldRow, settleFold } from './foldTrace.ts';
+import { foldRow } from './foldTrace.ts';
 import { addEntryTexts } from './frame/entryTexts.ts';
 import type { EntryText } from './frame/frame.ts';
 import type { WorkloadSample } from './frame/timeline.ts';
 import { sampleWorkload } from './frame/workload.ts';
-import { SETTLE_INTERVAL } from './frameBuilder.ts';
+import { settleIfDue } from './frameBuilder.ts';
 
 export interface ViewCheckpoint {
   readonly fold: Fold;
@@ -85,7 +85,7 @@ export function updateViewCheckpoint(
   for (const change of changes) chunkPush(checkpoint.changes, change);
   for (const store of stores) chunkPush(checkpoint.stores, store);
   for (const row of rows) {
-    if (fold.position % SETTLE_INTERVAL === 0) settleFold(fold, row.time);
+    settleIfDue(fold, row.time);
     foldRow(fold, row, context);
     sampleWorkload(checkpoint.workload, row);
     if (row.kind === ROW_KIND.apply && row.r === 0) recordRevisions(checkpoint, row);
