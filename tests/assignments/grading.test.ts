@@ -14,8 +14,8 @@ import { assert, type Bytes, utf8Decode } from '../../src/base/index.ts';
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { judgeChallenge } from '../../src/lessons/index.ts';
 import { readRunFile, toRunFile } from '../../src/runs/index.ts';
-import { createGradingSession } from '../../src/ui/features/grading/gradingSession.ts';
-import { readLinks } from '../../src/ui/features/grading/openGrading.ts';
+import { createGradingSession } from '../../src/ui/learn/assignments/grading/gradingSession.ts';
+import { readLinks } from '../../src/ui/learn/assignments/grading/openGrading.ts';
 import { ASSIGNMENT, assignmentIn, bytesOf, readOne, submissionFile, submissionIn } from './support.ts';
 
 const receive = (files: Readonly<Record<string, Bytes>>): Received[] =>

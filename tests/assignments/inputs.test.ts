@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { collect } from '../../src/assignments/index.ts';
 import { type Input, readInputs } from '../../src/assignments/inputs/index.ts';
 import { type Bytes, utf8Encode } from '../../src/base/index.ts';
-import { soleAssignment } from '../../src/ui/features/grading/openDocuments.ts';
+import { soleAssignment } from '../../src/ui/learn/assignments/grading/openDocuments.ts';
 import { scaled } from '../scale.ts';
 import { attachment, bufferOf, linkOf, mail, mailbox, multipart, pack, part, wrap, zip } from './containers.ts';
 import { ASSIGNMENT, bytesOf, pathOf, submissionFile } from './support.ts';

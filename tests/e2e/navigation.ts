@@ -25,7 +25,7 @@ export async function switchLanguage(page: Page, to: Language): Promise<void> {
 type MenuName = 'cluster' | 'learn' | 'runs' | 'view' | 'more';
 
 export const menuButton = (page: Page, menu: MenuName) => page.locator(`[data-menu="${menu}"] > button`);
-/** @param id of a row in src/ui/features/commands/commandTable.ts */
+/** @param id of a row in src/ui/app/commands/commandTable.ts */
 export const menuItem = (page: Page, id: string) => page.locator(`[data-choice="${id}"]`);
 
 export async function chooseMenuItem(page: Page, menu: MenuName, id: string): Promise<void> {

@@ -1,6 +1,6 @@
 /**
  * The tutorial menu: every row is reached by keyboard, and one row of each kind is opened. What every row opens is checked
- * without a browser (tests/ui/features/tutorial).
+ * without a browser (tests/ui/learn/tutorial).
  */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';

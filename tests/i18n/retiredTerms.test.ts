@@ -30,7 +30,7 @@ const FILES = [
       .filter((name) => /\.\w+$/.test(name))
       .map((name) => `${folder}/${name}`),
   ),
-  ...['introduction', 'raft', 'dataModel', 'usage'].map((name) => `src/ui/features/tutorial/rows/${name}.ts`),
+  ...['introduction', 'raft', 'dataModel', 'usage'].map((name) => `src/ui/learn/tutorial/rows/${name}.ts`),
 ];
 
 test('no message, lesson or tutorial row uses a retired term', () => {

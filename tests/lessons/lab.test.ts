@@ -24,7 +24,7 @@ import {
   type UnsafeSwitch,
   withSwitches,
 } from '../../src/sim/index.ts';
-import { SWITCH_GROUPS } from '../../src/ui/features/lab/switchGroups.ts';
+import { SWITCH_GROUPS } from '../../src/ui/learn/lab/switchGroups.ts';
 
 /** The invariants that each run is meant to violate, and those that it violates as a consequence. */
 const VIOLATED: Readonly<Record<UnsafeSwitch, { readonly shown: readonly Invariant[]; readonly also?: readonly Invariant[] }>> = {

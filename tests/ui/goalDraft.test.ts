@@ -9,9 +9,9 @@ import {
   typed,
   withGoal,
   withTemplate,
-} from '../../src/ui/features/challenge/editor/goalDraft.ts';
-import { startAtPlayhead } from '../../src/ui/features/challenge/editor/goalStart.ts';
-import { templateOf, templatesFor } from '../../src/ui/features/challenge/editor/goalTemplates.ts';
+} from '../../src/ui/learn/challenge/editor/goalDraft.ts';
+import { startAtPlayhead } from '../../src/ui/learn/challenge/editor/goalStart.ts';
+import { templateOf, templatesFor } from '../../src/ui/learn/challenge/editor/goalTemplates.ts';
 import { createSceneRun } from './inlineRun.ts';
 
 const start = startAtPlayhead(createSceneRun('open'));

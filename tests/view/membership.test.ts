@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { chunkPush, createChunks } from '../../src/base/index.ts';
 import { ENGLISH } from '../../src/i18n/index.ts';
-import { roleName } from '../../src/ui/regions/console/RoleGlyph.tsx';
+import { roleName } from '../../src/ui/regions/console/endpoint/RoleGlyph.tsx';
 import {
   catchUp,
   crownOf,

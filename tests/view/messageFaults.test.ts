@@ -23,7 +23,7 @@ import {
   SECOND,
   traceDigest,
 } from '../../src/sim/index.ts';
-import { headlineSubject } from '../../src/ui/regions/panels/inspector/subjects.ts';
+import { headlineSubject } from '../../src/ui/core/inspectorSubjects.ts';
 import { undoFault } from '../../src/view/fold/faults/table.ts';
 import {
   activityAt,

@@ -13,7 +13,7 @@ import { describeCell } from '../../src/ui/regions/log/LogCell.tsx';
 import { FactCard } from '../../src/ui/regions/quorum/QuorumStatus.tsx';
 import { describeCallState } from '../../src/ui/regions/stage/canvas/CallLabel.tsx';
 import { memberView, roleLabel } from '../../src/ui/regions/stage/members/memberView.ts';
-import { type MemberMenuContext, memberMenuItems } from '../../src/ui/regions/stage/members/menuItems.ts';
+import { type MemberMenuContext, memberMenuItems } from '../../src/ui/regions/stage/menus/menuItems.ts';
 import { StageA11y } from '../../src/ui/regions/stage/StageA11y.tsx';
 import {
   type CallFrame,

@@ -12,6 +12,7 @@ import {
   hasVisibleFrame,
   PHONE,
   useGeneration,
+  useLanguage,
   useMedia,
   usePageState,
   usePanels,
@@ -29,9 +30,9 @@ import { visibleDockView } from '../core/stores/workbench.ts';
 import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK } from '../core/theme/mediaQueries.ts';
 import { useDoubleClickGuard } from '../core/useDoubleClickGuard.ts';
-import { UnsafeBanner } from '../features/lab/UnsafeBanner.tsx';
 import { FileDropTarget } from '../features/openRun/FileDropTarget.tsx';
-import { WelcomeBar } from '../features/welcome/WelcomeBar.tsx';
+import { UnsafeBanner } from '../learn/lab/UnsafeBanner.tsx';
+import { WelcomeBar } from '../learn/welcome/WelcomeBar.tsx';
 import { Dock } from '../regions/dock/Dock.tsx';
 import { PhoneTimeTab } from '../regions/dock/PhoneTimeTab.tsx';
 import { Headline } from '../regions/headline/Headline.tsx';
@@ -77,7 +78,7 @@ export function App({ app, messages }: { readonly app: AppServices; readonly mes
 
 /** Applies the settings and installs the global listeners, then renders the layout that fits the window. */
 function Layout({ first }: { readonly first: Messages }) {
-  const language = useSettings((settings) => settings.language);
+  const language = useLanguage();
   const messages = useLoadedMessages(language, first);
   useAppliedTheme();
   useApplyRegionSizes();

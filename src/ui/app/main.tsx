@@ -11,10 +11,10 @@ import { installFonts } from '../core/fonts/webFonts.ts';
 import { blockInputMethodKeys } from '../core/keyEvents.ts';
 import { afterFirstPaint } from '../core/lazy/afterFirstPaint.ts';
 import { type StartRun, whenStarted } from '../core/stores/runs.ts';
-import { loadClass } from '../features/classroom/storedClass.ts';
-import { recordReplacedRuns } from '../features/recentRuns/loadManager.ts';
+import { loadClass } from '../learn/classroom/storedClass.ts';
 import { runParamOf } from '../persistence/importExport/runLink.ts';
 import { selectSeededKeys, WEB_STORAGE } from '../persistence/storage.ts';
+import { recordReplacedRuns } from '../session/recentRuns/loadManager.ts';
 import { showsWelcome } from './firstVisit.ts';
 import { browserSettings, mount } from './mount.tsx';
 import { createScriptingApi } from './scriptingApi.ts';
@@ -37,7 +37,7 @@ const element = document.getElementById('root');
 // If `public/begin.js` has written a message there, the browser cannot run the app.
 const canStart = element !== null && element.childElementCount === 0;
 if (canStart && notes !== undefined)
-  import('../features/classroom/mountPresenterNotes.tsx').then(
+  import('../learn/classroom/mountPresenterNotes.tsx').then(
     ({ mountPresenterNotes }) => mountPresenterNotes(element, notes),
     reportError,
   );
@@ -62,7 +62,7 @@ else if (canStart) {
       assignmentsOpened?.then(() => openLinkedContent(app, contentLink)).catch(app.actions.reportChunkError);
     if (loadClass() !== undefined) app.overlay.getState().open('projector');
     if (embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined)
-      Promise.all([import('../features/lessons/openLesson.ts'), assignmentsOpened]).then(
+      Promise.all([import('../learn/lessons/openLesson.ts'), assignmentsOpened]).then(
         ([{ resumeLesson }]) => resumeLesson(app, hasLink),
         app.actions.reportChunkError,
       );

@@ -10,9 +10,9 @@ import { type AppServices, createAppServices } from '../core/appContext.tsx';
 import type { StartRun } from '../core/stores/runs.ts';
 import { createSettings, type SettingsStore } from '../core/stores/settings.ts';
 import { applyFontWidth, applyLanguage, applyRegionSizes, applyTheme } from '../core/theme/applyTheme.ts';
-import { installBranchLoader } from '../features/branches/loadBranchManager.ts';
 import type { EmbedOptions } from '../pages/embed/embedParams.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
+import { installBranchLoader } from '../session/branches/loadBranchManager.ts';
 import { App } from './App.tsx';
 
 /**

@@ -2,21 +2,21 @@
 
 import type { AppServices } from '../core/appContext.tsx';
 import { loadPorts } from '../features/externalClients/persistedPorts.ts';
-import { archiveClosedTabs, offerClosedTab } from '../features/recentRuns/closedTabs.ts';
-import { loadRecentManager } from '../features/recentRuns/loadManager.ts';
-import { historyOf, recentKey } from '../features/recentRuns/records.ts';
-import { loadTutorialRow } from '../features/tutorial/storedProgress.ts';
+import { loadTutorialRow } from '../learn/tutorial/storedProgress.ts';
 import { autosave } from '../persistence/autosave.ts';
 import { type AutosaveDb, openAutosaveDb, type TabRun } from '../persistence/autosaveDb.ts';
 import { readTree } from '../persistence/branchDb.ts';
 import { isOtherEngine } from '../persistence/digestSampler.ts';
-import type { OpenedRun } from '../persistence/importExport/importRun.ts';
 import { warnIfReplayDiffers } from '../persistence/importExport/resultDigests.ts';
 import { reopenRun } from '../persistence/reopenRun.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
 import { acquireTabName, previousTabName } from '../persistence/tabName.ts';
 import { retryDelayMs } from '../persistence/writeQueue.ts';
 import { reportWrite } from '../persistence/writeStatus.ts';
+import type { OpenedRun } from '../session/importRun.ts';
+import { archiveClosedTabs, offerClosedTab } from '../session/recentRuns/closedTabs.ts';
+import { loadRecentManager } from '../session/recentRuns/loadManager.ts';
+import { historyOf, recentKey } from '../session/recentRuns/records.ts';
 
 export interface RestoredTab {
   /** The run that this tab had before the reload. */
@@ -31,7 +31,7 @@ let tabName: Promise<string> | undefined;
 /** The name is taken last, after the database has opened and the chunks have loaded: until then a reload still finds the tab's stored run. */
 async function openDb(takeName: () => Promise<string>): Promise<AutosaveDb> {
   // Autosave overwrites the stored run when another replaces it, so the code that keeps a replaced run must be loaded first.
-  const chunks = Promise.all([import('../features/recentRuns/manager.ts'), import('../features/branches/branchManager.ts')]);
+  const chunks = Promise.all([import('../session/recentRuns/manager.ts'), import('../session/branches/branchManager.ts')]);
   const opening = openAutosaveDb(async () => {
     await chunks;
     tabName ??= takeName();
@@ -67,7 +67,7 @@ export async function restoreTab(before: string | undefined): Promise<RestoredTa
         if (stored.meant !== undefined && isOtherEngine(stored.meant))
           void warnIfReplayDiffers(app, opened.run, stored.meant.digests);
         if (row !== undefined)
-          import('../features/tutorial/openRow.ts')
+          import('../learn/tutorial/openRow.ts')
             .then(({ resumeRow }) => resumeRow(app, row, info.id))
             .catch(app.actions.reportChunkError);
         // Reopen the ports that were open before the reload: external clients will reconnect.

@@ -18,7 +18,7 @@ export function loadInitialRun(location: Location, resumes: boolean): Promise<St
   const given = initialRunSource(location, resumes);
   if (given === undefined) return undefined;
   const { link, tab } = given;
-  const loaded = Promise.all([import('./restoreTab.ts'), import('../persistence/importExport/importRun.ts')]);
+  const loaded = Promise.all([import('./restoreTab.ts'), import('../session/importRun.ts')]);
   return loaded.then(
     async ([{ restoreTab }, { importRun, startImportedRun, warnIfReplayDiffers, readLink }]) => {
       const read = link === undefined ? undefined : await readLink(link);
@@ -60,9 +60,7 @@ export function openLinksOnHashChange(app: AppServices, isEmbedded: boolean): vo
     const link = runParamOf(window.location.hash);
     if (link === undefined) return;
     removeLinkFromUrl();
-    import('../persistence/importExport/importRun.ts')
-      .then(({ importRunLink }) => importRunLink(app, link))
-      .catch(app.actions.reportChunkError);
+    import('../session/importRun.ts').then(({ importRunLink }) => importRunLink(app, link)).catch(app.actions.reportChunkError);
   });
 }
 
@@ -72,7 +70,7 @@ export async function openAssignments(app: AppServices): Promise<void> {
   const link = isDocumentLink(hash) ? hash : undefined;
   if (link === undefined && WEB_STORAGE.openAssignment.read() === undefined) return;
   try {
-    const { resumeAssignment } = await import('../features/assignments/openDocument.ts');
+    const { resumeAssignment } = await import('../learn/assignments/openDocument.ts');
     if (link !== undefined) removeLinkFromUrl();
     await resumeAssignment(app, link);
   } catch {
@@ -83,7 +81,7 @@ export async function openAssignments(app: AppServices): Promise<void> {
 /** Replaces the first run with a URL's lesson or scene, and removes the parameter, so that a reload continues instead of starting over. */
 export async function openLinkedContent(app: AppServices, link: ContentLink): Promise<void> {
   const [{ openContentLink }] = await Promise.all([
-    import('../features/catalog/openContentLink.ts'),
+    import('../learn/catalog/openContentLink.ts'),
     whenStarted(app.runs.getState().run),
   ]);
   const url = new URL(window.location.href);

@@ -1,6 +1,7 @@
 /** Selector hooks for the run and the stores. A component re-renders only when its selected value changes. */
 import { useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import type { StoreApi } from 'zustand/vanilla';
+import type { Language } from '../../i18n/index.ts';
 import type { Frame } from '../../view/index.ts';
 import type { Run, RunState } from '../../workers/index.ts';
 import { useApp } from './appContext.tsx';
@@ -74,6 +75,10 @@ export function useFrame<T>(select: (frame: Frame) => T, equal?: Equal<T>): T {
 
 export function useSettings<T>(select: (settings: Settings) => T, equal?: Equal<T>): T {
   return useStore(useApp().settings, select, equal);
+}
+
+export function useLanguage(): Language {
+  return useSettings((settings) => settings.language);
 }
 
 export function useSelection<T>(select: (selection: Selection) => T, equal?: Equal<T>): T {

@@ -2,7 +2,7 @@
 import { type KeptTab, openSavedRun, type Run } from '../../workers/index.ts';
 import type { ConsoleTab } from '../core/stores/consoles.ts';
 import type { SerializedRun } from '../core/stores/serializedRun.ts';
-import type { OpenedRun } from './importExport/importRun.ts';
+import type { OpenedRun } from '../session/importRun.ts';
 
 const sources = new WeakMap<Run, SerializedRun>();
 

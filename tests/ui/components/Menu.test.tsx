@@ -3,7 +3,7 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, it, onTestFinished } from 'vitest';
-import { Menu, type MenuItem } from '../../../src/ui/components/Menu.tsx';
+import { Menu, type MenuItem } from '../../../src/ui/components/popups/Menu.tsx';
 import { useShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
 
 function find(selector: string): HTMLElement {
@@ -34,7 +34,7 @@ async function openMenu(): Promise<string[]> {
   }
   await act(async () => root.render(<Owner />));
   await click('[data-menu] > button');
-  await act(() => import('../../../src/ui/components/popups.ts'));
+  await act(() => import('../../../src/ui/components/popups/popups.ts'));
   return calls;
 }
 

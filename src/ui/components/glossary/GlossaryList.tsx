@@ -1,10 +1,10 @@
 /** Renders the whole glossary by section, for the help dialog. */
-import { useSettings } from '../../core/hooks.ts';
+import { useLanguage } from '../../core/hooks.ts';
 import styles from './GlossaryList.module.css';
 import { glossarySections } from './glossary.ts';
 
 export function GlossaryList() {
-  const language = useSettings((settings) => settings.language);
+  const language = useLanguage();
   return glossarySections(language).map(({ title, terms }) => (
     <section key={title}>
       <h4 className={styles.title}>{title}</h4>

@@ -2,10 +2,10 @@
 
 import { type ReactNode, useId, useState } from 'react';
 import type { Language } from '../../../i18n/index.ts';
-import { useSettings } from '../../core/hooks.ts';
+import { useLanguage } from '../../core/hooks.ts';
 import { afterFirstPaint } from '../../core/lazy/afterFirstPaint.ts';
 import { useLazyValue } from '../../core/lazy/useLazyValue.ts';
-import { usePopups } from '../usePopups.ts';
+import { usePopups } from '../popups/usePopups.ts';
 import styles from './GlossaryText.module.css';
 import type { GlossaryTerm, PunctuatedSegment } from './glossary.ts';
 
@@ -31,7 +31,7 @@ export function GlossaryText({ children: text }: { readonly children: string }):
 }
 
 function useFinder(): Find | undefined {
-  const language = useSettings((settings) => settings.language);
+  const language = useLanguage();
   useLazyValue(finders.has(language) ? undefined : language, loadFinder, undefined);
   return finders.get(language);
 }

@@ -7,7 +7,7 @@ import type { CallOutcome, UnaryRequest } from '../../../console/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import { betterEndpoint, freeSlot, type RequestNeed, reconfigAllowedAt } from '../../../view/index.ts';
 import type { Action, Run } from '../../../workers/index.ts';
-import { formatClock } from '../../components/format/formatTime.ts';
+import { formatClock } from '../format/formatTime.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
 import type { PageStateStore } from '../stores/pageState.ts';
 import { nextPutValue } from './nextPutValue.ts';

@@ -19,7 +19,7 @@ import {
 import { createScripts } from '../../../shell/index.ts';
 import { BACKUP_FILE, diagnoseMember } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import { formatTimestamp } from '../../components/format/formatTimestamp.ts';
+import { formatTimestamp } from '../format/formatTimestamp.ts';
 import { backupOf } from '../run/backup.ts';
 import {
   initialPanes,

@@ -1,4 +1,4 @@
-/** Tracks which runs hold the user's work. `features/recentRuns/manager.ts` persists such a run when another one replaces it. */
+/** Tracks which runs hold the user's work. `session/recentRuns/manager.ts` persists such a run when another one replaces it. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Mark, Run, RunChallenge } from '../../../workers/index.ts';
 import type { Sessions } from './consoles.ts';

@@ -1,7 +1,7 @@
 /** Opens the comparison of the current run with a replay of its actions under other settings. */
 import type { Scenario } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import { sameActionsPair } from '../compare/sameActionsPair.ts';
+import { sameActionsPair } from '../../session/comparison/sameActionsPair.ts';
 import { describeSettings } from './describeSettings.ts';
 
 export async function compareSettings({ runs, overlay }: AppServices, other: Scenario): Promise<void> {

@@ -2,9 +2,9 @@
 import { type KeyboardEvent, useEffect, useRef, useSyncExternalStore } from 'react';
 import { compareMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
-import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { formatClock } from '../../core/format/formatTime.ts';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
 import styles from './CompareDialog.module.css';
 import { ComparePane } from './ComparePane.tsx';

@@ -2,11 +2,11 @@
 import { useEffect, useMemo } from 'react';
 import { explain } from '../../../view/index.ts';
 import { type Run, switchesOf } from '../../../workers/index.ts';
+import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { AppProvider, createAppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
-import { UnsafeLabel } from '../lab/UnsafeLabel.tsx';
 import styles from './CompareDialog.module.css';
 import type { SyncedPlayback } from './syncedPlayback.ts';
 

@@ -1,8 +1,8 @@
 /** Above a comparison with the rules restored: the violation on the left, and what happens in its place on the right. */
 import { formatViolation, invariantMessages, violationMessages } from '../../../i18n/index.ts';
 import { latestViolation, type Violation } from '../../../view/index.ts';
-import { formatClock } from '../../components/format/formatTime.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { formatClock } from '../../core/format/formatTime.ts';
 import styles from './CompareDialog.module.css';
 import type { RestoredFact } from './restoredOutcome.ts';
 import type { Comparison } from './useComparison.ts';

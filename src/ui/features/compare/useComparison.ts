@@ -4,7 +4,7 @@ import { outcomesOf, type Violation } from '../../../view/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { ComparedRun } from '../../core/stores/branches.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
-import { firstOutcomeDifference, type OutcomeDifference } from './outcomeDifference.ts';
+import { firstOutcomeDifference, type OutcomeDifference } from '../../session/comparison/outcomeDifference.ts';
 import { type RestoredFact, restoredOutcome } from './restoredOutcome.ts';
 import { firstDifference } from './runDifferences.ts';
 import { createSyncedPlayback, type SyncedPlayback } from './syncedPlayback.ts';

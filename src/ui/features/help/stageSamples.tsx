@@ -18,15 +18,15 @@ import {
 } from '../../regions/stage/canvas/messageGlyphs.ts';
 import { paintRings } from '../../regions/stage/canvas/timerRings.ts';
 import { layoutStage, positionOf, type StageLayout } from '../../regions/stage/geometry/layout.ts';
+import { LinkLine } from '../../regions/stage/links/LinkLine.tsx';
+import linkStyles from '../../regions/stage/links/PeerLink.module.css';
 import { Crown, Name } from '../../regions/stage/members/CrownAndName.tsx';
-import { LinkLine } from '../../regions/stage/members/LinkLine.tsx';
 import { MachineBadge } from '../../regions/stage/members/MachineBadges.tsx';
 import { VoteTally } from '../../regions/stage/members/MemberLabel.tsx';
 import memberStyles from '../../regions/stage/members/MemberNode.module.css';
 import { CatchUpBadge, PausedBadge } from '../../regions/stage/members/MemberNode.tsx';
 import { MemberShape, type ShapeView } from '../../regions/stage/members/MemberShape.tsx';
 import { MiniLog } from '../../regions/stage/members/MiniLog.tsx';
-import linkStyles from '../../regions/stage/members/PeerLink.module.css';
 import wallStyles from '../../regions/stage/walls/Walls.module.css';
 import { CanvasSample } from './CanvasSample.tsx';
 import styles from './LegendSections.module.css';

@@ -1,8 +1,8 @@
 /** Shows the annotations at the playhead in an exported image, as a label above the timeline that ends at the playhead. */
 
-import { localize } from '../annotations/annotationHelpers.ts';
-import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
-import { useLanguage } from '../annotations/useLanguage.ts';
+import { useLanguage } from '../../core/hooks.ts';
+import { localize } from '../../regions/annotations/annotationHelpers.ts';
+import { useCurrentAnnotations } from '../../regions/annotations/useCurrentAnnotations.ts';
 import styles from './ExportLayout.module.css';
 import { TRAILING_MARGIN } from './timelineExcerpt.ts';
 

@@ -2,15 +2,15 @@
 import { useMemo } from 'react';
 import type { Frame, IndexRange } from '../../../view/index.ts';
 import { switchesOf } from '../../../workers/index.ts';
+import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { useCurrentAnnotations } from '../../regions/annotations/useCurrentAnnotations.ts';
 import { Headline } from '../../regions/headline/Headline.tsx';
 import { Legend } from '../../regions/log/Legend.tsx';
 import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
 import { QuorumStatus } from '../../regions/quorum/QuorumStatus.tsx';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
-import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
-import { UnsafeLabel } from '../lab/UnsafeLabel.tsx';
 import { AnnotationLabel } from './AnnotationLabel.tsx';
 import styles from './ExportLayout.module.css';
 import { LOG_WIDTHS, logWidth } from './logRange.ts';

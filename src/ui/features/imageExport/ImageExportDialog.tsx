@@ -4,20 +4,20 @@ import { imageExportMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
-import { formatClock } from '../../components/format/formatTime.ts';
+import type { DisplayList } from '../../components/image/displayList.ts';
+import { fetchFonts } from '../../components/image/fetchFonts.ts';
+import { rasterize, toPng } from '../../components/image/png.ts';
+import { toSvg } from '../../components/image/svg.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useRun, useSettings, useWorkbench } from '../../core/hooks.ts';
+import { formatClock } from '../../core/format/formatTime.ts';
+import { useLanguage, useRun, useWorkbench } from '../../core/hooks.ts';
 import { downloadBlob } from '../../core/stores/downloadFile.ts';
-import type { DisplayList } from './displayList.ts';
 import { IMAGE_LAYOUTS, type ImageLayout } from './ExportLayout.tsx';
-import { fetchFonts } from './fetchFonts.ts';
 import { freezeRun } from './freezeRun.ts';
 import styles from './ImageExportDialog.module.css';
 import { defaultRange, lastExportable, MAX_INDEXES, parseRange } from './logRange.ts';
 import { type ImageTheme, OffscreenFrame } from './OffscreenFrame.tsx';
-import { rasterize, toPng } from './png.ts';
 import { RangeFields, type RangeText } from './RangeFields.tsx';
-import { toSvg } from './svg.ts';
 
 const THEMES: readonly ImageTheme[] = ['light', 'dark', 'black'];
 /** Image widths in px: for a projector, a high-resolution screen, and print. */
@@ -31,7 +31,7 @@ export function ImageExportDialog() {
   const run = useRun();
   // Frozen, because playback may continue while the dialog is open.
   const [frozenRun] = useState(() => freezeRun(run));
-  const language = useSettings((settings) => settings.language);
+  const language = useLanguage();
   const [part, setPart] = useState<ImageLayout>('whole');
   const [theme, setTheme] = useState<ImageTheme>(() => themeOf(document.documentElement));
   const [outputWidth, setOutputWidth] = useState<number>(WIDTHS[0]);

@@ -7,14 +7,14 @@ import { createPortal } from 'react-dom';
 import type { Language } from '../../../i18n/index.ts';
 import { type IndexRange, markedLeader, topLeader } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
+import { type CanvasRecorder, createCanvasRecorder } from '../../components/image/canvasRecorder.ts';
+import { type DisplayList, parseColour } from '../../components/image/displayList.ts';
 import { AppProvider, type AppServices, createAppServices, useApp } from '../../core/appContext.tsx';
 import { WEB_FONTS } from '../../core/fonts/webFonts.ts';
 import { isComponentLoading } from '../../core/lazy/lazyComponent.tsx';
 import { createSettings } from '../../core/stores/settings.ts';
 import { applyFontWidth, applyLanguage, applyTheme } from '../../core/theme/applyTheme.ts';
-import { type CanvasRecorder, createCanvasRecorder } from './canvasRecorder.ts';
 import { type CaptureContext, captureDom } from './captureDom.ts';
-import { type DisplayList, parseColour } from './displayList.ts';
 import styles from './ExportLayout.module.css';
 import { ExportLayout, type ImageLayout, viewportSize } from './ExportLayout.tsx';
 

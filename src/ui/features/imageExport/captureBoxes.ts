@@ -1,5 +1,5 @@
 /** Converts the CSS backgrounds and borders of an element, and of its `::before` and `::after`, to display list shapes. */
-import { boxPath, type DisplayItem, formatPx, IDENTITY, parseColour, type ShapeItem } from './displayList.ts';
+import { boxPath, type DisplayItem, formatPx, IDENTITY, parseColour, type ShapeItem } from '../../components/image/displayList.ts';
 
 interface Rect {
   readonly x: number;

@@ -1,10 +1,10 @@
 /** Walks a rendered DOM tree and converts it to a display list. Supports only the CSS that the page uses. */
 
-import type { CanvasRecorder } from './canvasRecorder.ts';
+import type { CanvasRecorder } from '../../components/image/canvasRecorder.ts';
+import { boxPath, type DisplayItem, IDENTITY, multiply } from '../../components/image/displayList.ts';
 import { captureBoxes } from './captureBoxes.ts';
 import { captureSvgShape } from './captureSvgShapes.ts';
 import { captureHtmlText, captureSvgText } from './captureText.ts';
-import { boxPath, type DisplayItem, IDENTITY, multiply } from './displayList.ts';
 
 export interface CaptureContext {
   /** The recorded drawing calls of each canvas element. */

@@ -1,5 +1,13 @@
 /** Converts the page's SVG geometry elements to display list shapes, with their computed styles inlined. */
-import { boxPath, type DisplayItem, formatPx, type Matrix, parseColour, type ShapeItem, type Stroke } from './displayList.ts';
+import {
+  boxPath,
+  type DisplayItem,
+  formatPx,
+  type Matrix,
+  parseColour,
+  type ShapeItem,
+  type Stroke,
+} from '../../components/image/displayList.ts';
 
 export function matrixOf(element: SVGGraphicsElement): Matrix {
   const { a = 1, b = 0, c = 0, d = 1, e = 0, f = 0 } = element.getScreenCTM() ?? {};

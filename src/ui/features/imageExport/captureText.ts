@@ -1,7 +1,15 @@
 /** Converts HTML and SVG text nodes to positioned display list items, one per rendered line. */
 
+import {
+  type Colour,
+  type DisplayItem,
+  type Font,
+  IDENTITY,
+  parseColour,
+  type Stroke,
+  type TextItem,
+} from '../../components/image/displayList.ts';
 import { matrixOf, strokeOf } from './captureSvgShapes.ts';
-import { type Colour, type DisplayItem, type Font, IDENTITY, parseColour, type Stroke, type TextItem } from './displayList.ts';
 
 /** Stroke width of a text halo in px, half of it on each side. */
 const HALO_WIDTH = 5;

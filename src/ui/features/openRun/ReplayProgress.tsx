@@ -2,8 +2,8 @@
 import { useEffect, useState } from 'react';
 import { shareMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
-import { formatClock } from '../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useRun } from '../../core/hooks.ts';
 import styles from './ReplayProgress.module.css';
 

@@ -24,11 +24,11 @@ export async function openUserFiles(app: AppServices, files: readonly (File | Fi
   if (file === undefined) return;
   const isGrading = 'grading' in app.overlay.getState().opened;
   if (isGrading || !(file instanceof File) || (await Promise.all(files.map(isForGrading))).includes(true)) {
-    await import('../assignments/openDocument.ts')
+    await import('../../learn/assignments/openDocument.ts')
       .then(({ openDocumentFiles }) => openDocumentFiles(app, files))
       .catch(app.actions.reportChunkError);
   } else if (await isRunFile(file)) {
-    await import('../../persistence/importExport/importRun.ts').then(
+    await import('../../session/importRun.ts').then(
       ({ importRunFile }) => importRunFile(app, file),
       () => app.actions.reportChunkError(),
     );

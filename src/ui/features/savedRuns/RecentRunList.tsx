@@ -1,12 +1,12 @@
 /** Lists the edited runs that were replaced or whose tab was closed. One click opens one. */
 import { savedRunsMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
-import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
+import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { useOverlay, useSettings } from '../../core/hooks.ts';
-import { UnsafeLabel } from '../lab/UnsafeLabel.tsx';
-import { RECENT_LIMIT } from '../recentRuns/retentionPolicy.ts';
+import { formatClock } from '../../core/format/formatTime.ts';
+import { useLanguage, useOverlay } from '../../core/hooks.ts';
+import { RECENT_LIMIT } from '../../session/recentRuns/retentionPolicy.ts';
 import { ClusterThumbnail } from './ClusterThumbnail.tsx';
 import { formatDate } from './SavedRunItem.tsx';
 import styles from './SavedRunsDialog.module.css';
@@ -15,7 +15,7 @@ import type { SavedRuns } from './useSavedRuns.ts';
 export function RecentRunList({ library }: { readonly library: SavedRuns }) {
   const all = useMessages();
   const messages = savedRunsMessages(all);
-  const language = useSettings((settings) => settings.language);
+  const language = useLanguage();
   const hasUnsavedWork = useOverlay(({ opened }) => 'unsavedWork' in opened);
   if (library.recent.length === 0) return undefined;
   return (

@@ -2,13 +2,13 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { savedRunsMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
-import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { Menu, type MenuItem } from '../../components/Menu.tsx';
+import { Menu, type MenuItem } from '../../components/popups/Menu.tsx';
+import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
-import { useSettings } from '../../core/hooks.ts';
+import { formatClock } from '../../core/format/formatTime.ts';
+import { useLanguage } from '../../core/hooks.ts';
 import { MAX_NAME_LENGTH, type SavedRunSummary } from '../../persistence/savedRunSummary.ts';
-import { UnsafeLabel } from '../lab/UnsafeLabel.tsx';
 import { ClusterThumbnail } from './ClusterThumbnail.tsx';
 import styles from './SavedRunsDialog.module.css';
 import type { SavedRuns } from './useSavedRuns.ts';
@@ -20,7 +20,7 @@ interface SavedRunProps {
 
 export function SavedRunItem({ note, library }: SavedRunProps) {
   const messages = savedRunsMessages(useMessages());
-  const language = useSettings((settings) => settings.language);
+  const language = useLanguage();
   const [isRenaming, setRenaming] = useState(false);
   const opener = useRef<HTMLButtonElement>(null);
   const wantsFocus = useRef(false);

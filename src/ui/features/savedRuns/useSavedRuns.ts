@@ -10,14 +10,14 @@ import type { RecentRun } from '../../core/stores/recentRuns.ts';
 import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
 import { readTree, savedKey, setTemporary, writeTree } from '../../persistence/branchDb.ts';
 import { exportSerializedRun, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
-import { importRun } from '../../persistence/importExport/importRun.ts';
 import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
 import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
 import { bytesOfFile } from '../../persistence/importExport/snapshotFile.ts';
 import { openSavedRunDb, type SavedRunDb } from '../../persistence/savedRunDb.ts';
 import { normalizeName, type SavedRunSummary } from '../../persistence/savedRunSummary.ts';
+import { importRun } from '../../session/importRun.ts';
+import { loadRecentManager } from '../../session/recentRuns/loadManager.ts';
 import { isRunFile, openUserFiles } from '../openRun/openUserFile.ts';
-import { loadRecentManager } from '../recentRuns/loadManager.ts';
 
 /** How long saving waits for the result digests, ms. */
 const DIGEST_TIMEOUT_MS = 2_000;

@@ -11,12 +11,12 @@ import { chooseFile } from '../../components/chooseFile.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import notice from '../../components/dialogContent.module.css';
-import { CLUSTER_SIZES } from '../../components/format/clusterSizes.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { useFrameValue, useRun } from '../../core/hooks.ts';
 import { backupOf } from '../../core/run/backup.ts';
 import type { OverlayProps, SnapshotFile, SnapshotFileError } from '../../core/stores/overlay.ts';
-import { useHistoryQuery } from '../../regions/panels/shared/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import { openUserFile } from '../openRun/openUserFile.ts';
 import styles from './RestoreDialog.module.css';
 

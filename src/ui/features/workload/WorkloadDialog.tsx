@@ -14,8 +14,8 @@ import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
-import { parseWholeNumber } from '../../components/format/parseWholeNumber.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { parseWholeNumber } from '../../core/format/parseWholeNumber.ts';
 import { useRun, useRunState } from '../../core/hooks.ts';
 import styles from './WorkloadDialog.module.css';
 

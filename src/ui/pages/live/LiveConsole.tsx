@@ -19,9 +19,9 @@ import { describeHelp, liveMessages, type Messages } from '../../../i18n/index.t
 import { createScripts } from '../../../shell/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { download } from '../../core/stores/downloadFile.ts';
-import { applyCompletion, type CompletionList, Completions } from '../../regions/console/Completions.tsx';
 import { InputLine, isInterrupt } from '../../regions/console/InputLine.tsx';
 import { placeholderOf } from '../../regions/console/placeholder.ts';
+import { applyCompletion, type CompletionList, Completions } from '../../regions/console/prompt/Completions.tsx';
 import lines from '../../regions/console/Scrollback.module.css';
 import { hangingIndent, lineFormat, ScrollbackLine } from '../../regions/console/ScrollbackLine.tsx';
 import styles from './LivePage.module.css';

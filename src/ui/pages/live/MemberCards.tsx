@@ -1,9 +1,9 @@
 /** The live page's member cards, built from each member's Status response. Values that the API does not give show as unknown. */
 import { useStore } from 'zustand/react';
 import { liveMessages } from '../../../i18n/index.ts';
-import { formatSize } from '../../components/format/formatSize.ts';
 import { useMessages } from '../../core/appContext.tsx';
-import { RoleGlyph } from '../../regions/console/RoleGlyph.tsx';
+import { formatSize } from '../../core/format/formatSize.ts';
+import { RoleGlyph } from '../../regions/console/endpoint/RoleGlyph.tsx';
 import type { MemberStatus } from './clusterStatus.ts';
 import styles from './LivePage.module.css';
 import type { LiveClusterProps } from './liveCluster.ts';

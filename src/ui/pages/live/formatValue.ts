@@ -1,6 +1,6 @@
 /** Formats a real cluster's keys and values for display: truncates long ones and quotes binary data. */
 import { type Bytes, quoteGo, utf8Decode } from '../../../base/index.ts';
-import { formatSize } from '../../components/format/formatSize.ts';
+import { formatSize } from '../../core/format/formatSize.ts';
 
 /** Longer values are truncated. `get` in the console prints the whole value. */
 const MAX_VALUE_BYTES = 1_000;

@@ -1,6 +1,6 @@
 /** Limits how much console output the live page renders, because a real cluster's values can be very large. */
 import type { SessionLine } from '../../../console/index.ts';
-import { formatSize } from '../../components/format/formatSize.ts';
+import { formatSize } from '../../core/format/formatSize.ts';
 
 const MAX_SCROLLBACK_CHARS = 2_000_000;
 

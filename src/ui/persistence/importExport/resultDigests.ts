@@ -4,8 +4,8 @@
  */
 import { shareMessages } from '../../../i18n/index.ts';
 import type { Run, RunHistory, SavedRun } from '../../../workers/index.ts';
-import { formatClock } from '../../components/format/formatTime.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { formatClock } from '../../core/format/formatTime.ts';
 
 type Digest = SavedRun['digests'][number];
 

@@ -1,7 +1,7 @@
 /** The content and the name of an exported run file. */
 import type { Bytes, Result } from '../../../base/index.ts';
 import { loadRunFormat, type RunReadError, type SavedRun } from '../../../workers/index.ts';
-import { formatClock } from '../../components/format/formatTime.ts';
+import { formatClock } from '../../core/format/formatTime.ts';
 
 /** Rejects if the format's chunk fails to load. @returns the bytes, or the error that opening the file would give */
 export async function encodeRunFile(run: SavedRun): Promise<Result<Bytes, RunReadError>> {

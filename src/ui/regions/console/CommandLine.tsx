@@ -2,14 +2,14 @@
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, usePageState, useRun, useRunState } from '../../core/hooks.ts';
 import { type ConsoleStore, type ConsoleTab, unreadError } from '../../core/stores/consoles.ts';
-import type { CompletionList } from './Completions.tsx';
 import styles from './ConsolePane.module.css';
+import type { MemberSummary } from './endpoint/RoleGlyph.tsx';
+import { addressesOf } from './endpoint/useMemberSummaries.ts';
+import { useRemovedEndpoint } from './endpoint/useRemovedEndpoint.ts';
 import { InputLine } from './InputLine.tsx';
 import { LineButtons } from './LineButtons.tsx';
 import { placeholderOf } from './placeholder.ts';
-import type { MemberSummary } from './RoleGlyph.tsx';
-import { addressesOf } from './useMemberSummaries.ts';
-import { useRemovedEndpoint } from './useRemovedEndpoint.ts';
+import type { CompletionList } from './prompt/Completions.tsx';
 
 interface CommandLineProps {
   readonly inputRef: React.RefObject<HTMLInputElement | null>;

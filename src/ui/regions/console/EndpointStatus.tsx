@@ -6,7 +6,7 @@ import { useMessages } from '../../core/appContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
 import { QuorumDots } from '../log/icons.tsx';
 import styles from './ConsolePane.module.css';
-import { type MemberSummary, roleName } from './RoleGlyph.tsx';
+import { type MemberSummary, roleName } from './endpoint/RoleGlyph.tsx';
 
 export function EndpointStatus({ standing, member }: { readonly standing: MemberSummary | undefined; readonly member: number }) {
   const messages = useMessages();

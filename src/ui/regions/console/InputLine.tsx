@@ -14,9 +14,9 @@ import { loadRunFormat } from '../../../workers/index.ts';
 import { useHeldKey } from '../../core/keyboardShortcuts.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
 import type { ConsoleTab } from '../../core/stores/consoles.ts';
-import { applyCompletion, type CompletionList } from './Completions.tsx';
 import styles from './ConsolePane.module.css';
-import { type EditableLine, editByControl, type HistoryMatch, insert, lineOf, searchHistory } from './lineEditing.ts';
+import { applyCompletion, type CompletionList } from './prompt/Completions.tsx';
+import { type EditableLine, editByControl, type HistoryMatch, insert, lineOf, searchHistory } from './prompt/lineEditing.ts';
 
 export function InputLine(props: InputLineProps) {
   const { inputRef, tab, shell, label, above, placeholder, onOpen, onOffer, known, namesOf } = props;

@@ -4,17 +4,17 @@ import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
-import { AccessoryKeys } from './AccessoryKeys.tsx';
 import { CommandLine } from './CommandLine.tsx';
-import { applyCompletion, type CompletionList, Completions } from './Completions.tsx';
 import styles from './ConsolePane.module.css';
 import { EndpointStatus } from './EndpointStatus.tsx';
+import { useMemberSummaries } from './endpoint/useMemberSummaries.ts';
 import { isInterrupt } from './InputLine.tsx';
 import { PendingRequest } from './PendingRequest.tsx';
+import { AccessoryKeys } from './prompt/AccessoryKeys.tsx';
+import { applyCompletion, type CompletionList, Completions } from './prompt/Completions.tsx';
 import { Scrollback } from './Scrollback.tsx';
 import { SessionTabs } from './SessionTabs.tsx';
 import { SlowPlaybackNotice } from './SlowPlaybackNotice.tsx';
-import { useMemberSummaries } from './useMemberSummaries.ts';
 
 interface SessionPaneProps {
   readonly store: ConsoleStore;

@@ -6,8 +6,8 @@ import { PHONE, useFrame, useMedia, useRunState } from '../../core/hooks.ts';
 import { isBlocked } from '../../core/stores/consolePanes.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
 import styles from './ConsolePane.module.css';
-import { EndpointMenu } from './EndpointMenu.tsx';
-import { type MemberSummary, RoleGlyph } from './RoleGlyph.tsx';
+import { EndpointMenu } from './endpoint/EndpointMenu.tsx';
+import { type MemberSummary, RoleGlyph } from './endpoint/RoleGlyph.tsx';
 
 export function SessionTabs({ store, tabs, active, standings, panel, canClose, onFocus, onPick }: SessionTabsProps) {
   const { console: messages, panels } = useMessages();

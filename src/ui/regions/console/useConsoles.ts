@@ -1,9 +1,8 @@
 /** Subscribes to the console sessions of the current run, and keeps the language of the console registry current. */
 import { useEffect, useSyncExternalStore } from 'react';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useRun } from '../../core/hooks.ts';
+import { useLanguage, useRun } from '../../core/hooks.ts';
 import type { ConsoleStore, Consoles } from '../../core/stores/consoles.ts';
-import { useLanguage } from '../../features/annotations/useLanguage.ts';
 import { consoleRegistryOf } from './appConsoles.ts';
 
 export function useConsoles(): { readonly store: ConsoleStore; readonly consoles: Consoles } {

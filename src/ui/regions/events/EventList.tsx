@@ -3,7 +3,7 @@ import { eventMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { Menu } from '../../components/Menu.tsx';
+import { Menu } from '../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useSequenceView } from '../../core/hooks.ts';
 import { KindFilter } from '../sequence/KindFilter.tsx';

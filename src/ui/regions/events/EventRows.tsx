@@ -3,8 +3,8 @@ import { type KeyboardEvent, memo, useId, useLayoutEffect, useMemo, useRef, useS
 import { eventMessages, formatEvent } from '../../../i18n/index.ts';
 import { type SequenceEvent, sequenceEventAt } from '../../../view/index.ts';
 import controls from '../../components/controls.module.css';
-import { formatClock } from '../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { formatClock } from '../../core/format/formatTime.ts';
 import { useRun, useSelection } from '../../core/hooks.ts';
 import { termHue } from '../../core/theme/termHue.ts';
 import { idOfSelectable, selectableOf } from '../sequence/selection.ts';

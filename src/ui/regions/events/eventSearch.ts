@@ -2,7 +2,7 @@
 import { firstWhere } from '../../../base/index.ts';
 import { formatEvent, type Messages } from '../../../i18n/index.ts';
 import { firstIdAfter, SEQUENCE_KINDS, type SequenceFilter, type SequenceIndex, sequenceEventAt } from '../../../view/index.ts';
-import { formatClock } from '../../components/format/formatTime.ts';
+import { formatClock } from '../../core/format/formatTime.ts';
 
 export interface EventQuery {
   readonly filter: SequenceFilter;

@@ -6,7 +6,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
 import styles from './Headline.module.css';
 
-const loadPopup = () => import('../../features/faults/FaultsPopup.tsx');
+const loadPopup = () => import('../faults/FaultsPopup.tsx');
 
 export function FaultsButton() {
   const { chrome } = useMessages();

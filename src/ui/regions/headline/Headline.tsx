@@ -10,8 +10,8 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { hasVisibleFrame, PHONE, useFrame, useMedia, usePageState, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
-import { useCurrentAnnotations } from '../../features/annotations/useCurrentAnnotations.ts';
-import { useHideExplanation } from '../../features/annotations/useHideExplanation.ts';
+import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
+import { useHideExplanation } from '../annotations/useHideExplanation.ts';
 import { ActionBar } from './ActionBar.tsx';
 import { FailureAlerts } from './FailureAlerts.tsx';
 import styles from './Headline.module.css';
@@ -20,7 +20,7 @@ import { useFitText } from './useFitText.ts';
 
 /** The captions and questions at the playhead. Lazy-loaded when a run has annotations. */
 const LazyCaption = lazyComponent(
-  () => import('../../features/annotations/Annotations.tsx').then((module) => module.Annotations),
+  () => import('../annotations/Annotations.tsx').then((module) => module.Annotations),
   DefaultHeadline,
   CaptionPlaceholder,
 );
@@ -31,7 +31,7 @@ const LazyRecoveryNotice = lazyComponent(
 );
 
 const LazyChallengeBar = lazyComponent(
-  () => import('../../features/challenge/ChallengeBar.tsx').then((module) => module.ChallengeBar),
+  () => import('../../learn/challenge/ChallengeBar.tsx').then((module) => module.ChallengeBar),
   () => undefined,
 );
 
@@ -146,7 +146,7 @@ function WhyButton() {
   const inspect = () => {
     // The frame is read at once, because playback continues while the chunk loads.
     const frame = app.runs.getState().run.frame();
-    import('../panels/inspector/subjects.ts')
+    import('../../core/inspectorSubjects.ts')
       .then(({ headlineSubject }) => app.inspect(headlineSubject(frame)))
       .catch(app.actions.reportChunkError);
   };

@@ -4,11 +4,11 @@ import { deepEqual } from '../../../base/index.ts';
 import { recoveryMessages } from '../../../i18n/index.ts';
 import { exitErrorOf, nameMembers, type Recovery, reconfigAllowedAt, recoveryOf } from '../../../view/index.ts';
 import controls from '../../components/controls.module.css';
-import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrame, useFrameValue } from '../../core/hooks.ts';
-import { useHistoryQuery } from '../panels/shared/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import styles from './RecoveryNotice.module.css';
 
 export function RecoveryNotice() {

@@ -9,7 +9,7 @@ import {
   operationCommand,
   operationResult,
 } from '../../../view/index.ts';
-import { formatClock } from '../../components/format/formatTime.ts';
+import { formatClock } from '../../core/format/formatTime.ts';
 import { diagramLabels } from '../sequence/labels.ts';
 
 export interface HistoryTexts {

@@ -1,6 +1,6 @@
 /** Lays out the visible part of a client history's chart as the sequence diagram's drawing primitives. It needs no DOM. */
 import { type HistoryBar, type HistoryChart, historyLanes, RETURN_OFFSET, type VisiblePart } from '../../../view/index.ts';
-import { formatClock } from '../../components/format/formatTime.ts';
+import { formatClock } from '../../core/format/formatTime.ts';
 import { type AxisSheet, layoutAxisTicks, layoutPlayhead, type Tick } from '../sequence/layout/axis.ts';
 import type { Box, DiagramInput, Picture, Point, Primitive } from '../sequence/layout/primitives.ts';
 import type { HistoryTexts } from './historyTexts.ts';

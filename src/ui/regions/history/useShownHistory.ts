@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react';
 import { utf8Encode } from '../../../base/index.ts';
 import type { HistoryConflict } from '../../../view/index.ts';
 import { useFrameValue, useRun, useSequenceView } from '../../core/hooks.ts';
-import { useHistoryQuery } from '../panels/shared/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
 import type { ShownHistory } from './historyController.ts';
 
 /** The most operations that are loaded at a time. It bounds the cost of a query and a layout, however long the run is. */

@@ -3,7 +3,7 @@
  */
 import { useState } from 'react';
 import type { LogCell } from '../../../view/index.ts';
-import { usePopups } from '../../components/usePopups.ts';
+import { usePopups } from '../../components/popups/usePopups.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import styles from './EntryTooltip.module.css';

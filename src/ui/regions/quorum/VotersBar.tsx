@@ -37,7 +37,7 @@ export function VotersBar({ voters, learners = [], term, needed, mark, hollow = 
   const hasButtons = useHasInspector() && isElection;
   const inspectVote = (voter: number) => {
     const frame = app.runs.getState().run.frame();
-    import('../panels/inspector/subjects.ts')
+    import('../../core/inspectorSubjects.ts')
       .then(async ({ voteSubject }) => app.inspect(await voteSubject(app.runs.getState().run, frame, voter)))
       .catch(app.actions.reportChunkError);
   };

@@ -3,14 +3,14 @@ import { eventMessages, type Messages, mermaidLabels, sequenceMessages } from '.
 import { MERMAID_MAX_TEXT_SIZE, mermaidText, type TimeRange } from '../../../view/index.ts';
 import { switchesOf } from '../../../workers/index.ts';
 import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
-import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { Menu } from '../../components/Menu.tsx';
+import { Menu } from '../../components/popups/Menu.tsx';
+import { unsafeNotice } from '../../components/unsafe/unsafeNotice.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { formatClock } from '../../core/format/formatTime.ts';
 import { useSequenceView } from '../../core/hooks.ts';
 import { downloadBlob } from '../../core/stores/downloadFile.ts';
 import type { FollowMode } from '../../core/stores/sequence.ts';
-import { unsafeNotice } from '../../features/lab/unsafeNotice.ts';
 import type { DiagramController } from './controller.ts';
 import type { ImageFormat } from './exportDiagram.ts';
 import { KindFilter } from './KindFilter.tsx';

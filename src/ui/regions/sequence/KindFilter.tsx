@@ -2,7 +2,7 @@
 import { sequenceMessages } from '../../../i18n/index.ts';
 import { SEQUENCE_KINDS, type SequenceKind } from '../../../view/index.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { Menu } from '../../components/Menu.tsx';
+import { Menu } from '../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useSequenceView } from '../../core/hooks.ts';
 

@@ -1,8 +1,9 @@
 /** Exports the visible range as SVG or PNG. */
+
+import { fetchFonts } from '../../components/image/fetchFonts.ts';
+import { rasterize, toPng } from '../../components/image/png.ts';
+import { toSvg } from '../../components/image/svg.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
-import { fetchFonts } from '../../features/imageExport/fetchFonts.ts';
-import { rasterize, toPng } from '../../features/imageExport/png.ts';
-import { toSvg } from '../../features/imageExport/svg.ts';
 import type { DiagramInput } from './layout/primitives.ts';
 import { createMeasure, fontsOf, PRINT_PALETTE } from './paint.ts';
 import { FONT_SIZE, toDisplayList, WIDTH } from './toDisplayList.ts';

@@ -1,7 +1,7 @@
 /** Lays the diagram out again at a size for slides, without the playhead, and records it for the image export. It needs no DOM. */
 import { sequenceClients } from '../../../view/index.ts';
-import { createCanvasRecorder } from '../../features/imageExport/canvasRecorder.ts';
-import { type DisplayList, parseColour } from '../../features/imageExport/displayList.ts';
+import { createCanvasRecorder } from '../../components/image/canvasRecorder.ts';
+import { type DisplayList, parseColour } from '../../components/image/displayList.ts';
 import { layoutDiagram } from './layout/layoutDiagram.ts';
 import type { DiagramInput } from './layout/primitives.ts';
 import { type Fonts, paintDiagram } from './paint.ts';

@@ -14,11 +14,11 @@ import type { StageLayout } from './geometry/layout.ts';
 import type { Box, Segment } from './geometry/primitives.ts';
 import { useBox, useLayout } from './geometry/useLayout.ts';
 import { defaultWall, placeWall, wallSegment } from './geometry/wallPosition.ts';
+import { LinkLayer } from './links/LinkLayer.tsx';
+import { pendingLinkAction } from './links/linkView.ts';
 import { FirstRunHint, useFirstRunHint } from './members/FirstRunHint.tsx';
-import { LinkLayer } from './members/LinkLayer.tsx';
-import { pendingLinkAction } from './members/linkView.ts';
 import { MemberLayer } from './members/MemberLayer.tsx';
-import { type Menus, useMenus } from './members/useMenus.ts';
+import { type Menus, useMenus } from './menus/useMenus.ts';
 import styles from './Stage.module.css';
 import { StageA11y } from './StageA11y.tsx';
 import { usePartitionViews } from './walls/usePartitionViews.ts';
@@ -26,7 +26,7 @@ import { useWallDrag } from './walls/useWallDrag.ts';
 import { DraftWall, IslandLabels, IslandLetters, IslandShading, WallGrips, Walls } from './walls/Walls.tsx';
 
 const NoMenus = () => undefined;
-const StageMenus = lazyComponent(() => import('./members/StageMenus.tsx').then((module) => module.StageMenus), NoMenus);
+const StageMenus = lazyComponent(() => import('./menus/StageMenus.tsx').then((module) => module.StageMenus), NoMenus);
 
 /** Fills its container. Draws nothing until the container has been measured. */
 export function Stage() {

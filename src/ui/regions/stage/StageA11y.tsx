@@ -19,9 +19,9 @@ import {
 } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { memberPairs } from './geometry/layout.ts';
-import { describeLink } from './members/linkView.ts';
+import { describeLink } from './links/linkView.ts';
 import { describeMachine } from './members/memberView.ts';
-import type { StageMessages } from './members/menuItems.ts';
+import type { StageMessages } from './menus/menuItems.ts';
 
 interface StageA11yProps {
   readonly frame: Frame;

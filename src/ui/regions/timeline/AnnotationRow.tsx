@@ -2,14 +2,13 @@
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
 import { annotationMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
-import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useRun, useRunState } from '../../core/hooks.ts';
+import { formatClock } from '../../core/format/formatTime.ts';
+import { useLanguage, useRun, useRunState } from '../../core/hooks.ts';
 import { seekOrPlayTo } from '../../core/run/annotationNavigation.ts';
-import { localize, withAnnotation } from '../../features/annotations/annotationHelpers.ts';
-import { useCurrentAnnotations } from '../../features/annotations/useCurrentAnnotations.ts';
-import { useLanguage } from '../../features/annotations/useLanguage.ts';
+import { localize, withAnnotation } from '../annotations/annotationHelpers.ts';
+import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
 import styles from './AnnotationRow.module.css';
 import { PIN_WIDTH, type Plot, timeOf, xOf } from './geometry.ts';
 

@@ -1,8 +1,8 @@
 /** The timeline as text, for screen readers and the phone's list of events. */
 import { shallow } from 'zustand/vanilla/shallow';
 import { memberState, type TimelineEvent } from '../../../view/index.ts';
-import { formatClock } from '../../components/format/formatTime.ts';
 import { useMessages } from '../../core/appContext.tsx';
+import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import styles from './TimelineBar.module.css';
 import { timelineLabels, violationMarkers } from './timelineLabels.ts';

@@ -3,12 +3,12 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } fro
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Run } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
-import { formatClock } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useFrame, usePageState, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
-import type { OnScale } from '../../features/branches/BranchTracks.tsx';
+import type { OnScale } from './branches/BranchTracks.tsx';
 import {
   type MarkerTarget,
   MIN_SPAN,
@@ -34,7 +34,7 @@ const LazyAnnotationRow = lazyComponent(
 );
 /** Lazy-loaded with the second branch. */
 const Tracks = lazyComponent(
-  () => import('../../features/branches/BranchTracks.tsx').then((module) => module.BranchTracks),
+  () => import('./branches/BranchTracks.tsx').then((module) => module.BranchTracks),
   () => undefined,
 );
 

@@ -1,12 +1,12 @@
 /** A menu whose items are a group of the command table. The table is lazy-loaded after the first paint. */
 import { useEffect, useReducer, useState } from 'react';
-import { Menu, type MenuProps } from '../../components/Menu.tsx';
+import type { MenuId } from '../../app/commands/commandTable.ts';
+import { Menu, type MenuProps } from '../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useLanguage } from '../../core/hooks.ts';
 import { afterFirstPaint } from '../../core/lazy/afterFirstPaint.ts';
-import { useLanguage } from '../../features/annotations/useLanguage.ts';
-import type { MenuId } from '../../features/commands/commandTable.ts';
 
-const loadItems = () => import('../../features/commands/menuItems.ts');
+const loadItems = () => import('../../app/commands/menuItems.ts');
 
 export function CommandMenu({ menu, ...props }: { readonly menu: MenuId } & Omit<MenuProps, 'choices' | 'onOpen'>) {
   const app = useApp();

@@ -1,9 +1,9 @@
 /** The playback controls: step, play, clock, speed and live. Clock and speed change every frame and are written outside React. */
 import { type MouseEvent, useRef } from 'react';
 import controls from '../../components/controls.module.css';
-import { formatClock, formatSpeed } from '../../components/format/formatTime.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
 import { usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
 import { CommandMenu } from './CommandMenu.tsx';

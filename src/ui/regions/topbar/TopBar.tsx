@@ -5,7 +5,17 @@ import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { Toasts } from '../../components/Toasts.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { PHONE, useFrame, useFrameValue, useMedia, useRecent, useRun, useRunState, useSettings } from '../../core/hooks.ts';
+import {
+  PHONE,
+  useFrame,
+  useFrameValue,
+  useLanguage,
+  useMedia,
+  useRecent,
+  useRun,
+  useRunState,
+  useSettings,
+} from '../../core/hooks.ts';
 import { isOwnWork } from '../../core/stores/recentRuns.ts';
 import { CommandMenu } from './CommandMenu.tsx';
 import { Clock, LiveIndicator, PlaybackButtons, SpeedMenu } from './PlaybackControls.tsx';
@@ -140,7 +150,7 @@ function ToolButtons() {
 /** Names the other language in that language, for a user who cannot read the menus. */
 function LanguageButton() {
   const messages = useMessages();
-  const language = useSettings((settings) => settings.language);
+  const language = useLanguage();
   const setLanguage = useSettings((settings) => settings.setLanguage);
   const other = LANGUAGES.find((candidate) => candidate.language !== language);
   if (other === undefined) return undefined;

@@ -14,7 +14,7 @@ import {
   packRows,
   SECOND,
 } from '../../../../src/sim/index.ts';
-import { firstOutcomeDifference } from '../../../../src/ui/features/compare/outcomeDifference.ts';
+import { firstOutcomeDifference } from '../../../../src/ui/session/comparison/outcomeDifference.ts';
 import {
   autoSpeedOf,
   createFrameBuilder,

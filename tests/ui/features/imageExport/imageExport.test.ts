@@ -1,7 +1,7 @@
 /** Image export: canvas calls are recorded as a display list, any text gives a well-formed SVG, and the timeline is cropped. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createCanvasRecorder } from '../../../../src/ui/features/imageExport/canvasRecorder.ts';
+import { createCanvasRecorder } from '../../../../src/ui/components/image/canvasRecorder.ts';
 import {
   arcPath,
   boxPath,
@@ -9,8 +9,8 @@ import {
   type DisplayList,
   IDENTITY,
   parseColour,
-} from '../../../../src/ui/features/imageExport/displayList.ts';
-import { toSvg } from '../../../../src/ui/features/imageExport/svg.ts';
+} from '../../../../src/ui/components/image/displayList.ts';
+import { toSvg } from '../../../../src/ui/components/image/svg.ts';
 import { timelineExcerpt, timelineUntil } from '../../../../src/ui/features/imageExport/timelineExcerpt.ts';
 import { createPainter, type Paintable } from '../../../../src/ui/regions/stage/canvas/painter.ts';
 import { layoutStage, linkSegment } from '../../../../src/ui/regions/stage/geometry/layout.ts';

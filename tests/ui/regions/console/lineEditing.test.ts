@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { helpKeys } from '../../../../src/console/index.ts';
 import { describeHelp, ENGLISH, formatHint, loadMessages } from '../../../../src/i18n/index.ts';
 import { followedKeyOf } from '../../../../src/ui/core/stores/followedKey.ts';
-import { editByControl, type HistoryMatch, insert, searchHistory } from '../../../../src/ui/regions/console/lineEditing.ts';
 import { formatWait } from '../../../../src/ui/regions/console/PendingRequest.tsx';
+import { editByControl, type HistoryMatch, insert, searchHistory } from '../../../../src/ui/regions/console/prompt/lineEditing.ts';
 
 describe('line editing', () => {
   const line = { text: 'put color red', from: 4, to: 9 };

@@ -5,8 +5,8 @@ import { createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
 import { createPanels } from '../../../../src/ui/core/stores/panels.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { createQueryThrottle } from '../../../../src/ui/core/useHistoryQuery.ts';
 import { revisionAt, revisionScale, rulerTicks, slotAt } from '../../../../src/ui/regions/panels/keys/revisionScale.ts';
-import { createQueryThrottle } from '../../../../src/ui/regions/panels/shared/useHistoryQuery.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
 describe('revision scale', () => {

@@ -1,7 +1,7 @@
 /** The sequence diagram's layout, range arithmetic and export, without a browser. */
 import { describe, expect, it } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
-import { toSvg } from '../../../../src/ui/features/imageExport/svg.ts';
+import { toSvg } from '../../../../src/ui/components/image/svg.ts';
 import { diagramLabels } from '../../../../src/ui/regions/sequence/labels.ts';
 import { eventAtPoint, layoutDiagram } from '../../../../src/ui/regions/sequence/layout/layoutDiagram.ts';
 import type { DiagramInput } from '../../../../src/ui/regions/sequence/layout/primitives.ts';

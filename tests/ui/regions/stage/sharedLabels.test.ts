@@ -1,7 +1,7 @@
 /** A fault on many links is labelled once, because a label on each would overlap. */
 import { expect, test } from 'vitest';
-import type { LinkView } from '../../../../src/ui/regions/stage/members/linkView.ts';
-import { sharedLabels } from '../../../../src/ui/regions/stage/members/sharedLabels.ts';
+import type { LinkView } from '../../../../src/ui/regions/stage/links/linkView.ts';
+import { sharedLabels } from '../../../../src/ui/regions/stage/links/sharedLabels.ts';
 
 /** The ten links of five members. */
 const sharedOf = (link: (index: number) => Partial<LinkView>) =>

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatClock, formatSpeed } from '../../../../src/ui/components/format/formatTime.ts';
+import { formatClock, formatSpeed } from '../../../../src/ui/core/format/formatTime.ts';
 import {
   type LabelRequest,
   type Plot,

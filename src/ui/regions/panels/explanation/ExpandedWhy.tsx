@@ -1,7 +1,7 @@
 /** The explanation that a list item expands to. */
 import { useEffect, useRef } from 'react';
 import type { WhySubject } from '../../../../view/index.ts';
-import { Why } from '../../../features/why/Why.tsx';
+import { Why } from '../inspector/why/Why.tsx';
 import styles from '../shared/List.module.css';
 
 /** Scrolls into view once, when the historian's answer has arrived, since the item may be at the bottom of its panel. */

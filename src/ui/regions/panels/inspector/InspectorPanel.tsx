@@ -5,7 +5,6 @@ import controls from '../../../components/controls.module.css';
 import { useApp } from '../../../core/appContext.tsx';
 import { useSelection } from '../../../core/hooks.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
-import { WhyBack } from '../../../features/why/WhyBack.tsx';
 import { Panel } from '../shared/Panel.tsx';
 import { EntryView } from './entry/EntryView.tsx';
 import { EventView } from './event/EventView.tsx';
@@ -16,6 +15,7 @@ import { LinkView, RevisionView, WallView } from './overview/briefViews.tsx';
 import { Overview } from './overview/Overview.tsx';
 import { useInspectorTexts } from './parts/useInspectorTexts.ts';
 import { RequestView } from './request/RequestView.tsx';
+import { WhyBack } from './why/WhyBack.tsx';
 
 export function InspectorPanel() {
   const texts = useInspectorTexts();

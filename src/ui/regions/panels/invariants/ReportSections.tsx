@@ -1,9 +1,9 @@
 /** The parts of the invariants panel that are never violations: availability, discarded data, and members' panics. */
 import { invariantMessages } from '../../../../i18n/index.ts';
 import type { InvariantReport } from '../../../../view/index.ts';
-import { formatClock } from '../../../components/format/formatTime.ts';
 import { useMessages } from '../../../core/appContext.tsx';
-import { useFollowCause } from '../../../features/why/useFollowCause.ts';
+import { formatClock } from '../../../core/format/formatTime.ts';
+import { useFollowCause } from '../inspector/why/useFollowCause.ts';
 import shared from '../shared/List.module.css';
 import styles from './Invariants.module.css';
 import { useViolationTexts } from './useViolationTexts.ts';

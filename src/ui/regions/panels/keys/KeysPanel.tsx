@@ -5,12 +5,12 @@ import { keyRows, oldestReadable, type PastLease, type PastStore } from '../../.
 import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
+import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { LockQueues } from '../locks/LockQueues.tsx';
 import shared from '../shared/List.module.css';
 import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
 import { EmptyState, Panel } from '../shared/Panel.tsx';
 import { QueryPending } from '../shared/QueryPending.tsx';
-import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
 import styles from './Keys.module.css';
 import { KeyTable } from './KeyTable.tsx';
 import { VersionChart } from './VersionChart.tsx';

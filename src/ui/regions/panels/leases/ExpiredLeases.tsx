@@ -2,11 +2,11 @@
 import { useState } from 'react';
 import { storeHistoryMessages } from '../../../../i18n/index.ts';
 import { type ExpiredLease, expiredLeases } from '../../../../view/index.ts';
-import { formatClock } from '../../../components/format/formatTime.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { formatClock } from '../../../core/format/formatTime.ts';
 import { useFrameValue, useRun } from '../../../core/hooks.ts';
-import { useFollowCause } from '../../../features/why/useFollowCause.ts';
 import { ExpandedWhy } from '../explanation/ExpandedWhy.tsx';
+import { useFollowCause } from '../inspector/why/useFollowCause.ts';
 import shared from '../shared/List.module.css';
 import styles from './Leases.module.css';
 

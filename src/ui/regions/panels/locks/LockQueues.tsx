@@ -4,10 +4,10 @@ import { storeHistoryMessages } from '../../../../i18n/index.ts';
 import type { PastLock } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
+import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import shared from '../shared/List.module.css';
 import { RevisionButton } from '../shared/RevisionButton.tsx';
 import { useRevisionEntries, useRevisionHighlight } from '../shared/revisionHooks.ts';
-import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
 import styles from './LockQueues.module.css';
 
 /** Renders nothing if there are none. */

@@ -13,17 +13,17 @@ import {
   prettyField,
 } from '../../../../view/index.ts';
 import controls from '../../../components/controls.module.css';
-import { formatClock } from '../../../components/format/formatTime.ts';
-import { formatTimestamp } from '../../../components/format/formatTimestamp.ts';
 import { Icon } from '../../../components/Icon.tsx';
-import { Menu } from '../../../components/Menu.tsx';
+import { Menu } from '../../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { formatClock } from '../../../core/format/formatTime.ts';
+import { formatTimestamp } from '../../../core/format/formatTimestamp.ts';
 import { useFrame, usePanels, useRun, useRunState } from '../../../core/hooks.ts';
+import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import shared from '../shared/List.module.css';
 import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
 import { Panel } from '../shared/Panel.tsx';
 import { QueryPending } from '../shared/QueryPending.tsx';
-import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
 import styles from './ServerLog.module.css';
 
 /** Within this distance of the bottom, the list keeps scrolling to new lines; px. */

@@ -2,11 +2,11 @@
 import { useEffect } from 'react';
 import { defaultStoreMember } from '../../../../view/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
-import { Menu, type MenuItem } from '../../../components/Menu.tsx';
+import { Menu, type MenuItem } from '../../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePanels, useSelection } from '../../../core/hooks.ts';
-import { RoleGlyph, roleName } from '../../console/RoleGlyph.tsx';
-import { useMemberSummaries } from '../../console/useMemberSummaries.ts';
+import { RoleGlyph, roleName } from '../../console/endpoint/RoleGlyph.tsx';
+import { useMemberSummaries } from '../../console/endpoint/useMemberSummaries.ts';
 import styles from './MemberSelect.module.css';
 
 /** Ordinal of the member that panels show. */

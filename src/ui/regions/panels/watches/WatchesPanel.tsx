@@ -15,12 +15,12 @@ import {
 import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
+import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import { useHighlight } from '../../log/highlight.ts';
 import shared from '../shared/List.module.css';
 import { EmptyState, Panel } from '../shared/Panel.tsx';
 import { RevisionButton } from '../shared/RevisionButton.tsx';
 import { useRevisionHighlight } from '../shared/revisionHooks.ts';
-import { useHistoryQuery } from '../shared/useHistoryQuery.ts';
 import { WatchEvents } from './WatchEvents.tsx';
 import styles from './Watches.module.css';
 

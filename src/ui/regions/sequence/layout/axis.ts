@@ -1,5 +1,5 @@
 /** Lays out the time axis, the playhead, and the captions of the causal past and future. */
-import { formatClock } from '../../../components/format/formatTime.ts';
+import { formatClock } from '../../../core/format/formatTime.ts';
 import { clampedX, type Sheet } from './sheet.ts';
 
 const SECOND = 1_000_000;

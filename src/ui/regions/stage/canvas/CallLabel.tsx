@@ -2,8 +2,8 @@
 import { useMemo } from 'react';
 import type { Messages } from '../../../../i18n/index.ts';
 import { type CallFrame, cutState, type Frame, formatCallFrame, labelledCall, linkDelayOf } from '../../../../view/index.ts';
-import { estimateTextWidth } from '../../../components/format/estimateTextWidth.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { estimateTextWidth } from '../../../core/format/estimateTextWidth.ts';
 import { useRun } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';
 import { latencyLabelRect } from '../geometry/latencyLabel.ts';

@@ -1,7 +1,7 @@
 /** Pointer handling and tooltip for in-flight messages. The tooltip gives kind, sender, receiver and term; a click inspects. */
 import { type PointerEvent, useRef, useState } from 'react';
 import { type Flight, type Frame, refusalsOf, toVoteRejection } from '../../../../view/index.ts';
-import { usePopups } from '../../../components/usePopups.ts';
+import { usePopups } from '../../../components/popups/usePopups.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useRun, useSelection } from '../../../core/hooks.ts';
 import { useHasInspector } from '../../../core/inspectorContext.ts';

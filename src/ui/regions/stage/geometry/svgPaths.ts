@@ -1,6 +1,10 @@
 /** Builds SVG path data for arcs, crowns and polygons. */
 import { type Point, polar, towards } from './primitives.ts';
 
+/** Icons in an 18-unit square, for a member's badges and menu. */
+export const DISK_PATH = 'M3.5 4.6C3.5 1.8 14.5 1.8 14.5 4.6S3.5 7.4 3.5 4.6V13.4C3.5 16.2 14.5 16.2 14.5 13.4V4.6';
+export const CLOCK_PATH = 'M15.5 9a6.5 6.5 0 1 1-13 0a6.5 6.5 0 0 1 13 0M9 5.2V9L11.6 10.6';
+
 /** An arc around the origin, in degrees clockwise from the top. */
 export function arcPath(radius: number, from: number, to: number): string {
   const [x, y] = polar(radius, from);

@@ -1,11 +1,7 @@
 /** The badges of a member whose disk or clock has a fault. */
 import type { StageLayout } from '../geometry/layout.ts';
-import { round } from '../geometry/svgPaths.ts';
+import { CLOCK_PATH, DISK_PATH, round } from '../geometry/svgPaths.ts';
 import styles from './MemberNode.module.css';
-
-/** Icons in an 18-unit square, which the member's menu also uses. */
-export const DISK_PATH = 'M3.5 4.6C3.5 1.8 14.5 1.8 14.5 4.6S3.5 7.4 3.5 4.6V13.4C3.5 16.2 14.5 16.2 14.5 13.4V4.6';
-export const CLOCK_PATH = 'M15.5 9a6.5 6.5 0 1 1-13 0a6.5 6.5 0 0 1 13 0M9 5.2V9L11.6 10.6';
 
 const BADGES = {
   slowDisk: { x: -1, y: 1, path: `${DISK_PATH}M6.4 11H6.5M9 11.4H9.1M11.6 11H11.7` },

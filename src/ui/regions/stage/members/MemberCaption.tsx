@@ -1,5 +1,5 @@
 /** The caption of up to two lines that replaces a member's label on a small stage. */
-import { estimateTextWidth } from '../../../components/format/estimateTextWidth.ts';
+import { estimateTextWidth } from '../../../core/format/estimateTextWidth.ts';
 import type { StageLayout } from '../geometry/layout.ts';
 import { CAPTION, labelAlignment } from '../geometry/memberBounds.ts';
 import type { Rect } from '../geometry/primitives.ts';

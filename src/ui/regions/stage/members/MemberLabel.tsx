@@ -2,8 +2,8 @@
 
 import { useRef } from 'react';
 import { truncate } from '../../../../base/index.ts';
-import { estimateTextWidth } from '../../../components/format/estimateTextWidth.ts';
 import { useMessages } from '../../../core/appContext.tsx';
+import { estimateTextWidth } from '../../../core/format/estimateTextWidth.ts';
 import { usePainter } from '../../../core/hooks.ts';
 import { writeAttribute } from '../../../core/rendering/domWrites.ts';
 import type { StageLayout } from '../geometry/layout.ts';

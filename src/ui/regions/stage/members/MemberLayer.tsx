@@ -5,6 +5,7 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, useRunState, useSelection } from '../../../core/hooks.ts';
 import { isPlaced, positionOf, type StageLayout } from '../geometry/layout.ts';
 import { MINI_LOG } from '../geometry/memberBounds.ts';
+import type { Menus } from '../menus/useMenus.ts';
 import { MemberNode } from './MemberNode.tsx';
 import {
   describeMachine,
@@ -15,7 +16,6 @@ import {
   roleLabel,
   sameView,
 } from './memberView.ts';
-import type { Menus } from './useMenus.ts';
 
 interface MemberLayerProps {
   readonly className: string | undefined;

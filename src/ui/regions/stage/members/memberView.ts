@@ -22,7 +22,7 @@ import {
   wallClockErrorOf,
 } from '../../../../view/index.ts';
 import type { Action } from '../../../../workers/index.ts';
-import type { StageMessages } from './menuItems.ts';
+import type { StageMessages } from '../menus/menuItems.ts';
 
 /** Everything that React draws of a member. It re-renders only when one of these fields changes. */
 export interface MemberView {

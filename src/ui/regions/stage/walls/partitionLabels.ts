@@ -1,6 +1,6 @@
 /** Finds free positions for the labels of walls and islands, and shortens a label that fits nowhere. */
 import type { Island } from '../../../../view/index.ts';
-import { estimateTextWidth } from '../../../components/format/estimateTextWidth.ts';
+import { estimateTextWidth } from '../../../core/format/estimateTextWidth.ts';
 import { linkSegment, memberPairs, placedOrdinals, type StageLayout, scissorsPosition } from '../geometry/layout.ts';
 import { coveredMembers } from '../geometry/memberBounds.ts';
 import {

@@ -4,15 +4,15 @@ import { deepEqual, truncate } from '../../../../../base/index.ts';
 import { describeApiError } from '../../../../../console/index.ts';
 import { requestInspectorMessages, workloadMessages } from '../../../../../i18n/index.ts';
 import { type EntryContent, type EntryReport, entryText, isWorkloadCall } from '../../../../../view/index.ts';
-import { formatSize } from '../../../../components/format/formatSize.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
+import { formatSize } from '../../../../core/format/formatSize.ts';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
-import { Why } from '../../../../features/why/Why.tsx';
+import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { describeEntry } from '../../../log/LogCell.tsx';
 import { QueryPending } from '../../shared/QueryPending.tsx';
-import { useHistoryQuery } from '../../shared/useHistoryQuery.ts';
 import { Code, Field, Fields, InspectLink, Note, Section, ViewHeader } from '../parts/parts.tsx';
 import { TxnSection } from '../txn/TxnSection.tsx';
+import { Why } from '../why/Why.tsx';
 import { type EntryId, type EntryStatus, entryStatus, rivalTerms } from './entryStatus.ts';
 import { Holders } from './Holders.tsx';
 

@@ -1,18 +1,18 @@
 /** The inspector's view of a causal event: what happened, why, and what it caused. A message's events show the message. */
 import { formatAction } from '../../../../../i18n/index.ts';
 import { type CausalEvent, describeAction, type EventRef, eventFields } from '../../../../../view/index.ts';
-import { formatClock } from '../../../../components/format/formatTime.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
+import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useFrameValue, useRun } from '../../../../core/hooks.ts';
-import { useFollowCause } from '../../../../features/why/useFollowCause.ts';
-import { Why } from '../../../../features/why/Why.tsx';
-import { useHistoryQuery } from '../../shared/useHistoryQuery.ts';
+import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { messageNameOf } from '../message/MessageOutcome.tsx';
 import { MessageView } from '../message/MessageView.tsx';
 import { Pending } from '../parts/Pending.tsx';
 import { Code, Fields, LinkButton, Note, Section, ViewHeader } from '../parts/parts.tsx';
 import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import { MemberLink, ValueField } from '../parts/Value.tsx';
+import { useFollowCause } from '../why/useFollowCause.ts';
+import { Why } from '../why/Why.tsx';
 
 const MAX_EFFECTS = 10;
 /** The event log looks for direct effects this long after an event, virtual µs. */

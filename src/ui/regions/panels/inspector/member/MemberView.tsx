@@ -14,13 +14,13 @@ import {
 } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame } from '../../../../core/hooks.ts';
-import { Why } from '../../../../features/why/Why.tsx';
 import { Pending } from '../parts/Pending.tsx';
 import { Field, Fields, Note, Section, ViewHeader } from '../parts/parts.tsx';
 import { formatMs, useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import { useQueryAtPlayhead } from '../parts/useQueryAtPlayhead.ts';
 import { ValueField } from '../parts/Value.tsx';
 import styles from '../parts/views.module.css';
+import { Why } from '../why/Why.tsx';
 import { ProgressTable } from './ProgressTable.tsx';
 
 export function MemberView({ member }: { readonly member: number }) {

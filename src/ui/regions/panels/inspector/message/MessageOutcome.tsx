@@ -1,14 +1,14 @@
 /** A message's status at the playhead: unsent, in flight, or handled, with the deciding check and the replies. `Why` explains a loss. */
 import type { inspectorMessages } from '../../../../../i18n/index.ts';
 import { type Check, isPaused, type MessageDetails, type MessageFate, type MessageName } from '../../../../../view/index.ts';
-import { formatClock } from '../../../../components/format/formatTime.ts';
 import { useApp } from '../../../../core/appContext.tsx';
+import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useFrame, usePageState, useRun } from '../../../../core/hooks.ts';
-import { useFollowCause } from '../../../../features/why/useFollowCause.ts';
-import { useWhyTexts } from '../../../../features/why/useWhyTexts.ts';
 import { InspectLink, LinkButton, Note, Section } from '../parts/parts.tsx';
 import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import styles from '../parts/views.module.css';
+import { useFollowCause } from '../why/useFollowCause.ts';
+import { useWhyTexts } from '../why/useWhyTexts.ts';
 
 type MessageTexts = ReturnType<typeof inspectorMessages>['message'];
 

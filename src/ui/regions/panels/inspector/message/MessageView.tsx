@@ -8,14 +8,14 @@ import {
   ROLE_OF,
   termValue,
 } from '../../../../../view/index.ts';
-import { formatClock } from '../../../../components/format/formatTime.ts';
-import { Why } from '../../../../features/why/Why.tsx';
+import { formatClock } from '../../../../core/format/formatTime.ts';
 import { Pending } from '../parts/Pending.tsx';
 import { Code, Fields, Note, Section, Table, ViewHeader } from '../parts/parts.tsx';
 import { formatMs, useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import { useQueryAtPlayhead } from '../parts/useQueryAtPlayhead.ts';
 import { MemberLink, Value, ValueField } from '../parts/Value.tsx';
 import styles from '../parts/views.module.css';
+import { Why } from '../why/Why.tsx';
 import { MessageFaultButtons } from './MessageFaultButtons.tsx';
 import { MessageOutcome, messageNameOf } from './MessageOutcome.tsx';
 

@@ -10,17 +10,17 @@ import {
   presentOrdinals,
 } from '../../../../../view/index.ts';
 import controls from '../../../../components/controls.module.css';
-import { formatClock } from '../../../../components/format/formatTime.ts';
 import { useApp, useMessages } from '../../../../core/appContext.tsx';
+import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
-import { useFollowCause } from '../../../../features/why/useFollowCause.ts';
-import { RoleGlyph, roleName } from '../../../console/RoleGlyph.tsx';
-import { useMemberSummaries } from '../../../console/useMemberSummaries.ts';
+import { RoleGlyph, roleName } from '../../../console/endpoint/RoleGlyph.tsx';
+import { useMemberSummaries } from '../../../console/endpoint/useMemberSummaries.ts';
 import { describeFlight } from '../../../stage/canvas/FlightTooltip.tsx';
 import { memberPairs } from '../../../stage/geometry/layout.ts';
 import { InspectLink, LinkButton, Note, Section, ViewHeader } from '../parts/parts.tsx';
 import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import styles from '../parts/views.module.css';
+import { useFollowCause } from '../why/useFollowCause.ts';
 
 const MAX_MESSAGES = 8;
 const MAX_ITEMS = 4;

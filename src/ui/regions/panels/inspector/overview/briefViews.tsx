@@ -12,15 +12,15 @@ import {
   linkFaultsAt,
   linksWithRules,
 } from '../../../../../view/index.ts';
-import { formatClock } from '../../../../components/format/formatTime.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
+import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
-import { useFollowCause } from '../../../../features/why/useFollowCause.ts';
-import { Why } from '../../../../features/why/Why.tsx';
 import { Code, Field, Fields, InspectLink, LinkButton, Note, Section, ViewHeader } from '../parts/parts.tsx';
 import { formatMs, useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import { ValueField } from '../parts/Value.tsx';
 import styles from '../parts/views.module.css';
+import { useFollowCause } from '../why/useFollowCause.ts';
+import { Why } from '../why/Why.tsx';
 import { FlightList } from './Overview.tsx';
 
 export function LinkView({ a, b }: { readonly a: number; readonly b: number }) {

@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react';
 import { deepEqual, unreachable } from '../../../../../base/index.ts';
 import { entryText, type FieldValue } from '../../../../../view/index.ts';
-import { formatClock } from '../../../../components/format/formatTime.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
+import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useFrame } from '../../../../core/hooks.ts';
 import { termHue } from '../../../../core/theme/termHue.ts';
 import { describeEntry } from '../../../log/LogCell.tsx';

@@ -2,7 +2,7 @@
 import { type ReactNode, useId } from 'react';
 import type { Selectable } from '../../../../core/stores/selection.ts';
 import { termHue } from '../../../../core/theme/termHue.ts';
-import { useFollowCause } from '../../../../features/why/useFollowCause.ts';
+import { useFollowCause } from '../why/useFollowCause.ts';
 import styles from './parts.module.css';
 
 /** The first lines of a view: what is inspected, and its state in a few words. */

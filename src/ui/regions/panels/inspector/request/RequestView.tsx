@@ -6,11 +6,11 @@ import { describeApiError } from '../../../../../console/index.ts';
 import { requestInspectorMessages } from '../../../../../i18n/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
-import { Why } from '../../../../features/why/Why.tsx';
+import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
 import { QueryPending } from '../../shared/QueryPending.tsx';
-import { useHistoryQuery } from '../../shared/useHistoryQuery.ts';
 import { Code, Field, Fields, InspectLink, ViewHeader } from '../parts/parts.tsx';
 import { TxnSection } from '../txn/TxnSection.tsx';
+import { Why } from '../why/Why.tsx';
 import { RequestFormSections } from './RequestFormSections.tsx';
 import { formatDuration, TimeSection } from './TimeSection.tsx';
 

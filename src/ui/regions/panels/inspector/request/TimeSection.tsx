@@ -5,8 +5,8 @@ import { requestInspectorMessages } from '../../../../../i18n/index.ts';
 import type { RequestReport } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame } from '../../../../core/hooks.ts';
-import { useFollowCause } from '../../../../features/why/useFollowCause.ts';
 import { LinkButton, Note, Section, Table } from '../parts/parts.tsx';
+import { useFollowCause } from '../why/useFollowCause.ts';
 import styles from './Request.module.css';
 
 /** A part of the bar that has this share of the time also shows its name. */

@@ -1,0 +1,116 @@
+/** The command palette: a dialog that searches the command table in all languages and runs the chosen command. */
+import { Autocomplete } from '@base-ui/react/autocomplete';
+import { useMemo, useRef } from 'react';
+import { commandMessages, LANGUAGES, type Language, loadMessages } from '../../../i18n/index.ts';
+import controls from '../../components/controls.module.css';
+import { Dialog } from '../../components/Dialog.tsx';
+import { Icon } from '../../components/Icon.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useLanguage } from '../../core/hooks.ts';
+import { useLazyValue } from '../../core/lazy/useLazyValue.ts';
+import type { OverlayProps } from '../../core/stores/overlay.ts';
+import styles from './CommandPalette.module.css';
+import { runCommand } from './command.ts';
+import { type PaletteEntry, paletteEntries } from './paletteEntries.ts';
+import { search } from './search.ts';
+
+const MAX_RESULTS = 40;
+
+function loadOtherLanguages(shown: Language) {
+  const others = LANGUAGES.filter(({ language }) => language !== shown);
+  return Promise.all(others.map(async ({ language }) => ({ language, messages: await loadMessages(language) })));
+}
+
+export function CommandPalette({ query }: OverlayProps['palette']) {
+  const app = useApp();
+  const messages = useMessages();
+  const text = commandMessages(messages).palette;
+  const language = useLanguage();
+  const translations = useLazyValue(language, loadOtherLanguages, []);
+  const input = useRef<HTMLInputElement>(null);
+  // The rows are read again for each query, but not while the cluster plays, so that they never move under the pointer.
+  const results = useMemo(() => {
+    const others = translations.map((translation) => ({ app, ...translation }));
+    return search(paletteEntries({ app, language, messages }, others), query).slice(0, MAX_RESULTS);
+  }, [app, language, messages, translations, query]);
+
+  function close(): void {
+    input.current?.closest('dialog')?.close(); // restores the focus before a command moves it
+    app.overlay.getState().close('palette');
+  }
+
+  function choose({ key, command }: PaletteEntry): void {
+    if (command.run === undefined) return;
+    close();
+    // The cluster may have changed since the search, e.g. it has another leader.
+    const current = paletteEntries({ app, language, messages }, []).find((entry) => entry.key === key);
+    if (current === undefined) app.actions.refuse(text.gone(command.text));
+    else runCommand(app, current.command);
+  }
+
+  return (
+    <Dialog labelledBy="palette-title" size="text" onClose={close}>
+      <div className={styles.palette} data-region="palette">
+        <h2 id="palette-title" className={styles.title}>
+          {text.title}
+        </h2>
+        <Autocomplete.Root
+          open
+          inline
+          mode="none"
+          autoHighlight="always"
+          keepHighlight
+          items={results}
+          itemToStringValue={({ command }: PaletteEntry) => command.text}
+          value={query}
+          onValueChange={(typed, { reason }) =>
+            reason === 'input-change' && app.overlay.getState().open('palette', { query: typed })
+          }
+        >
+          <div className={styles.field}>
+            <Icon name="search" />
+            <Autocomplete.Input ref={input} aria-labelledby="palette-title" placeholder={text.placeholder} />
+          </div>
+          <button
+            type="button"
+            className={`${controls.button} ${styles.close}`}
+            data-kind="quiet"
+            data-icon="only"
+            aria-label={text.close}
+            onClick={close}
+          >
+            <Icon name="close" />
+          </button>
+          <Autocomplete.Empty className={styles.empty}>{text.nothing}</Autocomplete.Empty>
+          <Autocomplete.List className={styles.list} aria-labelledby="palette-title">
+            {(entry: PaletteEntry) => (
+              <Autocomplete.Item
+                key={entry.key}
+                value={entry}
+                className={styles.result}
+                data-command={entry.key}
+                data-definition={entry.command.run === undefined}
+                onClick={() => choose(entry)}
+              >
+                <Result entry={entry} />
+              </Autocomplete.Item>
+            )}
+          </Autocomplete.List>
+        </Autocomplete.Root>
+      </div>
+    </Dialog>
+  );
+}
+
+function Result({ entry: { command, group } }: { readonly entry: PaletteEntry }) {
+  const { text, chosen, keys, section, note } = command;
+  return (
+    <>
+      <span className={styles.text}>
+        {text} {chosen === true && <Icon name="check" />} {keys !== undefined && <kbd>{keys}</kbd>}
+      </span>
+      <span className={styles.group}>{section === undefined ? group : `${group} › ${section}`}</span>
+      {note !== undefined && <span className={styles.note}>{note}</span>}
+    </>
+  );
+}

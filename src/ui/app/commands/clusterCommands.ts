@@ -1,0 +1,74 @@
+/** The commands that act on the current cluster, taken from the quick actions and from the menus of members and links. */
+import { commandMessages } from '../../../i18n/index.ts';
+import { isPresent, type MemberFrame } from '../../../view/index.ts';
+import { labelOf, press } from '../../regions/headline/ActionBar.tsx';
+import { actionBarItems } from '../../regions/headline/actionBarItems.ts';
+import type { StageMenuItem } from '../../regions/stage/menus/MenuPopover.tsx';
+import { linkMenuItems, type MemberMenuContext, memberMenuItems } from '../../regions/stage/menus/menuItems.ts';
+import type { Command, CommandContext } from './command.ts';
+
+export function quickActionCommands({ app, messages }: CommandContext): readonly Command[] {
+  const items = actionBarItems(app.runs.getState().run.frame());
+  // Starting a member is one of that member's commands.
+  return items
+    .filter((item) => item.type !== 'start' && (item.type !== 'stop' || item.member !== 0))
+    .map((item) => ({
+      id: item.type,
+      text: labelOf(messages, item),
+      run: () => {
+        // Cutting and partitioning continue on the stage.
+        app.pageState.getState().setTab('stage');
+        const { maximized, restore } = app.workbench.getState();
+        if (maximized !== 'stage' && (item.type === 'cut' || item.type === 'split')) restore();
+        press(item, app.actions, app.stageTool.getState());
+      },
+    }));
+}
+
+/** @param only the id of one item of the member menu; omitted: all items that concern the member itself */
+export function memberCommands(context: CommandContext, only?: string): readonly Command[] {
+  const menu = menuContextOf(context);
+  const isIncluded = ({ id }: StageMenuItem) => (only === undefined ? id !== 'addLearner' && id !== 'addMember' : id === only);
+  return membersOf(menu).flatMap((member) =>
+    memberMenuItems(member, menu)
+      .flat()
+      .filter(isIncluded)
+      .map((item) => commandOf(context, item, [member])),
+  );
+}
+
+export function linkCommands(context: CommandContext): readonly Command[] {
+  const menu = menuContextOf(context);
+  const members = membersOf(menu);
+  const pairs = members.flatMap((a, i) => members.slice(i + 1).map((b) => [a, b] as const));
+  return pairs.flatMap(([a, b]) =>
+    linkMenuItems(a.ordinal, b.ordinal, menu)
+      .flat()
+      .map((item) => commandOf(context, item, [a, b])),
+  );
+}
+
+function menuContextOf({ app, messages }: CommandContext): MemberMenuContext {
+  const { run } = app.runs.getState();
+  const { prompt, followedKey } = app.pageState.getState();
+  const { actions, inspect } = app;
+  return { frame: run.frame(), messages: messages.stage, actions, run, prompt, followedKey, inspect, onDone: () => {} };
+}
+
+function membersOf({ frame }: MemberMenuContext): readonly MemberFrame[] {
+  return frame.members.filter(isPresent);
+}
+
+/** Names the member or link where the menu item does not. An item that asks for members applies to all that it offers. */
+function commandOf({ messages }: CommandContext, item: StageMenuItem, members: readonly MemberFrame[]): Command {
+  const names = members.map(({ name }) => name);
+  const offered = item.choice?.members ?? [];
+  const offer = item.choice?.offer(offered.map(({ ordinal }) => ordinal));
+  const { of } = commandMessages(messages);
+  return {
+    id: [item.id, ...names].join('-'),
+    text: names.every((name) => item.text.includes(name)) ? item.text : of(names.join(' – '), item.text),
+    note: offer === undefined ? (item.disabledReason ?? item.note) : of(offer.text, offer.note),
+    run: offer?.act ?? item.act,
+  };
+}

@@ -1,0 +1,292 @@
+/**
+ * The command table. Each row is an item of a menu in the top bar and a result of the palette, so a new action is one row here. Lazy-loaded
+ * after the first paint. paletteEntries.ts adds the groups that have no menu.
+ */
+import {
+  chaosMessages,
+  clusterSettingsMessages,
+  commandMessages,
+  externalClientsMessages,
+  LANGUAGES,
+  labMessages,
+  workloadMessages,
+} from '../../../i18n/index.ts';
+import { SCENES } from '../../../lessons/index.ts';
+import { reconfigAllowedAt } from '../../../view/index.ts';
+import { defaultScenario } from '../../../workers/index.ts';
+import { chooseFile } from '../../components/chooseFile.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
+import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
+import { isOwnWork } from '../../core/stores/recentRuns.ts';
+import { RESIZABLE_REGIONS } from '../../core/stores/settings.ts';
+import { DOCK_TABS, isDockTabVisible, MAXIMIZABLE_REGIONS } from '../../core/stores/workbench.ts';
+import { PHONE } from '../../core/theme/mediaQueries.ts';
+import { describeSettings } from '../../features/clusterSettings/describeSettings.ts';
+import { openUserFile } from '../../features/openRun/openUserFile.ts';
+import { isLocalHost } from '../../persistence/importExport/runLink.ts';
+import { distinctNames } from '../../session/branches/branchNames.ts';
+import { memberCommands } from './clusterCommands.ts';
+import type { Command, CommandContext, CommandGroup } from './command.ts';
+
+const THEMES = ['light', 'dark', 'black', 'system'] as const;
+const SPEEDS = ['auto', 1 / 1000, 1 / 200, 1 / 50, 1 / 10, 1, 10] as const;
+const MEMBER_CHANGES = ['promote', 'replace', 'remove'] as const;
+
+const cluster: CommandGroup = (context) => {
+  const { app, messages } = context;
+  const { actions } = app;
+  const { chrome, stage } = messages;
+  const text = commandMessages(messages);
+  const { run } = app.runs.getState();
+  const { members } = run.scenario;
+  const allowedAt = reconfigAllowedAt(run.frame(), { type: 'add' });
+  const note = allowedAt === undefined ? undefined : stage.notBefore(formatClock(allowedAt));
+  return [
+    ...section(text.newCluster, [
+      ...CLUSTER_SIZES.map((size) => ({
+        id: String(size),
+        text: chrome.scene(size),
+        chosen: size === members,
+        run: () => actions.restart(size),
+      })),
+      { id: 'reset', text: chrome.reset, run: () => actions.restart(members) },
+      {
+        id: 'clusterSettings',
+        text: clusterSettingsMessages(messages).open,
+        note: describeSettings(messages, run.scenario, { ...defaultScenario(run.scenario.seed), members }) || undefined,
+        run: () => app.overlay.getState().open('clusterSettings'),
+      },
+      { id: 'restore', text: messages.snapshotRestore.choose, run: () => openFile(app) },
+    ]),
+    ...section(text.membership, [
+      { id: 'addLearner', text: stage.addLearner, note, run: () => actions.addMember(true) },
+      { id: 'addMember', text: stage.addMember, note, run: () => actions.addMember(false) },
+      ...MEMBER_CHANGES.map((id) => {
+        const submenu = memberCommands(context, id);
+        return submenu.length > 0 && { id, text: text.memberChanges[id], submenu };
+      }),
+    ]),
+    ...section(chrome.faults, [chaos(context)]),
+    ...section(text.clients, [workload(context), realClients(context)]),
+  ];
+};
+
+const learn: CommandGroup = ({ app, language, messages }) => [
+  { id: 'lessons', text: messages.persistence.lessons, run: () => app.overlay.getState().open('lessons') },
+  { id: 'tutorial', text: messages.persistence.tutorial, run: () => app.overlay.getState().open('tutorial') },
+  {
+    id: 'lab',
+    text: labMessages(messages).command,
+    note: labMessages(messages).commandNote,
+    run: () => app.overlay.getState().open('lab'),
+  },
+  {
+    id: 'assignments',
+    text: commandMessages(messages).assignments,
+    note: commandMessages(messages).assignmentsNote,
+    run: () => app.overlay.getState().open('assignments'),
+  },
+  {
+    id: 'grade',
+    text: commandMessages(messages).grade,
+    run: async () => (await import('../../learn/assignments/grading/openGrading.ts')).openGrading(app),
+  },
+  !isPhone(app) &&
+    !isInAssignment(app) && { id: 'class', text: messages.chrome.inClass, run: () => app.overlay.getState().open('startClass') },
+  ...section(
+    commandMessages(messages).scenes,
+    SCENES.map((scene) => ({
+      id: scene.id,
+      text: scene.title[language],
+      note: scene.text[language].replaceAll('`', ''),
+      run: async () => (await import('../../learn/scenes/openScene.ts')).startScene(app, scene),
+    })),
+  ),
+];
+
+const runs: CommandGroup = ({ app, messages }) => {
+  const { persistence } = messages;
+  const text = commandMessages(messages);
+  const { open } = app.overlay.getState();
+  const { run, before } = app.runs.getState();
+  const { tree, loadManager } = app.branches.getState();
+  const recent = app.recent.getState();
+  const { previous } = recent;
+  const names = distinctNames(messages, tree?.branches ?? []);
+  const presentName = names.get(tree?.present ?? 0) ?? '';
+  return [
+    { id: 'save', text: text.save, run: () => open('savedRuns') },
+    { id: 'library', text: persistence.library, run: () => open('savedRuns') },
+    { id: 'open', text: persistence.choose, run: () => openFile(app) },
+    { id: 'image', text: persistence.picture, run: () => open('imageExport') },
+    !isInAssignment(app) && { id: 'mark', text: persistence.mark, keys: 'M', run: app.actions.editAnnotation },
+    !isInAssignment(app) && {
+      id: 'goal',
+      text: run.state().about.challenge === undefined ? text.setGoal : text.editGoal,
+      run: () => open('goal'),
+    },
+    ...section(text.compare, [
+      { id: 'compareSaved', text: text.compareSaved, note: text.compareSavedNote, run: () => open('savedRuns') },
+      ...[...names].map(
+        ([id, name]) =>
+          id !== tree?.present && {
+            id: `compareBranch${id}`,
+            text: text.compareBranch(name),
+            run: async () => (await loadManager())?.compare(id, [presentName, name]),
+          },
+      ),
+      {
+        id: 'comparePreVote',
+        text: persistence.comparePreVote,
+        run: async () =>
+          (await import('../../features/clusterSettings/compareSettings.ts')).compareSettings(app, {
+            ...run.scenario,
+            preVote: !run.scenario.preVote,
+          }),
+      },
+    ]),
+    ...section(text.goBack, [
+      previous !== undefined && {
+        id: 'backToMyRun',
+        text: (isOwnWork(recent.infoOf(run)) ? persistence.toPreviousRun : persistence.backToMyRun).long,
+        run: async () => (await recent.loadManager())?.open(previous.key),
+      },
+      before !== undefined && { id: 'goBack', text: text.previousCluster, run: app.actions.goBack },
+    ]),
+  ];
+};
+
+const view: CommandGroup = (context) => {
+  const { app, messages } = context;
+  const { chrome } = messages;
+  const { theme, hall, language, setTheme, setPresentationMode, setLanguage } = app.settings.getState();
+  const { showsProgress, setShowsProgress } = app.workbench.getState();
+  return [
+    !isPhone(app) && { id: 'hall', text: chrome.hall, chosen: hall, isToggle: true, run: () => setPresentationMode(!hall) },
+    {
+      id: 'progress',
+      text: messages.log.progress,
+      chosen: showsProgress,
+      isToggle: true,
+      run: () => setShowsProgress(!showsProgress),
+    },
+    ...section(commandMessages(messages).layout, isPhone(app) ? [] : layout(context)),
+    ...section(
+      chrome.theme,
+      THEMES.map((id) => ({ id, text: chrome.themes[id], chosen: id === theme, run: () => setTheme(id) })),
+    ),
+    ...section(
+      chrome.language,
+      LANGUAGES.map(({ language: id, name }) => ({ id, text: name, chosen: id === language, run: () => setLanguage(id) })),
+    ),
+  ];
+};
+
+const layout: CommandGroup = ({ app, messages }) => {
+  const text = commandMessages(messages);
+  const workbench = app.workbench.getState();
+  const split = app.pageState.getState().prompt?.split;
+  const hasPanel = app.panels.getState().open.length > 0;
+  return [
+    ...DOCK_TABS.map((id) => ({
+      id,
+      text: messages.workbench.tabs[id],
+      keys: id === 'timeline' ? 'T' : undefined,
+      chosen: isDockTabVisible(workbench, id),
+      isToggle: true,
+      run: () => workbench.toggleDockTab(id),
+    })),
+    split !== undefined && { id: 'split', text: messages.console.split, chosen: split.isOn(), isToggle: true, run: split.toggle },
+    {
+      id: 'maximize',
+      text: text.maximize,
+      keys: 'F',
+      submenu: MAXIMIZABLE_REGIONS.filter((region) => region !== 'panel' || hasPanel).map((region) => ({
+        id: `maximize-${region}`,
+        text: messages.workbench.maximize[region],
+        chosen: region === workbench.maximized,
+        isToggle: true,
+        run: () => workbench.toggleMaximized(region),
+      })),
+    },
+    workbench.maximized !== undefined && {
+      id: 'unmaximize',
+      text: messages.workbench.restore,
+      keys: 'Esc',
+      run: workbench.restore,
+    },
+    { id: 'resetLayout', text: text.resetLayout, run: () => resetLayout(app) },
+  ];
+};
+
+const speed: CommandGroup = ({ app, messages: { chrome } }) => {
+  const { run } = app.runs.getState();
+  return SPEEDS.map((pace) => ({
+    id: pace === 'auto' ? pace : formatSpeed(pace),
+    text: pace === 'auto' ? chrome.autoLong : chrome.speed(formatSpeed(pace)),
+    chosen: pace === run.state().pace,
+    run: () => run.setPace(pace),
+  }));
+};
+
+/** Buttons of the top bar, which a phone has in its More menu. */
+const page: CommandGroup = ({ app, messages }) => [
+  { id: 'send', text: messages.persistence.send, run: () => app.overlay.getState().open('share') },
+  { id: 'help', text: messages.chrome.help, run: () => app.overlay.getState().open('help') },
+];
+
+const more: CommandGroup = (context) => [
+  { id: 'search', text: context.messages.topbar.search, run: () => context.app.overlay.getState().open('palette', { query: '' }) },
+  ...page(context),
+  ...view(context),
+];
+
+export const MENUS = { cluster, learn, runs, view, speed, page, more };
+export type MenuId = keyof typeof MENUS;
+
+function section(name: string, rows: ReturnType<CommandGroup>): ReturnType<CommandGroup> {
+  return rows.map((row) => row && { ...row, section: name });
+}
+
+function isInAssignment({ pageState }: AppServices): boolean {
+  return pageState.getState().isInAssignment;
+}
+
+function isPhone({ media }: AppServices): boolean {
+  return media(PHONE).matches;
+}
+
+/** The file's content decides whether it opens as a run or as a snapshot. */
+function openFile(app: AppServices): void {
+  chooseFile((file) => void openUserFile(app, file));
+}
+
+function chaos({ app, messages }: CommandContext): Command {
+  const { command, commandNote } = chaosMessages(messages);
+  return { id: 'chaos', text: command, note: commandNote, run: () => app.overlay.getState().open('chaos') };
+}
+
+function workload({ app, messages }: CommandContext): Command {
+  const { command, commandNote } = workloadMessages(messages);
+  return { id: 'workload', text: command, note: commandNote, run: () => app.overlay.getState().open('workload') };
+}
+
+/** A hosted page has no local server to open ports, so there the item explains what is needed. */
+function realClients({ app, messages }: CommandContext): Command {
+  const { open, openNote } = externalClientsMessages(messages);
+  const { needsLocalServer } = commandMessages(messages);
+  const { portBridge } = app.pageState.getState();
+  const item = { id: 'outside', text: open, chosen: portBridge !== undefined, isToggle: true };
+  if (!isLocalHost(window.location.hostname))
+    return { ...item, note: needsLocalServer, run: () => app.actions.refuse(needsLocalServer) };
+  const connect = async () => (await import('../../features/externalClients/portBridge.ts')).openPortBridge(app);
+  return { ...item, note: openNote, run: portBridge?.close ?? connect };
+}
+
+function resetLayout({ panels, settings, workbench }: AppServices): void {
+  for (const region of RESIZABLE_REGIONS) settings.getState().resize(region, undefined);
+  for (const panel of panels.getState().open) panels.getState().close(panel);
+  workbench.getState().restore();
+  workbench.getState().closeDock();
+}

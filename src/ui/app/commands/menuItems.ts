@@ -1,0 +1,23 @@
+/** Turns a group of the command table into the items of a menu. */
+import type { MenuItem } from '../../components/popups/Menu.tsx';
+import { type Command, type CommandContext, commandsOf, runCommand } from './command.ts';
+import { MENUS, type MenuId } from './commandTable.ts';
+
+export function menuItemsOf(menu: MenuId, context: CommandContext): readonly MenuItem[] {
+  const itemsOf = (commands: readonly Command[]): readonly MenuItem[] =>
+    commands.map((command, i) => {
+      const { id, text, note, chosen, isToggle = false, keys, section, submenu } = command;
+      return {
+        id,
+        text,
+        note,
+        chosen,
+        isToggle,
+        choose: () => runCommand(context.app, command),
+        ...(keys !== undefined && { keys }),
+        ...(section !== undefined && section !== commands[i - 1]?.section && { heading: section }),
+        ...(submenu !== undefined && { submenu: itemsOf(submenu) }),
+      };
+    });
+  return itemsOf(commandsOf(MENUS[menu], context));
+}

@@ -1,0 +1,128 @@
+/** Lists everything that the palette finds: the menus' commands and the groups that have no menu, with their texts in all languages. */
+import { commandMessages, exhibitMessages, type Messages, tutorialMessages } from '../../../i18n/index.ts';
+import { LESSONS } from '../../../lessons/index.ts';
+import { glossarySections } from '../../components/glossary/glossary.ts';
+import { stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
+import { EXHIBITS } from '../../core/stores/overlay.ts';
+import { PANEL_KEYS, PANELS } from '../../core/stores/panels.ts';
+import { startLesson } from '../../learn/lessons/openLesson.ts';
+import { openRow } from '../../learn/tutorial/openRow.ts';
+import { exerciseOf } from '../../learn/tutorial/rows/row.ts';
+import { ROWS } from '../../learn/tutorial/rows/table.ts';
+import { localize } from '../../regions/annotations/annotationHelpers.ts';
+import { linkCommands, memberCommands, quickActionCommands } from './clusterCommands.ts';
+import { type Command, type CommandContext, type CommandGroup, commandsOf } from './command.ts';
+import { MENUS } from './commandTable.ts';
+import type { SearchTexts } from './search.ts';
+
+export interface PaletteEntry extends SearchTexts {
+  /** Unique among all entries. */
+  readonly key: string;
+  /** In the page's language. */
+  readonly command: Command;
+  /** The name of its menu or group. */
+  readonly group: string;
+}
+
+const playback: CommandGroup = ({ app, messages }) => {
+  const { chrome } = messages;
+  const { run } = app.runs.getState();
+  const { playing, atLive } = run.state();
+  return [
+    { id: 'play', text: playing ? chrome.pause : chrome.play, keys: chrome.space, run: () => togglePlayback(app) },
+    { id: 'step', text: chrome.step, keys: '→', run: () => stepForward(app, { shiftKey: false }) },
+    { id: 'stepBack', text: chrome.stepBack, keys: '←', run: () => stepBack(app) },
+    { id: 'event', text: commandMessages(messages).stepEvent, keys: 'Shift →', run: () => stepForward(app, { shiftKey: true }) },
+    !atLive && { id: 'live', text: chrome.backToLive, keys: 'L', run: () => run.backToLive() },
+    !atLive && {
+      id: 'branch',
+      text: messages.persistence.goOn,
+      run: async () => (await app.branches.getState().loadManager())?.startBranch(),
+    },
+    { id: 'undo', text: chrome.undo, keys: 'Ctrl Z', run: app.actions.undo },
+  ];
+};
+
+const panels: CommandGroup = ({ app, messages }) =>
+  PANELS.map((id) => ({
+    id,
+    text: messages.panels.names[id],
+    ...(id === 'inspector' && { note: messages.panels.why }),
+    keys: PANEL_KEYS[id],
+    run: () => app.showPanel(id),
+  }));
+
+const lessons: CommandGroup = ({ app, language }) =>
+  LESSONS.map(({ id, title }, i) => ({ id, text: `${i + 1}. ${title[language]}`, section: id, run: () => startLesson(app, id) }));
+
+const tutorial: CommandGroup = ({ app, language, messages }) =>
+  ROWS.map(({ claim, task, opens }, i) => ({
+    id: String(i + 1),
+    text: `${i + 1}. ${localize(language, claim)}`,
+    note: exerciseOf(opens).commands?.[0]?.line ?? localize(language, task),
+    run: () => openRow(app, i + 1, tutorialMessages(messages).run(i + 1)),
+  }));
+
+const exhibits: CommandGroup = ({ app, messages }) =>
+  EXHIBITS.map((exhibit) => ({
+    id: exhibit,
+    text: exhibitMessages(messages)[exhibit].title,
+    note: exhibitMessages(messages)[exhibit].summary,
+    run: () => app.overlay.getState().open('exhibit', { exhibit }),
+  }));
+
+const glossary: CommandGroup = ({ language }) =>
+  glossarySections(language)
+    .flatMap(({ terms }) => terms)
+    .map(({ title, definition }, i) => ({ id: String(i), text: title, note: definition }));
+
+/** With their names, in the order of an empty search, which also decides between equally good matches. */
+function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: string, rows: CommandGroup]>> {
+  const { topbar, chrome } = messages;
+  const { groups } = commandMessages(messages);
+  return {
+    learn: [topbar.learn, MENUS.learn],
+    quickActions: [groups.quickActions, quickActionCommands],
+    page: [groups.page, MENUS.page],
+    view: [topbar.view, MENUS.view],
+    runs: [topbar.runs, MENUS.runs],
+    cluster: [topbar.cluster, MENUS.cluster],
+    panels: [groups.panels, panels],
+    playback: [groups.playback, playback],
+    speed: [chrome.pace, MENUS.speed],
+    members: [groups.members, memberCommands],
+    lessons: [groups.lessons, lessons],
+    exhibits: [groups.exhibits, exhibits],
+    glossary: [groups.glossary, glossary],
+    links: [groups.links, linkCommands],
+    tutorial: [groups.tutorial, tutorial],
+  };
+}
+
+/** @param page the context in the page's language @param others the same in the other languages */
+export function paletteEntries(page: CommandContext, others: readonly CommandContext[]): readonly PaletteEntry[] {
+  const shown = rowsOf(page);
+  const translations = [shown, ...others.map(rowsOf)];
+  return [...shown].map(([key, { command, group }]) => {
+    const rows = translations.flatMap((translation) => translation.get(key) ?? []);
+    return {
+      key,
+      command,
+      group,
+      titles: rows.map((row) => row.command.text),
+      categories: rows.flatMap((row) => [row.group, row.command.section ?? '']),
+      notes: rows.map((row) => row.command.note ?? ''),
+    };
+  });
+}
+
+function rowsOf(context: CommandContext): ReadonlyMap<string, Pick<PaletteEntry, 'command' | 'group'>> {
+  const rows = Object.entries(groupsOf(context.messages)).flatMap(([groupId, [group, definition]]) =>
+    commandsOf(definition, context)
+      .flatMap((command) => command.submenu ?? [command])
+      .map((command) => [`${groupId}/${command.id}`, { command, group }] as const),
+  );
+  // The Cluster menu repeats some commands of the members.
+  const keys = new Set(rows.map(([key]) => key));
+  return new Map(rows.filter(([key, { command }]) => !key.startsWith('cluster/') || !keys.has(`members/${command.id}`)));
+}

@@ -1,0 +1,76 @@
+/** A dialog that shows the console's last request as a Go program for etcd's client library. */
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { goProgram } from '../../../console/index.ts';
+import { goCodeMessages } from '../../../i18n/index.ts';
+import { CopyButton } from '../../components/CopyButton.tsx';
+import { Dialog } from '../../components/Dialog.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useRun } from '../../core/hooks.ts';
+import { lastRequest } from '../../regions/console/lastRequest.ts';
+import styles from './GoCodeDialog.module.css';
+
+/** The commands that make a directory a Go module with etcd's client. */
+export const GO_SETUP = ['go mod init example', 'go get go.etcd.io/etcd/client/v3'] as const;
+
+interface GoProgramFieldProps {
+  readonly text: string;
+  /** The line to scroll to at first, counted from 0. Omitted: the end, and the button takes the focus. */
+  readonly firstLine?: number;
+  /** Shown beside the button. */
+  readonly children: ReactNode;
+}
+
+export function GoCodeDialog() {
+  const messages = goCodeMessages(useMessages());
+  const { overlay, sessions } = useApp();
+  const run = useRun();
+  // Captured once, because playback may continue behind the dialog.
+  const [call] = useState(() => lastRequest(run, sessions(run)?.active));
+  const program = call && goProgram(call.request);
+  const close = () => overlay.getState().close('goCode');
+  return (
+    <Dialog labelledBy="go-title" size="page" onClose={close}>
+      <DialogHeader id="go-title" title={messages.title} close={messages.close} onClose={close} />
+      <p className={styles.lead}>
+        {call === undefined ? messages.nothing : (program === undefined ? messages.noProgram : messages.lead)(call.text)}
+      </p>
+      {program !== undefined && (
+        <GoProgramField text={program}>
+          {messages.start} <code>{GO_SETUP.join(' && ')}</code>
+        </GoProgramField>
+      )}
+    </Dialog>
+  );
+}
+
+/** A program in a field, with a button that copies it. */
+export function GoProgramField({ text, firstLine, children }: GoProgramFieldProps) {
+  const messages = goCodeMessages(useMessages());
+  const field = useRef<HTMLTextAreaElement>(null);
+  const first = useRef<HTMLButtonElement>(null);
+  const lineCount = text.trimEnd().split('\n').length;
+  useEffect(() => {
+    if (firstLine === undefined) first.current?.focus();
+    // Scrolls past the connection boilerplate.
+    field.current?.scrollTo(0, (field.current.scrollHeight * (firstLine ?? lineCount)) / lineCount);
+  }, [firstLine, lineCount]);
+  return (
+    <>
+      <textarea
+        ref={field}
+        className={styles.code}
+        aria-label={messages.code}
+        readOnly
+        spellCheck={false}
+        wrap="off"
+        rows={lineCount}
+        value={text.trimEnd()}
+      />
+      <div className={styles.foot}>
+        <CopyButton ref={first} field={field} text={text} labels={messages} />
+        <p>{children}</p>
+      </div>
+    </>
+  );
+}

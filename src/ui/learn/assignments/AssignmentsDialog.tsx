@@ -1,0 +1,64 @@
+/** The teacher's dialog: the assignments in this browser, the form for a new one, and the link and file of one that is made. */
+import { useState } from 'react';
+import type { Assignment } from '../../../assignments/index.ts';
+import { assignmentMessages } from '../../../i18n/index.ts';
+import controls from '../../components/controls.module.css';
+import { Dialog } from '../../components/Dialog.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import content from '../../components/dialogContent.module.css';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { storeAssignment } from '../../persistence/storedAssignments.ts';
+import { AssignmentForm } from './AssignmentForm.tsx';
+import styles from './Assignments.module.css';
+import { openAssignment } from './currentAssignment.tsx';
+import { DocumentExport } from './DocumentExport.tsx';
+import { StoredAssignmentList } from './StoredAssignmentList.tsx';
+
+export function AssignmentsDialog() {
+  const app = useApp();
+  const texts = assignmentMessages(useMessages());
+  const [made, setMade] = useState<{ readonly assignment: Assignment; readonly isStored: boolean }>();
+  const close = () => app.overlay.getState().close('assignments');
+  const show = (assignment: Assignment) => setMade({ assignment, isStored: storeAssignment(assignment, true) });
+  const grade = (assignment: Assignment) => {
+    close();
+    import('./grading/openGrading.ts')
+      .then(({ openGrading }) => openGrading(app, { assignment }))
+      .catch(app.actions.reportChunkError);
+  };
+  const title = made === undefined ? texts.assignments : made.assignment.title || texts.assignment;
+  return (
+    // The key reopens the dialog for the other view, which moves the focus and the scroll position to its start.
+    <Dialog key={String(made === undefined)} labelledBy="assignments-title" size="page" onClose={close}>
+      <div className={styles.content}>
+        <DialogHeader id="assignments-title" title={title} close={texts.close} onClose={close} />
+        {made === undefined ? (
+          <>
+            <p className={content.lead}>{texts.lead}</p>
+            <StoredAssignmentList onShow={show} onGrade={grade} />
+            <AssignmentForm onCreate={show} />
+          </>
+        ) : (
+          <>
+            <p className={content.lead}>{texts.sendToStudents}</p>
+            <DocumentExport content={made.assignment} />
+            <p className={made.isStored ? content.lead : styles.warning}>{made.isStored ? texts.keepFile : texts.mustKeepFile}</p>
+            <p className={content.lead}>{texts.answersInLink}</p>
+            <footer className={styles.foot}>
+              <button type="button" className={controls.button} data-kind="quiet" onClick={() => setMade(undefined)}>
+                {texts.back}
+              </button>
+              <span />
+              <button type="button" className={controls.button} onClick={() => void openAssignment(app, made.assignment)}>
+                {texts.tryAsStudent}
+              </button>
+              <button type="button" className={controls.button} onClick={() => grade(made.assignment)}>
+                {texts.gradeSubmissions}
+              </button>
+            </footer>
+          </>
+        )}
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,171 @@
+/** The sections of the assignment form: built-in lessons and drills, the teacher's own challenges, and own questions. */
+import { type ReactNode, useMemo, useState } from 'react';
+import { annotationMessages, assignmentMessages, lessonMessages } from '../../../i18n/index.ts';
+import { challengeOf, DRILLS, LESSONS } from '../../../lessons/index.ts';
+import { MAX_ANSWERS } from '../../../workers/index.ts';
+import controls from '../../components/controls.module.css';
+import { Icon } from '../../components/Icon.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { useLanguage, useRun, useRunState } from '../../core/hooks.ts';
+import { AnswerFields } from '../../regions/annotations/AnnotationEditor.tsx';
+import { type Draft, draftOf, isBilingual, withAnswer } from '../../regions/annotations/annotationDraft.ts';
+import { BilingualField } from '../../regions/annotations/BilingualField.tsx';
+import styles from './Assignments.module.css';
+import { type AssignmentDraft, ownChallengeOf, type PickType } from './assignmentDraft.ts';
+
+interface SectionProps {
+  readonly draft: AssignmentDraft;
+  readonly onChange: (part: Partial<AssignmentDraft>) => void;
+}
+
+/** @param count the number of its tasks in the draft; it starts open if there are any */
+function Section({ name, count, children }: { readonly name: string; readonly count: number; readonly children: ReactNode }) {
+  const texts = assignmentMessages(useMessages());
+  const [startsOpen] = useState(count > 0);
+  return (
+    <details className={styles.section} open={startsOpen}>
+      <summary>
+        {name} <span className={styles.note}>{count > 0 && texts.chosenCount(count)}</span>
+      </summary>
+      {children}
+    </details>
+  );
+}
+
+export function BuiltInTasks({ draft: { picks }, onChange }: SectionProps) {
+  const messages = useMessages();
+  const texts = assignmentMessages(messages);
+  const duration = lessonMessages(messages).minutes;
+  const language = useLanguage();
+  const checkbox = (type: PickType, id: string, label: ReactNode, name?: string) => {
+    const others = picks[type].filter((other) => other !== id);
+    return (
+      <label className={styles.choice}>
+        <input
+          type="checkbox"
+          aria-label={name}
+          data-pick={`${type} ${id}`}
+          checked={picks[type].includes(id)}
+          onChange={(event) => onChange({ picks: { ...picks, [type]: event.currentTarget.checked ? [...others, id] : others } })}
+        />
+        <span>{label}</span>
+      </label>
+    );
+  };
+  const withMinutes = (title: string, minutes: number) => (
+    <>
+      {title} <span className={styles.note}>{duration(minutes)}</span>
+    </>
+  );
+  return (
+    <>
+      <Section name={texts.lessons} count={picks.lesson.length + picks.challenge.length}>
+        {LESSONS.map(({ id, title, minutes }, i) => (
+          <div key={id} className={styles.pick}>
+            {checkbox('lesson', id, withMinutes(`${i + 1}. ${title[language]}`, minutes))}
+            {checkbox('challenge', id, texts.challenge, texts.types.challenge + title[language])}
+          </div>
+        ))}
+      </Section>
+      <Section name={texts.drills} count={picks.drill.length}>
+        {DRILLS.map(({ id, title, minutes }) => (
+          <div key={id}>{checkbox('drill', id, withMinutes(title[language], minutes))}</div>
+        ))}
+      </Section>
+    </>
+  );
+}
+
+export function OwnChallenges({ draft: { challenges }, onChange }: SectionProps) {
+  const texts = assignmentMessages(useMessages());
+  const language = useLanguage();
+  const { scenario } = useRun();
+  const about = useRunState((state) => state.about);
+  const current = useMemo(() => {
+    const challenge = challengeOf({ ...about, scenario });
+    return challenge && ownChallengeOf(challenge, about.title);
+  }, [about, scenario]);
+  // A challenge that is unchecked stays listed, so that it can be checked again.
+  const [listed] = useState(challenges);
+  const all = [...new Map([...listed, ...challenges, ...(current ? [current] : [])].map((each) => [each.file, each])).values()];
+  const isChosen = (file: string) => challenges.some((each) => each.file === file);
+  return (
+    <Section name={texts.ownChallenges} count={challenges.length}>
+      {all.map(({ text, file }) => (
+        <label key={file} className={styles.choice}>
+          <input
+            type="checkbox"
+            checked={isChosen(file)}
+            onChange={() => onChange({ challenges: all.filter((each) => isChosen(each.file) !== (each.file === file)) })}
+          />
+          <span>
+            {text[language]} <span className={styles.note}>{file === current?.file && texts.ofCurrentRun}</span>
+          </span>
+        </label>
+      ))}
+      {current === undefined && <p className={styles.note}>{texts.noOwnChallenge}</p>}
+    </Section>
+  );
+}
+
+export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
+  const messages = useMessages();
+  const texts = assignmentMessages(messages);
+  const labels = annotationMessages(messages);
+  const language = useLanguage();
+  // Text in the other language must stay visible, also after the page's language has changed.
+  const [inBoth, setInBoth] = useState(() =>
+    questions.some((question) => isBilingual(question) || question.text[language === 'en' ? 'zh' : 'en'] !== ''),
+  );
+  const add = () => onChange({ questions: [...questions, withAnswer(withAnswer(draftOf('new', language)))] });
+  return (
+    <Section name={texts.ownQuestions} count={questions.length}>
+      {questions.map((question, i) => {
+        const change = (next: Draft) => onChange({ questions: questions.with(i, next) });
+        return (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the fields are controlled, and hold no state of their own
+          <fieldset key={i} className={styles.draftQuestion} aria-label={texts.question(i + 1)}>
+            <div className={styles.actions}>
+              <BilingualField
+                label={texts.question(i + 1)}
+                value={question.text}
+                inBoth={inBoth}
+                onChange={(text) => change({ ...question, text })}
+              />
+              <button
+                type="button"
+                className={controls.button}
+                data-kind="quiet"
+                data-icon="only"
+                aria-label={texts.remove(texts.question(i + 1))}
+                onClick={() => onChange({ questions: questions.toSpliced(i, 1) })}
+              >
+                <Icon name="close" />
+              </button>
+            </div>
+            <AnswerFields draft={question} inBoth={inBoth} onChange={change} />
+            <p className={styles.actions}>
+              {question.answers.length < MAX_ANSWERS && (
+                <button type="button" className={controls.button} onClick={() => change(withAnswer(question))}>
+                  {labels.add}
+                </button>
+              )}
+              <span className={styles.note}>{texts.checkRight}</span>
+            </p>
+          </fieldset>
+        );
+      })}
+      <p className={styles.actions}>
+        <button type="button" className={controls.button} onClick={add}>
+          {texts.addQuestion}
+        </button>
+        {questions.length > 0 && (
+          <label className={styles.choice}>
+            <input type="checkbox" checked={inBoth} onChange={(event) => setInBoth(event.currentTarget.checked)} />
+            {labels.both}
+          </label>
+        )}
+      </p>
+    </Section>
+  );
+}

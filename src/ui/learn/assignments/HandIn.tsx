@@ -1,0 +1,62 @@
+/** Handing in: lists what is still open, asks for the student's name, and offers the submission as a file and a link. */
+import { useMemo } from 'react';
+import { MAX_NAME_LENGTH } from '../../../assignments/index.ts';
+import { assignmentMessages } from '../../../i18n/index.ts';
+import controls from '../../components/controls.module.css';
+import content from '../../components/dialogContent.module.css';
+import { useMessages } from '../../core/appContext.tsx';
+import { useLanguage } from '../../core/hooks.ts';
+import { localize } from '../../regions/annotations/annotationHelpers.ts';
+import styles from './Assignments.module.css';
+import type { AssignmentSession } from './assignmentSession.ts';
+import { useAssignmentState } from './currentAssignment.tsx';
+import { DocumentExport } from './DocumentExport.tsx';
+import { describeProgress } from './describeItem.ts';
+import { submissionOf, unfinishedItems } from './progress.ts';
+
+export function HandIn({ session, onBack }: { readonly session: AssignmentSession; readonly onBack: () => void }) {
+  const texts = assignmentMessages(useMessages());
+  const language = useLanguage();
+  const { progress } = useAssignmentState(session);
+  const { assignment, digest } = session;
+  const submission = useMemo(() => submissionOf(digest, assignment.title, progress), [digest, assignment, progress]);
+  const unfinished = unfinishedItems(assignment, progress);
+  return (
+    <>
+      <p className={content.lead}>{unfinished.length === 0 ? texts.allDone : texts.stillOpen}</p>
+      {unfinished.length > 0 && (
+        <ol className={styles.unfinished} aria-label={texts.stillOpen}>
+          {assignment.items.map(
+            (item, i) =>
+              unfinished.includes(i) && (
+                // biome-ignore lint/suspicious/noArrayIndexKey: an assignment's items never change
+                <li key={i} value={i + 1}>
+                  {texts.types[item.type]}
+                  {localize(language, item.type === 'question' ? item.text : item.title)}{' '}
+                  <span className={styles.note}>{describeProgress(texts, item, progress.items[i] ?? { answers: [] })}</span>
+                </li>
+              ),
+          )}
+        </ol>
+      )}
+      <label className={styles.field}>
+        {texts.name}
+        <input
+          className={controls.field}
+          autoComplete="name"
+          maxLength={MAX_NAME_LENGTH}
+          value={progress.name}
+          onChange={(event) => session.setName(event.currentTarget.value)}
+        />
+      </label>
+      <p className={content.lead}>{submission.name === '' ? texts.needsName : texts.sendToTeacher}</p>
+      {submission.name !== '' && <DocumentExport content={submission} />}
+      <footer className={styles.foot}>
+        <span />
+        <button type="button" className={controls.button} onClick={onBack}>
+          {texts.backToTasks}
+        </button>
+      </footer>
+    </>
+  );
+}

@@ -1,0 +1,71 @@
+/** Lists the assignments that were made or opened in this browser. */
+import { useState } from 'react';
+import type { Assignment } from '../../../assignments/index.ts';
+import { assignmentMessages } from '../../../i18n/index.ts';
+import controls from '../../components/controls.module.css';
+import { Icon } from '../../components/Icon.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useLanguage } from '../../core/hooks.ts';
+import { loadAssignment, removeAssignment, storedAssignments } from '../../persistence/storedAssignments.ts';
+import styles from './Assignments.module.css';
+import { openAssignment } from './currentAssignment.tsx';
+
+interface StoredAssignmentListProps {
+  /** Shows its link and file. */
+  readonly onShow: (assignment: Assignment) => void;
+  readonly onGrade: (assignment: Assignment) => void;
+}
+
+export function StoredAssignmentList({ onShow, onGrade }: StoredAssignmentListProps) {
+  const app = useApp();
+  const texts = assignmentMessages(useMessages());
+  const dates = new Intl.DateTimeFormat(useLanguage(), { dateStyle: 'medium', timeStyle: 'short' });
+  const [all, setAll] = useState(storedAssignments);
+  const [removed, setRemoved] = useState<string>();
+  const [unreadable, setUnreadable] = useState<string>();
+  const button = (digest: string, label: string, use: (assignment: Assignment) => unknown) => {
+    const onClick = () => {
+      const assignment = loadAssignment(digest);
+      if (assignment === undefined) setUnreadable(digest);
+      else use(assignment);
+    };
+    return (
+      <button type="button" className={controls.button} onClick={onClick}>
+        {label}
+      </button>
+    );
+  };
+  const remove = (digest: string) => {
+    if (removed !== digest) return setRemoved(digest);
+    removeAssignment(digest);
+    setAll(storedAssignments());
+  };
+  if (all.length === 0) return undefined;
+  return (
+    <ul className={styles.list} aria-label={texts.inThisBrowser}>
+      {all.map(({ digest, title, isOwn, storedAt }) => (
+        <li key={digest} className={styles.row}>
+          <div className={styles.text}>
+            <p className={styles.name}>{title || texts.assignment}</p>
+            <p className={styles.note} aria-live="polite">
+              {digest === unreadable ? texts.unreadable : (isOwn ? texts.madeAt : texts.receivedAt)(dates.format(storedAt))}
+            </p>
+          </div>
+          {isOwn ? button(digest, texts.showLink, onShow) : button(digest, texts.open, (each) => openAssignment(app, each))}
+          {isOwn && button(digest, texts.grade, onGrade)}
+          <button
+            type="button"
+            className={controls.button}
+            data-kind={removed === digest ? undefined : 'quiet'}
+            data-icon={removed === digest ? undefined : 'only'}
+            aria-label={removed === digest ? undefined : texts.remove(title || texts.assignment)}
+            onClick={() => remove(digest)}
+            onBlur={() => setRemoved(undefined)}
+          >
+            {removed === digest ? texts.confirmRemove : <Icon name="close" />}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,228 @@
+/** The assignment that a student has open in this tab: opens its tasks, and records answers and attempts. */
+import type { ComponentType } from 'react';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { type Assignment, attemptOf, digestOf } from '../../../assignments/index.ts';
+import { type Challenge, type Outcome, runWithChallenge } from '../../../lessons/index.ts';
+import type { JournalEntry, Run } from '../../../workers/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import { WEB_STORAGE } from '../../persistence/storage.ts';
+import { storeAssignment } from '../../persistence/storedAssignments.ts';
+import { importRun } from '../../session/importRun.ts';
+import { endTutorial } from '../../session/recentRuns/endTutorial.ts';
+import { challengeSessionOf } from '../challenge/challengeSession.ts';
+import type { AssignedLesson } from '../lessons/assignedLesson.ts';
+import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
+import { type ItemProgress, withAnswer, withAttempt, withName, withStep } from './progress.ts';
+import { openProgress, type ProgressState } from './progressStore.ts';
+
+/** The journal is polled, as in autosave. */
+const POLL_INTERVAL_MS = 400;
+
+export interface AssignmentState extends ProgressState {
+  /** Index of the challenge that the current run holds. */
+  readonly challengeAt: number | undefined;
+}
+
+export interface AssignmentSession {
+  readonly assignment: Assignment;
+  readonly digest: string;
+  /** False: after a reload, the student needs its link or file again. */
+  readonly isAssignmentStored: boolean;
+  readonly store: StoreApi<AssignmentState>;
+  /** Opens the task list, and pauses a challenge so that its time does not run out meanwhile. */
+  showTasks(): void;
+  /** Opens a lesson or a challenge, or returns to it. */
+  openItem(index: number): Promise<void>;
+  /** Has no effect on a question that has been answered. */
+  answer(index: number, question: number, answer: number): void;
+  setName(name: string): void;
+  /** Ends the assignment mode. @returns whether one of its tasks was on the page */
+  close(): boolean;
+}
+
+/** @param TasksButton opens the task list, shown after a lesson and after a passed challenge */
+export function createAssignmentSession(
+  app: AppServices,
+  player: LessonPlayer,
+  assignment: Assignment,
+  TasksButton: ComponentType,
+): AssignmentSession {
+  const { overlay, pageState, recent, runs, scheduler } = app;
+  const { items } = assignment;
+  const digest = digestOf(assignment);
+  const challenges = challengeSessionOf(app);
+  const isAssignmentStored = storeAssignment(assignment, false);
+  const progress = openProgress(digest, assignment);
+  const store = createStore<AssignmentState>(() => ({ ...progress.store.getState(), challengeAt: undefined }));
+  const unsubscribeProgress = progress.store.subscribe((state) => store.setState(state));
+  /** When the student last acted in this tab. A run that was only left open or reloaded must not replace a later attempt. */
+  let actedAt = 0;
+  /** The length of the run's journal at that time; undefined until the run that the page loaded has opened. */
+  let actionCount: number | undefined;
+  let detachChallenge = (): void => {};
+  /** The `RunInfo.id` of the run that was last opened from the results of grading: someone else's attempt. */
+  let gradedId: string | undefined;
+
+  function change(index: number, update: (item: ItemProgress) => ItemProgress): void {
+    progress.change((before) => ({ ...before, items: before.items.map((item, i) => (i === index ? update(item) : item)) }));
+  }
+
+  const answer: AssignmentSession['answer'] = (index, question, chosen) =>
+    change(index, (item) => withAnswer(item, question, chosen, Date.now()));
+
+  const lessons = items.map((item, index): AssignedLesson | undefined =>
+    item.type === 'lesson'
+      ? {
+          lesson: { ...item, id: `${digest}/${index}` },
+          copyOf: item.id,
+          number: index + 1,
+          TasksButton,
+          answers: () => progress.sync().items[index]?.answers ?? [],
+          commit: (question, chosen) => answer(index, question, chosen),
+          onStep(step, isLast) {
+            if (step !== store.getState().progress.items[index]?.step)
+              change(index, (before) => withStep(before, step, isLast, Date.now()));
+          },
+        }
+      : undefined,
+  );
+
+  function challengeAt(index: number | undefined): Challenge | undefined {
+    const item = items[index ?? -1];
+    return item?.type === 'challenge' ? { ...item.challenge, story: item.story ?? item.challenge.story } : undefined;
+  }
+
+  function recordAttempt(index: number, journal: readonly JournalEntry[], end: number, outcome: Outcome): void {
+    const challenge = challengeAt(index);
+    // A branch from before the start is no attempt at this challenge.
+    if (challenge === undefined || outcome === 'changedStart' || end < challenge.run.end) return;
+    const attempt = attemptOf(challenge, journal, end);
+    const keepsStart = journal.length - attempt.journal.length === challenge.run.journal.length;
+    if (keepsStart && (outcome !== 'unfinished' || attempt.journal.length > 0))
+      change(index, (item) => withAttempt(item, attempt, outcome, actedAt));
+  }
+
+  /** Updates `actedAt`. @returns whether the run has executed an action since the last call */
+  function noteActions(run: Run): boolean {
+    if (run.state().phase === 'starting') return false;
+    const before = actionCount;
+    actionCount = run.journal().length;
+    if (before === undefined || before === actionCount) return false;
+    actedAt = Math.max(Date.now(), actedAt + 1);
+    return true;
+  }
+
+  /** Keeps what the student has tried so far, unless there is a better attempt. */
+  function recordUnfinished(run: Run): void {
+    noteActions(run);
+    const index = store.getState().challengeAt;
+    const end = run.live();
+    const journal = run.journal().filter(({ at }) => at < end);
+    if (index !== undefined) recordAttempt(index, journal, end, 'unfinished');
+  }
+
+  /** Any run that holds one of the challenges is an attempt, also after a reload, a retry or Undo. */
+  function followChallenge(): void {
+    const isOpen = (index: number | undefined) => {
+      const challenge = challengeAt(index);
+      return challenge && challenges.isOpen(challenge);
+    };
+    const { id } = recent.getState().infoOf(runs.getState().run);
+    if ('grading' in overlay.getState().opened) gradedId = id;
+    const index = id === gradedId ? undefined : [store.getState().challengeAt, ...items.keys()].find(isOpen);
+    const challenge = challengeAt(index);
+    store.setState({ challengeAt: index });
+    detachChallenge();
+    if (index === undefined || challenge === undefined) return;
+    detachChallenge = challenges.attach(challenge, {
+      onVerdict({ verdict, journal, end }) {
+        noteActions(runs.getState().run);
+        recordAttempt(index, journal, end, verdict.outcome);
+      },
+      Passed: TasksButton,
+      hasExit: true,
+    });
+  }
+
+  const isInLesson = () => player.store.getState().led?.assigned !== undefined;
+
+  async function openItem(index: number): Promise<void> {
+    overlay.getState().close('assignmentTasks');
+    pageState.getState().setTab('stage');
+    const [lesson, challenge] = [lessons[index]?.lesson, challengeAt(index)];
+    if (store.getState().challengeAt === index) {
+      runs.getState().run.play();
+      return scheduler.wake();
+    }
+    if (overlay.getState().opened.tutorialBar !== undefined) endTutorial(app, 'scene');
+    if (lesson !== undefined) {
+      const { step = 0, hasEnded } = progress.sync().items[index] ?? {};
+      if (player.store.getState().led?.lesson.id !== lesson.id) await player.open(lesson.id, hasEnded ? 0 : step);
+    } else if (challenge !== undefined) {
+      pageState.getState().guide?.close();
+      const item = items[index];
+      const story = item?.type === 'challenge' ? item.story : undefined;
+      const run = { ...runWithChallenge({ ...challenge, story }), place: { at: challenge.run.end, isPlaying: true } };
+      importRun(app, '', { ok: true, value: { run, ignored: [] } }, { isGuided: true });
+      store.setState({ challengeAt: index });
+      followChallenge();
+    }
+  }
+
+  const unsubscribe = runs.subscribe(({ run }, before) => {
+    if (run === before.run) return;
+    recordUnfinished(before.run);
+    actionCount = 0;
+    followChallenge();
+  });
+  // Another tab may hand in at any time, so an attempt is recorded while it is being made.
+  const timer = setInterval(() => {
+    const { run } = runs.getState();
+    if (store.getState().challengeAt !== undefined && noteActions(run)) recordUnfinished(run);
+  }, POLL_INTERVAL_MS);
+  const recordCurrent = () => recordUnfinished(runs.getState().run);
+  window.addEventListener('pagehide', recordCurrent);
+  player.setAssigned(lessons.filter((lesson) => lesson !== undefined));
+  pageState.setState({ isInAssignment: true, editedAnnotation: undefined });
+  WEB_STORAGE.openAssignment.write(digest);
+  noteActions(runs.getState().run);
+  followChallenge();
+  if (store.getState().challengeAt !== undefined) {
+    // A reload makes it a scene, from which leaving would not return to the student's own run.
+    const { infoOf, track } = recent.getState();
+    const { run } = runs.getState();
+    if (infoOf(run).isScene) track(run, { ...infoOf(run), isGuided: true, isScene: false });
+  }
+
+  return {
+    assignment,
+    digest,
+    isAssignmentStored,
+    store,
+    openItem,
+    answer,
+    setName: (name) => progress.change((before) => withName(before, name, Date.now())),
+    showTasks() {
+      const { run } = runs.getState();
+      if (store.getState().challengeAt !== undefined) run.pause();
+      recordUnfinished(run);
+      progress.sync();
+      overlay.getState().open('assignmentTasks');
+    },
+    close() {
+      const hadTask = isInLesson() || store.getState().challengeAt !== undefined;
+      recordCurrent();
+      clearInterval(timer);
+      window.removeEventListener('pagehide', recordCurrent);
+      unsubscribe();
+      unsubscribeProgress();
+      progress.close();
+      detachChallenge();
+      if (isInLesson()) pageState.getState().guide?.close();
+      player.setAssigned([]);
+      pageState.setState({ isInAssignment: false });
+      WEB_STORAGE.openAssignment.write(undefined);
+      return hadTask;
+    },
+  };
+}

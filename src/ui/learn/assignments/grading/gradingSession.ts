@@ -1,0 +1,165 @@
+/**
+ * The state of grading on the page: the documents received so far, the assignment that they are graded against, and the results. It
+ * outlives the dialog, so that a run can be opened in between, and it is not stored: the teacher has the files.
+ */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import {
+  type Assignment,
+  byName,
+  collect,
+  digestOf,
+  type Graded,
+  gradedOf,
+  judgeAll,
+  type Received,
+  type Rejected,
+  type Submission,
+  type Verdicts,
+} from '../../../../assignments/index.ts';
+import type { Graders } from '../../../../workers/index.ts';
+
+/** An assignment that the submissions can be graded against. */
+export interface Candidate {
+  readonly assignment: Assignment;
+  readonly digest: string;
+  /** How many of the submissions are for it. */
+  readonly submissions: number;
+}
+
+export interface GradingState {
+  readonly received: readonly Received[];
+  readonly candidates: readonly Candidate[];
+  /** Undefined: the assignment is still missing. */
+  readonly chosen?: Candidate | undefined;
+  readonly rejected: readonly Rejected[];
+  readonly skipped: readonly Rejected[];
+  /** The number of drops and choices of files that are being read. */
+  readonly reading: number;
+  /** By name; the rows that have been replayed when a batch begins, and all when it ends. */
+  readonly graded: readonly Graded[];
+  /** Defined during a replay. */
+  readonly progress?: { readonly done: number; readonly count: number } | undefined;
+  readonly failure?: string | undefined;
+}
+
+export interface GradingSession {
+  readonly store: StoreApi<GradingState>;
+  /** @param known assignments of this browser, which count once a submission is for them */
+  add(received: readonly Received[], known?: readonly Assignment[]): void;
+  /** Shows that inputs are being read until the promise settles. */
+  whileReading<T>(reading: Promise<T>): Promise<T>;
+  /** Grades against this assignment, instead of the one with the most submissions. */
+  choose(assignment: Assignment): void;
+  /** Notes that the current results have been downloaded. */
+  markSaved(): void;
+  /** Whether a reload would lose results, or a replay in progress. */
+  hasUnsavedResults(): boolean;
+  retry(): void;
+  clear(): void;
+}
+
+export function createGradingSession(startGraders: (tasks: number) => Promise<Graders>): GradingSession {
+  const store = createStore<GradingState>(() => ({
+    received: [],
+    candidates: [],
+    rejected: [],
+    skipped: [],
+    reading: 0,
+    graded: [],
+  }));
+  // A submission is only ever judged against the assignment of its digest.
+  const judged = new WeakMap<Submission, Verdicts>();
+  const known = new Map<string, Assignment>();
+  let picked: Assignment | undefined;
+  let saved: readonly Graded[] = [];
+  let batch: { isCancelled: boolean; graders?: Graders } = { isCancelled: true };
+
+  function update(received: readonly Received[]): void {
+    batch.isCancelled = true;
+    batch.graders?.stop();
+    const candidates = candidatesOf(received, known, picked);
+    const [chosen] = candidates;
+    store.setState({ received, candidates, chosen, failure: undefined, progress: undefined });
+    if (chosen === undefined) {
+      const { rejected, skipped } = collect(undefined, received);
+      store.setState({ rejected, skipped, graded: [] });
+    } else void grade(chosen.assignment, received);
+  }
+
+  async function grade(assignment: Assignment, received: readonly Received[]): Promise<void> {
+    const own: typeof batch = { isCancelled: false };
+    batch = own;
+    const { accepted, rejected, skipped } = collect(assignment, received);
+    const rows = () =>
+      byName(
+        accepted.flatMap((each) => {
+          const verdicts = judged.get(each.submission);
+          return verdicts === undefined ? [] : gradedOf(assignment, each, verdicts);
+        }),
+      );
+    const waiting = accepted.map(({ submission }) => submission).filter((submission) => !judged.has(submission));
+    const count = accepted.length;
+    let done = count - waiting.length;
+    store.setState({ rejected, skipped, graded: rows(), progress: done < count ? { done, count } : undefined });
+    if (done === count) return;
+    let failure: string | undefined;
+    try {
+      own.graders = await startGraders(waiting.length);
+      if (!own.isCancelled)
+        await judgeAll(assignment, waiting, own.graders.graders, (index, verdicts) => {
+          judged.set(waiting[index] as Submission, verdicts); // an index into `waiting`
+          if (!own.isCancelled) store.setState({ progress: { done: ++done, count } });
+        });
+    } catch (error) {
+      failure = error instanceof Error ? error.message : String(error);
+    }
+    own.graders?.stop();
+    if (!own.isCancelled) store.setState({ graded: rows(), progress: undefined, failure });
+    own.isCancelled = true;
+  }
+
+  return {
+    store,
+    add(received, assignments = []) {
+      for (const assignment of assignments) known.set(digestOf(assignment), assignment);
+      update([...store.getState().received, ...received]);
+    },
+    whileReading(promise) {
+      const count = (change: number) => store.setState(({ reading }) => ({ reading: reading + change }));
+      count(1);
+      return promise.finally(() => count(-1));
+    },
+    choose(assignment) {
+      picked = assignment;
+      update(store.getState().received);
+    },
+    markSaved() {
+      saved = store.getState().graded;
+    },
+    hasUnsavedResults() {
+      const { graded, progress } = store.getState();
+      return progress !== undefined || graded.some(({ submission }) => !saved.some((each) => each.submission === submission));
+    },
+    retry: () => update(store.getState().received),
+    clear() {
+      picked = undefined;
+      update([]);
+    },
+  };
+}
+
+/** The picked one first, then those with the most submissions. */
+function candidatesOf(
+  received: readonly Received[],
+  known: ReadonlyMap<string, Assignment>,
+  picked: Assignment | undefined,
+): readonly Candidate[] {
+  const documents = received.flatMap(({ read }) => (read.ok ? read.value : []));
+  const wanted = documents.flatMap((each) => (each.type === 'submission' ? each.submission.assignment : []));
+  const given = documents.flatMap((each) => (each.type === 'assignment' ? each.assignment : []));
+  const byDigest = new Map([...known].filter(([digest]) => wanted.includes(digest)));
+  for (const assignment of [...given, ...(picked === undefined ? [] : [picked])]) byDigest.set(digestOf(assignment), assignment);
+  return [...byDigest]
+    .map(([digest, assignment]) => ({ assignment, digest, submissions: wanted.filter((each) => each === digest).length }))
+    .sort((a, b) => Number(b.assignment === picked) - Number(a.assignment === picked) || b.submissions - a.submissions);
+}

@@ -1,0 +1,47 @@
+/** Says that a link names no known lesson, drill, scene or switch, and lists those that exist with their ids. */
+import { contentLinkMessages, labMessages } from '../../../i18n/index.ts';
+import { DRILLS, LESSONS, SCENES } from '../../../lessons/index.ts';
+import { UNSAFE_SWITCHES } from '../../../workers/index.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import { DialogHeader } from '../../components/DialogHeader.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useLanguage } from '../../core/hooks.ts';
+import type { OverlayProps } from '../../core/stores/overlay.ts';
+import styles from './LessonListDialog.module.css';
+import { openContentLink } from './openContentLink.ts';
+
+const MAX_ID_LENGTH = 30;
+
+export function UnknownLinkDialog({ kind, id: given }: OverlayProps['unknownLink']) {
+  const messages = contentLinkMessages(useMessages());
+  const { switches } = labMessages(useMessages());
+  const language = useLanguage();
+  const app = useApp();
+  const close = () => app.overlay.getState().close('unknownLink');
+  const open = (id: string) => {
+    close();
+    void openContentLink(app, { kind, id });
+  };
+  const choices =
+    kind === 'lab'
+      ? UNSAFE_SWITCHES.map((id) => ({ id, title: switches[id].title }))
+      : { lesson: LESSONS, drill: DRILLS, scene: SCENES }[kind].map(({ id, title }) => ({ id, title: title[language] }));
+  const shownId = given.length > MAX_ID_LENGTH ? `${given.slice(0, MAX_ID_LENGTH)}…` : given;
+  return (
+    <Dialog labelledBy="unknown-link-title" size="text" onClose={close}>
+      <DialogHeader id="unknown-link-title" title={messages.unknown[kind](shownId)} close={messages.close} onClose={close} />
+      <p className={styles.lead}>{messages.choose}</p>
+      <ol className={styles.list}>
+        {choices.map(({ id, title }, i) => (
+          <li key={id}>
+            <button type="button" className={styles.lesson} onClick={() => open(id)}>
+              <b className={styles.number}>{i + 1}</b>
+              <span className={styles.title}>{title}</span>
+              <span className={styles.about}>{id}</span>
+            </button>
+          </li>
+        ))}
+      </ol>
+    </Dialog>
+  );
+}

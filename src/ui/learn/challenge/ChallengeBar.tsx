@@ -1,0 +1,149 @@
+/** The current run's challenge, above the headline: its task and rules, hints on request, feedback and the verdict. */
+import { useEffect, useRef, useSyncExternalStore } from 'react';
+import { challengeMessages } from '../../../i18n/index.ts';
+import { type Challenge, isPassed } from '../../../lessons/index.ts';
+import { ACTION_KINDS } from '../../../workers/index.ts';
+import controls from '../../components/controls.module.css';
+import { Icon } from '../../components/Icon.tsx';
+import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
+import { formatClock } from '../../core/format/formatTime.ts';
+import { PHONE, useFrameValue, useLanguage, useMedia } from '../../core/hooks.ts';
+import { VerdictIcon } from '../../regions/annotations/AnswerButtons.tsx';
+import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import { showView } from '../../regions/annotations/showView.ts';
+import styles from './ChallengeBar.module.css';
+import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
+
+export function ChallengeBar() {
+  const app = useApp();
+  const texts = challengeMessages(useMessages());
+  const language = useLanguage();
+  const session = challengeSessionOf(app);
+  const state = useSyncExternalStore(session.store.subscribe, session.store.getState);
+  const { challenge, owner, verdict, miss, hint } = state;
+  const place = useRef<HTMLElement>(null);
+  // Replacing the run remounts the page, which drops the keyboard focus.
+  useEffect(() => {
+    const page = place.current?.ownerDocument;
+    if (page !== undefined && page.activeElement === page.body) place.current?.focus({ preventScroll: true });
+  }, []);
+  const hintPlace = useRef<HTMLParagraphElement>(null);
+  // In a short window a hint can begin below the visible part of the headline.
+  useEffect(() => {
+    if (hint >= 0) hintPlace.current?.scrollIntoView({ block: 'nearest' });
+  }, [hint]);
+  // On a phone, the view would replace the cluster diagram, on which the user has to act.
+  const isPhone = useMedia(PHONE);
+  const view = isPhone ? undefined : challenge?.show;
+  useEffect(() => view && showView(app, { view }), [app, view]);
+  if (challenge === undefined) return undefined;
+  const { hints } = challenge;
+  const hasPassed = verdict !== undefined && isPassed(verdict);
+  const shownHint = hasPassed ? undefined : hints[hint];
+  return (
+    <section ref={place} className={styles.bar} aria-label={texts.region} tabIndex={-1} data-challenge={verdict?.outcome ?? 'open'}>
+      {/* A hint takes the story's room. */}
+      {challenge.story && !hasPassed && shownHint === undefined && (
+        <p className={styles.story}>
+          <InlineMarkup>{challenge.story[language]}</InlineMarkup>
+        </p>
+      )}
+      <p className={styles.task}>
+        <InlineMarkup>{challenge.text[language]}</InlineMarkup>
+      </p>
+      <div className={styles.row}>
+        <div className={styles.status}>
+          {verdict === undefined && <Rules challenge={challenge} />}
+          <p className={styles.result} role="status">
+            <Result {...state} challenge={challenge} />
+          </p>
+        </div>
+        <div className={styles.buttons}>
+          {hints.length > 0 && !hasPassed && (
+            <button type="button" className={controls.button} data-action="hint" onClick={session.nextHint}>
+              {hint < 0 ? texts.showHint : hint + 1 < hints.length ? texts.nextHint : texts.hideHint}
+            </button>
+          )}
+          <button
+            type="button"
+            className={controls.button}
+            data-kind={verdict !== undefined && !hasPassed ? 'primary' : miss === undefined || hasPassed ? 'quiet' : undefined}
+            data-action="beginAgain"
+            onClick={session.tryAgain}
+          >
+            {texts.tryAgain}
+          </button>
+          {hasPassed && owner?.Passed && <owner.Passed />}
+          {owner?.hasExit !== true && (
+            <button
+              type="button"
+              className={controls.button}
+              data-kind="quiet"
+              data-icon="only"
+              data-action="leaveChallenge"
+              aria-label={texts.leave}
+              title={texts.leave}
+              onClick={() => leave(app)}
+            >
+              <Icon name="close" />
+            </button>
+          )}
+        </div>
+      </div>
+      <p ref={hintPlace} className={styles.hint} aria-live="polite">
+        {shownHint && (
+          <>
+            <b>{texts.hint(hint + 1, hints.length)}</b> <InlineMarkup>{shownHint[language]}</InlineMarkup>
+          </>
+        )}
+      </p>
+    </section>
+  );
+}
+
+/** Removes the challenge from the run, with Undo. The cluster stays. */
+function leave({ runs, toasts }: AppServices): void {
+  const { run } = runs.getState();
+  const { challenge } = run.state().about;
+  const set = (next: typeof challenge) => run.setAnnotations({ ...run.state().about, challenge: next });
+  set(undefined);
+  toasts.getState().show({ text: (messages) => challengeMessages(messages).left, undo: () => set(challenge), tone: 'done' });
+}
+
+/** The time left at the playhead, and the shorter of the lists of allowed and forbidden actions. */
+function Rules({ challenge }: { readonly challenge: Challenge }) {
+  const texts = challengeMessages(useMessages());
+  const { allowed, limit, run } = challenge;
+  const seconds = useFrameValue(({ time }) => Math.ceil(Math.max(0, Math.min(limit, run.end + limit - time)) / 1e6));
+  const forbidden = ACTION_KINDS.filter((kind) => !allowed.includes(kind));
+  const names = (kinds: typeof allowed) => kinds.map((kind) => texts.kinds[kind]);
+  return (
+    <p className={styles.rules}>
+      <span title={texts.timeLeftTitle}>{texts.timeLeft(formatClock(seconds * 1e6).slice(0, -4))}</span>
+      {forbidden.length > 0 && ' · '}
+      {forbidden.length > 0 &&
+        (forbidden.length < allowed.length ? texts.forbidden(names(forbidden)) : texts.allowed(names(allowed)))}
+    </p>
+  );
+}
+
+function Result({ challenge, verdict, miss }: ChallengeState & { readonly challenge: Challenge }) {
+  const texts = challengeMessages(useMessages());
+  const language = useLanguage();
+  const feedback = challenge.missed[(verdict === undefined ? miss : verdict.miss) ?? -1]?.text[language];
+  if (verdict === undefined) return feedback && <InlineMarkup>{feedback}</InlineMarkup>;
+  const { outcome, kind, at } = verdict;
+  const hasPassed = isPassed(verdict);
+  const details = {
+    forbidden: kind && texts.notAllowed(texts.kinds[kind]),
+    violated: feedback ?? texts.didNotHold(`\`${challenge.always}\``, formatClock(at)),
+    changedStart: texts.actedBefore(formatClock(challenge.run.end)),
+  };
+  const explanations: Readonly<Partial<Record<typeof outcome, string | undefined>>> = details;
+  return (
+    <>
+      <VerdictIcon isRight={hasPassed} /> <b>{texts.outcomes[outcome]}</b>{' '}
+      <InlineMarkup>{(hasPassed ? challenge.why?.[language] : (explanations[outcome] ?? feedback)) ?? ''}</InlineMarkup>
+    </>
+  );
+}

@@ -1,0 +1,180 @@
+/**
+ * Judges the current run while it holds a challenge (`RunState.about.challenge`). Each run, and so each branch, is an attempt of its
+ * own. The judge reads the recorded trace, so neither the speed nor the playhead affects the verdict. Until there is one,
+ * the run refuses the actions that the challenge forbids.
+ */
+import type { ComponentType } from 'react';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { deepEqual } from '../../../base/index.ts';
+import { challengeMessages, type Messages } from '../../../i18n/index.ts';
+import {
+  type Challenge,
+  challengeOf,
+  forbiddenKind,
+  isPassed,
+  Judge,
+  runWithChallenge,
+  type Verdict,
+} from '../../../lessons/index.ts';
+import { type Action, type JournalEntry, openSavedRun, type Run, type RunChallenge } from '../../../workers/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
+import { importSessions } from '../../persistence/importExport/importSessions.ts';
+import { holdsChallenge } from '../../session/heldChallenge.ts';
+import { saveCoursePass } from './saveCoursePass.ts';
+
+/** `judgeChallenge(challenge, journal, end)` gives the same verdict. */
+export interface Attempt {
+  readonly verdict: Verdict;
+  /** From time 0 up to the verdict. */
+  readonly journal: readonly JournalEntry[];
+  readonly end: number;
+}
+
+/** The feature that has opened a challenge: a lesson, an assignment or grading. It applies to every run that holds the challenge. */
+export interface ChallengeOwner {
+  /** Called once for each attempt that ends, including branches and retries. */
+  readonly onVerdict?: (attempt: Attempt) => void;
+  /** Rendered after a pass: the button that continues. */
+  readonly Passed?: ComponentType;
+  /** The owner has its own control for leaving, so the bar has none. */
+  readonly hasExit?: boolean;
+}
+
+export interface ChallengeState {
+  /** Undefined: the current run has none. */
+  readonly challenge?: Challenge | undefined;
+  readonly owner?: ChallengeOwner | undefined;
+  readonly verdict?: Verdict | undefined;
+  /** Index into `missed` of the latest feedback. */
+  readonly miss?: number | undefined;
+  /** Index of the hint that is shown; -1 if none is. It stays across attempts. */
+  readonly hint: number;
+}
+
+export interface ChallengeSession {
+  readonly store: StoreApi<ChallengeState>;
+  /** Replaces the previous owner. Returns a function that removes this one. */
+  attach(challenge: Challenge, owner: ChallengeOwner): () => void;
+  /** Whether the current run holds this challenge. */
+  isOpen(challenge: Challenge): boolean;
+  /** Replaces the current run with the challenge's start. */
+  tryAgain(): void;
+  /** Shows the next hint; after the last one, none. */
+  nextHint(): void;
+}
+
+/** A long attempt that has been reopened is judged in slices of virtual time, for this long per animation frame. */
+const FRAME_BUDGET_MS = 6;
+const SLICE = 200_000;
+
+interface Judged {
+  readonly held: RunChallenge;
+  readonly challenge: Challenge;
+  readonly owner: ChallengeOwner | undefined;
+  readonly judge: Judge;
+}
+
+type SessionNeeds = Pick<AppServices, 'attachSessions' | 'recent' | 'runs' | 'scheduler' | 'toasts'>;
+
+const sessions = new WeakMap<SessionNeeds, ChallengeSession>();
+
+/** One for each app, created on first use. */
+export function challengeSessionOf(app: SessionNeeds): ChallengeSession {
+  const session = sessions.get(app) ?? createChallengeSession(app);
+  sessions.set(app, session);
+  return session;
+}
+
+function createChallengeSession(app: SessionNeeds): ChallengeSession {
+  const { recent, runs, scheduler, toasts } = app;
+  const store = createStore<ChallengeState>(() => ({ hint: -1 }));
+  let judged = new WeakMap<Run, Judged>();
+  let attached: { readonly challenge: Challenge; readonly owner: ChallengeOwner } | undefined;
+
+  function judgedOf(run: Run): Judged | undefined {
+    const { about } = run.state();
+    const held = about.challenge;
+    const known = judged.get(run);
+    if (known?.held === held) return known;
+    const own = attached && holdsChallenge(run, attached.challenge) ? attached : undefined;
+    const challenge = own?.challenge ?? challengeOf({ ...about, scenario: run.scenario });
+    if (held === undefined || challenge === undefined) return undefined;
+    const fresh = { held, challenge, owner: own?.owner, judge: new Judge(challenge, run.recording()) };
+    judged.set(run, fresh);
+    run.setGuard((actions) => allows(run, actions));
+    return fresh;
+  }
+
+  function allows(run: Run, actions: readonly Action[]): boolean {
+    const now = judgedOf(run);
+    const kind = now === undefined || now.judge.verdict !== undefined ? undefined : forbiddenKind(now.challenge.allowed, actions);
+    if (kind === undefined) return true;
+    const text = (messages: Messages) => challengeMessages(messages).notAllowed(challengeMessages(messages).kinds[kind]);
+    toasts.getState().show({ text, undo: undefined, tone: 'refused' });
+    return false;
+  }
+
+  function advance(run: Run, { judge, owner }: Judged): void {
+    const { phase, missing } = run.state();
+    if (judge.verdict !== undefined || phase !== 'ready' || missing !== undefined) return;
+    const stopAt = performance.now() + FRAME_BUDGET_MS;
+    let until = judge.judged;
+    let verdict: Verdict | undefined;
+    do {
+      until = Math.min(run.live(), until + SLICE);
+      verdict = judge.advance(run.journal(), until);
+    } while (verdict === undefined && until < run.live() && performance.now() < stopAt);
+    if (verdict !== undefined) {
+      const end = verdict.at + 1;
+      owner?.onVerdict?.({ verdict, journal: run.journal().filter(({ at }) => at < end), end });
+      // A solved run that the user has only opened, such as a student's, is not their own pass.
+      if (isPassed(verdict) && recent.getState().infoOf(run).isEdited) void saveCoursePass(run);
+    } else if (until < run.live()) scheduler.invalidate();
+  }
+
+  function update(): void {
+    const { run } = runs.getState();
+    const now = judgedOf(run);
+    if (now !== undefined) advance(run, now);
+    const before = store.getState();
+    const [challenge, verdict, miss] = [now?.challenge, now?.judge.verdict, now?.judge.miss];
+    if (challenge === before.challenge && now?.owner === before.owner && verdict === before.verdict && miss === before.miss) return;
+    const hint = deepEqual(challenge?.hints, before.challenge?.hints) ? before.hint : -1;
+    store.setState({ challenge, owner: now?.owner, verdict, miss, hint });
+  }
+
+  function setAttached(next: typeof attached): void {
+    attached = next;
+    judged = new WeakMap();
+    update();
+  }
+
+  scheduler.register(update, 'words');
+  runs.subscribe(update);
+  update();
+
+  return {
+    store,
+    attach(challenge, owner) {
+      const own = { challenge, owner };
+      setAttached(own);
+      return () => {
+        if (attached === own) setAttached(undefined);
+      };
+    },
+    nextHint: () => store.setState(({ challenge, hint }) => ({ hint: hint + 1 < (challenge?.hints.length ?? 0) ? hint + 1 : -1 })),
+    isOpen: (challenge) => holdsChallenge(runs.getState().run, challenge),
+    tryAgain() {
+      const { challenge } = store.getState();
+      if (challenge === undefined) return;
+      const saved = runWithChallenge(challenge);
+      const run = openSavedRun({ ...saved, place: { at: saved.end, isPlaying: true } });
+      app.attachSessions({ run, sessions: importSessions(saved.consoles) });
+      // Retries are not the user's own runs, so they never push those out of the recent runs.
+      const { isGuided } = recent.getState().infoOf(runs.getState().run);
+      recent.getState().track(run, { isGuided, isScene: !isGuided });
+      runs.getState().open(run);
+      scheduler.wake();
+    },
+  };
+}

@@ -1,0 +1,23 @@
+/**
+ * Stores the pass of a built-in drill or of a lesson's challenge. A run does not store which one it came from, so it is recognized by
+ * its rules and scenario. That also works after a reload, and for a recent or saved run.
+ */
+import { DRILLS, LESSONS, loadDrill, loadLesson } from '../../../lessons/index.ts';
+import type { Run } from '../../../workers/index.ts';
+import { saveProgress } from '../../persistence/courseProgress.ts';
+import { holdsChallenge } from '../../session/heldChallenge.ts';
+
+/** Never rejects. Does nothing if the run's challenge is not built in. */
+export async function saveCoursePass(run: Run): Promise<void> {
+  const all = [
+    ...DRILLS.map((head) => ({ ...head, load: loadDrill, isDone: true })),
+    ...LESSONS.map((head) => ({ ...head, load: loadLesson, isDone: false })),
+  ];
+  // Each is a chunk of its own. The title finds the right one first, unless the user has changed it.
+  const { title } = run.state().about;
+  const named = all.filter((each) => title.includes(each.title.en) || title.includes(each.title.zh));
+  for (const { id, load, isDone } of new Set([...named, ...all])) {
+    const loaded = await load(id).catch(() => undefined);
+    if (loaded !== undefined && holdsChallenge(run, loaded.challenge)) return saveProgress(id, { isDone, isMet: true });
+  }
+}

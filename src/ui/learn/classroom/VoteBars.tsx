@@ -1,0 +1,59 @@
+/** A bar chart of the votes, with one bar per answer and round, which shows how a discussion changed them. */
+import { classroomMessages } from '../../../i18n/index.ts';
+import { useMessages } from '../../core/appContext.tsx';
+import { answerLetter } from '../../regions/annotations/annotationHelpers.ts';
+import styles from './VoteBars.module.css';
+import { shareOf, type VoteCounts } from './voteCounts.ts';
+
+interface BarsProps {
+  readonly answers: readonly string[];
+  /** Index of the correct answer. Undefined: not revealed yet. */
+  readonly right: number | undefined;
+  readonly rounds: readonly VoteCounts[];
+}
+
+export function VoteBars({ answers, right, rounds }: BarsProps) {
+  const messages = classroomMessages(useMessages());
+  return (
+    <figure className={styles.bars} aria-label={messages.votes}>
+      <ul>
+        {answers.map((answer, i) => {
+          const letter = answerLetter(i);
+          const counts = rounds.map((hands) => hands[i] ?? 0);
+          return (
+            <li
+              key={letter}
+              className={styles.answer}
+              data-right={i === right || undefined}
+              aria-label={messages.vote(letter, counts)}
+            >
+              <b className={styles.letter}>{letter}</b>
+              <div>
+                <span className={styles.text}>{answer}</span>
+                {rounds.map((hands, round) => (
+                  // biome-ignore lint/suspicious/noArrayIndexKey: rounds have a fixed order
+                  <span key={round} className={styles.row} data-round={round + 1}>
+                    <span className={styles.track}>
+                      <i className={styles.bar} style={{ width: `${100 * shareOf(hands, i)}%` }} />
+                    </span>
+                    <span className={styles.count}>{hands[i] ?? 0}</span>
+                  </span>
+                ))}
+              </div>
+            </li>
+          );
+        })}
+      </ul>
+      {rounds.length > 1 && (
+        <figcaption className={styles.legend}>
+          {messages.rounds.map((round, i) => (
+            <span key={round} data-round={i + 1}>
+              <i className={styles.bar} />
+              {round}
+            </span>
+          ))}
+        </figcaption>
+      )}
+    </figure>
+  );
+}

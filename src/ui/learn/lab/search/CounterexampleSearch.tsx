@@ -1,0 +1,98 @@
+/** The lab's search for a counterexample: starts and cancels it, shows its progress, and opens the result as a run. */
+
+import { type ReactNode, useRef } from 'react';
+import { counterexampleSearchMessages } from '../../../../i18n/index.ts';
+import type { SavedRun, UnsafeSwitch } from '../../../../workers/index.ts';
+import { ChunkError } from '../../../components/ChunkError.tsx';
+import controls from '../../../components/controls.module.css';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { importRun } from '../../../session/importRun.ts';
+import { endTutorial } from '../../../session/recentRuns/endTutorial.ts';
+import styles from './CounterexampleSearch.module.css';
+import { SEARCH_TIMEOUT_MS, type SearchStatus, useSearch } from './useSearch.ts';
+
+interface Props {
+  readonly unsafe: readonly UnsafeSwitch[];
+  /** Called before the result replaces the current run. */
+  readonly onOpen: () => void;
+}
+
+type SearchMessages = ReturnType<typeof counterexampleSearchMessages>;
+
+/** A change of the switches ends the search and discards its result. */
+export function CounterexampleSearch(props: Props) {
+  return <SearchControls key={props.unsafe.join()} {...props} />;
+}
+
+function SearchControls({ unsafe, onOpen }: Props) {
+  const messages = counterexampleSearchMessages(useMessages());
+  const app = useApp();
+  const { status, start, cancel } = useSearch(unsafe);
+  const mainButton = useRef<HTMLButtonElement>(null);
+
+  function open(found: SavedRun): void {
+    onOpen();
+    endTutorial(app, 'scene');
+    importRun(app, '', { ok: true, value: { run: { ...found, title: messages.runTitle }, ignored: [] } }, { isScene: true });
+  }
+
+  function searchAgain(): void {
+    mainButton.current?.focus(); // the clicked button disappears
+    start();
+  }
+
+  const isRunning = status.phase === 'searching' || status.phase === 'shrinking';
+  // One button for all three, so that it keeps the focus.
+  const main =
+    status.phase === 'found'
+      ? { label: messages.open, onClick: () => open(status.run) }
+      : { label: isRunning ? messages.cancel : messages.start, onClick: isRunning ? cancel : start };
+  return (
+    <section className={styles.search} aria-label={messages.name} data-phase={status.phase}>
+      <div className={styles.text}>
+        {/* The count changes several times a second, so it is outside the live region. */}
+        <span role="status">{describe(messages, status, unsafe)}</span>{' '}
+        {status.phase === 'searching' && messages.tried(status.tries)}
+        {status.phase === 'shrinking' && messages.actionsLeft(status.actions)}
+        {status.phase === 'searching' && (
+          <progress aria-label={messages.timeUsed} max={SEARCH_TIMEOUT_MS} value={status.elapsedMs} />
+        )}
+      </div>
+      <div className={styles.buttons}>
+        {status.phase === 'found' && (
+          <button type="button" className={controls.button} data-kind="quiet" onClick={searchAgain}>
+            {messages.again}
+          </button>
+        )}
+        <button
+          ref={mainButton}
+          type="button"
+          className={controls.button}
+          data-kind={status.phase === 'found' ? 'primary' : 'plain'}
+          onClick={main.onClick}
+        >
+          {main.label}
+        </button>
+      </div>
+    </section>
+  );
+}
+
+function describe(messages: SearchMessages, status: SearchStatus, unsafe: Props['unsafe']): ReactNode {
+  switch (status.phase) {
+    case 'idle':
+      if (unsafe.length === 0) return messages.aboutNoSwitch;
+      return unsafe.every((name) => name === 'no-check-quorum') ? messages.aboutAvailability : messages.about;
+    case 'found':
+      return messages.found(status.tries, status.run.journal.length, status.run.scenario.members);
+    case 'notFound':
+    case 'cancelled':
+      return messages[status.phase](status.tries);
+    case 'notLoaded':
+      return <ChunkError />;
+    case 'failed':
+      return messages.failed(status.error);
+    default:
+      return messages[status.phase];
+  }
+}

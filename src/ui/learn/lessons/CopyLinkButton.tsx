@@ -1,0 +1,57 @@
+/** A button that copies the link to a lesson or scene. If the browser refuses, it shows the link for copying by hand. */
+import { useEffect, useRef, useState } from 'react';
+import { contentLinkMessages } from '../../../i18n/index.ts';
+import controls from '../../components/controls.module.css';
+import { copyFieldToClipboard } from '../../components/copyToClipboard.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { fetchNetworkUrls } from '../../features/share/networkUrls.ts';
+import { canonicalUrl, pageUrl } from '../../persistence/importExport/runLink.ts';
+
+/** The page's address for other people, chosen as for a shared run. */
+export function usePageUrl(): string {
+  const [networkUrl, setNetworkUrl] = useState<string>();
+  useEffect(() => void fetchNetworkUrls().then(([first]) => setNetworkUrl(first)), []);
+  return pageUrl(window.location, networkUrl ?? canonicalUrl(document));
+}
+
+export function CopyLinkButton({ link }: { readonly link: string }) {
+  const messages = contentLinkMessages(useMessages());
+  const field = useRef<HTMLInputElement>(null);
+  const button = useRef<HTMLButtonElement>(null);
+  const [status, setStatus] = useState<'idle' | 'copied' | 'failed'>('idle');
+  const isFailed = status === 'failed';
+
+  async function copy(): Promise<void> {
+    const isCopied = await copyFieldToClipboard(field.current);
+    if (isCopied) button.current?.focus(); // selecting the field took the focus
+    setStatus(isCopied ? 'copied' : 'failed');
+  }
+
+  return (
+    <>
+      <input
+        ref={field}
+        readOnly
+        value={link}
+        className={isFailed ? undefined : 'visually-hidden'}
+        tabIndex={isFailed ? 0 : -1}
+        aria-hidden={!isFailed}
+        aria-label={messages.copy}
+      />
+      <button
+        ref={button}
+        type="button"
+        className={controls.button}
+        data-kind="quiet"
+        data-action="copyLink"
+        title={link}
+        onClick={() => void copy()}
+        onBlur={() => setStatus((now) => (now === 'copied' ? 'idle' : now))}
+      >
+        <Icon name={status === 'copied' ? 'check' : 'link'} />
+        <span aria-live="polite">{status === 'copied' ? messages.copied : messages.copy}</span>
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,182 @@
+/** The lesson header: title, progress dots and navigation buttons. */
+import { useEffect, useRef } from 'react';
+import { lessonMessages } from '../../../i18n/index.ts';
+import { lessonNumber } from '../../../lessons/index.ts';
+import controls from '../../components/controls.module.css';
+import { Icon } from '../../components/Icon.tsx';
+import { useMessages } from '../../core/appContext.tsx';
+import { useLanguage } from '../../core/hooks.ts';
+import { localize } from '../../regions/annotations/annotationHelpers.ts';
+import { stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
+import styles from './LessonHeader.module.css';
+import type { LessonState } from './lessonState.ts';
+import { readingTime } from './readingTime.ts';
+import { stepPlainText } from './stepPlainText.ts';
+import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
+
+export function LessonHeader() {
+  const led = useLessonState();
+  return led && <HeaderContent led={led} />;
+}
+
+function HeaderContent({ led }: { readonly led: LessonState }) {
+  const messages = lessonMessages(useMessages());
+  const language = useLanguage();
+  const leader = useLessonPlayer();
+  const { lesson, where } = led;
+  const number = led.assigned?.number ?? lessonNumber(lesson.id);
+  const title = localize(language, lesson.title);
+  const stepText = where === 'step' ? stripMarkup(stepPlainText(led, messages, language)) : '';
+  useAutoplay(led, stepText);
+  const place = useRef<HTMLElement>(null);
+  useFocus(place);
+  return (
+    <section
+      ref={place}
+      className={styles.head}
+      aria-label={messages.region(number, title)}
+      data-lesson={lesson.id}
+      data-step={led.at}
+      data-where={where}
+    >
+      <div className={styles.row}>
+        <p className={styles.title}>
+          <b>{number}</b> <span>{title}</span>
+        </p>
+        <Progress led={led} />
+        <p className={styles.expected}>{where === 'between' && <Expected led={led} />}</p>
+        {where === 'away' || where === 'challenge' ? (
+          <button type="button" className={controls.button} data-action="comeBack" onClick={leader.returnToLesson}>
+            {messages.comeBack}
+          </button>
+        ) : (
+          <NavigationButtons led={led} />
+        )}
+        <button
+          type="button"
+          className={controls.button}
+          data-kind="quiet"
+          data-icon="only"
+          data-action="leaveLesson"
+          aria-label={messages.leave}
+          title={messages.leave}
+          onClick={() => void leader.leave()}
+        >
+          <Icon name="close" />
+        </button>
+      </div>
+      {where === 'away' && <p className={styles.note}>{messages.away}</p>}
+      <p className="visually-hidden" aria-live="polite">
+        {stepText}
+      </p>
+    </section>
+  );
+}
+
+/** Replacing the run remounts the page and loses the focus. This moves it to the Next button for keyboard users. */
+function useFocus(place: React.RefObject<HTMLElement | null>): void {
+  useEffect(() => {
+    const page = place.current?.ownerDocument;
+    if (page !== undefined && page.activeElement === page.body)
+      place.current
+        ?.querySelector<HTMLElement>('[data-action="nextInLesson"], [data-action="comeBack"]')
+        ?.focus({ preventScroll: true });
+  }, [place]);
+}
+
+/** During autoplay, advances once there has been time to read the step. */
+function useAutoplay({ isAutoplay, where, at, steps }: LessonState, stepText: string): void {
+  const leader = useLessonPlayer();
+  const isOver = steps[at]?.type === 'end';
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the timer restarts for each step, even if two have the same text
+  useEffect(() => {
+    if (!isAutoplay || where !== 'step' || isOver) return;
+    const timer = setTimeout(leader.next, readingTime(stepText));
+    return () => clearTimeout(timer);
+  }, [isAutoplay, where, at, isOver, stepText, leader]);
+}
+
+function NavigationButtons({ led }: { readonly led: LessonState }) {
+  const messages = lessonMessages(useMessages());
+  const leader = useLessonPlayer();
+  const { at, steps, where, isAutoplay, chosen } = led;
+  const step = steps[at];
+  const needsAnswer = where === 'step' && step?.type === 'ask' && !chosen.has(at) && !isAutoplay;
+  const isOver = step?.type === 'end' && where === 'step';
+  return (
+    <>
+      {led.assigned === undefined && (
+        <button
+          type="button"
+          className={`${controls.button} ${styles.through}`}
+          data-kind="quiet"
+          data-action="through"
+          aria-pressed={isAutoplay}
+          title={messages.throughTitle}
+          onClick={() => leader.setAutoplay(!isAutoplay)}
+        >
+          {isAutoplay ? messages.stop : messages.through}
+        </button>
+      )}
+      <button
+        type="button"
+        className={controls.button}
+        data-icon="only"
+        data-action="backInLesson"
+        aria-label={messages.back}
+        title={`${messages.back} (←)`}
+        aria-disabled={at === 0}
+        onClick={leader.back}
+      >
+        <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">
+          <path
+            d="M10 3.5L5.5 8l4.5 4.5"
+            fill="none"
+            stroke="currentColor"
+            strokeWidth={1.8}
+            strokeLinecap="round"
+            strokeLinejoin="round"
+          />
+        </svg>
+      </button>
+      <button
+        type="button"
+        className={`${controls.button} ${styles.next}`}
+        data-kind={needsAnswer || isOver ? undefined : 'primary'}
+        data-action="nextInLesson"
+        title={`${messages.next} (→)`}
+        aria-disabled={needsAnswer || isOver}
+        onClick={leader.next}
+      >
+        {where === 'between' ? messages.skip : messages.next}
+      </button>
+    </>
+  );
+}
+
+/** A dot for each step. */
+function Progress({ led: { at, steps } }: { readonly led: LessonState }) {
+  const messages = lessonMessages(useMessages());
+  return (
+    <span className={styles.dots} role="img" aria-label={messages.step(at + 1, steps.length)}>
+      {steps.map((step, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: steps have a fixed order
+        <i key={i} data-type={step.type} data-seen={i < at} data-now={i === at} />
+      ))}
+    </span>
+  );
+}
+
+/** Shows the user's prediction while its result plays. */
+function Expected({ led: { steps, at, chosen } }: { readonly led: LessonState }) {
+  const messages = lessonMessages(useMessages());
+  const language = useLanguage();
+  const step = steps[at];
+  const answer = step?.type === 'ask' ? step.mark.answers[chosen.get(at) ?? -1] : undefined;
+  if (answer === undefined) return undefined;
+  return (
+    <>
+      {messages.expected} <b>{stripMarkup(localize(language, answer.text))}</b>
+    </>
+  );
+}

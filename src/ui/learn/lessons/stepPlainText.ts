@@ -1,0 +1,39 @@
+/** The text of a lesson step as one string, for screen readers and for estimating reading time. */
+import { unreachable } from '../../../base/index.ts';
+import type { Language, lessonMessages } from '../../../i18n/index.ts';
+import { answerLetter, localize } from '../../regions/annotations/annotationHelpers.ts';
+import { answerAt, answersToExplain, type LessonState } from './lessonState.ts';
+
+type LessonMessages = ReturnType<typeof lessonMessages>;
+
+export function stepPlainText(
+  led: Pick<LessonState, 'lesson' | 'steps' | 'at' | 'chosen'>,
+  messages: LessonMessages,
+  language: Language,
+): string {
+  const step = led.steps[led.at];
+  if (step === undefined) return '';
+  const translate = (text: Parameters<typeof localize>[1]) => localize(language, text);
+  switch (step.type) {
+    case 'say':
+      return translate(step.mark.text);
+    case 'ask':
+      return [translate(step.mark.text), ...step.mark.answers.map(({ text }, i) => `${answerLetter(i)}: ${translate(text)}.`)].join(
+        ' ',
+      );
+    case 'explain': {
+      const { answers } = step.mark;
+      const chosen = answerAt(led);
+      return answersToExplain(answers, chosen)
+        .map((i) => {
+          const { text = '', why = '', isRight = false } = answers[i] ?? {};
+          return `${i !== chosen ? `${translate(text)}.` : isRight ? messages.right : messages.wrong} ${translate(why)}`;
+        })
+        .join(' ');
+    }
+    case 'end':
+      return messages.ended(translate(led.lesson.title));
+    default:
+      return unreachable(step);
+  }
+}

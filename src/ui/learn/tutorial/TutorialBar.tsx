@@ -1,0 +1,113 @@
+/** The banner shown during the tutorial: the current row's title and task, its action, and buttons for the previous and the next row. */
+import { tutorialMessages } from '../../../i18n/index.ts';
+import { LESSONS } from '../../../lessons/index.ts';
+import controls from '../../components/controls.module.css';
+import { Icon } from '../../components/Icon.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useLanguage, usePageState } from '../../core/hooks.ts';
+import type { OverlayProps } from '../../core/stores/overlay.ts';
+import { localize } from '../../regions/annotations/annotationHelpers.ts';
+import { endTutorial } from '../../session/recentRuns/endTutorial.ts';
+import { openRow } from './openRow.ts';
+import { RunButton } from './RunButton.tsx';
+import { exerciseOf, lesson } from './rows/row.ts';
+import { ROWS } from './rows/table.ts';
+import styles from './TutorialBar.module.css';
+
+export function TutorialBar({ number, isOpening = false }: OverlayProps['tutorialBar']) {
+  const messages = tutorialMessages(useMessages());
+  const language = useLanguage();
+  const app = useApp();
+  const row = ROWS[number - 1];
+  const isInLesson = usePageState(({ guide }) => guide !== undefined);
+  if (row === undefined) return undefined;
+  const exercise = exerciseOf(row.opens);
+  const { commands, exhibit } = exercise;
+  const related = LESSONS.find(({ id }) => id === row.related);
+  // The related lesson has replaced the run that the task refers to.
+  const isAside = isInLesson && !isOpening && row.opens.type !== 'lesson';
+  const restart = () => void openRow(app, number, messages.run(number));
+  const navButton = (to: number, label: string, icon: React.ReactNode) => (
+    <button
+      type="button"
+      className={controls.button}
+      data-icon="only"
+      data-to={to}
+      aria-label={label}
+      title={label}
+      disabled={to < 1 || to > ROWS.length}
+      onClick={() => void openRow(app, to, messages.run(to))}
+    >
+      {icon}
+    </button>
+  );
+  return (
+    <section className={styles.bar} aria-label={messages.title} data-region="tutorial" aria-busy={isOpening}>
+      <button
+        type="button"
+        className={controls.button}
+        data-kind="quiet"
+        title={messages.list}
+        onClick={() => app.overlay.getState().open('tutorial')}
+      >
+        {messages.at(number, ROWS.length)}
+      </button>
+      <p className={styles.text} aria-live="polite">
+        <b>{localize(language, row.claim)}</b> {!isAside && <span className={styles.task}>{localize(language, row.task)}</span>}{' '}
+        {row.correction !== undefined && <span>{localize(language, row.correction)}</span>}{' '}
+        {related !== undefined && !isAside && (
+          <button
+            type="button"
+            className={styles.related}
+            onClick={() => void openRow(app, number, messages.run(number), lesson(related.id, ''))}
+          >
+            {messages.lesson(localize(language, related.title))}
+          </button>
+        )}
+      </p>
+      {isOpening && <span className={styles.action}>{messages.opening}</span>}
+      {commands !== undefined && !isOpening && !isAside && <RunButton exercise={exercise} onRestart={restart} />}
+      {!isOpening && (isAside || exhibit !== undefined) && (
+        <span className={styles.action}>
+          <button
+            type="button"
+            className={controls.button}
+            onClick={() => (isAside || exhibit === undefined ? restart() : app.overlay.getState().open('exhibit', { exhibit }))}
+          >
+            {isAside ? messages.back : messages.reopen}
+          </button>
+        </span>
+      )}
+      <span className={styles.ways}>
+        {navButton(number - 1, messages.before, <Arrow isBack />)}
+        {navButton(number + 1, messages.next, <Arrow />)}
+        <button
+          type="button"
+          className={controls.button}
+          data-kind="quiet"
+          data-icon="only"
+          aria-label={messages.leave}
+          title={messages.leave}
+          onClick={() => endTutorial(app, 'own')}
+        >
+          <Icon name="close" />
+        </button>
+      </span>
+    </section>
+  );
+}
+
+function Arrow({ isBack = false }: { readonly isBack?: boolean }) {
+  return (
+    <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">
+      <path
+        d={isBack ? 'M10 3.5L5.5 8l4.5 4.5' : 'M6 3.5L10.5 8L6 12.5'}
+        fill="none"
+        stroke="currentColor"
+        strokeWidth={1.8}
+        strokeLinecap="round"
+        strokeLinejoin="round"
+      />
+    </svg>
+  );
+}

@@ -1,0 +1,187 @@
+/** Editor for a caption or question. It appears inline, where the annotation will be shown, so that the stage stays visible. */
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { annotationMessages } from '../../../i18n/index.ts';
+import { MAX_ANSWERS, type Mark } from '../../../workers/index.ts';
+import controls from '../../components/controls.module.css';
+import { Icon } from '../../components/Icon.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { formatClock } from '../../core/format/formatTime.ts';
+import { useFrameValue, useLanguage, useRun, useRunState } from '../../core/hooks.ts';
+import styles from './AnnotationEditor.module.css';
+import {
+  annotationFromDraft,
+  type Draft,
+  type DraftAnswer,
+  type DraftError,
+  draftOf,
+  isBilingual,
+  withAnswer,
+} from './annotationDraft.ts';
+import { answerLetter, withAnnotation } from './annotationHelpers.ts';
+import { BilingualField } from './BilingualField.tsx';
+
+export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
+  const messages = annotationMessages(useMessages());
+  const language = useLanguage();
+  const { actions, pageState } = useApp();
+  const run = useRun();
+  const marks = useRunState((state) => state.about.marks);
+  const [draft, setDraft] = useState(() => draftOf(mark, language));
+  const [inBoth, setInBoth] = useState(() => isBilingual(draft));
+  const [error, setError] = useState<DraftError>();
+  const playhead = useFrameValue(() => run.playhead());
+  const [chosen, setChosen] = useState(mark === 'new' ? undefined : mark.at);
+  // A new annotation follows the playhead.
+  const at = chosen ?? playhead;
+  const first = useRef<HTMLTextAreaElement>(null);
+  useEffect(() => first.current?.focus(), []);
+
+  const change = (next: Draft) => {
+    setDraft(next);
+    setError(undefined);
+  };
+  const close = () => pageState.getState().setEditedAnnotation(undefined);
+  const save = () => {
+    const written = annotationFromDraft(draft, at);
+    if (typeof written === 'string') return setError(written);
+    const [clock, before] = [formatClock(at), mark === 'new' ? undefined : mark];
+    actions.setAnnotations(
+      (allMessages) => annotationMessages(allMessages)[before === undefined ? 'saved' : 'changed'](clock),
+      withAnnotation(marks, { ...written, ...(before?.show && { show: before.show }) }, before),
+    );
+    close();
+  };
+  const remove = () => {
+    actions.setAnnotations(
+      (allMessages) => annotationMessages(allMessages).removed(formatClock(at)),
+      marks.filter((other) => other !== mark),
+    );
+    close();
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    const saves = event.key === 'Enter' && !event.shiftKey && isTextField(event.target);
+    if (!saves && event.key !== 'Escape') return;
+    event.preventDefault();
+    if (saves) save();
+    else close();
+  };
+  const isQuestion = draft.answers.length > 0;
+  return (
+    <section className={styles.writer} data-region="writer" aria-label={messages.write(formatClock(at))} onKeyDown={onKeyDown}>
+      <BilingualField
+        area={first}
+        label={isQuestion ? messages.ask : messages.say}
+        value={draft.text}
+        inBoth={inBoth}
+        onChange={(text) => change({ ...draft, text })}
+      />
+      {isQuestion && <AnswerFields draft={draft} inBoth={inBoth} onChange={change} />}
+      <p className={styles.choices}>
+        <Checkbox isOn={isQuestion} onChange={(on) => change(on ? withAnswer(withAnswer(draft)) : { ...draft, answers: [] })}>
+          {messages.isQuestion}
+        </Checkbox>
+        <Checkbox isOn={inBoth} onChange={setInBoth}>
+          {messages.both}
+        </Checkbox>
+        {isQuestion && draft.answers.length < MAX_ANSWERS && (
+          <button type="button" className={controls.button} onClick={() => change(withAnswer(draft))}>
+            {messages.add}
+          </button>
+        )}
+      </p>
+      <footer className={styles.foot}>
+        <button type="button" className={controls.button} data-kind="primary" onClick={save}>
+          {messages.save}
+        </button>
+        <button type="button" className={controls.button} onClick={close}>
+          {messages.cancel}
+        </button>
+        {mark !== 'new' && (
+          <button type="button" className={controls.button} onClick={remove}>
+            {messages.remove}
+          </button>
+        )}
+        {at !== playhead && (
+          <button type="button" className={controls.button} onClick={() => setChosen(playhead)}>
+            {messages.moveHere(formatClock(playhead))}
+          </button>
+        )}
+        <span className={styles.note} role="status">
+          {error === undefined ? messages.write(formatClock(at)) : error === 'text' ? messages.needsText : messages.needsAnswers}
+        </span>
+      </footer>
+    </section>
+  );
+}
+
+interface AnswerFieldsProps {
+  readonly draft: Draft;
+  readonly inBoth: boolean;
+  readonly onChange: (draft: Draft) => void;
+}
+
+export function AnswerFields({ draft, inBoth, onChange }: AnswerFieldsProps) {
+  const messages = annotationMessages(useMessages());
+  const { answers } = draft;
+  const change = (id: number, changes: Partial<DraftAnswer>) =>
+    onChange({ ...draft, answers: answers.map((answer) => (answer.id === id ? { ...answer, ...changes } : answer)) });
+  return (
+    <ol className={styles.answers}>
+      {answers.map(({ id, text, isRight, why }, i) => {
+        const letter = answerLetter(i);
+        return (
+          <li key={id} className={styles.answer}>
+            <input
+              type="checkbox"
+              aria-label={messages.isRight(letter)}
+              title={messages.isRight(letter)}
+              checked={isRight}
+              onChange={(event) => change(id, { isRight: event.currentTarget.checked })}
+            />
+            <BilingualField
+              label={messages.answer(letter)}
+              value={text}
+              inBoth={inBoth}
+              onChange={(value) => change(id, { text: value })}
+            />
+            <BilingualField
+              label={messages.why(letter)}
+              value={why}
+              inBoth={inBoth}
+              onChange={(value) => change(id, { why: value })}
+            />
+            <button
+              type="button"
+              className={controls.button}
+              data-kind="quiet"
+              data-icon="only"
+              aria-label={messages.drop(letter)}
+              onClick={() => onChange({ ...draft, answers: answers.filter((answer) => answer.id !== id) })}
+            >
+              <Icon name="close" />
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+interface CheckboxProps {
+  readonly isOn: boolean;
+  readonly onChange: (isOn: boolean) => void;
+  readonly children: string;
+}
+
+function Checkbox({ isOn, onChange, children }: CheckboxProps) {
+  return (
+    <label className={styles.choice}>
+      <input type="checkbox" checked={isOn} onChange={(event) => onChange(event.currentTarget.checked)} />
+      {children}
+    </label>
+  );
+}
+
+function isTextField(target: EventTarget): boolean {
+  return target instanceof HTMLTextAreaElement || (target instanceof HTMLInputElement && target.type === 'text');
+}

@@ -1,0 +1,114 @@
+/** Shows the annotations at the playhead, or their editor, in place of the headline, which continues below in smaller type. */
+import { type ReactNode, useEffect } from 'react';
+import { annotationMessages } from '../../../i18n/index.ts';
+import { type Mark, switchesOf } from '../../../workers/index.ts';
+import controls from '../../components/controls.module.css';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
+import { useLanguage, usePageState, useRun, useRunState } from '../../core/hooks.ts';
+import { useHasInspector } from '../../core/inspectorContext.ts';
+import { AnnotationEditor } from './AnnotationEditor.tsx';
+import styles from './Annotations.module.css';
+import { AnswerButtons } from './AnswerButtons.tsx';
+import { localize } from './annotationHelpers.ts';
+import { showView } from './showView.ts';
+
+/** Longer texts are truncated, because a run file may contain any length. */
+const MAX_TEXT_LENGTH = 4_000;
+
+interface AnnotationsProps {
+  /** Not empty, unless the editor is open. */
+  readonly marks: readonly Mark[];
+  /** The page's own headline. */
+  readonly page: string;
+  /** The action bar. */
+  readonly verbs: ReactNode;
+  /** The regular headline, shown when there is no annotation. */
+  readonly usual: ReactNode;
+}
+
+export function Annotations({ marks, page, verbs }: AnnotationsProps) {
+  const writing = usePageState((desk) => desk.editedAnnotation);
+  const app = useApp();
+  const hasPanels = useHasInspector();
+  const view = marks.findLast(({ show }) => show !== undefined)?.show;
+  useEffect(() => (hasPanels && view !== undefined ? showView(app, view) : undefined), [app, hasPanels, view]);
+  if (writing !== undefined) return <AnnotationEditor mark={writing} />;
+  const question = marks.find((mark) => mark.type === 'question');
+  const captions = marks.filter((mark) => mark.type === 'caption');
+  return (
+    <div className={styles.here} data-marked={question === undefined ? 'caption' : 'question'}>
+      <div className={styles.words}>
+        <div className={styles.texts} aria-live="polite">
+          <div className={styles.said}>
+            {captions.map((mark, i) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: two captions may have the same text
+              <AnnotationText key={i} mark={mark} />
+            ))}
+            {question !== undefined && <AnnotationText mark={question} />}
+          </div>
+          {question === undefined && <p className={styles.page}>{page}</p>}
+        </div>
+        {hasPanels && question === undefined && <ContinueButton after={marks[0]?.at ?? 0} />}
+        <EditButton />
+      </div>
+      {question === undefined ? verbs : <AnswerButtons question={question} />}
+    </div>
+  );
+}
+
+/** Uses the largest font that fits two lines, so that it is legible on a projector. */
+function AnnotationText({ mark }: { readonly mark: Mark }) {
+  const text = localize(useLanguage(), mark.text).slice(0, MAX_TEXT_LENGTH);
+  const size = { '--letters': Math.max(1, estimateTextWidth(text)) } as React.CSSProperties; // the type lacks custom properties
+  return (
+    <h2 className={styles.text} style={size}>
+      {text}
+    </h2>
+  );
+}
+
+/** Plays on to the next caption of a run from the lab, which has no lesson controls. */
+function ContinueButton({ after }: { readonly after: number }) {
+  const messages = annotationMessages(useMessages());
+  const { scheduler } = useApp();
+  const run = useRun();
+  const hasNext = useRunState(({ about }) => about.marks.some(({ at }) => at > after));
+  const isGuided = usePageState((page) => page.guide !== undefined);
+  if (!hasNext || isGuided || switchesOf(run.scenario).length === 0) return undefined;
+  return (
+    <button
+      type="button"
+      className={`${controls.button} ${styles.resume}`}
+      data-kind="primary"
+      onClick={() => {
+        run.play();
+        scheduler.wake();
+      }}
+    >
+      {messages.resume}
+    </button>
+  );
+}
+
+function EditButton() {
+  const messages = annotationMessages(useMessages());
+  const { actions } = useApp();
+  if (usePageState((page) => page.isInAssignment)) return undefined;
+  return (
+    <button
+      type="button"
+      className={controls.button}
+      data-kind="quiet"
+      data-icon="only"
+      data-action="editMark"
+      aria-label={messages.edit}
+      title={`${messages.edit} (M)`}
+      onClick={actions.editAnnotation}
+    >
+      <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">
+        <path d="M3 13l.7-3L10.5 3.2l2.3 2.3L6 12.3z" fill="none" stroke="currentColor" strokeWidth={1.5} strokeLinejoin="round" />
+      </svg>
+    </button>
+  );
+}

@@ -1,0 +1,50 @@
+/** A text input of the annotation editor: one field in the current language, or one per language. */
+import type { Ref } from 'react';
+import { LANGUAGES } from '../../../i18n/index.ts';
+import { useLanguage } from '../../core/hooks.ts';
+import styles from './AnnotationEditor.module.css';
+import type { BilingualText } from './annotationDraft.ts';
+
+interface BilingualFieldProps {
+  readonly label: string;
+  readonly value: BilingualText;
+  readonly inBoth: boolean;
+  readonly onChange: (value: BilingualText) => void;
+  /** If given, the fields are textareas and this ref points to the first. */
+  readonly area?: Ref<HTMLTextAreaElement>;
+}
+
+export function BilingualField({ label, value, inBoth, onChange, area }: BilingualFieldProps) {
+  const chosen = useLanguage();
+  const shown = LANGUAGES.filter(({ language }) => inBoth || language === chosen);
+  return (
+    <span className={styles.field}>
+      {shown.map(({ language, name }, i) => {
+        const fieldLabel = inBoth ? `${label} (${name})` : label;
+        const shared = {
+          'aria-label': fieldLabel,
+          placeholder: fieldLabel,
+          lang: language,
+          value: value[language],
+          className: styles.input,
+        };
+        return area === undefined ? (
+          <input
+            key={language}
+            type="text"
+            {...shared}
+            onChange={(event) => onChange({ ...value, [language]: event.currentTarget.value })}
+          />
+        ) : (
+          <textarea
+            key={language}
+            ref={i === 0 ? area : undefined}
+            rows={2}
+            {...shared}
+            onChange={(event) => onChange({ ...value, [language]: event.currentTarget.value })}
+          />
+        );
+      })}
+    </span>
+  );
+}

@@ -1,0 +1,58 @@
+/** A console session's menu: the member to which it sends its requests, and the faults of its client. */
+import { Icon } from '../../../components/Icon.tsx';
+import { Menu, type MenuItem } from '../../../components/popups/Menu.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { PHONE, useFrame, useMedia } from '../../../core/hooks.ts';
+import styles from './EndpointMenu.module.css';
+import { type MemberSummary, RoleGlyph, roleName } from './RoleGlyph.tsx';
+
+interface EndpointMenuProps {
+  readonly standings: readonly MemberSummary[];
+  readonly client: number;
+  /** Ordinal. */
+  readonly member: number;
+  readonly onChoose: (member: number) => void;
+}
+
+export function EndpointMenu({ standings, client, member, onChoose }: EndpointMenuProps) {
+  const messages = useMessages();
+  const { actions } = useApp();
+  // On a phone the menu must fit above the keyboard, so it has no notes and no first heading.
+  const isPhone = useMedia(PHONE);
+  const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(client));
+  const isIsolated = useFrame(({ faults }) => faults.isolatedClients.includes(client));
+  const faultItem = (type: keyof typeof messages.console.clientFaults, note?: string): MenuItem => ({
+    id: type,
+    verb: type,
+    text: messages.console.clientFaults[type],
+    note: isPhone ? undefined : note,
+    chosen: undefined,
+    choose: () => actions.inject({ type, client }),
+  });
+  const faultItems = [
+    {
+      ...(isPaused ? faultItem('resumeClient') : faultItem('pauseClient', messages.console.pauseClientWhy)),
+      heading: messages.console.client(client),
+    },
+    isIsolated ? faultItem('rejoinClient') : faultItem('isolateClient', messages.console.isolateClientWhy),
+  ];
+  return (
+    <Menu
+      name="endpoint"
+      label={messages.console.endpoint(standings[member - 1]?.name ?? '')}
+      button={<Icon name="down" />}
+      buttonClass={styles.opener}
+      choices={[
+        ...standings.map((status, index) => ({
+          id: status.name,
+          icon: <RoleGlyph standing={status} />,
+          text: messages.panels.member(status.name, roleName(messages, status)),
+          chosen: index + 1 === member,
+          choose: () => onChoose(index + 1),
+          ...(index === 0 && !isPhone && { heading: messages.console.endpoints }),
+        })),
+        ...faultItems,
+      ]}
+    />
+  );
+}

@@ -1,0 +1,32 @@
+/** The roles and addresses of all members, for role icons and Tab completion. */
+
+import { deepEqual } from '../../../../base/index.ts';
+import { type CompletionData, EMPTY_COMPLETION_DATA } from '../../../../console/index.ts';
+import { crownOf, memberState } from '../../../../view/index.ts';
+import { useFrame } from '../../../core/hooks.ts';
+import type { MemberSummary } from './RoleGlyph.tsx';
+
+export function useMemberSummaries(): readonly MemberSummary[] {
+  return useFrame(
+    (frame) =>
+      frame.members.map((member) => ({
+        name: member.name,
+        health: member.health,
+        role: member.role,
+        term: member.term,
+        crown: crownOf(frame, member),
+        state: memberState(member),
+      })),
+    deepEqual,
+  );
+}
+
+/** The members' client and peer addresses, plus the peer URL of the next member to be added. */
+export function addressesOf(statuses: readonly MemberSummary[]): CompletionData {
+  const names = statuses.map(({ name }) => name);
+  return {
+    ...EMPTY_COMPLETION_DATA,
+    endpoints: names.map((name) => `${name}:2379`),
+    peerUrls: [...names, `n${names.length + 1}`].map((name) => `http://${name}:2380`),
+  };
+}

@@ -1,0 +1,53 @@
+/** Shell-style line editing as pure functions of text and selection: Ctrl-A, E, U, K and the Ctrl-R history search. */
+import { decodeNewlines } from '../../../../console/index.ts';
+
+export interface EditableLine {
+  readonly text: string;
+  /** The selection; a caret if both ends are equal. */
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Applies Ctrl-A, E, U or K as a shell does; undefined for any other key. */
+export function editByControl(key: string, line: EditableLine): EditableLine | undefined {
+  const { text, from, to } = line;
+  switch (key.toLowerCase()) {
+    case 'a':
+      return { text, from: 0, to: 0 };
+    case 'e':
+      return { text, from: text.length, to: text.length };
+    case 'u':
+      return { text: text.slice(to), from: 0, to: 0 };
+    case 'k':
+      return { text: text.slice(0, from), from, to: from };
+    default:
+      return undefined;
+  }
+}
+
+/** A match of a history search, with its search term. */
+export interface HistoryMatch {
+  readonly query: string;
+  /** Its index in the history. */
+  readonly at: number;
+  readonly text: string;
+}
+
+/** Ctrl-R: the newest history line that contains the typed text. Repeating it finds older ones. @param last the previous match */
+export function searchHistory(history: readonly string[], typed: string, last: HistoryMatch | undefined): HistoryMatch | undefined {
+  const { query, at: before } = last?.text === typed ? last : { query: typed, at: history.length };
+  const at = history.findLastIndex((line, i) => i < before && line !== typed && line.includes(query));
+  const text = history[at];
+  return text === undefined ? undefined : { query, at, text };
+}
+
+/** Replaces the selection with `inserted`. */
+export function insert(line: EditableLine, inserted: string): EditableLine {
+  const at = line.from + inserted.length;
+  return { text: line.text.slice(0, line.from) + inserted + line.text.slice(line.to), from: at, to: at };
+}
+
+/** The text and selection of an input element. */
+export function lineOf({ value, selectionStart, selectionEnd }: HTMLInputElement): EditableLine {
+  return { text: decodeNewlines(value), from: selectionStart ?? value.length, to: selectionEnd ?? value.length };
+}

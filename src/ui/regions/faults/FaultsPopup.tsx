@@ -1,0 +1,101 @@
+/** The popup of the Faults button: the faults that are active at the playhead, each with its undo, and `POPUP_SECTIONS`. */
+import { useRef } from 'react';
+import { faultListMessages, formatAction, workloadMessages } from '../../../i18n/index.ts';
+import { type ActiveFault, activeFaultsOf } from '../../../view/index.ts';
+import controls from '../../components/controls.module.css';
+import { Popover } from '../../components/popups/Popover.tsx';
+import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
+import styles from './FaultsPopup.module.css';
+import { POPUP_SECTIONS } from './popupSections.ts';
+
+export interface FaultsPopupProps {
+  readonly anchor: HTMLElement;
+  readonly onClose: () => void;
+}
+
+export function FaultsPopup({ anchor, onClose }: FaultsPopupProps) {
+  return (
+    <Popover anchor={anchor} side="bottom" label={useMessages().chrome.faults} onClose={onClose}>
+      <div className={styles.popup} data-popup="faults">
+        <ActiveFaults />
+        {POPUP_SECTIONS.map(({ id, Section }) => (
+          <div key={id} className={styles.section} data-section={id}>
+            <Section close={onClose} />
+          </div>
+        ))}
+      </div>
+    </Popover>
+  );
+}
+
+function ActiveFaults() {
+  const messages = useMessages();
+  const texts = faultListMessages(messages);
+  const { actions } = useApp();
+  const run = useRun();
+  const faults = useFrame(activeFaultsOf, (a, b) => keyOf(a) === keyOf(b));
+  const atLive = useRunState((state) => state.atLive);
+  const waiting = useRunState((state) => state.waiting).map(keyOf);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const nameOf = (member: number) => run.frame().members[member - 1]?.name ?? `n${member}`;
+  const isPending = ({ undo }: ActiveFault) => undo.length > 0 && undo.every((action) => waiting.includes(keyOf(action)));
+  const undoable = faults.filter((fault) => fault.undo.length > 0 && !isPending(fault));
+  // The workload outlasts “Undo all”, so that its chart shows the recovery.
+  const harmful = undoable.filter((fault) => !isWorkload(fault));
+  const workload = workloadMessages(messages);
+
+  function undoAll(chosen: readonly ActiveFault[]): void {
+    const [first, ...others] = chosen.flatMap(({ undo }) => undo);
+    // The pressed button is about to disappear, and the focus must stay in the popup.
+    heading.current?.focus();
+    if (first !== undefined) actions.inject(first, ...others);
+  }
+
+  return (
+    <section className={styles.section}>
+      <div className={styles.row}>
+        <h2 ref={heading} tabIndex={-1}>
+          {texts.active}
+        </h2>
+        {harmful.length > 1 && (
+          <button type="button" className={controls.button} data-kind="quiet" onClick={() => undoAll(harmful)}>
+            {texts.undoAll}
+          </button>
+        )}
+      </div>
+      <ul className={styles.list}>
+        {faults.map((fault) => {
+          const text = formatAction(messages, fault.description, nameOf).active;
+          return (
+            <li key={keyOf(fault)} className={styles.row}>
+              <span>{text}</span>
+              {isPending(fault) && <small>{texts.pending}</small>}
+              {undoable.includes(fault) && (
+                <button
+                  type="button"
+                  className={controls.button}
+                  data-kind="plain"
+                  aria-label={isWorkload(fault) ? workload.stop : texts.undoOf(text)}
+                  onClick={() => undoAll([fault])}
+                >
+                  {isWorkload(fault) ? workload.stopShort : texts.undo}
+                </button>
+              )}
+            </li>
+          );
+        })}
+      </ul>
+      {faults.length === 0 && <p className={styles.note}>{texts.none}</p>}
+      {!atLive && undoable.length > 0 && <p className={styles.note}>{texts.inPast}</p>}
+    </section>
+  );
+}
+
+function isWorkload({ description }: ActiveFault): boolean {
+  return description.is === 'workload';
+}
+
+function keyOf(value: object): string {
+  return JSON.stringify(value);
+}

@@ -1,0 +1,123 @@
+/** Explains a subject as of the playhead: the reason, the rule, a link to the cause, and the chain of causes. */
+
+import { type ReactNode, useId, useState } from 'react';
+import type { WhyAnswer, WhyStatement, WhyStep, WhySubject } from '../../../../../view/index.ts';
+import { ChunkError } from '../../../../components/ChunkError.tsx';
+import controls from '../../../../components/controls.module.css';
+import { formatClock } from '../../../../core/format/formatTime.ts';
+import { useFrameValue, useRunState } from '../../../../core/hooks.ts';
+import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
+import { useFollowCause } from './useFollowCause.ts';
+import { useWhyTexts } from './useWhyTexts.ts';
+import styles from './Why.module.css';
+
+/** Renders its own heading, which is the question, and nothing while there is no answer. */
+export function Why({ subject }: { readonly subject: WhySubject }): ReactNode {
+  // The key discards the previous subject's answer and its open questions.
+  return <Explanation key={JSON.stringify(subject)} subject={subject} />;
+}
+
+function Explanation({ subject, isNested = false }: { readonly subject: WhySubject; readonly isNested?: boolean }) {
+  const texts = useWhyTexts();
+  const headingId = useId();
+  const [showsChain, setShowsChain] = useState(false);
+  const answer = useAnswer(subject, showsChain);
+  const isPartMissing = useRunState((state) => state.isPartMissing);
+  if (answer === undefined) return isPartMissing ? <ChunkError /> : null;
+  const [cause] = answer.chain;
+  const Heading = isNested ? 'h5' : 'h4';
+  return (
+    <section className={isNested ? styles.nested : styles.why} aria-labelledby={headingId} data-why={subject.type}>
+      <Heading id={headingId}>{texts.question(answer.question)}</Heading>
+      {answer.statements.map((statement) => (
+        <Statement key={statement.reason.type} statement={statement} />
+      ))}
+      {cause !== undefined && (
+        <div className={styles.causes}>
+          <ol aria-label={texts.labels.chain}>
+            {(showsChain ? answer.chain : [cause]).map((step) => (
+              <Step key={JSON.stringify(step.ref)} step={step} />
+            ))}
+          </ol>
+          {answer.hasEarlierCauses && (
+            <button type="button" className={styles.unfold} aria-expanded={showsChain} onClick={() => setShowsChain(!showsChain)}>
+              {showsChain ? texts.labels.hideChain : texts.labels.showChain}
+            </button>
+          )}
+        </div>
+      )}
+      {answer.election !== undefined && <Rivals key={answer.election.term} election={answer.election} />}
+    </section>
+  );
+}
+
+/** Queries again when the answer can have changed. The previous answer stays until the next one has arrived. */
+function useAnswer(subject: WhySubject, wholeChain: boolean): WhyAnswer | undefined {
+  const isFixed = ['event', 'election', 'lease', 'watchEvent'].includes(subject.type);
+  const revision = useRunState((state) => (isFixed ? 0 : state.revision));
+  // Messages arrive without a discrete change of the frame.
+  const time = useFrameValue((frame) => (subject.type === 'flight' || subject.type === 'call' ? frame.time : 0));
+  return useHistoryQuery(`${revision} ${time} ${wholeChain}`, (run, now) => run.query('why', now, subject, wholeChain));
+}
+
+function Statement({ statement }: { readonly statement: WhyStatement }) {
+  const texts = useWhyTexts();
+  const { reason } = statement;
+  const rule = statement.rule && texts.rule(statement.rule);
+  return (
+    <p>
+      {texts.explanation(statement)}{' '}
+      <span className={styles.rule}>
+        {'occurredAt' in reason && <time>{formatClock(reason.occurredAt)}</time>}
+        {rule !== undefined && <cite title={rule.title}>{rule.label}</cite>}
+      </span>
+    </p>
+  );
+}
+
+/** A cause, as a link that moves the playhead to it. */
+function Step({ step: { ref, reason } }: { readonly step: WhyStep }) {
+  const texts = useWhyTexts();
+  const follow = useFollowCause();
+  return (
+    <li>
+      <button
+        type="button"
+        className={styles.step}
+        title={texts.labels.follow}
+        onClick={() => follow({ type: 'event', ref }, ref.at)}
+      >
+        <time>{formatClock(ref.at)}</time> <span>{texts.summary(reason)}</span>
+      </button>
+    </li>
+  );
+}
+
+/** "Why did n3 win and not …": a button for each other member, and the answer for the chosen one. */
+function Rivals({ election: { term, winner, others } }: { readonly election: NonNullable<WhyAnswer['election']> }) {
+  const texts = useWhyTexts();
+  const [chosen, setChosen] = useState(0);
+  return (
+    <>
+      <div className={styles.rivals}>
+        <span aria-hidden="true">{texts.whyNot(winner, term)}</span>
+        {others.map((other) => (
+          <button
+            key={other}
+            type="button"
+            className={controls.button}
+            data-kind={other === chosen ? 'primary' : undefined}
+            aria-label={texts.question({ type: 'election', term, winner, other })}
+            aria-expanded={other === chosen}
+            onClick={() => setChosen(other === chosen ? 0 : other)}
+          >
+            {texts.name(other)}
+          </button>
+        ))}
+      </div>
+      <div aria-live="polite">
+        {chosen !== 0 && <Explanation key={chosen} subject={{ type: 'election', term, other: chosen }} isNested />}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,38 @@
+/** The Back button: restores the playhead and selection from before the last link to a cause was followed. */
+import { type ReactNode, useRef, useSyncExternalStore } from 'react';
+import controls from '../../../../components/controls.module.css';
+import { useApp } from '../../../../core/appContext.tsx';
+import { formatClock } from '../../../../core/format/formatTime.ts';
+import { useRun } from '../../../../core/hooks.ts';
+import { useShortcut } from '../../../../core/keyboardShortcuts.ts';
+import { backStackOf, goBack, keepFocusInPanel } from './backStack.ts';
+import { useWhyTexts } from './useWhyTexts.ts';
+
+/** Renders nothing until a link has been followed. */
+export function WhyBack(): ReactNode {
+  const app = useApp();
+  const { labels } = useWhyTexts();
+  const stack = backStackOf(useRun());
+  const places = useSyncExternalStore(stack.subscribe, stack.getState, stack.getState);
+  const place = places.at(-1);
+  const button = useRef<HTMLButtonElement>(null);
+  const back = () => {
+    if (places.length === 1 && document.activeElement === button.current) keepFocusInPanel(button.current);
+    goBack(app);
+  };
+  useShortcut('backFromCause', back, place !== undefined);
+  if (place === undefined) return null;
+  return (
+    <button
+      ref={button}
+      type="button"
+      className={controls.button}
+      title={labels.backTo(formatClock(place.time))}
+      aria-keyshortcuts="Backspace"
+      onClick={back}
+    >
+      <span aria-hidden="true">←</span>
+      {labels.back}
+    </button>
+  );
+}

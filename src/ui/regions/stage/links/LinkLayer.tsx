@@ -1,0 +1,125 @@
+/** The SVG layer of all links, with the handlers that cut and heal them. */
+import { type ReactNode, useCallback } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
+import { formatAction } from '../../../../i18n/index.ts';
+import { type ActionDescription, cutState, type WallFrame } from '../../../../view/index.ts';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useFrame, useRun, useRunState, useSelection } from '../../../core/hooks.ts';
+import { memberPairs, type StageLayout } from '../geometry/layout.ts';
+import type { Segment } from '../geometry/primitives.ts';
+import type { Menus } from '../menus/useMenus.ts';
+import { describeLink, type LinkView, linkView, pendingLinkAction } from './linkView.ts';
+import { LinkControls, PeerLink } from './PeerLink.tsx';
+import { SharedLinkLabel } from './SharedLinkLabel.tsx';
+import { rulesOf, sharedLabels } from './sharedLabels.ts';
+
+interface LinkLayerProps {
+  readonly className: string | undefined;
+  readonly layout: StageLayout;
+  readonly menus: Menus;
+  /** The wall that is being drawn or suggested. */
+  readonly draft: Segment | undefined;
+  /** The user is drawing it. */
+  readonly isDrawing: boolean;
+  /** Members in islands without a quorum, whose background is shaded. */
+  readonly sunk: ReadonlySet<number>;
+  /** The walls that are drawn. */
+  readonly walls: readonly Pick<WallFrame, 'links'>[];
+  /** Drawn above the links and below the controls of the hovered link. */
+  readonly children: ReactNode;
+}
+
+export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk, walls, children }: LinkLayerProps) {
+  const { actions, selection, stageTool } = useApp();
+  const all = useMessages();
+  const messages = all.stage;
+  const run = useRun();
+  const waiting = useRunState((state) => state.waiting);
+  const hovered = useSelection((state) => state.hovered);
+  const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
+  const { link, links: roving, leaveLink } = menus;
+  const showsControls = (a: number, b: number) =>
+    !isDrawing && ((hovered?.type === 'link' && hovered.a === a && hovered.b === b) || (link?.a === a && link.b === b));
+  const labelOf = (description: ActionDescription) => formatAction(all, description, String).label[0] ?? '';
+  const views = useFrame(
+    (frame) =>
+      memberPairs(layout.members.map((place) => place.ordinal)).map(([a, b]) =>
+        linkView(frame, a, b, { layout, offered: showsControls(a, b), draft, waiting, sunk, walls, labelOf }),
+      ),
+    sameViews,
+  );
+  const onPress = useCallback(
+    (a: number, b: number) => {
+      leaveLink(a, b);
+      // While playback is paused, a click toggles the latest pending action.
+      const next = pendingLinkAction(run.state().waiting, a, b);
+      const isOpen = next === 'nothing' ? cutState(run.frame(), a, b) === 'none' : next === 'heal';
+      if (isOpen) actions.cutLink(a, b);
+      else actions.healLink(a, b);
+      if (stageTool.getState().mode === 'cut') stageTool.getState().leave();
+    },
+    [actions, run, stageTool, leaveLink],
+  );
+  const onHover = useCallback(
+    (over: { readonly a: number; readonly b: number } | undefined) =>
+      selection.getState().hover(over === undefined ? undefined : { type: 'link', ...over }),
+    [selection],
+  );
+  const { openLink } = menus;
+  const onMenu = useCallback(
+    (a: number, b: number, x: number, y: number) => {
+      // The menu takes over from the Cut tool.
+      if (stageTool.getState().mode === 'cut') stageTool.getState().leave();
+      openLink(a, b, x, y);
+    },
+    [openLink, stageTool],
+  );
+  const onMove = useCallback((a: number, b: number, pressed: string) => roving.move(`${a}-${b}`, pressed), [roving.move]);
+  const name = (member: number) => names[member - 1] ?? '';
+  const shared = sharedLabels(views, layout.members.length);
+  return (
+    <>
+      {/* biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset */}
+      {/* biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a <g> is not interactive */}
+      <g role="group" aria-label={messages.links} className={className}>
+        {views.map((view) => (
+          <PeerLink
+            key={`${view.a}-${view.b}`}
+            view={view}
+            layout={layout}
+            tabbable={roving.tabbable === `${view.a}-${view.b}`}
+            label={[describeLink(view, name, messages), ...rulesOf(view)].join('. ')}
+            ownRules={rulesOf(view)
+              .filter((rule) => !shared.rules.has(rule))
+              .join('\n')}
+            isLatencyShared={shared.latency !== undefined}
+            buttonRef={roving.refFor(`${view.a}-${view.b}`)}
+            onPress={onPress}
+            onMenu={onMenu}
+            onHover={onHover}
+            onMove={onMove}
+          />
+        ))}
+      </g>
+      <SharedLinkLabel shared={shared} total={views.length} layout={layout} />
+      {children}
+      {views.map(
+        (view) =>
+          view.showsControls && (
+            <LinkControls
+              key={`offer ${view.a}-${view.b}`}
+              view={view}
+              layout={layout}
+              onPress={onPress}
+              onMenu={onMenu}
+              onHover={onHover}
+            />
+          ),
+      )}
+    </>
+  );
+}
+
+function sameViews(a: readonly LinkView[], b: readonly LinkView[]): boolean {
+  return a.length === b.length && a.every((view, i) => shallow(view, b[i]));
+}

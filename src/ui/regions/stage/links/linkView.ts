@@ -1,0 +1,112 @@
+/** The view model of a link, its accessible label and its pending action. */
+import {
+  type ActionDescription,
+  type CutState,
+  cutState,
+  describeMessageFault,
+  type Frame,
+  isLeaderNow,
+  isWalled,
+  linkDelayOf,
+  rulesBetween,
+  type WallFrame,
+} from '../../../../view/index.ts';
+import type { Action } from '../../../../workers/index.ts';
+import { positionOf, type StageLayout } from '../geometry/layout.ts';
+import { crossing, type Segment } from '../geometry/primitives.ts';
+import type { StageMessages } from '../menus/menuItems.ts';
+
+export interface LinkView {
+  /** a < b, ordinals. */
+  readonly a: number;
+  readonly b: number;
+  readonly cut: CutState;
+  /** A wall cuts it, so no cut bars are drawn. */
+  readonly walled: boolean;
+  /** Latency in µs, if the link has been slowed. */
+  readonly slowness: number | undefined;
+  /** Short labels of its message rules, oldest first, joined by newlines; '' if it has none. */
+  readonly rules: string;
+  /** The link is open, both members are up and one is the leader. */
+  readonly leads: boolean;
+  /** Shows the hover controls for cutting or healing. */
+  readonly showsControls: boolean;
+  /** The wall that is being drawn would cut it. */
+  readonly threatened: boolean;
+  /** An action queued while playback is paused, which takes effect on play. */
+  readonly waiting: 'nothing' | 'cut' | 'heal';
+  readonly sunk: boolean;
+}
+
+interface LinkViewOptions {
+  readonly layout: StageLayout;
+  readonly offered: boolean;
+  /** Omitted: rules are not shown. */
+  readonly labelOf?: (description: ActionDescription) => string;
+  /** The wall that is being drawn. */
+  readonly draft: Segment | undefined;
+  /** The walls that are drawn. */
+  readonly walls: readonly Pick<WallFrame, 'links'>[];
+  readonly waiting: readonly Action[];
+  /** Members in islands without a quorum, whose background is shaded. */
+  readonly sunk: ReadonlySet<number>;
+}
+
+export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
+  const { layout, offered, draft, waiting, sunk, walls, labelOf } = options;
+  const cut = cutState(frame, a, b);
+  return {
+    a,
+    b,
+    cut,
+    // A fully cut link carries nothing, so its latency is not shown.
+    slowness: cut === 'both' ? undefined : linkDelayOf(frame, a, b),
+    rules:
+      cut === 'both' || labelOf === undefined
+        ? ''
+        : rulesBetween(frame.faults.rules, a, b)
+            .map((rule) => labelOf(describeMessageFault(rule)))
+            .join('\n'),
+    walled: cut === 'both' && isWalled({ walls }, a, b),
+    leads:
+      cut === 'none' &&
+      [a, b].some((end) => isLeaderNow(frame, end)) &&
+      [a, b].every((end) => frame.members[end - 1]?.health === 'up'),
+    showsControls: offered,
+    threatened:
+      draft !== undefined &&
+      crossing({ from: positionOf(layout, a), to: positionOf(layout, b) }, draft) !== undefined &&
+      cut !== 'both',
+    waiting: pendingLinkAction(waiting, a, b),
+    sunk: sunk.has(a) && sunk.has(b),
+  };
+}
+
+/** The accessible label of a link: whether it is open, cut or slow. */
+export function describeLink(
+  { a, b, cut, slowness }: Pick<LinkView, 'a' | 'b' | 'cut' | 'slowness'>,
+  name: (member: number) => string,
+  messages: StageMessages,
+): string {
+  const ms = slowness === undefined ? undefined : slowness / 1_000;
+  switch (cut) {
+    case 'none':
+      return ms === undefined ? messages.linkOpen(name(a), name(b)) : messages.linkSlow(name(a), name(b), ms);
+    case 'both':
+      return messages.linkCut(name(a), name(b));
+    case 'forward':
+      return messages.linkCutOneWay(name(a), name(b), ms);
+    case 'backward':
+      return messages.linkCutOneWay(name(b), name(a), ms);
+  }
+}
+
+/** The last queued cut or heal of this link, which decides its state after play. */
+export function pendingLinkAction(waiting: readonly Action[], a: number, b: number): LinkView['waiting'] {
+  let result: LinkView['waiting'] = 'nothing';
+  for (const action of waiting) {
+    if (action.type !== 'cut' && action.type !== 'heal') continue;
+    if (action.links.some(([from, to]) => (from === a && to === b) || (from === b && to === a))) result = action.type;
+  }
+  return result;
+}

@@ -1,0 +1,169 @@
+/**
+ * Draws the branch tree above the timeline, at the same scale: one track per branch, starting at its fork. A click switches to it.
+ */
+import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react';
+import { branchMessages } from '../../../../i18n/index.ts';
+import { Icon } from '../../../components/Icon.tsx';
+import { Menu, type MenuItem } from '../../../components/popups/Menu.tsx';
+import { useApp, useMessages } from '../../../core/appContext.tsx';
+import { useBranches } from '../../../core/hooks.ts';
+import type { Branch, BranchManager } from '../../../core/stores/branches.ts';
+import { distinctNames } from '../../../session/branches/branchNames.ts';
+import styles from './BranchTracks.module.css';
+import { layoutTracks, type TrackRow } from './trackLayout.ts';
+
+/** The timeline's scale, in px from its left edge. */
+export interface TrackScale {
+  /** Bounds of the visible range. */
+  readonly left: number;
+  readonly right: number;
+  /** @param time virtual µs, which may be outside the visible range */
+  xOf(time: number): number;
+}
+
+/** Called with the scale whenever the timeline has been drawn. */
+export type OnScale = (scale: TrackScale, live: number) => void;
+
+/** @param tall in the phone's timeline tab */
+export function BranchTracks({ onScale, tall }: { readonly onScale: RefObject<OnScale | undefined>; readonly tall: boolean }) {
+  const all = useMessages();
+  const messages = branchMessages(all);
+  const { scheduler } = useApp();
+  const tree = useBranches((branches) => branches.tree);
+  const list = useRef<HTMLUListElement>(null);
+  const rows = tree === undefined ? [] : layoutTracks(tree);
+  const present = tree?.present;
+
+  useEffect(() => {
+    onScale.current = (scale, live) => {
+      rows.forEach(({ branch }, i) => {
+        const row = list.current?.children[i];
+        if (row instanceof HTMLElement) placeRow(row, scale, branch, branch.id === present ? live : branch.end);
+      });
+    };
+    scheduler.invalidate();
+    return () => {
+      onScale.current = undefined;
+    };
+  });
+
+  const shown = rows.find(({ branch }) => branch.id === present);
+  if (tree === undefined || shown === undefined) return undefined;
+  const names = distinctNames(all, tree.branches);
+  const nameOf = ({ id }: Branch) => names.get(id) ?? '';
+  return (
+    <ul ref={list} className={styles.tracks} aria-label={messages.tree} data-region="branches" data-tall={tall}>
+      {rows.map((row) => (
+        <Track
+          key={row.branch.id}
+          row={row}
+          isPresent={row.branch.id === present}
+          name={nameOf(row.branch)}
+          presentName={nameOf(shown.branch)}
+        />
+      ))}
+    </ul>
+  );
+}
+
+/** px between the start of a track and its name. */
+const GAP = 10;
+
+function placeRow(row: HTMLElement, { left, right, xOf }: TrackScale, { forkAt }: Branch, end: number): void {
+  const within = (time: number) => Math.max(left, Math.min(right, xOf(time)));
+  const [from, to] = [within(forkAt), within(end)];
+  row.style.setProperty('--from', `${Math.round(from)}px`);
+  row.style.setProperty('--to', `${Math.round(Math.max(from, to))}px`);
+  row.dataset.fork = String(from === xOf(forkAt));
+  // Put the name left of the fork if it fits, so that it does not cover the track.
+  const name = row.querySelector<HTMLElement>(`.${styles.name}`);
+  if (name !== null) row.dataset.side = from - GAP - name.offsetWidth > 0 ? 'left' : 'right';
+}
+
+interface TrackProps {
+  readonly row: TrackRow;
+  readonly isPresent: boolean;
+  readonly name: string;
+  /** Name of the current branch. */
+  readonly presentName: string;
+}
+
+function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps) {
+  const messages = branchMessages(useMessages());
+  const { branches } = useApp();
+  const [isRenaming, setRenaming] = useState(false);
+  const withManager = (act: (futures: BranchManager) => void) =>
+    void branches
+      .getState()
+      .loadManager()
+      .then((futures) => futures && act(futures));
+  const choice = (id: 'compare' | 'rename' | 'delete', choose: () => void): MenuItem => ({
+    id,
+    text: messages[id],
+    chosen: undefined,
+    choose,
+  });
+  const rename = choice('rename', () => setRenaming(true));
+  const compare = choice('compare', () => withManager((futures) => futures.compare(branch.id, [presentName, name])));
+  const remove = choice('delete', () => withManager((futures) => futures.remove(branch.id, name)));
+  const choices = isPresent ? [rename] : [compare, rename, remove];
+  return (
+    <li
+      className={styles.row}
+      style={{ '--up': up } as React.CSSProperties} // a custom property
+      data-branch={branch.id}
+      data-present={isPresent}
+      data-first={up === 0}
+    >
+      {up > 0 && <i className={styles.fork} />}
+      <i className={styles.line} />
+      {isRenaming ? (
+        <Rename
+          name={name}
+          onDone={(typed) => {
+            setRenaming(false);
+            if (typed !== undefined) withManager((futures) => futures.rename(branch.id, typed.trim()));
+          }}
+        />
+      ) : (
+        <button
+          type="button"
+          className={styles.pick}
+          aria-current={isPresent ? 'true' : undefined}
+          aria-label={isPresent ? messages.shown(name) : name}
+          onClick={() => withManager((futures) => futures.switchTo(branch.id))}
+        >
+          <span className={styles.name}>{name}</span>
+        </button>
+      )}
+      <span className={styles.menu}>
+        <Menu name="branch" label={messages.more(name)} button={<Icon name="more" />} iconOnly align="end" choices={choices} />
+      </span>
+    </li>
+  );
+}
+
+/** Enter and blur commit the name; Esc cancels. */
+function Rename({ name, onDone }: { readonly name: string; readonly onDone: (typed: string | undefined) => void }) {
+  const messages = branchMessages(useMessages());
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => field.current?.select(), []);
+  const press = (event: KeyboardEvent<HTMLInputElement>) => {
+    if (event.key !== 'Enter' && event.key !== 'Escape') return;
+    event.preventDefault();
+    event.stopPropagation();
+    onDone(event.key === 'Enter' ? event.currentTarget.value : undefined);
+  };
+  return (
+    <input
+      ref={field}
+      className={`${styles.name} ${styles.field}`}
+      aria-label={messages.name}
+      autoComplete="off"
+      maxLength={60}
+      defaultValue={name}
+      onKeyDown={press}
+      onBlur={(event) => onDone(event.currentTarget.value)}
+    />
+  );
+}

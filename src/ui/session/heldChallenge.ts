@@ -1,0 +1,26 @@
+/** The challenge that a run on the page holds. */
+import { deepEqual } from '../../base/index.ts';
+import { type Challenge, challengeOf } from '../../lessons/index.ts';
+import type { Run } from '../../workers/index.ts';
+
+const RULES = ['text', 'goal', 'always', 'impossibleAfter', 'allowed', 'limit'] as const;
+
+/** Whether the run's challenge has the same scenario, start time and rules. */
+export function holdsChallenge(run: Run, challenge: Challenge): boolean {
+  const held = run.state().about.challenge;
+  if (held?.at !== challenge.run.end) return false;
+  return RULES.every((name) => deepEqual(held[name], challenge[name])) && deepEqual(run.scenario, challenge.run.scenario);
+}
+
+/**
+ * For sharing and editing: without the attempt and the consoles, which could give the solution away. Undefined if the run has no
+ * challenge, or is a branch that begins before its start.
+ */
+export function heldChallenge(run: Run): Challenge | undefined {
+  const challenge = challengeOf({ ...run.state().about, scenario: run.scenario });
+  if (challenge === undefined) return undefined;
+  const { journal: setup, end } = challenge.run;
+  const before = run.journal().filter(({ at }) => at < end);
+  const hasStart = run.live() >= end && before.length === setup.length && before.every(({ at }, i) => at === setup[i]?.at);
+  return hasStart ? challenge : undefined;
+}

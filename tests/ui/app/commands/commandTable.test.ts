@@ -1,0 +1,115 @@
+// @vitest-environment happy-dom
+/** The command table over a real run: menus and palette agree, and rows are found in both languages and act on the app. */
+import { describe, expect, it } from 'vitest';
+import { ENGLISH } from '../../../../src/i18n/index.ts';
+import { zh } from '../../../../src/i18n/zh/index.ts';
+import { LESSONS, SCENES } from '../../../../src/lessons/index.ts';
+import { runCommand } from '../../../../src/ui/app/commands/command.ts';
+import { menuItemsOf } from '../../../../src/ui/app/commands/menuItems.ts';
+import { paletteEntries } from '../../../../src/ui/app/commands/paletteEntries.ts';
+import { search } from '../../../../src/ui/app/commands/search.ts';
+import { type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { createSceneRun } from '../../inlineRun.ts';
+
+function createApp(): AppServices {
+  return createAppServices(document.documentElement, createSettings(undefined), createSceneRun('open'), () =>
+    createSceneRun('single'),
+  );
+}
+
+const english = (app: AppServices) => ({ app, language: 'en', messages: ENGLISH }) as const;
+const chinese = (app: AppServices) => ({ app, language: 'zh', messages: zh }) as const;
+
+describe('the command table', { tags: 'long' }, () => {
+  it('offers every menu item, lesson and scene in the palette, once and in both languages', () => {
+    const app = createApp();
+    const entries = paletteEntries(english(app), [chinese(app)]);
+    const items = (['cluster', 'learn', 'runs', 'view', 'speed', 'page'] as const)
+      .flatMap((menu) => menuItemsOf(menu, english(app)))
+      .flatMap((item) => item.submenu ?? [item]);
+    for (const { text } of items)
+      expect(
+        entries.filter(({ command }) => command.run && command.text === text),
+        text,
+      ).toHaveLength(1);
+    expect(entries.map(({ key }) => key)).toEqual(
+      expect.arrayContaining([...LESSONS.map(({ id }) => `lessons/${id}`), ...SCENES.map(({ id }) => `learn/${id}`)]),
+    );
+    expect(entries.filter(({ titles }) => titles.length !== 2 || titles.includes(''))).toEqual([]);
+  });
+
+  it('finds the same command first on an English and on a Chinese page', () => {
+    const app = createApp();
+    const expected = {
+      'crash n2': 'members/stop-n2',
+      'kill n2': 'members/stop-n2',
+      停止n2: 'members/stop-n2',
+      'isolate n3': 'members/isolate-n3',
+      'cut n1 n4': 'links/cut-n1-n4',
+      dark: 'view/dark',
+      深色主题: 'view/dark',
+      projector: 'view/hall',
+      中文: 'view/zh',
+      share: 'page/send',
+      tutorial: 'learn/tutorial',
+      'figure 7': 'learn/figure7',
+      图8: 'lessons/L10',
+      'lesson 4': 'lessons/L05',
+      '1/50': 'speed/1/50',
+      timeline: 'view/timeline',
+      'maximize log': 'view/maximize-log',
+      leases: 'panels/leases',
+      partition: 'quickActions/split',
+    };
+    for (const entries of [paletteEntries(english(app), [chinese(app)]), paletteEntries(chinese(app), [english(app)])]) {
+      const found = Object.keys(expected).map((query) => [query, search(entries, query)[0]?.key]);
+      expect(Object.fromEntries(found)).toEqual(expected);
+    }
+  });
+
+  it('shows the definition of a term in the language of the page', () => {
+    const app = createApp();
+    const [term] = search(paletteEntries(english(app), [chinese(app)]), '任期');
+    expect(term?.command).toMatchObject({ text: 'term', note: expect.stringContaining('election') });
+    expect(search(paletteEntries(chinese(app), [english(app)]), 'quorum')[0]?.command.note).toMatch(/半/);
+  });
+
+  it('runs a command, and then offers its reversal', () => {
+    const app = createApp();
+    const find = (key: string) => paletteEntries(english(app), []).find((entry) => entry.key === key)?.command;
+    app.runs.getState().run.play();
+    const crash = find('members/stop-n2');
+    if (crash !== undefined) runCommand(app, crash);
+    expect(app.runs.getState().run.journal().at(-1)?.action).toEqual({ type: 'crash', member: 2 });
+    app.runs.getState().run.backToLive();
+    expect([find('members/stop-n2'), find('members/start-n2')?.id]).toEqual([undefined, 'start-n2']);
+    app.runs.getState().run.pause();
+  });
+
+  it('gives a menu its state, a heading for each section, and only the rows that apply', () => {
+    const app = createApp();
+    const view = () => menuItemsOf('view', english(app));
+    const runIds = () => menuItemsOf('runs', english(app)).map(({ id }) => id);
+    for (const { id, choose } of view()) if (id === 'black' || id === 'timeline') choose();
+    expect(view().flatMap(({ id, chosen }) => (chosen === true ? id : []))).toEqual(['timeline', 'black', 'en']);
+    expect(view().flatMap(({ id, heading }) => (heading === undefined ? [] : id))).toEqual(['console', 'light', 'en']);
+    expect(runIds()).not.toContain('goBack');
+    app.actions.restart(1);
+    expect(runIds()).toContain('goBack');
+  });
+
+  it('opens the palette with Ctrl+K, and keeps what is typed while it loads', () => {
+    const app = createApp();
+    const input = document.createElement('input');
+    const press = (key: string, ctrlKey = false) =>
+      handleShortcut(app, { key, ctrlKey, shiftKey: false, metaKey: false, altKey: false, target: input }, true);
+    input.value = 'put a b';
+    input.setSelectionRange(3, 3);
+    expect([press('k', true), press('l')]).toEqual([false, false]); // the console deletes the rest of its line
+    input.setSelectionRange(7, 7);
+    expect([press('k', true), press('l'), press('1')]).toEqual([true, true, true]);
+    expect(app.overlay.getState().opened).toEqual({ palette: { query: 'l1' } });
+  });
+});

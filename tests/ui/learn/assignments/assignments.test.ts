@@ -1,0 +1,147 @@
+/** The draft, the stored assignments, and the rules of a student's progress. */
+import { expect, test, vi } from 'vitest';
+import { type Assignment, type Attempt, digestOf, lessonItem } from '../../../../src/assignments/index.ts';
+import { LESSONS, loadLesson, type Outcome } from '../../../../src/lessons/index.ts';
+import {
+  type AssignmentDraft,
+  buildAssignment,
+  EMPTY_DRAFT,
+  isDraftStored,
+  loadDraft,
+  ownChallengeOf,
+  saveDraft,
+  sizeOf,
+} from '../../../../src/ui/learn/assignments/assignmentDraft.ts';
+import { type ItemProgress, noProgress, withAnswer, withAttempt } from '../../../../src/ui/learn/assignments/progress.ts';
+import { loadProgress, saveProgress } from '../../../../src/ui/learn/assignments/storedProgress.ts';
+import {
+  type AssignedLesson,
+  commitAnswer,
+  committedAnswers,
+  lastAllowedStep,
+} from '../../../../src/ui/learn/lessons/assignedLesson.ts';
+import { stepsOf, withShuffledAnswers } from '../../../../src/ui/learn/lessons/steps.ts';
+import { loadAssignment, storeAssignment, storedAssignments } from '../../../../src/ui/persistence/storedAssignments.ts';
+import { draftOf } from '../../../../src/ui/regions/annotations/annotationDraft.ts';
+import { stubWebStorage } from '../../persistence/stubWebStorage.ts';
+
+const answers = [
+  { text: 'Yes', isRight: false, why: '' },
+  { text: '不是', isRight: true, why: '' },
+];
+const QUIZ: Assignment = { title: '第 3 周', items: [{ type: 'question', text: 'Two of four?', answers }] };
+
+const attemptUntil = (end: number): Attempt => ({ journal: [{ at: 1, order: 0, action: { type: 'crash', member: 1 } }], end });
+
+test('an assignment stores the answers of a lesson in the order in which the page shows them', async () => {
+  const { items } = await buildAssignment({ ...EMPTY_DRAFT, picks: { lesson: ['L20'], challenge: [], drill: [] } });
+  const shown = (await loadLesson('L20')).scenes.map((scene) => withShuffledAnswers(scene).marks);
+  expect(items.flatMap((item) => (item.type === 'lesson' ? item.scenes.map(({ marks }) => marks) : []))).toEqual(shown);
+});
+
+test('a draft survives a reload, and builds the same assignment in the order of the course', async () => {
+  const items = stubWebStorage('localStorage');
+  vi.stubGlobal('window', new EventTarget());
+  const own = ownChallengeOf((await loadLesson('L01')).challenge, 'Mine');
+  const draft: AssignmentDraft = {
+    ...EMPTY_DRAFT,
+    title: ' Week 3 ',
+    picks: { lesson: ['L05', 'removed', 'L01'], challenge: ['L01'], drill: [] },
+    challenges: own ? [own] : [],
+    questions: [draftOf({ type: 'question', at: 0, text: 'Two of four?', answers }, 'zh')],
+  };
+  saveDraft(draft);
+  const built = await buildAssignment(loadDraft());
+  expect(built.items.map((item) => (item.type === 'question' ? item.text : `${item.type} ${item.id ?? item.title.en}`))).toEqual([
+    'lesson L01',
+    'challenge L01',
+    'lesson L05',
+    'challenge Mine',
+    'Two of four?',
+  ]);
+  expect(sizeOf(draft).count).toBe(5);
+  // Students read it from a link or from storage, and their submissions name its digest.
+  storeAssignment(built, true);
+  expect(digestOf(loadAssignment(digestOf(built)) ?? QUIZ)).toBe(digestOf(built));
+  for (const text of ['null', '[]', '{"title":"x","picks":{}}']) {
+    items.set('etcdscope.assignments.draft.1', text);
+    expect(loadDraft()).toBe(EMPTY_DRAFT);
+  }
+});
+
+test('a change to the draft keeps the changes of other tabs, and stays in memory while storage is full', () => {
+  const items = stubWebStorage('localStorage');
+  vi.stubGlobal('window', new EventTarget());
+  const asksOnUnload = () => !window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+  const setItem = vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
+    throw new Error('full');
+  });
+  saveDraft({ title: 'Week 3' });
+  expect([loadDraft().title, isDraftStored(), asksOnUnload()]).toEqual(['Week 3', false, true]);
+  setItem.mockRestore();
+  const picks = { lesson: ['L01'], challenge: [], drill: [] };
+  items.set('etcdscope.assignments.draft.1', JSON.stringify({ ...EMPTY_DRAFT, picks }));
+  saveDraft({ language: 'zh' });
+  expect([isDraftStored(), asksOnUnload()]).toEqual([true, false]);
+  expect(loadDraft()).toEqual({ ...EMPTY_DRAFT, title: 'Week 3', picks, language: 'zh' });
+});
+
+test('opening an own assignment keeps it own, and full storage is reported', () => {
+  stubWebStorage('localStorage').set('etcdscope.assignments.1', '[null, 3, {"digest": 1}]');
+  expect([storeAssignment(QUIZ, false), storeAssignment(QUIZ, true), storeAssignment(QUIZ, false)]).toEqual([true, true, true]);
+  expect(storedAssignments()).toMatchObject([{ title: QUIZ.title, isOwn: true }]);
+  vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
+    throw new Error('full');
+  });
+  expect(storeAssignment({ ...QUIZ, title: 'Another' }, true)).toBe(false);
+  expect(saveProgress(digestOf(QUIZ), noProgress(QUIZ))).toBe(false);
+});
+
+test('progress is stored for each assignment, also without a name', () => {
+  stubWebStorage('localStorage');
+  const progress = { name: '', items: [{ answers: [1], attempt: attemptUntil(5), outcome: 'timeout', step: 2 } as const] };
+  expect(saveProgress(digestOf(QUIZ), progress)).toBe(true);
+  expect(loadProgress(digestOf(QUIZ), QUIZ)).toMatchObject(progress);
+  expect(loadProgress('0'.repeat(16), QUIZ)).toBeUndefined();
+});
+
+test('the first answer and the best attempt count', () => {
+  expect(withAnswer(withAnswer({ answers: [undefined, undefined] }, 1, 0, 5), 1, 2, 4).answers).toEqual([undefined, 0]);
+  const kept = (...outcomes: readonly Outcome[]) =>
+    outcomes.reduce<ItemProgress>((item, outcome, i) => withAttempt(item, attemptUntil(i), outcome, i), { answers: [] }).attempt
+      ?.end;
+  expect(kept('unfinished', 'unfinished')).toBe(1);
+  expect(kept('timeout', 'forbidden', 'unfinished')).toBe(1);
+  expect(kept('timeout', 'impossible', 'timeout', 'solved')).toBe(1);
+  const tried = withAttempt({ answers: [] }, attemptUntil(1), 'unfinished', 1);
+  expect(withAttempt(tried, { journal: [], end: 9 }, 'timeout', 2)).toBe(tried);
+  const idle = withAttempt({ answers: [] }, { journal: [], end: 9 }, 'timeout', 1);
+  expect(withAttempt(idle, attemptUntil(1), 'unfinished', 2).outcome).toBe('unfinished');
+});
+
+test('in every lesson, a committed answer unlocks the steps up to the next question', async () => {
+  for (const { id } of LESSONS) {
+    const lesson = { ...lessonItem(await loadLesson(id)), id };
+    const given: number[] = [];
+    const assigned: AssignedLesson = {
+      lesson,
+      copyOf: id,
+      number: 1,
+      TasksButton: () => undefined,
+      answers: () => given,
+      commit: (question, answer) => given.splice(question, 1, answer),
+      onStep: () => {},
+    };
+    const steps = stepsOf(lesson);
+    for (const [at, step] of steps.entries()) {
+      if (step.type !== 'ask') continue;
+      expect(lastAllowedStep(steps, committedAnswers(assigned, steps))).toBe(at);
+      const right = step.mark.answers.findIndex(({ isRight }) => isRight);
+      commitAnswer(assigned, steps, at, right);
+      expect(committedAnswers(assigned, steps).get(at)).toBe(right);
+    }
+    const questions = lesson.scenes.flatMap(({ marks }) => marks.filter((mark) => mark.type === 'question'));
+    expect(questions.every((question, i) => question.answers[given[i] ?? -1]?.isRight)).toBe(true);
+    expect(lastAllowedStep(steps, committedAnswers(assigned, steps))).toBe(steps.length - 1);
+  }
+});

@@ -1,0 +1,134 @@
+/** Several tabs work on one assignment, in seeded orders, with storage that fills up and writes that overwrite each other. */
+import { expect, test, vi } from 'vitest';
+import { type Assignment, type Attempt, digestOf } from '../../../../src/assignments/index.ts';
+import { below, createPrng } from '../../../../src/base/index.ts';
+import type { Outcome } from '../../../../src/lessons/index.ts';
+import {
+  type ItemProgress,
+  type Progress,
+  withAnswer,
+  withAttempt,
+  withName,
+} from '../../../../src/ui/learn/assignments/progress.ts';
+import { createProgressStore, type ProgressStore } from '../../../../src/ui/learn/assignments/progressStore.ts';
+import { scaled } from '../../../scale.ts';
+import { stubWebStorage } from '../../persistence/stubWebStorage.ts';
+
+const KEY = 'etcdscope.assignments.progress.1';
+const answers = ['A', 'B', 'C'].map((text) => ({ text, isRight: text === 'A', why: '' }));
+const QUIZ: Assignment = { title: 'Quiz', items: ['1', '2', '3'].map((text) => ({ type: 'question', text, answers })) };
+const DIGEST = digestOf(QUIZ);
+const OUTCOMES: readonly Outcome[] = ['unfinished', 'unfinished', 'timeout', 'forbidden', 'solved'];
+
+const attemptUntil = (end: number): Attempt => ({ journal: [{ at: 0, order: 0, action: { type: 'crash', member: 1 } }], end });
+const inItem = (index: number, update: (item: ItemProgress) => ItemProgress) => (progress: Progress) => ({
+  ...progress,
+  items: progress.items.map((item, i) => (i === index ? update(item) : item)),
+});
+const summaryOf = ({ name, items }: Progress) => ({
+  name,
+  answers: items.map((item) => item.answers[0]),
+  end: items[0]?.attempt?.end,
+});
+
+test('every tab ends with the last name, the first answers and the best attempt', () => {
+  for (let seed = 1; seed <= scaled(150); seed++) {
+    const prng = createPrng(seed, 'tabs');
+    const items = stubWebStorage('localStorage');
+    let isFull = false;
+    vi.spyOn(localStorage, 'setItem').mockImplementation((key, value) => {
+      if (isFull) throw new Error('full');
+      items.set(key, value);
+    });
+    const messages: { readonly to: number; readonly progress: Progress }[] = [];
+    const open = (from: number) =>
+      createProgressStore(DIGEST, QUIZ, (progress) =>
+        messages.push(...[0, 1, 2].flatMap((to) => (to === from ? [] : { to, progress }))),
+      );
+    const tabs = [0, 1, 2].map(open);
+    const deliver = (index: number) => {
+      for (const { to, progress } of messages.splice(index, 1)) tabs[to]?.receive(progress);
+    };
+    /** Delivers the storage events and the messages. */
+    const settle = () => {
+      for (const tab of [...tabs, ...tabs]) tab.sync();
+      for (let count = 0; messages.length > 0; count++) {
+        expect(count, `seed ${seed}: the tabs keep sending`).toBeLessThan(1_000);
+        deliver(below(prng, messages.length));
+      }
+    };
+    let name = '';
+    const firsts: (number | undefined)[] = [undefined, undefined, undefined];
+    const attempts: { readonly end: number; readonly outcome: Outcome }[] = [];
+
+    for (let now = 1; now <= 20; now++) {
+      const at = below(prng, tabs.length);
+      const tab = tabs[at] as ProgressStore; // an index into `tabs`
+      const step = below(prng, 8);
+      const before = items.get(KEY);
+      if (step === 0) {
+        name = below(prng, 4) === 0 ? '' : `李 ${now}`;
+        tab.change((progress) => withName(progress, name, now));
+      } else if (step <= 2) {
+        const [question, answer] = [below(prng, 3), below(prng, 3)];
+        firsts[question] ??= answer;
+        tab.change(inItem(question, (item) => withAnswer(item, 0, answer, now)));
+      } else if (step <= 4) {
+        const outcome = OUTCOMES[below(prng, OUTCOMES.length)] ?? 'solved';
+        attempts.push({ end: now, outcome });
+        tab.change(inItem(0, (item) => withAttempt(item, attemptUntil(now), outcome, now)));
+      } else if (step === 5) isFull = !isFull;
+      else if (step === 6) deliver(below(prng, messages.length + 1));
+      else {
+        settle();
+        tabs[at] = open(at); // a reload
+      }
+      // Another process has written at the same moment, from what it had read before.
+      if (step <= 4 && !isFull && before !== undefined && below(prng, 4) === 0) items.set(KEY, before);
+    }
+
+    const best =
+      attempts.find(({ outcome }) => outcome === 'solved') ??
+      attempts.findLast(({ outcome }) => outcome !== 'unfinished') ??
+      attempts.at(-1);
+    const expected = { name, answers: firsts, end: best?.end };
+    settle();
+    for (const { store } of tabs) expect(summaryOf(store.getState().progress), `seed ${seed}`).toEqual(expected);
+    isFull = false;
+    tabs[0]?.sync();
+    expect(summaryOf(open(0).sync()), `seed ${seed}, after all tabs have closed`).toEqual(expected);
+  }
+});
+
+test('a change that could not be stored is reported until it is, even if it is only the name', () => {
+  stubWebStorage('localStorage');
+  const tab = createProgressStore(DIGEST, QUIZ, () => {});
+  const setItem = vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
+    throw new Error('full');
+  });
+  tab.change((progress) => withName(progress, 'Li', 1));
+  expect(tab.store.getState()).toMatchObject({ isStored: false, progress: { name: 'Li' } });
+  setItem.mockRestore();
+  tab.sync();
+  expect(tab.store.getState().isStored).toBe(true);
+});
+
+test('a record of version 0.2, which has no times, opens unchanged, and its answers count as the first', () => {
+  const items = stubWebStorage('localStorage');
+  createProgressStore(DIGEST, QUIZ, () => {}).change(
+    inItem(0, (item) => withAttempt(withAnswer(item, 0, 2, 9), attemptUntil(5), 'timeout', 9)),
+  );
+  const { file } = JSON.parse(items.get(KEY) ?? '')[DIGEST];
+  const released = JSON.stringify({
+    [DIGEST]: { name: 'Li', file, items: [{ outcome: 'timeout', step: 3, hasEnded: true }, {}, {}] },
+  });
+  items.set(KEY, released);
+  const tab = createProgressStore(DIGEST, QUIZ, () => {});
+  expect(items.get(KEY)).toBe(released);
+  tab.receive({
+    name: '',
+    items: [{ answers: [1], answeredAt: [1] }, { answers: [1], answeredAt: [1] }, { answers: [undefined] }],
+  });
+  expect(summaryOf(tab.sync())).toEqual({ name: 'Li', answers: [2, 1, undefined], end: 5 });
+  expect(tab.sync().items[0]).toMatchObject({ outcome: 'timeout', step: 3, hasEnded: true });
+});

@@ -1,0 +1,83 @@
+// @vitest-environment happy-dom
+/** A challenge on the page: forbidden actions are refused, and the pass of a built-in one is stored. */
+import { expect, test, vi } from 'vitest';
+import { ENGLISH } from '../../../../src/i18n/index.ts';
+import { type Challenge, loadDrill, loadLesson } from '../../../../src/lessons/index.ts';
+import type { AppServices } from '../../../../src/ui/core/appContext.tsx';
+import { challengeSessionOf } from '../../../../src/ui/learn/challenge/challengeSession.ts';
+import { openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.ts';
+import { readProgress } from '../../../../src/ui/persistence/courseProgress.ts';
+import { startChaos } from '../../../../src/ui/regions/faults/chaos/startChaos.ts';
+import { createBranchManager } from '../../../../src/ui/session/branches/branchManager.ts';
+import { consolesOf, createInlineApp, pass, printed } from '../tutorial/inlineApp.ts';
+
+const runOf = (app: AppServices) => app.runs.getState().run;
+const toastOf = (app: AppServices) => app.toasts.getState().current?.text(ENGLISH);
+/** Only the test's own timeout applies. */
+const until = (check: () => void) => vi.waitFor(check, { interval: 1, timeout: 2 ** 30 });
+
+async function open(challenge: Challenge): Promise<AppServices> {
+  const app = createInlineApp(false);
+  openChallenge(app, challenge);
+  await pass(app, 0.1);
+  return app;
+}
+
+/** Animation frames do not run here. Any change of the store of runs also updates the session. */
+function outcomeOf(app: AppServices): string | undefined {
+  app.runs.setState({});
+  return challengeSessionOf(app).store.getState().verdict?.outcome;
+}
+
+test('a run does not hold a challenge that differs only in its scenario', async () => {
+  const { challenge } = await loadLesson('L20');
+  const { isOpen } = challengeSessionOf(await open(challenge));
+  const scenario = { ...challenge.run.scenario, seed: challenge.run.scenario.seed + 1 };
+  expect([isOpen(challenge), isOpen({ ...challenge, run: { ...challenge.run, scenario } })]).toEqual([true, false]);
+});
+
+test('forbidden faults, requests and schedules are refused with the reason, and leave no trace', { tags: ['long'] }, async () => {
+  const { challenge } = await loadLesson('L20');
+  const app = await open(challenge);
+  const run = runOf(app);
+  // The crash alone is allowed.
+  app.actions.triggerElectionTimeout([2], [1]);
+  expect(toastOf(app)).toBe('This challenge does not allow election timeouts.');
+  consolesOf(app).getState().submit(1, 'put a b');
+  expect(toastOf(app)).toBe('This challenge does not allow writes.');
+  expect(startChaos(run, { seed: 1, duration: 30 }, [1])).toBe(false);
+  consolesOf(app).getState().submit(1, 'fault isolate 1');
+  await until(() => expect(printed(app)).toContain('fault: the challenge does not allow this'));
+
+  const manager = createBranchManager(app);
+  run.seek(run.live() - 10_000);
+  await new Promise<void>((done) => manager.startBranch(() => done(app.actions.isolate(1))));
+  expect([runOf(app) === run, app.branches.getState().tree]).toEqual([true, undefined]);
+  expect(toastOf(app)).toBe('This challenge does not allow cutting links.');
+  run.backToLive();
+  await pass(app, 0.1);
+  expect(run.journal()).toHaveLength(challenge.run.journal.length);
+  expect(outcomeOf(app)).toBeUndefined();
+
+  app.actions.replace(3);
+  await pass(app, 0.2);
+  expect(toastOf(app)).toBe('This challenge does not allow membership changes.');
+
+  // After the verdict, the cluster is free to explore.
+  await pass(app, 3);
+  await until(() => expect(outcomeOf(app)).toBe('violated'));
+  expect(run.act({ type: 'pause', member: 1 })).toBe(true);
+});
+
+test('the pass of a drill is stored, however its run was opened and whatever its title', { tags: ['long'] }, async () => {
+  const { challenge } = await loadDrill('oneWayPartition');
+  const app = await open({ ...challenge, run: { ...challenge.run, title: 'Mine' } });
+  app.actions.stop(1);
+  await pass(app, 3);
+  app.actions.start(1);
+  await pass(app, 1);
+  consolesOf(app).getState().submit(2, 'put /status ok');
+  await pass(app, 0.2);
+  await until(() => expect(outcomeOf(app)).toBe('solved'));
+  await until(() => expect(readProgress()).toEqual({ oneWayPartition: { step: 0, isDone: true, isMet: true } }));
+});

@@ -1,0 +1,36 @@
+// Estimates how long lessons take in class: reading aloud, a vote on each question, and playback between steps.
+import { expect, it } from 'vitest';
+import { LANGUAGES, type Language, lessonMessages, loadMessages } from '../../../../src/i18n/index.ts';
+import { LESSONS, loadLesson } from '../../../../src/lessons/index.ts';
+import { readingTime } from '../../../../src/ui/learn/lessons/readingTime.ts';
+import { MAX_STEP_WAIT_MS } from '../../../../src/ui/learn/lessons/speedUp.ts';
+import { stepPlainText } from '../../../../src/ui/learn/lessons/stepPlainText.ts';
+import { stepsOf } from '../../../../src/ui/learn/lessons/steps.ts';
+
+/** To think, to raise hands and to count them, ms. */
+const VOTE = 30_000;
+const MINUTE = 60_000;
+
+async function timeFor(id: string, language: Language): Promise<number> {
+  const lesson = await loadLesson(id);
+  const messages = lessonMessages(await loadMessages(language));
+  const steps = stepsOf(lesson);
+  // Assume a wrong answer, which takes longest to explain.
+  const chosen = new Map(
+    steps.flatMap((step, i) => (step.type === 'ask' ? [[i, step.mark.answers.findIndex(({ isRight }) => !isRight)] as const] : [])),
+  );
+  return steps.reduce((sum, step, at) => {
+    const way = step.at === steps[at - 1]?.at ? 0 : MAX_STEP_WAIT_MS;
+    const text = stepPlainText({ lesson, steps, at, chosen }, messages, language);
+    return sum + way + readingTime(text) + (step.type === 'ask' ? VOTE : 0);
+  }, 0);
+}
+
+it.each(LANGUAGES.map(({ language }) => language))('%s: each lesson has the minutes that it needs', async (language) => {
+  const times = await Promise.all(LESSONS.map(({ id }) => timeFor(id, language)));
+  const late = LESSONS.filter(({ minutes }, i) => (times[i] ?? 0) > minutes * MINUTE);
+  expect(
+    late.map(({ id }) => id),
+    times.map((time) => (time / MINUTE).toFixed(1)).join(' '),
+  ).toEqual([]);
+});

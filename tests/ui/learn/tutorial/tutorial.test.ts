@@ -1,0 +1,47 @@
+/** The tutorial's table: its texts, its references to lessons, its search, and the stored progress. rows.test.ts opens the rows. */
+import { expect, it, test } from 'vitest';
+import { LESSONS } from '../../../../src/lessons/index.ts';
+import { matchesSearch, numberOf } from '../../../../src/ui/learn/tutorial/filterRowsByQuery.ts';
+import { matchingSteps } from '../../../../src/ui/learn/tutorial/openRow.ts';
+import type { Row } from '../../../../src/ui/learn/tutorial/rows/row.ts';
+import { ROWS, SECTIONS } from '../../../../src/ui/learn/tutorial/rows/table.ts';
+import { readProgress, saveVisit } from '../../../../src/ui/learn/tutorial/storedProgress.ts';
+import { stubWebStorage } from '../../persistence/stubWebStorage.ts';
+
+it('has 56 rows, and each text in both languages', () => {
+  expect(ROWS).toHaveLength(56);
+  const sayings = [
+    ...SECTIONS.map(({ title }) => title),
+    ...ROWS.flatMap(({ claim, task, correction }) => [claim, task, correction ?? claim]),
+  ];
+  for (const saying of sayings) expect(saying).toEqual({ en: expect.stringMatching(/\S/), zh: expect.stringMatching(/\S/) });
+});
+
+it('names each lesson step by words that only this step has', async () => {
+  for (const { opens, related } of ROWS) {
+    if (opens.type === 'lesson') expect(await matchingSteps(opens), `${opens.id}: ${opens.step}`).toHaveLength(1);
+    if (related !== undefined) expect(LESSONS.map(({ id }) => id)).toContain(related);
+  }
+});
+
+test('a search finds rows by words of both languages, by commands and by numbers', () => {
+  const found = (search: string) => ROWS.filter((row: Row) => matchesSearch(row, search)).map(numberOf);
+  expect(found('')).toHaveLength(56);
+  expect(found('Kubernetes')).toEqual([5]);
+  expect(found('抽屉')).toEqual([8]);
+  expect(found('watch --prefix 终端')).toEqual([53]);
+  expect(found('#56')).toEqual([56]);
+  expect(found('zebra')).toEqual([]);
+});
+
+test('visits are persisted, and invalid stored data is ignored', () => {
+  const items = stubWebStorage('localStorage');
+  expect(readProgress(56)).toEqual({ visited: [], last: 0 });
+  for (const row of [3, 1, 3]) saveVisit(56, row);
+  expect(readProgress(56)).toEqual({ visited: [1, 3], last: 3 });
+  expect(readProgress(2)).toEqual({ visited: [1], last: 0 });
+  for (const other of ['{', '7', '{"visited":["1",0,99],"last":"x"}']) {
+    items.set('etcdscope.tutorial', other);
+    expect(readProgress(56)).toEqual({ visited: [], last: 0 });
+  }
+});

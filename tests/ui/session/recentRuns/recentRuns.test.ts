@@ -1,0 +1,178 @@
+// @vitest-environment happy-dom
+/** Recent runs over scripted clusters: what counts as work, the limits, the way back, and the records of release 7237d82. Without IndexedDB, all records stay in the write queue. */
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { ENGLISH } from '../../../../src/i18n/index.ts';
+import { type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
+import type { RunInfo } from '../../../../src/ui/core/stores/recentRuns.ts';
+import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { readTree, writeTree } from '../../../../src/ui/persistence/branchDb.ts';
+import { parseWrites, serializeWrites } from '../../../../src/ui/persistence/branchRecords.ts';
+import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
+import { createBranchManager } from '../../../../src/ui/session/branches/branchManager.ts';
+import { endTutorial } from '../../../../src/ui/session/recentRuns/endTutorial.ts';
+import { loadRecentManager, recordReplacedRuns } from '../../../../src/ui/session/recentRuns/loadManager.ts';
+import { deleteRecent, historyOf, listRecent } from '../../../../src/ui/session/recentRuns/records.ts';
+import { RECENT_LIMIT } from '../../../../src/ui/session/recentRuns/retentionPolicy.ts';
+import type { Run } from '../../../../src/workers/index.ts';
+import { createSceneRun } from '../../inlineRun.ts';
+
+/** A run with no actions of its own. */
+const fresh = (): Run => ({ ...createSceneRun('single'), journal: () => [] });
+
+async function openPage() {
+  const app = createAppServices(document.documentElement, createSettings(undefined), fresh(), fresh);
+  const futures = createBranchManager(app);
+  app.branches.setState({ loadManager: async () => futures });
+  recordReplacedRuns(app);
+  await loadRecentManager(app);
+  const run = () => app.runs.getState().run;
+  return {
+    app,
+    futures,
+    run,
+    work(title: string) {
+      run().setAnnotations({ ...run().state().about, title });
+      run().act({ type: 'crash', member: 1 });
+    },
+    async replace(origin: Partial<RunInfo> = {}) {
+      const next = fresh();
+      app.recent.getState().track(next, origin);
+      app.actions.open(next, '', []);
+      await settle();
+    },
+  };
+}
+
+const settle = () => vi.advanceTimersByTimeAsync(0);
+const titles = async () => (await listRecent()).map(({ title }) => title).sort();
+const previousTitle = ({ recent }: AppServices) => recent.getState().previous?.title;
+const toast = ({ toasts }: AppServices) => toasts.getState().current?.text(ENGLISH);
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(async () => {
+  for (const { key } of await listRecent()) deleteRecent(key);
+  vi.useRealTimers();
+});
+
+describe('a replaced run', { tags: 'long' }, () => {
+  const typed = importSessions({ tabs: [{ client: 1, member: 1, history: ['echo hi'], lines: [] }], front: 0 });
+  const edits: Readonly<Record<string, (app: AppServices, run: Run) => unknown>> = {
+    'an action': (_, run) => run.act({ type: 'crash', member: 1 }),
+    'a note': (_, run) => run.setAnnotations({ title: '', marks: [{ type: 'caption', at: 1, text: 'look' }] }),
+    'a command that asks no member': (app, run) => app.attachSessions({ run, sessions: typed }),
+  };
+  it.each(Object.entries(edits))('is kept after %s, and untouched runs are not', async (_, edit) => {
+    const { app, run, replace } = await openPage();
+    await replace();
+    edit(app, run());
+    for (let i = 0; i < 3; i++) await replace();
+    expect(await listRecent()).toMatchObject([{ kind: 'own', key: app.recent.getState().previous?.key }]);
+  });
+
+  it('is listed once, however often the user returns to it', async () => {
+    const { app, work, replace } = await openPage();
+    work('a');
+    await replace();
+    work('b');
+    for (const expected of ['b', 'a', 'b']) {
+      app.actions.goBack();
+      await settle();
+      expect(previousTitle(app)).toBe(expected);
+    }
+    expect(await titles()).toEqual(['a', 'b']);
+  });
+
+  it('is deleted only beyond the limit, oldest first, with a message that keeps its Undo', async () => {
+    const { app, work, replace } = await openPage();
+    const names = Array.from({ length: RECENT_LIMIT + 1 }, (_, i) => `run ${i}`);
+    for (const name of names) {
+      expect(toast(app) ?? '').not.toContain('deleted');
+      work(name);
+      await replace();
+    }
+    expect(await titles()).toEqual(names.slice(1).sort());
+    expect(toast(app)).toBe(`Opened a run. Oldest recent run deleted (limit: ${RECENT_LIMIT})`);
+    expect(app.toasts.getState().current?.undo).toBeDefined();
+  });
+
+  it.each([
+    ['exercises', { isGuided: true }],
+    ['edited scenes', { isScene: true }],
+  ])('stays the way back through any number of %s', async (_, origin) => {
+    const { app, work, replace } = await openPage();
+    work('mine');
+    for (let i = 0; i < RECENT_LIMIT + 3; i++) {
+      await replace(origin);
+      work('exercise');
+    }
+    expect(previousTitle(app)).toBe('mine');
+    expect(await titles()).toHaveLength(RECENT_LIMIT + 1);
+  });
+
+  it('comes back on leaving a lesson even if untouched, unless the user has begun another run', async () => {
+    const { app, run, work, replace } = await openPage();
+    const leave = async () => (await loadRecentManager(app))?.returnFromGuide();
+    const first = run();
+    await replace({ isGuided: true });
+    await leave();
+    expect(run()).toBe(first);
+    await replace({ isGuided: true });
+    await replace();
+    work('new');
+    await leave();
+    expect(run().state().about.title).toBe('new');
+  });
+});
+
+describe('work in a scene or a tutorial row', { tags: 'long' }, () => {
+  it.each([
+    ['a scene', { isScene: true }, undefined, 'mine'],
+    ['a row whose bar was closed', { isGuided: true }, 'own', 'homework'],
+    ['a row that was left for a lesson', { isGuided: true }, 'scene', 'mine'],
+  ] as const)('in %s comes back on leaving a lesson', async (_, origin, keepAs, wayBack) => {
+    const { app, run, work, replace } = await openPage();
+    work('mine');
+    await replace(origin);
+    if (keepAs !== undefined) endTutorial(app, keepAs);
+    work('homework');
+    await replace({ isGuided: true });
+    expect(previousTitle(app)).toBe(wayBack);
+    await (await loadRecentManager(app))?.returnFromGuide();
+    expect(run().state().about.title).toBe('homework');
+  });
+
+  it('is the way back from a lesson if the user has no other run', async () => {
+    const { app, work, replace } = await openPage();
+    await replace({ isScene: true });
+    work('scene');
+    await replace({ isGuided: true });
+    expect(previousTitle(app)).toBe('scene');
+  });
+});
+
+describe('records of release 7237d82', { tags: 'long' }, () => {
+  it.each([
+    ['own', true],
+    ['untouched', false],
+  ])('a run stored before a lesson becomes an %s recent run of its tab', async (kind, isEdited) => {
+    const { futures, run, work } = await openPage();
+    if (isEdited) work('old');
+    const kept = futures.snapshot(run());
+    const shelved = kept?.left.get(1);
+    if (shelved === undefined) throw new Error('no snapshot');
+    writeTree('before the lesson 1-2-3-4', kept, true);
+    const { keys } = historyOf('1-2-3-4', { ...shelved, history: undefined }, true);
+    expect(await listRecent()).toMatchObject([{ kind, key: keys[0] }]);
+    expect(await readTree(keys[0] ?? '')).toEqual(kept);
+    expect(await readTree('before the lesson 1-2-3-4')).toBeUndefined();
+  });
+
+  it('pending branch writes survive an unload, in the old format and in the new one', async () => {
+    const { futures, run } = await openPage();
+    const kept = futures.snapshot(run());
+    const throughJson = (buffered: unknown) => parseWrites(JSON.parse(JSON.stringify(buffered)));
+    const pending = new Map(throughJson({ tab: 't', tree: kept?.tree, left: [...(kept?.left ?? [])] })).set('deleted', undefined);
+    expect(pending.get('t')).toEqual({ ...kept, savedAt: Date.now() });
+    expect(throughJson(serializeWrites(pending))).toEqual(pending);
+  });
+});
