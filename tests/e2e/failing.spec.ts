@@ -99,7 +99,7 @@ for (const [language, part] of [
 test('a missing chunk of a query or of a dialog’s worker is reported in place, and the run continues', async ({ page }) => {
   const site = await openSite();
   await openUnseeded(page, site.url);
-  await expect(shield(page)).toHaveAttribute('data-invariants', 'unchecked'); // the historian has not started
+  await expect(shield(page)).toHaveAttribute('data-invariants', 'hold'); // although the run has never played
   const expectReported = async (within: Locator) => {
     const alert = within.getByRole('alert').filter({ hasText: ENGLISH.panels.missing }).first();
     await expect(alert.getByRole('button', { name: ENGLISH.chrome.reload })).toBeVisible();

@@ -244,9 +244,7 @@ export function openPageRun(
       if (trace.publisher.isWithholding()) return false;
       trace.publisher.onAnimationFrame(nowMs);
       passTime(nowMs);
-      // A page that is still paused at its opening time does not start the historian.
-      const isUsed = state().playing || recording.live > setup.openAt;
-      if (isUsed && state().phase === 'ready') historian.syncThrottled(nowMs);
+      if (state().phase === 'ready') historian.syncThrottled(nowMs);
       return trace.hasMoved();
     },
     passTime,

@@ -44,6 +44,13 @@ test.each([
   expect([run.live(), run.state().phase, run.state().proof, run.state().limit]).toEqual([openAt, 'ready', 'same', undefined]);
 });
 
+test('a run that stays paused at its opening time is checked', async () => {
+  const run = await open(1, { journal: [], openAt: SECOND });
+  run.pause();
+  for (const nowMs of [0, 800]) run.animate(nowMs);
+  await expect.poll(() => run.state().proof, { timeout: 30_000 }).toBe('same');
+});
+
 test('a run ends at 24 hours', async () => {
   const run = await open(1, { journal: journalOf(CRASH), openAt: MAX_RUN_TIME - 1_000 });
   await run.advanceTo(MAX_RUN_TIME + SECOND);
