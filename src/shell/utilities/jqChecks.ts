@@ -45,6 +45,8 @@ const ASSIGNMENT = /^(?![=!<>]=).*=$/;
 const TOKEN = /#.*|\d+(?:\.\d*)?(?:[eE][-+]?\d+)?|[.$@]?[A-Za-z_]\w*|\?\/\/|\/\/=?|[-+*/%|=!<>]=|\s+|[\s\S]/y;
 /** Everything that binds less tightly than arithmetic. */
 const SEPARATOR = /^(?:[|,;:<>]|\??\/\/|.*=|and|or|as|def|if|then|elif|else|end|try|catch|reduce|foreach|label)$/;
+/** Everything that binds less tightly than an assignment. */
+const ENDS_ASSIGNMENT = /^(?:[|,;)\]}]|\/\/|then|elif|else|end|catch)$/;
 /** Assignments and these builtins need plain paths, which the checks of `[]` and `[INDEX]` would break. */
 const USES_PATHS = /(?<![=!<>])=(?!=)|\b(?:del|path|paths|pick)\s*\(/;
 
@@ -97,13 +99,6 @@ function commuteProducts(tokens: readonly string[]): string {
   return done + term();
 }
 
-/** `.n *= "x"` is `.n |= . * "x"`, which {@link commuteProducts} corrects. That holds only for a factor that ignores its input. */
-function expandRepeatAssignments(filter: string): string {
-  return filter.replace(/"(?:[^"\\]|\\.)*"|\*=(?=\s*(?:"(?:[^"\\]|\\[^(])*"|\$\w+)\s*(?:[|,;)\]}]|$))/g, (found) =>
-    found === '*=' ? '|= . *' : found,
-  );
-}
-
 function isOperator(token: string): boolean {
   return OPERATOR.test(token.trim());
 }
@@ -117,8 +112,7 @@ interface CheckedFilter {
 }
 
 /** @param standIns for the 64-bit integers of the input and the filter */
-export function addChecks(given: string, standIns: ReadonlyMap<string, string>): CheckedFilter {
-  const filter = expandRepeatAssignments(given);
+export function addChecks(filter: string, standIns: ReadonlyMap<string, string>): CheckedFilter {
   const hasIds = standIns.size > 0;
   const usesPaths = USES_PATHS.test(filter.replace(/"(?:[^"\\]|\\.)*"/g, ''));
   const seen: string[] = [];
@@ -137,16 +131,26 @@ export function addChecks(given: string, standIns: ReadonlyMap<string, string>):
     return text;
   };
 
-  /** Reads and rewrites up to and including the closing bracket. A string or a bracketed group is one token. */
-  const readUntil = (closer: string): string => {
+  /**
+   * Reads and rewrites up to and including the closing bracket. A string or a bracketed group is one token.
+   *
+   * @param isAssignedValue reads only the right side of an assignment
+   */
+  const readUntil = (closer: string, isAssignedValue = false): string => {
     let [done, separator] = ['', ''];
+    let openIfs = 0;
     let tokens: string[] = [];
     while (at < filter.length) {
       TOKEN.lastIndex = at;
       const [token = ''] = TOKEN.exec(filter) ?? [];
+      if (isAssignedValue && openIfs === 0 && ENDS_ASSIGNMENT.test(token)) break;
+      openIfs += Number(token === 'if') - Number(token === 'end');
       at += token.length;
       seen.push(token);
-      if (token === closer || SEPARATOR.test(token)) {
+      if (token === '*=') {
+        const path = checkOperand(tokens, separator, token, closer === '');
+        tokens = [`((${readUntil(closer, true)}) as $__factor | ${path} |= ([., $__factor] | __multiply | __computed))`];
+      } else if (token === closer || SEPARATOR.test(token)) {
         done += `${checkOperand(tokens, separator, token, closer === '')} ${token}`;
         if (token === closer) return done;
         [tokens, separator] = [[], token];
