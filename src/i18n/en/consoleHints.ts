@@ -183,7 +183,8 @@ export const consoleHints = {
     userEmpty: 'Authentication is enabled: add --user name:password.',
     authFailed: 'The user name or password is incorrect.',
     permissionDenied: 'None of the user’s roles permits this. user get and role get show the permissions.',
-    canceled: 'The request was canceled on the client’s side. A challenge cancels the requests that it does not allow.',
+    canceled:
+      'The request was canceled on the client’s side. The run has reached its limit, or a challenge does not allow the request.',
     other: 'The member rejected the request.',
   },
 };

@@ -157,7 +157,7 @@ export const consoleHints: typeof english = {
     userEmpty: '已启用认证，请加上 --user 用户名:密码。',
     authFailed: '用户名或密码错误。',
     permissionDenied: '该用户的角色没有此权限，可用 user get 和 role get 查看。',
-    canceled: '请求在客户端一侧被取消。挑战不允许的请求会被取消。',
+    canceled: '请求在客户端一侧被取消。可能是运行已达到上限，或挑战不允许此请求。',
     other: '节点拒绝了请求。',
   },
 };
