@@ -117,6 +117,15 @@ it.each<[string, Bytes | Input, readonly string[]]>([
     mailbox(mail(plain(ANN)), mail('\nFrom here on\nI am late'), mail(attachment('=?gb2312?b?1/fStQ==?=', zip({ b: BO_FILE })))),
     ['f #1 (ann@example.org): Ann', 'f #3 (ann@example.org)/作业/b: Bo', 'f #2 (ann@example.org): emptyMail'],
   ],
+  ...Object.entries({
+    base64: mail(plain(ANN)),
+    'plain text': mail(`\r\n${ANN}\r\nFrom: Teacher\r\nSubject: Quoted\r\n\r\n`),
+    'parts and no last line break': mail(multipart('mixed', plain(ANN))).trimEnd(),
+  }).map(([kind, first]): [string, Bytes, string[]] => [
+    `mails that are concatenated to one with ${kind}`,
+    `${first}Received: by a\r\n\tfor b\r\n${mail(multipart('mixed', attachment('b', BO_FILE)))}${mail(plain('Sorry'))}`,
+    ['f #1 (ann@example.org): Ann', 'f #2 (ann@example.org)/b: Bo', 'f #3 (ann@example.org): emptyMail'],
+  ]),
   [
     'an archive',
     zip({

@@ -16,6 +16,8 @@ const HEADER = /^[\w-]+:(?!\/\/)/;
 const MAIL_HEADER = /^(?:from|received|message-id|mime-version|content-type|content-transfer-encoding):/im;
 /** The line before each mail of an mbox file, such as `From ann@example.org Mon Jan  5 10:00:00 2026`. */
 const MAILBOX_LINE = /^From [^\n]{0,500}\n(?=[\w-]+:(?!\/\/))/m;
+/** Consecutive header lines. The bounds keep the regular expression's stack small. */
+const HEADER_BLOCK = /(?<![^\n])(?:[\w-]{1,80}:(?!\/\/)[^\n]*\n(?:[ \t][^\n]*\n){0,200}){1,500}/g;
 
 export function formatOf(data: Uint8Array): Format {
   const start = data.subarray(0, HEAD_SIZE);
@@ -35,9 +37,36 @@ export function normalizeMail(mail: Bytes): Bytes {
   return (mail.includes('\n') ? mail : mail.replaceAll('\r', '\n')).replace(PREAMBLE, '');
 }
 
-/** @param most the number of mails after which the rest is dropped */
-export function splitMailbox(mailbox: Bytes, most: number): readonly Bytes[] {
-  return mailbox.split(MAILBOX_LINE, most + 1).slice(1);
+/**
+ * Splits at the separators of an mbox file, and between mails that were concatenated without any.
+ *
+ * @param most the number of mails after which the rest is dropped
+ */
+export function splitMails(file: Bytes, most: number): readonly Bytes[] {
+  const mails: Bytes[] = [];
+  for (let rest of file.search(MAILBOX_LINE) === 0 ? file.split(MAILBOX_LINE, most + 1).slice(1) : [file])
+    while (rest !== '' && mails.length < most) {
+      const length = lengthOfMail(rest);
+      mails.push(rest.slice(0, length));
+      rest = rest.slice(length);
+    }
+  return mails;
+}
+
+/** The first mail ends where the headers of a MIME message begin outside its own parts. */
+function lengthOfMail(text: Bytes): number {
+  const bodyStart = text.search(/\n\r?\n/);
+  const headers = text.slice(0, bodyStart);
+  if (bodyStart < 0 || /^content-type:\s*message\//im.test(headers)) return text.length;
+  const [, quoted, bare] = /;\s*boundary=(?:"([^"\n]{1,200})"|([^\s;]{1,200}))/i.exec(headers) ?? [];
+  const boundary = quoted ?? bare;
+  const closing = boundary === undefined ? '' : `\n--${boundary}--`;
+  const closingAt = text.indexOf(closing, bodyStart);
+  if (closingAt < 0) return text.length;
+  const end = closingAt + closing.length;
+  for (const { 0: block, index } of text.slice(end).matchAll(HEADER_BLOCK))
+    if (/^from:/im.test(block) && /^(?:mime-version|content-type|content-transfer-encoding):/im.test(block)) return end + index;
+  return text.length;
 }
 
 export function hasMarkup(text: string): boolean {

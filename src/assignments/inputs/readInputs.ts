@@ -9,7 +9,7 @@ import { digestOf } from '../format.ts';
 import type { DocumentError, Received } from '../model.ts';
 import { decodeText, isUtf16 } from './decodeText.ts';
 import { isSystemFile, readFolder } from './folder.ts';
-import { formatOf, hasMarkup, normalizeMail, splitMailbox } from './formats.ts';
+import { formatOf, hasMarkup, normalizeMail, splitMails } from './formats.ts';
 import {
   type Input,
   type InputFile,
@@ -68,7 +68,8 @@ async function readData(data: Uint8Array, place: Place): Results {
     if (depth >= LIMITS.depth) return named(source, overLimit('depth'));
     if (format === 'zip') return readZip(data, place);
     const bytes = normalizeMail(isUtf16(data) ? utf8Encode(decodeText(data)) : bytesOfOctets(data));
-    return withRepeatsSkipped(await (format === 'mail' ? readMail(bytes, place) : readMailbox(bytes, place)));
+    const mails = splitMails(bytes, budget.parts + 2);
+    return withRepeatsSkipped(await (format === 'mail' && mails.length === 1 ? readMail(bytes, place) : readMailbox(mails, place)));
   }
   if (data.length > MAX_FILE_BYTES) return named(source, tooLarge(data.length, MAX_FILE_BYTES));
   if (format === 'opaque') {
@@ -131,9 +132,8 @@ async function readOfficeDocument(entries: readonly ZipEntry[], { source, budget
   return ifNothing(readTexts(source, [await textOfHtml(files.join('\n'))], budget), { code: 'opaque' });
 }
 
-async function readMailbox(mailbox: Bytes, place: Place): Results {
+async function readMailbox(mails: readonly Bytes[], place: Place): Results {
   const { source, budget } = place;
-  const mails = splitMailbox(mailbox, budget.parts + 1);
   if (mails.length > budget.parts) return named(source, overLimit('parts'));
   budget.parts -= mails.length;
   const received: Received[] = [];
