@@ -21,8 +21,9 @@ the student's actions from the assignment's own start. Answers to questions are 
   --jobs N       number of processes (default: one for each core, fewer for a small class)
   --help         print this help
 
-Exit code: 0 everything was graded, whatever the results; 1 an input was not graded (it is named), and the
-rest was; 2 invalid arguments, an invalid assignment, or the output could not be written.
+Exit code: 0 everything was graded, whatever the results; 1 an input was not graded, or an attempt was too slow
+to replay (both are named), and the rest was graded; 2 invalid arguments, an invalid assignment, or the output
+could not be written.
 `;
 
 if (isChildProcess()) serveParent();

@@ -5,6 +5,7 @@ import {
   type Graded,
   type Item,
   type ItemResult,
+  printable,
   questionsOf,
   type RejectionCause,
   type Score,
@@ -67,6 +68,14 @@ export function formatFlags(messages: Messages, { hasSharedName, identicalTo }: 
     ...(hasSharedName ? [texts.sharedName] : []),
     ...(names.length > 0 ? [texts.identical(names, identicalTo.length - names.length)] : []),
   ];
+}
+
+/** The sentence that names the students with an attempt that was not replayed to its end; none if there are none. */
+export function formatTooSlow(messages: Messages, graded: readonly Graded[]): readonly string[] {
+  const names = graded
+    .filter(({ items }) => items.some((item) => item.type === 'challenge' && item.verdict?.outcome === 'tooSlow'))
+    .map(({ submission }) => printable(submission.name));
+  return names.length === 0 ? [] : [gradingMessages(messages).tooSlow(names)];
 }
 
 /** For example `2. Why 2N+1?`. @param index from 0 */

@@ -53,6 +53,7 @@ export {
   formatItemResult,
   formatMarkedItem,
   formatScore,
+  formatTooSlow,
 } from './formatGrades.ts';
 export { formatHint } from './formatHint.ts';
 export { type FormattedRunReadError, formatRunReadError } from './formatRunReadError.ts';

@@ -4,10 +4,11 @@
  * @module-tag long
  */
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { type Attempt, type GradingTask, judgeSubmission } from '../../src/assignments/index.ts';
+import { type Attempt, type GradingTask, gradedOf, judgeSubmission } from '../../src/assignments/index.ts';
 import { judgeInTime } from '../../src/cli/grade/judgeInProcesses.ts';
 import { DEFAULT_RANGE_OPTIONS } from '../../src/engine/kv/index.ts';
 import type { ApiRequest } from '../../src/engine/server/index.ts';
+import { formatTooSlow, loadMessages } from '../../src/i18n/index.ts';
 import { replayChallenge } from '../../src/lessons/challenges/judgeChallenge.ts';
 import { type Challenge, Judge, judgeChallenge } from '../../src/lessons/index.ts';
 import { ACTION_KINDS } from '../../src/runs/index.ts';
@@ -103,6 +104,17 @@ describe('the limit of real time', () => {
     });
     expect(judgeInTime(taskOf(journalOf(actions)), 0.03)).toEqual([{ outcome: 'tooSlow', at: 60 * SECOND }]);
     expect(judgeInTime(taskOf(SOLUTION), 1_000)).toMatchObject([{ outcome: 'solved' }]);
+  });
+
+  it.each(['en', 'zh'] as const)('names the students whose attempt it has stopped, in %s', async (language) => {
+    const { assignment, submission } = taskOf(SOLUTION);
+    const graded = (['tooSlow', 'timeout'] as const).map((outcome, i) => {
+      const accepted = { source: '', submission: { ...submission, name: `Li ${i}` }, hasSharedName: false, identicalTo: [] };
+      return gradedOf(assignment, accepted, [{ outcome, at: START }]);
+    });
+    const messages = await loadMessages(language);
+    expect(formatTooSlow(messages, graded)).toEqual([expect.stringMatching(/[ ：]Li 0[.。]$/)]);
+    expect(formatTooSlow(messages, graded.slice(1))).toEqual([]);
   });
 
   it('replaces a worker of the page that has stopped reporting, and grades the other attempts', async () => {

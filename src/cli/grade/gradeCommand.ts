@@ -3,7 +3,7 @@ import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { byName, collect, gradedOf, printable, type Received, type Rejected, writeCsv } from '../../assignments/index.ts';
-import { csvRows, formatDocumentError, gradingMessages, loadMessages } from '../../i18n/index.ts';
+import { csvRows, formatDocumentError, formatTooSlow, gradingMessages, loadMessages } from '../../i18n/index.ts';
 import { integerOption, type KnownOptions, type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
 import { judgeInProcesses } from './judgeInProcesses.ts';
 import { readAssignment, readOperand, readOperands } from './readOperands.ts';
@@ -47,13 +47,13 @@ export async function gradeCommand(args: ParsedArgs): Promise<GradeOutput> {
   const report = { messages, language, assignment, graded, rejected, skipped } as const;
   const lines = args.flags.has('json') ? [jsonReport(report)] : tableLines(report);
   const describe = ({ source, cause }: Rejected) => printable(`${source}: ${formatDocumentError(messages, cause)}`);
-  const problems = [...rejected.map(describe), ...skipped.map((each) => gradingMessages(messages).skippedLine(describe(each)))];
+  const notGraded = [...rejected.map(describe), ...formatTooSlow(messages, graded)];
+  const problems = [...notGraded, ...skipped.map((each) => gradingMessages(messages).skippedLine(describe(each)))];
   try {
     if (csv !== undefined) writeFileSync(csv, writeCsv(csvRows(messages, language, assignment, graded)), 'latin1');
   } catch (error) {
     const { message } = error as Error; // writeFileSync throws nothing else
     return { lines, problems: [...problems, printable(`cannot write ${csv}: ${message}`)], exitCode: 2 };
   }
-  const isAllReplayed = verdicts.flat().every((verdict) => verdict?.outcome !== 'tooSlow');
-  return { lines, problems, exitCode: rejected.length === 0 && isAllReplayed ? 0 : 1 };
+  return { lines, problems, exitCode: notGraded.length === 0 ? 0 : 1 };
 }

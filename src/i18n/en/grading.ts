@@ -23,6 +23,8 @@ export const grading = {
   progress: (done: number, count: number) => `Replaying: ${done} of ${count}`,
   summary: (graded: number, rejected: number) =>
     `${counted(graded, 'submission', 'submissions')} graded${rejected === 0 ? '' : `, ${rejected} not graded`}.`,
+  tooSlow: (names: readonly string[]) =>
+    `An attempt that was too slow to replay scores 0. Open it on the page to see its verdict: ${names.join(', ')}.`,
   failed: (details: string) => `Grading has stopped: ${details}`,
   retry: 'Try again',
   results: 'Results',

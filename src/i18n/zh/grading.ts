@@ -18,6 +18,7 @@ export const grading: typeof english = {
   needsAssignment: (count, title) => `${count} 份答卷等待批改。请添加你布置的作业“${title}”的文件或链接，挑战要以它为起点回放。`,
   progress: (done, count) => `正在回放：${done}/${count}`,
   summary: (graded, rejected) => `已批改 ${graded} 份答卷${rejected === 0 ? '' : `，${rejected} 份未批改`}。`,
+  tooSlow: (names) => `重放超时的尝试记 0 分，请在页面上打开它查看结果：${names.join('、')}。`,
   failed: (details) => `批改中断：${details}`,
   retry: '重试',
   results: '成绩',

@@ -2,7 +2,7 @@
 import { type FormEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { printable, type Rejected, writeCsv } from '../../../../assignments/index.ts';
-import { csvRows, formatDocumentError, gradingMessages } from '../../../../i18n/index.ts';
+import { csvRows, formatDocumentError, formatTooSlow, gradingMessages } from '../../../../i18n/index.ts';
 import { isChunkError } from '../../../../workers/index.ts';
 import { ChunkError } from '../../../components/ChunkError.tsx';
 import { chooseFiles, chooseFolder } from '../../../components/chooseFile.ts';
@@ -156,7 +156,8 @@ function AssignmentChoice({ session, state: { candidates, chosen } }: StateProps
 }
 
 function Status({ session, state: { received, chosen, graded, rejected, reading, progress, failure } }: StateProps) {
-  const texts = gradingMessages(useMessages());
+  const messages = useMessages();
+  const texts = gradingMessages(messages);
   const submissions = received.flatMap(({ read }) => (read.ok && read.value.type === 'submission' ? read.value.submission : []));
   const [first] = submissions;
   let text = '';
@@ -164,7 +165,8 @@ function Status({ session, state: { received, chosen, graded, rejected, reading,
   else if (failure !== undefined) text = texts.failed(failure);
   else if (chosen === undefined && first !== undefined)
     text = texts.needsAssignment(submissions.length, printable(first.title) || texts.untitled);
-  else if (received.length > 0 && progress === undefined) text = texts.summary(graded.length, rejected.length);
+  else if (received.length > 0 && progress === undefined)
+    text = [texts.summary(graded.length, rejected.length), ...formatTooSlow(messages, graded)].join(' ');
   return (
     <div className={styles.status}>
       {progress !== undefined && (
