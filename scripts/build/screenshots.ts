@@ -45,7 +45,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
       await advanceUntil(page, `run.frame().members.some((member) => member.role === 'preCandidate')`);
       await film(16, 4, 180);
       await film(1, 40, 2_500);
-      await page.click('[data-verb="heal"]');
+      await page.click('[data-cluster-action="heal"]');
       await film(1, 1, 1_200);
       await film(14, 8, 180);
       await film(1, 200, 3_000);
@@ -82,7 +82,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
     settings: { dockView: 'timeline' },
     async play(page) {
       await advance(page, 1_900);
-      await page.click('[data-verb="stop"]');
+      await page.click('[data-cluster-action="stop"]');
       await advance(page, 4_000);
       await evaluate(page, 'run.seek(5_500_000)');
       await partition(page);
@@ -107,7 +107,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
     settings: { dockView: 'sequence' },
     async play(page) {
       await advance(page, 600);
-      await page.click('[data-verb="stop"]');
+      await page.click('[data-cluster-action="stop"]');
       await advanceUntil(page, HAS_CANDIDATE);
       await advance(page, 80);
       await page.focus('[data-region="sequence"] [role="application"]');
@@ -165,14 +165,14 @@ async function advanceUntil(page: Page, condition: string): Promise<void> {
 
 /** The second press accepts the suggested partition, which leaves the leader in the minority. */
 async function partition(page: Page): Promise<void> {
-  await page.click('[data-verb="split"]');
+  await page.click('[data-cluster-action="split"]');
   await evaluate(page, '');
-  await page.click('[data-verb="split"]');
+  await page.click('[data-cluster-action="split"]');
 }
 
 async function chooseForMember(page: Page, member: number, verb: string): Promise<void> {
   await page.click(`[data-stage-member="${member}"]`);
-  await page.click(`[role="menuitem"][data-verb="${verb}"]`);
+  await page.click(`[role="menuitem"][data-cluster-action="${verb}"]`);
 }
 
 async function type(page: Page, line: string): Promise<void> {

@@ -60,5 +60,5 @@ test('the notes window controls the presentation, which shows no controls', asyn
   await notes.close();
   await page.getByRole('button', { name: 'End class' }).click();
   await expect(menuButton(page, 'view')).toBeVisible();
-  await expect(page.locator('html')).toHaveAttribute('data-mode', 'desk');
+  await expect(page.locator('html')).toHaveAttribute('data-mode', 'desktop');
 });

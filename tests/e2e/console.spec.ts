@@ -34,7 +34,7 @@ test('output', async ({ page, context }) => {
         .filter({ hasText: text })
         .evaluate((line) => getComputedStyle(line).color);
     expect(await colour(/retrying of unary invoker failed/)).not.toBe(await colour(/^Error/));
-    const aside = page.getByRole('log').locator('[data-aside]');
+    const aside = page.getByRole('log').locator('[data-diagnostic]');
     const height = async () => (await aside.boundingBox())?.height ?? 0;
     const initialHeight = await height();
     await aside.click();

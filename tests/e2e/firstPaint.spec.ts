@@ -71,11 +71,11 @@ async function recordFirstFrames(page: Page, address: string, settings: object):
 
 const SETTINGS = { theme: 'light', language: 'en', visits: 9, chipsDone: [] };
 const CASES = [
-  { name: 'a first visit', settings: {}, look: 'light desk', leads: 'leads' },
+  { name: 'a first visit', settings: {}, look: 'light desktop', leads: 'leads' },
   {
     name: 'a dark page in 中文',
     settings: { ...SETTINGS, theme: 'dark', language: 'zh' },
-    look: 'dark desk',
+    look: 'dark desktop',
     leads: '当前 Leader',
   },
   {
@@ -114,7 +114,7 @@ test.describe('on a phone', () => {
   const { defaultBrowserType: _, ...phone } = devices['iPhone 13'];
   test.use(phone);
   test('the page starts with the cluster', async ({ page }) => {
-    await expectOneCluster(page, await recordFirstFrames(page, './', SETTINGS), 'light desk', 'leads');
+    await expectOneCluster(page, await recordFirstFrames(page, './', SETTINGS), 'light desktop', 'leads');
   });
 });
 

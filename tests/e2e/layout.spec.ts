@@ -45,7 +45,7 @@ const BUNDLED_FONTS = { tag: '@bundled-fonts' };
 
 /** Partitions the cluster and waits for a new leader, which gives the most crowded stage. */
 async function partitionAndElect(page: Page): Promise<void> {
-  const split = page.locator('button[data-verb="split"]');
+  const split = page.locator('button[data-cluster-action="split"]');
   await split.click();
   await split.click();
   const { term } = await leaderOf(page);
@@ -185,7 +185,7 @@ test('nothing covers a member, a link or the input line, in any window', BUNDLED
     await resize(page, size);
     await expect.poll(() => coveredControls(page), `${size.width}×${size.height}`).toEqual([]);
   }
-  await page.locator('button[data-verb="heal"]').click();
+  await page.locator('button[data-cluster-action="heal"]').click();
   await advanceBy(page, 1_000);
   await openConsole(page);
   for (const size of WINDOWS) {
@@ -228,7 +228,7 @@ test('neither the headline’s length nor pending actions move the ring or the b
   await openPage(page);
   const places = async () => [
     await region(page, 'stage').boundingBox(),
-    (await page.locator('[data-verb]').first().boundingBox())?.y,
+    (await page.locator('[data-cluster-action]').first().boundingBox())?.y,
   ];
   const above = await places();
   await openConsole(page);
@@ -239,7 +239,7 @@ test('neither the headline’s length nor pending actions move the ring or the b
   });
   await advanceUntil(page, (run) => run.frame().members.every((member) => member.role === 'preCandidate'));
   for (let times = 1; times <= 2; times++) {
-    await page.locator('button[data-verb="put"]').click();
+    await page.locator('button[data-cluster-action="put"]').click();
     await expect(page.locator('[data-waiting]').first()).toHaveAttribute('data-waiting', String(times));
   }
   expect(await places()).toEqual(beside);

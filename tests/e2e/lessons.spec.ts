@@ -179,7 +179,7 @@ test('a lesson exposes its name, progress and text to screen readers', async ({ 
   await expect(lesson.getByRole('img', { name: 'Step 3 of 6' })).toBeVisible();
   // The line that points at a region is decorative.
   await next(page).click();
-  await expect(page.locator('[data-speaks-of="log"]')).toHaveAttribute('aria-hidden', 'true');
+  await expect(page.locator('[data-topic="log"]')).toHaveAttribute('aria-hidden', 'true');
   await test.step('a step opens the view that it speaks of, and going back closes it', async () => {
     await page.keyboard.press('ArrowRight');
     await skip(page);

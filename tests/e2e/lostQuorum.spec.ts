@@ -34,7 +34,7 @@ test('a lost quorum is recovered with --force-new-cluster, and an old member joi
     const { members, flag } = run.frame();
     return members[1]?.health === 'up' && members[1].appliedIndex === flag;
   });
-  await expect(memberState(page, 2)).toHaveAttribute('data-standing', 'voter');
+  await expect(memberState(page, 2)).toHaveAttribute('data-membership', 'voter');
   await expect(memberState(page, 2)).toHaveAttribute('data-value', 'green');
   await expect(page.locator('[data-failure]')).toHaveCount(0);
 });

@@ -79,9 +79,9 @@ test(
     await expect(page.getByRole('menuitemradio', { name: /^n6/ })).toHaveText('n6, not started');
     await page.keyboard.press('Escape');
     await advanceUntil(page, (run) => run.frame().members[5]?.isLearner === true && run.frame().members[5]?.health === 'up');
-    await expect(memberState(page, 6)).toHaveAttribute('data-standing', 'learner');
-    await expect(stageMember(page, 6)).toHaveAttribute('data-standing', 'learner');
-    await expect(row(page, 6)).toHaveAttribute('data-standing', 'learner');
+    await expect(memberState(page, 6)).toHaveAttribute('data-membership', 'learner');
+    await expect(stageMember(page, 6)).toHaveAttribute('data-membership', 'learner');
+    await expect(row(page, 6)).toHaveAttribute('data-membership', 'learner');
     await expect.poll(() => memberWorkers(page)).toBe(6);
     // A learner does not change the quorum.
     expect(await inPage(page, (run) => run.frame().quorum)).toBe(3);
@@ -96,8 +96,8 @@ test(
     await pressInMenu(page, 6, 'Connect the console');
     await pressInMenu(page, 6, 'Promote to voter');
     await advanceUntil(page, (run) => run.frame().members[5]?.isVoter === true);
-    await expect(memberState(page, 6)).toHaveAttribute('data-standing', 'voter');
-    await expect(row(page, 6)).toHaveAttribute('data-standing', 'voter');
+    await expect(memberState(page, 6)).toHaveAttribute('data-membership', 'voter');
+    await expect(row(page, 6)).toHaveAttribute('data-membership', 'voter');
     expect(await inPage(page, (run) => run.frame().quorum)).toBe(4);
     await expect(page.getByRole('button', { name: 'Cluster: Six members' })).toBeVisible();
     await advanceUntilAnswered(page);
@@ -134,7 +134,7 @@ test('by menu: a voter is replaced through joint consensus', async ({ page }) =>
   await expect(page.locator('[data-joint]')).toBeVisible();
   await advanceUntil(page, (run, gone) => run.frame().members[gone - 1]?.health === 'stopped', { given: leaving });
   await expect(page.locator('[data-joint]')).toHaveCount(0);
-  await expect(memberState(page, 6)).toHaveAttribute('data-standing', 'voter');
+  await expect(memberState(page, 6)).toHaveAttribute('data-membership', 'voter');
   await expect(stageMember(page, leaving)).toHaveCount(0);
   expect(await inPage(page, (run) => run.frame().quorum)).toBe(3);
 });
@@ -176,7 +176,7 @@ test('by etcdctl: a learner whose entries are compacted gets a snapshot', MEMBER
   expect(await runLine(page, `member promote ${id}`)).toEqual([
     expect.stringMatching(/^Member +[0-9a-f]+ promoted in cluster +[0-9a-f]+$/),
   ]);
-  await expect(memberState(page, 4)).toHaveAttribute('data-standing', 'voter');
+  await expect(memberState(page, 4)).toHaveAttribute('data-membership', 'voter');
 });
 
 test('a session whose member was removed says so, and offers another member', async ({ page }) => {

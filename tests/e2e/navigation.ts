@@ -104,7 +104,7 @@ const ACTIONS = {
 export const actionBar = (page: Page) => page.getByRole('toolbar', { name: 'Quick actions', exact: true });
 export const actionButton = (page: Page, action: keyof typeof ACTIONS) => button(page, ACTIONS[action]);
 export const memberMenu = (page: Page, member: number) => page.getByRole('menu', { name: `Actions for n${member}` });
-export const putHereButton = (page: Page) => page.locator('[role="menuitem"][data-verb="put"]');
+export const putHereButton = (page: Page) => page.locator('[role="menuitem"][data-cluster-action="put"]');
 
 // Playback
 

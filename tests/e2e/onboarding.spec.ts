@@ -45,7 +45,7 @@ test('hint chips appear with their tool, do not look like faults, and disappear'
   await openPage(page, { chips: true });
   await advanceUntilAnswered(page);
   await advanceBy(page, SECOND);
-  const chip = page.locator('[data-chip]');
+  const chip = page.locator('[data-first-run-hint]');
   const link = page.locator('[data-link="1-3"]');
   const middle = await link.evaluate((element) => {
     const { x, y, width, height } = element.getBoundingClientRect();
@@ -59,7 +59,7 @@ test('hint chips appear with their tool, do not look like faults, and disappear'
 
   await actionButton(page, 'split').click();
   await expect(chip).toHaveText('drag to partition');
-  const line = page.locator('[data-is="offered"]');
+  const line = page.locator('[data-state="suggested"]');
   // A real wall has another colour.
   expect(await line.evaluate((element) => getComputedStyle(element).stroke)).not.toBe(
     await line.evaluate((element) => {

@@ -34,13 +34,13 @@ test('keys: every version, the store at earlier revisions, and one revision high
   await ruler.press('End');
 
   await bar(page, 'fruit', apple).click();
-  await expect(bar(page, 'fruit', apple)).toHaveAttribute('data-lit', 'selected');
-  await expect(page.locator('td[data-lit][data-kind="put"]')).toHaveCount(5);
-  await expect(page.locator('[data-region="stage"], svg').locator('g[data-lit]').first()).toBeAttached();
-  await expect(page.getByRole('log').locator('[data-lit]').first()).toContainText('put fruit apple');
+  await expect(bar(page, 'fruit', apple)).toHaveAttribute('data-related', 'selected');
+  await expect(page.locator('td[data-related][data-kind="put"]')).toHaveCount(5);
+  await expect(page.locator('[data-region="stage"], svg').locator('g[data-related]').first()).toBeAttached();
+  await expect(page.getByRole('log').locator('[data-related]').first()).toContainText('put fruit apple');
   // Hovering over a console line highlights its revision.
   await page.getByRole('log').getByText('put fruit pear').hover();
-  await expect(bar(page, 'fruit', pear)).toHaveAttribute('data-lit', 'lit');
+  await expect(bar(page, 'fruit', pear)).toHaveAttribute('data-related', 'related');
 
   await pressShortcut(page, 'Escape'); // the selection
   await pressShortcut(page, 'Escape'); // the panel
@@ -78,17 +78,17 @@ test('a command, its log entry, its revision and its watch event are highlighted
   const showTab = (client: number) => page.locator(`[role="tab"][data-client="${client}"]`).click();
 
   const expectHighlighted = async (client: 1 | 2) => {
-    await expect(cell).toHaveAttribute('data-lit', 'true');
-    await expect(page.locator(`[data-stage-member] g[data-index="${index}"][data-lit]`)).toHaveCount(5);
-    await expect(bar(page, 'fruit', apple)).toHaveAttribute('data-lit', /selected|lit/);
-    await expect(bar(page, 'fruit', pear)).not.toHaveAttribute('data-lit', /./);
-    await expect(watching).toHaveAttribute('data-lit', 'true');
-    if (client === 1) await expect(lines.and(page.locator('[data-lit]'))).toHaveText(['PUT', 'fruit', 'apple']);
-    else await expect(lines.and(page.locator('[data-lit]'))).toHaveText([/put fruit apple$/, 'OK']);
+    await expect(cell).toHaveAttribute('data-related', 'true');
+    await expect(page.locator(`[data-stage-member] g[data-index="${index}"][data-related]`)).toHaveCount(5);
+    await expect(bar(page, 'fruit', apple)).toHaveAttribute('data-related', /selected|lit/);
+    await expect(bar(page, 'fruit', pear)).not.toHaveAttribute('data-related', /./);
+    await expect(watching).toHaveAttribute('data-related', 'true');
+    if (client === 1) await expect(lines.and(page.locator('[data-related]'))).toHaveText(['PUT', 'fruit', 'apple']);
+    else await expect(lines.and(page.locator('[data-related]'))).toHaveText([/put fruit apple$/, 'OK']);
   };
   const moveAway = async () => {
     await page.mouse.move(2, 2);
-    await expect(page.locator('td[data-lit]')).toHaveCount(0);
+    await expect(page.locator('td[data-related]')).toHaveCount(0);
   };
 
   await test.step('by hovering over any of them', async () => {
@@ -118,7 +118,7 @@ test('a command, its log entry, its revision and its watch event are highlighted
       (line) => line.closest('[role="log"]') instanceof HTMLElement && line.closest<HTMLElement>('[role="log"]')?.focus(),
     );
     await page.keyboard.press('Escape');
-    await expect(page.locator('td[data-lit]')).toHaveCount(0);
+    await expect(page.locator('td[data-related]')).toHaveCount(0);
     await expect(lines.first()).toBeVisible(); // the console is still open
   });
 
@@ -130,15 +130,15 @@ test('a command, its log entry, its revision and its watch event are highlighted
     await page.getByRole('log').blur();
     await expectHighlighted(1);
     await pressShortcut(page, 'Escape');
-    await expect(page.locator('td[data-lit]')).toHaveCount(0);
+    await expect(page.locator('td[data-related]')).toHaveCount(0);
     // The watch's position is the store's latest revision.
     const position = watching.getByRole('button', { name: `Select revision ${pear}` });
     await position.hover();
-    await expect(bar(page, 'fruit', pear)).toHaveAttribute('data-lit', 'lit');
+    await expect(bar(page, 'fruit', pear)).toHaveAttribute('data-related', 'related');
     await position.press('Enter');
-    await expect(bar(page, 'fruit', pear)).toHaveAttribute('data-lit', 'selected');
-    await expect(asRow).toHaveAttribute('data-lit', 'selected');
-    await expect(lines.and(page.locator('[data-lit]'))).toHaveText(['PUT', 'fruit', 'pear']);
+    await expect(bar(page, 'fruit', pear)).toHaveAttribute('data-related', 'selected');
+    await expect(asRow).toHaveAttribute('data-related', 'selected');
+    await expect(lines.and(page.locator('[data-related]'))).toHaveText(['PUT', 'fruit', 'pear']);
   });
 });
 
@@ -208,7 +208,7 @@ test('each panel is accessible; watches and leases show their state, with and wi
   await advanceBy(page, 4 * SECOND);
   await expect(lease).toHaveAttribute('data-clock', 'paused');
   await openPanel(page, 'watches');
-  await expect(watches.locator('li[data-state="away"]')).toContainText('Disconnected');
+  await expect(watches.locator('li[data-state="reconnecting"]')).toContainText('Disconnected');
   await expect(watches.locator('[data-empty]')).toHaveCount(0);
 });
 

@@ -144,8 +144,8 @@ test('a hint gives way to a tooltip, and "On play" goes once a request has been 
   });
   const link = page.locator(`[data-link="${Math.min(from, to)}-${Math.max(from, to)}"]`);
   await link.focus();
-  await expect(page.locator('[data-chip="cut"]')).toHaveCount(1);
+  await expect(page.locator('[data-first-run-hint="cut"]')).toHaveCount(1);
   await link.hover();
   await expect(page.getByRole('tooltip')).toBeVisible();
-  await expect(page.locator('[data-chip="cut"]')).toHaveCount(0);
+  await expect(page.locator('[data-first-run-hint="cut"]')).toHaveCount(0);
 });

@@ -101,7 +101,7 @@ function StageInWords({ frame }: { readonly frame: Frame }) {
   const word = (of: Parameters<typeof roleLabel>[0]) => roleLabel(of, ENGLISH.stage);
   const members = frame.members
     .filter(isPresent)
-    .map((member) => memberView(frame, member, { key, window: [], sunk: false, word }));
+    .map((member) => memberView(frame, member, { key, window: [], shaded: false, word }));
   return (
     <>
       <StageA11y frame={frame} past={false} followedKey={key} />

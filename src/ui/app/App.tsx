@@ -115,7 +115,12 @@ function Desktop() {
   const hasServerLog = usePanels((panels) => shownPanels(panels).includes('memberLog')) && maximized === undefined;
   return (
     <SharedTimelineScale>
-      <div className={styles.desk} data-starting={starting} data-maximized={maximized} data-tall-column={isColumnTall || undefined}>
+      <div
+        className={styles.desktop}
+        data-starting={starting}
+        data-maximized={maximized}
+        data-tall-column={isColumnTall || undefined}
+      >
         <TopBar />
         <main className={styles.main}>
           <div className={styles.area} data-maximizable="stage">

@@ -17,13 +17,13 @@ export async function copyTextToClipboard(text: string): Promise<boolean> {
     return true;
   } catch {
     // Without the Clipboard API, a copy event can still supply the text.
-    const supply = (event: ClipboardEvent) => {
+    const onCopy = (event: ClipboardEvent) => {
       event.clipboardData?.setData('text/plain', text);
       event.preventDefault();
     };
-    document.addEventListener('copy', supply);
+    document.addEventListener('copy', onCopy);
     const isCopied = document.execCommand('copy');
-    document.removeEventListener('copy', supply);
+    document.removeEventListener('copy', onCopy);
     return isCopied;
   }
 }

@@ -139,10 +139,10 @@ export function usePainter(painter: Painter, rate: PaintRate = 'words'): void {
 export function useScreenReaderFrame(): Frame {
   const run = useRun();
   const [frame, setFrame] = useState(() => run.publishedFrame());
-  const spokenAt = useRef(Number.NEGATIVE_INFINITY);
+  const announcedAt = useRef(Number.NEGATIVE_INFINITY);
   usePainter((shown, nowMs) => {
-    if (shown.state().playing && nowMs - spokenAt.current < SCREEN_READER_INTERVAL_MS) return;
-    spokenAt.current = nowMs;
+    if (shown.state().playing && nowMs - announcedAt.current < SCREEN_READER_INTERVAL_MS) return;
+    announcedAt.current = nowMs;
     setFrame(shown.frame());
   });
   return frame;

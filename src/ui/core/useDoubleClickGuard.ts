@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 const CLICKABLE = 'button, a, label, summary, [role="button"], [role="tab"], [role^="menuitem"]';
 
 interface ClickTarget {
-  readonly thing: Element | null;
+  readonly clickable: Element | null;
   readonly name: string;
 }
 
@@ -16,7 +16,7 @@ export function useDoubleClickGuard(): void {
       const pressed = clickTargetOf(event);
       // `detail` is the click count; it is 0 for keyboard activation.
       if (event.detail < 2) first = pressed;
-      else if (first?.thing !== pressed.thing || first.name !== pressed.name) {
+      else if (first?.clickable !== pressed.clickable || first.name !== pressed.name) {
         event.preventDefault();
         event.stopPropagation();
       }
@@ -27,7 +27,10 @@ export function useDoubleClickGuard(): void {
 }
 
 function clickTargetOf({ target }: MouseEvent): ClickTarget {
-  const thing = target instanceof Element ? target.closest(CLICKABLE) : null;
+  const clickable = target instanceof Element ? target.closest(CLICKABLE) : null;
   // SVG elements of the stage are compared without their label, so that two quick taps cut and heal a link.
-  return { thing, name: thing instanceof HTMLElement ? (thing.getAttribute('aria-label') ?? thing.textContent ?? '') : '' };
+  return {
+    clickable,
+    name: clickable instanceof HTMLElement ? (clickable.getAttribute('aria-label') ?? clickable.textContent ?? '') : '',
+  };
 }

@@ -118,13 +118,13 @@ function createCheckpoints(): Checkpoints {
   let cooldownUntil = 0;
 
   async function make(run: Run, calls: readonly number[]): Promise<void> {
-    const begun = performance.now();
+    const startMs = performance.now();
     cooldownUntil = Number.POSITIVE_INFINITY;
     rows = run.rows();
     // A missing checkpoint loses nothing; it only makes a reload slower.
     const checkpoint = await run.checkpointAt(run.live(), calls).catch(() => undefined);
     if (of === run) made = checkpoint;
-    cooldownUntil = begun + (1 + COOLDOWN_FACTOR) * (performance.now() - begun);
+    cooldownUntil = startMs + (1 + COOLDOWN_FACTOR) * (performance.now() - startMs);
   }
 
   return {

@@ -104,7 +104,7 @@ function connect(): Promise<IDBPDatabase<Schema>> {
 /** @param takeName returns this tab's name; called once the database has opened */
 export async function openAutosaveDb(takeName: () => Promise<string>): Promise<AutosaveDb> {
   let db = await connect();
-  const mine = await takeName();
+  const ownName = await takeName();
   /** The last write failed, perhaps because the browser closed the connection. */
   let needsReconnect = false;
   let written: Written | undefined;
@@ -116,7 +116,7 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
 
   async function closed(): Promise<readonly TabRecord[]> {
     const [places, inUse] = await Promise.all([db.getAllFromIndex('places', 'savedAt'), tabsInUse()]);
-    return places.filter(({ tab }) => tab !== mine && !inUse.has(tab));
+    return places.filter(({ tab }) => tab !== ownName && !inUse.has(tab));
   }
 
   async function prune(): Promise<void> {
@@ -146,7 +146,7 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
     const tabs = sessions?.tabs ?? [];
     const { exampleCalls } = run;
     const place: TabRecord = {
-      tab: mine,
+      tab: ownName,
       savedAt: Date.now(),
       live: run.live(),
       playhead: run.playhead(),
@@ -219,7 +219,7 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
           () => true,
           () => false,
         ));
-      if (tab === mine && isStored) known = serialized?.journal.length;
+      if (tab === ownName && isStored) known = serialized?.journal.length;
       return serialized;
     },
     tabs: async () => new Set(await db.getAllKeys('places')),

@@ -26,11 +26,11 @@ export function createDigestSampler(onSampled: (run: Run, stored: StoredDigests)
     const now = [run, run.live(), about];
     if (performance.now() < cooldownUntil || now.every((each, i) => each === seen[i])) return;
     seen = now;
-    const begun = performance.now();
+    const startMs = performance.now();
     cooldownUntil = Number.POSITIVE_INFINITY;
     void computeDigests(run, { end: run.live(), marks: about.marks }, TIMEOUT_MS).then((digests) => {
       if (digests.length > 0) onSampled(run, { engine: ENGINE_ID, digests });
-      cooldownUntil = performance.now() + Math.max(SAMPLE_INTERVAL_MS, COOLDOWN_FACTOR * (performance.now() - begun));
+      cooldownUntil = performance.now() + Math.max(SAMPLE_INTERVAL_MS, COOLDOWN_FACTOR * (performance.now() - startMs));
     });
   };
 }

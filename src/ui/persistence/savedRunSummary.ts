@@ -38,11 +38,11 @@ export function parseSavedRunSummary(stored: unknown): SavedRunSummary | undefin
     length: isCount(length) ? length : 0,
     members: isCount(members) ? members : 0,
     ...(Array.isArray(unsafe) && unsafe.length > 0 && { unsafe: unsafe.map(String) }),
-    sketch: isSketch(sketch) ? sketch : undefined,
+    sketch: isThumbnailData(sketch) ? sketch : undefined,
   };
 }
 
-function isSketch(stored: unknown): stored is ThumbnailData {
+function isThumbnailData(stored: unknown): stored is ThumbnailData {
   if (!isRecord(stored) || !Array.isArray(stored.members) || !Array.isArray(stored.cut)) return false;
   const { length } = stored.members;
   const isIndex = (index: unknown) => isCount(index) && index < length;

@@ -4,7 +4,7 @@ import { type ClientNotification, copyAt, type History, type SimTime } from '../
 
 export interface DigestTracker {
   /** Records client notifications. They must arrive in order, from the start of the run. */
-  record(news: readonly ClientNotification[]): void;
+  record(notifications: readonly ClientNotification[]): void;
   /** The digest just before `time`. */
   at(history: History, time: SimTime): string;
 }
@@ -30,8 +30,8 @@ export function createDigestTracker(): DigestTracker {
   }
 
   return {
-    record(news) {
-      for (const each of news) events.push(each);
+    record(notifications) {
+      for (const each of notifications) events.push(each);
     },
     at(history, time) {
       const cached = cache.get(time);

@@ -111,7 +111,7 @@ export function startHistorian(init: WorkerInit): void {
         prependEarlierHistory(startedWriter(), earlier);
         invariants.catchUp(earlier.history.run, startedWriter().history.run);
         earlier = undefined;
-        for (const news of bufferedEvents.splice(0)) digests.record(news);
+        for (const notifications of bufferedEvents.splice(0)) digests.record(notifications);
         for (const resolve of backfillWaiters.splice(0)) resolve();
       }
       return transfer({ rows, hash, update: invariants.takeUpdate() }, batchBuffers(rows));

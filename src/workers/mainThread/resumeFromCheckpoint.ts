@@ -75,7 +75,7 @@ export async function resumeFromCheckpoint(
   historian.startFrom(from);
 
   async function backfill(onProgress: (percent: number) => boolean): Promise<boolean> {
-    const retraced = createBackfill(frameBuilder.recording.members);
+    const backfilled = createBackfill(frameBuilder.recording.members);
     let now = 0;
     let replayedCount = 0;
     for (let stride = INITIAL_STRIDE; now < from.at; ) {
@@ -85,7 +85,7 @@ export async function resumeFromCheckpoint(
       while (next < executed.length && (executed[next] as JournalEntry).at < until) next++; // next < length
       const startedAt = performance.now();
       const rows = await historian.backfill(executed.slice(replayedCount, next), until);
-      appendBackfill(retraced, rows, frameBuilder);
+      appendBackfill(backfilled, rows, frameBuilder);
       replayedCount = next;
       now = until;
       if (rows.count > ROWS_PER_REQUEST) stride = Math.max(INITIAL_STRIDE / 10, stride / 2);
@@ -93,7 +93,7 @@ export async function resumeFromCheckpoint(
       const tookMs = performance.now() - startedAt;
       await new Promise((resolve) => setTimeout(resolve, tookMs));
     }
-    finishBackfill(frameBuilder, retraced);
+    finishBackfill(frameBuilder, backfilled);
     return true;
   }
 

@@ -47,7 +47,7 @@ export function createStatePublisher(
   let ticks = 0;
   let intervalMs = 0;
   let isFirstFrameAfterTick = false;
-  let withholders = 0;
+  let withholdCount = 0;
 
   function update(changes: Partial<RunState>): void {
     const keys = Object.keys(changes) as (keyof RunState)[];
@@ -79,16 +79,16 @@ export function createStatePublisher(
     update,
     // While the run is opening, the frame is published without throttling.
     publish: (changes = {}) =>
-      withholders > 0 || (state.playing && state.phase === 'ready') ? update(changes) : publishNow(changes),
+      withholdCount > 0 || (state.playing && state.phase === 'ready') ? update(changes) : publishNow(changes),
     async withhold(work) {
-      withholders++;
+      withholdCount++;
       try {
         await work();
       } finally {
-        if (--withholders === 0) publishNow({});
+        if (--withholdCount === 0) publishNow({});
       }
     },
-    isWithholding: () => withholders > 0,
+    isWithholding: () => withholdCount > 0,
     pause: () => publishNow({ playing: false }),
     forceTick() {
       lastTickMs = Number.NEGATIVE_INFINITY;

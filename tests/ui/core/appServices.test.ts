@@ -111,13 +111,13 @@ describe('paint rates', () => {
     frames.run(60);
     expect(frames.rests() - before.rests).toBe(30);
     expect(paint.mock.calls.length - before.painted).toBe(30);
-    const rested = frames.rests();
+    const sleepCount = frames.rests();
     scheduler.invalidate();
     frames.run(1);
-    expect(frames.rests()).toBe(rested);
+    expect(frames.rests()).toBe(sleepCount);
     scheduler.register(() => undefined, 'frame');
     frames.run(60);
-    expect(frames.rests() - rested).toBeLessThan(2);
+    expect(frames.rests() - sleepCount).toBeLessThan(2);
   });
 
   it('call painters every second frame or a frame after each publish tick, and all of them when invalidated or paused', {
@@ -133,20 +133,21 @@ describe('paint rates', () => {
     scheduler.register(() => painted.push('words'), 'words');
     run.play();
     frames.run(1);
-    let beats = run.publishTicks();
+    let ticks = run.publishTicks();
     const turns = Array.from({ length: 60 }, () => {
       painted = [];
       frames.run(1);
-      const isBeat = run.publishTicks() !== beats;
-      beats = run.publishTicks();
-      return { painted, isBeat };
+      const isTick = run.publishTicks() !== ticks;
+      ticks = run.publishTicks();
+      return { painted, isBeat: isTick };
     });
     expect(turns.filter(({ painted }) => painted.includes('second'))).toHaveLength(30);
-    expect(turns.filter(({ isBeat }) => isBeat).length).toBeGreaterThan(5);
-    for (const [at, { isBeat }] of turns.slice(0, -1).entries()) expect(turns[at + 1]?.painted.includes('words')).toBe(isBeat);
-    for (const owed of [() => scheduler.invalidate(), () => scheduler.invalidate(), () => run.pause()]) {
+    expect(turns.filter(({ isBeat: isTick }) => isTick).length).toBeGreaterThan(5);
+    for (const [at, { isBeat: isTick }] of turns.slice(0, -1).entries())
+      expect(turns[at + 1]?.painted.includes('words')).toBe(isTick);
+    for (const requestPaint of [() => scheduler.invalidate(), () => scheduler.invalidate(), () => run.pause()]) {
       painted = [];
-      owed();
+      requestPaint();
       frames.run(1);
       expect(painted).toEqual(['second', 'words']);
     }
@@ -226,21 +227,21 @@ describe('actions', () => {
 
   it('are undone one by one, each once, except requests in the log', { tags: 'long' }, () => {
     const { app, run, acted } = appOf('open');
-    const said = () => app.toasts.getState().current?.text(ENGLISH);
+    const shownText = () => app.toasts.getState().current?.text(ENGLISH);
     app.actions.stop(1);
     app.actions.cutLink(2, 3);
     app.actions.stop(4);
     app.toasts.getState().current?.undo?.();
     app.actions.undo();
-    expect(said()).toBe('Undone: Cut n2 – n3. Dropped messages are not recovered.');
+    expect(shownText()).toBe('Undone: Cut n2 – n3. Dropped messages are not recovered.');
     app.actions.undo();
     expect(acted.map((action) => action.type)).toEqual(['crash', 'cut', 'crash', 'restart', 'heal', 'restart']);
     app.pageState.getState().setPrompt({ focus: () => undefined, activateIdle: () => 1, submit: () => undefined });
     app.actions.putNext();
     app.actions.undo();
-    expect(said()).toBe('Cannot undo: put color blue. It stays in the Raft log.');
+    expect(shownText()).toBe('Cannot undo: put color blue. It stays in the Raft log.');
     app.actions.undo();
-    expect(said()).toBe('Nothing to undo');
+    expect(shownText()).toBe('Nothing to undo');
     // Another cluster's actions can be undone only when it is current again.
     app.actions.stop(5);
     app.actions.restart(3);
@@ -274,39 +275,39 @@ describe('actions', () => {
 
   it('announce a pending action as pending until it has run', { tags: 'long' }, () => {
     const { app, run } = appOf('open', false);
-    const said = () => app.toasts.getState().current?.text(ENGLISH);
+    const shownText = () => app.toasts.getState().current?.text(ENGLISH);
     app.actions.cutLink(2, 3);
-    expect(said()).toBe('On play: Cut n2 – n3');
+    expect(shownText()).toBe('On play: Cut n2 – n3');
     app.actions.stop(1);
-    expect(said()).toBe('On play: n1 crashed');
+    expect(shownText()).toBe('On play: n1 crashed');
     run.play();
-    expect(said()).toBe('n1 crashed');
+    expect(shownText()).toBe('n1 crashed');
     expect(app.toasts.getState().current?.undo).toBeDefined();
     // A dismissed toast does not come back.
     run.pause();
     app.actions.start(1);
     app.toasts.getState().dismiss(app.toasts.getState().current?.id ?? 0);
     run.play();
-    expect(said()).toBeUndefined();
+    expect(shownText()).toBeUndefined();
   });
 
   it('report what a line has cut: only a partition creates a wall', { tags: 'long' }, () => {
     const { app, acted } = appOf('open');
-    const said = () => app.toasts.getState().current?.text(ENGLISH);
+    const shownText = () => app.toasts.getState().current?.text(ENGLISH);
     const line = { x1: 0.3, y1: 0, x2: 0.4, y2: 1 };
     const across = (...pairs: readonly (readonly [number, number])[]) =>
       app.actions.buildWall({ line, links: pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]) });
     across([1, 3]);
-    expect(said()).toBe('Cut n1 – n3');
+    expect(shownText()).toBe('Cut n1 – n3');
     expect(acted.at(-1)).toMatchObject({ type: 'cut', cause: 'hand' });
     across([1, 3]);
-    expect(said()).toBe('No link was cut: the line crosses no connected link');
+    expect(shownText()).toBe('No link was cut: the line crosses no connected link');
     across([1, 3], [1, 2], [1, 4]);
-    expect(said()).toBe('Cut two links');
+    expect(shownText()).toBe('Cut two links');
     expect(acted).toHaveLength(2);
     // The last link to the other members.
     across([1, 5]);
-    expect(said()).toBe('Network partitioned');
+    expect(shownText()).toBe('Network partitioned');
     expect(acted.at(-1)).toMatchObject({ type: 'cut', cause: 'wall:1', wall: line });
   });
 

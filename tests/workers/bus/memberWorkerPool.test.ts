@@ -50,10 +50,10 @@ function slowWorkers(failing: readonly number[] = []) {
   return { start, orders, read: (member: number) => reading.get(member)?.() };
 }
 
-async function runTo(kernel: Kernel, fleet: MemberPool, seconds: number): Promise<void> {
+async function runTo(kernel: Kernel, pool: MemberPool, seconds: number): Promise<void> {
   const steps = advance(kernel, Math.round(seconds * SECOND), 'horizons');
   let step = steps.next();
-  while (step.done !== true) step = steps.next(await Promise.all(step.value.map((work) => fleet.execute(work))));
+  while (step.done !== true) step = steps.next(await Promise.all(step.value.map((work) => pool.execute(work))));
   takeReleased(kernel);
 }
 
@@ -64,15 +64,15 @@ it.each(UNSAFE_SWITCHES)('has the same trace in workers as inline with %s', { ta
   const kernel = createKernel(scenario);
   loadJournal(kernel, journal);
   const workers = slowWorkers();
-  const fleet = createMemberPool((member) => {
+  const pool = createMemberPool((member) => {
     const worker = workers.start(member);
     workers.read(member);
     return worker;
   });
-  await runTo(kernel, fleet, 0.001);
-  fleet.startWorkers();
-  for (let time = 10_000; time < end; time += 50_000) await runTo(kernel, fleet, time / SECOND);
-  await runTo(kernel, fleet, end / SECOND);
+  await runTo(kernel, pool, 0.001);
+  pool.startWorkers();
+  for (let time = 10_000; time < end; time += 50_000) await runTo(kernel, pool, time / SECOND);
+  await runTo(kernel, pool, end / SECOND);
   expect(workers.orders).toEqual(expect.arrayContaining(['run 1', 'run 2', 'run 3']));
   expect(traceDigest(kernel.hash)).toBe(traceDigest(inline.kernel.hash));
 });
@@ -82,18 +82,18 @@ it('matches the single-threaded run while its members migrate one by one', { tag
   const inline = createInlineRun(scenario);
   const kernel = createKernel(scenario);
   const workers = slowWorkers();
-  const fleet = createMemberPool(workers.start);
+  const pool = createMemberPool(workers.start);
   const goTo = async (seconds: number) => {
-    await runTo(kernel, fleet, seconds);
+    await runTo(kernel, pool, seconds);
     advanceInline(inline, seconds * SECOND);
     expect(traceDigest(kernel.hash)).toBe(traceDigest(inline.kernel.hash));
   };
   const both = (action: Parameters<typeof act>[1]) => [kernel, inline.kernel].map((each) => act(each, action));
-  const wentOver = () => workers.orders.filter((order) => order.startsWith('takeOver'));
+  const takeOvers = () => workers.orders.filter((order) => order.startsWith('takeOver'));
 
   await goTo(2);
   expect(workers.orders).toEqual([]);
-  fleet.startWorkers();
+  pool.startWorkers();
   await goTo(3);
   expect(workers.orders).toEqual(['digest 1']);
   workers.read(1);
@@ -111,8 +111,8 @@ it('matches the single-threaded run while its members migrate one by one', { tag
     await goTo(4 + member);
   }
   await goTo(10);
-  expect(wentOver()).toEqual(['takeOver 1', 'takeOver 3', 'takeOver 4', 'takeOver 5']);
-  expect(await Promise.all([1, 2, 3, 4, 5].map((member) => fleet.digest(member)))).toEqual(digestsInline(inline));
+  expect(takeOvers()).toEqual(['takeOver 1', 'takeOver 3', 'takeOver 4', 'takeOver 5']);
+  expect(await Promise.all([1, 2, 3, 4, 5].map((member) => pool.digest(member)))).toEqual(digestsInline(inline));
 });
 
 it('keeps a member inline if its worker fails during the migration', async () => {
@@ -120,14 +120,14 @@ it('keeps a member inline if its worker fails during the migration', async () =>
   const inline = createInlineRun(scenario);
   const kernel = createKernel(scenario);
   const workers = slowWorkers([2]);
-  const fleet = createMemberPool(workers.start);
+  const pool = createMemberPool(workers.start);
   for (const seconds of [1, 2, 3]) {
-    await runTo(kernel, fleet, seconds);
-    fleet.startWorkers();
+    await runTo(kernel, pool, seconds);
+    pool.startWorkers();
     for (const member of [1, 2, 3]) workers.read(member);
   }
   advanceInline(inline, 3 * SECOND);
   expect(workers.orders.filter((order) => order.startsWith('takeOver')).sort()).toEqual(['takeOver 1', 'takeOver 2', 'takeOver 3']);
   expect(traceDigest(kernel.hash)).toBe(traceDigest(inline.kernel.hash));
-  expect(await Promise.all([1, 2, 3].map((member) => fleet.digest(member)))).toEqual(digestsInline(inline));
+  expect(await Promise.all([1, 2, 3].map((member) => pool.digest(member)))).toEqual(digestsInline(inline));
 });

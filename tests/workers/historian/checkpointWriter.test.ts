@@ -36,17 +36,17 @@ test('a history from a checkpoint matches that of the whole run', () => {
       const calls = [1, 2, 5];
       const begun = createCheckpointWriter(scenario, structuredClone(whole.checkpointAt(at, calls)));
       expect(replayHistory(begun.history, journal.slice(begun.history.run.kernel.done), END)).toBe(hash);
-      const say = ({ history }: CheckpointWriter, time: number) => [
+      const answersAt = ({ history }: CheckpointWriter, time: number) => [
         digestsAt(history, time),
         watchesAt(history, time),
         leasesAt(history, time),
       ];
-      for (const time of [at, later, END]) expect(say(begun, time)).toEqual(say(whole, time));
+      for (const time of [at, later, END]) expect(answersAt(begun, time)).toEqual(answersAt(whole, time));
       const next = begun.checkpointAt(later, calls);
       expect(contentOf(next)).toEqual(contentOf(whole.checkpointAt(later, calls)));
       const again = createCheckpointWriter(scenario, next);
       expect(replayHistory(again.history, journal.slice(next.done), END)).toBe(hash);
-      expect(say(again, END)).toEqual(say(whole, END));
+      expect(answersAt(again, END)).toEqual(answersAt(whole, END));
 
       const earlier = createCheckpointWriter(scenario);
       replayHistory(
@@ -55,7 +55,7 @@ test('a history from a checkpoint matches that of the whole run', () => {
         at,
       );
       prependEarlierHistory(begun, earlier);
-      for (const time of [0, Math.floor(at / 2), at]) expect(say(begun, time)).toEqual(say(whole, time));
+      for (const time of [0, Math.floor(at / 2), at]) expect(answersAt(begun, time)).toEqual(answersAt(whole, time));
       expect(contentOf(begun.checkpointAt(Math.floor(at / 3), []))).toEqual(contentOf(whole.checkpointAt(Math.floor(at / 3), [])));
       expect(begun.history.run.kernel.journal).toEqual(journal);
     }),

@@ -12,7 +12,10 @@ import { play } from '../../runs/play.ts';
 it('is the same regardless of query order', () => {
   const run = preparedState(3);
   const meaning = createDigestTracker();
-  const history = createHistory(run.scenario, { onRelease: ({ news }) => meaning.record(news), onCheckpoint: () => undefined });
+  const history = createHistory(run.scenario, {
+    onRelease: ({ news: notifications }) => meaning.record(notifications),
+    onCheckpoint: () => undefined,
+  });
   const given = run.journal.filter(({ at }) => at < 12 * SECOND);
   replayHistory(history, given, 12 * SECOND);
   replayHistory(history, run.journal.slice(given.length), 22 * SECOND);

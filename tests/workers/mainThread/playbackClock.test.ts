@@ -17,7 +17,7 @@ const base = createFrameBuilder(createRecording(3), ['n1', 'n2', 'n3']).frame;
 const member = { ...base.members[0], health: 'up', role: 'follower', leader: 1, timerAt: 5_000_000 } as Frame['members'][number];
 
 /** All members hear n1: gear 'calm'. */
-const calm: Frame = {
+const idle: Frame = {
   ...base,
   time: 4_000_000,
   members: [
@@ -27,7 +27,7 @@ const calm: Frame = {
   ],
 };
 /** No leader: gear 'wait'. */
-const waiting: Frame = { ...calm, members: calm.members.map((other) => ({ ...other, role: 'follower', leader: 0 })) };
+const waiting: Frame = { ...idle, members: idle.members.map((other) => ({ ...other, role: 'follower', leader: 0 })) };
 /** A vote request is in flight: gear 'decide'. */
 const flight = {
   id: 1,
@@ -42,7 +42,7 @@ const flight = {
   lostAt: undefined,
   carriesRead: false,
 } as const;
-const deciding: Frame = { ...waiting, flights: [flight] };
+const withMessage: Frame = { ...waiting, flights: [flight] };
 
 describe('the clock', () => {
   it('brakes within one frame, and accelerates over several', () => {
@@ -50,9 +50,9 @@ describe('the clock', () => {
     frameBudget(clock, 0, waiting);
     for (let ms = 16; ms < 2_000; ms += 16) frameBudget(clock, ms, waiting);
     expect(clock.factor).toBe(1);
-    expect(frameBudget(clock, 2_000, deciding)).toBe(320); // 16 ms at 1/50
+    expect(frameBudget(clock, 2_000, withMessage)).toBe(320); // 16 ms at 1/50
     expect(clock.factor).toBe(1 / 50);
-    frameBudget(clock, 2_016, calm);
+    frameBudget(clock, 2_016, idle);
     expect(clock.factor).toBeGreaterThan(1 / 50);
     expect(clock.factor).toBeLessThan(1 / 20);
   });
@@ -60,26 +60,26 @@ describe('the clock', () => {
   it('counts no time twice when a frame’s timestamp is earlier than the last call', () => {
     const clock = createClock();
     clock.pace = 1;
-    const worth = [100, 112, 108, 116].map((ms) => frameBudget(clock, ms, calm));
-    expect(worth).toEqual([0, 12_000, 0, 4_000]);
+    const budgets = [100, 112, 108, 116].map((ms) => frameBudget(clock, ms, idle));
+    expect(budgets).toEqual([0, 12_000, 0, 4_000]);
   });
 
   it('loses no microsecond to rounding', () => {
     const clock = createClock();
     clock.pace = 1 / 1000;
-    frameBudget(clock, 0, calm);
+    frameBudget(clock, 0, idle);
     let total = 0;
-    for (let frame = 1; frame <= 600; frame++) total += frameBudget(clock, frame * 16.7, calm);
+    for (let frame = 1; frame <= 600; frame++) total += frameBudget(clock, frame * 16.7, idle);
     expect(total).toBe(Math.floor((600 * 16.7 * 1_000) / 1_000));
   });
 
   it('counts a frame after a hidden tab as 100 ms, and one after a pause as nothing', () => {
     const clock = createClock();
     clock.pace = 1;
-    frameBudget(clock, 0, calm);
-    expect(frameBudget(clock, 60_000, calm)).toBe(100_000);
+    frameBudget(clock, 0, idle);
+    expect(frameBudget(clock, 60_000, idle)).toBe(100_000);
     resetFrameTiming(clock);
-    expect(frameBudget(clock, 120_000, calm)).toBe(0);
+    expect(frameBudget(clock, 120_000, idle)).toBe(0);
   });
 
   it('stops at the first election deadline, and then continues past it', () => {

@@ -56,9 +56,9 @@ async function play(from: BusStartState | undefined, goals: readonly number[]) {
 it('it sends exactly the same batches', async () => {
   const later = [FIRST.openAt + 30_000, FIRST.openAt + 200_000, FIRST.openAt + 3_000_000];
   const played = await play(undefined, [FIRST.openAt, ...later]);
-  const goneOn = await play(FROM_PREBUILT, later);
+  const resumed = await play(FROM_PREBUILT, later);
   expect(played.batches[0]).toEqual(PREBUILT_BATCH);
-  expect(goneOn.batches).toEqual(played.batches.slice(1));
-  expect(goneOn.batches.every((batch) => batch.rows.count > 0)).toBe(true);
-  expect(goneOn.digests).toEqual(played.digests);
+  expect(resumed.batches).toEqual(played.batches.slice(1));
+  expect(resumed.batches.every((batch) => batch.rows.count > 0)).toBe(true);
+  expect(resumed.digests).toEqual(played.digests);
 });

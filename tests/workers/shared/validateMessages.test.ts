@@ -62,7 +62,7 @@ describe('a member', () => {
       fc.record({
         type: fc.constant('boot'),
         number: fc.nat(),
-        config: spoilt(boot.config),
+        config: corrupted(boot.config),
         records: fc.oneof(fc.constant([]), odd),
         at: fc.oneof(fc.constant(0), odd),
       }),
@@ -138,34 +138,34 @@ describe('a bus', () => {
     });
     const action = fc.oneof(
       odd,
-      spoilt<unknown>({ type: 'crash', member: 1 }),
-      spoilt<unknown>({ type: 'restart', member: 1 }),
-      spoilt<unknown>({ type: 'cut', cause: 'hand', links: [[1, 2]] }),
-      spoilt<unknown>({ type: 'heal', cause: 'all', links: [[1, 2]] }),
-      spoilt<unknown>({ type: 'cancel', call: 1 }),
-      spoilt<unknown>(put),
-      spoilt<unknown>(put.request).map((request) => ({ ...put, request })),
+      corrupted<unknown>({ type: 'crash', member: 1 }),
+      corrupted<unknown>({ type: 'restart', member: 1 }),
+      corrupted<unknown>({ type: 'cut', cause: 'hand', links: [[1, 2]] }),
+      corrupted<unknown>({ type: 'heal', cause: 'all', links: [[1, 2]] }),
+      corrupted<unknown>({ type: 'cancel', call: 1 }),
+      corrupted<unknown>(put),
+      corrupted<unknown>(put.request).map((request) => ({ ...put, request })),
     );
-    const told = { done: 0, refused: 0, thrown: 0 };
+    const counts = { done: 0, refused: 0, thrown: 0 };
     let call = 1;
     for (const given of fc.sample(action, { numRuns: 400, seed: 3 })) {
       const message = numbered(given, () => ++call);
       await bus.control.act(message as Action).then(
-        () => told.done++,
+        () => counts.done++,
         (error: Error) => {
-          told.refused++;
+          counts.refused++;
           expect(error.message).not.toBe('');
         },
       );
       const batch = await bus.advance({ until: bus.now + 5_000, stop: undefined });
       if ('failure' in batch) throw new Error(`after ${JSON.stringify(message)}: ${batch.failure}`);
-      told.thrown += batch.thrown.length;
+      counts.thrown += batch.thrown.length;
       // Restart a member that threw or was crashed, so that the next message has a recipient.
       for (const member of [1, 2, 3]) await bus.control.act({ type: 'restart', member });
     }
-    expect(told.done + told.refused).toBe(400);
-    expect(told.done).toBeGreaterThan(60);
-    expect(told.refused).toBeGreaterThan(100);
+    expect(counts.done + counts.refused).toBe(400);
+    expect(counts.done).toBeGreaterThan(60);
+    expect(counts.refused).toBeGreaterThan(100);
     // No call is lost: each open one gets a response or times out.
     await bus.control.act({
       type: 'heal',
@@ -219,11 +219,11 @@ describe('a historian', () => {
 });
 
 /** The record with some fields corrupted or removed. */
-function spoilt<T>(good: T): fc.Arbitrary<T> {
+function corrupted<T>(good: T): fc.Arbitrary<T> {
   const keys = Object.keys(good as object);
-  return fc.tuple(fc.subarray(keys, { maxLength: 2 }), odd, fc.boolean()).map(([spoilt, value, gone]) => {
+  return fc.tuple(fc.subarray(keys, { maxLength: 2 }), odd, fc.boolean()).map(([corrupted, value, gone]) => {
     const copy = { ...(good as object) } as Record<string, unknown>;
-    for (const key of spoilt) {
+    for (const key of corrupted) {
       if (gone) delete copy[key];
       else copy[key] = value;
     }
@@ -287,7 +287,7 @@ interface OpenBus {
 async function openBus(): Promise<OpenBus> {
   const controls = channel();
   const rows = channel();
-  startBus(startStandIn)({ control: controls.port2, rows: rows.port2 });
+  startBus(startFakeWorker)({ control: controls.port2, rows: rows.port2 });
   const control: Remote<BusControl> = wrap<BusControl>(controls.port1);
   await control.start(freshScenario(3, 5), [], { pacing: 'horizons', openAt: 0, maxRows: MAX_RUN_ROWS });
   let now = 0;
@@ -308,7 +308,7 @@ async function openBus(): Promise<OpenBus> {
 }
 
 /** A fake member worker, as the bus sees it. */
-function startStandIn(): Worker {
+function startFakeWorker(): Worker {
   const { port1, port2 } = channel();
   const tell = startMember((answer) => port2.postMessage(answer));
   port2.onmessage = (event: MessageEvent<unknown>) => tell(event.data);

@@ -106,7 +106,7 @@ interface SkeletonProps {
 /** The desktop regions of `src/ui/app/App.tsx`, empty. */
 function DesktopSkeleton({ view, children }: SkeletonProps & { readonly view: DockView | undefined }) {
   return (
-    <div className={app.desk}>
+    <div className={app.desktop}>
       <header className={topbar.bar} />
       <div className={app.main}>
         <div className={app.area}>{children}</div>
@@ -134,15 +134,15 @@ function PhoneSkeleton({ children }: SkeletonProps) {
 
 /** Reserves the headline's space. Its text appears when the app mounts. */
 function HeadlinePlaceholder({ hasText }: { readonly hasText: boolean }) {
-  const verb = element(<div className={headline.verb} />);
+  const verb = element(<div className={headline.actionButton} />);
   verb.style.visibility = 'hidden';
   return (
-    <div className={headline.say}>
+    <div className={headline.headline}>
       <div className={hasText ? headline.text : ''}>
         <div className={headline.statement}>{BLANK_LINE}</div>
         <div className={headline.why}>{BLANK_LINE}</div>
       </div>
-      {hasText ? <div className={headline.verbs}>{verb}</div> : <div className={headline.verbsPlace} />}
+      {hasText ? <div className={headline.actionBar}>{verb}</div> : <div className={headline.actionBarSlot} />}
     </div>
   );
 }

@@ -15,5 +15,5 @@ function viewsOf(time: number): readonly MemberView[] {
   const names = Array.from({ length: DEFAULT_RUN.members }, (_, i) => `n${i + 1}`);
   const projector = createFrameBuilder(recording, names);
   const frame: Frame = time === 0 ? projector.frame : project(projector, time);
-  return frame.members.map((member) => memberView(frame, member, { key: '', window: [], sunk: false, word: () => '' }));
+  return frame.members.map((member) => memberView(frame, member, { key: '', window: [], shaded: false, word: () => '' }));
 }

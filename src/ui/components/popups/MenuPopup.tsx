@@ -81,7 +81,7 @@ function Items({ items, onChoose }: ItemsProps) {
             aria-disabled={item.disabledReason !== undefined}
             title={item.disabledReason}
             data-choice={item.id}
-            data-verb={item.verb}
+            data-cluster-action={item.action}
             onClick={(event) => {
               // Base UI would close the menu, and move the focus back to the item after the owner has moved it.
               event.preventBaseUIHandler();

@@ -19,6 +19,6 @@ export interface MenuItem {
   readonly keys?: string;
   /** Shows the item as disabled. `choose` is still called, so that it can report the reason. */
   readonly disabledReason?: string | undefined;
-  /** The `data-verb` attribute of an action on the cluster. */
-  readonly verb?: string;
+  /** The `data-cluster-action` attribute of an action on the cluster. */
+  readonly action?: string;
 }

@@ -38,7 +38,7 @@ export interface ClusterRequests {
   transferLeadership(member: number): void;
 }
 
-interface RequestNeeds {
+interface RequestDependencies {
   readonly run: () => Run;
   readonly pageState: PageStateStore;
   readonly scheduler: Scheduler;
@@ -63,7 +63,7 @@ export function createClusterRequests({
   showError,
   recordIrreversible,
   announce,
-}: RequestNeeds): ClusterRequests {
+}: RequestDependencies): ClusterRequests {
   /** The console loads after the first paint; commands issued before that are queued here. */
   let queued: (() => void)[] | undefined = [];
   const unsubscribe = pageState.subscribe(({ prompt }) => {

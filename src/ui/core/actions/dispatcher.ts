@@ -21,7 +21,7 @@ export interface Dispatcher {
     actions: readonly Action[],
     inverse: readonly Action[],
     caveat: UndoCaveat,
-    chip?: FirstRunHintId,
+    hintId?: FirstRunHintId,
   ): void;
   /** Records a request that cannot be undone because it is in the Raft log. */
   recordIrreversible(text: LocalizedText): void;
@@ -33,7 +33,7 @@ export interface Dispatcher {
   showError(text: LocalizedText): void;
 }
 
-interface DoingNeeds {
+interface DispatcherDependencies {
   readonly runs: RunStore;
   readonly toasts: ToastStore;
   readonly settings: SettingsStore;
@@ -41,7 +41,7 @@ interface DoingNeeds {
   readonly undoStack: UndoStack;
 }
 
-export function createDispatcher({ runs, toasts, settings, scheduler, undoStack }: DoingNeeds): Dispatcher {
+export function createDispatcher({ runs, toasts, settings, scheduler, undoStack }: DispatcherDependencies): Dispatcher {
   const run = (): Run => runs.getState().run;
   const show = (text: LocalizedText, undo: (() => void) | undefined) => toasts.getState().show({ text: text, undo, tone: 'done' });
   const deny = (text: LocalizedText) => toasts.getState().show({ text: text, undo: undefined, tone: 'refused' });
@@ -51,31 +51,32 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack 
     actions: readonly Action[],
     inverse: readonly Action[],
     caveat: UndoCaveat,
-    chip?: FirstRunHintId,
+    hintId?: FirstRunHintId,
   ): void {
     const at = run();
     const before = at.state().waiting;
     if (!perform(actions)) return;
-    if (chip !== undefined) settings.getState().completeHint(chip);
-    const undone: LocalizedText = (messages) => messages.chrome.undone(text(messages));
+    if (hintId !== undefined) settings.getState().completeHint(hintId);
+    const undoneText: LocalizedText = (messages) => messages.chrome.undone(text(messages));
     const undo = () => {
       // Undo applies at the live edge, wherever the playhead is.
       if (!at.state().atLive) at.backToLive();
       const waiting = at.state().waiting;
-      if (at.takeBack(actions)) show(undone, undefined);
+      if (at.takeBack(actions)) show(undoneText, undefined);
       else if (inverse.length === 0) refuse(text, caveat);
-      else if (perform(inverse)) tell(waiting, (messages) => `${undone(messages)} ${messages.chrome.lost[caveat]}`, undefined);
+      else if (perform(inverse))
+        announce(waiting, (messages) => `${undoneText(messages)} ${messages.chrome.lost[caveat]}`, undefined);
       return true;
     };
     const takeBack = undoStack.add({ run: at, isReplacement: false, actions, undo });
-    tell(before, text, inverse.length === 0 ? undefined : takeBack);
+    announce(before, text, inverse.length === 0 ? undefined : takeBack);
   }
 
   function refuse(text: LocalizedText, caveat: UndoCaveat): void {
     deny((messages) => `${messages.chrome.cannotUndo(text(messages))} ${messages.chrome.lost[caveat]}`);
   }
 
-  function tell(before: readonly Action[], text: LocalizedText, undo: (() => void) | undefined): void {
+  function announce(before: readonly Action[], text: LocalizedText, undo: (() => void) | undefined): void {
     const at = run();
     const waiting = at.state().waiting.filter((action) => !before.includes(action));
     if (waiting.length === 0) {
@@ -112,7 +113,7 @@ export function createDispatcher({ runs, toasts, settings, scheduler, undoStack 
       undoStack.removeActions(waiting);
       return waiting.length > 0 && run().takeBack(waiting);
     },
-    announce: tell,
+    announce,
     showToast: show,
     showError: deny,
   };

@@ -44,8 +44,8 @@ const SLOW_SPEED = 1 / 20;
 export interface FrameSource {
   request(callback: (nowMs: number) => void): number;
   cancel(handle: number): void;
-  /** Calls back after a delay without requesting frames. @param lasts ms from the start of the current frame */
-  sleep(callback: () => void, lasts: number): number;
+  /** Calls back after a delay without requesting frames. @param delayMs ms from the start of the current frame */
+  sleep(callback: () => void, delayMs: number): number;
   cancelSleep(handle: number): void;
 }
 
@@ -59,7 +59,7 @@ const BROWSER_FRAMES: FrameSource = {
       callback(nowMs);
     }),
   cancel: (handle) => cancelAnimationFrame(handle),
-  sleep: (callback, lasts) => window.setTimeout(callback, frameStart + lasts - performance.now()),
+  sleep: (callback, delayMs) => window.setTimeout(callback, frameStart + delayMs - performance.now()),
   cancelSleep: (handle) => clearTimeout(handle),
 };
 
@@ -68,7 +68,7 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
   const painters = new Map<Painter, PaintRate>();
   let isSecond = false;
   /** The last publish tick, and the one that DOM painters have drawn. They run a frame after React, to keep both frames short. */
-  let beat = -1;
+  let lastTick = -1;
   let written = -1;
   let run: Run | undefined;
   let unsubscribe: (() => void) | undefined;
@@ -88,14 +88,14 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
     const moved = run.animate(nowMs);
     isTicking = false;
     if (moved) awakeSince = nowMs;
-    if (moved || dirty || beat !== written) {
+    if (moved || dirty || lastTick !== written) {
       const all = invalid || !run.state().playing;
       dirty = false;
       invalid = false;
       isSecond = maySleep() || !isSecond;
-      const isDue = { frame: true, second: isSecond, words: beat !== written };
-      written = all ? run.publishTicks() : beat;
-      beat = run.publishTicks();
+      const isDue = { frame: true, second: isSecond, words: lastTick !== written };
+      written = all ? run.publishTicks() : lastTick;
+      lastTick = run.publishTicks();
       for (const [paint, rate] of painters) if (all || isDue[rate]) paint(run, nowMs);
     }
     if (!dirty && run.state().playing && maySleep()) rest(run.state().factor < SLOW_SPEED ? LONG_SLEEP_MS : SLEEP_MS);
@@ -112,11 +112,11 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
     handle ??= frames.request(tick);
   }
 
-  function rest(lasts: number): void {
+  function rest(delayMs: number): void {
     sleepTimer ??= frames.sleep(() => {
       sleepTimer = undefined;
       requestTick();
-    }, lasts);
+    }, delayMs);
   }
 
   function cancelSleepTimer(): void {

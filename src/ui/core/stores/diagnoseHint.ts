@@ -33,9 +33,9 @@ export function diagnoseHint(frame: Frame, hint: Hint, own: string | undefined, 
     case 'watchWithoutLeader':
       return { ...hint, trouble: diagnoseEndpoints(frame, hint.endpoints, own, client) };
     case 'refused': {
-      const trouble = hint.endpoints === undefined ? undefined : diagnoseEndpoints(frame, hint.endpoints, own, client);
+      const diagnosis = hint.endpoints === undefined ? undefined : diagnoseEndpoints(frame, hint.endpoints, own, client);
       const room = hint.error === 'noSpace' ? spaceRecoveryFor(frame, client) : undefined;
-      return { ...hint, trouble, ...outcomeFor(frame, client), ...(room === undefined ? {} : { room }) };
+      return { ...hint, trouble: diagnosis, ...outcomeFor(frame, client), ...(room === undefined ? {} : { room }) };
     }
     case 'unhealthy': {
       const [member = 0] = ordinalsOf(frame, hint.endpoints, own);
@@ -62,8 +62,8 @@ export function settledIndexOf(frame: Frame, { open }: OpenHint): number | undef
   return end === 'committed' ? entry?.index : end === 'lost' ? 0 : undefined;
 }
 
-export function withSettledIndex(hint: OpenHint, became: number | undefined): Hint {
-  return { ...hint, open: { ...hint.open, became } };
+export function withSettledIndex(hint: OpenHint, settledIndex: number | undefined): Hint {
+  return { ...hint, open: { ...hint.open, became: settledIndex } };
 }
 
 /** The outcome of this client's latest request, if the frame still has it. */
@@ -79,9 +79,9 @@ function outcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
   if (call.kind === 'get' || call.kind === 'memberList') return 'none';
   if (call.index === 0) {
     const asked = frame.members[call.member - 1];
-    const way = asked === undefined ? 'ahead' : forwardingStateOf(frame, asked, call);
+    const forwarding = asked === undefined ? 'ahead' : forwardingStateOf(frame, asked, call);
     // A paused leader reads the forwarded proposal as soon as it resumes.
-    if (way === 'flies' || (way === 'lost' && isPaused(frame, asked?.leader ?? 0))) return 'open';
+    if (forwarding === 'flies' || (forwarding === 'lost' && isPaused(frame, asked?.leader ?? 0))) return 'open';
     // A member that is in an fsync forwards the proposal afterwards.
     if (asked !== undefined && isInFaultySync(frame, asked)) return 'open';
     // A member that never received it wrote nothing; a proposal that waits for a leader is dropped when its client gives up.
@@ -113,8 +113,8 @@ function diagnoseEndpoints(
       frame.members.filter(isPresent).map(({ name }) => name),
       own,
     );
-  const troubles = asked.flatMap((ordinal) => diagnoseMember(frame, ordinal, asked) ?? []);
-  return troubles.find(({ is }) => is !== 'over') ?? troubles[0];
+  const diagnoses = asked.flatMap((ordinal) => diagnoseMember(frame, ordinal, asked) ?? []);
+  return diagnoses.find(({ is }) => is !== 'over') ?? diagnoses[0];
 }
 
 function ordinalsOf({ members }: Frame, endpoints: readonly string[], own: string | undefined): readonly number[] {

@@ -9,7 +9,7 @@ export function applyTheme(root: HTMLElement, { theme, hall }: Pick<Settings, 't
   const resolved = theme === 'system' ? (matchMedia(DARK).matches ? 'dark' : 'light') : theme;
   root.dataset.theme = resolved === 'black' ? 'dark' : resolved;
   root.dataset.stage = resolved === 'black' ? 'black' : 'paper';
-  root.dataset.mode = hall && !matchMedia(PHONE).matches ? 'projector' : 'desk';
+  root.dataset.mode = hall && !matchMedia(PHONE).matches ? 'projector' : 'desktop';
   tokens.refresh();
 }
 

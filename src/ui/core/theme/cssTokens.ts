@@ -8,7 +8,7 @@ export interface Tokens {
   px(name: `--${string}`): number;
   /** Colour of a term's markers and lines. */
   termColour(term: number): string;
-  /** Fill colour of a term's committed entries; text on it is `--onf`. */
+  /** Fill colour of a term's committed entries; text on it is `--on-fill`. */
   termFill(term: number): string;
   /** `share` (0 … 1) of colour `a` over colour `b`; both as #rrggbb or #rgb. */
   mix(a: string, b: string, share: number): string;

@@ -26,7 +26,7 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
   return (
     <dialog
       ref={dialog}
-      className={styles.beside}
+      className={styles.sideBySide}
       aria-label={messages.title}
       data-region="beside"
       data-opening={!isOpen || undefined}
@@ -82,7 +82,7 @@ function LoadingProgress({ progress }: { readonly progress: number | undefined }
   const messages = compareMessages(useMessages());
   if (progress === undefined) return <p role="alert">{messages.failed}</p>;
   return (
-    <label className={styles.way}>
+    <label className={styles.progress}>
       {messages.opening}
       <progress max={1} value={progress} />
     </label>

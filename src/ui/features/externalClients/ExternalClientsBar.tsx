@@ -13,18 +13,18 @@ import { restartFromSnapshot } from './restartFromSnapshot.ts';
 
 export function ExternalClientsBar() {
   const messages = externalClientsBarMessages(useMessages());
-  const bridge = usePageState((desk) => desk.portBridge);
+  const bridge = usePageState((state) => state.portBridge);
   if (bridge === undefined) return undefined;
   return (
     <section className={styles.bar} aria-label={messages.title} data-region="outside">
       <b className={styles.title}>{messages.title}</b>
       {bridge.ports.length > 0 && !bridge.isLost && <EndpointsCommand ports={bridge.ports} />}
-      <p className={styles.state} role="status" data-waiting={bridge.waiting > 0 || bridge.room === 'none' || undefined}>
+      <p className={styles.state} role="status" data-waiting={bridge.waiting > 0 || bridge.budgetLevel === 'none' || undefined}>
         <StatusText bridge={bridge} />
       </p>
       {bridge.ports.length > 0 &&
         !bridge.isLost &&
-        (bridge.room === 'none' ? <RestartButton /> : <SlowPlaybackToggle bridge={bridge} />)}
+        (bridge.budgetLevel === 'none' ? <RestartButton /> : <SlowPlaybackToggle bridge={bridge} />)}
       <button
         type="button"
         className={controls.button}
@@ -40,13 +40,13 @@ export function ExternalClientsBar() {
   );
 }
 
-function StatusText({ bridge: { ports, isVisited, pace, waiting, room, isLost } }: { readonly bridge: PortBridge }) {
+function StatusText({ bridge: { ports, isVisited, pace, waiting, budgetLevel, isLost } }: { readonly bridge: PortBridge }) {
   const messages = externalClientsBarMessages(useMessages());
   const atLive = useRunState((state) => state.atLive && !state.playing);
   if (isLost) return messages.lost(`etcdscope --port ${window.location.port}`);
   if (ports.length === 0) return messages.opening;
-  if (room === 'none') return messages.full;
-  if (room === 'scarce') return messages.nearlyFull;
+  if (budgetLevel === 'none') return messages.full;
+  if (budgetLevel === 'low') return messages.nearlyFull;
   if (waiting > 0) return atLive ? messages.waits(waiting) : messages.waitsForLive(waiting);
   if (!isVisited) return messages.nobody;
   return pace === undefined ? messages.connected : pace === 'auto' ? messages.watched : messages.fixed;
@@ -95,7 +95,7 @@ function EndpointsCommand({ ports }: { readonly ports: readonly number[] }) {
   const endpoints = members.map((member) => `127.0.0.1:${ports[member - 1]}`);
   const command = `export ETCDCTL_ENDPOINTS=${endpoints.join(',')}`;
   return (
-    <span className={styles.way}>
+    <span className={styles.usage}>
       <input
         ref={field}
         className={styles.line}

@@ -17,7 +17,16 @@ export async function openPortBridge({ runs, overlay, pageState, scheduler, toas
   const watch = (isWatched: boolean) => outside.watch(isWatched);
   const pace = loadPortSpeed();
   pageState.setState({
-    portBridge: { ports: [], isVisited: false, pace, waiting: 0, room: 'ample', isLost: false, setSlowMotion: watch, close },
+    portBridge: {
+      ports: [],
+      isVisited: false,
+      pace,
+      waiting: 0,
+      budgetLevel: 'normal',
+      isLost: false,
+      setSlowMotion: watch,
+      close,
+    },
   });
   overlay.getState().open('externalClientsBar');
   const outside = openClientBridge(channel, runs.getState().run, {

@@ -60,7 +60,7 @@ function MemberSample({ crown, children, ...shape }: MemberSampleProps) {
         className={memberStyles.member}
         data-role={view.role}
         data-health={view.health}
-        data-standing={view.standing}
+        data-membership={view.standing}
         data-crown={crown}
       >
         {crown !== undefined && <Crown view={{ crown }} layout={LAYOUT} />}
@@ -165,11 +165,11 @@ export const MEMBER_SAMPLES = {
 
 const CLIENT_GLYPHS: readonly GlyphKind[] = ['request', 'answer', 'error', 'watch'];
 
-function inkOf(kind: GlyphKind, tokens: Tokens): GlyphStyle {
+function glyphStyleOf(kind: GlyphKind, tokens: Tokens): GlyphStyle {
   const isClient = CLIENT_GLYPHS.includes(kind);
   return {
     colour: isClient ? tokens.text('--ink') : tokens.termColour(TERM),
-    on: tokens.text(isClient ? '--paper' : '--on'),
+    on: tokens.text(isClient ? '--paper' : '--on-term'),
     ground: tokens.text('--stage'),
     text: tokens.text('--ink'),
     mono: tokens.text('--font-mono'),
@@ -178,7 +178,7 @@ function inkOf(kind: GlyphKind, tokens: Tokens): GlyphStyle {
 
 export function GlyphSample({ kind, fate }: { readonly kind: GlyphKind; readonly fate?: 'doomed' | 'lost' | FaultBadge }) {
   const draw = (pen: Pen, tokens: Tokens) => {
-    drawGlyph(pen, kind, GLYPH, kind === 'snapshot' ? 40 : 2, inkOf(kind, tokens));
+    drawGlyph(pen, kind, GLYPH, kind === 'snapshot' ? 40 : 2, glyphStyleOf(kind, tokens));
     if (fate === 'doomed') drawHalo(pen, kind, GLYPH, tokens.text('--fault'));
     else if (fate === 'lost') drawSlash(pen, kind, GLYPH, tokens.text('--fault'), tokens.text('--stage'));
     else if (fate !== undefined) drawFaultBadge(pen, fate, GLYPH, tokens.text('--fault'), tokens.text('--stage'));
@@ -192,7 +192,7 @@ export const DELIVERY_SAMPLES = {
   held: <GlyphSample kind="append" fate="held" />,
   delayed: <GlyphSample kind="append" fate="delayed" />,
   duplicated: <GlyphSample kind="append" fate="duplicated" />,
-  many: <CanvasSample draw={(pen, tokens) => drawCountPill(pen, 'append', 9, 1, inkOf('append', tokens))} />,
+  many: <CanvasSample draw={(pen, tokens) => drawCountPill(pen, 'append', 9, 1, glyphStyleOf('append', tokens))} />,
 };
 
 interface LinkSampleProps {
@@ -237,7 +237,7 @@ export const NETWORK_SAMPLES = {
   group: (
     <>
       <Drawing>
-        <rect className={wallStyles.ground} x={-36} y={-18} width={72} height={36} rx={10} />
+        <rect className={wallStyles.shading} x={-36} y={-18} width={72} height={36} rx={10} />
       </Drawing>
       <b className={wallStyles.island}>A</b>
     </>

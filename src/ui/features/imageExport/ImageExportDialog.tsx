@@ -41,8 +41,8 @@ export function ImageExportDialog() {
   const hasLog = part === 'whole' || part === 'log';
   const showsProgress = useWorkbench((state) => state.showsProgress);
   const newest = lastExportable(frozenRun.frame(), showsProgress);
-  const usual = defaultRange(frozenRun.frame(), part === 'log' ? 'log' : 'whole', showsProgress);
-  const range = hasLog && typedRange !== undefined ? parseRange(typedRange.from, typedRange.to, newest) : usual;
+  const initialRange = defaultRange(frozenRun.frame(), part === 'log' ? 'log' : 'whole', showsProgress);
+  const range = hasLog && typedRange !== undefined ? parseRange(typedRange.from, typedRange.to, newest) : initialRange;
   const rangeErrors = {
     outside: messages.range.outside(newest),
     reversed: messages.range.reversed,
@@ -64,7 +64,7 @@ export function ImageExportDialog() {
           range={range}
           theme={theme}
           language={language}
-          onTaken={(picture) => setTaken({ options, picture })}
+          onCaptured={(picture) => setTaken({ options, picture })}
         />
       )}
       <div className={styles.choices}>
@@ -91,7 +91,7 @@ export function ImageExportDialog() {
         />
         {hasLog && (
           <RangeFields
-            text={typedRange ?? { from: String(usual.first), to: String(usual.last) }}
+            text={typedRange ?? { from: String(initialRange.first), to: String(initialRange.last) }}
             newest={newest}
             error={isValid ? undefined : rangeErrors[range]}
             onChange={setTypedRange}

@@ -28,7 +28,7 @@ interface OffscreenFrameProps {
   readonly range: IndexRange;
   readonly theme: ImageTheme;
   readonly language: Language;
-  readonly onTaken: (picture: DisplayList) => void;
+  readonly onCaptured: (picture: DisplayList) => void;
 }
 
 interface PreparedFrame extends CaptureContext {
@@ -50,11 +50,11 @@ function copyProgressMarkers(page: AppServices, image: AppServices, run: Run): v
 const SETTLE_FRAMES = 4;
 
 /** Captures one image per mount. Change its React `key` to capture another. */
-export function OffscreenFrame({ run, part, range, theme, language, onTaken }: OffscreenFrameProps) {
+export function OffscreenFrame({ run, part, range, theme, language, onCaptured }: OffscreenFrameProps) {
   const page = useApp();
   const frame = useRef<HTMLIFrameElement>(null);
   const [prepared, setPrepared] = useState<PreparedFrame>();
-  const onCapture = useRef(onTaken);
+  const onCapture = useRef(onCaptured);
 
   useEffect(() => {
     if (prepared === undefined) return;
@@ -139,7 +139,7 @@ async function copyStyles(view: Window & typeof globalThis): Promise<void> {
   });
   await Promise.allSettled([...sheets, ...fonts]);
   // Disable transitions, so that the image shows the final state.
-  for (const name of ['ui', 'cut', 'panel', 'wall', 'chip'])
+  for (const name of ['ui', 'cut', 'panel', 'wall', 'hint'])
     frameDocument.documentElement.style.setProperty(`--dur-${name}`, '0ms');
 }
 

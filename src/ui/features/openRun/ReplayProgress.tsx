@@ -14,9 +14,9 @@ const POLL_INTERVAL_MS = 100;
 export function ReplayProgress() {
   const messages = shareMessages(useMessages());
   const { actions, attachSessions, sessions } = useApp();
-  const coming = useBranches((branches) => branches.pending);
+  const pendingBranch = useBranches((branches) => branches.pending);
   const shown = useRun();
-  const run = coming?.run ?? shown;
+  const run = pendingBranch?.run ?? shown;
   const again = () => {
     const arrived = { run: run.recreate(), sessions: sessions(run) };
     attachSessions(arrived);
@@ -31,7 +31,7 @@ export function ReplayProgress() {
     return () => clearInterval(timer);
   }, [run]);
   // Before the first advance there is no progress to estimate from.
-  if (live === undefined || (live === 0 && coming === undefined) || live >= run.openAt) return undefined;
+  if (live === undefined || (live === 0 && pendingBranch === undefined) || live >= run.openAt) return undefined;
   return (
     <div className={styles.card} data-region="opening">
       <label htmlFor="on-its-way">{messages.opening}</label>
@@ -41,7 +41,7 @@ export function ReplayProgress() {
         <button
           type="button"
           className={controls.button}
-          onClick={() => (coming === undefined ? actions.cancelOpening(again) : coming.cancel())}
+          onClick={() => (pendingBranch === undefined ? actions.cancelOpening(again) : pendingBranch.cancel())}
         >
           {messages.giveUp}
         </button>

@@ -21,12 +21,12 @@ export function ClusterThumbnail({ sketch, members }: { readonly sketch: Thumbna
     positions.slice(a + 1).flatMap(([x2, y2], i) => (isCut(a, a + 1 + i) ? [] : `M${x1} ${y1}L${x2} ${y2}`)),
   );
   return (
-    <svg className={styles.stamp} viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
+    <svg className={styles.thumbnail} viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
       <path className={styles.link} d={links.join('')} />
       {positions.map(([x, y], i) => {
         const { term = 0, is = 'follower' } = sketch?.members[i] ?? {};
         return (
-          <g key={`${x} ${y}`} className={styles.member} transform={`translate(${x} ${y})`} data-is={is} data-hue={termHue(term)}>
+          <g key={`${x} ${y}`} className={styles.member} transform={`translate(${x} ${y})`} data-role={is} data-hue={termHue(term)}>
             <circle r={radius} />
             {is === 'leader' && <path d={crownPath(radius * 1.7)} transform={`translate(0 ${-radius - 1.5})`} />}
           </g>

@@ -29,11 +29,11 @@ export function RecentRunList({ library }: { readonly library: SavedRuns }) {
             <li key={run.key} className={styles.run}>
               <button type="button" className={styles.open} onClick={() => void library.openRecent(run)}>
                 <ClusterThumbnail sketch={run.sketch} members={run.members} />
-                <span className={styles.words}>
+                <span className={styles.text}>
                   <span className={styles.name}>{name}</span>
                   <UnsafeLabel names={run.unsafe} />
                   {run.lastCommand !== '' && <code className={styles.command}>{run.lastCommand}</code>}
-                  <span className={styles.about}>
+                  <span className={styles.details}>
                     {formatDate(run.leftAt, language)} · <span>{messages.lasts(formatClock(run.length).replace(/\..*/, ''))}</span>
                   </span>
                 </span>

@@ -59,10 +59,10 @@ export function SavedRunItem({ note, library }: SavedRunProps) {
       ) : (
         <button ref={opener} type="button" className={styles.open} onClick={() => void library.open(note)}>
           <ClusterThumbnail sketch={note.sketch} members={note.members} />
-          <span className={styles.words}>
+          <span className={styles.text}>
             <span className={styles.name}>{name}</span>
             <UnsafeLabel names={note.unsafe} />
-            <span className={styles.about}>
+            <span className={styles.details}>
               {formatDate(note.savedAt, language)} · <span>{length}</span>
             </span>
           </span>

@@ -29,13 +29,13 @@ export function SavedRunsDialog() {
       <div ref={content}>
         <DialogHeader id="library-title" title={title} close={messages.close} onClose={close} />
         {summaries !== undefined && <SaveForm library={library} />}
-        {library.error !== undefined && <ErrorMessage trouble={library.error} />}
+        {library.error !== undefined && <ErrorMessage failure={library.error} />}
         <p className={styles.note} role="status" hidden={library.partialExport === undefined}>
           {library.partialExport !== undefined && messages.oneFuture(library.partialExport || messages.unnamed)}
         </p>
         {hasRuns && (hasUnsavedWork || library.mayEvict) && (
           <p className={styles.eviction}>
-            <span className={hasUnsavedWork ? styles.trouble : undefined}>
+            <span className={hasUnsavedWork ? styles.error : undefined}>
               {hasUnsavedWork ? messages.autosaveFailed : messages.mayEvict}
             </span>
             <button type="button" className={controls.button} onClick={() => void library.exportAll()}>
@@ -126,24 +126,24 @@ function SaveForm({ library }: { readonly library: Saved }) {
   );
 }
 
-function ErrorMessage({ trouble }: { readonly trouble: SavedRunsError }) {
+function ErrorMessage({ failure }: { readonly failure: SavedRunsError }) {
   const messages = useMessages();
   const text = savedRunsMessages(messages);
-  if (trouble.is === 'full')
+  if (failure.is === 'full')
     return (
-      <p className={styles.trouble} role="alert">
+      <p className={styles.error} role="alert">
         {text.full}
       </p>
     );
-  if (trouble.is === 'gone')
+  if (failure.is === 'gone')
     return (
-      <p className={styles.trouble} role="alert">
-        {text.gone(trouble.name)}
+      <p className={styles.error} role="alert">
+        {text.gone(failure.name)}
       </p>
     );
-  const { why, where } = formatRunReadError(messages, trouble.refusal);
+  const { why, where } = formatRunReadError(messages, failure.refusal);
   return (
-    <p className={styles.trouble} role="alert">
+    <p className={styles.error} role="alert">
       {text.refused} {why} {where !== '' && <code>{where}</code>}
     </p>
   );

@@ -67,7 +67,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
   const store = useRef<SavedRunDb | undefined>(undefined);
   const [notes, setNotes] = useState<SavedRuns['summaries']>();
   const [deleted, setDeleted] = useState<ReadonlyMap<number, Bytes>>(new Map());
-  const [trouble, setTrouble] = useState<SavedRunsError>();
+  const [failure, setFailure] = useState<SavedRunsError>();
   const [inPart, setInPart] = useState<string>();
   const [recent, setRecent] = useState<readonly RecentRun[]>([]);
   const [mayEvict, setMayEvict] = useState(false);
@@ -99,11 +99,11 @@ export function useSavedRuns(app: AppServices): SavedRuns {
       const saved = await store.current?.put(note, file);
       if (saved === undefined) return undefined;
       setNotes((before) => [saved, ...(Array.isArray(before) ? (before as readonly SavedRunSummary[]) : [])]);
-      setTrouble(undefined);
+      setFailure(undefined);
       void isPersistent('persist').then((isSafe) => setMayEvict(!isSafe));
       return saved;
     } catch {
-      setTrouble({ is: 'full' });
+      setFailure({ is: 'full' });
       return undefined;
     }
   }
@@ -115,14 +115,14 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     const sketch = thumbnailDataOf(run.frame());
     const kept = await addResultDigests(run, whole, DIGEST_TIMEOUT_MS);
     const file = await encodeRunFile(kept);
-    if (!file.ok) setTrouble({ is: 'refused', refusal: file.error });
+    if (!file.ok) setFailure({ is: 'refused', refusal: file.error });
     return file.ok ? { kept, sketch, file: file.value } : undefined;
   }
 
   /** @returns undefined: another tab has deleted it */
   async function fileOf({ id, name }: SavedRunSummary): Promise<Bytes | undefined> {
     const file = await store.current?.file(id);
-    if (file === undefined) setTrouble({ is: 'gone', name });
+    if (file === undefined) setFailure({ is: 'gone', name });
     return file;
   }
 
@@ -155,12 +155,12 @@ export function useSavedRuns(app: AppServices): SavedRuns {
 
   async function exportRecent({ key, title }: RecentRun): Promise<void> {
     const kept = await readTree(key);
-    const shelved = kept?.left.get(kept.tree.present);
-    if (kept === undefined || shelved === undefined)
-      return setTrouble({ is: 'gone', name: title || savedRunsMessages(messages).unnamed });
-    const whole = exportSerializedRun(shelved, messages);
+    const stored = kept?.left.get(kept.tree.present);
+    if (kept === undefined || stored === undefined)
+      return setFailure({ is: 'gone', name: title || savedRunsMessages(messages).unnamed });
+    const whole = exportSerializedRun(stored, messages);
     const file = await encodeRunFile(whole);
-    if (!file.ok) return setTrouble({ is: 'refused', refusal: file.error });
+    if (!file.ok) return setFailure({ is: 'refused', refusal: file.error });
     download(fileNameOf(whole), file.value);
     setInPart(kept.left.size > 1 ? title : undefined);
   }
@@ -175,7 +175,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
   const orFull =
     <A extends readonly unknown[]>(work: (...given: A) => Promise<void>) =>
     (...given: A) =>
-      work(...given).catch(() => setTrouble({ is: 'full' }));
+      work(...given).catch(() => setFailure({ is: 'full' }));
 
   const close = useCallback(() => overlay.getState().close('savedRuns'), [overlay]);
 
@@ -185,7 +185,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     recent,
     isCurrentEdited,
     mayEvict,
-    error: trouble,
+    error: failure,
     partialExport: inPart,
     save: orChunkError(async (typed) => {
       const { kept, sketch, file } = (await encodeCurrent(typed)) ?? {};
@@ -206,14 +206,14 @@ export function useSavedRuns(app: AppServices): SavedRuns {
       if (file === undefined) return;
       const read = (await loadRunFormat()).readRunFile(file);
       const tree = await readTree(savedKey(note.id));
-      const futures = tree && (await branches.getState().loadManager());
+      const manager = tree && (await branches.getState().loadManager());
       close();
       const run = importRun(
         app,
         note.name,
         read.ok ? { ...read, value: { ...read.value, run: { ...read.value.run, title: note.name } } } : read,
       );
-      if (run !== undefined && tree !== undefined) futures?.attach(run, tree);
+      if (run !== undefined && tree !== undefined) manager?.attach(run, tree);
       if (read.ok && note.sketch === undefined) void addThumbnail(note).catch(() => undefined); // the thumbnail is optional
     }),
     compare: orChunkError(async (note) => {

@@ -67,7 +67,7 @@ export function ShareDialog() {
       {link !== undefined && (
         <div className={styles.content}>
           {link === 'tooLong' ? undefined : <LinkQrCode link={link} />}
-          <div className={styles.ways}>
+          <div className={styles.actions}>
             <p>{link === 'tooLong' ? messages.tooLong : lead}</p>
             {challenge && (
               <label>

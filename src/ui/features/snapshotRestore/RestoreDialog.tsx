@@ -58,7 +58,7 @@ function RestoreForm({
   const [marks, setMarks] = useState(given.bump !== '0');
   const bumpInput = useRef<HTMLInputElement>(null);
   const options = readRestoreOptions(bump.trim(), marks, store.revision);
-  const said = messages.snapshotRestore;
+  const labels = messages.snapshotRestore;
   const urls = Array.from({ length: members }, (_, i) => `n${i + 1}=http://n${i + 1}:2380`).join(',');
   const flags = `${bump.trim() === '' ? '' : ` \\\n  --bump-revision=${bump.trim()}`}${marks ? ' \\\n  --mark-compacted' : ''}`;
   return (
@@ -79,23 +79,23 @@ function RestoreForm({
       }}
     >
       <h2 id="restore-title" className={notice.title}>
-        {said.title(given.name)}
+        {labels.title(given.name)}
       </h2>
-      <p className={notice.lead}>{isBackup ? said.backupLead : said.lead}</p>
+      <p className={notice.lead}>{isBackup ? labels.backupLead : labels.lead}</p>
       <dl className={styles.facts}>
-        <Fact name={said.revision}>
+        <Fact name={labels.revision}>
           {store.revision}
-          {store.compactRevision > 0 && <small> {said.compacted(store.compactRevision)}</small>}
+          {store.compactRevision > 0 && <small> {labels.compacted(store.compactRevision)}</small>}
         </Fact>
-        <Fact name={said.keys}>{store.keyCount}</Fact>
-        <Fact name={said.leases}>{store.leaseCount}</Fact>
-        <Fact name={said.size}>{said.bytes(given.size)}</Fact>
+        <Fact name={labels.keys}>{store.keyCount}</Fact>
+        <Fact name={labels.leases}>{store.leaseCount}</Fact>
+        <Fact name={labels.size}>{labels.bytes(given.size)}</Fact>
       </dl>
       <LostWrites fileId={store.fileId} />
-      {store.hasAuth && <p className={notice.note}>{said.auth}</p>}
+      {store.hasAuth && <p className={notice.note}>{labels.auth}</p>}
       {!isBackup && (
         <fieldset className={styles.sizes}>
-          <legend>{said.members}</legend>
+          <legend>{labels.members}</legend>
           {CLUSTER_SIZES.map((size) => (
             <label key={size} className={styles.size}>
               <input type="radio" name="members" value={size} checked={size === members} onChange={() => setMembers(size)} />
@@ -105,7 +105,7 @@ function RestoreForm({
         </fieldset>
       )}
       <div className={styles.option}>
-        <label htmlFor="restore-bump">{said.bump}</label>
+        <label htmlFor="restore-bump">{labels.bump}</label>
         <input
           ref={bumpInput}
           id="restore-bump"
@@ -118,10 +118,10 @@ function RestoreForm({
           aria-invalid={!options.ok}
           onChange={(event) => setBump(event.target.value)}
         />
-        <p id="restore-bump-why">{said.bumpWhy}</p>
+        <p id="restore-bump-why">{labels.bumpWhy}</p>
       </div>
       <div className={styles.option}>
-        <label htmlFor="restore-mark">{said.mark}</label>
+        <label htmlFor="restore-mark">{labels.mark}</label>
         <input
           id="restore-mark"
           type="checkbox"
@@ -129,22 +129,22 @@ function RestoreForm({
           aria-describedby="restore-mark-why restore-refusal"
           onChange={(event) => setMarks(event.target.checked)}
         />
-        <p id="restore-mark-why">{said.markWhy}</p>
+        <p id="restore-mark-why">{labels.markWhy}</p>
       </div>
       <p id="restore-refusal" className={styles.refusal} role="status">
         {options.ok ? undefined : `Error: ${options.error}`}
       </p>
-      <p className={styles.heading}>{said.command('n1')}</p>
+      <p className={styles.heading}>{labels.command('n1')}</p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable element must be reachable by keyboard */}
       <pre className={styles.command} tabIndex={0}>
         {`etcdutl snapshot restore backup.db --name=n1 \\\n  --initial-advertise-peer-urls=http://n1:2380 \\\n  --initial-cluster=${urls} \\\n  --initial-cluster-token=${store.token}${flags}`}
       </pre>
       <footer className={notice.foot}>
         <button type="button" className={controls.button} onClick={onDone}>
-          {said.cancel}
+          {labels.cancel}
         </button>
         <button type="submit" className={controls.button} data-kind="primary">
-          {said.start}
+          {labels.start}
         </button>
       </footer>
     </form>
@@ -188,12 +188,12 @@ interface InvalidFileProps {
 function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
   const messages = useMessages();
   const app = useApp();
-  const said = messages.snapshotRestore;
+  const labels = messages.snapshotRestore;
   const { why, where } = formatSnapshotError(messages, refusal);
   return (
     <div data-refusal={refusal.code}>
       <h2 id="restore-title" className={notice.title}>
-        {said.refused(given.name)}
+        {labels.refused(given.name)}
       </h2>
       <p className={notice.lead}>{why}</p>
       {where !== '' && (
@@ -201,13 +201,13 @@ function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
           {where}
         </pre>
       )}
-      <p className={notice.note}>{said.unchanged}</p>
+      <p className={notice.note}>{labels.unchanged}</p>
       <footer className={notice.foot}>
         <button type="button" className={controls.button} onClick={() => chooseFile((file) => void openUserFile(app, file))}>
-          {said.another}
+          {labels.another}
         </button>
         <button type="button" className={controls.button} data-kind="primary" onClick={onClose}>
-          {said.close}
+          {labels.close}
         </button>
       </footer>
     </div>
@@ -226,12 +226,12 @@ export function formatSnapshotError(
       return { why: texts.foreign, where: texts.begins(readable(refusal.begins)) };
     }
     case 'size': {
-      const { at, said, size } = refusal;
-      return { why: size < said ? texts.cutShort : texts.tooLong, where: texts.sizes(at + 1, at + 4, said, size) };
+      const { at, said: labels, size } = refusal;
+      return { why: size < labels ? texts.cutShort : texts.tooLong, where: texts.sizes(at + 1, at + 4, labels, size) };
     }
     case 'hash': {
-      const { at, said, is } = refusal;
-      return { why: texts.changed, where: texts.hashes(at, said, is) };
+      const { at, said: labels, is } = refusal;
+      return { why: texts.changed, where: texts.hashes(at, labels, is) };
     }
     case 'large':
       return { why: texts.large(refusal.size, refusal.most), where: '' };

@@ -153,13 +153,13 @@ function Row({ link: { kind, id }, pageUrl, number, title, notes, isNext, onOpen
       <button type="button" className={styles.lesson} {...{ [`data-${kind}`]: id }} data-next={isNext} onClick={onOpen}>
         <b className={styles.number}>{number}</b>
         <span className={styles.title}>{title}</span>
-        <span className={styles.about}>{notes.filter(Boolean).join(' · ')}</span>
+        <span className={styles.details}>{notes.filter(Boolean).join(' · ')}</span>
       </button>
       <span className={styles.link}>
         <CopyLinkButton link={`${pageUrl}?${kind}=${id}`} />
       </span>
       {onRestart && (
-        <button type="button" className={styles.again} data-again={id} onClick={onRestart}>
+        <button type="button" className={styles.restart} data-again={id} onClick={onRestart}>
           {messages.again}
         </button>
       )}

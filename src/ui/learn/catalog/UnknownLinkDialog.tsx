@@ -37,7 +37,7 @@ export function UnknownLinkDialog({ kind, id: given }: OverlayProps['unknownLink
             <button type="button" className={styles.lesson} onClick={() => open(id)}>
               <b className={styles.number}>{i + 1}</b>
               <span className={styles.title}>{title}</span>
-              <span className={styles.about}>{id}</span>
+              <span className={styles.details}>{id}</span>
             </button>
           </li>
         ))}

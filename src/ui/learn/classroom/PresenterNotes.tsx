@@ -20,73 +20,73 @@ import { VoteCountField } from './VoteCountField.tsx';
 type Press = (command: PresenterCommand) => void;
 
 export function PresenterNotes({ name }: { readonly name: string }) {
-  const hall = useProjector(name);
+  const projector = useProjector(name);
   return (
-    <MessagesProvider messages={useLoadedMessages(hall.state?.language, ENGLISH)}>
-      <Page hall={hall} />
+    <MessagesProvider messages={useLoadedMessages(projector.state?.language, ENGLISH)}>
+      <Page projector={projector} />
     </MessagesProvider>
   );
 }
 
-function Page({ hall: { state, isOver, press } }: { readonly hall: ProjectorConnection }) {
+function Page({ projector: { state, hasEnded, press } }: { readonly projector: ProjectorConnection }) {
   const messages = classroomMessages(useMessages());
-  useShortcut('notesNext', () => press({ type: 'on' }));
+  useShortcut('notesNext', () => press({ type: 'next' }));
   useShortcut('notesBack', () => press({ type: 'back' }));
   useShortcut('notesReveal', () => press({ type: 'reveal' }));
   useEffect(() => {
     document.title = messages.notesTitle;
   }, [messages]);
-  if (isOver || state === undefined)
+  if (hasEnded || state === undefined)
     return (
       <main className={styles.empty}>
-        <p role="status">{isOver ? messages.over : messages.waiting}</p>
+        <p role="status">{hasEnded ? messages.over : messages.waiting}</p>
       </main>
     );
   return (
     <main className={styles.page} data-answered={state.isAnswered}>
       <header className={styles.head}>
         <h1>{messages.notes}</h1>
-        <span className={styles.past}>{state.all > 0 && messages.past(state.past, state.all)}</span>
-        <TimeLeft told={state} press={press} />
+        <span className={styles.position}>{state.total > 0 && messages.past(state.position, state.total)}</span>
+        <TimeLeft projectorState={state} press={press} />
       </header>
-      <section className={styles.here} aria-live="polite">
-        <CurrentAnnotations told={state} press={press} />
+      <section className={styles.current} aria-live="polite">
+        <CurrentAnnotations projectorState={state} press={press} />
       </section>
       <aside className={styles.next}>
         <h2>{messages.next}</h2>
-        <Next told={state} />
+        <Next projectorState={state} />
       </aside>
-      <Buttons told={state} press={press} />
+      <Buttons projectorState={state} press={press} />
     </main>
   );
 }
 
 interface PartProps {
-  readonly told: ProjectorState;
+  readonly projectorState: ProjectorState;
   readonly press: Press;
 }
 
-function CurrentAnnotations({ told, press }: PartProps) {
+function CurrentAnnotations({ projectorState, press }: PartProps) {
   const messages = classroomMessages(useMessages());
-  const { here, isPlaying, next, language, isAway, after } = told;
+  const { current, isPlaying, next, language, isAway, nextLesson } = projectorState;
   if (isAway) return <p className={styles.quiet}>{messages.isAway}</p>;
-  if (after !== undefined) return <p className={styles.quiet}>{messages.lessonOver}</p>;
-  if (here.length === 0) {
+  if (nextLesson !== undefined) return <p className={styles.quiet}>{messages.lessonOver}</p>;
+  if (current.length === 0) {
     const playing = next === undefined ? messages.goesOn : messages.playing;
     return <p className={styles.quiet}>{isPlaying ? playing : messages.silent}</p>;
   }
-  return here.map((mark, i) => (
+  return current.map((mark, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: two annotations may have the same text
     <div key={i} className={styles.mark}>
       <p className={styles.text}>{plainText(language, mark.text)}</p>
-      {mark.type === 'question' && <Question question={mark} told={told} press={press} />}
+      {mark.type === 'question' && <Question question={mark} projectorState={projectorState} press={press} />}
     </div>
   ));
 }
 
-function Question({ question, told, press }: PartProps & { readonly question: Extract<Mark, { type: 'question' }> }) {
+function Question({ question, projectorState, press }: PartProps & { readonly question: Extract<Mark, { type: 'question' }> }) {
   const messages = classroomMessages(useMessages());
-  const { language, rounds, isAnswered } = told;
+  const { language, rounds, isAnswered } = projectorState;
   const { answers } = question;
   return (
     <>
@@ -107,15 +107,15 @@ function Question({ question, told, press }: PartProps & { readonly question: Ex
         })}
       </ol>
       <p className={styles.state}>{isAnswered ? messages.shown : messages.hidden}</p>
-      <div className={styles.hands}>
+      <div className={styles.votes}>
         {/* The second round appears once the first has been entered. */}
         {messages.hands.slice(0, rounds.length + 1).map((label, round) => (
           <VoteCountField
             key={`${question.at} ${label}`}
             label={label}
             answers={answers.length}
-            hands={rounds[round]}
-            onCount={(hands) => press({ type: 'hands', round, hands })}
+            votes={rounds[round]}
+            onCount={(votes) => press({ type: 'votes', round, votes })}
           />
         ))}
       </div>
@@ -126,18 +126,18 @@ function Question({ question, told, press }: PartProps & { readonly question: Ex
   );
 }
 
-function Next({ told }: Omit<PartProps, 'press'>) {
+function Next({ projectorState }: Omit<PartProps, 'press'>) {
   const messages = classroomMessages(useMessages());
-  const { next, language, after, isAway } = told;
+  const { next, language, nextLesson, isAway } = projectorState;
   if (isAway) return undefined;
-  if (after !== undefined && after !== 'nothing') return <p>{messages.nextLesson(plainText(language, after))}</p>;
+  if (nextLesson !== undefined && nextLesson !== 'none') return <p>{messages.nextLesson(plainText(language, nextLesson))}</p>;
   if (next === undefined) return <p className={styles.quiet}>{messages.nothingNext}</p>;
   return (
     <>
       <p className={styles.at}>{formatClock(next.at)}</p>
       <p>{plainText(language, next.text)}</p>
       {next.type === 'question' && (
-        <ol className={styles.coming}>
+        <ol className={styles.upcoming}>
           {next.answers.map(({ text }, i) => (
             <li key={answerLetter(i)}>
               <b>{answerLetter(i)}</b> {plainText(language, text)}
@@ -149,16 +149,16 @@ function Next({ told }: Omit<PartProps, 'press'>) {
   );
 }
 
-function Buttons({ told, press }: PartProps) {
+function Buttons({ projectorState, press }: PartProps) {
   const messages = classroomMessages(useMessages());
-  const asks = told.here.some((mark) => mark.type === 'question') && !told.isAnswered;
-  const button = (type: 'on' | 'back' | 'reveal' | 'end', text: string, kind?: 'primary' | 'quiet') => (
+  const isQuestionOpen = projectorState.current.some((mark) => mark.type === 'question') && !projectorState.isAnswered;
+  const button = (type: 'next' | 'back' | 'reveal' | 'end', text: string, kind?: 'primary' | 'quiet') => (
     <button
       type="button"
       className={`${controls.button} ${styles.button}`}
       data-kind={kind}
       data-press={type}
-      aria-disabled={type === 'reveal' && !asks}
+      aria-disabled={type === 'reveal' && !isQuestionOpen}
       onClick={() => press({ type })}
     >
       {text}
@@ -166,9 +166,9 @@ function Buttons({ told, press }: PartProps) {
   );
   return (
     <footer className={styles.foot}>
-      {button('back', told.isAway ? messages.comeBack : messages.back, told.isAway ? 'primary' : undefined)}
-      {button('on', messages.on[told.on], asks || told.isAway ? undefined : 'primary')}
-      {button('reveal', messages.reveal, asks ? 'primary' : undefined)}
+      {button('back', projectorState.isAway ? messages.comeBack : messages.back, projectorState.isAway ? 'primary' : undefined)}
+      {button('next', messages.on[projectorState.forwardAction], isQuestionOpen || projectorState.isAway ? undefined : 'primary')}
+      {button('reveal', messages.reveal, isQuestionOpen ? 'primary' : undefined)}
       <span className={styles.keys}>{messages.keys}</span>
       {button('end', messages.end, 'quiet')}
     </footer>

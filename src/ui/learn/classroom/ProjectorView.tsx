@@ -31,22 +31,22 @@ export function ProjectorView() {
       opened.dispose();
     };
   }, [app]);
-  return controller && <Overlays room={controller} />;
+  return controller && <Overlays controller={controller} />;
 }
 
-function Overlays({ room: controller }: { readonly room: ClassroomController }) {
+function Overlays({ controller }: { readonly controller: ClassroomController }) {
   const messages = classroomMessages(useMessages());
-  const { told, hasNotes } = useStore(controller.store);
-  const question = told?.here.find((mark) => mark.type === 'question');
-  const asks = question !== undefined && told?.isAnswered === false;
+  const { projectorState, hasNotes } = useStore(controller.store);
+  const question = projectorState?.current.find((mark) => mark.type === 'question');
+  const isQuestionOpen = question !== undefined && projectorState?.isAnswered === false;
   return (
     <>
-      {told !== undefined && question !== undefined && told.rounds.length > 0 && (
+      {projectorState !== undefined && question !== undefined && projectorState.rounds.length > 0 && (
         <RegionOverlay region="needed">
           <VoteBars
-            answers={question.answers.map(({ text }) => plainText(told.language, text))}
-            right={told.isAnswered ? question.answers.findIndex(({ isRight }) => isRight) : undefined}
-            rounds={told.rounds}
+            answers={question.answers.map(({ text }) => plainText(projectorState.language, text))}
+            right={projectorState.isAnswered ? question.answers.findIndex(({ isRight }) => isRight) : undefined}
+            rounds={projectorState.rounds}
           />
         </RegionOverlay>
       )}
@@ -58,9 +58,13 @@ function Overlays({ room: controller }: { readonly room: ClassroomController }) 
               type="button"
               className={controls.button}
               data-kind="primary"
-              onClick={() => controller.execute({ type: told?.isAway ? 'back' : asks ? 'reveal' : 'on' })}
+              onClick={() => controller.execute({ type: projectorState?.isAway ? 'back' : isQuestionOpen ? 'reveal' : 'next' })}
             >
-              {told?.isAway ? messages.comeBack : asks ? messages.reveal : messages.on[told?.on ?? 'next']}
+              {projectorState?.isAway
+                ? messages.comeBack
+                : isQuestionOpen
+                  ? messages.reveal
+                  : messages.on[projectorState?.forwardAction ?? 'next']}
             </button>
             <button type="button" className={controls.button} onClick={() => openNotes(loadClass()?.name ?? '')}>
               {messages.again}
@@ -68,7 +72,7 @@ function Overlays({ room: controller }: { readonly room: ClassroomController }) 
             <button type="button" className={controls.button} onClick={() => controller.execute({ type: 'end' })}>
               {messages.end}
             </button>
-            {asks && <VoteEntry room={controller} question={question} />}
+            {isQuestionOpen && <VoteEntry controller={controller} question={question} />}
           </div>
         </RegionOverlay>
       )}
@@ -77,17 +81,17 @@ function Overlays({ room: controller }: { readonly room: ClassroomController }) 
 }
 
 /** The vote field for a teacher with only one screen. */
-function VoteEntry({ room: controller, question }: { readonly room: ClassroomController; readonly question: Question }) {
+function VoteEntry({ controller, question }: { readonly controller: ClassroomController; readonly question: Question }) {
   const messages = classroomMessages(useMessages());
-  const counted = useStore(controller.store, ({ told }) => told?.rounds.length ?? 0);
+  const counted = useStore(controller.store, ({ projectorState }) => projectorState?.rounds.length ?? 0);
   const round = Math.min(counted, messages.hands.length - 1);
   return (
     <VoteCountField
       key={`${question.at} ${round}`}
       label={messages.hands[round] ?? ''}
       answers={question.answers.length}
-      hands={undefined}
-      onCount={(hands) => controller.execute({ type: 'hands', round, hands })}
+      votes={undefined}
+      onCount={(votes) => controller.execute({ type: 'votes', round, votes })}
     />
   );
 }

@@ -7,23 +7,23 @@ import { MAX_MINUTES, minutesOf, parseMinutes } from './classDuration.ts';
 import styles from './PresenterNotes.module.css';
 
 interface TimeLeftProps {
-  readonly told: ProjectorState;
+  readonly projectorState: ProjectorState;
   readonly press: (command: PresenterCommand) => void;
 }
 
 /** Enough for a display in minutes. */
 const REFRESH_INTERVAL_MS = 5_000;
 
-export function TimeLeft({ told, press }: TimeLeftProps) {
+export function TimeLeft({ projectorState, press }: TimeLeftProps) {
   const messages = classroomMessages(useMessages());
   const [now, setNow] = useState(() => Date.now());
   useEffect(() => {
     const timer = setInterval(() => setNow(Date.now()), REFRESH_INTERVAL_MS);
     return () => clearInterval(timer);
   }, []);
-  const [typed, setTyped] = useState(String(told.minutes));
-  const { gone, left } = minutesOf(told, now);
-  const time = new Date(now).toLocaleTimeString(told.language, { hour: '2-digit', minute: '2-digit', hour12: false });
+  const [typed, setTyped] = useState(String(projectorState.minutes));
+  const { gone, left } = minutesOf(projectorState, now);
+  const time = new Date(now).toLocaleTimeString(projectorState.language, { hour: '2-digit', minute: '2-digit', hour12: false });
   return (
     <div className={styles.time}>
       <time>{time}</time>

@@ -19,7 +19,7 @@ export function VoteBars({ answers, right, rounds }: BarsProps) {
       <ul>
         {answers.map((answer, i) => {
           const letter = answerLetter(i);
-          const counts = rounds.map((hands) => hands[i] ?? 0);
+          const counts = rounds.map((votes) => votes[i] ?? 0);
           return (
             <li
               key={letter}
@@ -30,13 +30,13 @@ export function VoteBars({ answers, right, rounds }: BarsProps) {
               <b className={styles.letter}>{letter}</b>
               <div>
                 <span className={styles.text}>{answer}</span>
-                {rounds.map((hands, round) => (
+                {rounds.map((votes, round) => (
                   // biome-ignore lint/suspicious/noArrayIndexKey: rounds have a fixed order
                   <span key={round} className={styles.row} data-round={round + 1}>
                     <span className={styles.track}>
-                      <i className={styles.bar} style={{ width: `${100 * shareOf(hands, i)}%` }} />
+                      <i className={styles.bar} style={{ width: `${100 * shareOf(votes, i)}%` }} />
                     </span>
-                    <span className={styles.count}>{hands[i] ?? 0}</span>
+                    <span className={styles.count}>{votes[i] ?? 0}</span>
                   </span>
                 ))}
               </div>

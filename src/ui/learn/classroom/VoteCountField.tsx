@@ -6,18 +6,18 @@ import { useMessages } from '../../core/appContext.tsx';
 import styles from './PresenterNotes.module.css';
 import { parseVoteCounts, type VoteCounts, type VoteCountsError } from './voteCounts.ts';
 
-interface HandsFieldProps {
+interface VoteCountFieldProps {
   readonly label: string;
   /** Number of answers. */
   readonly answers: number;
   /** The counts entered earlier. */
-  readonly hands: VoteCounts | undefined;
-  readonly onCount: (hands: VoteCounts) => void;
+  readonly votes: VoteCounts | undefined;
+  readonly onCount: (votes: VoteCounts) => void;
 }
 
-export function VoteCountField({ label, answers, hands, onCount }: HandsFieldProps) {
+export function VoteCountField({ label, answers, votes, onCount }: VoteCountFieldProps) {
   const messages = classroomMessages(useMessages());
-  const [text, setText] = useState(hands?.join(' ') ?? '');
+  const [text, setText] = useState(votes?.join(' ') ?? '');
   const [error, setError] = useState<VoteCountsError>();
   const id = useId();
   const count = (event: FormEvent) => {

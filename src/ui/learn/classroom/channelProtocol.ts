@@ -10,19 +10,19 @@ import type { VoteCounts } from './voteCounts.ts';
 export interface ProjectorState {
   readonly language: Language;
   /** The annotations on the projector, with answers in the same order. Empty during playback or between annotations. */
-  readonly here: readonly Mark[];
+  readonly current: readonly Mark[];
   /** Playing, towards `next` if there is one. */
   readonly isPlaying: boolean;
   /** The action of the forward button. */
-  readonly on: 'next' | 'skip' | 'play' | 'pause';
+  readonly forwardAction: 'next' | 'skip' | 'play' | 'pause';
   readonly next: Mark | undefined;
-  /** Set when the lesson is over: the title of the next lesson, or 'nothing'. */
-  readonly after: MarkText | 'nothing' | undefined;
+  /** Set when the lesson is over: the title of the next lesson, or 'none'. */
+  readonly nextLesson: MarkText | 'none' | undefined;
   /** The current run is a branch or a challenge, not the lesson. */
   readonly isAway: boolean;
   /** Position and total, in annotations or lesson steps. */
-  readonly past: number;
-  readonly all: number;
+  readonly position: number;
+  readonly total: number;
   /** The projector shows the correct answer. */
   readonly isAnswered: boolean;
   /** Votes on the current question: the first round, and the one after discussion. */
@@ -39,13 +39,15 @@ export type PresenterCommand =
   | { readonly type: 'hello' }
   /** The notes are closing or reloading. */
   | { readonly type: 'bye' }
-  | { readonly type: 'on' | 'back' | 'reveal' | 'end' }
+  | { readonly type: 'next' | 'back' | 'reveal' | 'end' }
   /** A round of votes was entered or corrected. @see ProjectorState.rounds */
-  | { readonly type: 'hands'; readonly round: number; readonly hands: VoteCounts }
+  | { readonly type: 'votes'; readonly round: number; readonly votes: VoteCounts }
   | { readonly type: 'minutes'; readonly minutes: number };
 
-/** From the projector to the notes. 'over': the class has ended. */
-export type ProjectorMessage = { readonly type: 'told'; readonly told: ProjectorState } | { readonly type: 'hello' | 'over' };
+/** From the projector to the notes. 'ended': the class has ended. */
+export type ProjectorMessage =
+  | { readonly type: 'state'; readonly projectorState: ProjectorState }
+  | { readonly type: 'hello' | 'ended' };
 
 /** Each class in this browser has its own channel. */
 export function openChannel(name: string): BroadcastChannel {

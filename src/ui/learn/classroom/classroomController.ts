@@ -13,7 +13,7 @@ import { mostVotedAnswer, type VoteCounts } from './voteCounts.ts';
 
 export interface ClassroomController {
   /** The state is undefined until the first update. */
-  readonly store: StoreApi<{ readonly told: ProjectorState | undefined; readonly hasNotes: boolean }>;
+  readonly store: StoreApi<{ readonly projectorState: ProjectorState | undefined; readonly hasNotes: boolean }>;
   execute(command: PresenterCommand): void;
   /** Removes all listeners and closes the channel. */
   dispose(): void;
@@ -25,13 +25,13 @@ const RELOAD_GRACE_MS = 1_500;
 /** @param stored from `beginClass`, or from before a reload */
 export function createClassroomController(app: AppServices, stored: StoredClass): ClassroomController {
   const { pageState, runs, scheduler, settings } = app;
-  const told: ClassroomController['store'] = createStore(() => ({ told: undefined, hasNotes: true }));
+  const store: ClassroomController['store'] = createStore(() => ({ projectorState: undefined, hasNotes: true }));
   const channel = openChannel(stored.name);
   const send = (message: ProjectorMessage) => channel.postMessage(message);
   let now = stored;
   let last = '';
   /** The notes count as missing only after a delay, because they may be loading. */
-  let missing = setTimeout(() => told.setState({ hasNotes: false }), 2 * RELOAD_GRACE_MS);
+  let missing = setTimeout(() => store.setState({ hasNotes: false }), 2 * RELOAD_GRACE_MS);
 
   const currentRun = (): Run => runs.getState().run;
   /** Set once a lesson has been opened. */
@@ -63,7 +63,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
       lesson === undefined
         ? positionInRun(about.marks, run.playhead(), playing, pageState.getState().answered)
         : positionInLesson(lesson, playing);
-    const question = moment.here.find((mark) => mark.type === 'question');
+    const question = moment.current.find((mark) => mark.type === 'question');
     const rounds = question === undefined ? [] : (now.votes[questionKey(question)] ?? []);
     const next: ProjectorState = {
       ...moment,
@@ -76,8 +76,8 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const text = JSON.stringify(next);
     if (text === last) return;
     last = text;
-    told.setState({ told: next });
-    send({ type: 'told', told: next });
+    store.setState({ projectorState: next });
+    send({ type: 'state', projectorState: next });
   }
 
   function update(part: Partial<StoredClass>): void {
@@ -89,8 +89,8 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
   /** Plays to the next annotation; a second press skips to it. */
   function goForward(run: Run): void {
     const lesson = led();
-    const after = lesson?.steps[lesson.at]?.type === 'end' ? nextOnPath(lesson.lesson.id) : undefined;
-    if (after !== undefined) return void leader?.open(after.id);
+    const nextLesson = lesson?.steps[lesson.at]?.type === 'end' ? nextOnPath(lesson.lesson.id) : undefined;
+    if (nextLesson !== undefined) return void leader?.open(nextLesson.id);
     if (pageState.getState().guide?.navigate('on')) return;
     if (run.state().playing) {
       if (!goToAnnotation(run, false)) run.pause();
@@ -105,8 +105,8 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
   }
 
   function reveal(): void {
-    const { here = [], rounds = [], isAnswered } = told.getState().told ?? {};
-    const question = here.find((mark) => mark.type === 'question');
+    const { current = [], rounds = [], isAnswered } = store.getState().projectorState ?? {};
+    const question = current.find((mark) => mark.type === 'question');
     if (question === undefined || isAnswered) return;
     const right = question.answers.findIndex(({ isRight }) => isRight);
     const most = mostVotedAnswer(rounds);
@@ -120,12 +120,12 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     pageState.getState().answer(question, right);
   }
 
-  function count(round: number, hands: VoteCounts): void {
-    const question = told.getState().told?.here.find((mark) => mark.type === 'question');
+  function count(round: number, votes: VoteCounts): void {
+    const question = store.getState().projectorState?.current.find((mark) => mark.type === 'question');
     if (question === undefined) return;
     const name = questionKey(question);
     const rounds = [...(now.votes[name] ?? [])];
-    rounds[round] = hands;
+    rounds[round] = votes;
     const end = rounds.findLastIndex((each) => each.some((number) => number > 0));
     update({ votes: { ...now.votes, [name]: rounds.slice(0, end + 1) } });
   }
@@ -135,14 +135,14 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     switch (command.type) {
       case 'hello':
         clearTimeout(missing);
-        told.setState({ hasNotes: true });
+        store.setState({ hasNotes: true });
         last = '';
         break;
       case 'bye':
         clearTimeout(missing);
-        missing = setTimeout(() => told.setState({ hasNotes: false }), RELOAD_GRACE_MS);
+        missing = setTimeout(() => store.setState({ hasNotes: false }), RELOAD_GRACE_MS);
         break;
-      case 'on':
+      case 'next':
         goForward(run);
         break;
       case 'back':
@@ -151,15 +151,15 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
       case 'reveal':
         reveal();
         break;
-      case 'hands':
-        count(command.round, command.hands);
+      case 'votes':
+        count(command.round, command.votes);
         break;
       case 'minutes':
         update({ minutes: command.minutes });
         break;
       case 'end':
         saveClass(undefined);
-        send({ type: 'over' });
+        send({ type: 'ended' });
         settings.getState().setPresentationMode(now.wasLarge);
         app.overlay.getState().close('projector');
         return;
@@ -173,7 +173,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
   const stops = [scheduler.register(publish, 'words'), settings.subscribe(publish), pageState.subscribe(publish)];
   publish();
   return {
-    store: told,
+    store,
     execute: press,
     dispose() {
       clearTimeout(missing);

@@ -10,7 +10,7 @@ import type { ProjectorState } from './channelProtocol.ts';
 
 export type PresentationPosition = Pick<
   ProjectorState,
-  'here' | 'isPlaying' | 'on' | 'next' | 'after' | 'past' | 'all' | 'isAnswered'
+  'current' | 'isPlaying' | 'forwardAction' | 'next' | 'nextLesson' | 'position' | 'total' | 'isAnswered'
 >;
 
 /** @param answered the answers chosen so far, by question */
@@ -20,14 +20,14 @@ export function positionInRun(
   isPlaying: boolean,
   answered: ReadonlyMap<Mark, readonly number[]>,
 ): PresentationPosition {
-  const here = isPlaying ? [] : annotationsAt(marks, playhead);
-  const past = marks.filter(({ at }) => at <= playhead).length;
-  const next = marks[past];
+  const current = isPlaying ? [] : annotationsAt(marks, playhead);
+  const position = marks.filter(({ at }) => at <= playhead).length;
+  const next = marks[position];
   // After the last annotation there is nothing to skip to, so the button plays or pauses.
-  const on = isPlaying ? (next === undefined ? 'pause' : 'skip') : next === undefined ? 'play' : 'next';
-  const question = here.find((mark) => mark.type === 'question');
+  const forwardAction = isPlaying ? (next === undefined ? 'pause' : 'skip') : next === undefined ? 'play' : 'next';
+  const question = current.find((mark) => mark.type === 'question');
   const isAnswered = question !== undefined && (answered.get(question) ?? []).some((answer) => question.answers[answer]?.isRight);
-  return { here, isPlaying, on, next, after: undefined, past, all: marks.length, isAnswered };
+  return { current, isPlaying, forwardAction, next, nextLesson: undefined, position, total: marks.length, isAnswered };
 }
 
 /** In a lesson, a question and its explanation are separate steps. */
@@ -36,17 +36,17 @@ export function positionInLesson(
   isPlaying: boolean,
 ): PresentationPosition {
   const step = steps[at];
-  const here = where === 'step' && step !== undefined && step.type !== 'end' ? [step.mark] : [];
+  const current = where === 'step' && step !== undefined && step.type !== 'end' ? [step.mark] : [];
   const next = steps.slice(at + 1).find((each) => each.type === 'say' || each.type === 'ask');
   return {
-    here,
+    current,
     isPlaying,
-    on: isPlaying ? 'skip' : 'next',
+    forwardAction: isPlaying ? 'skip' : 'next',
     next: next?.type === 'say' || next?.type === 'ask' ? next.mark : undefined,
-    after: where === 'step' && step?.type === 'end' ? (nextOnPath(lesson.id)?.title ?? 'nothing') : undefined,
-    past: at + 1,
-    all: steps.length,
-    isAnswered: here.length > 0 && step?.type === 'explain',
+    nextLesson: where === 'step' && step?.type === 'end' ? (nextOnPath(lesson.id)?.title ?? 'none') : undefined,
+    position: at + 1,
+    total: steps.length,
+    isAnswered: current.length > 0 && step?.type === 'explain',
   };
 }
 

@@ -5,22 +5,22 @@ import { openChannel, type PresenterCommand, type ProjectorMessage, type Project
 export interface ProjectorConnection {
   /** Undefined: the projector has not answered yet. */
   readonly state: ProjectorState | undefined;
-  readonly isOver: boolean;
+  readonly hasEnded: boolean;
   readonly press: (command: PresenterCommand) => void;
 }
 
 /** @param name the class's channel name */
 export function useProjector(name: string): ProjectorConnection {
-  const [told, setState] = useState<ProjectorState>();
-  const [isOver, setOver] = useState(false);
+  const [projectorState, setState] = useState<ProjectorState>();
+  const [hasEnded, setHasEnded] = useState(false);
   const channel = useRef<BroadcastChannel>(undefined);
   const press = useCallback((command: PresenterCommand) => channel.current?.postMessage(command), []);
   useEffect(() => {
     const opened = openChannel(name);
     channel.current = opened;
     opened.addEventListener('message', ({ data }: MessageEvent<ProjectorMessage>) => {
-      if (data.type === 'told') setState(data.told);
-      else if (data.type === 'over') setOver(true);
+      if (data.type === 'state') setState(data.projectorState);
+      else if (data.type === 'ended') setHasEnded(true);
       else press({ type: 'hello' }); // the projector has reloaded
     });
     press({ type: 'hello' });
@@ -31,5 +31,5 @@ export function useProjector(name: string): ProjectorConnection {
       opened.close();
     };
   }, [name, press]);
-  return { state: told, isOver, press };
+  return { state: projectorState, hasEnded, press };
 }

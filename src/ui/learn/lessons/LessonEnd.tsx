@@ -17,18 +17,18 @@ export function LessonEnd({ led: { lesson, assigned } }: { readonly led: LessonS
   const leader = useLessonPlayer();
   if (lesson.challenge === undefined)
     return (
-      <div className={said.here} data-marked="end">
+      <div className={said.current} data-marked="end">
         <StepHeading>{messages.ended(localize(language, lesson.title))}</StepHeading>
-        <div className={styles.ways}>{assigned && <assigned.TasksButton />}</div>
+        <div className={styles.actions}>{assigned && <assigned.TasksButton />}</div>
       </div>
     );
   return (
-    <div className={said.here} data-marked="end">
+    <div className={said.current} data-marked="end">
       <p className={styles.lead}>
         {messages.ended(localize(language, lesson.title))} {messages.challenge}
       </p>
       <StepHeading>{localize(language, lesson.challenge.text)}</StepHeading>
-      <div className={styles.ways}>
+      <div className={styles.actions}>
         <button
           type="button"
           className={controls.button}

@@ -108,7 +108,7 @@ function NavigationButtons({ led }: { readonly led: LessonState }) {
       {led.assigned === undefined && (
         <button
           type="button"
-          className={`${controls.button} ${styles.through}`}
+          className={`${controls.button} ${styles.autoplay}`}
           data-kind="quiet"
           data-action="through"
           aria-pressed={isAutoplay}

@@ -53,7 +53,7 @@ export function PointerLine({ text, topic }: PointerProps) {
     };
   }, [text, topic]);
   return createPortal(
-    <svg className={styles.pointer} aria-hidden="true" data-speaks-of={topic}>
+    <svg className={styles.pointer} aria-hidden="true" data-topic={topic}>
       <path ref={path} />
       <circle ref={end} r={3.5} />
     </svg>,
@@ -66,7 +66,7 @@ function routeTo(text: HTMLElement, topic: Topic) {
   const region = text.closest('[data-region="statement"]');
   if (target === undefined || region === null) return [];
   const { right, top } = region.getBoundingClientRect();
-  const others = document.querySelectorAll('[data-stage-member], [data-verb], [data-answer], [data-call-note]');
+  const others = document.querySelectorAll('[data-stage-member], [data-cluster-action], [data-answer], [data-call-note]');
   const between = [...others].filter((other) => !other.contains(target) && other !== target).map(rectOf);
   return routePointer({ from: textBounds(text), to: rectOf(target), right, top, between });
 }

@@ -27,7 +27,7 @@ export function StepContent({ page, verbs }: StepWordsProps) {
   switch (step.type) {
     case 'say':
       return (
-        <div className={said.here} data-marked="caption">
+        <div className={said.current} data-marked="caption">
           <StepHeading of={step.mark.of}>{localize(language, step.mark.text)}</StepHeading>
           <p className={styles.page}>{look ?? page}</p>
           {verbs}
@@ -35,7 +35,7 @@ export function StepContent({ page, verbs }: StepWordsProps) {
       );
     case 'ask':
       return (
-        <div className={said.here} data-marked="question">
+        <div className={said.current} data-marked="question">
           {/* Pointing at the quorum card would give the answer away. */}
           <StepHeading of={step.mark.of === 'needed' ? undefined : step.mark.of}>{localize(language, step.mark.text)}</StepHeading>
           {look !== undefined && <p className={styles.page}>{look}</p>}
@@ -44,7 +44,7 @@ export function StepContent({ page, verbs }: StepWordsProps) {
       );
     case 'explain':
       return (
-        <div className={said.here} data-marked="question">
+        <div className={said.current} data-marked="question">
           <StepHeading>{localize(language, step.mark.text)}</StepHeading>
           <AnswerExplanation key={led.at} led={led} question={step.mark} />
           {verbs}

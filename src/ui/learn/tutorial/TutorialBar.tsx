@@ -78,7 +78,7 @@ export function TutorialBar({ number, isOpening = false }: OverlayProps['tutoria
           </button>
         </span>
       )}
-      <span className={styles.ways}>
+      <span className={styles.actions}>
         {navButton(number - 1, messages.before, <Arrow isBack />)}
         {navButton(number + 1, messages.next, <Arrow />)}
         <button

@@ -117,7 +117,7 @@ function RowButton({ row, isVisited, onOpen }: RowButtonProps) {
       </span>
       <span>{localize(language, claim)}</span>
       <span className={styles.opens}>{targetName(opens)}</span>
-      {correction !== undefined && <span className={styles.care}>{localize(language, correction)}</span>}
+      {correction !== undefined && <span className={styles.caveat}>{localize(language, correction)}</span>}
     </button>
   );
 

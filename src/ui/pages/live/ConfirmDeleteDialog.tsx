@@ -16,7 +16,7 @@ export function ConfirmDeleteDialog({ live }: LiveClusterProps) {
   const { count, range, answer } = question;
   return (
     <Dialog labelledBy={id} size="text" onClose={() => answer(false)}>
-      <h2 id={id} className={styles.sure}>
+      <h2 id={id} className={styles.confirm}>
         {messages.title(count)}
       </h2>
       <p>{messages.what(range)}</p>

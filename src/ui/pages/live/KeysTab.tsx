@@ -48,9 +48,9 @@ export function KeysTab({ live, onWatch }: KeysProps) {
         autoCapitalize="off"
         onChange={(event) => setPrefix(event.target.value)}
       />
-      {found?.failed && <p className={styles.trouble}>{found.failed}</p>}
+      {found?.failed && <p className={styles.error}>{found.failed}</p>}
       {found?.failed === '' && found.count === 0 && (
-        <p className={styles.aside}>{found.prefix === '' ? messages.empty : messages.nothing(found.prefix)}</p>
+        <p className={styles.secondary}>{found.prefix === '' ? messages.empty : messages.nothing(found.prefix)}</p>
       )}
       {found !== undefined && found.kvs.length > 0 && (
         <table className={styles.table}>
@@ -82,7 +82,7 @@ export function KeysTab({ live, onWatch }: KeysProps) {
         </table>
       )}
       {found !== undefined && found.count > found.kvs.length && (
-        <p className={styles.aside}>{messages.more(found.kvs.length, found.count)}</p>
+        <p className={styles.secondary}>{messages.more(found.kvs.length, found.count)}</p>
       )}
     </>
   );
@@ -164,9 +164,9 @@ function History({ live: { connection, target }, of, onWatch, onClose }: History
           {messages.older}
         </button>
       )}
-      {history?.end === 'created' && <p className={styles.aside}>{messages.created(last?.createRevision ?? 0)}</p>}
-      {history?.end === 'compacted' && <p className={styles.aside}>{messages.compacted}</p>}
-      {typeof history?.end === 'object' && <p className={styles.trouble}>{history.end.failed}</p>}
+      {history?.end === 'created' && <p className={styles.secondary}>{messages.created(last?.createRevision ?? 0)}</p>}
+      {history?.end === 'compacted' && <p className={styles.secondary}>{messages.compacted}</p>}
+      {typeof history?.end === 'object' && <p className={styles.error}>{history.end.failed}</p>}
     </section>
   );
 }

@@ -30,8 +30,8 @@ export function LeasesTab({ live }: LiveClusterProps) {
   const messages = liveMessages(useMessages()).leases;
   const listing = useLeases(live);
   if (listing === undefined) return undefined;
-  if (listing.failed !== '') return <p className={styles.trouble}>{listing.failed}</p>;
-  if (listing.count === 0) return <p className={styles.aside}>{messages.empty}</p>;
+  if (listing.failed !== '') return <p className={styles.error}>{listing.failed}</p>;
+  if (listing.count === 0) return <p className={styles.secondary}>{messages.empty}</p>;
   return (
     <>
       <ul className={styles.leases}>
@@ -47,7 +47,7 @@ export function LeasesTab({ live }: LiveClusterProps) {
         ))}
       </ul>
       {listing.count > listing.leases.length && (
-        <p className={styles.aside}>{messages.more(listing.leases.length, listing.count)}</p>
+        <p className={styles.secondary}>{messages.more(listing.leases.length, listing.count)}</p>
       )}
     </>
   );

@@ -112,7 +112,7 @@ export function LiveConsole({ live }: LiveClusterProps) {
               className={lines.line}
               data-kind={line.kind}
               data-form={lineFormat(line)}
-              data-aside={line.kind === 'stderr' && isLogOrProgressLine(line.text) ? 'whole' : undefined}
+              data-diagnostic={line.kind === 'stderr' && isLogOrProgressLine(line.text) ? 'whole' : undefined}
               style={hangingIndent(line)}
             >
               <ScrollbackLine line={line} prompt="$ " messages={allMessages} />
@@ -130,7 +130,7 @@ export function LiveConsole({ live }: LiveClusterProps) {
           shell={shell}
           label={messages.label}
           above={undefined}
-          placeholder={placeholderOf(allMessages, { session, begun }, 'live', 'name', phone ? 'sheet' : 'desk')}
+          placeholder={placeholderOf(allMessages, { session, begun }, 'live', 'name', phone ? 'sheet' : 'desktop')}
           onOpen={() => {
             atEnd.current = true;
           }}

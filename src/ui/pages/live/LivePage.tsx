@@ -35,7 +35,7 @@ export function LivePage({ live, language: chosen, first }: LiveProps) {
     <MessagesProvider messages={messages}>
       <div className={styles.page} data-link={state}>
         <Header live={live} language={language} onLanguage={setLanguage} />
-        {hasCluster ? <ClusterView live={live} /> : <NoCluster isConnecting={state === 'reaching'} />}
+        {hasCluster ? <ClusterView live={live} /> : <NoCluster isConnecting={state === 'connecting'} />}
         <ConfirmDeleteDialog live={live} />
       </div>
     </MessagesProvider>
@@ -49,21 +49,21 @@ interface HeaderProps extends LiveClusterProps {
 
 function Header({ live, language, onLanguage }: HeaderProps) {
   const messages = liveMessages(useMessages());
-  const about = useStore(live.connection, (link) => link.info);
+  const info = useStore(live.connection, (link) => link.info);
   const mayWrite = useStore(live.state, (known) => known.mayWrite);
   const other = LANGUAGES.find((each) => each.language !== language);
-  const [first = '', ...others] = about?.endpoints ?? [];
+  const [first = '', ...others] = info?.endpoints ?? [];
   return (
     <header className={styles.head}>
       <h1>{messages.name}</h1>
-      {about !== undefined && (
-        <p className={styles.where} title={about.endpoints.join(', ')}>
+      {info !== undefined && (
+        <p className={styles.endpoints} title={info.endpoints.join(', ')}>
           <b>{first}</b> {others.length > 0 && messages.others(others.length)}
-          {about.user !== undefined && ` · ${messages.as(about.user)}`}
+          {info.user !== undefined && ` · ${messages.as(info.user)}`}
         </p>
       )}
       <span className={styles.right}>
-        {about !== undefined && (
+        {info !== undefined && (
           <button
             type="button"
             role="switch"
@@ -95,7 +95,7 @@ function Header({ live, language, onLanguage }: HeaderProps) {
 function NoCluster({ isConnecting }: { readonly isConnecting: boolean }) {
   const messages = liveMessages(useMessages());
   return (
-    <main className={styles.nobody} role="status">
+    <main className={styles.noCluster} role="status">
       <p>{isConnecting ? messages.reaching : messages.none}</p>
       {!isConnecting && <code>npx etcdscope live --endpoints HOST:PORT</code>}
     </main>
@@ -112,7 +112,7 @@ function ClusterView({ live }: LiveClusterProps) {
   const id = useId();
   const [chosen, choose] = useState<Tab>('members');
   const watches = useWatches(live);
-  const isDisconnected = useStore(live.connection, (link) => link.state !== 'there');
+  const isDisconnected = useStore(live.connection, (link) => link.state !== 'connected');
   const parts: readonly Tab[] = phone ? ALL_TABS : STORE_TABS;
   const part = parts.includes(chosen) ? chosen : (parts[0] ?? 'keys');
   const moveTabFocus = (event: KeyboardEvent) => {
@@ -130,7 +130,7 @@ function ClusterView({ live }: LiveClusterProps) {
   return (
     <main className={styles.parts} data-part={part}>
       {isDisconnected && (
-        <p className={styles.away} role="alert">
+        <p className={styles.disconnected} role="alert">
           {messages.away}
         </p>
       )}

@@ -13,14 +13,14 @@ export function MemberCards({ live }: LiveClusterProps) {
   const members = useStore(live.state, ({ cluster }) => cluster?.members);
   return (
     <section className={styles.members} aria-label={messages.parts.members}>
-      {members === undefined ? <p className={styles.aside}>{messages.reaching}</p> : null}
-      {members?.length === 0 && <p className={styles.aside}>{messages.silent}</p>}
+      {members === undefined ? <p className={styles.secondary}>{messages.reaching}</p> : null}
+      {members?.length === 0 && <p className={styles.secondary}>{messages.silent}</p>}
       <ul>
         {members?.map((member) => (
           <MemberCard key={member.id} member={member} />
         ))}
       </ul>
-      <p className={styles.aside}>{messages.unseen}</p>
+      <p className={styles.secondary}>{messages.unseen}</p>
     </section>
   );
 }
@@ -31,7 +31,7 @@ function MemberCard({ member }: { readonly member: MemberStatus }) {
   const leads = status?.leader === id;
   const hasNoLeader = status !== undefined && /^0*$/.test(status.leader);
   const role = status === undefined ? 'silent' : hasNoLeader ? 'alone' : leads ? 'leads' : isLearner ? 'learner' : 'follows';
-  const standing = {
+  const summary = {
     name,
     health: status === undefined ? 'stopped' : 'up',
     role: leads ? 'leader' : 'follower',
@@ -49,8 +49,8 @@ function MemberCard({ member }: { readonly member: MemberStatus }) {
   ] as const;
   return (
     <li className={styles.member} data-member={name} data-role={role}>
-      <p className={styles.who}>
-        <RoleGlyph standing={standing} />
+      <p className={styles.identity}>
+        <RoleGlyph summary={summary} />
         <b>{name}</b>
         <span>{messages[role]}</span>
       </p>
@@ -62,7 +62,7 @@ function MemberCard({ member }: { readonly member: MemberStatus }) {
           </div>
         ))}
       </dl>
-      {errorText !== '' && <p className={styles.trouble}>{errorText}</p>}
+      {errorText !== '' && <p className={styles.error}>{errorText}</p>}
     </li>
   );
 }

@@ -93,14 +93,14 @@ export function WatchesTab({ live, watches }: WatchesProps) {
           {messages.prefix}
         </label>
       </form>
-      {watches.all.length + typed.length === 0 && <p className={styles.aside}>{messages.empty}</p>}
+      {watches.all.length + typed.length === 0 && <p className={styles.secondary}>{messages.empty}</p>}
       {typed.map(({ number, text }) => (
         <section key={`typed ${number}`} className={styles.watch} aria-label={text}>
           <header>
             <h2>{text}</h2>
             <span>{messages.open}</span>
           </header>
-          <p className={styles.aside}>{messages.typed}</p>
+          <p className={styles.secondary}>{messages.typed}</p>
         </section>
       ))}
       {watches.all.map(({ number, text, watching }) => (
@@ -119,8 +119,8 @@ export function WatchesTab({ live, watches }: WatchesProps) {
               <Icon name="close" />
             </button>
           </header>
-          {watching.state === 'over' && <p className={styles.trouble}>{watching.reason}</p>}
-          {watching.items.length === 0 && watching.state === 'open' && <p className={styles.aside}>{messages.quiet}</p>}
+          {watching.state === 'over' && <p className={styles.error}>{watching.reason}</p>}
+          {watching.items.length === 0 && watching.state === 'open' && <p className={styles.secondary}>{messages.quiet}</p>}
           <div role="log" aria-label={text}>
             <ol>
               {watching.items.map((item, at) => (

@@ -13,7 +13,7 @@ export interface ClusterInfo {
 
 export interface ConnectionState {
   /** `none`: this page was served without a cluster. */
-  readonly state: 'reaching' | 'there' | 'away' | 'none';
+  readonly state: 'connecting' | 'connected' | 'disconnected' | 'none';
   /** The last description received. */
   readonly info: ClusterInfo | undefined;
 }
@@ -29,12 +29,12 @@ const CONNECTION_REFUSED = { code: 'connectionRefused' } as const;
 const NOOP_HANDLE = { id: undefined, cancel() {} };
 
 export function openConnection(): ClusterConnection {
-  const state = createStore<ConnectionState>()(() => ({ state: 'reaching', info: undefined }));
+  const state = createStore<ConnectionState>()(() => ({ state: 'connecting', info: undefined }));
   let connection: RemoteTarget | undefined;
 
   const onDisconnect = () => {
     connection = undefined;
-    state.setState({ state: state.getState().info === undefined ? 'none' : 'away' });
+    state.setState({ state: state.getState().info === undefined ? 'none' : 'disconnected' });
     setTimeout(() => void connect(), RECONNECT_DELAY_MS);
   };
 
@@ -43,9 +43,9 @@ export function openConnection(): ClusterConnection {
     const channel = await connectLocalServer();
     if (channel === undefined) return onDisconnect();
     channel.open('cluster', undefined, {
-      onMessage(about) {
+      onMessage(info) {
         connection = openRemoteTarget(channel, 'live', undefined);
-        state.setState({ state: 'there', info: about as ClusterInfo }); // the server sends nothing else on this stream
+        state.setState({ state: 'connected', info: info as ClusterInfo }); // the server sends nothing else on this stream
       },
       onEnd: (why) => (why === UNKNOWN ? state.setState({ state: 'none' }) : onDisconnect()),
     });

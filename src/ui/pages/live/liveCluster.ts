@@ -71,7 +71,7 @@ export function createLiveCluster(initialMessages: Messages): LiveCluster {
 
   async function poll(): Promise<void> {
     const { state, info } = link.state.getState();
-    if (state === 'there' && info !== undefined && !document.hidden) {
+    if (state === 'connected' && info !== undefined && !document.hidden) {
       const cluster = await fetchClusterStatus(link.target, info.endpoints);
       known.setState(({ pollCount }) => ({ cluster, pollCount: pollCount + 1 }));
     }
@@ -79,9 +79,9 @@ export function createLiveCluster(initialMessages: Messages): LiveCluster {
   }
 
   link.state.subscribe(({ state }, before) => {
-    if (state === 'there' && before.info === undefined) void poll();
+    if (state === 'connected' && before.info === undefined) void poll();
     // The last status may be stale once the connection is lost.
-    if (state === 'away') known.setState({ cluster: undefined });
+    if (state === 'disconnected') known.setState({ cluster: undefined });
   });
   const target = withWriteGuard(link.target, rules);
   const typed = createStore<readonly ConsoleWatch[]>()(() => []);

@@ -31,8 +31,8 @@ export function exportWholeRun(run: Run, sessions: Sessions | undefined, message
 }
 
 /** Like {@link exportWholeRun}, for a run that is not running. */
-export function exportSerializedRun(shelved: SerializedRun, messages: Messages): SavedRun {
-  const { scenario, journal, undone, live, playhead, isPlaying, about, sessions } = shelved;
+export function exportSerializedRun(stored: SerializedRun, messages: Messages): SavedRun {
+  const { scenario, journal, undone, live, playhead, isPlaying, about, sessions } = stored;
   return upTo(live, playhead, { scenario, journal, undone, live, isPlaying, about }, sessions, (hint) =>
     formatHint(messages, hint),
   );
@@ -59,14 +59,20 @@ function hintsOf(run: Run, messages: Messages): (hint: Hint) => string {
 }
 
 /** @param at the time at which it opens */
-function upTo(end: number, at: number, run: RunData, sessions: Sessions | undefined, say: (hint: Hint) => string): SavedRun {
-  const happened = run.journal.filter(({ at }) => at < end);
-  const undone = (end >= run.live ? run.undone : []).map((action, i) => ({ at: end, order: happened.length + i, action }));
-  const journal = [...happened, ...undone];
+function upTo(
+  end: number,
+  at: number,
+  run: RunData,
+  sessions: Sessions | undefined,
+  formatHintText: (hint: Hint) => string,
+): SavedRun {
+  const executed = run.journal.filter(({ at }) => at < end);
+  const undone = (end >= run.live ? run.undone : []).map((action, i) => ({ at: end, order: executed.length + i, action }));
+  const journal = [...executed, ...undone];
   const calls = new Set(journal.map(({ action }) => (action.type === 'call' ? action.call : 0)));
   const tabs = (sessions?.tabs ?? []).slice(-MAX_TABS);
   const until = end >= run.live ? Number.POSITIVE_INFINITY : end - 1;
-  const kept = tabs.map((tab) => exportTab(tab, { end, until, calls, say }));
+  const kept = tabs.map((tab) => exportTab(tab, { end, until, calls, say: formatHintText }));
   return {
     title: run.about.title,
     scenario: run.scenario,
@@ -113,7 +119,7 @@ interface Extent {
   readonly say: (hint: Hint) => string;
 }
 
-function exportTab(tab: ConsoleTab, { end, until, calls: known, say }: Extent): KeptTab {
+function exportTab(tab: ConsoleTab, { end, until, calls: known, say: formatHintText }: Extent): KeptTab {
   const { client, member, session } = tab;
   const inProgress = commandAt(session, end);
   const calls = inProgress?.calls.filter((call) => known.has(call)) ?? [];
@@ -122,7 +128,7 @@ function exportTab(tab: ConsoleTab, { end, until, calls: known, say }: Extent): 
     client,
     member,
     history: session.history.slice(-MAX_LINES),
-    lines: exportLines(tab, until, again?.command, say),
+    lines: exportLines(tab, until, again?.command, formatHintText),
     ...(again === undefined ? {} : { running: { line: again.line, calls } }),
   };
 }

@@ -24,11 +24,11 @@ interface AnnotationsProps {
   /** The action bar. */
   readonly verbs: ReactNode;
   /** The regular headline, shown when there is no annotation. */
-  readonly usual: ReactNode;
+  readonly fallback: ReactNode;
 }
 
 export function Annotations({ marks, page, verbs }: AnnotationsProps) {
-  const writing = usePageState((desk) => desk.editedAnnotation);
+  const writing = usePageState((state) => state.editedAnnotation);
   const app = useApp();
   const hasPanels = useHasInspector();
   const view = marks.findLast(({ show }) => show !== undefined)?.show;
@@ -37,10 +37,10 @@ export function Annotations({ marks, page, verbs }: AnnotationsProps) {
   const question = marks.find((mark) => mark.type === 'question');
   const captions = marks.filter((mark) => mark.type === 'caption');
   return (
-    <div className={styles.here} data-marked={question === undefined ? 'caption' : 'question'}>
-      <div className={styles.words}>
+    <div className={styles.current} data-marked={question === undefined ? 'caption' : 'question'}>
+      <div className={styles.content}>
         <div className={styles.texts} aria-live="polite">
-          <div className={styles.said}>
+          <div className={styles.annotationText}>
             {captions.map((mark, i) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: two captions may have the same text
               <AnnotationText key={i} mark={mark} />

@@ -1,4 +1,4 @@
-/** Sets `data-asks` on the root to hide the explanations while a question is open, because they would give away the answer. */
+/** Sets `data-question-open` on the root to hide the explanations while a question is open, because they would give away the answer. */
 import { type RefObject, useLayoutEffect } from 'react';
 
 /**
@@ -10,9 +10,9 @@ export function useHideExplanation(element: RefObject<HTMLElement | null>, asks:
   useLayoutEffect(() => {
     const root = element.current?.ownerDocument.documentElement;
     if (asks === undefined || root === undefined) return;
-    root.dataset.asks = asks;
+    root.dataset.questionOpen = asks;
     return () => {
-      delete root.dataset.asks;
+      delete root.dataset.questionOpen;
     };
   }, [element, asks]);
 }

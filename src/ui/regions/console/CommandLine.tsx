@@ -16,11 +16,11 @@ interface CommandLineProps {
   readonly store: ConsoleStore;
   readonly tab: ConsoleTab;
   readonly open: boolean;
-  readonly standings: readonly MemberSummary[];
+  readonly summaries: readonly MemberSummary[];
   /** Name of the session's member. */
   readonly name: string;
   /** DOM id of the lines entered so far of a multi-line command. */
-  readonly begunId: string;
+  readonly pendingLinesId: string;
   /** Opens or focuses the other pane. Undefined: it is not offered. */
   readonly onSecondPane: (() => void) | undefined;
   readonly onOffer: (offer: CompletionList | undefined) => void;
@@ -33,9 +33,9 @@ export function CommandLine({
   store,
   tab,
   open,
-  standings,
+  summaries,
   name,
-  begunId,
+  pendingLinesId,
   onSecondPane,
   onOffer,
   children,
@@ -55,8 +55,8 @@ export function CommandLine({
     if (removed !== undefined && atLive && !busy) return phone ? messages.console.removedShort : messages.console.removed(name);
     if (isPaused && busy) return messages.console.pausedPlaceholder;
     const error = open || busy || !atLive ? undefined : unreadError(tab);
-    const time = !atLive ? 'past' : isHeld ? 'stands' : 'live';
-    return error ?? placeholderOf(messages, tab, time, followedKey, phone ? (open ? 'sheet' : 'line') : 'desk');
+    const time = !atLive ? 'past' : isHeld ? 'paused' : 'live';
+    return error ?? placeholderOf(messages, tab, time, followedKey, phone ? (open ? 'sheet' : 'line') : 'desktop');
   };
 
   return (
@@ -70,11 +70,11 @@ export function CommandLine({
         tab={tab}
         shell={store.getState().shell(tab.client)}
         label={messages.console.input(name)}
-        above={open && tab.begun !== '' ? begunId : undefined}
+        above={open && tab.begun !== '' ? pendingLinesId : undefined}
         placeholder={placeholder()}
         onOpen={() => store.getState().setOpen(true)}
         onOffer={onOffer}
-        known={addressesOf(standings)}
+        known={addressesOf(summaries)}
         namesOf={(prefix) => run.query('names', run.playhead() + 1, tab.member, prefix)}
       />
       {children}
@@ -98,7 +98,7 @@ export function CommandLine({
         instead={
           removed === undefined || removed.ask === 0
             ? undefined
-            : { member: removed.ask, name: standings[removed.ask - 1]?.name ?? '' }
+            : { member: removed.ask, name: summaries[removed.ask - 1]?.name ?? '' }
         }
         onDone={() => inputRef.current?.focus()}
       />

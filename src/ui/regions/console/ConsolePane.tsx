@@ -30,7 +30,7 @@ export function ConsolePane() {
   }, [store, activeInput]);
 
   // On a phone the open console covers the stage, which the Cut a link and Partition tools need.
-  const mode = useStageTool((verbs) => verbs.mode);
+  const mode = useStageTool((tool) => tool.mode);
   useEffect(() => {
     if (phone && mode !== 'none') collapse();
   }, [phone, mode, collapse]);

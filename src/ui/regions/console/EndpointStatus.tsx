@@ -8,25 +8,25 @@ import { QuorumDots } from '../log/icons.tsx';
 import styles from './ConsolePane.module.css';
 import { type MemberSummary, roleName } from './endpoint/RoleGlyph.tsx';
 
-export function EndpointStatus({ standing, member }: { readonly standing: MemberSummary | undefined; readonly member: number }) {
+export function EndpointStatus({ summary, member }: { readonly summary: MemberSummary | undefined; readonly member: number }) {
   const messages = useMessages();
   const side = useFrame((frame) => {
     const endpoint = frame.members[member - 1];
     if (endpoint?.health !== 'up') return undefined;
     return { have: votersReached(frame, endpoint), needed: frame.quorum, canCommit: diagnoseMember(frame, member)?.is === 'over' };
   }, deepEqual);
-  if (standing === undefined) return undefined;
+  if (summary === undefined) return undefined;
   return (
     <p className={styles.endpointStatus} data-quorum={side?.canCommit ?? false}>
       <b>
-        {standing.name}, {roleName(messages, standing)}
+        {summary.name}, {roleName(messages, summary)}
       </b>
       {side !== undefined && (
         <QuorumDots
           small
           have={side.have}
           needed={side.needed}
-          term={standing.term}
+          term={summary.term}
           label={messages.console.reaches(side.have, side.needed)}
         />
       )}

@@ -7,23 +7,23 @@ interface InspectButtonProps {
   readonly call: number;
   readonly command: string;
   /** The request is waiting or has failed. */
-  readonly asksWhy: boolean;
+  readonly showsWhy: boolean;
   /** In the scrollback, whose lines are reached by the arrow keys and inspected by Enter. */
   readonly isInLine?: boolean;
 }
 
-export function InspectButton({ call, command, asksWhy, isInLine = false }: InspectButtonProps) {
+export function InspectButton({ call, command, showsWhy, isInLine = false }: InspectButtonProps) {
   const messages = useMessages().console;
   const { inspect } = useApp();
   if (!useHasInspector()) return undefined;
-  const label = asksWhy ? messages.why : messages.inspect;
+  const label = showsWhy ? messages.why : messages.inspect;
   return (
     <button
       type="button"
       className={styles.inspect}
       tabIndex={isInLine ? -1 : undefined}
       data-label={label}
-      data-why={asksWhy || undefined}
+      data-why={showsWhy || undefined}
       aria-label={`${label} ${command}`}
       onClick={(event) => {
         event.stopPropagation(); // a click on the line would toggle the selection

@@ -62,7 +62,7 @@ export function PendingRequest({ client, ownOnly = false }: PendingRequestProps)
         <QuorumDots small have={wait.have} needed={wait.needed} term={wait.term} label={messages.dots(wait.have, wait.needed)} />
       )}
       <span ref={clock} className={styles.clock} />
-      {wait.isLong && <InspectButton call={wait.call} command={wait.text} asksWhy />}
+      {wait.isLong && <InspectButton call={wait.call} command={wait.text} showsWhy />}
     </span>
   );
 }

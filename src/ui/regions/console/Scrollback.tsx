@@ -25,16 +25,16 @@ interface ScrollbackProps {
   readonly until: number;
   readonly label: string;
   /** DOM id for the lines entered so far of a multi-line command. */
-  readonly begunId: string;
+  readonly pendingLinesId: string;
 }
 
-export function Scrollback({ tab, names, until, label, begunId }: ScrollbackProps) {
+export function Scrollback({ tab, names, until, label, pendingLinesId }: ScrollbackProps) {
   const messages = useMessages();
   const { selection, inspect } = useApp();
   const log = useRef<HTMLDivElement>(null);
   const [pages, setPages] = useState(1);
   const atEnd = useRef(true);
-  const lit = useHighlight();
+  const highlighted = useHighlight();
   const selected = useSelection((state) => state.selected);
   /** Number of the line that the arrow keys have reached. */
   const [cursor, setCursor] = useState<number | undefined>(undefined);
@@ -154,7 +154,7 @@ export function Scrollback({ tab, names, until, label, begunId }: ScrollbackProp
       {shown.length === 0 && until === Number.POSITIVE_INFINITY && <p className={styles.empty}>{messages.console.empty}</p>}
       {shown.map((line) => {
         const target = targetOf(tab.session, line);
-        const aside = line.kind === 'stderr' && isLogOrProgressLine(line.text);
+        const isDiagnostic = line.kind === 'stderr' && isLogOrProgressLine(line.text);
         return (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the scrollback handles the arrow keys and Enter for its lines
           // biome-ignore lint/a11y/noStaticElementInteractions: as above
@@ -162,19 +162,19 @@ export function Scrollback({ tab, names, until, label, begunId }: ScrollbackProp
             key={line.number}
             className={styles.line}
             data-kind={line.kind === 'said' ? 'hint' : line.kind}
-            data-aside={aside ? (opened.has(line.number) ? 'whole' : 'begun') : undefined}
+            data-diagnostic={isDiagnostic ? (opened.has(line.number) ? 'whole' : 'collapsed') : undefined}
             data-line={line.number}
             data-form={lineFormat(line)}
             style={hangingIndent(line)}
             data-revision={target?.type === 'revision' ? target.revision : undefined}
-            data-lit={isLineHighlighted(lit, tab.session, line) || undefined}
+            data-related={isLineHighlighted(highlighted, tab.session, line) || undefined}
             data-selected={(target !== undefined && isSameSelectable(target, selected)) || undefined}
-            data-walked={line.number === cursor || undefined}
+            data-cursor={line.number === cursor || undefined}
             onPointerEnter={() => selection.getState().hover(target)}
             onClick={() => {
               // A drag that selected text is not a click.
               if (window.getSelection()?.isCollapsed === false) return;
-              if (aside) toggle(line.number);
+              if (isDiagnostic) toggle(line.number);
               else choose(target);
             }}
           >
@@ -192,13 +192,13 @@ export function Scrollback({ tab, names, until, label, begunId }: ScrollbackProp
                 isInLine
                 call={target.call}
                 command={line.text}
-                asksWhy={waitingCalls.includes(target.call) || hasFailed(tab.session, line.command, until)}
+                showsWhy={waitingCalls.includes(target.call) || hasFailed(tab.session, line.command, until)}
               />
             )}
           </div>
         );
       })}
-      {tab.begun !== '' && <ContinuationLines id={begunId} begun={tab.begun} prompt={`${names[tab.member - 1] ?? ''} $ `} />}
+      {tab.begun !== '' && <ContinuationLines id={pendingLinesId} begun={tab.begun} prompt={`${names[tab.member - 1] ?? ''} $ `} />}
     </div>
   );
 }
@@ -237,9 +237,9 @@ function targetOf(session: SessionState, line: SessionLine | undefined): Selecta
   return call === 0 ? undefined : { type: 'call', call };
 }
 
-function isLineHighlighted(lit: Highlight, session: SessionState, line: SessionLine): boolean {
-  if (line.kind === 'stdout' && line.revision !== undefined && lit.revisions.includes(line.revision)) return true;
-  return lit.calls.includes(callOf(session, line.command)); // no call has the id 0
+function isLineHighlighted(highlighted: Highlight, session: SessionState, line: SessionLine): boolean {
+  if (line.kind === 'stdout' && line.revision !== undefined && highlighted.revisions.includes(line.revision)) return true;
+  return highlighted.calls.includes(callOf(session, line.command)); // no call has the id 0
 }
 
 /** Whether a command had ended with an error by `until`. Ctrl-C is not an error. */

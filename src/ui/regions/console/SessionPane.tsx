@@ -38,15 +38,15 @@ export function SessionPane({ store, tabs, tab, open, isActive, side, toolbar, o
   const run = useRun();
   const phone = useMedia(PHONE);
   const until = useFrame((frame) => (run.state().atLive ? Number.POSITIVE_INFINITY : frame.time));
-  const standings = useMemberSummaries();
+  const summaries = useMemberSummaries();
   const input = useRef<HTMLInputElement>(null);
   const [offer, setOffer] = useState<CompletionList | undefined>(undefined);
   const id = useId();
 
   const shell = store.getState().shell(tab.client);
-  const standing = standings[tab.member - 1];
-  const name = standing?.name ?? `n${tab.member}`;
-  const begunId = `${id}-begun`;
+  const summary = summaries[tab.member - 1];
+  const name = summary?.name ?? `n${tab.member}`;
+  const pendingLinesId = `${id}-begun`;
   // Completions expire when the input changes.
   const currentOffer = offer?.client === tab.client && offer.text === tab.session.input ? offer : undefined;
 
@@ -91,7 +91,7 @@ export function SessionPane({ store, tabs, tab, open, isActive, side, toolbar, o
           store={store}
           tabs={tabs}
           active={tab.client}
-          standings={standings}
+          summaries={summaries}
           panel={id}
           canClose={store.getState().tabs.length > 1}
           onFocus={activate}
@@ -110,14 +110,14 @@ export function SessionPane({ store, tabs, tab, open, isActive, side, toolbar, o
         onFocus={activate}
         onKeyDownCapture={activate}
       >
-        {phone && open && <EndpointStatus standing={standing} member={tab.member} />}
+        {phone && open && <EndpointStatus summary={summary} member={tab.member} />}
         {open && (
           <Scrollback
             key={tab.client}
             tab={tab}
-            names={standings.map((each) => each.name)}
+            names={summaries.map((each) => each.name)}
             until={until}
-            begunId={begunId}
+            pendingLinesId={pendingLinesId}
             label={messages.output(name)}
           />
         )}
@@ -134,9 +134,9 @@ export function SessionPane({ store, tabs, tab, open, isActive, side, toolbar, o
           store={store}
           tab={tab}
           open={open}
-          standings={standings}
+          summaries={summaries}
           name={name}
-          begunId={begunId}
+          pendingLinesId={pendingLinesId}
           onSecondPane={onSecondPane}
           onOffer={setOffer}
         >

@@ -9,7 +9,7 @@ import styles from './ConsolePane.module.css';
 import { EndpointMenu } from './endpoint/EndpointMenu.tsx';
 import { type MemberSummary, RoleGlyph } from './endpoint/RoleGlyph.tsx';
 
-export function SessionTabs({ store, tabs, active, standings, panel, canClose, onFocus, onPick }: SessionTabsProps) {
+export function SessionTabs({ store, tabs, active, summaries, panel, canClose, onFocus, onPick }: SessionTabsProps) {
   const { console: messages, panels } = useMessages();
   const atLive = useRunState((state) => state.atLive);
   const phone = useMedia(PHONE);
@@ -28,9 +28,9 @@ export function SessionTabs({ store, tabs, active, standings, panel, canClose, o
       {/* A tablist may contain only tabs, so it owns them by id and the menu and close buttons stay outside it. */}
       <div role="tablist" aria-label={messages.sessions} aria-owns={tabs.map((tab) => `${panel}-${tab.client}`).join(' ')} />
       {tabs.map((tab) => {
-        const standing = standings[tab.member - 1];
+        const summary = summaries[tab.member - 1];
         const isActive = tab.client === active;
-        const name = tabName(tab, standing, phone);
+        const name = tabName(tab, summary, phone);
         return (
           <div key={tab.client} className={styles.tab} data-active={isActive || undefined}>
             <button
@@ -49,7 +49,7 @@ export function SessionTabs({ store, tabs, active, standings, panel, canClose, o
               }}
               onKeyDown={onKeyDown}
             >
-              {standing !== undefined && <RoleGlyph standing={standing} />}
+              {summary !== undefined && <RoleGlyph summary={summary} />}
               <span className={styles.tabName}>{name}</span>
               {!phone && <span className={styles.client}>{panels.watches.tab(tab.client)}</span>}
               <ClientFaults client={tab.client} />
@@ -61,7 +61,7 @@ export function SessionTabs({ store, tabs, active, standings, panel, canClose, o
             </button>
             {isActive && (
               <EndpointMenu
-                standings={standings}
+                summaries={summaries}
                 client={tab.client}
                 member={tab.member}
                 onChoose={(member) => store.getState().setMember(tab.client, member)}
@@ -120,7 +120,7 @@ interface SessionTabsProps {
   readonly store: ConsoleStore;
   readonly tabs: readonly ConsoleTab[];
   readonly active: number;
-  readonly standings: readonly MemberSummary[];
+  readonly summaries: readonly MemberSummary[];
   readonly panel: string;
   /** False if the console has only one session. */
   readonly canClose: boolean;
@@ -129,9 +129,9 @@ interface SessionTabsProps {
 }
 
 /** A session is named after its member and its blocking command, such as a watch. A phone has room for only one of them. */
-function tabName(tab: ConsoleTab, standing: MemberSummary | undefined, phone: boolean): string {
+function tabName(tab: ConsoleTab, summary: MemberSummary | undefined, phone: boolean): string {
   const { running } = tab.session;
-  const member = standing?.name ?? '';
+  const member = summary?.name ?? '';
   if (running === undefined || !isBlocked(tab)) return member;
   return phone ? plainLine(running.line) : `${member}: ${plainLine(running.line)}`;
 }

@@ -20,7 +20,7 @@ export function consoleRegistryOf(app: AppServices, messages: Messages): Console
           void branches
             .getState()
             .loadManager()
-            .then((futures) => futures?.startBranch(() => act(runs.getState().run))),
+            .then((manager) => manager?.startBranch(() => act(runs.getState().run))),
         offerRestore: (file, bump) => void offerRestore(overlay, file, bump),
         startMember: (urls, consoles, client) => startMember(app, urls, consoles, client),
         initialSessions: sessions,

@@ -4,13 +4,13 @@ import type { Messages } from '../../../i18n/index.ts';
 import type { ConsoleTab } from '../../core/stores/consoles.ts';
 import { plainLine } from './SessionTabs.tsx';
 
-/** @param room the available space: a phone's 'sheet' needs short texts, and its closed 'line' has no prompt sign either */
+/** @param layout the available space: a phone's 'sheet' needs short texts, and its closed 'line' has no prompt sign either */
 export function placeholderOf(
   messages: Messages,
   { session, begun }: Pick<ConsoleTab, 'session' | 'begun'>,
-  time: 'live' | 'stands' | 'past',
+  time: 'live' | 'paused' | 'past',
   followedKey: string,
-  room: 'desk' | 'sheet' | 'line',
+  layout: 'desktop' | 'sheet' | 'line',
 ): string {
   const { console } = messages;
   if (time === 'past') return console.past;
@@ -19,16 +19,17 @@ export function placeholderOf(
     return quote === undefined ? console.goesOn : console.openQuote(quote);
   }
   const { running, queue } = session;
-  if (running === undefined) return session.lines.length === 0 ? console.example(followedKey) : room === 'line' ? 'etcdctl …' : '';
+  if (running === undefined)
+    return session.lines.length === 0 ? console.example(followedKey) : layout === 'line' ? 'etcdctl …' : '';
   if (wantsSecret(session)) return console.secret;
   if (wantsInput(session)) return console.reads;
   const line = plainLine(running.line);
   const isStream = running.waiting?.for === 'stream';
-  if (time === 'stands' && !isStream) {
+  if (time === 'paused' && !isStream) {
     // Omits queued input for a command, which is not a command itself and may be a password.
     const next = queue.filter((entry) => entry.is !== 'input').map(({ text }) => plainLine(text));
     return console.standsWith([line, ...next]);
   }
   if (queue.length > 0) return console.queued(queue.length);
-  return (room === 'desk' ? console.running : console.runningShort)(line);
+  return (layout === 'desktop' ? console.running : console.runningShort)(line);
 }

@@ -54,7 +54,7 @@ export function EventList() {
           }))}
         />
         <input
-          className={`${controls.field} ${styles.find}`}
+          className={`${controls.field} ${styles.search}`}
           type="search"
           value={text}
           placeholder={texts.findShort}

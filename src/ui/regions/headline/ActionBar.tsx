@@ -17,37 +17,37 @@ export function ActionBar() {
   const app = useApp();
   const brief = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);
-  const mode = useStageTool((verbs) => verbs.mode);
-  const verbs = useFrame(actionBarItems, sameItems);
+  const mode = useStageTool((tool) => tool.mode);
+  const items = useFrame(actionBarItems, sameItems);
   return (
     <div
-      className={styles.verbs}
+      className={styles.actionBar}
       role="toolbar"
       aria-label={messages.chrome.verbs}
       data-past={!atLive}
-      data-crowded={verbs.some(undoesFault)}
+      data-crowded={items.some(undoesFault)}
     >
-      {verbs.map((verb, i) => {
-        const isDisabled = verb.type === 'stop' && verb.member === 0;
-        const isActiveTool = verb.type === mode;
+      {items.map((item, i) => {
+        const isDisabled = item.type === 'stop' && item.member === 0;
+        const isActiveTool = item.type === mode;
         return (
           <button
-            key={verb.type}
+            key={item.type}
             type="button"
-            className={styles.verb}
-            data-verb={verb.type}
-            data-member={verb.type === 'stop' || verb.type === 'start' ? verb.member : undefined}
-            data-way-back={undoesFault(verb) && i === 0}
-            data-tone={verb.type === 'put' || undoesFault(verb) ? 'ink' : 'fault'}
-            aria-pressed={verb.type === 'cut' || verb.type === 'split' ? isActiveTool : undefined}
+            className={styles.actionButton}
+            data-cluster-action={item.type}
+            data-member={item.type === 'stop' || item.type === 'start' ? item.member : undefined}
+            data-undoes-fault={undoesFault(item) && i === 0}
+            data-tone={item.type === 'put' || undoesFault(item) ? 'ink' : 'fault'}
+            aria-pressed={item.type === 'cut' || item.type === 'split' ? isActiveTool : undefined}
             aria-disabled={isDisabled}
-            title={isDisabled ? messages.chrome.nobodyLeads : titleOf(messages, verb)}
+            title={isDisabled ? messages.chrome.nobodyLeads : titleOf(messages, item)}
             onClick={() => {
-              if (!isDisabled) press(verb, app.actions, app.stageTool.getState());
+              if (!isDisabled) press(item, app.actions, app.stageTool.getState());
             }}
           >
-            <ActionBarIcon name={verb.type} />
-            {brief ? shortLabelOf(messages, verb) : labelOf(messages, verb)}
+            <ActionBarIcon name={item.type} />
+            {brief ? shortLabelOf(messages, item) : labelOf(messages, item)}
           </button>
         );
       })}
@@ -71,7 +71,7 @@ function BranchButton() {
         void branches
           .getState()
           .loadManager()
-          .then((futures) => futures?.startBranch())
+          .then((manager) => manager?.startBranch())
       }
     >
       {messages.goOn}
@@ -99,19 +99,19 @@ function PendingActions() {
   );
 }
 
-export function press(verb: ActionBarItem, actions: AppActions, modes: StageToolState): void {
-  switch (verb.type) {
+export function press(item: ActionBarItem, actions: AppActions, modes: StageToolState): void {
+  switch (item.type) {
     case 'heal':
       modes.leave();
       actions.healAll();
       return;
     case 'start':
       modes.leave();
-      actions.start(verb.member);
+      actions.start(item.member);
       return;
     case 'stop':
       modes.leave();
-      actions.stop(verb.member);
+      actions.stop(item.member);
       return;
     case 'put':
       modes.leave();
@@ -134,14 +134,14 @@ export function press(verb: ActionBarItem, actions: AppActions, modes: StageTool
   }
 }
 
-export function labelOf({ chrome }: Messages, verb: ActionBarItem): string {
-  switch (verb.type) {
+export function labelOf({ chrome }: Messages, item: ActionBarItem): string {
+  switch (item.type) {
     case 'heal':
-      return chrome.heal[verb.what];
+      return chrome.heal[item.what];
     case 'start':
-      return chrome.start(verb.name);
+      return chrome.start(item.name);
     case 'stop':
-      return verb.named ? chrome.stopNamed(verb.name) : chrome.stopLeader;
+      return item.named ? chrome.stopNamed(item.name) : chrome.stopLeader;
     case 'cut':
       return chrome.cutLink;
     case 'split':
@@ -151,14 +151,14 @@ export function labelOf({ chrome }: Messages, verb: ActionBarItem): string {
   }
 }
 
-function shortLabelOf({ chrome }: Messages, verb: ActionBarItem): string {
-  switch (verb.type) {
+function shortLabelOf({ chrome }: Messages, item: ActionBarItem): string {
+  switch (item.type) {
     case 'heal':
       return chrome.healShort;
     case 'start':
-      return chrome.start(verb.name);
+      return chrome.start(item.name);
     case 'stop':
-      return verb.member === 0 ? chrome.stopShort : chrome.stop(verb.name);
+      return item.member === 0 ? chrome.stopShort : chrome.stop(item.name);
     case 'cut':
       return chrome.cutShort;
     case 'split':
@@ -168,8 +168,8 @@ function shortLabelOf({ chrome }: Messages, verb: ActionBarItem): string {
   }
 }
 
-function titleOf({ chrome }: Messages, verb: ActionBarItem): string {
-  switch (verb.type) {
+function titleOf({ chrome }: Messages, item: ActionBarItem): string {
+  switch (item.type) {
     case 'heal':
       return chrome.healTitle;
     case 'start':
@@ -186,5 +186,5 @@ function titleOf({ chrome }: Messages, verb: ActionBarItem): string {
 }
 
 function sameItems(a: readonly ActionBarItem[], b: readonly ActionBarItem[]): boolean {
-  return a.length === b.length && a.every((verb, i) => shallow<ActionBarItem | undefined>(verb, b[i]));
+  return a.length === b.length && a.every((item, i) => shallow<ActionBarItem | undefined>(item, b[i]));
 }

@@ -23,7 +23,7 @@ export function FaultsButton() {
     <>
       <button
         type="button"
-        className={styles.verb}
+        className={styles.actionButton}
         data-action="faults"
         data-tone="fault"
         aria-label={count > 0 ? `${chrome.faults} ${count}` : chrome.faults}

@@ -41,7 +41,7 @@ const FADE_FROM = { opacity: 0.3, y: 4 };
 export function Headline() {
   const messages = useMessages();
   const explanation = useExplanation();
-  const mode = useStageTool((verbs) => verbs.mode);
+  const mode = useStageTool((tool) => tool.mode);
   const phone = useMedia(PHONE);
   const phase = useRunState((state) => state.phase);
   const run = useRun();
@@ -56,22 +56,22 @@ export function Headline() {
   const hasLostData = useFrame(
     ({ newCluster, members }) => newCluster !== undefined || members.some(({ isWiped, ending }) => isWiped || ending === 'panic'),
   );
-  const here = useCurrentAnnotations();
-  const isWriting = usePageState((desk) => desk.editedAnnotation !== undefined);
-  const guide = usePageState((desk) => desk.guide);
-  const showsDefault = isDrawn && !isWriting && (guide === undefined ? here.length === 0 : guide.Words === undefined);
+  const currentAnnotations = useCurrentAnnotations();
+  const isWriting = usePageState((state) => state.editedAnnotation !== undefined);
+  const guide = usePageState((state) => state.guide);
+  const showsDefault = isDrawn && !isWriting && (guide === undefined ? currentAnnotations.length === 0 : guide.Words === undefined);
   useFitText(headline, showsDefault ? sentence : '', 0.7);
   useFitText(reason, showsDefault ? why : '', 0.78);
   if (phase === 'starting' && !isDrawn) {
     return (
-      <header className={styles.say} data-region="statement" data-said="starting">
+      <header className={styles.headline} data-region="statement" data-headline="starting">
         <h2 className={styles.statement}>{run.isReopened ? messages.chrome.returning : messages.chrome.starting}</h2>
         <p className={styles.why}>{run.isReopened ? messages.chrome.returningWhy : messages.chrome.startingWhy}</p>
-        <div className={styles.verbsPlace} />
+        <div className={styles.actionBarSlot} />
         {/* Preloads the chunk, so that a caption at the opening playhead appears without delay. */}
         {hasAnnotations && (
           <div hidden>
-            <LazyCaption marks={[]} page="" verbs={undefined} usual={undefined} />
+            <LazyCaption marks={[]} page="" verbs={undefined} fallback={undefined} />
           </div>
         )}
       </header>
@@ -79,18 +79,18 @@ export function Headline() {
   }
   if (!isDrawn) {
     return (
-      <header className={styles.say} data-region="statement" data-said="failed">
+      <header className={styles.headline} data-region="statement" data-headline="failed">
         <FailureAlerts />
       </header>
     );
   }
-  const { said, note } = explanation;
+  const { said: headlineFact, note } = explanation;
   // A change of leadership fades in. Activity changes at once, because the stage already animates its cause.
-  const key = JSON.stringify(said);
+  const key = JSON.stringify(headlineFact);
   first.current ??= key; // the first headline is not animated
-  const verbs = phase !== 'failed' && <ActionBar />;
+  const actionBar = phase !== 'failed' && <ActionBar />;
   const page = mode === 'none' ? sentence : why;
-  const usual = (
+  const fallback = (
     <>
       <div className={styles.text}>
         {showsDefault && <WhyButton />}
@@ -108,31 +108,31 @@ export function Headline() {
           {mode === 'none' ? <GlossaryText>{why}</GlossaryText> : why}
         </p>
       </div>
-      {verbs}
+      {actionBar}
     </>
   );
   return (
     <header
-      className={styles.say}
+      className={styles.headline}
       data-region="statement"
-      data-said={said.type}
+      data-headline={headlineFact.type}
       data-note={note?.type}
       data-why={explanation.why.type}
     >
       {guide && <guide.Head />}
       {hasChallenge && <LazyChallengeBar />}
       {showsDefault ? (
-        usual
+        fallback
       ) : guide?.Words === undefined || isWriting ? (
-        <LazyCaption marks={here} page={page} verbs={verbs} usual={usual} />
+        <LazyCaption marks={currentAnnotations} page={page} verbs={actionBar} fallback={fallback} />
       ) : (
-        <guide.Words page={page} verbs={verbs} />
+        <guide.Words page={page} verbs={actionBar} />
       )}
       <FailureAlerts />
       {/* In a challenge, the steps to recover would give the solution away. */}
       {hasLostData && !hasChallenge && phase !== 'failed' && <LazyRecoveryNotice />}
       <p className="visually-hidden" aria-live="polite">
-        {messages.headline.said(said)}
+        {messages.headline.said(headlineFact)}
       </p>
     </header>
   );
@@ -159,20 +159,20 @@ function WhyButton() {
 
 interface CaptionFallbackProps {
   readonly marks: readonly Mark[];
-  readonly usual: ReactNode;
+  readonly fallback: ReactNode;
 }
 
-function DefaultHeadline({ usual }: CaptionFallbackProps) {
-  return usual;
+function DefaultHeadline({ fallback }: CaptionFallbackProps) {
+  return fallback;
 }
 
 /** Reserves the space while the chunk loads, but hides the headline, which may give away the answer to a question. */
-function CaptionPlaceholder({ marks, usual }: CaptionFallbackProps) {
+function CaptionPlaceholder({ marks, fallback }: CaptionFallbackProps) {
   const place = useRef<HTMLDivElement>(null);
   useHideExplanation(place, marks.some(({ type }) => type === 'question') ? 'marks' : undefined);
   return (
     <div ref={place} className={styles.placeholder}>
-      {usual}
+      {fallback}
     </div>
   );
 }

@@ -59,11 +59,11 @@ function Steps({ recovery: { member, name, problem, step } }: { readonly recover
       <button type="button" className={controls.button} onClick={act}>
         {text}
       </button>
-      {allowedAt !== undefined && <span className={styles.aside}>{messages.stage.notBefore(formatClock(allowedAt))}</span>}
+      {allowedAt !== undefined && <span className={styles.secondary}>{messages.stage.notBefore(formatClock(allowedAt))}</span>}
     </>
   );
   const removed = (
-    <span className={styles.aside}>
+    <span className={styles.secondary}>
       {texts.remove(name)}{' '}
       <span role="img" aria-label={texts.done}>
         ✓

@@ -24,7 +24,7 @@ export function ClientHistory() {
   const app = useApp();
   const run = useRun();
   const messages = useMessages();
-  const words = clientHistoryMessages(messages);
+  const historyMessages = clientHistoryMessages(messages);
   const names = useFrame((frame) => frame.members.map(({ name }) => name), shallow);
   const texts = useMemo(() => historyTexts(messages, names), [messages, names]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run starts with a new viewport
@@ -49,7 +49,10 @@ export function ClientHistory() {
   const start = Math.max(0, middle - OPTION_REACH);
   const isConflicting = ({ call }: HistoryOperation) => conflict?.calls.includes(call) === true;
   const describe = (operation: HistoryOperation) =>
-    words.sentences([texts.describe(operation, operations), ...(isConflicting(operation) ? [words.conflict.part] : [])]);
+    historyMessages.sentences([
+      texts.describe(operation, operations),
+      ...(isConflicting(operation) ? [historyMessages.conflict.part] : []),
+    ]);
   const showsConflict = conflict !== undefined && (selected === undefined || isConflicting(selected));
   const latest = operations[calledCount - 1];
   const captioned = selected ?? (latest !== undefined && isStale(latest) ? latest : undefined);
@@ -86,16 +89,18 @@ export function ClientHistory() {
         ))}
       </div>
       {operations.length === 0 && (
-        <p className={styles.empty}>{shown === undefined ? <QueryPending /> : key === '' ? words.none : words.noneForKey(key)}</p>
+        <p className={styles.empty}>
+          {shown === undefined ? <QueryPending /> : key === '' ? historyMessages.none : historyMessages.noneForKey(key)}
+        </p>
       )}
       <div className={`${diagram.tools} ${styles.tools}`}>
-        <ZoomButtons controller={controller} showAllLabel={words.fit} />
+        <ZoomButtons controller={controller} showAllLabel={historyMessages.fit} />
         <input
           className={controls.field}
           type="search"
           value={key}
-          placeholder={words.keyFilter}
-          aria-label={words.keyFilter}
+          placeholder={historyMessages.keyFilter}
+          aria-label={historyMessages.keyFilter}
           disabled={shown?.isOnlyConflict}
           spellCheck={false}
           autoComplete="off"
@@ -103,11 +108,11 @@ export function ClientHistory() {
           onChange={(event) => app.sequence.setState({ historyKey: event.target.value })}
         />
         {conflict !== undefined && (
-          <Toggle text={words.onlyConflict} isOn={shown?.isOnlyConflict === true} toggle={toggleOnlyConflict} />
+          <Toggle text={historyMessages.onlyConflict} isOn={shown?.isOnlyConflict === true} toggle={toggleOnlyConflict} />
         )}
         {!shown?.isOnlyConflict && (
           <Toggle
-            text={words.follow}
+            text={historyMessages.follow}
             isOn={centre === undefined}
             toggle={() => (centre === undefined ? controller.pan(0) : controller.showLatest())}
           />
@@ -117,12 +122,12 @@ export function ClientHistory() {
         <p role="status">
           {showsConflict && (
             <>
-              <strong className={styles.violation}>{words.conflict.title}</strong> {texts.conflict(conflict)}
+              <strong className={styles.violation}>{historyMessages.conflict.title}</strong> {texts.conflict(conflict)}
             </>
           )}
         </p>
         {!showsConflict && (
-          <p data-described={captioned !== undefined}>{captioned === undefined ? words.hint : describe(captioned)}</p>
+          <p data-described={captioned !== undefined}>{captioned === undefined ? historyMessages.hint : describe(captioned)}</p>
         )}
         {fillsWindow && selected !== undefined && (
           <button type="button" className={`${controls.button} ${diagram.inspect}`} onClick={() => app.inspect()}>
@@ -131,7 +136,7 @@ export function ClientHistory() {
         )}
       </div>
       <p id={`${id}-help`} hidden>
-        {words.keys}
+        {historyMessages.keys}
       </p>
     </section>
   );

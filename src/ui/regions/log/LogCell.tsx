@@ -23,14 +23,14 @@ export interface LogCellProps extends CellSize {
   readonly member: number;
   readonly name: string;
   /** Highlighted because this entry, or something related to it, is selected or hovered anywhere on the page. */
-  readonly lit: boolean;
+  readonly highlighted: boolean;
   readonly selected: boolean;
   /** This cell is the grid's tab stop. */
   readonly tabbable: boolean;
 }
 
 /** Has no event handlers: the grid handles events by delegation. */
-export const LogCell = memo(function LogCell({ cell, member, name, lit, selected, tabbable, detail, chars }: LogCellProps) {
+export const LogCell = memo(function LogCell({ cell, member, name, highlighted, selected, tabbable, detail, chars }: LogCellProps) {
   const messages = useMessages();
   return (
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: a cell of a grid is a gridcell, which can be selected
@@ -42,7 +42,7 @@ export const LogCell = memo(function LogCell({ cell, member, name, lit, selected
       aria-label={describeCell(messages, name, cell)}
       data-member={member}
       data-index={cell.index}
-      data-lit={lit || undefined}
+      data-related={highlighted || undefined}
       {...lookAttributes(cell, detail)}
     >
       <CellContent cell={cell} detail={detail} chars={chars} />

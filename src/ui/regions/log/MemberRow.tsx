@@ -10,20 +10,20 @@ import { LogCell } from './LogCell.tsx';
 import { type LogLayout, slotOf } from './layout.ts';
 import styles from './MemberRow.module.css';
 
-export function MemberRow({ row, layout, walled, phone, tabbable, lit, selected, markers }: MemberRowProps) {
+export function MemberRow({ row, layout, walled, phone, tabbable, highlighted, selected, markers }: MemberRowProps) {
   const messages = useMessages();
   const { selection } = useApp();
-  const isMemberLit = lit.member === row.member;
+  const isMemberHighlighted = highlighted.member === row.member;
   return (
     <tr
       className={styles.row}
       data-member-row={row.member}
       data-health={row.health}
       data-role={row.role}
-      data-standing={row.standing}
+      data-membership={row.standing}
       data-catching={row.catchingUp}
       data-walled={walled || undefined}
-      data-lit={isMemberLit || undefined}
+      data-related={isMemberHighlighted || undefined}
     >
       <th scope="row" className={styles.label} style={{ width: layout.cellsAt }}>
         <button
@@ -57,7 +57,7 @@ export function MemberRow({ row, layout, walled, phone, tabbable, lit, selected,
           detail={layout.detail}
           chars={layout.chars}
           tabbable={tabbable?.member === row.member && tabbable.index === cell.index}
-          lit={isHighlighted(lit, cell)}
+          highlighted={isHighlighted(highlighted, cell)}
           selected={isSelected(selected, cell)}
         />
       ))}
@@ -72,7 +72,7 @@ interface MemberRowProps {
   readonly walled: boolean;
   readonly phone: boolean;
   readonly tabbable: CellPosition | undefined;
-  readonly lit: Highlight;
+  readonly highlighted: Highlight;
   readonly selected: Selectable | undefined;
   /** Positioned from the row's left edge, and read with its header. */
   readonly markers: ReactNode;

@@ -72,7 +72,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
     (frame) => logGrid(frame, { columns, last: range?.last ?? last ?? followedRange(frame, columns, markedIn(frame)).last }),
     deepEqual,
   );
-  const lit = useHighlight();
+  const highlighted = useHighlight();
   const [active, setActive] = useState<CellPosition | undefined>(undefined);
   const [tip, setTip] = useState<TooltipAnchor | undefined>(undefined);
   const titleId = useId();
@@ -114,7 +114,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   /** The cell that contains an event's target, and its entry. */
   const cellOf = (
     target: EventTarget,
-  ): { readonly element: HTMLElement; readonly place: CellPosition; readonly thing: Selectable | undefined } | undefined => {
+  ): { readonly element: HTMLElement; readonly place: CellPosition; readonly selectable: Selectable | undefined } | undefined => {
     const element = target instanceof Element ? target.closest('td[data-index]') : null;
     if (!(element instanceof HTMLElement)) return undefined;
     const place = { member: Number(element.dataset.member), index: Number(element.dataset.index) };
@@ -123,7 +123,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
       element.dataset.compacted === undefined
         ? Number(element.dataset.term ?? 0)
         : committedTerm(run.publishedFrame(), place.index);
-    return { element, place, thing: term === 0 ? undefined : { type: 'entry', term, index: place.index } };
+    return { element, place, selectable: term === 0 ? undefined : { type: 'entry', term, index: place.index } };
   };
 
   const onPointerMove = (event: PointerEvent) => {
@@ -131,7 +131,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
     if (event.pointerType === 'touch' || (event.movementX === 0 && event.movementY === 0)) return;
     const found = cellOf(event.target);
     if (found === undefined || (tip?.member === found.place.member && tip.index === found.place.index)) return;
-    selection.getState().hover(found.thing);
+    selection.getState().hover(found.selectable);
     setTip({ ...found.place, box: tooltipBoxOf(found.element) });
   };
 
@@ -145,17 +145,17 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
     if (found === undefined) return;
     setActive(found.place);
     if (!found.element.matches(':focus-visible')) return;
-    selection.getState().hover(found.thing);
+    selection.getState().hover(found.selectable);
     setTip({ ...found.place, box: tooltipBoxOf(found.element) });
   };
 
   const choose = (target: EventTarget) => {
     const found = cellOf(target);
-    if (found?.thing === undefined) return;
+    if (found?.selectable === undefined) return;
     const { selected: now, select } = selection.getState();
     const isShown = !hasInspector || (!phone && shownPanels(panels.getState()).includes('inspector'));
-    if (isShown) select(deepEqual(now, found.thing) ? undefined : found.thing);
-    else inspect(found.thing);
+    if (isShown) select(deepEqual(now, found.selectable) ? undefined : found.selectable);
+    else inspect(found.selectable);
     setTip({ ...found.place, box: tooltipBoxOf(found.element) });
   };
 
@@ -268,7 +268,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
                   walled={at > 0 && position === 0}
                   phone={phone}
                   tabbable={tabbable}
-                  lit={lit}
+                  highlighted={highlighted}
                   selected={selected}
                   markers={
                     marked > 0 && (

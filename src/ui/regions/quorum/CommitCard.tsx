@@ -49,13 +49,13 @@ export function describeCommit(fact: Fact<'commit'>, messages: QuorumMessages): 
     voters.filter((voter) => states.includes(voter.state)).map((voter) => voter.name);
   const carried = fact.carries === 0 ? '' : ` ${messages.carries(index - fact.carries, index - 1, fact.term)}`;
   if (!fact.possible) return { bold: messages.tooFew, why: messages.tooFewWhy(leader, needed) + carried };
-  const [landing] = withState('landsNext');
+  const [nextToSync] = withState('landsNext');
   const onDisk = withState('ownDisk', 'counted', 'landsNext', 'ackSent', 'onDisk', 'ackHeld', 'ackLost').length;
   // During joint consensus the next ack may complete only one of the two majorities.
   const isLastMissing = missing === 1 && fact.joint.filter((half) => half.have < half.needed).length < 2;
-  if (isLastMissing && landing !== undefined) {
+  if (isLastMissing && nextToSync !== undefined) {
     const only = onDisk > have + 1 ? `${messages.onlyLanded(leader, onDisk, index)} ` : '';
-    return { bold: messages.nextAck, why: only + messages.nextAckWhy(leader, landing, index, fact.asked) + carried };
+    return { bold: messages.nextAck, why: only + messages.nextAckWhy(leader, nextToSync, index, fact.asked) + carried };
   }
   const leaderWrites = voters.some((voter) => voter.name === leader && voter.state === 'inMemory');
   if (missing === 1 && leaderWrites)

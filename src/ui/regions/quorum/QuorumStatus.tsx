@@ -183,8 +183,8 @@ function ReadIndexCard({ fact, messages }: FactProps<'read'>) {
 
 function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
   const { needed, have, stopped, paused, split, call, asked } = fact;
-  const verb = messages.revive[paused === 0 ? 'start' : paused === stopped.length ? 'resume' : 'either'];
-  const why = split ? messages.splitWhy(needed, have) : messages.stoppedWhy(needed, have, stopped, verb);
+  const actionLabel = messages.revive[paused === 0 ? 'start' : paused === stopped.length ? 'resume' : 'either'];
+  const why = split ? messages.splitWhy(needed, have) : messages.stoppedWhy(needed, have, stopped, actionLabel);
   return (
     <QuorumCard
       title={messages.noQuorum}
@@ -204,8 +204,8 @@ function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
   const writes = kind === 'put' || kind === 'delete' || kind === 'txn';
   const { trouble, committed } = fact;
   const { diagnoses } = all;
-  const outlook = fact.isDoomed ? messages.doomed : diagnoses.now.afterWrite;
-  const open = writes ? [outlook] : kind === 'get' ? [diagnoses.afterRead] : [];
+  const consequence = fact.isDoomed ? messages.doomed : diagnoses.now.afterWrite;
+  const open = writes ? [consequence] : kind === 'get' ? [diagnoses.afterRead] : [];
   const after = trouble.is === 'stopped' || trouble.is === 'fsync' || committed > 0 ? [] : open;
   const bold = writes && trouble.is !== 'fsync' ? messages.stuckBold(trouble.name) : messages.stuckRead(trouble.name);
   return (

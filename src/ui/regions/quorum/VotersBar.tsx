@@ -64,7 +64,7 @@ export function VotersBar({ voters, learners = [], term, needed, mark, hollow = 
           onPointerLeave={() => selection.getState().hover(undefined)}
         >
           <span className={styles.box}>{voter.name}</span>
-          <span className={styles.words}>{voter.label}</span>
+          <span className={styles.text}>{voter.label}</span>
           {hasButtons && (
             <button
               type="button"

@@ -61,7 +61,7 @@ function Cluster({ box }: { readonly box: Box }) {
   const offered = useSuggestedWall(layout, wall.draft !== undefined);
   const draft = wall.draft ?? offered;
   const showsTooltip = tip.flight !== undefined || tip.clicked !== undefined;
-  const lit = tip.flight ?? (selected?.type === 'flight' ? selected.flight : 0);
+  const highlighted = tip.flight ?? (selected?.type === 'flight' ? selected.flight : 0);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: a click on the background closes menus, as Esc does
     // biome-ignore lint/a11y/noStaticElementInteractions: a drag draws a wall; the Split button and the arrow keys do the same
@@ -110,10 +110,10 @@ function Cluster({ box }: { readonly box: Box }) {
           menus={menus}
           draft={draft}
           isDrawing={wall.draft !== undefined}
-          sunk={partitions.sunkMembers}
+          shaded={partitions.shadedMembers}
           walls={partitions.walls}
         >
-          {draft !== undefined && <DraftWall segment={draft} is={wall.draft === undefined ? 'offered' : 'drawn'} />}
+          {draft !== undefined && <DraftWall segment={draft} state={wall.draft === undefined ? 'suggested' : 'drawn'} />}
           <PendingWalls layout={layout} />
           <Walls walls={partitions.walls} onRemove={actions.removeWall} onKey={wall.press} onBlur={wall.leave} />
           <MemberLayer
@@ -121,11 +121,11 @@ function Cluster({ box }: { readonly box: Box }) {
             layout={layout}
             menus={menus}
             followedKey={shownKey}
-            sunk={partitions.sunkMembers}
+            shaded={partitions.shadedMembers}
           />
         </LinkLayer>
       </svg>
-      <StageCanvas className={styles.canvas} layout={layout} sunk={partitions.sunk} lit={lit} />
+      <StageCanvas className={styles.canvas} layout={layout} shaded={partitions.shaded} highlighted={highlighted} />
       <IslandLabels islands={partitions.islands} />
       <IslandLetters letters={partitions.letters} layout={layout} />
       <ClientFaultLabels />
@@ -202,7 +202,7 @@ function PendingWalls({ layout }: { readonly layout: StageLayout }) {
   return waiting.map((action) => {
     if (action.type !== 'cut' || action.wall === undefined) return undefined;
     const segment = placeWall({ line: action.wall, links: action.links }, layout);
-    return segment && <DraftWall key={`${segment.from.x} ${segment.from.y}`} segment={segment} is="coming" />;
+    return segment && <DraftWall key={`${segment.from.x} ${segment.from.y}`} segment={segment} state="pending" />;
   });
 }
 
@@ -224,13 +224,13 @@ function StageHint({ layout, menus, drawn, offered, isHidden }: StageHintProps) 
   // While playback is paused, a second click withdraws the pending cut.
   const isCutPending = useRunState(({ waiting }) => over !== undefined && pendingLinkAction(waiting, over.a, over.b) === 'cut');
   const wouldCut = isOpen && !isCutPending;
-  const chip = useFirstRunHint(!atLive || isHidden ? undefined : offered !== undefined ? 'split' : wouldCut ? 'cut' : undefined);
+  const hintId = useFirstRunHint(!atLive || isHidden ? undefined : offered !== undefined ? 'split' : wouldCut ? 'cut' : undefined);
   const line = drawn ?? offered;
   const at =
-    chip === 'cut' && over !== undefined
+    hintId === 'cut' && over !== undefined
       ? hintOnLink(layout, over.a, over.b)
       : line === undefined
         ? layout.prompt
         : hintOnLine(line, layout);
-  return <FirstRunHint chip={chip} at={at} />;
+  return <FirstRunHint hintId={hintId} at={at} />;
 }

@@ -47,7 +47,7 @@ export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
             data-term={member.term}
             data-health={member.health}
             data-paused={isPaused(frame, member.ordinal)}
-            data-standing={membershipStatusOf(member)}
+            data-membership={membershipStatusOf(member)}
             data-catching={catchUp(frame, member)}
             data-first={member.firstIndex}
             data-commit={member.commitIndex}
@@ -103,7 +103,7 @@ export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
 function describeMember(frame: Frame, member: MemberFrame, followedKey: string, messages: StageMessages): readonly string[] {
   const { name, role, term, health, commitIndex, log } = member;
   const last = Math.max(0, log.end - 1);
-  const standing = membershipStatusOf(member);
+  const membership = membershipStatusOf(member);
   const parts =
     health === 'up'
       ? [messages.memberState(name, messages.role[role], term, last, commitIndex)]
@@ -114,7 +114,7 @@ function describeMember(frame: Frame, member: MemberFrame, followedKey: string, 
             last,
           ),
         ];
-  if (standing !== 'voter' && standing !== 'joining') parts.push(messages[standing]); // voter is the default
+  if (membership !== 'voter' && membership !== 'joining') parts.push(messages[membership]); // voter is the default
   if (isPaused(frame, member.ordinal)) parts.push(messages.paused);
   parts.push(...describeMachine(frame, member.ordinal, messages));
   if (catchUp(frame, member) !== undefined) parts.push(messages.catchingUp);

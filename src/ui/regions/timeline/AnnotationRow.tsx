@@ -38,7 +38,7 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
   const { actions, pageState, scheduler } = useApp();
   const run = useRun();
   const marks = useRunState((state) => state.about.marks);
-  const here = useCurrentAnnotations();
+  const currentAnnotations = useCurrentAnnotations();
   const row = useRef<HTMLElement>(null);
   const plot = useRef<Plot>(undefined);
   const drag = useRef<Drag>(undefined);
@@ -92,7 +92,7 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
             className={styles.mark}
             data-mark={mark.type}
             data-time={mark.at}
-            aria-current={here.includes(mark) ? 'step' : undefined}
+            aria-current={currentAnnotations.includes(mark) ? 'step' : undefined}
             aria-label={labels.goTo(formatClock(mark.at), text)}
             title={asPins ? `${text}\n${labels.goTitle}` : labels.goTitle}
             onPointerDown={(event) => {

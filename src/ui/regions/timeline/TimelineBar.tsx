@@ -8,7 +8,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useFrame, usePageState, usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
-import type { OnScale } from './branches/BranchTracks.tsx';
+import type { ScaleListener } from './branches/BranchTracks.tsx';
 import {
   type MarkerTarget,
   MIN_SPAN,
@@ -66,7 +66,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
   const run = useRun();
   const { actions, scheduler, tokens } = useApp();
   // A lesson presents its annotations step by step, so the timeline must not reveal them.
-  const isInLesson = usePageState((desk) => desk.guide !== undefined);
+  const isInLesson = usePageState((state) => state.guide !== undefined);
   const isInAssignment = usePageState((page) => page.isInAssignment);
   const marks = useRunState((state) => state.about.marks);
   const hasAnnotations = marks.length > 0 && !isInLesson && !hidesAnnotations;
@@ -86,7 +86,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
   const hasBranches = useBranches((branches) => branches.tree !== undefined) && form !== 'scrubber';
   const hasChart = useRunState(() => run.timeline().workload !== undefined) && form !== 'lanes' && lead === undefined;
   const paintChart = useRef<(plot: Plot) => void>(undefined);
-  const onScale = useRef<OnScale>(undefined);
+  const onScale = useRef<ScaleListener>(undefined);
   const labels = useMemo(() => timelineLabels(messages, names), [messages, names]);
   const found = useRunState((state) => state.violations);
   const violations = useMemo(() => violationMarkers(messages, found), [messages, found]);

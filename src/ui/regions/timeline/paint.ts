@@ -96,7 +96,7 @@ function drawSegment(ctx: Context2D, { plot }: TimelineView, lanes: Lanes, segme
       return;
     case 'follower': {
       // Before the first term there is no leader to follow, so the line is thin and grey.
-      const line = segment.term === 0 ? 1.25 : tokens.px('--w-life');
+      const line = segment.term === 0 ? 1.25 : tokens.px('--w-lifeline');
       if (segment.term === 0) ctx.fillStyle = tokens.text('--rule-2');
       ctx.fillRect(from, y - line / 2, Math.max(1, to - from - 0.5), line);
       return;

@@ -45,7 +45,7 @@ export function PlaybackButtons() {
         onClick={press(() => (playing ? run.pause() : isHandledByLesson('play') || run.play()))}
       >
         <Icon name={playing ? 'pause' : 'play'} />
-        <span className={styles.playWord}>{playLabel}</span>
+        <span className={styles.playLabel}>{playLabel}</span>
       </button>
       <button
         type="button"
@@ -90,9 +90,9 @@ export function SpeedMenu({ withClock = false }: { readonly withClock?: boolean 
       label={messages.chrome.pace}
       kind={withClock ? 'quiet' : 'plain'}
       button={
-        <span className={styles.paceHolder}>
+        <span className={styles.speedSlot}>
           {withClock && <Clock />}
-          <span className={styles.pace} data-pace={pace === 'auto' ? 'auto' : 'fixed'}>
+          <span className={styles.speed} data-pace={pace === 'auto' ? 'auto' : 'fixed'}>
             <b>{pace === 'auto' ? messages.chrome.auto : messages.chrome.fixed}</b>
             <span className={styles.factor} ref={factor} data-factor>
               {formatSpeed(run.state().factor)}

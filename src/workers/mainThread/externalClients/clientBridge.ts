@@ -31,7 +31,7 @@ export interface ClientBridgeState {
   /** Number of requests that are waiting for playback to resume. */
   readonly waiting: number;
   /** How much of the run's request budget is left. At `none`, requests wait until the page shows another run. */
-  readonly room: BudgetLevel;
+  readonly budgetLevel: BudgetLevel;
   /** The connection to the local server was lost unexpectedly. */
   readonly isLost: boolean;
 }
@@ -65,7 +65,7 @@ export function openClientBridge(
   { ports: previousPorts, pace, isOpen, wake, onChange }: ClientBridgeOptions,
 ): ClientBridge {
   const proxies = new Map<number, ClientProxy>();
-  let state: ClientBridgeState = { ports: [], isVisited: false, pace, waiting: 0, room: 'ample', isLost: false };
+  let state: ClientBridgeState = { ports: [], isVisited: false, pace, waiting: 0, budgetLevel: 'normal', isLost: false };
   let run = first;
   let budget = trackRequestBudget(run.journal);
   let cluster = memberStatesOf(run);
@@ -83,7 +83,7 @@ export function openClientBridge(
       end();
     },
   });
-  const send = (news: TabUpdate) => line.send(news);
+  const send = (update: TabUpdate) => line.send(update);
 
   channel.offer(EXTERNAL_CLIENT, (_greeting, connection) => {
     const servedRun = run;
@@ -127,11 +127,11 @@ export function openClientBridge(
     if (isClosed) return;
     const left = budget();
     // Pause when the budget runs out, so that nothing changes (no lease expires) until the user decides how to continue.
-    if (left === 'none' && state.room !== 'none') run.pause();
+    if (left === 'none' && state.budgetLevel !== 'none') run.pause();
     const isBlocked = !run.state().playing || !isOpen(run) || left === 'none';
     const pending = [...proxies.values()].reduce((sum, proxy) => sum + proxy.pendingCount(), 0);
     time.setActivity(proxies.size > 0, pending > 0);
-    update({ isVisited: proxies.size > 0, pace: time.chosen(), waiting: isBlocked ? pending : 0, room: left });
+    update({ isVisited: proxies.size > 0, pace: time.chosen(), waiting: isBlocked ? pending : 0, budgetLevel: left });
   }
 
   function refresh(): void {

@@ -13,7 +13,7 @@ const MAX_PUT_BYTES = 32_000_000;
 /** The page warns once this fraction of the budget is used. */
 const WARNING_RATIO = 0.8;
 
-export type BudgetLevel = 'ample' | 'scarce' | 'none';
+export type BudgetLevel = 'normal' | 'low' | 'none';
 
 /** @param journal returns the same append-only list on every call */
 export function trackRequestBudget(journal: () => readonly JournalEntry[]): () => BudgetLevel {
@@ -32,6 +32,6 @@ export function trackRequestBudget(journal: () => readonly JournalEntry[]): () =
           if (each.type === 'put') putBytes += each.value.length;
     }
     const used = Math.max(requests / MAX_EXTERNAL_REQUESTS, putBytes / MAX_PUT_BYTES);
-    return used >= 1 ? 'none' : used >= WARNING_RATIO ? 'scarce' : 'ample';
+    return used >= 1 ? 'none' : used >= WARNING_RATIO ? 'low' : 'normal';
   };
 }

@@ -7,8 +7,8 @@ const found = (language: 'en' | 'zh', text: string) =>
   createTermFinder(language)(text).flatMap(({ text, term }) => (term === undefined ? [] : [[text, term.title]]));
 
 test('has a name and a definition for every row except those for contributors', () => {
-  const [met = ''] = readFileSync('GLOSSARY.md', 'utf8').split('## In the code');
-  const rows = met.match(/^\| (?!English|---)/gm) ?? [];
+  const [userTerms = ''] = readFileSync('GLOSSARY.md', 'utf8').split('## In the code');
+  const rows = userTerms.match(/^\| (?!English|---)/gm) ?? [];
   expect(rows.length).toBeGreaterThan(90);
   for (const language of ['en', 'zh'] as const) {
     const terms = glossarySections(language).flatMap((section) => section.terms);

@@ -188,16 +188,16 @@ describe('sessions', () => {
   });
 
   it('stay collapsed on an error, which activates that session and marks it until the console is opened', () => {
-    const isNews = () => store.getState().tabs.map((tab) => tab.session.nextLine > tab.seen);
+    const hasUnseenOutput = () => store.getState().tabs.map((tab) => tab.session.nextLine > tab.seen);
     store.getState().submit(1, 'put a 1');
     held.splice(0)[0]?.answer(true);
-    expect([store.getState().open, isNews()]).toEqual([false, [false, false]]);
+    expect([store.getState().open, hasUnseenOutput()]).toEqual([false, [false, false]]);
     store.getState().submit(2, 'put a 1');
     held[0]?.answer(false);
     expect(texts(2)).toContain('Error: context deadline exceeded');
-    expect([store.getState().open, store.getState().active, isNews()]).toEqual([false, 2, [false, true]]);
+    expect([store.getState().open, store.getState().active, hasUnseenOutput()]).toEqual([false, 2, [false, true]]);
     store.getState().setOpen(true);
-    expect(isNews()).toEqual([false, false]);
+    expect(hasUnseenOutput()).toEqual([false, false]);
   });
 });
 
@@ -330,24 +330,24 @@ describe('panes', () => {
 
 describe('a command that fails', () => {
   it('calls its failure callback once', () => {
-    const said: string[] = [];
-    onceFailed(store, 1, 2, (text) => said.push(text));
+    const errors: string[] = [];
+    onceFailed(store, 1, 2, (text) => errors.push(text));
     store.getState().submit(1, 'put a 1');
     store.getState().submit(1, 'put a 2');
     held[0]?.answer(false);
-    expect(said).toEqual([]);
+    expect(errors).toEqual([]);
     held[1]?.answer(false);
-    expect(said).toEqual(['Error: context deadline exceeded']);
+    expect(errors).toEqual(['Error: context deadline exceeded']);
     store.getState().submit(1, 'put a 3');
     held[2]?.answer(false);
-    expect(said).toHaveLength(1);
+    expect(errors).toHaveLength(1);
   });
 
   it('is distinguished from one that succeeds', () => {
-    const said: string[] = [];
-    onceFailed(store, 1, 1, (text) => said.push(text));
+    const errors: string[] = [];
+    onceFailed(store, 1, 1, (text) => errors.push(text));
     store.getState().submit(1, 'put a 1');
     held[0]?.answer(true);
-    expect(said).toEqual([]);
+    expect(errors).toEqual([]);
   });
 });

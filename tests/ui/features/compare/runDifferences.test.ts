@@ -52,16 +52,17 @@ test.each([1, 2, 3, 4, 5, 6])('seed %i', (seed) => {
     { at: fork, order: journal.length, action: { type: 'crash', member: 1 + (seed % 5) } },
   ]);
   const first = firstDifference(one.timeline, other.timeline) ?? LENGTH;
-  const lives = ({ projector }: typeof one) => projector.frame.members.map(({ health, role, term }) => [health, role, term]);
+  const memberStates = ({ projector }: typeof one) => projector.frame.members.map(({ health, role, term }) => [health, role, term]);
   for (let time = 0; time < first; time += MILLISECOND) {
     project(one.projector, time);
     project(other.projector, time);
-    if (JSON.stringify(lives(one)) !== JSON.stringify(lives(other))) expect([time, lives(one)]).toEqual([time, lives(other)]);
+    if (JSON.stringify(memberStates(one)) !== JSON.stringify(memberStates(other)))
+      expect([time, memberStates(one)]).toEqual([time, memberStates(other)]);
   }
   const actions = ({ timeline }: typeof one) => timeline.events.filter(({ time }) => time <= first);
   project(one.projector, first);
   project(other.projector, first);
-  expect([actions(one), lives(one)]).not.toEqual([actions(other), lives(other)]);
+  expect([actions(one), memberStates(one)]).not.toEqual([actions(other), memberStates(other)]);
   expect(actions(one).filter(({ time }) => time < first)).toEqual(actions(other).filter(({ time }) => time < first));
   project(one.projector, fork - 1);
   project(other.projector, fork - 1);

@@ -19,7 +19,7 @@ import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
 
 const INK = { hex: '#1b2126', alpha: 1 };
 const FACE = { family: '"Inter Variable", Inter, "Noto Sans CJK SC"', size: 12, weight: '600', spacing: 0 };
-const say = (text: string): DisplayItem => ({
+const textItem = (text: string): DisplayItem => ({
   type: 'words',
   text,
   x: 1,
@@ -42,16 +42,16 @@ describe('the recording canvas', () => {
   const layout = layoutStage(5, { width: 832, height: 424 });
   const colours = {
     hues: Array.from({ length: 9 }, (_, hue) => `#00000${hue}`),
-    ...{ ink: '#111111', ink2: '#222222', on: '#ffffff', paper: '#fafafa', stage: '#fbfbfb', sunk: '#eeeeee' },
+    ...{ ink: '#111111', ink2: '#222222', on: '#ffffff', paper: '#fafafa', stage: '#fbfbfb', shaded: '#eeeeee' },
     ...{ fault: '#ff0000', rule: '#333333', rule2: '#444444', ui: 'Inter', mono: 'JetBrains Mono' },
   };
   /** Records the stage painter's output at a device pixel ratio of 2. */
   const drawn = (kinds: readonly FlightKind[], lostAt?: number): readonly DisplayItem[] => {
     const recorder = createCanvasRecorder({ font: '', measureText: () => ({ width: 1 }) as TextMetrics });
     const painter = createPainter({ width: 0, height: 0, getContext: () => recorder.context } satisfies Paintable);
-    painter.setOptions({ layout, colours, sunk: [], lit: 0, paused: [], scale: 2 });
+    painter.setOptions({ layout, colours, shaded: [], highlighted: 0, paused: [], scale: 2 });
     const flights = kinds.map((kind, id) => flightOf({ id: id + 1, kind, term: 3, count: 7, lostAt }));
-    painter.update({ flights: { come: flights, gone: [] }, members: quietFrame(5, 1).members });
+    painter.update({ flights: { changed: flights, gone: [] }, members: quietFrame(5, 1).members });
     painter.paint(1_000);
     painter.paint(6_000);
     return recorder.parts();
@@ -92,10 +92,11 @@ describe('paths and colours', () => {
 
   it('parses the colour notations that browsers return', () => {
     const blue = { hex: '#3355c4', alpha: 1 };
-    for (const said of ['#3355c4', 'rgb(51, 85, 196)', 'color(srgb 0.2 0.33333 0.76863)']) expect(parseColour(said)).toEqual(blue);
+    for (const value of ['#3355c4', 'rgb(51, 85, 196)', 'color(srgb 0.2 0.33333 0.76863)'])
+      expect(parseColour(value)).toEqual(blue);
     expect(parseColour('rgba(51, 85, 196, 0.5)', 0.5)).toEqual({ ...blue, alpha: 0.25 });
     expect(parseColour('#fff')).toEqual({ hex: '#ffffff', alpha: 1 });
-    for (const said of ['none', 'transparent', '', 'rgba(0, 0, 0, 0)']) expect(parseColour(said)).toBeUndefined();
+    for (const value of ['none', 'transparent', '', 'rgba(0, 0, 0, 0)']) expect(parseColour(value)).toBeUndefined();
   });
 });
 
@@ -107,11 +108,11 @@ describe('the SVG file', () => {
     );
     fc.assert(
       fc.property(anyText, anyText, (text, title) => {
-        const svg = toSvg(pictureOf([say(text)], title), [], 1920);
+        const svg = toSvg(pictureOf([textItem(text)], title), [], 1920);
         const outside = svg.replace(/<\/?[a-zA-Z][^<>]*>/g, '');
         expect(outside).not.toMatch(/[<>]|&(?!(amp|lt|gt|quot);)|\p{Cs}/u);
-        const said = /<text[^>]*>([^<]*)<\/text>/.exec(svg)?.[1] ?? '';
-        const read = said.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&quot;', '"').replaceAll('&amp;', '&');
+        const value = /<text[^>]*>([^<]*)<\/text>/.exec(svg)?.[1] ?? '';
+        const read = value.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&quot;', '"').replaceAll('&amp;', '&');
         expect(read).toBe(
           [...text].filter((letter) => !/[^\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u.test(letter)).join(''),
         );
@@ -125,7 +126,7 @@ describe('the SVG file', () => {
       { family: 'Inter Variable', weight: '100 900', data: 'AAAA' },
       { family: 'JetBrains Mono Variable', weight: '100 800', data: 'BBBB' },
     ];
-    const svg = toSvg(pictureOf([say('n1')]), letters, 2560);
+    const svg = toSvg(pictureOf([textItem('n1')]), letters, 2560);
     expect(svg).toContain('width="2560" height="1440" viewBox="0 0 1280 720"');
     expect(svg).toContain('@font-face{font-family:"Inter";font-weight:100 900;src:url(data:font/woff2;base64,AAAA)');
     expect(svg).toContain(`font-family="Inter, 'Noto Sans CJK SC'"`);

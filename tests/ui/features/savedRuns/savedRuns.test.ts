@@ -37,16 +37,16 @@ describe('a name', () => {
   });
 
   it('gives a file name that is valid on every system', () => {
-    const about = (title: string) => fileNameOf({ title, end: 65_400_000, scenario: { members: 3 } });
+    const nameFor = (title: string) => fileNameOf({ title, end: 65_400_000, scenario: { members: 3 } });
     fc.assert(
       fc.property(anyText, (title) => {
-        const name = about(title);
+        const name = nameFor(title);
         expect(name).toMatch(/^[^./\\:*?"<>|\p{C}][^/\\:*?"<>|\p{C}]*\.etcdscope\.json$/u);
         expect(utf8Encode(name).length).toBeLessThanOrEqual(255);
       }),
       { seed: 2, numRuns: 1_000 },
     );
-    expect([about('../../../多数派: why?'), about(' .. ')]).toEqual([
+    expect([nameFor('../../../多数派: why?'), nameFor(' .. ')]).toEqual([
       '多数派 why.etcdscope.json',
       '3-members-01m05s.etcdscope.json',
     ]);
@@ -54,13 +54,13 @@ describe('a name', () => {
 });
 
 describe('a record', () => {
-  const sketch = thumbnailDataOf(createSceneRun('partition').frame());
-  const note = { id: 4, name: 'Split', savedAt: 5, length: 6, members: 5, sketch };
+  const thumbnail = thumbnailDataOf(createSceneRun('partition').frame());
+  const note = { id: 4, name: 'Split', savedAt: 5, length: 6, members: 5, sketch: thumbnail };
 
   it('is read back unchanged', () => {
     expect(parseSavedRunSummary(structuredClone(note))).toEqual(note);
-    expect(sketch.members.map(({ is }) => is)).toContain('leader');
-    expect(sketch.cut.length).toBeGreaterThan(0);
+    expect(thumbnail.members.map(({ is }) => is)).toContain('leader');
+    expect(thumbnail.cut.length).toBeGreaterThan(0);
   });
 
   it('is listed even if partly invalid, so that its run can be opened or deleted', () => {

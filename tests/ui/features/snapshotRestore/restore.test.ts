@@ -49,7 +49,7 @@ describe('a file', () => {
     const given = await take(FILE);
     expect(given).toMatchObject({ name: 's.db', size: FILE.length });
     const token = expect.stringMatching(/^etcd-cluster-[0-9a-f]{8}$/);
-    const told = {
+    const reported = {
       revision: 4,
       compactRevision: 2,
       keyCount: 1,
@@ -58,7 +58,7 @@ describe('a file', () => {
       token,
       fileId: expect.stringMatching(/^[0-9a-f]{8}$/),
     };
-    expect(given.outcome).toEqual({ ok: true, value: { file: FILE, ...told } });
+    expect(given.outcome).toEqual({ ok: true, value: { file: FILE, ...reported } });
   });
 
   it('is read whole even if it is long', { tags: 'long' }, async () => {
@@ -166,16 +166,16 @@ describe('an error message', () => {
   };
 
   it('says what is wrong and where', async () => {
-    const said = async (bytes: string) => formatSnapshotError(ENGLISH, await refusalOf(bytes));
+    const errorText = async (bytes: string) => formatSnapshotError(ENGLISH, await refusalOf(bytes));
     const size = FILE.length;
-    expect(await said('')).toEqual({ why: 'The file is empty.', where: '' });
-    expect((await said('\x89PNG\r\n\x1a\n and more')).where).toBe('\ufffdPNG···· and more');
-    expect((await said(FILE.slice(0, -7))).where).toBe(`Expected size (bytes 22 – 25): ${size} bytes.
+    expect(await errorText('')).toEqual({ why: 'The file is empty.', where: '' });
+    expect((await errorText('\x89PNG\r\n\x1a\n and more')).where).toBe('\ufffdPNG···· and more');
+    expect((await errorText(FILE.slice(0, -7))).where).toBe(`Expected size (bytes 22 – 25): ${size} bytes.
 Actual size: ${size - 7} bytes.`);
-    const changed = await said(`${FILE.slice(0, 100)}?${FILE.slice(101)}`);
+    const changed = await errorText(`${FILE.slice(0, 100)}?${FILE.slice(101)}`);
     expect(changed.where).toContain(`SHA-256 of bytes 1 – ${size - 32}:`);
     expect(changed.where).toContain(`Bytes ${size - 31} – ${size} contain:`);
-    expect((await said(encodeSnapshotFile({ ...STATE, kv: { ...STATE.kv, revision: 9 } }))).where).toBe('kv.revision');
+    expect((await errorText(encodeSnapshotFile({ ...STATE, kv: { ...STATE.kv, revision: 9 } }))).where).toBe('kv.revision');
   });
 
   it('is translated into Chinese', async () => {

@@ -19,7 +19,7 @@ describe('vote counts', () => {
     ['-3', 'words'],
     ['3.5', 'words'],
     ['123456', 'words'],
-  ] as const)('%j', (text, hands) => expect(parseVoteCounts(text, 4)).toEqual(hands));
+  ] as const)('%j', (text, votes) => expect(parseVoteCounts(text, 4)).toEqual(votes));
 
   it('are compared by share, because totals differ between rounds', () => {
     expect(shareOf([10, 30], 1)).toBe(0.75);
@@ -68,14 +68,19 @@ describe('the position in the presenter notes', () => {
     positionInRun(marks, playhead, isPlaying, new Map([[question, given]]));
 
   it('has the current and the next annotation, and the progress', () => {
-    expect(at(20)).toMatchObject({ here: [question], next: marks[2], past: 2, all: 3, isAnswered: false });
-    expect(at(25)).toMatchObject({ here: [], next: marks[2], past: 2 });
-    expect(at(30)).toMatchObject({ here: [marks[2]], next: undefined, past: 3 });
-    expect(at(20, true)).toMatchObject({ here: [], isPlaying: true });
+    expect(at(20)).toMatchObject({ current: [question], next: marks[2], position: 2, total: 3, isAnswered: false });
+    expect(at(25)).toMatchObject({ current: [], next: marks[2], position: 2 });
+    expect(at(30)).toMatchObject({ current: [marks[2]], next: undefined, position: 3 });
+    expect(at(20, true)).toMatchObject({ current: [], isPlaying: true });
   });
 
   it('skips to a mark only where there is one', () => {
-    expect([at(20), at(25, true), at(30), at(35, true)].map(({ on }) => on)).toEqual(['next', 'skip', 'play', 'pause']);
+    expect([at(20), at(25, true), at(30), at(35, true)].map(({ forwardAction }) => forwardAction)).toEqual([
+      'next',
+      'skip',
+      'play',
+      'pause',
+    ]);
   });
 
   it('counts a question as answered only by the correct answer', () => {
@@ -89,17 +94,17 @@ describe('the position in the presenter notes', () => {
     const inLesson = (at: number, where: 'step' | 'between' = 'step') =>
       positionInLesson({ lesson: { id: 'L01' }, steps, at, where }, false);
     expect(inLesson(1)).toMatchObject({
-      here: [asked?.type === 'ask' && asked.mark],
+      current: [asked?.type === 'ask' && asked.mark],
       next: marks[2],
-      past: 2,
-      all: 5,
+      position: 2,
+      total: 5,
       isAnswered: false,
     });
     expect(inLesson(2)).toMatchObject({ isAnswered: true, next: marks[2] });
-    expect(inLesson(1, 'between').here).toEqual([]);
-    expect(inLesson(4)).toMatchObject({ here: [], next: undefined, after: LESSONS[1]?.title });
-    expect(positionInLesson({ lesson: { id: LESSONS.at(-1)?.id ?? '' }, steps, at: 4, where: 'step' }, false).after).toBe(
-      'nothing',
+    expect(inLesson(1, 'between').current).toEqual([]);
+    expect(inLesson(4)).toMatchObject({ current: [], next: undefined, nextLesson: LESSONS[1]?.title });
+    expect(positionInLesson({ lesson: { id: LESSONS.at(-1)?.id ?? '' }, steps, at: 4, where: 'step' }, false).nextLesson).toBe(
+      'none',
     );
   });
 

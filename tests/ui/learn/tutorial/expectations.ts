@@ -19,12 +19,12 @@ export interface Expectation {
   readonly seconds?: number;
 }
 
-const LED = 'leader() == n1';
-const EMPTY = `${LED} && all(n => keys(n, '') == 0)`;
-const NAMED = `${LED} && all(n => kv(n, name) == etcd)`;
+const HAS_LEADER = 'leader() == n1';
+const EMPTY = `${HAS_LEADER} && all(n => keys(n, '') == 0)`;
+const NAMED = `${HAS_LEADER} && all(n => kv(n, name) == etcd)`;
 const JOBS = "all(n => keys(n, '/cron/jobs/') == 2)";
 const THREE_VERSIONS = 'kv(n1, name) == three';
-const RUNNING = `${LED} && count(n => true) == 3`;
+const RUNNING = `${HAS_LEADER} && count(n => true) == 3`;
 const STOPPED = 'role(n1) == stopped';
 
 type More = Partial<Expectation>;
@@ -47,9 +47,9 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
     ends: "all(n => kv(n, '/registry/pods/default/web-1') == Running)",
     prints: /^1\nrecreating \/registry\/pods\/default\/web-1\nOK$/,
   }),
-  6: playing(LED, { view: 'keys', prints: /blog\n.*\n\/routes\/shop\n10.0.0.7:8080$/ }),
-  7: playing(LED, { view: 'lostWrites' }),
-  8: playing(LED, { members: 5, view: 'majorities' }),
+  6: playing(HAS_LEADER, { view: 'keys', prints: /blog\n.*\n\/routes\/shop\n10.0.0.7:8080$/ }),
+  7: playing(HAS_LEADER, { view: 'lostWrites' }),
+  8: playing(HAS_LEADER, { members: 5, view: 'majorities' }),
   9: lesson('kv(n1, x) == new && kv(n3, x) == old'),
   10: playing(EMPTY, { view: 'keys', ends: 'all(n => kv(n, name) == raft)' }),
   11: playing(EMPTY, { view: 'log', ends: `${NAMED} && all(n => applied(n) == 2)` }),
@@ -57,7 +57,7 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
   13: playing(EMPTY, { ends: NAMED }),
   14: playing(NAMED, { members: 5, ends: 'count(n => kv(n, name) == raft) == 3 && count(n => true) == 3', prints: /OK$/ }),
   15: lesson('count(n => true) == 4', { members: 4 }),
-  16: lesson(`${LED} && count(n => true) == 3`),
+  16: lesson(`${HAS_LEADER} && count(n => true) == 3`),
   17: playing(`${EMPTY} && role(n2) == follower`, { ends: NAMED }),
   18: paused('last(n1) == 2 && last(n2) == 1 && last(n3) == 1 && commit(n1) == 1', { ends: NAMED }),
   19: paused('commit(n1) == 2 && last(n2) == 2 && last(n3) == 1', { ends: NAMED }),
@@ -70,7 +70,7 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
   26: paused('leader() == 0 && last(n3) < last(n1) && last(n5) > last(n1)', {
     members: 7,
     view: 'log',
-    ends: `${LED} && all(n => terms(n) == terms(n1))`,
+    ends: `${HAS_LEADER} && all(n => terms(n) == terms(n1))`,
     seconds: 3,
   }),
   27: paused('leader() == 0 && count(n => vote(n) == n2) == 2 && count(n => vote(n) == n3) == 2', {
@@ -83,11 +83,11 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
   30: lesson('termAt(n1, 2) == 2 && termAt(n5, 2) == 3', { members: 5, view: 'log' }),
   31: playing(NAMED, { ends: `${STOPPED} && leader()`, prints: /name\netcd$/, seconds: 4 }),
   32: playing(`${EMPTY} && did(cut) == 1`, { ends: `${NAMED} && did(heal) == 1`, seconds: 1 }),
-  33: playing(LED, { view: 'protocols' }),
-  34: playing(LED, { view: 'protocols' }),
+  33: playing(HAS_LEADER, { view: 'protocols' }),
+  34: playing(HAS_LEADER, { view: 'protocols' }),
   35: playing('keys(n1, job) == 2', { view: 'keys', prints: /^job10\n\njob2\n$/ }),
   36: lesson(JOBS, { view: 'keys' }),
-  37: playing(LED, { view: 'transaction' }),
+  37: playing(HAS_LEADER, { view: 'transaction' }),
   38: lesson("all(n => kv(n, '/svc/a') == up)", { view: 'leases' }),
   39: playing(THREE_VERSIONS, { view: 'keys', prints: /^name\ntwo$/ }),
   40: playing(THREE_VERSIONS, { view: 'watches', prints: /^PUT\nname\none\nPUT\nname\ntwo\nPUT\nname\nthree$/ }),
@@ -101,23 +101,28 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
     prints: /^(?:etcd-v3.5.15-linux-amd64\/etcd\w*\n){3}etcdctl version: 3.6.14\nAPI version: 3.6$/,
   }),
   43: playing(RUNNING, {
-    ends: `${LED} && count(n => true) == 1`,
+    ends: `${HAS_LEADER} && count(n => true) == 1`,
     prints: /^8e9e05c52164694d, started, n1, http:\/\/localhost:2380, http:\/\/0.0.0.0:2379, false$/,
   }),
   44: playing(NAMED, { ends: 'did(cut) == 1', prints: /http:\/\/n3:2380, http:\/\/n3:2379.*name\netcd$/s }),
-  45: playing(LED, {
+  45: playing(HAS_LEADER, {
     members: 1,
     view: 'memberLog',
     line: /"heartbeat-interval":"100ms","election-timeout":"1s".*"snapshot-count":10000,/,
   }),
   46: lesson('role(n1) == follower', { members: 1, view: 'memberLog', line: /became follower at term 1/ }),
-  47: playing(LED, {
+  47: playing(HAS_LEADER, {
     members: 1,
     view: 'memberLog',
     line: /"local-member-id":"8e9e05c52164694d","cluster-id":"cdf818194e3a8c32"/,
     prints: /^"ClusterID" : cdf818194e3a8c32\n"MemberID" : 8e9e05c52164694d$/,
   }),
-  48: playing(LED, { members: 1, view: 'memberLog', line: /insecurely.*"0.0.0.0:2379"/, prints: /^Authentication Status: false/ }),
+  48: playing(HAS_LEADER, {
+    members: 1,
+    view: 'memberLog',
+    line: /insecurely.*"0.0.0.0:2379"/,
+    prints: /^Authentication Status: false/,
+  }),
   49: playing(EMPTY, { view: 'keys', prints: /^OK\nname\netcd\n1$/ }),
   50: playing(EMPTY, { view: 'keys', ends: JOBS }),
   51: playing(JOBS, { view: 'keys', prints: /^$/ }),
@@ -125,5 +130,5 @@ export const EXPECTATIONS: Readonly<Record<number, Expectation>> = {
   53: playing(JOBS, { view: 'watches', prints: /^$/ }),
   54: playing(JOBS, { view: 'watches', prints: /PUT\n\/cron\/jobs\/job2\n\{111\}\nDELETE\n\/cron\/jobs\/job2/ }),
   55: lesson('count(n => true) == 3', { view: 'watches' }),
-  56: playing(LED, { view: 'goProgram' }),
+  56: playing(HAS_LEADER, { view: 'goProgram' }),
 };

@@ -72,7 +72,7 @@ async function expectOpened(app: AppServices, number: number, isPhone: boolean):
 }
 
 /** What a user may leave behind in a row. */
-function litter({ actions, pageState, panels, workbench }: AppServices): void {
+function changePageState({ actions, pageState, panels, workbench }: AppServices): void {
   pageState.setState({ followedKey: 'old', tab: 'time' });
   panels.getState().show('invariants');
   workbench.getState().showDockTab('events');
@@ -105,14 +105,14 @@ test('on a laptop, every row opens what it says, and its commands do what it say
     if ((ends ?? prints) !== undefined) await pass(app, seconds);
     if (ends !== undefined) expect.soft(isTrue(app, ends), `${row}: ${ends}`).toBe(true);
     if (prints !== undefined) expect.soft(printed(app), row).toMatch(prints);
-    litter(app);
+    changePageState(app);
   }
 });
 
 test('on a phone, every row shows its view, also when walking backwards, and leaving gives the cluster back', async () => {
   const app = createInlineApp(true);
   for (let number = ROWS.length; number >= 2; number--) {
-    litter(app);
+    changePageState(app);
     await expectOpened(app, number, true);
   }
   endTutorial(app, 'own');

@@ -10,11 +10,11 @@ import { stubWebStorage } from '../../persistence/stubWebStorage.ts';
 
 it('has 56 rows, and each text in both languages', () => {
   expect(ROWS).toHaveLength(56);
-  const sayings = [
+  const texts = [
     ...SECTIONS.map(({ title }) => title),
     ...ROWS.flatMap(({ claim, task, correction }) => [claim, task, correction ?? claim]),
   ];
-  for (const saying of sayings) expect(saying).toEqual({ en: expect.stringMatching(/\S/), zh: expect.stringMatching(/\S/) });
+  for (const text of texts) expect(text).toEqual({ en: expect.stringMatching(/\S/), zh: expect.stringMatching(/\S/) });
 });
 
 it('names each lesson step by words that only this step has', async () => {

@@ -5,10 +5,10 @@ import { type ConsoleTarget, defaultWatch, type StreamEvent } from '../../../../
 import { type ConsoleWatch, trackWatches } from '../../../../src/ui/pages/live/consoleWatches.ts';
 
 test('a console watch is listed while it is open', () => {
-  const tellers: ((event: StreamEvent) => void)[] = [];
+  const listeners: ((event: StreamEvent) => void)[] = [];
   const target = {
     openStream(_: unknown, tell: (event: StreamEvent) => void) {
-      tellers.push(tell);
+      listeners.push(tell);
       return { id: undefined, cancel() {} };
     },
   } as unknown as ConsoleTarget; // it is asked for nothing else
@@ -23,6 +23,6 @@ test('a console watch is listed while it is open', () => {
   const listed = () => open.getState().map(({ text }) => text);
   expect(listed()).toEqual(['a', 'a --prefix', 'a --from-key', 'a c', '--prefix']);
   first.cancel();
-  for (const tell of tellers.slice(2)) tell({ type: 'end', error: undefined });
+  for (const tell of listeners.slice(2)) tell({ type: 'end', error: undefined });
   expect(listed()).toEqual(['a --prefix']);
 });

@@ -32,8 +32,8 @@ function message(revision: number, part: object, ...changed: readonly number[]):
     kv: { key: 'a', value: `v${modRevision}`, modRevision, createRevision: 2, version: 1, lease: '' },
     prevKv: undefined,
   }));
-  const said = { type: 'watch', created: false, canceled: false, cancelReason: '', compactRevision: 0 };
-  return { type: 'message', response: { ...said, header: { ...HEADER, revision }, events, ...part } } as unknown as StreamEvent; // as etcd has them
+  const response = { type: 'watch', created: false, canceled: false, cancelReason: '', compactRevision: 0 };
+  return { type: 'message', response: { ...response, header: { ...HEADER, revision }, events, ...part } } as unknown as StreamEvent; // as etcd has them
 }
 
 test('a watch resumes at its next revision and lists the missed events after the gap', () => {

@@ -13,20 +13,20 @@ import { anyRequest } from '../../../runs/anyRequest.ts';
 let stage: InlineDriver;
 let target: ConsoleTarget;
 let mayWrite: boolean;
-let isMeant: boolean;
+let isConfirmed: boolean;
 let counts: number[];
 
 beforeEach(() => {
   const run = createInlineRun(freshScenario(1, 1));
   advanceInline(run, 5 * SECOND);
   stage = createInlineDriver(run, () => 1);
-  [mayWrite, isMeant, counts] = [true, true, []];
+  [mayWrite, isConfirmed, counts] = [true, true, []];
   target = withWriteGuard(stage.createTarget(), {
     mayWrite: () => mayWrite,
     errorText: (what) => what,
     async confirm(count) {
       counts.push(count);
-      return isMeant;
+      return isConfirmed;
     },
   });
 });
@@ -53,10 +53,10 @@ test('rejects writes until the user enables them', async () => {
 
 test('a range delete asks for confirmation with the number of keys', async () => {
   for (const key of ['a1', 'a2', 'b']) await run(`put ${key} x`);
-  isMeant = false;
+  isConfirmed = false;
   expect(await run('del a --prefix')).toContain('kept');
   expect(await run('txn', '\ndel a --prefix\n\n\n')).toContain('kept');
-  isMeant = true;
+  isConfirmed = true;
   expect(await run('del a --prefix')).toBe('2\n');
   expect(counts).toEqual([2, 2, 2]);
   // A single named key or an empty range needs no confirmation.
@@ -92,11 +92,11 @@ test('a lease revoke and a transaction with several deletes also ask for confirm
     return id;
   };
   const lease = await leaseWith('a1', 'a2');
-  isMeant = false;
+  isConfirmed = false;
   expect(await run(`lease revoke ${lease}`)).toContain('kept');
   expect(await run('txn', '\ndel a1\ndel a2\n\ndel a1\n\n')).toContain('kept');
   expect(await run('get a --prefix --count-only --write-out=fields')).toContain('"Count" : 2');
-  isMeant = true;
+  isConfirmed = true;
   expect(await run(`lease revoke ${lease}`)).toContain('revoked');
   expect(await run('get a --prefix')).toBe('');
   expect(counts).toEqual([2, 2, 2]);

@@ -34,7 +34,7 @@ const type = (text: string, at: number): SessionAction => ({
   entries: [{ is: 'command', text, isUnread: false }],
   at,
 });
-const say = (to: 'stdout' | 'stderr', text: string, at: number): SessionAction => ({
+const print = (to: 'stdout' | 'stderr', text: string, at: number): SessionAction => ({
   type: 'output',
   to,
   data: utf8Encode(text),
@@ -46,18 +46,18 @@ const end = (code: number, at: number): SessionAction => ({ type: 'exited', exit
 const SESSION = play([
   type('put <b>a</b> 了', 100),
   { type: 'started', id: 4 },
-  say('stderr', 'Error: context deadline exceeded\n', 200),
+  print('stderr', 'Error: context deadline exceeded\n', 200),
   { type: 'hint', hint: DEADLINE, at: 200 },
   end(1, 200),
   type('user add bob', 300),
   { type: 'waiting', waiting: { for: 'input', since: 300, secret: true }, at: 300 },
   { type: 'submit', text: 'hunter2', entries: [], at: 310 },
   { type: 'waiting', waiting: undefined, at: 310 },
-  say('stdout', 'User bob created\n', 320),
+  print('stdout', 'User bob created\n', 320),
   end(0, 320),
   type('watch a', 400),
   { type: 'started', id: 6 },
-  { ...say('stdout', 'PUT\na\n1\n', 450), revision: 7 } as SessionAction,
+  { ...print('stdout', 'PUT\na\n1\n', 450), revision: 7 } as SessionAction,
   { type: 'exited', exit: { code: undefined, signal: 'SIGINT' }, at: 500 },
 ]);
 /** Connected to n1 until the watch, and to n3 now. */
@@ -74,7 +74,7 @@ function throughFile(run: SavedRun): ConsoleTab | undefined {
 }
 
 /** The lines as displayed. */
-function readIn(tab: ConsoleTab | undefined) {
+function displayedLines(tab: ConsoleTab | undefined) {
   return tab?.session.lines.map((line) => {
     const text = line.kind === 'hint' ? formatHint(ENGLISH, line.hint) : line.kind === 'exit' ? line.exit : line.text;
     return [line.at, line.kind === 'said' ? 'hint' : line.kind, text, memberAtLine(tab, line.number)];
@@ -83,11 +83,13 @@ function readIn(tab: ConsoleTab | undefined) {
 
 test('a file has all scrollback, and the calls of each command', () => {
   const back = throughFile(exportToPlayhead(runAt(LIVE), SESSIONS));
-  expect(readIn(back)).toEqual(readIn(TAB));
+  expect(displayedLines(back)).toEqual(displayedLines(TAB));
   expect(back?.session.finished).toEqual(SESSION.finished);
   expect(back?.session.lines.filter((line) => 'revision' in line)).toHaveLength(3);
   // It also survives being saved again.
-  expect(readIn(throughFile(exportToPlayhead(runAt(LIVE), back && { ...SESSIONS, tabs: [back] })))).toEqual(readIn(TAB));
+  expect(displayedLines(throughFile(exportToPlayhead(runAt(LIVE), back && { ...SESSIONS, tabs: [back] })))).toEqual(
+    displayedLines(TAB),
+  );
 });
 
 test('a password that was typed is in no file', () => {
@@ -104,7 +106,7 @@ test('an export to the playhead omits later lines; a whole run includes them', (
 });
 
 test('omits the lines of a command that will be resumed', () => {
-  const watching = play([type('watch b', 600), { type: 'started', id: 8 }, say('stdout', 'PUT\nb\n2\n', 700)], SESSION);
+  const watching = play([type('watch b', 600), { type: 'started', id: 8 }, print('stdout', 'PUT\nb\n2\n', 700)], SESSION);
   const call = { type: 'call', client: 1, call: 8 } as never; // no other field is read
   const run = { ...runAt(LIVE), journal: () => [{ at: 600, order: 0, action: call }] };
   const [tab] = exportToPlayhead(run, { ...SESSIONS, tabs: [{ ...TAB, session: watching }] }).consoles.tabs;
@@ -114,11 +116,15 @@ test('omits the lines of a command that will be resumed', () => {
 
 test('a link has the newest lines, and none of the logs that a client writes', () => {
   const log = '{"level":"warn","ts":"2026-01-01T00:00:17.345678Z","msg":"retrying of unary invoker failed"}\n';
-  const puts = Array.from({ length: 20 }, (_, i) => [type(`put a ${i}`, 500 + i), say('stdout', 'OK\n', 500 + i), end(0, 500 + i)]);
+  const puts = Array.from({ length: 20 }, (_, i) => [
+    type(`put a ${i}`, 500 + i),
+    print('stdout', 'OK\n', 500 + i),
+    end(0, 500 + i),
+  ]);
   const failing = [
     type('put a x', 600),
-    say('stderr', log, 700),
-    say('stderr', 'Error: context deadline exceeded\n', 700),
+    print('stderr', log, 700),
+    print('stderr', 'Error: context deadline exceeded\n', 700),
     end(1, 700),
   ];
   const session = play([...puts.flat(), ...failing], SESSION);

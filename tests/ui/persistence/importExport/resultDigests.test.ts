@@ -7,10 +7,12 @@ import type { RunHistory } from '../../../../src/workers/index.ts';
 import { longDemo, preparedState } from '../../../runs/lectures.ts';
 
 /** A stub run that answers `resultDigest`, the only query that the code under test sends. */
-const answering = (digestAt: (at: number) => Promise<string>) => ({ query: ((_name, at) => digestAt(at)) as RunHistory['query'] });
+const runWithDigests = (digestAt: (at: number) => Promise<string>) => ({
+  query: ((_name, at) => digestAt(at)) as RunHistory['query'],
+});
 /** A stub run whose digests differ from a given time on. */
 const stubRun = (from = Number.POSITIVE_INFINITY, version = 1) =>
-  answering(async (at) => `${version}:${at < from ? 'same' : 'changed'} ${at}`);
+  runWithDigests(async (at) => `${version}:${at < from ? 'same' : 'changed'} ${at}`);
 const marked: SavedRun = {
   ...preparedState(1),
   marks: [3_000_000, 3_000_000, 5_000_000].map((at) => ({ type: 'caption', at, text: 'Look' })),
@@ -22,9 +24,9 @@ it('computes digests at annotations and at the end, each once and in order', asy
 });
 
 it('omits digests that time out, and those of a failed run', async () => {
-  const never = answering(() => new Promise<string>(() => undefined));
+  const never = runWithDigests(() => new Promise<string>(() => undefined));
   expect((await addResultDigests(never, marked, 1)).digests).toEqual([]);
-  const failed = answering(() => Promise.reject(new Error('gone')));
+  const failed = runWithDigests(() => Promise.reject(new Error('gone')));
   expect((await addResultDigests(failed, marked, 1_000)).digests).toEqual([]);
 });
 
@@ -39,7 +41,7 @@ it('reports the last time at which the digests match', async () => {
 it('adds digests to a link only while its QR code gets no denser', { tags: 'long' }, async () => {
   const digestsIn = async (run: SavedRun) => {
     const whole = await addResultDigests(
-      answering(async (at) => `1:${'0123456789abcdef'.slice(at % 7)}${at}`),
+      runWithDigests(async (at) => `1:${'0123456789abcdef'.slice(at % 7)}${at}`),
       run,
       1_000,
     );

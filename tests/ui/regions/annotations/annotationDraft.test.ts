@@ -16,16 +16,16 @@ const caption = (at: number, text: string): Mark => ({ type: 'caption', at, text
 const only = (en: string) => ({ en, zh: '' });
 
 /** A draft with these answers, of which the first is correct. */
-function asking(text: string, ...answers: readonly string[]): Draft {
+function questionDraft(text: string, ...answers: readonly string[]): Draft {
   const empty = answers.reduce(withAnswer, { text: only(text), answers: [] });
   return { ...empty, answers: empty.answers.map((answer, i) => ({ ...answer, text: only(answers[i] ?? ''), isRight: i === 0 })) };
 }
 
 it('reports which part of a draft is missing', () => {
   expect(annotationFromDraft({ text: only('  '), answers: [] }, 1)).toBe('text');
-  expect(annotationFromDraft(asking('Who?', 'n1'), 1)).toBe('answers');
-  expect(annotationFromDraft(asking('Who?', 'n1', ' '), 1)).toBe('answers');
-  expect(annotationFromDraft(asking('Who?', '', 'n2', 'n3'), 1)).toBe('answers');
+  expect(annotationFromDraft(questionDraft('Who?', 'n1'), 1)).toBe('answers');
+  expect(annotationFromDraft(questionDraft('Who?', 'n1', ' '), 1)).toBe('answers');
+  expect(annotationFromDraft(questionDraft('Who?', '', 'n2', 'n3'), 1)).toBe('answers');
 });
 
 it('uses a text in one language for both', () => {
@@ -34,7 +34,7 @@ it('uses a text in one language for both', () => {
 });
 
 it('round-trips through a run file', () => {
-  const mark = annotationFromDraft(asking('Who?', 'n1', 'n2', ''), 4_000_000);
+  const mark = annotationFromDraft(questionDraft('Who?', 'n1', 'n2', ''), 4_000_000);
   if (typeof mark === 'string') throw new Error(mark);
   const scenario = { ...freshScenario(3, 1), boot: 'etcd' as const };
   const place = { at: 5_000_000, isPlaying: false };

@@ -4,12 +4,12 @@ import { annotationsAt } from '../../../../src/ui/core/run/annotationNavigation.
 import type { Mark } from '../../../../src/workers/index.ts';
 
 const marks = [5, 5, 6, 9].map((at, i): Mark => ({ type: 'caption', at, text: `${i}` }));
-const said = (playhead: number) => annotationsAt(marks, playhead).map(({ text }) => text);
+const shownText = (playhead: number) => annotationsAt(marks, playhead).map(({ text }) => text);
 
 it('returns all annotations at the time, and none earlier or much later', () => {
-  expect([4, 5, 6, 8, 9].map(said)).toEqual([[], ['0', '1'], ['2'], [], ['3']]);
+  expect([4, 5, 6, 8, 9].map(shownText)).toEqual([[], ['0', '1'], ['2'], [], ['3']]);
 });
 
 it('still matches one microsecond later, where a run shared from its past opens', () => {
-  expect([7, 10, 11].map(said)).toEqual([['2'], ['3'], []]);
+  expect([7, 10, 11].map(shownText)).toEqual([['2'], ['3'], []]);
 });

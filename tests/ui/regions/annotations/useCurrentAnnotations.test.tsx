@@ -9,7 +9,7 @@ import { useCurrentAnnotations } from '../../../../src/ui/regions/annotations/us
 import type { Run, RunState } from '../../../../src/workers/index.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
-function Spoken() {
+function AnnotationTexts() {
   return useCurrentAnnotations().map(({ text }) => String(text));
 }
 
@@ -34,7 +34,7 @@ it('shows no annotation until the run reaches its opening time, then shows it sy
   act(() =>
     root.render(
       <AppProvider app={app}>
-        <Spoken />
+        <AnnotationTexts />
       </AppProvider>,
     ),
   );

@@ -139,12 +139,12 @@ it('explains what a command does in the past, and hides later output', { tags: '
 });
 
 it('marks unread output on a background tab, but only at live time', { tags: 'long' }, async () => {
-  const shelf = app.consoles(() => {
+  const registry = app.consoles(() => {
     throw new Error('the prompt has made it');
   });
   const tab = () => page.querySelector<HTMLElement>('[role="tab"][data-client="2"]');
   expect(tab()?.textContent).toBe('n2client 2');
-  await act(async () => shelf.storeFor(run).getState().submit(2, 'version'));
+  await act(async () => registry.storeFor(run).getState().submit(2, 'version'));
   expect(tab()?.textContent).toBe('n2client 2new output');
   await act(async () => run.seek(1_000_000));
   expect(tab()?.textContent).toBe('n2client 2');

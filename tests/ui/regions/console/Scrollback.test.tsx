@@ -31,7 +31,7 @@ it('shows the outcome of a write as of the playhead', { tags: 'long' }, async ()
   await act(async () =>
     root.render(
       <AppProvider app={app}>
-        <Scrollback tab={tab} names={['n1']} until={1} label="" begunId="" />
+        <Scrollback tab={tab} names={['n1']} until={1} label="" pendingLinesId="" />
       </AppProvider>,
     ),
   );

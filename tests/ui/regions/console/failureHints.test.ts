@@ -11,33 +11,33 @@ function timeout(frame: Frame, endpoints: readonly string[], more: Partial<Extra
   return diagnoseHint(frame, { code: 'deadline', request: 'put', endpoints, timeout: 5_000_000, ...more }, 'n2:2379');
 }
 
-const say = (hint: Hint) => formatHint(ENGLISH, hint);
+const format = (hint: Hint) => formatHint(ENGLISH, hint);
 const WRITE = ' The outcome of the write was unknown at that point.';
 
 it('names a cut link to the leader, although all members are connected indirectly', async () => {
   const frame = quietFrame(3, 3, { cut: cutBetween([2], [3]) });
-  expect(say(timeout(frame, ['n2:2379']))).toBe(
+  expect(format(timeout(frame, ['n2:2379']))).toBe(
     `n2 could not reach the leader, n3. To recover from this, heal that link, or connect to n1.${WRITE}`,
   );
   expect(formatHint(await loadMessages('zh'), timeout(frame, ['n2:2379']))).toMatch(
     /^当时 n2 连不上 Leader n3，可以修复这条链路，或改连 n1。/,
   );
   // localhost is resolved to its member.
-  expect(say(timeout(frame, [':2379']))).toMatch(/^n2 could not reach the leader, n3/);
+  expect(format(timeout(frame, [':2379']))).toMatch(/^n2 could not reach the leader, n3/);
   // A read gets a suggestion that would succeed, unless it already used that.
-  expect(say(timeout(frame, ['n2:2379'], { request: 'range' }))).toMatch(
+  expect(format(timeout(frame, ['n2:2379'], { request: 'range' }))).toMatch(
     /or connect to n1\. A linearizable read waits .*--consistency=s/,
   );
-  expect(say(timeout(frame, ['n2:2379'], { request: 'range', isOwnStore: true }))).not.toContain('consistency');
+  expect(format(timeout(frame, ['n2:2379'], { request: 'range', isOwnStore: true }))).not.toContain('consistency');
 });
 
 it('counts a link cut in one direction, and never suggests the member that was just tried', () => {
-  const deaf = quietFrame(3, 3, { cut: cutLinks([3, 2]) });
-  expect(say(timeout(deaf, ['n2:2379']))).toMatch(
+  const cannotReceive = quietFrame(3, 3, { cut: cutLinks([3, 2]) });
+  expect(format(timeout(cannotReceive, ['n2:2379']))).toMatch(
     /^n2 received no messages from the leader, n3\. To recover from this, heal that link, or connect to n1\./,
   );
-  const mute = quietFrame(3, 3, { cut: cutLinks([2, 3]) });
-  expect(say(timeout(mute, ['n2:2379', 'n1:2379']))).toMatch(
+  const cannotSend = quietFrame(3, 3, { cut: cutLinks([2, 3]) });
+  expect(format(timeout(cannotSend, ['n2:2379', 'n1:2379']))).toMatch(
     /^n2 could not reach the leader, n3\. .* heal that link, or connect to n3\./,
   );
 });
@@ -46,14 +46,14 @@ it('without a quorum, names the members to start, the links to heal and the majo
   const members = quietFrame(5, 1).members.map((member) =>
     member.ordinal > 3 ? { ...member, health: 'stopped' as const } : member,
   );
-  expect(say(timeout(frameOf(members, { cut: cutBetween([1], [3]) }), ['n1:2379']))).toBe(
+  expect(format(timeout(frameOf(members, { cut: cutBetween([1], [3]) }), ['n1:2379']))).toBe(
     `n1 reached 2 of 5 voters, including itself; quorum is 3. To recover from this, start n4 or n5, or heal the link to n3, or connect to n2.${WRITE}`,
   );
   // A stale leader behind a wall, while the others have elected a new one.
   const split = quietFrame(3, 1).members.map((member) =>
     member.ordinal === 2 ? { ...member, role: 'leader' as const, term: 2 } : member,
   );
-  expect(say(timeout(frameOf(split, { cut: cutBetween([1], [2, 3]) }), ['n1:2379']))).toMatch(
+  expect(format(timeout(frameOf(split, { cut: cutBetween([1], [2, 3]) }), ['n1:2379']))).toMatch(
     /^n1 reached 1 of 3 voters.* quorum is 2\. .* heal the link to n2 or n3, or connect to n3\./,
   );
 });
@@ -64,63 +64,65 @@ it('does not count a learner as a voter', () => {
     member.ordinal > 1 ? { ...member, health: 'stopped' as const } : member,
   );
   const frame = frameOf([...members, learner], { config: quietFrame(3, 1).config });
-  expect(say(timeout(frame, ['n1:2379']))).toMatch(/^n1 reached 1 of 3 voters.* start n2 or n3\. The outcome/);
+  expect(format(timeout(frame, ['n1:2379']))).toMatch(/^n1 reached 1 of 3 voters.* start n2 or n3\. The outcome/);
 });
 
 it('explains a member that is stopped, was removed or never existed', async () => {
   const [first, ...others] = quietFrame(3, 2).members;
   const stopped = frameOf([{ ...memberOf(1, '1', 1), ...first, health: 'stopped' }, ...others]);
-  expect(say(timeout(stopped, ['n1:2379']))).toBe('n1 was not running. To recover from this, start it, or connect to n3.');
+  expect(format(timeout(stopped, ['n1:2379']))).toBe('n1 was not running. To recover from this, start it, or connect to n3.');
   const removed = frameOf([{ ...memberOf(1, '1', 1), ...first, health: 'stopped', isVoter: false }, ...others]);
-  expect(say(timeout(removed, ['n1:2379']))).toBe('n1 had been removed from the cluster. To recover from this, connect to n3.');
+  expect(format(timeout(removed, ['n1:2379']))).toBe('n1 had been removed from the cluster. To recover from this, connect to n3.');
   expect(formatHint(await loadMessages('zh'), timeout(removed, ['n1:2379']))).toBe('当时 n1 已从集群中移除，可以改连 n3。');
-  expect(say(timeout(quietFrame(2, 1), ['10.0.0.7:2379']))).toBe(
+  expect(format(timeout(quietFrame(2, 1), ['10.0.0.7:2379']))).toBe(
     'No member listens on 10.0.0.7:2379. The endpoints are n1:2379, n2:2379.',
   );
-  expect(say(timeout(quietFrame(2, 1), ['https://n1:2379']))).toBe('The members do not use TLS: use http://n1:2379');
+  expect(format(timeout(quietFrame(2, 1), ['https://n1:2379']))).toBe('The members do not use TLS: use http://n1:2379');
 });
 
 it('explains a fault that is over, a missing leader and a very short timeout', () => {
-  expect(say(timeout(quietFrame(3, 1), ['n2:2379']))).toMatch(/^By then, n2 had a leader and a quorum again\. Retry\./);
-  expect(say(timeout(quietFrame(3, 0), ['n2:2379']))).toMatch(/^No leader could commit at that point, but n2 could reach a quorum/);
-  expect(say(timeout(quietFrame(3, 1), ['n2:2379'], { timeout: 1_000 }))).toMatch(
+  expect(format(timeout(quietFrame(3, 1), ['n2:2379']))).toMatch(/^By then, n2 had a leader and a quorum again\. Retry\./);
+  expect(format(timeout(quietFrame(3, 0), ['n2:2379']))).toMatch(
+    /^No leader could commit at that point, but n2 could reach a quorum/,
+  );
+  expect(format(timeout(quietFrame(3, 1), ['n2:2379'], { timeout: 1_000 }))).toMatch(
     /0\.001 s is too short: try --command-timeout=5s/,
   );
 });
 
 it('explains errors for a lost leader or quorum in the same way, and a premature membership change', async () => {
   const frame = quietFrame(3, 3, { cut: cutBetween([2], [3]) });
-  const inform = (hint: Hint) => diagnoseHint(frame, hint, undefined);
+  const diagnose = (hint: Hint) => diagnoseHint(frame, hint, undefined);
   const endpoints = ['n2:2379'];
-  expect(say(inform({ code: 'refused', error: 'timeout', endpoints }))).toMatch(
+  expect(format(diagnose({ code: 'refused', error: 'timeout', endpoints }))).toMatch(
     /^n2 could not reach the leader, n3.* unknown at that point/,
   );
-  expect(say(inform({ code: 'watchWithoutLeader', endpoints }))).toBe(
+  expect(format(diagnose({ code: 'watchWithoutLeader', endpoints }))).toBe(
     'n2 could not reach the leader, n3. To recover from this, heal that link, or connect to n1.',
   );
   const early = { code: 'unhealthy', request: 'memberAdd', endpoints } as const;
-  expect(say(early)).toMatch(/connected for 5 s\. Retry 5 s .* after/);
-  expect(say(inform(early))).toMatch(/connected for 5 s\. The link to n3 was cut\.$/);
-  expect(formatHint(await loadMessages('zh'), inform(early))).toMatch(/5 秒.*到 n3 的链路已切断。$/);
+  expect(format(early)).toMatch(/connected for 5 s\. Retry 5 s .* after/);
+  expect(format(diagnose(early))).toMatch(/connected for 5 s\. The link to n3 was cut\.$/);
+  expect(formatHint(await loadMessages('zh'), diagnose(early))).toMatch(/5 秒.*到 n3 的链路已切断。$/);
 });
 
 it('notes that a key missing at an old revision may exist now', () => {
   const hint = { code: 'nothingFound', range: { is: 'key', key: 'k' }, revision: 1, isFiltered: false, isOwnStore: false } as const;
   const then = (value: string | undefined) => quietFrame(1, 1, { changes: changesOf([4, 'k', 'v'], [5, 'k', value]) });
-  expect(say(diagnoseHint(then('w'), hint, undefined))).toBe('k did not exist at revision 1: it does now.');
-  expect(say(diagnoseHint(then(undefined), hint, undefined))).toBe('k did not exist at revision 1, and does not now.');
+  expect(format(diagnoseHint(then('w'), hint, undefined))).toBe('k did not exist at revision 1: it does now.');
+  expect(format(diagnoseHint(then(undefined), hint, undefined))).toBe('k did not exist at revision 1, and does not now.');
 });
 
 it('reports the outcome of a write without a response, according to the log', () => {
   const call = { ...callOf(2), index: 4, term: 1, state: 'timeout' as const };
-  const told = (frame: Frame) =>
-    say(diagnoseHint(frame, { code: 'deadline', request: 'put', endpoints: ['n2:2379'], timeout: 1 }, undefined, 1));
+  const hintText = (frame: Frame) =>
+    format(diagnoseHint(frame, { code: 'deadline', request: 'put', endpoints: ['n2:2379'], timeout: 1 }, undefined, 1));
   const [first, ...others] = quietFrame(3, 1, { calls: [call] }).members;
   const with4 = (terms: string, commit: number) =>
     frameOf([memberOf(1, terms, commit, { ...{ role: first?.role ?? 'leader' } }), ...others], { calls: [call] });
-  expect(told(with4('1 1 1 1', 4))).toMatch(/The write was committed anyway: only the response was lost\.$/);
-  expect(told(with4('1 1 1 2', 4))).toMatch(/The write is lost and will never commit\.$/);
-  expect(told(with4('1 1 1 1', 3))).toMatch(/The outcome of the write was unknown at that point\.$/);
+  expect(hintText(with4('1 1 1 1', 4))).toMatch(/The write was committed anyway: only the response was lost\.$/);
+  expect(hintText(with4('1 1 1 2', 4))).toMatch(/The write is lost and will never commit\.$/);
+  expect(hintText(with4('1 1 1 1', 3))).toMatch(/The outcome of the write was unknown at that point\.$/);
 });
 
 it('reports an unknown outcome as soon as it is decided, and not before', async () => {
@@ -133,20 +135,20 @@ it('reports an unknown outcome as soon as it is decided, and not before', async 
     });
   const hint = diagnoseHint(then('1 1 1', 3), { code: 'refused', error: 'timeout' }, undefined, 1);
   if (!isOpenHint(hint)) throw new Error('nothing was open');
-  const told = (frame: Frame) => say(withSettledIndex(hint, settledIndexOf(frame, hint)));
+  const hintText = (frame: Frame) => format(withSettledIndex(hint, settledIndexOf(frame, hint)));
   const open = 'The outcome of the write was unknown at that point.';
-  expect(told(then('1 1 1', 3))).toMatch(new RegExp(`${open}$`));
+  expect(hintText(then('1 1 1', 3))).toMatch(new RegExp(`${open}$`));
   // Another leader may still lose its own entry.
-  expect(told(then('1 1 1 2', 3))).toMatch(new RegExp(`${open}$`));
-  expect(told(then('1 1 1 2 2', 5))).toMatch(new RegExp(`${open} It was later lost and will never commit\\.$`));
-  expect(told(then('1 1 1 1 1', 5))).toMatch(new RegExp(`${open} It was later committed as entry 5\\.$`));
+  expect(hintText(then('1 1 1 2', 3))).toMatch(new RegExp(`${open}$`));
+  expect(hintText(then('1 1 1 2 2', 5))).toMatch(new RegExp(`${open} It was later lost and will never commit\\.$`));
+  expect(hintText(then('1 1 1 1 1', 5))).toMatch(new RegExp(`${open} It was later committed as entry 5\\.$`));
   // Nothing has overwritten it, but a newer term has committed at a lower index.
-  expect(told(then('1 1 1 2', 4))).toMatch(/It was later lost and will never commit\.$/);
+  expect(hintText(then('1 1 1 2', 4))).toMatch(/It was later lost and will never commit\.$/);
   expect(formatHint(await loadMessages('zh'), withSettledIndex(hint, 4))).toMatch(/它后来已提交（日志索引 4）。$/);
 });
 
 it('a member that crashed during a write may have persisted it, unlike one that was never running', () => {
-  const told = (index: number) => {
+  const hintText = (index: number) => {
     const [first, ...others] = quietFrame(3, 2).members;
     const stopped = {
       ...memberOf(1, '1 1 1 1', 3),
@@ -154,22 +156,22 @@ it('a member that crashed during a write may have persisted it, unlike one that 
       health: 'stopped' as const,
     };
     const frame = frameOf([stopped, ...others], { calls: [{ ...callOf(1), index, term: index > 0 ? 1 : 0 }] });
-    return say(diagnoseHint(frame, { code: 'deadline', request: 'put', endpoints: ['n1:2379'], timeout: 1 }, undefined, 1));
+    return format(diagnoseHint(frame, { code: 'deadline', request: 'put', endpoints: ['n1:2379'], timeout: 1 }, undefined, 1));
   };
-  expect(told(0)).toBe('n1 was not running. To recover from this, start it, or connect to n3.');
-  expect(told(4)).toMatch(/The outcome of the write was unknown at that point\.$/);
+  expect(hintText(0)).toBe('n1 was not running. To recover from this, start it, or connect to n3.');
+  expect(hintText(4)).toMatch(/The outcome of the write was unknown at that point\.$/);
 });
 
 it('a write whose leader crashed is not lost while a message still carries it', () => {
   const calls = [{ ...callOf(1), index: 4, term: 1 }];
   const [first, ...others] = quietFrame(3, 1).members;
-  const told = (flights: Frame['flights']) => {
+  const hintText = (flights: Frame['flights']) => {
     const members = [{ ...memberOf(1, '1 1 1', 3), ...first, role: 'follower' as const, health: 'stopped' as const }, ...others];
-    return say(diagnoseHint(frameOf(members, { calls, flights }), { code: 'refused', error: 'connectionLost' }, undefined, 1));
+    return format(diagnoseHint(frameOf(members, { calls, flights }), { code: 'refused', error: 'connectionLost' }, undefined, 1));
   };
-  expect(told([flightOf()])).toMatch(/The outcome of the write was unknown at that point\.$/);
-  expect(told([flightOf({ lostAt: 6_000 })])).toMatch(/The write is lost and will never commit\.$/);
-  expect(told([flightOf({ index: 3 })])).toMatch(/The write is lost and will never commit\.$/);
+  expect(hintText([flightOf()])).toMatch(/The outcome of the write was unknown at that point\.$/);
+  expect(hintText([flightOf({ lostAt: 6_000 })])).toMatch(/The write is lost and will never commit\.$/);
+  expect(hintText([flightOf({ index: 3 })])).toMatch(/The write is lost and will never commit\.$/);
 });
 
 it('a write forwarded to a paused leader is not lost, since the leader reads it on resuming', () => {
@@ -177,8 +179,8 @@ it('a write forwarded to a paused leader is not lost, since the leader reads it 
   if (first === undefined) throw new Error('there are three members');
   const members = [{ ...first, passed: { id: 9, to: 2, sentAt: 0, arrivesAt: 10_000 } }, ...others];
   const frame = frameOf(members, { calls: [callOf(1)], time: 300_000 });
-  const told = (paused: number) =>
-    say(
+  const hintText = (paused: number) =>
+    format(
       diagnoseHint(
         { ...frame, faults: { ...frame.faults, paused: [paused] } },
         { code: 'refused', error: 'timeout' },
@@ -186,8 +188,8 @@ it('a write forwarded to a paused leader is not lost, since the leader reads it 
         1,
       ),
     );
-  expect(told(2)).toMatch(/The outcome of the write was unknown at that point\.$/);
-  expect(told(3)).toMatch(/The write is lost and will never commit\.$/);
+  expect(hintText(2)).toMatch(/The outcome of the write was unknown at that point\.$/);
+  expect(hintText(3)).toMatch(/The write is lost and will never commit\.$/);
 });
 
 it('after a partition, suggests healing the partition rather than one of its links', async () => {
@@ -198,7 +200,7 @@ it('after a partition, suggests healing the partition rather than one of its lin
     ],
   });
   const apart = quietFrame(5, 3, wallBetween([1, 2], [3, 4, 5]));
-  expect(say(timeout(apart, ['n2:2379']))).toBe(
+  expect(format(timeout(apart, ['n2:2379']))).toBe(
     `n2 could not reach the leader, n3. To recover from this, heal the partition, or connect to n4.${WRITE}`,
   );
   expect(formatHint(await loadMessages('zh'), timeout(apart, ['n2:2379']))).toMatch(
@@ -206,10 +208,10 @@ it('after a partition, suggests healing the partition rather than one of its lin
   );
   // Its leader has no quorum because of the partition.
   const led = quietFrame(5, 1, wallBetween([1, 2], [3, 4, 5]));
-  expect(say(timeout(led, ['n1:2379']))).toMatch(
+  expect(format(timeout(led, ['n1:2379']))).toMatch(
     /^n1 reached 2 of 5 voters.* quorum is 3\. To recover from this, heal the partition/,
   );
   // With two members stopped as well, healing alone does not restore a quorum of three.
   const members = led.members.map((member) => (member.ordinal > 2 ? { ...member, health: 'stopped' as const } : member));
-  expect(say(timeout(frameOf(members, wallBetween([1, 2], [3, 4, 5])), ['n1:2379']))).toMatch(/, start n3 or n4 or n5/);
+  expect(format(timeout(frameOf(members, wallBetween([1, 2], [3, 4, 5])), ['n1:2379']))).toMatch(/, start n3 or n4 or n5/);
 });

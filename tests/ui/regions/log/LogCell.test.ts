@@ -11,8 +11,10 @@ test('an applied entry names the revision it created, or says that no key change
   const texts = textsOf(text(1, 'noop', ''), text(2, 'put', 'a'), text(3, 'put', 'b'), text(4, 'txn', ''));
   const frame = frameOf(members, { texts, revisionAt: new Map([[2, 5]]) });
   const { groups } = logGrid(frame, { columns: 5, last: undefined });
-  const said = groups[0]?.rows.flatMap(({ name, cells }) => cells.slice(0, 4).map((cell) => describeCell(ENGLISH, name, cell)));
-  expect(said?.map((line) => line.split(' · ').slice(3).join(' · '))).toEqual([
+  const shownText = groups[0]?.rows.flatMap(({ name, cells }) =>
+    cells.slice(0, 4).map((cell) => describeCell(ENGLISH, name, cell)),
+  );
+  expect(shownText?.map((line) => line.split(' · ').slice(3).join(' · '))).toEqual([
     'applied on n1',
     'applied on n1 · revision 5',
     'applied on n1 · no key changed',

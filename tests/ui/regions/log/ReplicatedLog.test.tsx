@@ -72,11 +72,9 @@ it('moves the focus by arrow keys, also between islands, and highlights the same
   await press('ArrowLeft');
   await press('Enter');
   expect(app.selection.getState().selected).toEqual({ type: 'entry', term: 3, index: flag });
-  expect([...page.querySelectorAll<HTMLElement>('td[aria-selected="true"]')].map((lit) => lit.dataset.member)).toEqual([
-    '3',
-    '4',
-    '5',
-  ]);
+  expect(
+    [...page.querySelectorAll<HTMLElement>('td[aria-selected="true"]')].map((highlighted) => highlighted.dataset.member),
+  ).toEqual(['3', '4', '5']);
 });
 
 it('scrolls to the first entry on Home', { tags: 'long' }, async () => {

@@ -30,7 +30,7 @@ async function open(name: UnsafeSwitch, { openAt = 0, isRestored = false } = {})
 }
 
 /** Plays at the highest speed until playback stops, or reaches live. */
-function playOn(run: Run): void {
+function playUntilStopped(run: Run): void {
   run.setPace(10);
   run.play();
   for (let nowMs = 0; run.state().playing && !run.state().atLive; nowMs += 100) run.passTime(nowMs);
@@ -43,12 +43,12 @@ it('stops once at each violation in the past, and not at those before the run op
   expect(times.length).toBeGreaterThan(1);
   run.seek(0);
   for (const time of times) {
-    playOn(run);
+    playUntilStopped(run);
     expect(run.state()).toMatchObject({ playing: false, stoppedAt: time });
     expect(run.playhead()).toBe(time);
   }
   run.seek(0);
-  playOn(run);
+  playUntilStopped(run);
   expect(run.state()).toMatchObject({ playing: true, atLive: true });
 });
 

@@ -42,7 +42,7 @@ describe('query throttle', () => {
     let reason = 0;
     const asked: number[] = [];
     const used: number[] = [];
-    const inquirer = createQueryThrottle(async () => {
+    const throttle = createQueryThrottle(async () => {
       const now = reason;
       asked.push(now);
       await new Promise((resolve) => setTimeout(resolve, 30));
@@ -53,7 +53,7 @@ describe('query throttle', () => {
     for (let at = 0; at < 2000; at += 10) {
       if (at < 1000) {
         reason = at;
-        inquirer.request();
+        throttle.request();
       }
       vi.advanceTimersByTime(10);
       for (let turn = 0; turn < 5; turn++) await Promise.resolve();
@@ -66,12 +66,12 @@ describe('query throttle', () => {
 
   it('discards a result that arrives after disposal', async () => {
     const use = vi.fn();
-    const inquirer = createQueryThrottle(async () => {
+    const throttle = createQueryThrottle(async () => {
       await new Promise((resolve) => setTimeout(resolve, 30));
       return use;
     });
-    inquirer.request();
-    inquirer.dispose();
+    throttle.request();
+    throttle.dispose();
     await vi.advanceTimersByTimeAsync(500);
     expect(use).not.toHaveBeenCalled();
   });

@@ -4,7 +4,7 @@ import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { describeCommit } from '../../../../src/ui/regions/quorum/CommitCard.tsx';
 import type { DiskState, QuorumStatusData } from '../../../../src/view/index.ts';
 
-function say(have: number, states: readonly DiskState[], more: Partial<Extract<QuorumStatusData, { type: 'commit' }>> = {}) {
+function cardText(have: number, states: readonly DiskState[], more: Partial<Extract<QuorumStatusData, { type: 'commit' }>> = {}) {
   const fact: Extract<QuorumStatusData, { type: 'commit' }> = {
     type: 'commit',
     leader: 'n1',
@@ -26,26 +26,26 @@ function say(have: number, states: readonly DiskState[], more: Partial<Extract<Q
 }
 
 it('names the deciding step, and never counts a copy whose acknowledgement has not arrived', () => {
-  expect(say(2, ['ownDisk', 'counted', 'landsNext', 'ackSent', 'ackSent'])).toBe(
+  expect(cardText(2, ['ownDisk', 'counted', 'landsNext', 'ackSent', 'ackSent'])).toBe(
     'The next ack commits it. Entry 11 is on 5 disks, but n1 counts only the acks it has received. With n3’s ack, n1 commits and applies entry 11 and responds.',
   );
-  expect(say(2, ['ownDisk', 'counted', 'landsNext', 'inMemory', 'inMemory'], { asked: 'n5' })).toContain(
+  expect(cardText(2, ['ownDisk', 'counted', 'landsNext', 'inMemory', 'inMemory'], { asked: 'n5' })).toContain(
     'applies entry 11, and n5 responds once it has applied it too.',
   );
-  expect(say(1, ['ownDisk', 'landsNext', 'ackSent', 'inMemory', 'stopped'])).toBe(
+  expect(cardText(1, ['ownDisk', 'landsNext', 'ackSent', 'inMemory', 'stopped'])).toBe(
     'It needs 2 more acks. Entry 11 is on 3 disks, but n1 counts only the acks it has received.',
   );
-  expect(say(2, ['inMemory', 'counted', 'counted', 'stopped', 'stopped'])).toMatch(/^n1 has yet to persist it\./);
-  expect(say(1, ['ownDisk', 'inMemory', 'inMemory', 'appendSent', 'waiting'])).toBe(
+  expect(cardText(2, ['inMemory', 'counted', 'counted', 'stopped', 'stopped'])).toMatch(/^n1 has yet to persist it\./);
+  expect(cardText(1, ['ownDisk', 'inMemory', 'inMemory', 'appendSent', 'waiting'])).toBe(
     '2 more members must persist it. n2 and n3 are writing it to disk: an acked entry must survive a crash.',
   );
-  expect(say(1, ['ownDisk', 'waiting', 'unreachable', 'unreachable', 'stopped'], { possible: false })).toMatch(
+  expect(cardText(1, ['ownDisk', 'waiting', 'unreachable', 'unreachable', 'stopped'], { possible: false })).toMatch(
     /^Too few members are reachable\./,
   );
 });
 
 it('says that older entries commit together with an entry of the current term', () => {
-  expect(say(1, ['ownDisk', 'appendSent', 'appendSent', 'stopped', 'stopped'], { carries: 2 })).toContain(
+  expect(cardText(1, ['ownDisk', 'appendSent', 'appendSent', 'stopped', 'stopped'], { carries: 2 })).toContain(
     'Entry 11 also commits entries 9 to 10: only entries of the current term, 2, commit by counting replicas.',
   );
 });

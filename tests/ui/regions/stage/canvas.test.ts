@@ -10,49 +10,49 @@ import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
 describe('playhead interpolation', () => {
   /** Sends an update every 33 ms, at a thousandth of real time. */
   const steady = (messages: number) => {
-    const glide = createPlayheadInterpolator();
-    for (let word = 0; word <= messages; word++) glide.update(33 * word, 33 * word, true);
-    return glide;
+    const interpolator = createPlayheadInterpolator();
+    for (let word = 0; word <= messages; word++) interpolator.update(33 * word, 33 * word, true);
+    return interpolator;
   };
 
   test('advances evenly and never passes the last update', () => {
-    const glide = createPlayheadInterpolator();
+    const interpolator = createPlayheadInterpolator();
     const shown: number[] = [];
     for (let ms = 0; ms < 660; ms++) {
-      if (ms % 33 === 0) glide.update(ms, ms, true);
-      shown.push(glide.at(ms));
-      expect(glide.at(ms)).toBeLessThanOrEqual(ms - (ms % 33) + 0.001);
+      if (ms % 33 === 0) interpolator.update(ms, ms, true);
+      shown.push(interpolator.at(ms));
+      expect(interpolator.at(ms)).toBeLessThanOrEqual(ms - (ms % 33) + 0.001);
     }
     for (let ms = 100; ms < 660; ms++) expect((shown[ms] ?? 0) - (shown[ms - 1] ?? 0)).toBeCloseTo(1, 5);
   });
 
   test('advances in every frame, almost evenly, when updates are irregular', () => {
-    const glide = createPlayheadInterpolator();
+    const interpolator = createPlayheadInterpolator();
     const messages = Array.from({ length: 200 }, (_, i) => 33 * i + ([0, 7, -5, 12, 3, -8][i % 6] ?? 0));
     const shown: number[] = [];
     for (let frame = 0, word = 0; frame < 300; frame++) {
       const now = frame * 16.7;
       for (; (messages[word] ?? Number.POSITIVE_INFINITY) <= now; word++)
-        glide.update(messages[word] ?? 0, messages[word] ?? 0, true);
-      shown.push(glide.at(now));
+        interpolator.update(messages[word] ?? 0, messages[word] ?? 0, true);
+      shown.push(interpolator.at(now));
     }
     const steps = shown.slice(1).map((time, i) => time - (shown[i] ?? 0));
     for (const step of steps.slice(20)) expect(Math.abs(step - 16.7)).toBeLessThan(4);
   });
 
   test('extrapolates at the last speed while updates are late, up to a limit', () => {
-    const glide = steady(10);
-    expect(glide.at(330 + 133)).toBeCloseTo(330 + 100, 5);
-    expect(glide.at(330 + 5_000)).toBe(glide.at(330 + MAX_EXTRAPOLATION_MS));
-    expect([glide.moves(330 + 133), glide.moves(330 + MAX_EXTRAPOLATION_MS)]).toEqual([true, false]);
+    const interpolator = steady(10);
+    expect(interpolator.at(330 + 133)).toBeCloseTo(330 + 100, 5);
+    expect(interpolator.at(330 + 5_000)).toBe(interpolator.at(330 + MAX_EXTRAPOLATION_MS));
+    expect([interpolator.moves(330 + 133), interpolator.moves(330 + MAX_EXTRAPOLATION_MS)]).toEqual([true, false]);
   });
 
   test('shows the exact time after a pause or a seek', () => {
-    const glide = steady(10);
-    glide.update(335, 340, false);
-    expect([glide.at(400), glide.moves(341)]).toEqual([335, false]);
-    glide.update(50, 500, true);
-    expect(glide.at(550)).toBe(50);
+    const interpolator = steady(10);
+    interpolator.update(335, 340, false);
+    expect([interpolator.at(400), interpolator.moves(341)]).toEqual([335, false]);
+    interpolator.update(50, 500, true);
+    expect(interpolator.at(550)).toBe(50);
   });
 });
 
@@ -76,8 +76,8 @@ test('applying deltas of added, changed and removed messages reproduces the mess
     picture = applyCanvasDelta(picture, news);
     expect(picture.flights).toEqual(frame.flights);
   }
-  expect(sent[3]).toEqual({ come: [lost, d], gone: [] });
-  expect(sent[4]).toEqual({ come: [], gone: [2, 3] });
+  expect(sent[3]).toEqual({ changed: [lost, d], gone: [] });
+  expect(sent[4]).toEqual({ changed: [], gone: [2, 3] });
 });
 
 describe('rings around members', () => {

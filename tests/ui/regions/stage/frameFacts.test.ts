@@ -22,8 +22,8 @@ import { changesOf, cutLinks, flightOf, memberOf, quietFrame, textsOf } from '..
 /** A follower with three entries. */
 const three = (ordinal: number, more: Partial<MemberFrame> = {}) => memberOf(ordinal, '1 1 1', 3, more);
 
-function entries(...told: readonly (readonly [number, number, EntryText['kind'], string, string])[]) {
-  return textsOf(...told.map(([term, index, kind, key, value]) => ({ term, index, kind, key, value, call: 0 })));
+function entries(...texts: readonly (readonly [number, number, EntryText['kind'], string, string])[]) {
+  return textsOf(...texts.map(([term, index, kind, key, value]) => ({ term, index, kind, key, value, call: 0 })));
 }
 
 describe('role labels', () => {
@@ -191,7 +191,7 @@ describe('membership', () => {
   test('a learner can be promoted once it has nine tenths of the log (etcd: readyPercentThreshold)', () => {
     const against = (match: number) => {
       const frame = quietFrame(4, 1, { members: [leading(match), three(2), three(3), learner] });
-      return membershipOptions(frame, learner).map((verb) => [verb.id, verb.against?.type]);
+      return membershipOptions(frame, learner).map((option) => [option.id, option.against?.type]);
     };
     expect(against(17)).toEqual([
       ['promote', 'behind'],
@@ -208,20 +208,20 @@ describe('membership', () => {
     cut[0 * 3 + 2] = true;
     const members = [three(1, { role: 'leader' }), three(2, { health: 'stopped' }), three(3)];
     const frame = quietFrame(3, 1, { members, cut });
-    const against = (at: number) => membershipOptions(frame, members[at] as never).map((verb) => verb.against?.type);
+    const against = (at: number) => membershipOptions(frame, members[at] as never).map((option) => option.against?.type);
     expect([against(0), against(1), against(2)]).toEqual([
       [undefined, undefined],
       ['notRunning', undefined, undefined],
       ['unreachable', undefined, undefined],
     ]);
-    const verbs = (at: number) => membershipOptions(frame, members[at] as never).map((verb) => verb.id);
-    expect([verbs(0), verbs(1)]).toEqual([
+    const optionIds = (at: number) => membershipOptions(frame, members[at] as never).map((option) => option.id);
+    expect([optionIds(0), optionIds(1)]).toEqual([
       ['replace', 'remove'],
       ['makeLeader', 'replace', 'remove'],
     ]);
     // Nor to the leader itself, when the frame is slightly newer than the menu.
-    expect(membershipOptions(frame, three(1, { role: 'leader' })).map((verb) => verb.id)).toEqual(['replace', 'remove']);
+    expect(membershipOptions(frame, three(1, { role: 'leader' })).map((option) => option.id)).toEqual(['replace', 'remove']);
     const alone = quietFrame(1, 1);
-    expect(membershipOptions(alone, alone.members[0] as never).map((verb) => verb.against?.type)).toEqual(['lastVoter']);
+    expect(membershipOptions(alone, alone.members[0] as never).map((option) => option.against?.type)).toEqual(['lastVoter']);
   });
 });

@@ -69,29 +69,29 @@ test('the journal stores a line with negligible rounding', () => {
 });
 
 describe('a drawn wall', () => {
-  const desk = layoutStage(5, { width: 936, height: 522 });
-  const pairs = (layout: typeof desk, line: Segment | undefined) => line && crossedLinks(layout, line).map(String).sort();
+  const desktop = layoutStage(5, { width: 936, height: 522 });
+  const pairs = (layout: typeof desktop, line: Segment | undefined) => line && crossedLinks(layout, line).map(String).sort();
 
   test('stays in place if it is clear of all members', () => {
     const drawn = { x1: 0.3, y1: 0.01, x2: 0.6, y2: 0.99 };
-    const links = crossedLinks(desk, wallSegment(drawn, desk.box));
-    expect(placeWall({ line: drawn, links }, desk)).toEqual(wallSegment(drawn, desk.box));
+    const links = crossedLinks(desktop, wallSegment(drawn, desktop.box));
+    expect(placeWall({ line: drawn, links }, desktop)).toEqual(wallSegment(drawn, desktop.box));
   });
 
   test('moves off a disc and separates the same members', () => {
-    const n4 = positionOf(desk, 4);
-    const over = wallLine({ from: { x: n4.x + 20, y: 4 }, to: { x: n4.x + 20, y: 518 } }, desk.box);
-    const links = crossedLinks(desk, wallSegment(over, desk.box));
-    const stands = placeWall({ line: over, links }, desk);
-    expect(pairs(desk, stands)).toEqual(links.map(String).sort());
-    for (const place of desk.members)
-      expect(Math.abs(stands === undefined ? 0 : sideOf(stands, place))).toBeGreaterThan(desk.radius);
+    const n4 = positionOf(desktop, 4);
+    const over = wallLine({ from: { x: n4.x + 20, y: 4 }, to: { x: n4.x + 20, y: 518 } }, desktop.box);
+    const links = crossedLinks(desktop, wallSegment(over, desktop.box));
+    const placed = placeWall({ line: over, links }, desktop);
+    expect(pairs(desktop, placed)).toEqual(links.map(String).sort());
+    for (const place of desktop.members)
+      expect(Math.abs(placed === undefined ? 0 : sideOf(placed, place))).toBeGreaterThan(desktop.radius);
   });
 
   test('from a desktop separates the same members on a phone', () => {
     const phone = layoutStage(5, { width: 390, height: 450 }, 42);
     for (let leader = 1; leader <= 5; leader++) {
-      const wall = defaultWall(quietFrame(5, leader), desk);
+      const wall = defaultWall(quietFrame(5, leader), desktop);
       if (wall === undefined) throw new Error('five members can be parted');
       expect(pairs(phone, placeWall(wall, phone))).toEqual(wall.links.map(String).sort());
     }
@@ -142,7 +142,7 @@ describe('a message', () => {
   test('travels in a straight line at constant speed, from ring to ring', () => {
     const flight = flightOf();
     expect(flightPosition(flight, 999, layout, [], false)).toBeUndefined();
-    expect(flightPosition(flight, 1_000, layout, [], false)).toMatchObject({ ...from, flown: 0, fate: 'flies' });
+    expect(flightPosition(flight, 1_000, layout, [], false)).toMatchObject({ ...from, flown: 0, fate: 'inFlight' });
     const middle = flightPosition(flight, 6_000, layout, [], false);
     expect(middle?.x).toBeCloseTo(half.x);
     expect(middle?.y).toBeCloseTo(half.y);
@@ -153,7 +153,7 @@ describe('a message', () => {
   test('stops where it was lost and fades over 150 virtual ms', () => {
     const flight = flightOf({ lostAt: 7_000 });
     expect(flightPosition(flight, 5_000, layout, [], false)?.fate).toBe('doomed');
-    expect(flightPosition(flight, 5_000, layout, [], true)?.fate).toBe('flies');
+    expect(flightPosition(flight, 5_000, layout, [], true)?.fate).toBe('inFlight');
     const dead = flightPosition(flight, 7_000 + FADE / 2, layout, [], false);
     expect(dead?.fate).toBe('dead');
     expect(dead?.x).toBeCloseTo(from.x + (to.x - from.x) * 0.6);

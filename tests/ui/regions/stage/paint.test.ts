@@ -76,7 +76,7 @@ function sceneOf({ frame, ...change }: Partial<StageScene> & Pick<StageScene, 't
     mono: 'mono',
   };
   return {
-    scene: { picture: { ...frame, rings: [] }, layout, ink, glyphs, scale: 1, lit: 0, ground: () => 'stage', ...change },
+    scene: { picture: { ...frame, rings: [] }, layout, ink, glyphs, scale: 1, highlighted: 0, ground: () => 'stage', ...change },
     stamped,
   };
 }

@@ -208,7 +208,7 @@ describe('a partition', { tags: 'long' }, () => {
         expect(wall.minority).toHaveLength((count - 1) / 2);
         const { islands } = partitionFrame([wall.minority, placedOrdinals(layout).filter((m) => !wall.minority.includes(m))]);
         const views = placePartition({ islands, walls: [{ ...wall, id: 1, since: 0 }] }, layout, messages);
-        expect([views.walls.length, [...views.sunkMembers], views.letters.size]).toEqual([1, wall.minority, 0]);
+        expect([views.walls.length, [...views.shadedMembers], views.letters.size]).toEqual([1, wall.minority, 0]);
         const scissors = memberPairs(count).map(([a, b]) => scissorsPosition(layout, a, b));
         const isFree = (rect: Rect) =>
           isInBox(layout, rect) &&
@@ -246,8 +246,8 @@ describe('a partition', { tags: 'long' }, () => {
       [1, 3],
       [2, 4, 5],
     ];
-    const { walls, sunk, letters } = placePartition(partitionFrame(groups), layout, messages);
-    expect([walls, sunk]).toEqual([[], []]);
+    const { walls, shaded, letters } = placePartition(partitionFrame(groups), layout, messages);
+    expect([walls, shaded]).toEqual([[], []]);
     expect([1, 2, 3, 4, 5].map((member) => letters.get(member)).join('')).toBe('ABABB');
   });
 
@@ -255,7 +255,7 @@ describe('a partition', { tags: 'long' }, () => {
     for (const member of placedOrdinals(layout)) {
       const { islands } = partitionFrame([[member], placedOrdinals(layout).filter((other) => other !== member)]);
       const views = placePartition({ islands, walls: [] }, layout, messages);
-      expect([...views.sunkMembers]).toEqual([member]);
+      expect([...views.shadedMembers]).toEqual([member]);
       const label = views.islands.find((island) => island.label === 'A')?.caption.rect;
       const [nearest] = label === undefined ? [] : layout.members.toSorted((a, b) => distanceTo(label, a) - distanceTo(label, b));
       expect(nearest?.ordinal).toBe(member);

@@ -19,7 +19,7 @@ import {
 const WIDTH = 600;
 const measure = (text: string) => text.length * 7;
 
-const wish = fc.record({
+const request = fc.record({
   x: fc.integer({ min: 0, max: WIDTH }),
   texts: fc.constant(['a long sentence', 'shorter', 'x']),
   rank: fc.integer({ min: 0, max: 3 }),
@@ -30,9 +30,9 @@ const wish = fc.record({
 describe('label placement', () => {
   it('keeps labels apart and inside the row', () => {
     fc.assert(
-      fc.property(fc.array(wish, { maxLength: 25 }), fc.integer({ min: 0, max: WIDTH - 90 }), (wishes, head) => {
+      fc.property(fc.array(request, { maxLength: 25 }), fc.integer({ min: 0, max: WIDTH - 90 }), (requests, head) => {
         const taken = [head, head + 80] as const;
-        const placed = placeLabels(wishes, measure, 0, WIDTH, [taken]);
+        const placed = placeLabels(requests, measure, 0, WIDTH, [taken]);
         const stretches = [...placed.map(({ x, text }) => [x, x + measure(text)] as const), taken];
         stretches.forEach(([from, to], i) => {
           expect(from).toBeGreaterThanOrEqual(0);
@@ -45,12 +45,12 @@ describe('label placement', () => {
 
   it('covers only markers of a lower rank, and reports which', () => {
     fc.assert(
-      fc.property(fc.array(wish, { maxLength: 25 }), (wishes) => {
-        for (const { index: mine, x, text, covers } of placeLabels(wishes, measure, 0, WIDTH, [])) {
-          wishes.forEach((other, i) => {
+      fc.property(fc.array(request, { maxLength: 25 }), (requests) => {
+        for (const { index: mine, x, text, covers } of placeLabels(requests, measure, 0, WIDTH, [])) {
+          requests.forEach((other, i) => {
             if (i === mine || other.x < x || other.x > x + measure(text)) return;
             expect(covers).toContain(i);
-            expect(other.rank).toBeLessThan((wishes[mine] as LabelRequest).rank); // every placed label has a request
+            expect(other.rank).toBeLessThan((requests[mine] as LabelRequest).rank); // every placed label has a request
           });
         }
       }),

@@ -41,7 +41,7 @@ test('generated names are unique, and names given by the user are unchanged', ()
 });
 
 test('every kind of action has a name in both languages', async () => {
-  const deeds: readonly Action[] = [
+  const actions: readonly Action[] = [
     { type: 'restart', member: 3 },
     { type: 'pause', member: 3 },
     { type: 'resume', member: 3 },
@@ -53,8 +53,8 @@ test('every kind of action has a name in both languages', async () => {
     { type: 'heal', cause: 'all', links: [...links, [1, 3]] },
     put('put a 1'),
   ];
-  const said = (messages = ENGLISH) => deeds.map((deed) => namesOf([], [at(6, deed)], messages)[0]);
-  expect(said()).toEqual([
+  const shownText = (messages = ENGLISH) => actions.map((action) => namesOf([], [at(6, action)], messages)[0]);
+  expect(shownText()).toEqual([
     'n3 not started',
     'n3 not paused',
     'n3 not resumed',
@@ -66,7 +66,7 @@ test('every kind of action has a name in both languages', async () => {
     'not healed',
     'without put a 1',
   ]);
-  expect(said(await loadMessages('zh'))).toEqual([
+  expect(shownText(await loadMessages('zh'))).toEqual([
     'n3 未启动',
     'n3 未暂停',
     'n3 未恢复运行',

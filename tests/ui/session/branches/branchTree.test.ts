@@ -13,7 +13,7 @@ import {
 } from '../../../../src/ui/session/branches/branchTree.ts';
 
 /** For each second of a branch's history, the branch that created it. */
-type Story = readonly number[];
+type Lineage = readonly number[];
 
 const LENGTH = 30;
 
@@ -52,21 +52,21 @@ test('branches diverge where their histories do, even after others were deleted'
   fc.assert(
     fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
       let tree = singleBranchTree();
-      const stories = new Map<number, Story>([[1, Array.from({ length: LENGTH }, () => 1)]]);
+      const lineages = new Map<number, Lineage>([[1, Array.from({ length: LENGTH }, () => 1)]]);
       for (const { is, which, at } of steps) {
         const { id = 0 } = tree.branches[which % tree.branches.length] ?? {};
         if (is === 'switch') tree = switchBranch(tree, id);
         else if (is === 'delete') tree = removeBranch(tree, id);
         else {
-          const before = stories.get(tree.present) ?? [];
+          const before = lineages.get(tree.present) ?? [];
           tree = forkBranch(tree, at);
-          stories.set(tree.present, [...before.slice(0, at), ...Array.from({ length: LENGTH - at }, () => tree.present)]);
+          lineages.set(tree.present, [...before.slice(0, at), ...Array.from({ length: LENGTH - at }, () => tree.present)]);
         }
       }
       for (const a of tree.branches)
         for (const b of tree.branches) {
           if (a === b) continue;
-          const [one, other] = [stories.get(a.id) ?? [], stories.get(b.id) ?? []];
+          const [one, other] = [lineages.get(a.id) ?? [], lineages.get(b.id) ?? []];
           expect(divergenceTime(tree, a.id, b.id)).toBe(one.findIndex((writer, second) => writer !== other[second]));
         }
       expect(branchOf(tree, tree.present)).toBeDefined();

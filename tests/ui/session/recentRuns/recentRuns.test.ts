@@ -21,14 +21,14 @@ const fresh = (): Run => ({ ...createSceneRun('single'), journal: () => [] });
 
 async function openPage() {
   const app = createAppServices(document.documentElement, createSettings(undefined), fresh(), fresh);
-  const futures = createBranchManager(app);
-  app.branches.setState({ loadManager: async () => futures });
+  const manager = createBranchManager(app);
+  app.branches.setState({ loadManager: async () => manager });
   recordReplacedRuns(app);
   await loadRecentManager(app);
   const run = () => app.runs.getState().run;
   return {
     app,
-    futures,
+    futures: manager,
     run,
     work(title: string) {
       run().setAnnotations({ ...run().state().about, title });
@@ -129,14 +129,14 @@ describe('work in a scene or a tutorial row', { tags: 'long' }, () => {
     ['a scene', { isScene: true }, undefined, 'mine'],
     ['a row whose bar was closed', { isGuided: true }, 'own', 'homework'],
     ['a row that was left for a lesson', { isGuided: true }, 'scene', 'mine'],
-  ] as const)('in %s comes back on leaving a lesson', async (_, origin, keepAs, wayBack) => {
+  ] as const)('in %s comes back on leaving a lesson', async (_, origin, keepAs, backLabel) => {
     const { app, run, work, replace } = await openPage();
     work('mine');
     await replace(origin);
     if (keepAs !== undefined) endTutorial(app, keepAs);
     work('homework');
     await replace({ isGuided: true });
-    expect(previousTitle(app)).toBe(wayBack);
+    expect(previousTitle(app)).toBe(backLabel);
     await (await loadRecentManager(app))?.returnFromGuide();
     expect(run().state().about.title).toBe('homework');
   });
@@ -155,21 +155,21 @@ describe('records of release 7237d82', { tags: 'long' }, () => {
     ['own', true],
     ['untouched', false],
   ])('a run stored before a lesson becomes an %s recent run of its tab', async (kind, isEdited) => {
-    const { futures, run, work } = await openPage();
+    const { futures: manager, run, work } = await openPage();
     if (isEdited) work('old');
-    const kept = futures.snapshot(run());
-    const shelved = kept?.left.get(1);
-    if (shelved === undefined) throw new Error('no snapshot');
+    const kept = manager.snapshot(run());
+    const stored = kept?.left.get(1);
+    if (stored === undefined) throw new Error('no snapshot');
     writeTree('before the lesson 1-2-3-4', kept, true);
-    const { keys } = historyOf('1-2-3-4', { ...shelved, history: undefined }, true);
+    const { keys } = historyOf('1-2-3-4', { ...stored, history: undefined }, true);
     expect(await listRecent()).toMatchObject([{ kind, key: keys[0] }]);
     expect(await readTree(keys[0] ?? '')).toEqual(kept);
     expect(await readTree('before the lesson 1-2-3-4')).toBeUndefined();
   });
 
   it('pending branch writes survive an unload, in the old format and in the new one', async () => {
-    const { futures, run } = await openPage();
-    const kept = futures.snapshot(run());
+    const { futures: manager, run } = await openPage();
+    const kept = manager.snapshot(run());
     const throughJson = (buffered: unknown) => parseWrites(JSON.parse(JSON.stringify(buffered)));
     const pending = new Map(throughJson({ tab: 't', tree: kept?.tree, left: [...(kept?.left ?? [])] })).set('deleted', undefined);
     expect(pending.get('t')).toEqual({ ...kept, savedAt: Date.now() });

@@ -65,12 +65,12 @@ it('makes clients wait when the request budget is used up', async () => {
     await settled();
   };
   await ask();
-  expect(state).toMatchObject({ room: 'none', waiting: 1 });
+  expect(state).toMatchObject({ budgetLevel: 'none', waiting: 1 });
   expect(full.asked).toEqual([]);
   expect(full.paused).toHaveBeenCalledOnce();
   outside.serve(next.run);
   await ask();
-  expect(state).toMatchObject({ room: 'ample', waiting: 0 });
+  expect(state).toMatchObject({ budgetLevel: 'normal', waiting: 0 });
   expect(next.asked).toHaveLength(1);
   outside.close();
 });

@@ -34,7 +34,7 @@ function setUp() {
     sleep: () => ({ id: undefined, cancel() {} }),
   };
   let isOpen = false;
-  const visitor = createClientProxy(
+  const proxy = createClientProxy(
     client,
     freshScenario(3, 1),
     PORTS,
@@ -43,29 +43,29 @@ function setUp() {
   );
   const open = () => {
     isOpen = true;
-    visitor.flush();
+    proxy.flush();
   };
-  return { asked, answers, visitor, open };
+  return { asked, answers, visitor: proxy, open };
 }
 
 it('sends a queued request once, to the member’s simulated address', () => {
-  const { asked, answers, visitor, open } = setUp();
+  const { asked, answers, visitor: proxy, open } = setUp();
   const heard: unknown[] = [];
-  visitor.target.request(put('a'), (outcome) => heard.push(outcome));
-  visitor.target.request(put('b'), (outcome) => heard.push(outcome)).cancel();
-  expect([asked.length, visitor.pendingCount()]).toEqual([0, 1]);
+  proxy.target.request(put('a'), (outcome) => heard.push(outcome));
+  proxy.target.request(put('b'), (outcome) => heard.push(outcome)).cancel();
+  expect([asked.length, proxy.pendingCount()]).toEqual([0, 1]);
   open();
-  visitor.flush();
+  proxy.flush();
   expect(asked.map(({ endpoints }) => endpoints)).toEqual([['n2:2379']]);
   answers[0]?.({ ok: true, response: { type: 'put' } as never });
-  expect([heard.length, visitor.pendingCount()]).toEqual([1, 0]);
+  expect([heard.length, proxy.pendingCount()]).toEqual([1, 0]);
 });
 
 it('reports members with their local ports', () => {
-  const { answers, visitor, open } = setUp();
+  const { answers, visitor: proxy, open } = setUp();
   open();
   let heard: unknown;
-  visitor.target.request(put('a'), (outcome) => {
+  proxy.target.request(put('a'), (outcome) => {
     heard = outcome;
   });
   const member = (clientUrls: readonly string[]) => ({

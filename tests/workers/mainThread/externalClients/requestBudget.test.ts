@@ -10,21 +10,21 @@ const put = (size: number) => ({ type: 'put', key: 'a', value: 'x'.repeat(size) 
 
 it('is used up after the maximum number of requests', () => {
   const journal: JournalEntry[] = [{ at: 0, order: 0, action: { type: 'crash', member: 1 } }];
-  const room = trackRequestBudget(() => journal);
-  expect(room()).toBe('ample');
+  const budgetLevel = trackRequestBudget(() => journal);
+  expect(budgetLevel()).toBe('normal');
   const read = entryOf(rangeRequest('a', ''));
   for (let i = 0; i < MAX_EXTERNAL_REQUESTS * 0.8; i++) journal.push(read);
-  expect(room()).toBe('scarce');
+  expect(budgetLevel()).toBe('low');
   for (let i = 0; i < MAX_EXTERNAL_REQUESTS * 0.2; i++) journal.push(read);
-  expect(room()).toBe('none');
+  expect(budgetLevel()).toBe('none');
 });
 
 it('is used up after the maximum size of put values, including those in transactions', () => {
   const journal: JournalEntry[] = [];
-  const room = trackRequestBudget(() => journal);
+  const budgetLevel = trackRequestBudget(() => journal);
   for (let i = 0; i < 20; i++) journal.push(entryOf(put(1_000_000)));
-  expect(room()).toBe('ample');
+  expect(budgetLevel()).toBe('normal');
   for (let i = 0; i < 6; i++)
     journal.push(entryOf({ type: 'txn', compare: [], success: [put(1_000_000)], failure: [put(1_000_000)] }));
-  expect(room()).toBe('none');
+  expect(budgetLevel()).toBe('none');
 });

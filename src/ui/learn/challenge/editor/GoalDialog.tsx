@@ -57,7 +57,7 @@ export function GoalDialog() {
     return true;
   }
 
-  function tryIt(event: FormEvent): void {
+  function submit(event: FormEvent): void {
     event.preventDefault();
     open();
   }
@@ -72,7 +72,7 @@ export function GoalDialog() {
     <Dialog labelledBy="goal-title" size="page" onClose={close}>
       <DialogHeader id="goal-title" title={texts.title} close={texts.close} onClose={close} />
       <p className={content.lead}>{texts.lead(formatClock(start.run.end))}</p>
-      <form ref={form} className={styles.form} onSubmit={tryIt}>
+      <form ref={form} className={styles.form} onSubmit={submit}>
         {earlier !== undefined && earlier.run.end !== playhead.run.end && (
           <label className={styles.wide}>
             <input type="checkbox" checked={isMoved} onChange={({ target }) => setMoved(target.checked)} />{' '}

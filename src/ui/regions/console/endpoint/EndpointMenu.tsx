@@ -7,14 +7,14 @@ import styles from './EndpointMenu.module.css';
 import { type MemberSummary, RoleGlyph, roleName } from './RoleGlyph.tsx';
 
 interface EndpointMenuProps {
-  readonly standings: readonly MemberSummary[];
+  readonly summaries: readonly MemberSummary[];
   readonly client: number;
   /** Ordinal. */
   readonly member: number;
   readonly onChoose: (member: number) => void;
 }
 
-export function EndpointMenu({ standings, client, member, onChoose }: EndpointMenuProps) {
+export function EndpointMenu({ summaries, client, member, onChoose }: EndpointMenuProps) {
   const messages = useMessages();
   const { actions } = useApp();
   // On a phone the menu must fit above the keyboard, so it has no notes and no first heading.
@@ -23,7 +23,7 @@ export function EndpointMenu({ standings, client, member, onChoose }: EndpointMe
   const isIsolated = useFrame(({ faults }) => faults.isolatedClients.includes(client));
   const faultItem = (type: keyof typeof messages.console.clientFaults, note?: string): MenuItem => ({
     id: type,
-    verb: type,
+    action: type,
     text: messages.console.clientFaults[type],
     note: isPhone ? undefined : note,
     chosen: undefined,
@@ -39,13 +39,13 @@ export function EndpointMenu({ standings, client, member, onChoose }: EndpointMe
   return (
     <Menu
       name="endpoint"
-      label={messages.console.endpoint(standings[member - 1]?.name ?? '')}
+      label={messages.console.endpoint(summaries[member - 1]?.name ?? '')}
       button={<Icon name="down" />}
       buttonClass={styles.opener}
       choices={[
-        ...standings.map((status, index) => ({
+        ...summaries.map((status, index) => ({
           id: status.name,
-          icon: <RoleGlyph standing={status} />,
+          icon: <RoleGlyph summary={status} />,
           text: messages.panels.member(status.name, roleName(messages, status)),
           chosen: index + 1 === member,
           choose: () => onChoose(index + 1),

@@ -16,8 +16,8 @@ export interface MemberSummary {
   readonly state: MemberState;
 }
 
-export function RoleGlyph({ standing }: { readonly standing: MemberSummary }) {
-  const { health, role, term, crown } = standing;
+export function RoleGlyph({ summary }: { readonly summary: MemberSummary }) {
+  const { health, role, term, crown } = summary;
   const look = health === 'up' ? role : 'stopped';
   const crowned = look === 'leader' && crown !== 'none';
   return (

@@ -14,8 +14,8 @@ export function useRemovedEndpoint(member: number): RemovedEndpoint | undefined 
   return useFrame((frame) => {
     const endpoint = frame.members[member - 1];
     if (endpoint === undefined || membershipStatusOf(endpoint) !== 'removed') return undefined;
-    const trouble = diagnoseMember(frame, member);
-    const name = trouble?.is === 'removed' ? trouble.ask : undefined;
+    const diagnosis = diagnoseMember(frame, member);
+    const name = diagnosis?.is === 'removed' ? diagnosis.ask : undefined;
     return { ask: 1 + frame.members.findIndex((other) => other.name === name) };
   }, deepEqual);
 }

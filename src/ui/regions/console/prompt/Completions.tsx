@@ -33,9 +33,9 @@ interface CompletionsProps {
 export function Completions({ completion: { candidates, labels }, max, onPick }: CompletionsProps) {
   const messages = useMessages().console;
   return (
-    <div className={styles.offers} role="status" aria-label={messages.offers(candidates.length)}>
+    <div className={styles.candidates} role="status" aria-label={messages.offers(candidates.length)}>
       {candidates.slice(0, max).map((candidate) => (
-        <button key={candidate} type="button" tabIndex={-1} className={styles.offer} onClick={() => onPick(candidate)}>
+        <button key={candidate} type="button" tabIndex={-1} className={styles.candidate} onClick={() => onPick(candidate)}>
           {candidate}
           {labels?.has(candidate) === true && <span className={styles.alias}> {labels.get(candidate)}</span>}
         </button>

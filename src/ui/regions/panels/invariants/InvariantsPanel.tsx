@@ -73,7 +73,7 @@ export function InvariantsPanel() {
                 </ul>
               </section>
             ))}
-            {invariants.some(({ undecided }) => undecided > 0) && <p className={shared.aside}>{texts.undecidedWhy}</p>}
+            {invariants.some(({ undecided }) => undecided > 0) && <p className={shared.secondary}>{texts.undecidedWhy}</p>}
             <Availability availability={answer.report.availability} time={answer.time} />
             <p className={`${styles.buttons} ${styles.footer}`}>
               <button type="button" className={controls.button} onClick={() => overlay.getState().open('lab')}>
@@ -106,7 +106,7 @@ function InvariantRow({ status: { invariant, checks, undecided, violations }, on
       <span className={styles.mark} role="img" aria-label={holds ? texts.holds : state(firsts.every(({ isRisk }) => isRisk))}>
         {holds ? '✓' : '✕'}
       </span>
-      <div className={shared.words}>
+      <div className={shared.text}>
         <p className={styles.rowHead}>
           <b>{names[invariant]}</b>
           <span className={shared.note} data-checks={checks}>

@@ -22,7 +22,7 @@ export function Availability({ availability, time }: Pick<InvariantReport, 'avai
         <dt>{texts.oldestRequest}</dt>
         <dd>{oldestWaiting === undefined ? texts.none : texts.duration(Math.max(0, time - oldestWaiting.since))}</dd>
       </dl>
-      <p className={shared.aside}>{texts.availabilityWhy}</p>
+      <p className={shared.secondary}>{texts.availabilityWhy}</p>
     </section>
   );
 }
@@ -53,7 +53,7 @@ export function Baselines({ baselines }: Pick<InvariantReport, 'baselines'>) {
           );
         })}
       </ul>
-      <p className={shared.aside}>{texts.baselinesWhy}</p>
+      <p className={shared.secondary}>{texts.baselinesWhy}</p>
     </section>
   );
 }

@@ -44,7 +44,7 @@ export function ViolationView({ first: { invariant, isRisk, violation } }: { rea
       {violation.facts !== undefined && (
         <div className={styles.facts}>
           <FactCard fact={violation.facts[0]} />
-          <span className={styles.but}>{texts.contradicts}</span>
+          <span className={styles.caveat}>{texts.contradicts}</span>
           <FactCard fact={violation.facts[1]} />
         </div>
       )}

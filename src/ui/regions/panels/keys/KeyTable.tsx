@@ -24,7 +24,7 @@ export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTa
   const entries = useRevisionEntries(rows.map((row) => row.version.modRevision));
   const highlightOf = useRevisionHighlight();
   const hasLeases = rows.some((row) => row.version.lease !== '');
-  if (rows.length === 0) return <p className={shared.aside}>{messages.notYet(revision)}</p>;
+  if (rows.length === 0) return <p className={shared.secondary}>{messages.notYet(revision)}</p>;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
     <section className={styles.tableHolder} aria-label={messages.columns.valueAt(revision)} tabIndex={0}>
@@ -55,7 +55,7 @@ export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTa
         <tbody>
           {rows.map(({ key, version, isDeleted }) => {
             const entry = entries.get(version.modRevision);
-            const lit = highlightOf(version.modRevision);
+            const highlighted = highlightOf(version.modRevision);
             const target = { type: 'revision' as const, revision: version.modRevision };
             return (
               <tr
@@ -63,7 +63,7 @@ export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTa
                 data-key={key}
                 data-deleted={isDeleted || undefined}
                 data-followed={key === followed || undefined}
-                data-lit={lit}
+                data-related={highlighted}
                 onPointerEnter={() => selection.getState().hover(target)}
                 onPointerLeave={() => selection.getState().hover(undefined)}
               >
@@ -82,7 +82,7 @@ export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTa
                 <td data-number>{version.version}</td>
                 <td data-number>{isDeleted ? '–' : version.createRevision}</td>
                 <td data-number>
-                  <RevisionButton revision={version.modRevision} term={entry?.term ?? 0} selected={lit === 'selected'} />
+                  <RevisionButton revision={version.modRevision} term={entry?.term ?? 0} selected={highlighted === 'selected'} />
                 </td>
                 {hasLeases && (
                   <td data-lease title={version.lease}>

@@ -85,7 +85,7 @@ interface BarProps {
   readonly ribbonKey: string;
   readonly scale: RevisionScale;
   readonly origin: RevisionOrigin | undefined;
-  readonly highlight: 'selected' | 'lit' | undefined;
+  readonly highlight: 'selected' | 'related' | undefined;
   /** Width at its end that is kept free of text, px. */
   readonly reserved: number;
 }
@@ -114,7 +114,7 @@ function Bar({ bar, ribbonKey, scale, origin, highlight, reserved }: BarProps) {
       data-hue={termHue(term)}
       data-term={term === 0 ? undefined : term}
       data-begins={begins || undefined}
-      data-lit={highlight}
+      data-related={highlight}
       aria-label={label}
       aria-pressed={highlight === 'selected'}
       title={label}

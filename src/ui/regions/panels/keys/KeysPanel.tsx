@@ -58,7 +58,7 @@ export function KeysPanel() {
       {hasLeases && <LockQueues member={member} />}
       {showsFilter && (
         <input
-          className={styles.find}
+          className={styles.search}
           type="search"
           value={prefix}
           placeholder={messages.keys.findShort}
@@ -69,7 +69,7 @@ export function KeysPanel() {
         />
       )}
       {result === undefined ? (
-        <p className={shared.aside}>
+        <p className={shared.secondary}>
           <QueryPending />
         </p>
       ) : (
@@ -111,7 +111,7 @@ function Body({ member, prefix, store, leases }: BodyProps) {
       />
     );
   }
-  if (store.keys.length === 0 && prefix !== '') return <p className={shared.aside}>{messages.keys.nothing(prefix)}</p>;
+  if (store.keys.length === 0 && prefix !== '') return <p className={shared.secondary}>{messages.keys.nothing(prefix)}</p>;
   if (store.keys.length === 0) {
     return (
       <EmptyState
@@ -146,7 +146,7 @@ function Body({ member, prefix, store, leases }: BodyProps) {
         onFollow={follow}
       />
       {store.keyCount > store.keys.length && (
-        <p className={shared.aside}>{messages.keys.more(store.keys.length, store.keyCount)}</p>
+        <p className={shared.secondary}>{messages.keys.more(store.keys.length, store.keyCount)}</p>
       )}
     </>
   );

@@ -41,7 +41,7 @@ function ExpiredLeaseItem({ lease: { id, term, index, at, keys, keyCount } }: { 
   const [isExplained, setExplained] = useState(false);
   return (
     <li className={shared.item} data-expired-lease={id}>
-      <div className={shared.words}>
+      <div className={shared.text}>
         <p className={shared.first}>
           <b className={shared.name}>{id}</b>
           <span className={shared.note}>{text.deleted(keyCount)}</span>

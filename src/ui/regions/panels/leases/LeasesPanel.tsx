@@ -29,7 +29,7 @@ export function LeasesPanel() {
   if (leases === undefined) {
     return (
       <Panel panel="leases">
-        <p className={shared.aside}>
+        <p className={shared.secondary}>
           <QueryPending />
         </p>
       </Panel>
@@ -89,7 +89,7 @@ function Lease({ lease, clockOf }: { readonly lease: PastLease; readonly clockOf
   return (
     <li ref={item} className={shared.item} data-lease={lease.id} data-clock={leaseClock(lease, run.playhead()).type}>
       <LeaseRing lease={lease} />
-      <div className={shared.words}>
+      <div className={shared.text}>
         <p className={shared.first}>
           <b className={shared.name}>{lease.id}</b>
           <span className={shared.note}>{messages.keys(lease.keyCount)}</span>

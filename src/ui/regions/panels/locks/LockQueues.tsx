@@ -39,7 +39,7 @@ function LockQueue({ lock: { name, kind, contenders, count } }: { readonly lock:
         {contenders.map(({ key, value, createRevision, lease, client }, position) => (
           <li key={key} className={styles.contender} data-holds={position === 0 || undefined} title={key}>
             <span className={styles.status}>{position === 0 ? text.holds(kind) : text.waits(position)}</span>
-            <span className={styles.who}>
+            <span className={styles.owner}>
               {client === 0 ? text.otherKey(replaceControlChars(key)) : text.client(client)}{' '}
               {value !== '' && <code>{replaceControlChars(value)}</code>}
             </span>

@@ -71,7 +71,7 @@ export function ServerLogPanel() {
           }))}
         />
         <input
-          className={styles.find}
+          className={styles.search}
           type="search"
           value={text}
           placeholder={messages.memberLog.findShort}
@@ -95,7 +95,7 @@ export function ServerLogPanel() {
         </fieldset>
       </div>
       {answer === undefined ? (
-        <p className={shared.aside}>
+        <p className={shared.secondary}>
           <QueryPending />
         </p>
       ) : (
@@ -145,7 +145,7 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
     };
   }, [highlighted]);
 
-  if (answer.lines.length === 0) return <p className={shared.aside}>{isFiltered ? messages.none : messages.empty}</p>;
+  if (answer.lines.length === 0) return <p className={shared.secondary}>{isFiltered ? messages.none : messages.empty}</p>;
   return (
     <ol
       ref={list}

@@ -43,7 +43,7 @@ export function MemberSelect({ member }: { readonly member: number }) {
       label={messages.panels.whose}
       button={
         <span className={styles.shown} data-member={member}>
-          <RoleGlyph standing={shown} />
+          <RoleGlyph summary={shown} />
           <b>{shown.name}</b>
           <span className={styles.role}>{roleName(messages, shown)}</span>
           <Icon name="down" />

@@ -18,10 +18,10 @@ export function useRevisionEntries(revisions: readonly number[]): ReadonlyMap<nu
 }
 
 /** Whether a revision is related to the item that is selected or hovered anywhere on the page. */
-export function useRevisionHighlight(): (revision: number) => 'selected' | 'lit' | undefined {
+export function useRevisionHighlight(): (revision: number) => 'selected' | 'related' | undefined {
   const selected = useRelatedRevisions((state) => state.selected);
   const hovered = useRelatedRevisions((state) => state.hovered);
-  return (revision) => (selected.includes(revision) ? 'selected' : hovered.includes(revision) ? 'lit' : undefined);
+  return (revision) => (selected.includes(revision) ? 'selected' : hovered.includes(revision) ? 'related' : undefined);
 }
 
 function useRelatedRevisions(select: (selection: Selection) => Selectable | undefined): readonly number[] {

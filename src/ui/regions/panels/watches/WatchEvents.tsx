@@ -41,7 +41,7 @@ export function WatchEvents({ received: { call, events, count } }: { readonly re
                 className={styles.event}
                 title={change}
                 aria-expanded={isExplained}
-                data-lit={highlightOf(revision)}
+                data-related={highlightOf(revision)}
                 onClick={() => {
                   setExplained(isExplained ? undefined : idOf(event));
                   selection.getState().select(isExplained ? undefined : { type: 'revision', revision });

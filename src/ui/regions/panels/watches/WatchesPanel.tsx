@@ -42,7 +42,7 @@ export function WatchesPanel() {
         .map((call) => call.id),
     deepEqual,
   );
-  const isLit = useIsWatchHighlighted();
+  const isHighlighted = useIsWatchHighlighted();
   const ended = watches?.ended.slice(-MAX_ENDED).reverse() ?? [];
   const calls = [...(watches?.open ?? []), ...(watches?.away ?? []), ...ended].map(({ call }) => call);
   const received = useHistoryQuery(`${revision} ${calls.join()}`, (run, time) => run.query('watchEvents', time, calls));
@@ -73,12 +73,12 @@ export function WatchesPanel() {
               watch={watch}
               name={names[watch.member - 1] ?? ''}
               isReceiving={receiving.includes(watch.call)}
-              lit={isLit(watch)}
+              highlighted={isHighlighted(watch)}
               events={eventsOf(watch)}
             />
           ))}
           {watches.away.map((watch) => (
-            <ReconnectingWatchItem key={watch.call} watch={watch} lit={isLit(watch)} events={eventsOf(watch)} />
+            <ReconnectingWatchItem key={watch.call} watch={watch} highlighted={isHighlighted(watch)} events={eventsOf(watch)} />
           ))}
         </ul>
         {ended.length > 0 && (
@@ -86,7 +86,7 @@ export function WatchesPanel() {
             <h3 className={shared.heading}>{t.over}</h3>
             <ul>
               {ended.map((watch) => (
-                <EndedWatchItem key={watch.call} watch={watch} lit={isLit(watch)} events={eventsOf(watch, true)} />
+                <EndedWatchItem key={watch.call} watch={watch} highlighted={isHighlighted(watch)} events={eventsOf(watch, true)} />
               ))}
             </ul>
           </>
@@ -104,7 +104,7 @@ function useIsWatchHighlighted(): (watch: PastWatch) => boolean {
 
 interface WatchItemProps<Watch extends PastWatch> {
   readonly watch: Watch;
-  readonly lit: boolean;
+  readonly highlighted: boolean;
   readonly events: ReactNode;
 }
 
@@ -113,7 +113,7 @@ interface OpenWatchItemProps extends WatchItemProps<OpenWatch> {
   readonly isReceiving: boolean;
 }
 
-function OpenWatchItem({ watch, name, isReceiving, lit, events }: OpenWatchItemProps) {
+function OpenWatchItem({ watch, name, isReceiving, highlighted, events }: OpenWatchItemProps) {
   const messages = useMessages();
   const t = messages.panels.watches;
   const { selection } = useApp();
@@ -129,12 +129,12 @@ function OpenWatchItem({ watch, name, isReceiving, lit, events }: OpenWatchItemP
       data-call={watch.call}
       data-member={watch.member}
       data-state={position.type}
-      data-lit={lit || undefined}
+      data-related={highlighted || undefined}
       onPointerOver={() => selection.getState().hover({ type: 'call', call: watch.call })}
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
       <WatchIcon state={watch.state === 'synced' ? 'synced' : 'behind'} />
-      <div className={shared.words}>
+      <div className={shared.text}>
         <p className={shared.first}>
           <b className={shared.name}>{t.range(watch)}</b>
           <span className={shared.note}>{`${name} · ${t.tab(watch.client)}`}</span>
@@ -155,7 +155,14 @@ function OpenWatchItem({ watch, name, isReceiving, lit, events }: OpenWatchItemP
 function ReconnectingWatchItem({ watch, ...item }: WatchItemProps<DetachedWatch>) {
   const t = useMessages().panels.watches;
   return (
-    <DetachedWatchItem watch={watch} state="away" mark="behind" {...item} title={t.away} why={t.awayWhy(watch.nextRevision)} />
+    <DetachedWatchItem
+      watch={watch}
+      state="reconnecting"
+      mark="behind"
+      {...item}
+      title={t.away}
+      why={t.awayWhy(watch.nextRevision)}
+    />
   );
 }
 
@@ -168,14 +175,14 @@ function EndedWatchItem({ watch, ...item }: WatchItemProps<PastEndedWatch>) {
 }
 
 interface DetachedWatchItemProps extends WatchItemProps<PastWatch> {
-  readonly state: 'away' | 'cancelled' | 'ended';
+  readonly state: 'reconnecting' | 'cancelled' | 'ended';
   readonly mark: 'behind' | 'cancelled';
   readonly title: string;
   readonly why: string;
 }
 
 /** A watch that is not registered at any member. */
-function DetachedWatchItem({ watch, state, mark, lit, title, why, events }: DetachedWatchItemProps) {
+function DetachedWatchItem({ watch, state, mark, highlighted, title, why, events }: DetachedWatchItemProps) {
   const t = useMessages().panels.watches;
   const { selection } = useApp();
   return (
@@ -183,12 +190,12 @@ function DetachedWatchItem({ watch, state, mark, lit, title, why, events }: Deta
       className={shared.item}
       data-call={watch.call}
       data-state={state}
-      data-lit={lit || undefined}
+      data-related={highlighted || undefined}
       onPointerEnter={() => selection.getState().hover({ type: 'call', call: watch.call })}
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
       <WatchIcon state={mark} />
-      <div className={shared.words}>
+      <div className={shared.text}>
         <p className={shared.first}>
           <b className={shared.name}>{t.range(watch)}</b>
           <span className={shared.note}>{t.tab(watch.client)}</span>

@@ -93,11 +93,11 @@ function layoutConeCaptions(sheet: Sheet, y: number, playhead: Extent): Extent[]
 }
 
 /** A line, or a pointer at the edge if it is outside the range. @returns the part of the axis that it covers */
-export function layoutPlayhead(sheet: AxisSheet, fadesFuture: boolean): Extent {
+export function layoutPlayhead(sheet: AxisSheet, fadesAfterPlayhead: boolean): Extent {
   const { playhead, range, plot, palette, frame, scale, labels, live } = sheet;
   if (playhead === undefined) return [0, 0];
   const [x, y] = [clampedX(sheet, playhead), plot.y / 2];
-  if (playhead < live && fadesFuture) {
+  if (playhead < live && fadesAfterPlayhead) {
     const width = clampedX(sheet, live) + 8 - x;
     if (playhead < range.to) sheet.layers.labels.push({ type: 'box', ...plot, x, width, colour: palette.paper, alpha: 0.5 });
   }

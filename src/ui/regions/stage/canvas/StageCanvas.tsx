@@ -18,20 +18,20 @@ interface StageCanvasProps {
   readonly className: string | undefined;
   readonly layout: StageLayout;
   /** Areas of the islands without a quorum, which are shaded. */
-  readonly sunk: readonly (readonly Point[])[];
+  readonly shaded: readonly (readonly Point[])[];
   /** Id of the highlighted message; 0 = none. */
-  readonly lit: number;
+  readonly highlighted: number;
 }
 
 /** The painter, and the state last sent to it. */
 interface SentState {
   readonly client: PainterClient;
-  look?: PaintOptions;
+  options?: PaintOptions;
   colours?: { readonly version: number; readonly colours: StageColours };
   frame?: Frame;
 }
 
-export function StageCanvas({ className, layout, sunk, lit }: StageCanvasProps) {
+export function StageCanvas({ className, layout, shaded, highlighted }: StageCanvasProps) {
   const { tokens, scheduler } = useApp();
   const canvas = useRef<HTMLCanvasElement>(null);
   const sent = useRef<SentState | undefined>(undefined);
@@ -48,18 +48,18 @@ export function StageCanvas({ className, layout, sunk, lit }: StageCanvasProps) 
   function sendUpdate(run: Run): void {
     const { current } = sent;
     if (current === undefined) return;
-    const { client, look: before, frame: last } = current;
+    const { client, options: before, frame: last } = current;
     const version = tokens.version();
     if (current.colours?.version !== version) current.colours = { version, colours: readColours(tokens) };
     const { colours } = current.colours;
-    const look: PaintOptions = { layout, colours, sunk, lit, paused, scale: devicePixelRatio };
-    const isUnchanged = shallow(look, before);
+    const options: PaintOptions = { layout, colours, shaded, highlighted, paused, scale: devicePixelRatio };
+    const isUnchanged = shallow(options, before);
     const frame = run.frame();
     const picture = canvasDelta(last, frame);
-    current.look = look;
+    current.options = options;
     current.frame = frame;
     client.send({
-      ...(isUnchanged ? {} : { look }),
+      ...(isUnchanged ? {} : { options }),
       ...(picture === undefined ? {} : { picture }),
       time: run.playhead(),
       moves: run.state().playing,
@@ -119,10 +119,10 @@ function readColours(tokens: Tokens): StageColours {
     hues: Array.from({ length: HUES + 1 }, (_, hue) => tokens.termColour(hue)),
     ink: tokens.text('--ink'),
     ink2: tokens.text('--ink-2'),
-    on: tokens.text('--on'),
+    on: tokens.text('--on-term'),
     paper: tokens.text('--paper'),
     stage: tokens.text('--stage'),
-    sunk: tokens.text('--sunk'),
+    shaded: tokens.text('--shaded'),
     fault: tokens.text('--fault'),
     rule: tokens.text('--rule'),
     rule2: tokens.text('--rule-2'),

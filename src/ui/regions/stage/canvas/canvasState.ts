@@ -40,9 +40,9 @@ export interface PaintOptions {
   readonly layout: StageLayout;
   readonly colours: StageColours;
   /** Areas of the islands without a quorum, which are shaded. */
-  readonly sunk: readonly (readonly Point[])[];
+  readonly shaded: readonly (readonly Point[])[];
   /** Id of the highlighted message; 0 = none. */
-  readonly lit: number;
+  readonly highlighted: number;
   /** Ordinals of paused members, which get no ring. */
   readonly paused: readonly number[];
   /** Device pixels per px. */
@@ -57,7 +57,7 @@ export interface StageColours {
   readonly on: string;
   readonly paper: string;
   readonly stage: string;
-  readonly sunk: string;
+  readonly shaded: string;
   readonly fault: string;
   readonly rule: string;
   readonly rule2: string;
@@ -69,7 +69,7 @@ export interface StageColours {
 export interface CanvasDelta extends Partial<Omit<CanvasState, 'flights'>> {
   readonly flights?: {
     /** Added or changed messages; each replaces the one with the same id. */
-    readonly come: readonly Flight[];
+    readonly changed: readonly Flight[];
     readonly gone: readonly number[];
   };
 }
@@ -92,7 +92,7 @@ function diffFlights(before: readonly Flight[], flights: readonly Flight[]): Non
   const known = new Set(before);
   const ids = new Set(flights.map((flight) => flight.id));
   return {
-    come: flights.filter((flight) => !known.has(flight)),
+    changed: flights.filter((flight) => !known.has(flight)),
     gone: before.filter((flight) => !ids.has(flight.id)).map((flight) => flight.id),
   };
 }
@@ -101,7 +101,7 @@ export function applyCanvasDelta(picture: CanvasState, { flights: delta, ...rest
   if (delta === undefined) return { ...picture, ...rest };
   const flights = new Map(picture.flights.map((flight) => [flight.id, flight]));
   for (const id of delta.gone) flights.delete(id);
-  for (const flight of delta.come) flights.set(flight.id, flight);
+  for (const flight of delta.changed) flights.set(flight.id, flight);
   return { ...picture, ...rest, flights: [...flights.values()] };
 }
 

@@ -51,7 +51,7 @@ export interface StageScene {
   /** Device pixels per px. */
   readonly scale: number;
   /** Id of the highlighted message; 0 = none. */
-  readonly lit: number;
+  readonly highlighted: number;
   /** Background colour at a point: the stage's, or the shading of an island without a quorum. */
   ground(point: Point): string;
 }
@@ -146,13 +146,13 @@ function isLossExplained(picture: CanvasState, flight: Flight): boolean {
   return isCut(picture, flight.from, flight.to) || picture.members[flight.to - 1]?.health !== 'up';
 }
 
-function inkAt(scene: StageScene, colour: string, at: Point): GlyphStyle {
+function glyphStyleAt(scene: StageScene, colour: string, at: Point): GlyphStyle {
   return { colour, on: scene.ink.on, ground: scene.ground(at), text: scene.ink.ink, mono: scene.ink.mono };
 }
 
 function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPosition): void {
   const kind = glyphKind(flight);
-  const ink = inkAt(scene, scene.ink.hue(flight.term), at);
+  const ink = glyphStyleAt(scene, scene.ink.hue(flight.term), at);
   pen.save();
   pen.translate(at.x, at.y);
   pen.globalAlpha = at.opacity;
@@ -164,7 +164,7 @@ function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: Fligh
   if (at.fate === 'dead') drawSlash(pen, kind, scene.layout.glyph, scene.ink.fault, ink.ground);
   const badge = faultBadgeOf(flight);
   if (badge !== undefined) drawFaultBadge(pen, badge, scene.layout.glyph, scene.ink.fault, ink.ground);
-  if (scene.lit === flight.id) {
+  if (scene.highlighted === flight.id) {
     pen.beginPath();
     pen.arc(0, 0, scene.layout.glyph * 0.68, 0, 2 * Math.PI);
     pen.strokeStyle = scene.ink.ink;
@@ -202,12 +202,12 @@ function paintGlyph(pen: StagePen, scene: StageScene, kind: GlyphKind, size: num
   }
 }
 
-/** @param aside offset to the right of the direction of travel, px, which separates the two directions */
-function paintDot(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPosition, aside: number): void {
+/** @param sideOffset offset to the right of the direction of travel, px, which separates the two directions */
+function paintDot(pen: StagePen, scene: StageScene, flight: Flight, at: FlightPosition, sideOffset: number): void {
   pen.globalAlpha = at.opacity;
   pen.fillStyle = at.fate === 'dead' ? scene.ink.fault : scene.ink.hue(flight.term);
   pen.beginPath();
-  pen.arc(at.x - at.dy * aside, at.y + at.dx * aside, 2.6, 0, 2 * Math.PI);
+  pen.arc(at.x - at.dy * sideOffset, at.y + at.dx * sideOffset, 2.6, 0, 2 * Math.PI);
   pen.fill();
   pen.globalAlpha = 1;
 }
@@ -218,7 +218,7 @@ function paintPill(pen: StagePen, scene: StageScene, { flight, count }: Pill, fr
   const at = along(linkSegment(scene.layout, Math.min(from, to), Math.max(from, to)), fraction);
   pen.save();
   pen.translate(at.x, at.y);
-  drawCountPill(pen, glyphKind(flight), count, scene.layout.scale, inkAt(scene, scene.ink.hue(flight.term), at));
+  drawCountPill(pen, glyphKind(flight), count, scene.layout.scale, glyphStyleAt(scene, scene.ink.hue(flight.term), at));
   pen.restore();
 }
 
@@ -262,13 +262,13 @@ export function callPosition(call: CanvasCall, time: number, layout: StageLayout
   }
   const over = call.state !== 'open' && time >= call.endedAt;
   if (over || (answer !== undefined && call.kind !== 'watch' && time > answer.arrivesAt)) return undefined;
-  const aside = rank * layout.glyph * 1.1;
+  const sideOffset = rank * layout.glyph * 1.1;
   const { control, to } = path;
   const length = Math.max(1, Math.hypot(to.x - control.x, to.y - control.y));
   return {
     kind: call.kind === 'watch' ? 'watch' : 'request',
-    x: to.x + ((to.y - control.y) / length) * -aside,
-    y: to.y + ((to.x - control.x) / length) * aside,
+    x: to.x + ((to.y - control.y) / length) * -sideOffset,
+    y: to.y + ((to.x - control.x) / length) * sideOffset,
     progress: 1,
     waits: true,
   };
@@ -327,7 +327,7 @@ function paintCalls(pen: StagePen, scene: StageScene): void {
 function paintBubble(pen: StagePen, scene: StageScene, at: CallPosition, size: number): void {
   pen.save();
   pen.translate(at.x, at.y);
-  paintGlyph(pen, scene, at.kind, size, 0, { ...inkAt(scene, scene.ink.ink, at), on: scene.ink.paper });
+  paintGlyph(pen, scene, at.kind, size, 0, { ...glyphStyleAt(scene, scene.ink.ink, at), on: scene.ink.paper });
   pen.restore();
 }
 

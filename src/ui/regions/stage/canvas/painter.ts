@@ -6,7 +6,7 @@ import { createGlyphCache } from './glyphCache.ts';
 import { paintStage, type StagePalette, type StagePen } from './paint.ts';
 
 export interface Painter {
-  setOptions(look: PaintOptions): void;
+  setOptions(options: PaintOptions): void;
   /** Applies a change to the canvas state. */
   update(delta: CanvasDelta): void;
   paint(time: number): void;
@@ -22,23 +22,23 @@ export interface Paintable {
 export function createPainter(canvas: Paintable): Painter {
   const glyphs = createGlyphCache();
   const pen = canvas.getContext('2d');
-  let look: PaintOptions | undefined;
+  let options: PaintOptions | undefined;
   let ink: StagePalette | undefined;
   let picture: CanvasState = { flights: [], calls: [], walls: [], cut: [], members: [], rings: [] };
   return {
     setOptions(next) {
-      if (look?.colours !== next.colours || look.scale !== next.scale) {
+      if (options?.colours !== next.colours || options.scale !== next.scale) {
         glyphs.clear();
-        ink = inkOf(next.colours);
+        ink = paletteOf(next.colours);
       }
-      look = next;
+      options = next;
     },
     update(delta) {
       picture = applyCanvasDelta(picture, delta);
     },
     paint(time) {
-      if (look === undefined || ink === undefined || pen === null) return;
-      const { layout, colours, sunk, lit, paused, scale } = look;
+      if (options === undefined || ink === undefined || pen === null) return;
+      const { layout, colours, shaded, highlighted, paused, scale } = options;
       const width = Math.round(layout.box.width * scale);
       const height = Math.round(layout.box.height * scale);
       // Setting the size clears a canvas, so it is set only right before painting.
@@ -54,13 +54,13 @@ export function createPainter(canvas: Paintable): Painter {
         ink,
         glyphs,
         scale,
-        lit,
-        ground: (point) => (sunk.some((polygon) => inside(polygon, point)) ? colours.sunk : colours.stage),
+        highlighted,
+        ground: (point) => (shaded.some((polygon) => inside(polygon, point)) ? colours.shaded : colours.stage),
       });
     },
   };
 }
 
-function inkOf(colours: StageColours): StagePalette {
+function paletteOf(colours: StageColours): StagePalette {
   return { ...colours, hue: (term) => colours.hues[termHue(term)] ?? colours.ink2 };
 }

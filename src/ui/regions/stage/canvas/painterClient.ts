@@ -12,8 +12,8 @@ export interface PainterClient {
 export function mainThreadPainter(canvas: HTMLCanvasElement): PainterClient {
   const painter = createPainter(canvas as Paintable);
   return {
-    send({ look, picture, time }) {
-      if (look !== undefined) painter.setOptions(look);
+    send({ options, picture, time }) {
+      if (options !== undefined) painter.setOptions(options);
       if (picture !== undefined) painter.update(picture);
       if (time !== undefined) painter.paint(time);
     },
@@ -34,10 +34,10 @@ export function workerPainter(worker: Worker, canvas: HTMLCanvasElement): Painte
   });
   return {
     send(update) {
-      if (update.look !== undefined) {
+      if (update.options !== undefined) {
         optionsSent++;
-        if (layout !== undefined && layout !== update.look.layout) canvas.style.visibility = 'hidden';
-        layout = update.look.layout;
+        if (layout !== undefined && layout !== update.options.layout) canvas.style.visibility = 'hidden';
+        layout = update.options.layout;
       }
       worker.postMessage(update);
     },

@@ -9,7 +9,7 @@ import { createPlayheadInterpolator } from './playheadInterpolator.ts';
 /** A message from the main thread. The first one transfers the canvas. */
 export interface PainterUpdate {
   readonly canvas?: OffscreenCanvas;
-  readonly look?: PaintOptions;
+  readonly options?: PaintOptions;
   readonly picture?: CanvasDelta;
   readonly time?: number;
   /** Whether playback is running. */
@@ -40,14 +40,14 @@ let optionsAcknowledged = 0;
 
 scope.addEventListener('message', ({ data }) => {
   if (data.canvas !== undefined) painter = createPainter(data.canvas as unknown as Paintable); // its 2D context implements StagePen
-  if (data.look !== undefined) {
-    painter?.setOptions(data.look);
+  if (data.options !== undefined) {
+    painter?.setOptions(data.options);
     optionsReceived++;
   }
   if (data.picture !== undefined) painter?.update(data.picture);
   if (data.letters !== undefined) void loadWorkerFonts(data.letters);
   if (data.time !== undefined) interpolator.update(data.time, performance.now(), data.moves ?? false);
-  if (data.look !== undefined || data.picture !== undefined) paintedTime = undefined;
+  if (data.options !== undefined || data.picture !== undefined) paintedTime = undefined;
   scheduleDraw();
 });
 scope.postMessage('ready');

@@ -10,13 +10,13 @@ const GAP = 8;
 const FIRST = 38;
 const SPAN = 284;
 
-interface RingInk {
+interface RingColours {
   hue(term: number): string;
   readonly rule: string;
   readonly rule2: string;
 }
 
-export function paintRings(pen: Pen, rings: readonly Ring[], time: number, layout: StageLayout, ink: RingInk): void {
+export function paintRings(pen: Pen, rings: readonly Ring[], time: number, layout: StageLayout, ink: RingColours): void {
   if (layout.small) return;
   const width = Math.max(2.5, layout.radius * 0.062);
   for (const ring of rings) {
@@ -31,7 +31,7 @@ export function paintRings(pen: Pen, rings: readonly Ring[], time: number, layou
 }
 
 /** One arc per other voter: solid if the leader has heard from it within an election timeout, otherwise dashed. */
-function paintVoterContact(pen: Pen, ring: Ring, time: number, outer: number, width: number, ink: RingInk): void {
+function paintVoterContact(pen: Pen, ring: Ring, time: number, outer: number, width: number, ink: RingColours): void {
   const heard = recentlyHeard(ring, ring.voters, time, ring.electionTimeout);
   const span = (SPAN - GAP * (heard.length - 1)) / Math.max(1, heard.length);
   heard.forEach((isHeard, i) => {
@@ -47,7 +47,7 @@ function paintVoterContact(pen: Pen, ring: Ring, time: number, outer: number, wi
 }
 
 /** The time left on the election timer, as an arc whose end runs back to the top. */
-function paintTimer(pen: Pen, ring: Ring, time: number, { outer, radius }: StageLayout, width: number, ink: RingInk): void {
+function paintTimer(pen: Pen, ring: Ring, time: number, { outer, radius }: StageLayout, width: number, ink: RingColours): void {
   const left = timerLeft(ring, time);
   if (left === undefined) return;
   const degrees = Math.max(0.5, 359.9 * left);

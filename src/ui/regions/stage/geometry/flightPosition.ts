@@ -12,7 +12,7 @@ export interface FlightPosition {
   readonly dy: number;
   /** Distance travelled, px. */
   readonly flown: number;
-  readonly fate: 'flies' | 'doomed' | 'dead';
+  readonly fate: 'inFlight' | 'doomed' | 'dead';
   /** Opacity: fades from 1 to 0 in the 150 ms after the message is lost. */
   readonly opacity: number;
 }
@@ -62,7 +62,7 @@ export function flightPosition(
   const duration = Math.max(1, flight.arrivesAt - flight.sentAt);
   let progress = progressOf(flight, time);
   if (progress < 0) return undefined;
-  let fate: FlightPosition['fate'] = 'flies';
+  let fate: FlightPosition['fate'] = 'inFlight';
   let strength = 1;
   if (flight.lostAt === undefined) {
     if (progress > 1) return undefined;

@@ -16,8 +16,8 @@ export function hintOnLine(line: Segment, layout: StageLayout): Point {
   let bestCost = Number.POSITIVE_INFINITY;
   for (let step = 4; step <= 16; step++) {
     const at = along(line, step / 20);
-    const chip = { x: at.x - 60, y: at.y - 38, width: 120, height: 44 };
-    const cost = coveredMembers(layout, chip) * 10 + Math.abs(step - 6) + (chip.y < 0 ? 20 : 0);
+    const rect = { x: at.x - 60, y: at.y - 38, width: 120, height: 44 };
+    const cost = coveredMembers(layout, rect) * 10 + Math.abs(step - 6) + (rect.y < 0 ? 20 : 0);
     if (cost < bestCost) {
       bestCost = cost;
       best = at;

@@ -19,12 +19,12 @@ export interface StageLayout extends RingLayout {
 }
 
 /**
- * @param who 1 … 9 ordinals, ascending; a number n means 1 … n
+ * @param membership 1 … 9 ordinals, ascending; a number n means 1 … n
  * @param base member radius in a cluster of three to five: the token `--member`, 56 px on a desktop, 42 on a phone, 84 in
  * presentation mode
  */
-export function layoutStage(who: number | readonly number[], box: Box, base = 56, charWidth = 1): StageLayout {
-  const ring = fitRing(ordinalsOf(who), box, base);
+export function layoutStage(membership: number | readonly number[], box: Box, base = 56, charWidth = 1): StageLayout {
+  const ring = fitRing(ordinalsOf(membership), box, base);
   return { ...ring, charWidth, callPaths: routeCalls(ring), scissors: placeScissors(ring) };
 }
 
@@ -95,8 +95,8 @@ export function interpolateLayout(from: StageLayout, to: StageLayout, share: num
   return { ...layout, callPaths: routeCalls(layout) };
 }
 
-function ordinalsOf(who: number | readonly number[]): readonly number[] {
-  return typeof who === 'number' ? Array.from({ length: who }, (_, i) => i + 1) : who;
+function ordinalsOf(membership: number | readonly number[]): readonly number[] {
+  return typeof membership === 'number' ? Array.from({ length: membership }, (_, i) => i + 1) : membership;
 }
 
 /** The position of a member. Throws for an ordinal that is not in the layout. */
@@ -134,9 +134,9 @@ export function nearestLink(layout: RingLayout, point: Point): readonly [number,
   return best;
 }
 
-/** Every unordered pair of members, lower ordinal first. @param who see {@link layoutStage} */
-export function memberPairs(who: number | readonly number[]): readonly (readonly [number, number])[] {
-  const ordinals = ordinalsOf(who);
+/** Every unordered pair of members, lower ordinal first. @param membership see {@link layoutStage} */
+export function memberPairs(membership: number | readonly number[]): readonly (readonly [number, number])[] {
+  const ordinals = ordinalsOf(membership);
   return ordinals.flatMap((a, i) => ordinals.slice(i + 1).map((b): readonly [number, number] => [a, b]));
 }
 

@@ -22,14 +22,14 @@ interface LinkLayerProps {
   /** The user is drawing it. */
   readonly isDrawing: boolean;
   /** Members in islands without a quorum, whose background is shaded. */
-  readonly sunk: ReadonlySet<number>;
+  readonly shaded: ReadonlySet<number>;
   /** The walls that are drawn. */
   readonly walls: readonly Pick<WallFrame, 'links'>[];
   /** Drawn above the links and below the controls of the hovered link. */
   readonly children: ReactNode;
 }
 
-export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk, walls, children }: LinkLayerProps) {
+export function LinkLayer({ className, layout, menus, draft, isDrawing, shaded, walls, children }: LinkLayerProps) {
   const { actions, selection, stageTool } = useApp();
   const all = useMessages();
   const messages = all.stage;
@@ -44,7 +44,7 @@ export function LinkLayer({ className, layout, menus, draft, isDrawing, sunk, wa
   const views = useFrame(
     (frame) =>
       memberPairs(layout.members.map((place) => place.ordinal)).map(([a, b]) =>
-        linkView(frame, a, b, { layout, offered: showsControls(a, b), draft, waiting, sunk, walls, labelOf }),
+        linkView(frame, a, b, { layout, offered: showsControls(a, b), draft, waiting, shaded, walls, labelOf }),
       ),
     sameViews,
   );

@@ -92,9 +92,9 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       data-unreliable={view.rules !== ''}
       data-leads={view.leads}
       data-offered={view.showsControls}
-      data-threatened={view.threatened}
+      data-would-cut={view.wouldCut}
       data-waiting={view.waiting}
-      data-sunk={view.sunk}
+      data-shaded={view.shaded}
       onClick={(event) => {
         cancelLongPress();
         if (!opened.current) onPress(...(event.detail === 0 ? ([a, b] as const) : targetLink(event)));

@@ -32,10 +32,10 @@ export interface LinkView {
   /** Shows the hover controls for cutting or healing. */
   readonly showsControls: boolean;
   /** The wall that is being drawn would cut it. */
-  readonly threatened: boolean;
+  readonly wouldCut: boolean;
   /** An action queued while playback is paused, which takes effect on play. */
   readonly waiting: 'nothing' | 'cut' | 'heal';
-  readonly sunk: boolean;
+  readonly shaded: boolean;
 }
 
 interface LinkViewOptions {
@@ -49,11 +49,11 @@ interface LinkViewOptions {
   readonly walls: readonly Pick<WallFrame, 'links'>[];
   readonly waiting: readonly Action[];
   /** Members in islands without a quorum, whose background is shaded. */
-  readonly sunk: ReadonlySet<number>;
+  readonly shaded: ReadonlySet<number>;
 }
 
 export function linkView(frame: Frame, a: number, b: number, options: LinkViewOptions): LinkView {
-  const { layout, offered, draft, waiting, sunk, walls, labelOf } = options;
+  const { layout, offered, draft, waiting, shaded, walls, labelOf } = options;
   const cut = cutState(frame, a, b);
   return {
     a,
@@ -73,12 +73,12 @@ export function linkView(frame: Frame, a: number, b: number, options: LinkViewOp
       [a, b].some((end) => isLeaderNow(frame, end)) &&
       [a, b].every((end) => frame.members[end - 1]?.health === 'up'),
     showsControls: offered,
-    threatened:
+    wouldCut:
       draft !== undefined &&
       crossing({ from: positionOf(layout, a), to: positionOf(layout, b) }, draft) !== undefined &&
       cut !== 'both',
     waiting: pendingLinkAction(waiting, a, b),
-    sunk: sunk.has(a) && sunk.has(b),
+    shaded: shaded.has(a) && shaded.has(b),
   };
 }
 

@@ -19,25 +19,25 @@ export function useFirstRunHint(at: StageHint | undefined): StageHint | undefine
 }
 
 /** @param at the point that the hint's arrow touches */
-export function FirstRunHint({ chip, at }: { readonly chip: StageHint | undefined; readonly at: Point }) {
+export function FirstRunHint({ hintId, at }: { readonly hintId: StageHint | undefined; readonly at: Point }) {
   const messages = useMessages().stage;
   const { tokens } = useApp();
   const text = { cut: messages.chipCut, split: messages.chipSplit };
   return (
     <AnimatePresence>
-      {chip !== undefined && (
+      {hintId !== undefined && (
         <m.div
-          key={chip}
-          className={styles.chip}
-          data-chip={chip}
+          key={hintId}
+          className={styles.hint}
+          data-first-run-hint={hintId}
           role="note"
           style={{ left: at.x, top: at.y }}
           initial={{ opacity: 0, y: -6 }}
           animate={{ opacity: 1, y: 0 }}
           exit={{ opacity: 0 }}
-          transition={{ duration: tokens.px('--dur-chip') / 1000 }}
+          transition={{ duration: tokens.px('--dur-hint') / 1000 }}
         >
-          <span>{text[chip]}</span>
+          <span>{text[hintId]}</span>
         </m.div>
       )}
     </AnimatePresence>

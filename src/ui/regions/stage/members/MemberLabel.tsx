@@ -83,7 +83,7 @@ export function MemberLabel({ view, layout: { scale, charWidth }, rect, word }: 
           data-missing={view.value === undefined}
         >
           {view.value === undefined ? valueLine : `${text.key}=`}
-          {view.value !== undefined && <tspan className={styles.have}>{text.value}</tspan>}
+          {view.value !== undefined && <tspan className={styles.current}>{text.value}</tspan>}
         </text>
       )}
     </g>

@@ -24,10 +24,10 @@ interface MemberLayerProps {
   /** The key whose value is shown beside every member. */
   readonly followedKey: string;
   /** Members in islands without a quorum, whose background is shaded. */
-  readonly sunk: ReadonlySet<number>;
+  readonly shaded: ReadonlySet<number>;
 }
 
-export function MemberLayer({ className, layout, menus, followedKey, sunk }: MemberLayerProps) {
+export function MemberLayer({ className, layout, menus, followedKey, shaded }: MemberLayerProps) {
   const { selection } = useApp();
   const messages = useMessages().stage;
   const waiting = useRunState((state) => state.waiting);
@@ -38,7 +38,7 @@ export function MemberLayer({ className, layout, menus, followedKey, sunk }: Mem
       memberView(frame, member, {
         key: followedKey,
         window,
-        sunk: sunk.has(member.ordinal),
+        shaded: shaded.has(member.ordinal),
         word: (word) =>
           describePendingAction(waiting, member.ordinal, messages) ??
           (isPaused(frame, member.ordinal)

@@ -8,7 +8,7 @@ import { MINI_LOG } from '../geometry/memberBounds.ts';
 import styles from './MiniLog.module.css';
 
 export function MiniLog({ cells }: { readonly cells: readonly MiniCell[] }) {
-  const lit = useHighlight();
+  const highlighted = useHighlight();
   return (
     <>
       <rect className={styles.clear} x={-4} y={-3} width={MINI_LOG.total + 8} height={MINI_LOG.height + 6} rx={4} />
@@ -18,7 +18,7 @@ export function MiniLog({ cells }: { readonly cells: readonly MiniCell[] }) {
           key={i}
           cell={cell}
           x={i * (MINI_LOG.width + MINI_LOG.gap)}
-          lit={lit.entries.includes(`${cell.term}/${cell.index}`)}
+          highlighted={highlighted.entries.includes(`${cell.term}/${cell.index}`)}
         />
       ))}
     </>
@@ -29,10 +29,10 @@ interface CellProps {
   readonly cell: MiniCell;
   readonly x: number;
   /** The entry, or something related to it, is selected or hovered anywhere on the page. */
-  readonly lit: boolean;
+  readonly highlighted: boolean;
 }
 
-function Cell({ cell, x, lit }: CellProps) {
+function Cell({ cell, x, highlighted }: CellProps) {
   const { selection } = useApp();
   const { term, index } = cell;
   const entry = term === 0 ? undefined : ({ type: 'entry', term, index } as const);
@@ -43,7 +43,7 @@ function Cell({ cell, x, lit }: CellProps) {
       className={styles.cell}
       data-fill={cell.fill}
       data-hue={termHue(cell.term)}
-      data-lit={lit || undefined}
+      data-related={highlighted || undefined}
       data-index={index}
       onPointerOver={(event) => {
         if (entry === undefined || event.pointerType === 'touch') return;
@@ -58,7 +58,7 @@ function Cell({ cell, x, lit }: CellProps) {
         select(isSameSelectable(selected, entry) ? undefined : entry);
       }}
     >
-      {lit && <rect className={styles.lit} x={-1.4} y={-1.4} width={18.8} height={14.8} rx={4.5} />}
+      {highlighted && <rect className={styles.lit} x={-1.4} y={-1.4} width={18.8} height={14.8} rx={4.5} />}
       <rect x={0.8} y={0.8} width={14.4} height={10.4} rx={2.5} />
       {cell.fill === 'applied' && <circle cx={8} cy={6} r={1.9} />}
       {cell.fill === 'compacted' && <path d="M3 11L9 1M8 11L14 1" />}

@@ -47,7 +47,7 @@ export interface MemberView {
   /** Index of the entry that last changed the value. */
   readonly valueIndex: number;
   /** It is in an island without a quorum, whose background is shaded. */
-  readonly sunk: boolean;
+  readonly shaded: boolean;
   readonly standing: MembershipStatus;
   /** How the member is catching up, if it is far behind. */
   readonly catchingUp: 'snapshot' | 'log' | undefined;
@@ -56,7 +56,7 @@ export interface MemberView {
 interface MemberViewOptions {
   readonly key: string;
   readonly window: readonly number[];
-  readonly sunk: boolean;
+  readonly shaded: boolean;
   readonly word: (word: RoleLabel | undefined) => string;
 }
 
@@ -81,7 +81,7 @@ export function memberView(frame: Frame, member: MemberFrame, options: MemberVie
     followedKey: options.key,
     value: stored.value,
     valueIndex: stored.index,
-    sunk: options.sunk,
+    shaded: options.shaded,
   };
 }
 

@@ -52,7 +52,7 @@ export function MemberPicker({ choice }: { readonly choice: MemberPickerSpec }) 
         type="button"
         className={controls.button}
         data-kind="primary"
-        data-verb="together"
+        data-cluster-action="together"
         aria-disabled={act === undefined}
         onClick={act}
       >

@@ -73,7 +73,7 @@ export function MenuPopover({ label, groups, center, radius, onClose }: MenuPopo
       group.map(
         ({ id, text, note, icon, fault, disabledReason, choice, picker: card, submenu, act }, index): MenuItem => ({
           id,
-          verb: id,
+          action: id,
           text,
           note,
           disabledReason,

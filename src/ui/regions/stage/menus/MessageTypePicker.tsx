@@ -60,7 +60,13 @@ export function MessageTypePicker({ ends: [a, b], name, onChoose }: MessageTypeP
       </label>
       <div className={styles.marks}>
         {faults.map((fault) => (
-          <button key={fault.type} type="button" className={controls.button} data-verb={fault.type} onClick={() => onChoose(fault)}>
+          <button
+            key={fault.type}
+            type="button"
+            className={controls.button}
+            data-cluster-action={fault.type}
+            onClick={() => onChoose(fault)}
+          >
             {texts[fault.type]}
           </button>
         ))}

@@ -34,7 +34,7 @@ export function IslandShading({ islands }: { readonly islands: readonly IslandVi
           island.polygon !== undefined && (
             <m.path
               key={island.members.join()}
-              className={styles.ground}
+              className={styles.shading}
               data-shading={island.members.join(' ')}
               d={roundedPath(island.polygon, 14)}
               initial={{ opacity: 0 }}
@@ -72,7 +72,7 @@ export function IslandLabels({ islands }: { readonly islands: readonly IslandVie
           ))}
         </span>
       )}{' '}
-      {(format.form === 'line' || format.form === 'stacked') && <b className={styles.can}>{messages.power[power]}</b>}
+      {(format.form === 'line' || format.form === 'stacked') && <b className={styles.capability}>{messages.power[power]}</b>}
     </div>
   ));
 }
@@ -186,6 +186,6 @@ export function WallGrips({ walls }: { readonly walls: readonly WallView[] }) {
 }
 
 /** A wall that is not in effect yet: being drawn, suggested by the Split button, or queued until play. */
-export function DraftWall({ segment, is }: { readonly segment: Segment; readonly is: 'drawn' | 'offered' | 'coming' }) {
-  return <path className={styles.draft} data-is={is} d={polygonPath([segment.from, segment.to]).replace('Z', '')} />;
+export function DraftWall({ segment, state }: { readonly segment: Segment; readonly state: 'drawn' | 'suggested' | 'pending' }) {
+  return <path className={styles.draft} data-state={state} d={polygonPath([segment.from, segment.to]).replace('Z', '')} />;
 }

@@ -17,8 +17,8 @@ export interface PartitionViews {
   /** Rectangles of the island and wall labels, which other text must avoid. */
   readonly captions: readonly Rect[];
   /** Areas and members of the islands without a quorum, which are shaded. */
-  readonly sunk: readonly (readonly Point[])[];
-  readonly sunkMembers: ReadonlySet<number>;
+  readonly shaded: readonly (readonly Point[])[];
+  readonly shadedMembers: ReadonlySet<number>;
   /** The letter of each member's island, by ordinal. Empty if walls separate all islands. */
   readonly letters: ReadonlyMap<number, string>;
 }
@@ -26,12 +26,12 @@ export interface PartitionViews {
 export function usePartitionViews(layout: StageLayout): PartitionViews {
   const messages = useMessages().stage;
   const frame = useFrame((current) => current, isSamePartitioning);
-  const unable = frame.islands.filter((island) => islandPower(frame, island) === 'none').map(({ label }) => label);
+  const cannotCommit = frame.islands.filter((island) => islandPower(frame, island) === 'none').map(({ label }) => label);
   const islandsKey = frame.islands
-    .map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, unable.includes(label), ...members].join())
+    .map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, cannotCommit.includes(label), ...members].join())
     .join(' ');
   // biome-ignore lint/correctness/useExhaustiveDependencies: the frame changes with every message, and `islandsKey` covers what matters
-  const placed = useMemo(() => placePartition(frame, layout, messages, unable), [islandsKey, frame.walls, layout, messages]);
+  const placed = useMemo(() => placePartition(frame, layout, messages, cannotCommit), [islandsKey, frame.walls, layout, messages]);
   return useMemo(() => {
     const islands = placed.islands.map((before): IslandView => {
       const island = frame.islands.find(({ label }) => label === before.label) ?? before;
@@ -51,12 +51,12 @@ function isSamePartitioning(a: Frame, b: Frame): boolean {
   );
 }
 
-/** Positions everything that a partition adds to the stage. @param unable the labels of islands that cannot commit despite a quorum */
+/** Positions everything that a partition adds to the stage. @param cannotCommit the labels of islands that cannot commit despite a quorum */
 export function placePartition(
   frame: Pick<Frame, 'islands' | 'walls'>,
   layout: StageLayout,
   messages: Pick<Messages['stage'], 'wall' | 'split' | 'power'>,
-  unable: readonly string[] = [],
+  cannotCommit: readonly string[] = [],
 ) {
   const groups = frame.islands.length < 2 ? [] : frame.islands;
   const captions: Rect[] = [];
@@ -76,7 +76,8 @@ export function placePartition(
       const areas = withAreas.flatMap((other) =>
         other === island || other.polygon === undefined || (other.hasQuorum && !other.walled) ? [] : [other.polygon],
       );
-      const status = !island.hasQuorum || unable.includes(island.label) ? none : commit.length > elect.length ? commit : elect;
+      const status =
+        !island.hasQuorum || cannotCommit.includes(island.label) ? none : commit.length > elect.length ? commit : elect;
       const caption = islandLabel(island, status, { taken: captions, walls: lines, areas }, layout);
       captions.push(caption.rect);
       return { ...island, caption };
@@ -89,8 +90,8 @@ export function placePartition(
     islands,
     walls,
     captions,
-    sunk: shaded.map(({ polygon }) => polygon),
-    sunkMembers: new Set(shaded.flatMap(({ members }) => members)),
+    shaded: shaded.map(({ polygon }) => polygon),
+    shadedMembers: new Set(shaded.flatMap(({ members }) => members)),
     letters: new Map(lettered.flatMap(({ label, members }) => members.map((member) => [member, label] as const))),
   };
 }

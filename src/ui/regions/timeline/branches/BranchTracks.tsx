@@ -22,10 +22,16 @@ export interface TrackScale {
 }
 
 /** Called with the scale whenever the timeline has been drawn. */
-export type OnScale = (scale: TrackScale, live: number) => void;
+export type ScaleListener = (scale: TrackScale, live: number) => void;
 
 /** @param tall in the phone's timeline tab */
-export function BranchTracks({ onScale, tall }: { readonly onScale: RefObject<OnScale | undefined>; readonly tall: boolean }) {
+export function BranchTracks({
+  onScale,
+  tall,
+}: {
+  readonly onScale: RefObject<ScaleListener | undefined>;
+  readonly tall: boolean;
+}) {
   const all = useMessages();
   const messages = branchMessages(all);
   const { scheduler } = useApp();
@@ -92,11 +98,11 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
   const messages = branchMessages(useMessages());
   const { branches } = useApp();
   const [isRenaming, setRenaming] = useState(false);
-  const withManager = (act: (futures: BranchManager) => void) =>
+  const withManager = (act: (manager: BranchManager) => void) =>
     void branches
       .getState()
       .loadManager()
-      .then((futures) => futures && act(futures));
+      .then((manager) => manager && act(manager));
   const choice = (id: 'compare' | 'rename' | 'delete', choose: () => void): MenuItem => ({
     id,
     text: messages[id],
@@ -104,8 +110,8 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
     choose,
   });
   const rename = choice('rename', () => setRenaming(true));
-  const compare = choice('compare', () => withManager((futures) => futures.compare(branch.id, [presentName, name])));
-  const remove = choice('delete', () => withManager((futures) => futures.remove(branch.id, name)));
+  const compare = choice('compare', () => withManager((manager) => manager.compare(branch.id, [presentName, name])));
+  const remove = choice('delete', () => withManager((manager) => manager.remove(branch.id, name)));
   const choices = isPresent ? [rename] : [compare, rename, remove];
   return (
     <li
@@ -122,7 +128,7 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
           name={name}
           onDone={(typed) => {
             setRenaming(false);
-            if (typed !== undefined) withManager((futures) => futures.rename(branch.id, typed.trim()));
+            if (typed !== undefined) withManager((manager) => manager.rename(branch.id, typed.trim()));
           }}
         />
       ) : (
@@ -131,7 +137,7 @@ function Track({ row: { branch, up }, isPresent, name, presentName }: TrackProps
           className={styles.pick}
           aria-current={isPresent ? 'true' : undefined}
           aria-label={isPresent ? messages.shown(name) : name}
-          onClick={() => withManager((futures) => futures.switchTo(branch.id))}
+          onClick={() => withManager((manager) => manager.switchTo(branch.id))}
         >
           <span className={styles.name}>{name}</span>
         </button>

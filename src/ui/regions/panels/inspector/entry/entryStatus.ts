@@ -30,8 +30,8 @@ export function entryStatus(frame: Frame, { term, index }: EntryId): EntryStatus
   const holders = entryHolders(frame, term, index);
   const has = (type: EntryHolder['holding']['type']) => holders.some(({ holding }) => holding.type === type);
   const fate = has('snapshot') ? 'committed' : finalFateOf(frame, term, index);
-  const whileHeld = fate === 'lost' ? 'doomed' : 'uncommitted';
-  const state = fate === 'committed' ? fate : has('log') ? whileHeld : has('other') ? 'overwritten' : 'gone';
+  const heldState = fate === 'lost' ? 'doomed' : 'uncommitted';
+  const state = fate === 'committed' ? fate : has('log') ? heldState : has('other') ? 'overwritten' : 'gone';
   const isApplied = fate === 'committed' && frame.members.some(({ appliedIndex }) => appliedIndex >= index);
   const revision = isApplied ? revisionOfEntry(frame, term, index) : 0;
   return { state, holders, isApplied, revision, call: entryText(frame.texts, term, index)?.call ?? 0 };

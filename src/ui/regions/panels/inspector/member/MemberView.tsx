@@ -37,7 +37,7 @@ export function MemberView({ member }: { readonly member: number }) {
   return (
     <>
       <ViewHeader title={`${shown.name} · ${summary}`} />
-      {state === undefined && <p className={styles.aside}>{texts.down(logEnd(shown.log))}</p>}
+      {state === undefined && <p className={styles.note}>{texts.down(logEnd(shown.log))}</p>}
       <Why subject={{ type: 'role', member }} />
       {state !== undefined && (
         <>

@@ -21,7 +21,7 @@ export function MessageFaultButtons({ message }: { readonly message: MessageDeta
     <button
       type="button"
       className={controls.button}
-      data-verb={fault.type}
+      data-cluster-action={fault.type}
       aria-disabled={disabledReason !== undefined}
       title={disabledReason}
       onClick={() => (disabledReason === undefined ? void injectInFlight(app, message, fault) : app.actions.refuse(disabledReason))}

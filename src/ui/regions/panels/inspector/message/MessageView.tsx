@@ -53,7 +53,7 @@ export function MessageView({ flight, sentAt }: { readonly flight: number; reado
 
 function MessageFields({ message: { fields, unusedFields } }: { readonly message: MessageDetails }) {
   const texts = useInspectorTexts().message;
-  if (fields.length === 0) return <p className={styles.aside}>{texts.peerCall}</p>;
+  if (fields.length === 0) return <p className={styles.note}>{texts.peerCall}</p>;
   return (
     <Section title={texts.fields}>
       <Table columns={texts.columns}>

@@ -61,7 +61,7 @@ function Members() {
               aria-label={messages.panels.member(name, summary === undefined ? '' : roleName(messages, summary))}
               onClick={() => inspect({ type: 'member', member: ordinal })}
             >
-              {summary !== undefined && <RoleGlyph standing={summary} />}
+              {summary !== undefined && <RoleGlyph summary={summary} />}
               {name}
             </button>
           );
@@ -78,9 +78,9 @@ function Elections() {
   const follow = useFollowCause();
   const run = useRun();
   const time = useFrame((frame) => frame.time);
-  const wins = run.timeline().segments.filter(({ role, from }) => role === 'leader' && from <= time);
-  if (wins.length === 0) return undefined;
-  const latest = wins.toSorted((a, b) => b.from - a.from).slice(0, MAX_ITEMS);
+  const leaderships = run.timeline().segments.filter(({ role, from }) => role === 'leader' && from <= time);
+  if (leaderships.length === 0) return undefined;
+  const latest = leaderships.toSorted((a, b) => b.from - a.from).slice(0, MAX_ITEMS);
   return (
     <Section title={texts.elections}>
       <ul>

@@ -71,7 +71,7 @@ export function WallView({ wall: id }: { readonly wall: number }) {
   const frame = useFrame((current) => current);
   const journal = useRun().journal();
   const wall = frame.walls.find((each) => each.id === id);
-  if (wall === undefined) return <p className={styles.aside}>{texts.gone}</p>;
+  if (wall === undefined) return <p className={styles.note}>{texts.gone}</p>;
   const faults = linkFaultsAt(journal, frame.time, wall.links).filter(
     ({ action }) => action.type === 'cut' && action.cause === `wall:${id}`,
   );

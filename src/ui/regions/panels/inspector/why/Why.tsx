@@ -46,7 +46,7 @@ function Explanation({ subject, isNested = false }: { readonly subject: WhySubje
           )}
         </div>
       )}
-      {answer.election !== undefined && <Rivals key={answer.election.term} election={answer.election} />}
+      {answer.election !== undefined && <OtherCandidates key={answer.election.term} election={answer.election} />}
     </section>
   );
 }
@@ -94,12 +94,12 @@ function Step({ step: { ref, reason } }: { readonly step: WhyStep }) {
 }
 
 /** "Why did n3 win and not …": a button for each other member, and the answer for the chosen one. */
-function Rivals({ election: { term, winner, others } }: { readonly election: NonNullable<WhyAnswer['election']> }) {
+function OtherCandidates({ election: { term, winner, others } }: { readonly election: NonNullable<WhyAnswer['election']> }) {
   const texts = useWhyTexts();
   const [chosen, setChosen] = useState(0);
   return (
     <>
-      <div className={styles.rivals}>
+      <div className={styles.otherCandidates}>
         <span aria-hidden="true">{texts.whyNot(winner, term)}</span>
         {others.map((other) => (
           <button
