@@ -1,7 +1,8 @@
 /**
  * Enforces the architecture (scripts/checks/layers.ts, ARCHITECTURE.md): imports point down and go through a layer's index, files and
  * folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, long files give a reason, cited
- * paths exist, and only `ui/persistence` accesses browser storage. Prints each violation as `file:line reason`, then a count.
+ * paths exist, trace columns are read through accessors, and only `ui/persistence` accesses browser storage. Prints each violation
+ * as `file:line reason`, then a count.
  *
  *     npm run tidy
  */
@@ -120,9 +121,8 @@ function readSource(root: string, path: string): Source {
     if (reference !== undefined) imports.push({ ...reference, line: lineAt(node.start) });
     const why = isDefaultExport(node)
       ? 'has a default export: use named exports'
-      : deterministic
-        ? nondeterminismOf(node, parent, field)
-        : storageAccessOf(node, file);
+      : (rawColumnOf(node, parent, field, file) ??
+        (deterministic ? nondeterminismOf(node, parent, field) : storageAccessOf(node, file)));
     if (why !== undefined) misuses.push({ file, line: lineAt(node.start), why });
   });
   if (isTooLong(text)) misuses.push({ file, line: MAX_LINES + 1, why: 'is over 400 lines long, and its header does not say why' });
@@ -142,6 +142,14 @@ function isDefaultExport(node: Node): boolean {
 function storageAccessOf(node: Node, file: string): string | undefined {
   const owner = node.type === 'Identifier' ? STORAGE_OWNERS.get(String(node.name)) : undefined;
   return owner === undefined || owner === file ? undefined : `uses ${node.name}: go through ${owner}`;
+}
+
+/** Finds `row.p` and `{ p } = row`. The check knows no types, so no other object may have a property `p`, `q` or `r` that is read. */
+function rawColumnOf(node: Node, parent: Node | undefined, field: string, file: string): string | undefined {
+  const isRead = node.type === 'MemberExpression' || (parent?.type === 'ObjectPattern' && field === 'properties');
+  const key = isRead && node.computed !== true ? (node.property ?? node.key) : undefined;
+  if (!isNode(key) || !/^[pqr]$/.test(String(key.name)) || /^src\/sim\/run\/(trace|rowFields)\.ts$/.test(file)) return undefined;
+  return `reads the trace column ${key.name}: use an accessor of src/sim/run/rowFields.ts`;
 }
 
 /** Why a syntax node is forbidden in a deterministic layer; undefined if it is allowed. */

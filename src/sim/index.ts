@@ -86,6 +86,7 @@ export { exitErrorOf } from './run/exitError.ts';
 export * from './run/initialCluster.ts';
 export * from './run/messageFaults.ts';
 export { plainPut } from './run/plainPut.ts';
+export * from './run/rowFields.ts';
 export * from './run/scenario.ts';
 export * from './run/trace.ts';
 export * from './run/unsafeSwitches.ts';

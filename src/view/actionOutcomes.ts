@@ -1,5 +1,5 @@
 /** Summarizes from the recorded rows what each action of a run led to, so that runs with different timing can be compared. */
-import { type Action, isWorkloadCall, OUTCOME_CODE, ROLE_CODE, ROW_KIND } from '../sim/index.ts';
+import { type Action, EndRow, isWorkloadCall, OUTCOME_CODE, ROW_KIND, RoleRow, SnapshotRow, StopRow } from '../sim/index.ts';
 import { describeAction } from './fold/faults/table.ts';
 import { type Recording, recordedRow } from './fold/traceRecording.ts';
 import type { ActionDescription } from './frame/faultTypes.ts';
@@ -59,14 +59,14 @@ export function outcomesOf(recording: Recording): RunOutcomes {
       successes = 0;
       if (action.type === 'call') byCall.set(action.call, outcome);
     }
-    const isElected = row.kind === ROW_KIND.role && row.p === ROLE_CODE.StateLeader && !leaders.has(row.a);
+    const isElected = row.kind === ROW_KIND.role && RoleRow.isLeader(row) && !leaders.has(row.a);
     if (isElected) leaders.add(row.a);
-    else if (row.kind === ROW_KIND.stop || (row.kind === ROW_KIND.role && row.p !== ROLE_CODE.StateLeader)) leaders.delete(row.a);
+    else if (row.kind === ROW_KIND.stop || (row.kind === ROW_KIND.role && !RoleRow.isLeader(row))) leaders.delete(row.a);
     const rise = row.kind === ROW_KIND.role ? Math.max(0, row.term - term) : 0;
     term += rise;
     const request = row.kind === ROW_KIND.end ? byCall.get(row.ref) : undefined;
     if (request !== undefined) {
-      request.result = RESULTS[row.p] ?? 'error';
+      request.result = RESULTS[EndRow.outcomeCode(row)] ?? 'error';
       if (request.result === 'ok') request.requestTime = row.time - request.at;
     }
     const last = actions.at(-1);
@@ -74,15 +74,15 @@ export function outcomesOf(recording: Recording): RunOutcomes {
     last.terms += rise;
     last.leaders = leaders.size;
     if (isElected) last.electionTime ??= row.time - last.at;
-    if (row.kind === ROW_KIND.stop && row.p !== 0) last.exits++;
-    if (row.kind === ROW_KIND.snapshot && row.p === 1) last.snapshots = true;
+    if (row.kind === ROW_KIND.stop && StopRow.reason(row) !== 'crash') last.exits++;
+    if (row.kind === ROW_KIND.snapshot && SnapshotRow.isFromLeader(row)) last.snapshots = true;
     if (row.kind === ROW_KIND.compact) last.compacts = true;
     if (row.kind === ROW_KIND.call && isWorkloadCall(row.ref) && !begunAt.has(row.ref)) begunAt.set(row.ref, row.time);
     if (row.kind !== ROW_KIND.end || !isWorkloadCall(row.ref)) continue;
-    if (row.p === OUTCOME_CODE.ok) {
+    if (EndRow.outcomeCode(row) === OUTCOME_CODE.ok) {
       const mean = last.workloadTime ?? 0;
       last.workloadTime = mean + (row.time - (begunAt.get(row.ref) ?? row.time) - mean) / ++successes;
-    } else if (row.p !== OUTCOME_CODE.canceled) last.workloadFails = true;
+    } else if (EndRow.outcomeCode(row) !== OUTCOME_CODE.canceled) last.workloadFails = true;
     begunAt.delete(row.ref);
   }
   return { firstLeader, actions };

@@ -1,5 +1,19 @@
 /** Folds (reduces) trace rows into the view state, one row at a time and forward only. */
-import { isFault, isLinked, linkIndex, MESSAGE_CODE, PEER_TIMEOUT, pairIndex, ROW_KIND, type Row } from '../sim/index.ts';
+import {
+  AnswerRow,
+  CallRow,
+  EndRow,
+  isFault,
+  isLinked,
+  LinkRow,
+  linkIndex,
+  MESSAGE_CODE,
+  PEER_TIMEOUT,
+  pairIndex,
+  ROW_KIND,
+  type Row,
+  SendRow,
+} from '../sim/index.ts';
 import { beginCall, callState, settleCalls, updateCall } from './fold/calls.ts';
 import { foldFaultySync } from './fold/faults/machine.ts';
 import { foldFault } from './fold/faults/table.ts';
@@ -21,8 +35,8 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       break;
     case ROW_KIND.send:
       foldSend(fold, row);
-      if (row.p === MESSAGE_CODE.reject) foldRejection(fold, row);
-      if (row.p === MESSAGE_CODE.preVote || row.p === MESSAGE_CODE.vote) resetVote(fold, row.a, row.b);
+      if (SendRow.code(row) === MESSAGE_CODE.reject) foldRejection(fold, row);
+      if (SendRow.code(row) === MESSAGE_CODE.preVote || SendRow.code(row) === MESSAGE_CODE.vote) resetVote(fold, row.a, row.b);
       return;
     case ROW_KIND.copy:
       fold.flights.set(row.ref, flightOf(row));
@@ -42,15 +56,20 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       foldRefusal(fold, row);
       break;
     case ROW_KIND.call:
-      updateCall(fold, row.ref, { member: row.b, sentAt: row.time, arrivesAt: row.time + row.r, answer: undefined });
+      updateCall(fold, row.ref, { member: row.b, sentAt: row.time, arrivesAt: CallRow.arrivesAt(row), answer: undefined });
       break;
     case ROW_KIND.answer:
       updateCall(fold, row.ref, {
-        answer: { sentAt: row.time, arrivesAt: row.time + row.r, ok: row.p !== 0, isCompareFailed: row.q === 1 },
+        answer: {
+          sentAt: row.time,
+          arrivesAt: AnswerRow.arrivesAt(row),
+          ok: AnswerRow.outcome(row) !== 'error',
+          isCompareFailed: AnswerRow.outcome(row) === 'compareFailed',
+        },
       });
       break;
     case ROW_KIND.end:
-      updateCall(fold, row.ref, { state: callState(row.p), endedAt: row.time });
+      updateCall(fold, row.ref, { state: callState(EndRow.outcomeCode(row)), endedAt: row.time });
       break;
     default:
       if (member === undefined) return;
@@ -67,10 +86,11 @@ export function settleFold(fold: Fold, time: number): void {
   settleCalls(fold, time);
 }
 
-function foldLink(fold: Fold, { a, b, p, time }: Row): void {
+function foldLink(fold: Fold, row: Row): void {
+  const { a, b, time } = row;
   const pair = pairIndex(a, b);
   const wasLinked = isLinked(fold.cut, a, b);
-  fold.cut[linkIndex(a, b)] = p === 1;
+  fold.cut[linkIndex(a, b)] = LinkRow.isCut(row);
   fold.topology++;
   const isWhole = isLinked(fold.cut, a, b);
   if (wasLinked && !isWhole) fold.partedAt[pair] = time;

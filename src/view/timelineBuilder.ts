@@ -1,6 +1,6 @@
 /** Builds the timeline (member lanes, term bands and user actions) incrementally from the recorded rows. */
 
-import { type Action, type Fault, isForcedBoot, isStart, MESSAGE_FAULT_CODE, ROW_KIND, type Row } from '../sim/index.ts';
+import { type Action, BootRow, type Fault, isStart, MessageFaultRow, ROW_KIND, RoleRow, type Row, StopRow } from '../sim/index.ts';
 import { membersOf } from './fold/faults/faultView.ts';
 import { describeAction, isHarmful } from './fold/faults/table.ts';
 import { ROLES } from './fold/members.ts';
@@ -75,23 +75,26 @@ function addRow(state: TimelineBuilder, row: Row, recording: Recording): void {
       return;
     }
     case ROW_KIND.messageFault:
-      if (row.p === MESSAGE_FAULT_CODE.absent) markIneffective(state, row.time, recording.actions.get(row.q));
+      if (MessageFaultRow.effect(row) === 'absent')
+        markIneffective(state, row.time, recording.actions.get(MessageFaultRow.order(row)));
       return;
     case ROW_KIND.end:
       if (state.workload !== undefined) sampleWorkload(state.workload, row);
       return;
     case ROW_KIND.boot:
-      if (isForcedBoot(row)) state.newCluster = { generation: row.r, firstBand: state.bands.length, members: new Set() };
-      if (row.r === state.newCluster?.generation) state.newCluster.members.add(row.a);
+      if (BootRow.isForced(row))
+        state.newCluster = { generation: BootRow.generation(row), firstBand: state.bands.length, members: new Set() };
+      if (BootRow.generation(row) === state.newCluster?.generation) state.newCluster.members.add(row.a);
       // A crash in the instant of a start has its stop row before the rows of the boot.
       if (!state.crashed.has(row.a)) beginSegment(state, row.a, row.time, 0, 'follower');
       return;
     case ROW_KIND.stop:
-      if (row.p === 1) state.events.push({ time: row.time, kind: 'threw', fault: true, members: [row.a], text: '' });
+      if (StopRow.reason(row) === 'threw')
+        state.events.push({ time: row.time, kind: 'threw', fault: true, members: [row.a], text: '' });
       beginSegment(state, row.a, row.time, 0, 'stopped');
       return;
     case ROW_KIND.role: {
-      const role = ROLES[row.p] ?? 'follower';
+      const role = ROLES[RoleRow.code(row)] ?? 'follower';
       const current = state.segments[state.current[row.a - 1] ?? -1];
       const isChanged = current?.role !== role || current.term !== row.term;
       if (isChanged && !state.crashed.has(row.a)) beginSegment(state, row.a, row.time, row.term, role);
@@ -132,7 +135,7 @@ function updateTermBands(state: TimelineBuilder, row: Row): void {
     if (last !== undefined) state.bands[state.bands.length - 1] = { ...last, to: row.time };
     state.bands.push({ from: row.time, to: Number.POSITIVE_INFINITY, term: row.term, leader: 0 });
   }
-  if (ROLES[row.p] !== 'leader') return;
+  if (!RoleRow.isLeader(row)) return;
   const at = state.bands.findLastIndex((band) => band.term === row.term);
   const band = state.bands[at];
   if (band !== undefined) state.bands[at] = { ...band, leader: row.a };

@@ -3,8 +3,19 @@
  * without the earlier rows. It is updated as the run proceeds, and clones share their structure.
  */
 import { type Chunks, chunkPush, chunkSlice, cloneChunks, createChunks } from '../base/index.ts';
-import type { Action, ChangeNote, EntryRecord, ReleasedOutput, StoreNote } from '../sim/index.ts';
-import { MESSAGE_FAULT_CODE, makeRow, ROW_KIND, type Row, type SimTime } from '../sim/index.ts';
+import {
+  type Action,
+  ApplyRow,
+  type ChangeNote,
+  type EntryRecord,
+  MessageFaultRow,
+  makeRow,
+  type ReleasedOutput,
+  ROW_KIND,
+  type Row,
+  type SimTime,
+  type StoreNote,
+} from '../sim/index.ts';
 import { cloneFold, createFold, type Fold } from './fold/state.ts';
 import { foldRow } from './foldTrace.ts';
 import { addEntryTexts } from './frame/entryTexts.ts';
@@ -88,19 +99,20 @@ export function updateViewCheckpoint(
     settleIfDue(fold, row.time);
     foldRow(fold, row, context);
     sampleWorkload(checkpoint.workload, row);
-    if (row.kind === ROW_KIND.apply && row.r === 0) recordRevisions(checkpoint, row);
+    if (row.kind === ROW_KIND.apply && ApplyRow.generation(row) === 0) recordRevisions(checkpoint, row);
     else if (row.kind === ROW_KIND.apply || row.kind === ROW_KIND.boot || row.kind === ROW_KIND.stop || row.kind === ROW_KIND.role)
       chunkPush(checkpoint.turns, row);
-    else if (row.kind === ROW_KIND.messageFault && row.p === MESSAGE_FAULT_CODE.absent) chunkPush(checkpoint.turns, row);
+    else if (row.kind === ROW_KIND.messageFault && MessageFaultRow.effect(row) === 'absent') chunkPush(checkpoint.turns, row);
   }
 }
 
 /** Every member reports each revision; the first report is kept. */
-function recordRevisions(checkpoint: ViewCheckpoint, { p, q, index }: Row): void {
-  const first = p - q + 1;
+function recordRevisions(checkpoint: ViewCheckpoint, row: Row): void {
+  const last = ApplyRow.revision(row);
+  const first = last - ApplyRow.writes(row) + 1;
   if (checkpoint.revisions.end === 0) checkpoint.revisions = createChunks(first);
   const { revisions } = checkpoint;
-  while (revisions.end <= p) chunkPush(revisions, revisions.end < first ? 0 : index - (p - revisions.end));
+  while (revisions.end <= last) chunkPush(revisions, revisions.end < first ? 0 : row.index - (last - revisions.end));
 }
 
 /**

@@ -8,6 +8,8 @@ import type { MemberInfo, UnaryRequest } from '../../engine/server/index.ts';
 import {
   type Action,
   actInline,
+  BootRow,
+  ConfigRow,
   createInlineRun,
   drawLinks,
   drawPartition,
@@ -24,6 +26,7 @@ import {
   type Scenario,
   SECOND,
   type SimTime,
+  StopRow,
 } from '../../sim/index.ts';
 import { advanceAndCheck, type CheckedRun, conclude, observe, type Report } from './checkedRun.ts';
 import { drawRequest, healAll, restoreAll } from './randomPlan.ts';
@@ -188,16 +191,17 @@ function takeRandomAction(run: InlineRun, calls: { next: number }, prng: Prng): 
 }
 
 function countsOf({ history }: CheckedRun, rows: readonly Row[]): ChurnCounts {
-  const configs = new Set(rows.filter(({ kind }) => kind === ROW_KIND.config).map(({ index, p, r }) => `${index} ${p} ${r}`));
+  const configRows = rows.filter(({ kind }) => kind === ROW_KIND.config);
+  const configs = new Set(configRows.map((row) => `${row.index} ${ConfigRow.voters(row)} ${ConfigRow.learners(row)}`));
   const moved = [...history.calls.values()].filter(
     ({ outcome }) => outcome?.type === 'ok' && outcome.response.type === 'moveLeader',
   );
   return {
     changes: configs.size - 1,
     transfers: moved.length,
-    joints: new Set(rows.filter(({ kind, q }) => kind === ROW_KIND.config && q !== 0).map(({ index }) => index)).size,
-    joins: rows.filter(({ kind, q }) => kind === ROW_KIND.boot && q === 1).length,
-    exits: rows.filter(({ kind, p }) => kind === ROW_KIND.stop && p === 2).length,
+    joints: new Set(configRows.filter((row) => ConfigRow.votersOutgoing(row) !== 0).map(({ index }) => index)).size,
+    joins: rows.filter((row) => row.kind === ROW_KIND.boot && BootRow.isJoining(row)).length,
+    exits: rows.filter((row) => row.kind === ROW_KIND.stop && StopRow.reason(row) === 'removed').length,
     compactions: rows.filter(({ kind }) => kind === ROW_KIND.compact).length,
   };
 }

@@ -3,13 +3,15 @@ import { ENGLISH, eventMessages, mermaidLabels } from '../../i18n/index.ts';
 import type { SavedRun } from '../../runs/index.ts';
 import {
   advanceInline,
+  CallRow,
   createInlineRun,
   isAtRowBudget,
-  MESSAGE_FAULT_CODE,
+  MessageFaultRow,
   packRows,
   ROW_KIND,
   type Row,
   SECOND,
+  SendRow,
 } from '../../sim/index.ts';
 import { createRecording, MERMAID_MAX_TEXT_SIZE, mermaidLines, record, sequenceOf, type TimeRange } from '../../view/index.ts';
 import { rowBudgetError } from '../shared/rowBudget.ts';
@@ -30,13 +32,15 @@ export function* mermaidOfRun(
   const held = new Set<number>();
   while (run.kernel.now <= (held.size > 0 ? end : Math.min(until, end)) && !isAtRowBudget(run.kernel)) {
     const released = advanceInline(run, Math.min(run.kernel.now + SECOND, end + 1));
-    for (const { kind, time, p, r, ref } of released.rows) {
+    for (const row of released.rows) {
+      const { kind, time, ref } = row;
       if (kind === ROW_KIND.lost) held.delete(ref);
-      if ((kind === ROW_KIND.send || kind === ROW_KIND.call) && time <= range.to) until = Math.max(until, time + r);
+      if (kind === ROW_KIND.send && time <= range.to && !SendRow.isLost(row)) until = Math.max(until, time + SendRow.latency(row));
+      if (kind === ROW_KIND.call && time <= range.to) until = Math.max(until, CallRow.arrivesAt(row));
       if (kind !== ROW_KIND.messageFault || !(time <= range.to || held.delete(ref))) continue;
-      if (p === MESSAGE_FAULT_CODE.held) held.add(ref);
+      if (MessageFaultRow.effect(row) === 'held') held.add(ref);
       else held.delete(ref);
-      until = Math.max(until, time + r);
+      until = Math.max(until, MessageFaultRow.arrivesAt(row));
     }
     record(recording, { ...released, rows: packRows(released.rows.filter(isNeeded)) }, run.kernel.now);
   }

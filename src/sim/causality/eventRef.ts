@@ -2,8 +2,9 @@
  * Event ids. An id is built from the fields of the event's trace row, so it does not depend on where a replay began, and the main
  * thread can name an event without asking the historian. A second event with the same fields in one instant gets the suffix `~2`.
  */
+import { LinkRow, MessageFaultRow, RoleRow, TallyRow } from '../run/rowFields.ts';
 import type { SimTime } from '../run/scenario.ts';
-import { isLossEffect, messageFaultEffect, REPEATED_ROW, ROW_KIND, type Row } from '../run/trace.ts';
+import { isLossEffect, ROW_KIND, type Row } from '../run/trace.ts';
 
 /** Identifies an event. Every event is also a reference to itself. */
 export interface EventRef {
@@ -56,13 +57,13 @@ export function eventRefOfRow(row: Row): EventRef | undefined {
     case ROW_KIND.action:
       return actionRef({ order: ref, at: time });
     case ROW_KIND.link:
-      return memberRef(row.p === 1 ? 'cut' : 'heal', a, time, b);
+      return memberRef(LinkRow.isCut(row) ? 'cut' : 'heal', a, time, b);
     case ROW_KIND.boot:
       return memberRef('boot', a, time);
     case ROW_KIND.stop:
       return memberRef('stop', a, time);
     case ROW_KIND.role:
-      return ref === REPEATED_ROW ? undefined : memberRef('role', a, time, `${row.term}.${row.p}`);
+      return RoleRow.isRepeated(row) ? undefined : memberRef('role', a, time, `${row.term}.${RoleRow.code(row)}`);
     case ROW_KIND.append:
       return memberRef('append', a, time, index);
     case ROW_KIND.truncate:
@@ -76,7 +77,7 @@ export function eventRefOfRow(row: Row): EventRef | undefined {
     case ROW_KIND.progress:
       return memberRef('progress', a, time, b);
     case ROW_KIND.tally:
-      return ref === REPEATED_ROW ? undefined : memberRef('tally', a, time, b);
+      return TallyRow.isRepeated(row) ? undefined : memberRef('tally', a, time, b);
     case ROW_KIND.snapshot:
       return memberRef('snapshot', a, time, index);
     case ROW_KIND.compact:
@@ -107,9 +108,10 @@ export function eventRefOfRow(row: Row): EventRef | undefined {
   }
 }
 
-function messageFaultEventRef({ time, p, q, ref }: Row): EventRef {
-  const effect = messageFaultEffect(p);
-  if (effect === 'absent') return actionRef({ order: q, at: time });
+function messageFaultEventRef(row: Row): EventRef {
+  const { time, ref } = row;
+  const effect = MessageFaultRow.effect(row);
+  if (effect === 'absent') return actionRef({ order: MessageFaultRow.order(row), at: time });
   if (effect === 'duplicated') return messageRef(ref, time);
   return isLossEffect(effect) ? lossRef(ref, time) : messageFaultRef(effect, ref, time);
 }

@@ -1,14 +1,16 @@
 /** Records what the user's message faults did: their rows become losses, copies and changes of a message's arrival. */
+
 import type { Kernel } from '../kernel/index.ts';
-import { isLossEffect, messageFaultEffect, type Row } from '../run/trace.ts';
+import { MessageFaultRow } from '../run/rowFields.ts';
+import { isLossEffect, type Row } from '../run/trace.ts';
 import { actionRef, lossRef, messageFaultRef, messageRef, START_REF } from './eventRef.ts';
 import { amend, type Recording, record } from './recording.ts';
 import { sentKey, sentRef } from './traceInputs.ts';
 
 export function traceMessageFault(kernel: Kernel, recording: Recording, row: Row, source: number): void {
   const { time, a: from, b: to, ref: flight } = row;
-  const effect = messageFaultEffect(row.p);
-  const entry = kernel.journal[row.q];
+  const effect = MessageFaultRow.effect(row);
+  const entry = kernel.journal[MessageFaultRow.order(row)];
   const action = entry === undefined ? START_REF : actionRef(entry);
   if (effect === 'absent') {
     amend<'action'>(recording, action, { isIneffective: true });
@@ -25,7 +27,7 @@ export function traceMessageFault(kernel: Kernel, recording: Recording, row: Row
   const about = { flight, from, to, sent: sentRef(recording, flight) };
   if (isLossEffect(effect)) record(recording, source, lossRef(flight, time), action, { kind: 'loss', ...about, reason: effect });
   else {
-    const arrivesAt = effect === 'held' ? undefined : time + row.r;
+    const arrivesAt = effect === 'held' ? undefined : MessageFaultRow.arrivesAt(row);
     record(recording, source, messageFaultRef(effect, flight, time), action, { kind: 'messageFault', ...about, effect, arrivesAt });
   }
 }

@@ -1,9 +1,11 @@
 /** Observes the replay of one window and records its events. It follows the kernel through its trace rows. */
+
 import type { MemberOutput } from '../../engine/server/index.ts';
 import { isLinkCut, linkOf } from '../environment/network.ts';
 import type { Host } from '../host/index.ts';
 import { ADDRESS_SOURCE, type Kernel, type RunObserver } from '../kernel/index.ts';
-import { ROW_KIND, type Row, stopReasonOf } from '../run/trace.ts';
+import { AnswerRow, SendRow, StopRow } from '../run/rowFields.ts';
+import { ROW_KIND, type Row } from '../run/trace.ts';
 import { actionRef, type EventRef, lossRef, memberRef, messageRef, START_REF } from './eventRef.ts';
 import { cutAction, lastAction, lastStop, shutdownAction, stopKey } from './faultCauses.ts';
 import {
@@ -168,7 +170,7 @@ function traceRow(tracer: Tracer, row: Row, source: number, sequence: number): v
         member: b,
         client: a,
         call: ref,
-        arrivesAt: time + row.r,
+        arrivesAt: AnswerRow.arrivesAt(row),
         ...result,
         txn: attribution.txn,
       } as const;
@@ -191,7 +193,7 @@ function traceStop({ kernel, hosts, recording, members }: Tracer, row: Row): voi
   const { time, a: member } = row;
   const trace = members.get(member);
   const host = hosts.get(member);
-  const reason = stopReasonOf(row);
+  const reason = StopRow.reason(row);
   const hasThrown = reason === 'threw' || reason === 'panic';
   let cause = reason === 'shutdown' ? shutdownAction(kernel, member) : lastAction(kernel, () => true);
   if (trace !== undefined && hasThrown) cause = triggerOf(trace);
@@ -202,14 +204,15 @@ function traceStop({ kernel, hosts, recording, members }: Tracer, row: Row): voi
   members.delete(member);
 }
 
-function traceSend(tracer: Tracer, { time, a: from, b: to, r, ref: flight }: Row, sequence: number): void {
+function traceSend(tracer: Tracer, row: Row, sequence: number): void {
+  const { time, a: from, b: to, ref: flight } = row;
   const { kernel, recording, cuts } = tracer;
   const found = tracer.outputs.get(from)?.get(sequence);
   if (found === undefined) return;
   const { output, attribution } = found;
   if (output.type !== 'send' && output.type !== 'sendPeer') return;
   const { cause, origin, waitedFor, order } = attribution;
-  const arrivesAt = time + Math.abs(r);
+  const arrivesAt = time + SendRow.latency(row);
   const body =
     output.type === 'send'
       ? ({ kind: 'message', flight, from, to, arrivesAt, origin, waitedFor, message: output.message } as const)
@@ -217,7 +220,7 @@ function traceSend(tracer: Tracer, { time, a: from, b: to, r, ref: flight }: Row
   const sent = record(recording, from, messageRef(flight, time), cause, body, order);
   recording.marks.set(sentKey(flight), sent);
   // On a link that is not cut, the next row says which fault has dropped it.
-  if (r >= 0 || !isLinkCut(linkOf(kernel.network, from, to))) return;
+  if (!SendRow.isLost(row) || !isLinkCut(linkOf(kernel.network, from, to))) return;
   const link = `${from}>${to}`;
   const cut = cuts.get(link) ?? cutAction(kernel, from, to);
   cuts.set(link, cut);

@@ -2,8 +2,10 @@
  * Tells violations from the consequences of discarding data. Raft assumes that disks keep their contents. After a wipe, a failed
  * check that the wipe explains counts as undecided, and committed entries that are lost are reported with a new baseline.
  */
+
 import { chunkTruncate, createChunks } from '../../base/index.ts';
 import { eventRefOfRow, START_REF } from '../causality/eventRef.ts';
+import { ApplyRow, BootRow } from '../run/rowFields.ts';
 import type { Row } from '../run/trace.ts';
 import type { ClusterModel, MemberModel } from './clusterModel.ts';
 import type { Baseline, Fact, Loss } from './facts.ts';
@@ -86,11 +88,11 @@ export function beginGeneration(model: ClusterModel, member: MemberModel, row: R
     model.applied = createChunks(1);
     model.acknowledged.clear();
   }
-  model.generation = row.r;
+  model.generation = BootRow.generation(row);
   model.generationStart = row.index + 1;
   model.isForced = !member.isWiped;
   // The boots of one instant are in the order of the members, so another member may have entered this generation unchecked.
-  model.isMixed = model.members.some((other) => other !== member && other.generation === row.r);
+  model.isMixed = model.members.some((other) => other !== member && other.generation === BootRow.generation(row));
   model.wipe = undefined;
   for (const map of [model.leaders, model.proposals, model.earlyAcknowledgements]) map.clear();
   for (const other of model.members) {
@@ -102,14 +104,23 @@ export function beginGeneration(model: ClusterModel, member: MemberModel, row: R
 
 /** Records that the run starts from a restored snapshot, at the first apply row. */
 export function beginRestored(model: ClusterModel, row: Row): void {
-  model.baselines = [{ cause: 'restore', time: 0, member: 0, event: START_REF, loss: undefined, revision: row.p - row.q }];
+  model.baselines = [
+    {
+      cause: 'restore',
+      time: 0,
+      member: 0,
+      event: START_REF,
+      loss: undefined,
+      revision: ApplyRow.revision(row) - ApplyRow.writes(row),
+    },
+  ];
 }
 
 /** Completes the baseline of a `restore` action with the revision of the first apply row after it. */
 export function noteRestoredRevision(model: ClusterModel, row: Row): void {
   const last = model.baselines.at(-1);
   if (last?.cause === 'restore' && last.revision === undefined)
-    model.baselines = [...model.baselines.slice(0, -1), { ...last, revision: row.p - row.q }];
+    model.baselines = [...model.baselines.slice(0, -1), { ...last, revision: ApplyRow.revision(row) - ApplyRow.writes(row) }];
 }
 
 /** Removes the entries from `fromIndex` on from the model. */

@@ -1,5 +1,7 @@
 /** Records what is committed, and checks that no index is committed twice differently, or without a majority of disks. Raft §5.3. */
+
 import { chunkAt, chunkPush, createChunks } from '../../base/index.ts';
+import { BootRow } from '../run/rowFields.ts';
 import type { Row } from '../run/trace.ts';
 import { contradict, discardFrom } from './baselines.ts';
 import {
@@ -29,7 +31,7 @@ export function commit(model: ClusterModel, member: MemberModel, row: Row): void
 /** The entries that a member reads back as committed. Preset ones, and those that force a new cluster, are new to the model. */
 export function commitRestored(model: ClusterModel, member: MemberModel, bootRow: Row): void {
   member.term = 0;
-  commitUpTo(model, member, bootRow.p, bootRow);
+  commitUpTo(model, member, BootRow.commitIndex(bootRow), bootRow);
 }
 
 function commitUpTo(model: ClusterModel, member: MemberModel, last: number, row: Row): void {

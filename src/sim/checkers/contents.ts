@@ -1,7 +1,9 @@
 /** Captures what trace rows omit: the contents of appended entries, and the effects of applied ones. It only reads the members. */
+
 import type { KeyValue } from '../../engine/kv/index.ts';
 import { type Entry, raftEntryAt } from '../../engine/raft/index.ts';
 import type { HostProbe } from '../host/index.ts';
+import { AppendRow } from '../run/rowFields.ts';
 import type { Row } from '../run/trace.ts';
 
 export interface AppliedContents {
@@ -27,7 +29,7 @@ export function probeOf(contents: Contents): HostProbe {
   return {
     onAppend(row, { raft }) {
       const entries: (Entry | undefined)[] = [];
-      for (let i = 0; i < row.p; i++) entries.push(raftEntryAt(raft, row.index + i));
+      for (let i = 0; i < AppendRow.count(row); i++) entries.push(raftEntryAt(raft, row.index + i));
       contents.appended.set(row, entries);
     },
     onApply(row, { appliedIndex, kv, leases }, steps) {

@@ -1,12 +1,14 @@
 /** Checks Election Safety, one vote per term, Leader Append-Only and Leader Completeness. Raft Figure 3. */
+
 import { chunkAt } from '../../base/index.ts';
-import { ROLE_CODE, type Row } from '../run/trace.ts';
+import { RoleRow } from '../run/rowFields.ts';
+import type { Row } from '../run/trace.ts';
 import { contradict } from './baselines.ts';
 import { type ClusterModel, type CommittedEntry, factAt, isSameEntry, type MemberModel, summaryOf } from './clusterModel.ts';
 import { count } from './findings.ts';
 
 export function changeRole(model: ClusterModel, member: MemberModel, row: Row): void {
-  const isLeader = row.p === ROLE_CODE.StateLeader;
+  const isLeader = RoleRow.isLeader(row);
   const staysLeader = isLeader && member.elected?.term === row.term;
   if (staysLeader) settleSuspect(model, member);
   member.suspect = undefined;

@@ -2,7 +2,9 @@
  * Follows the members' logs and checks Log Matching (Raft §5.3). Each new entry is compared with the entries of the same index and
  * term in the other logs, and so is the entry before it. By induction that covers the whole prefix.
  */
+
 import { chunkAt, chunkPush, chunkTruncate, createChunks } from '../../base/index.ts';
+import { AppendRow, SnapshotRow } from '../run/rowFields.ts';
 import type { Row } from '../run/trace.ts';
 import { contradict } from './baselines.ts';
 import { type ClusterModel, factAt, isSameEntry, type LogSlot, type MemberModel, summaryOf } from './clusterModel.ts';
@@ -15,8 +17,8 @@ export function append(model: ClusterModel, member: MemberModel, row: Row): void
   const contents = takeContents(model.contents.appended, row);
   if (member.log.end !== row.index) member.log = createChunks(row.index);
   if (member.elected !== undefined) count(checks.leaderAppendOnly, row.time);
-  count(checks.logMatching, row.time, row.p);
-  for (let i = 0; i < row.p; i++) {
+  count(checks.logMatching, row.time, AppendRow.count(row));
+  for (let i = 0; i < AppendRow.count(row); i++) {
     const slot: LogSlot = { term: row.term, content: contents?.[i], row };
     chunkPush(member.log, slot);
     for (const other of model.members) {
@@ -72,7 +74,7 @@ export function truncate(model: ClusterModel, member: MemberModel, row: Row): vo
 /** Replaces the member's log with the last entry that its snapshot covers, which must be a committed one. */
 export function installSnapshot(model: ClusterModel, member: MemberModel, row: Row): void {
   const slot: LogSlot = { term: row.term, content: undefined, row };
-  if (row.p === 1) model.seen.snapshots++;
+  if (SnapshotRow.isFromLeader(row)) model.seen.snapshots++;
   member.log = createChunks(row.index);
   chunkPush(member.log, slot);
   member.maySkip = true;

@@ -2,11 +2,13 @@
  * The incremental invariant monitor, which `sim`, the counterexample search and the historian share. It checks each event as the
  * kernel releases it, so a violation is pinned to its event and does not depend on how the run is cut into advances.
  */
+
 import { type EventRef, memberRef } from '../causality/eventRef.ts';
 import type { InlineRun } from '../driver/inlineDriver.ts';
 import type { ReleasedOutput } from '../kernel/index.ts';
+import { SendRow, StopRow } from '../run/rowFields.ts';
 import type { Scenario, SimTime } from '../run/scenario.ts';
-import { MESSAGE_CODE, ROW_KIND, type Row, stopReasonOf } from '../run/trace.ts';
+import { MESSAGE_CODE, ROW_KIND, type Row } from '../run/trace.ts';
 import { type LeaderlessPeriod, recordLeadership } from './availability.ts';
 import { beginRestored, noteRestoredRevision } from './baselines.ts';
 import { checkClients } from './clients/checkClients.ts';
@@ -86,8 +88,8 @@ export function checkReleased(monitor: Monitor, released: ReleasedOutput): void 
 }
 
 /** Timers and messages other than granted votes, which are all the rows of an idle cluster. */
-function isIrrelevant({ kind, p }: Row): boolean {
-  return kind === ROW_KIND.timer || (kind === ROW_KIND.send && p !== MESSAGE_CODE.voteGranted);
+function isIrrelevant(row: Row): boolean {
+  return row.kind === ROW_KIND.timer || (row.kind === ROW_KIND.send && SendRow.code(row) !== MESSAGE_CODE.voteGranted);
 }
 
 function observeRow(monitor: Monitor, row: Row): void {
@@ -103,7 +105,7 @@ function observeRow(monitor: Monitor, row: Row): void {
 }
 
 function recordPanic(monitor: Monitor, row: Row): void {
-  const reason = stopReasonOf(row);
+  const reason = StopRow.reason(row);
   if (reason !== 'threw' && reason !== 'panic') return;
   const { a: member, time } = row;
   const message = monitor.cluster.contents.thrown.get(member)?.shift() ?? '';

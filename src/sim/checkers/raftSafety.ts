@@ -1,7 +1,9 @@
 /** Applies each trace row to the cluster model, and passes it to the checks of Raft's safety properties (Raft Figure 3). */
+
 import { chunkTruncate, cloneChunks, createChunks } from '../../base/index.ts';
 import { actionRef } from '../causality/eventRef.ts';
-import { isForcedBoot, isLossEffect, MESSAGE_CODE, messageFaultEffect, ROW_KIND, type Row } from '../run/trace.ts';
+import { AppendRow, BootRow, ConfigRow, MessageFaultRow, SendRow, SnapshotRow, StopRow } from '../run/rowFields.ts';
+import { isLossEffect, MESSAGE_CODE, ROW_KIND, type Row } from '../run/trace.ts';
 import { beginGeneration, forgetDisk, wipe } from './baselines.ts';
 import type { ClusterModel, MemberModel } from './clusterModel.ts';
 import { commit, commitRestored } from './commits.ts';
@@ -19,10 +21,11 @@ export function checkRow(model: ClusterModel, row: Row): void {
   const member = row.a > 0 ? model.members[row.a - 1] : undefined;
   switch (row.kind) {
     case ROW_KIND.send:
-      if (row.p === MESSAGE_CODE.voteGranted && member?.generation === model.generation) recordVote(model, member, row, row.b);
+      if (SendRow.code(row) === MESSAGE_CODE.voteGranted && member?.generation === model.generation)
+        recordVote(model, member, row, row.b);
       return;
     case ROW_KIND.messageFault:
-      if (isLossEffect(messageFaultEffect(row.p))) model.seen.lost++;
+      if (isLossEffect(MessageFaultRow.effect(row))) model.seen.lost++;
       return;
     case ROW_KIND.lost:
       model.seen.lost++;
@@ -54,7 +57,9 @@ export function checkRow(model: ClusterModel, row: Row): void {
 }
 
 function checkMemberRow(model: ClusterModel, member: MemberModel, row: Row): void {
-  const isRestoring = (row.kind === ROW_KIND.append && row.q === 1) || (row.kind === ROW_KIND.snapshot && row.p === 0);
+  const isRestoring =
+    (row.kind === ROW_KIND.append && AppendRow.isFromDisk(row)) ||
+    (row.kind === ROW_KIND.snapshot && !SnapshotRow.isFromLeader(row));
   if (member.booting !== undefined && !isRestoring) {
     compareRestored(model, member, member.booting);
     commitRestored(model, member, member.booting.row);
@@ -88,19 +93,25 @@ function checkMemberRow(model: ClusterModel, member: MemberModel, row: Row): voi
       return;
     case ROW_KIND.config:
       if (member.configAt !== row.time) member.configBefore = member.config;
-      member.config = { voters: row.p, unplaced: row.b, outgoing: row.q, unplacedOutgoing: row.term };
+      member.config = {
+        voters: ConfigRow.voters(row),
+        unplaced: row.b,
+        outgoing: ConfigRow.votersOutgoing(row),
+        unplacedOutgoing: row.term,
+      };
       member.configAt = row.time;
       return;
   }
 }
 
 function boot(model: ClusterModel, member: MemberModel, row: Row): void {
-  const isJoining = row.q === 1;
-  if (isForcedBoot(row)) beginGeneration(model, member, row);
+  const isJoining = BootRow.isJoining(row);
+  const isPlainStart = !isJoining && !BootRow.isForced(row);
+  if (BootRow.isForced(row)) beginGeneration(model, member, row);
   if (isJoining) forgetDisk(member);
-  const isForeign = row.q === 0 && (member.isWiped ? model.isForced : member.generation === FOREIGN_GENERATION);
-  member.generation = isForeign ? FOREIGN_GENERATION : row.r;
-  if (row.q === 0 && member.isWiped && member.generation !== model.generation) {
+  const isForeign = isPlainStart && (member.isWiped ? model.isForced : member.generation === FOREIGN_GENERATION);
+  member.generation = isForeign ? FOREIGN_GENERATION : BootRow.generation(row);
+  if (isPlainStart && member.isWiped && member.generation !== model.generation) {
     model.isMixed = true;
     model.firstMixedAt = Math.min(model.firstMixedAt, row.time);
   }
@@ -115,7 +126,8 @@ function boot(model: ClusterModel, member: MemberModel, row: Row): void {
 }
 
 function stop(model: ClusterModel, member: MemberModel, row: Row): void {
-  if (row.p < 2) model.seen.crashes++; // otherwise it exits by itself
+  const reason = StopRow.reason(row);
+  if (reason === 'crash' || reason === 'threw') model.seen.crashes++; // otherwise it exits by itself
   member.elected = undefined;
   keepDurable(member);
   member.syncedLog = cloneChunks(member.log);

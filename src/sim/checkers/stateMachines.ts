@@ -2,8 +2,10 @@
  * Checks State Machine Safety (Raft Figure 3) and replica agreement. Each member's applied entry and its effects are compared with
  * those of the first member that applied the index. Stores that start equal and change equally stay equal, so none is ever scanned.
  */
+
 import { chunkAt, chunkPush, createChunks, utf8Decode } from '../../base/index.ts';
 import type { KeyValue } from '../../engine/kv/index.ts';
+import { ApplyRow } from '../run/rowFields.ts';
 import type { Row } from '../run/trace.ts';
 import { contradict } from './baselines.ts';
 import {
@@ -27,14 +29,14 @@ export function apply(model: ClusterModel, member: MemberModel, row: Row): void 
   const contents = takeContents(model.contents.applied, row);
   if (row.index > member.commit) reportUncommitted(model, member, row);
   // The row's last `q` entries raised the revision by one each, and those before them changed no key.
-  const unchanged = row.index - row.q;
+  const unchanged = row.index - ApplyRow.writes(row);
   const from = member.maySkip ? Math.max(unchanged, member.applied + 1) : member.applied + 1;
   for (let index = from; index <= row.index; index++) {
     const isSkipped = member.maySkip && index === unchanged;
     const entry: AppliedEntry = {
       slot: chunkAt(member.log, index),
       row,
-      revision: row.p - row.index + Math.max(index, unchanged),
+      revision: ApplyRow.revision(row) - row.index + Math.max(index, unchanged),
       changes: index > unchanged ? contents?.steps[index - unchanged - 1]?.changes : isSkipped ? undefined : NO_CHANGES,
       totals: index === row.index ? contents?.totals : undefined,
     };

@@ -5,7 +5,7 @@ import { linkOf } from '../environment/network.ts';
 import { messageCode, messageIndex } from '../run/classifyMessage.ts';
 import { canDuplicate, hasLink, type LinkMessageType, MAX_HELD_MESSAGES, rulesAfterDropNext } from '../run/messageFaults.ts';
 import type { SimTime } from '../run/scenario.ts';
-import { MESSAGE_FAULT_CODE, makeRow, ROW_KIND, type Row } from '../run/trace.ts';
+import { asLost, MESSAGE_FAULT_CODE, makeRow, ROW_KIND, type Row } from '../run/trace.ts';
 import { loseSnapshot } from './lostSnapshots.ts';
 import { addRow } from './releaseRows.ts';
 import { enqueue, type Kernel, MESSAGE_IDS_PER_MEMBER, memberOf, type OrderedRule, type Queued } from './state.ts';
@@ -49,7 +49,7 @@ export function sendUnderRules(kernel: Kernel, queued: Queued, send: Row): void 
   const target = memberOf(kernel, to);
 
   const dropper = ruleOf('dropNext') ?? ruleOf('drop') ?? drawn('loss');
-  addRow(kernel, source, sequence, dropper === undefined ? send : { ...send, r: -send.r });
+  addRow(kernel, source, sequence, dropper === undefined ? send : asLost(send));
   if (dropper !== undefined) {
     if (dropper.type === 'dropNext') state.rules = rulesAfterDropNext(state.rules, message, from, to);
     reportLoss(siteOf(dropper), dropper.type === 'loss' ? MESSAGE_FAULT_CODE.lostAtRandom : MESSAGE_FAULT_CODE.dropped, queued);

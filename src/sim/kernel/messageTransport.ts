@@ -42,7 +42,12 @@ export function sendMessage(
   const arrival =
     size === undefined ? drawArrival(network, link, time) : drawSnapshotArrival(network, link, time, size, scenario.bandwidth);
   const input: Delivery['input'] = state === undefined ? { type: 'message', message } : { type: 'message', message, state };
-  const fields = { term: message.term, index: messageIndex(message), p: messageCode(message), q: message.entries.length };
+  const fields = {
+    term: message.term,
+    index: messageIndex(message),
+    code: messageCode(message),
+    entryCount: message.entries.length,
+  };
   transmit(kernel, member, target, { link, time, sequence, arrival, to: message.to, input }, fields);
 }
 
@@ -59,11 +64,11 @@ export function sendPeer(
   const link = linkOf(kernel.network, member.ordinal, target.ordinal);
   const arrival = drawArrival(kernel.network, link, time);
   const input: Delivery['input'] = { type: 'peerMessage', from: member.id, message };
-  transmit(kernel, member, target, { link, time, sequence, arrival, to, input }, { term: 0, index: 0, p: 0, q: 0 });
+  transmit(kernel, member, target, { link, time, sequence, arrival, to, input }, { term: 0, index: 0, code: 0, entryCount: 0 });
 }
 
 /** The columns of a send row that describe the message. */
-type MessageColumns = Pick<Row, 'term' | 'index' | 'p' | 'q'>;
+type MessageColumns = Readonly<Record<'term' | 'index' | 'code' | 'entryCount', number>>;
 
 interface Transmission {
   readonly link: Link;
@@ -83,7 +88,7 @@ function transmit(
   member: KernelMember,
   target: KernelMember,
   { link, time, sequence, arrival, to, input }: Transmission,
-  { term, index, p, q }: MessageColumns,
+  { term, index, code: p, entryCount: q }: MessageColumns,
 ): void {
   const isCut = isLinkCut(link);
   const ref = member.ordinal * MESSAGE_IDS_PER_MEMBER + member.sent++;

@@ -5,40 +5,7 @@
 import { createHash, type Hash, hashDigest, hashNumber, hashText } from '../../base/index.ts';
 import type { SimTime } from './scenario.ts';
 
-/**
- * Columns by kind (a, b: ordinals; p, q, r, ref: see below; empty cells are 0).
- *
- * | kind | a | b | term | index | p | q | r | ref |
- * | --- | --- | --- | --- | --- | --- | --- | --- | --- |
- * | action | | | | | | | | journal order |
- * | link | from | to | | | 1 cut, 0 open | | | |
- * | boot | member | | if forced: its previous generation | if forced: the last entry kept | commit | 1 = it joins, 2 = it forces a new cluster | generation | |
- * | stop | member | | | with `no-fsync`: the first entry lost | position in {@link STOP_REASONS} | | | |
- * | wipe | member | | | | | | | |
- * | role | member | | term | | role code | vote | leader | |
- * | timer | member | | | | µs until it fires; 0 = none | µs it was set for | | |
- * | append | member | | term | first index | entries of that term | 1 = read back from disk at boot | | |
- * | truncate | member | | | first index removed | | | | |
- * | durable | member | | | last index on disk | | | | |
- * | commit | member | | | index | | | | |
- * | apply | member | | | index | the store's revision then | newest entries up to it that moved the revision by one each | generation | |
- * | progress | leader | peer | | match | next | progress state code | | |
- * | tally | candidate | voter | | | 1 granted, 2 refused | | | |
- * | send | from | to | term | see {@link MESSAGE_CODE} | message code | entries | µs in flight; negative: it is lost on the way | message id |
- * | lost | from | to | | | | | | message id |
- * | copy | as in a send row, for a duplicate that the network made | | | | | | | the copy's own id |
- * | messageFault | from | to | | | see {@link MESSAGE_FAULT_CODE} | journal order of the action | µs until it arrives now | message id |
- * | call | client | member | | see `encodeWorkloadRequest` | | | µs in flight | call |
- * | answer | client | member | | | 1 ok, 0 error, 2 stream message | 1 = a txn's compare failed (not hashed) | µs in flight | call |
- * | drop | client | member | | | 1 = the answer was lost, 0 = the request was | | | call |
- * | end | client | | | | outcome code | | | call |
- * | receive | client | | | | | | | call: a message of its stream |
- * | snapshot | member | | term of that entry | its log begins after this index | 1 = from a leader, 0 = read back from disk at boot | | | |
- * | compact | member | | | last index that is no longer in memory | | | | |
- * | config | member | voters without a slot | outgoing voters without one | | voters, bit n - 1 for member n | outgoing voters | learners | next learners |
- * | refusal | voter | candidate | see {@link REFUSAL_CODE} | | refusal code | | | 1 = rejected, 0 = ignored |
- * | faultySync | member | | | | 1 = an fsync is running on a slow or stalled disk, 0 = no longer | 1 = it blocks the Ready loop | | when it began |
- */
+/** rowFields.ts says what the columns of each kind mean. */
 export const ROW_KIND = {
   action: 1,
   link: 2,
@@ -86,17 +53,8 @@ export const STOP_REASONS = [
 ] as const;
 export type StopReason = (typeof STOP_REASONS)[number];
 
-export function stopReasonOf({ p }: Pick<Row, 'p'>): StopReason {
-  return STOP_REASONS[p] ?? 'crash';
-}
-
 export function isFailedStart(reason: string | undefined): boolean {
   return reason === 'alreadyBootstrapped' || reason === 'noPeers' || reason === 'notListed';
-}
-
-/** Whether it is the boot row of a member that forces a new cluster, which begins a new generation (`KernelMember.generation`). */
-export function isForcedBoot({ kind, q }: Row): boolean {
-  return kind === ROW_KIND.boot && q === 2;
 }
 
 /** `p` of a role row. */
@@ -136,10 +94,10 @@ export const MESSAGE_CODE = {
  * `p` of a refusal row: why a vote was refused. These rows only explain other rows, and are excluded from the trace digest so that
  * released digests stay valid.
  *
- * - newerLog: `term` and `index` of the voter's last entry, `q` and `r` of the candidate's
- * - voted: in `term` it has already voted for `q`
- * - hearsLeader: in `term` it has leader `q`, last heard `r` µs ago; `q` may be the voter itself
- * - laterTerm: it is in `term`, and the candidate campaigns for term `q`
+ * - newerLog: `term` and `index` of the voter's last entry, and the candidate's `candidateTerm` and `candidateIndex`
+ * - voted: in `term` it has already cast its `vote`
+ * - hearsLeader: in `term` it has a `leader`, which may be the voter itself, and heard it `leaderHeardAgo` µs ago
+ * - laterTerm: it is in `term`, and the candidate campaigns for `candidateTerm`
  */
 export const REFUSAL_CODE = { newerLog: 1, voted: 2, hearsLeader: 3, laterTerm: 4 } as const;
 
@@ -220,6 +178,11 @@ export function makeRow(time: SimTime, kind: number, fields: Partial<Omit<Row, '
   };
 }
 
+/** A send row for the same message, lost on its way. */
+export function asLost(send: Row): Row {
+  return { ...send, r: -send.r };
+}
+
 /** Puts rows into columns, in their order. */
 export function packRows(rows: readonly Row[]): RowBatch {
   const count = rows.length;
@@ -252,21 +215,23 @@ export function packRows(rows: readonly Row[]): RowBatch {
   return batch;
 }
 
-/** The row at position `i` of a batch. */
-export function rowAt(batch: RowBatch, i: number): Row {
-  // Every column has `count` items; a position outside gives zeroes.
-  return {
-    time: batch.time[i] ?? 0,
-    kind: batch.kind[i] ?? 0,
-    a: batch.a[i] ?? 0,
-    b: batch.b[i] ?? 0,
-    term: batch.term[i] ?? 0,
-    index: batch.index[i] ?? 0,
-    p: batch.p[i] ?? 0,
-    q: batch.q[i] ?? 0,
-    r: batch.r[i] ?? 0,
-    ref: batch.ref[i] ?? 0,
-  };
+/** The row at position `i` of a batch; zeroes outside it. A long scan passes one `row` to overwrite, and so allocates nothing. */
+export function rowAt(
+  batch: RowBatch,
+  i: number,
+  row: Record<keyof Row, number> = { time: 0, kind: 0, a: 0, b: 0, term: 0, index: 0, p: 0, q: 0, r: 0, ref: 0 },
+): Row {
+  row.time = batch.time[i] ?? 0;
+  row.kind = batch.kind[i] ?? 0;
+  row.a = batch.a[i] ?? 0;
+  row.b = batch.b[i] ?? 0;
+  row.term = batch.term[i] ?? 0;
+  row.index = batch.index[i] ?? 0;
+  row.p = batch.p[i] ?? 0;
+  row.q = batch.q[i] ?? 0;
+  row.r = batch.r[i] ?? 0;
+  row.ref = batch.ref[i] ?? 0;
+  return row;
 }
 
 /** The buffers of a batch, to be transferred and not copied. */

@@ -1,12 +1,14 @@
 /** Executes a schedule or a journal under the monitor, up to the first violation or the row budget. */
+
 import { createPrng, type Prng, pick } from '../../base/index.ts';
 import { checkReleased, createMonitor, type Monitor } from '../checkers/monitor.ts';
 import { isSupportingRule, makeViolation, type Violation } from '../checkers/violation.ts';
 import { actInline, advanceInline, createInlineRun, type InlineRun, leaderInline } from '../driver/inlineDriver.ts';
 import { isAtRowBudget } from '../kernel/index.ts';
 import type { Action, JournalEntry } from '../run/action.ts';
+import { RoleRow, SendRow } from '../run/rowFields.ts';
 import { MILLISECOND, type Scenario, SECOND, type SimTime } from '../run/scenario.ts';
-import { MESSAGE_CODE, REPEATED_ROW, ROLE_CODE, ROW_KIND, type Row, type StopAt } from '../run/trace.ts';
+import { MESSAGE_CODE, ROW_KIND, type Row, type StopAt } from '../run/trace.ts';
 import { switchesOf } from '../run/unsafeSwitches.ts';
 import { OPERATIONS } from './operations.ts';
 import type { Schedule, Step, Target, Trigger } from './schedule.ts';
@@ -51,8 +53,8 @@ const TAIL = 300 * MILLISECOND;
 
 /** The member at which the event happened, if the row is one; otherwise 0. Each of these rows is a decision (`StopAt`). */
 const TRIGGER_MEMBER: Readonly<Record<Trigger, (row: Row) => number>> = {
-  elected: ({ kind, p, ref, a }) => (kind === ROW_KIND.role && p === ROLE_CODE.StateLeader && ref !== REPEATED_ROW ? a : 0),
-  voted: ({ kind, p, a }) => (kind === ROW_KIND.send && p === MESSAGE_CODE.voteGranted ? a : 0),
+  elected: (row) => (row.kind === ROW_KIND.role && RoleRow.isLeader(row) && !RoleRow.isRepeated(row) ? row.a : 0),
+  voted: (row) => (row.kind === ROW_KIND.send && SendRow.code(row) === MESSAGE_CODE.voteGranted ? row.a : 0),
   committed: ({ kind, a }) => (kind === ROW_KIND.commit ? a : 0),
   answered: ({ kind, b }) => (kind === ROW_KIND.answer ? b : 0),
   reconfigured: ({ kind, index, a }) => (kind === ROW_KIND.config && index > 0 ? a : 0),

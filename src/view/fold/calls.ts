@@ -1,6 +1,6 @@
 /** Folds client calls, from the action that starts one until shortly after its end. */
 import { readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
-import { type Action, isWorkloadCall, OUTCOME_CODE, type Row } from '../../sim/index.ts';
+import { type Action, AppendRow, isWorkloadCall, OUTCOME_CODE, type Row } from '../../sim/index.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame } from '../frame/frame.ts';
 import type { Fold, FoldContext } from './state.ts';
@@ -35,7 +35,7 @@ export function beginCall(
 
 /** Links the entries that a leader appends to the calls that proposed them. */
 export function linkCalls(fold: Fold, row: Row, context: FoldContext): void {
-  for (let index = row.index; index < row.index + row.p; index++) {
+  for (let index = row.index; index < row.index + AppendRow.count(row); index++) {
     const text = entryText(context.texts, row.term, index);
     const call = text?.call ?? 0;
     if (text?.kind === 'put' && call > 0 && !isWorkloadCall(call)) fold.lastPutKey = text.key;

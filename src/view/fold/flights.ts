@@ -1,5 +1,5 @@
 /** Folds the messages in flight between members, from their send row until they arrive or fade out. */
-import { isLossEffect, MESSAGE_CODE, messageFaultEffect, type Row, rulesAfterDropNext } from '../../sim/index.ts';
+import { isLossEffect, MESSAGE_CODE, MessageFaultRow, type Row, rulesAfterDropNext, SendRow } from '../../sim/index.ts';
 import { progressOf } from '../frame/flightProgress.ts';
 import type { Flight, FlightKind } from '../frame/frame.ts';
 import type { Fold, FoldContext } from './state.ts';
@@ -21,9 +21,10 @@ export function foldSend(fold: Fold, row: Row): void {
 /** Where a held message waits, as a fraction of its link: short of the middle, so that the two directions are apart. */
 const HOLD_POINT = 0.35;
 
-export function foldMessageFault(fold: Fold, { time, a, b, p, q, r, ref }: Row, { actions }: FoldContext): void {
-  const fault = messageFaultEffect(p);
-  const action = actions.get(q);
+export function foldMessageFault(fold: Fold, row: Row, { actions }: FoldContext): void {
+  const { time, a, b, ref } = row;
+  const fault = MessageFaultRow.effect(row);
+  const action = actions.get(MessageFaultRow.order(row));
   if (action?.type === 'dropNext')
     fold.faults = { ...fold.faults, rules: rulesAfterDropNext(fold.faults.rules, action.message, a, b) };
   const flight = fold.flights.get(ref);
@@ -35,26 +36,28 @@ export function foldMessageFault(fold: Fold, { time, a, b, p, q, r, ref }: Row, 
     const course = { since: time, start, until: time + (end - start) * (flight.arrivesAt - flight.sentAt), end };
     fold.flights.set(ref, { ...flight, fault, course, arrivesAt: Number.POSITIVE_INFINITY });
   } else {
-    const course = { since: time, start, until: time + r, end: 1 };
-    fold.flights.set(ref, { ...flight, fault, course, arrivesAt: time + r });
+    const arrivesAt = MessageFaultRow.arrivesAt(row);
+    const course = { since: time, start, until: arrivesAt, end: 1 };
+    fold.flights.set(ref, { ...flight, fault, course, arrivesAt });
   }
 }
 
 /** The message of a send or copy row. Later rows about it are not reflected. */
 export function flightOf(row: Row): Flight {
-  const travel = Math.abs(row.r);
+  const travel = SendRow.latency(row);
+  const code = SendRow.code(row);
   return {
     id: row.ref,
-    kind: KINDS[row.p] ?? 'other',
+    kind: KINDS[code] ?? 'other',
     from: row.a,
     to: row.b,
     term: row.term,
     index: row.index,
-    count: row.q,
+    count: SendRow.entryCount(row),
     sentAt: row.time,
     arrivesAt: row.time + travel,
-    lostAt: row.r < 0 ? row.time + Math.floor(travel / 2) : undefined, // halfway, where the cut is drawn
-    carriesRead: row.p === MESSAGE_CODE.heartbeatRead || row.p === MESSAGE_CODE.heartbeatAckRead,
+    lostAt: SendRow.isLost(row) ? row.time + Math.floor(travel / 2) : undefined, // halfway, where the cut is drawn
+    carriesRead: code === MESSAGE_CODE.heartbeatRead || code === MESSAGE_CODE.heartbeatAckRead,
   };
 }
 

@@ -1,11 +1,12 @@
 /** Folds a leader's search for the point at which a follower's log matches: rejections, retries and the final ack. Raft §5.3. */
-import type { Row } from '../../sim/index.ts';
+import { type Row, SendRow } from '../../sim/index.ts';
 import type { PeerProgress } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import type { Fold } from './state.ts';
 
 /** Records the send row of a rejected AppendEntries, unless the leader will ignore it as stale. */
-export function foldRejection(fold: Fold, { a, b, term, index: rejected, time, r }: Row): void {
+export function foldRejection(fold: Fold, row: Row): void {
+  const { a, b, term, index: rejected, time } = row;
   const [follower, leader] = [fold.members[a - 1], fold.members[b - 1]];
   const progress = leader?.progress[a - 1];
   if (follower === undefined || leader?.term !== term || progress === undefined) return;
@@ -28,7 +29,7 @@ export function foldRejection(fold: Fold, { a, b, term, index: rejected, time, r
       followerTerm: logTerm(follower.log, rejected),
       hint,
       hintTerm: logTerm(follower.log, hint),
-      arrivesAt: r < 0 ? Number.POSITIVE_INFINITY : time + r,
+      arrivesAt: SendRow.isLost(row) ? Number.POSITIVE_INFINITY : time + SendRow.latency(row),
     },
   };
   leader.version++;

@@ -2,7 +2,7 @@
  * The lookup tables for the contents of the log. There is one set per generation (`KernelMember.generation`), because a forced new
  * cluster uses terms, indexes and revisions again for other entries.
  */
-import { type ChangeNote, type EntryRecord, isForcedBoot, ROW_KIND, type Row } from '../../sim/index.ts';
+import { ApplyRow, BootRow, type ChangeNote, type EntryRecord, ROW_KIND, type Row } from '../../sim/index.ts';
 import { addEntryTexts } from '../frame/entryTexts.ts';
 import type { EntryText } from '../frame/frame.ts';
 
@@ -41,17 +41,18 @@ export function addToTables(
   rows: readonly Row[],
 ): void {
   for (const change of changes) if (change.applied) append(all.ownChanges, `${change.applied.member}/${change.key}`, change);
-  const forcedBoots = rows.filter(isForcedBoot);
+  const forcedBoots = rows.filter(BootRow.isForced);
   for (let generation = 0; generation <= all.later.length; generation++) {
     const tables = tablesOf(all, generation);
     const isOwn = (note: EntryRecord | ChangeNote) => (note.generation ?? 0) === generation;
     addEntryTexts(tables.texts, entries.filter(isOwn));
     for (const change of changes) if (isOwn(change) && !change.applied) addChange(tables, change);
-    for (const { kind, index, p, q, r } of rows) {
-      if (kind === ROW_KIND.apply && r === generation)
-        for (let back = 0; back < q; back++) addRevision(tables, p - back, index - back);
+    for (const row of rows) {
+      if (row.kind === ROW_KIND.apply && ApplyRow.generation(row) === generation)
+        for (let back = 0; back < ApplyRow.writes(row); back++)
+          addRevision(tables, ApplyRow.revision(row) - back, row.index - back);
     }
-    const next = forcedBoots.find(({ r }) => r === generation + 1);
+    const next = forcedBoots.find((row) => BootRow.generation(row) === generation + 1);
     if (next !== undefined) all.later[generation] = prefixOf(tablesOf(all, next.term), next.index);
   }
 }

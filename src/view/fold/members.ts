@@ -1,6 +1,22 @@
 /** Folds the rows that change a member's state or the cluster's configuration. */
 import { chunkDrop, chunkPush, chunkTruncate, createChunks } from '../../base/index.ts';
-import { isFailedStart, isForcedBoot, MAX_MEMBERS, REFUSAL_CODE, ROW_KIND, type Row, stopReasonOf } from '../../sim/index.ts';
+import {
+  AppendRow,
+  BootRow,
+  ConfigRow,
+  isFailedStart,
+  MAX_MEMBERS,
+  ProgressRow,
+  REFUSAL_CODE,
+  RefusalRow,
+  ROW_KIND,
+  RoleRow,
+  type Row,
+  SnapshotRow,
+  StopRow,
+  TallyRow,
+  TimerRow,
+} from '../../sim/index.ts';
 import { extendCommitted } from '../frame/entryFate.ts';
 import type { ConfigFrame, PeerProgress, PeerProgressState, Refusal, Role, Vote } from '../frame/frame.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
@@ -10,8 +26,8 @@ import { withRepair } from './logRepair.ts';
 import { emptyLog, type Fold, type FoldContext, type FoldedMember, isFormer } from './state.ts';
 
 export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: FoldContext): void {
-  if (row.kind === ROW_KIND.boot) member.generation = row.r;
-  if (isForcedBoot(row)) beginNewCluster(fold, row);
+  if (row.kind === ROW_KIND.boot) member.generation = BootRow.generation(row);
+  if (BootRow.isForced(row)) beginNewCluster(fold, row);
   const context = member.generation === 0 ? given : { ...given, texts: (given.later?.[member.generation - 1] ?? given).texts };
   // What a member of a replaced cluster commits is no part of the frame's committed log.
   const isCurrent = member.generation === (fold.newCluster?.generation ?? 0);
@@ -24,8 +40,8 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: Fo
       member.role = 'follower';
       member.refusals = [];
       member.log = emptyLog();
-      member.commitIndex = row.p;
-      if (isCurrent) fold.flag = Math.max(fold.flag, row.p);
+      member.commitIndex = BootRow.commitIndex(row);
+      if (isCurrent) fold.flag = Math.max(fold.flag, member.commitIndex);
       member.appliedIndex = 0;
       member.durableIndex = 0;
       member.firstIndex = 1;
@@ -37,7 +53,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: Fo
       fold.topology++;
       break;
     case ROW_KIND.stop:
-      member.ending = stopReasonOf(row);
+      member.ending = StopRow.reason(row);
       if (row.index > 0) member.durableIndex = Math.min(member.durableIndex, row.index - 1);
       stopMember(fold, member, row.time, member.ending === 'threw' ? 'threw' : 'stopped');
       if (isFailedStart(member.ending)) {
@@ -49,15 +65,15 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: Fo
       foldRole(fold, member, row);
       break;
     case ROW_KIND.timer:
-      member.timerAt = row.p === 0 ? 0 : row.time + row.p;
-      member.timerFrom = row.p === 0 ? 0 : member.timerAt - row.q;
+      member.timerAt = TimerRow.remaining(row) === 0 ? 0 : row.time + TimerRow.remaining(row);
+      member.timerFrom = member.timerAt === 0 ? 0 : member.timerAt - TimerRow.duration(row);
       break;
     case ROW_KIND.append:
       // Two boots in one instant have their rows interleaved, so each entry is reported twice.
       if (row.index >= member.log.start && row.index < member.log.end) chunkTruncate(member.log, row.index);
-      for (let i = 0; i < row.p; i++) chunkPush(member.log, row.term);
+      for (let i = 0; i < AppendRow.count(row); i++) chunkPush(member.log, row.term);
       // A new leader appends its pending proposals before its role row is emitted, so a candidate counts as well.
-      if (row.q === 0 && member.role !== 'follower') linkCalls(fold, row, context);
+      if (!AppendRow.isFromDisk(row) && member.role !== 'follower') linkCalls(fold, row, context);
       else if (isCurrent) extendCommitted(fold.committed, member.log, member.commitIndex); // read back from its disk
       break;
     case ROW_KIND.truncate:
@@ -78,7 +94,11 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: Fo
       member.appliedIndex = row.index;
       break;
     case ROW_KIND.progress: {
-      const progress = { match: row.index, next: row.p, state: PROGRESS_STATES[row.q] ?? 'probe' };
+      const progress = {
+        match: row.index,
+        next: ProgressRow.nextIndex(row),
+        state: PROGRESS_STATES[ProgressRow.stateCode(row)] ?? 'probe',
+      };
       member.progress[row.b - 1] = withRepair(progress, member.progress[row.b - 1], row.time);
       break;
     }
@@ -98,7 +118,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: Fo
       if (isCurrent) foldConfig(fold, row);
       break;
     case ROW_KIND.tally:
-      member.votes[row.b - 1] = row.p === 1 ? 'granted' : 'refused';
+      member.votes[row.b - 1] = TallyRow.isGranted(row) ? 'granted' : 'refused';
       break;
   }
   // A crash in the instant of a start has its stop row before the rows of the boot, so it is applied again after each of them.
@@ -113,8 +133,9 @@ function wipeMember(member: FoldedMember): void {
 }
 
 /** From here on, the configuration, the committed log and the last leader are those of the new cluster. */
-function beginNewCluster(fold: Fold, { a: member, r: generation, index }: Row): void {
-  fold.newCluster = { generation, member, index, lost: Math.max(0, fold.flag - index) };
+function beginNewCluster(fold: Fold, row: Row): void {
+  const { a: member, index } = row;
+  fold.newCluster = { generation: BootRow.generation(row), member, index, lost: Math.max(0, fold.flag - index) };
   chunkTruncate(fold.committed, Math.min(fold.committed.end, index + 1));
   fold.flag = index;
   fold.config = { ...fold.config, index: 0 };
@@ -124,8 +145,10 @@ function beginNewCluster(fold: Fold, { a: member, r: generation, index }: Row): 
 }
 
 /** Whether the row restores the log from disk at boot. A `durable` row follows these. */
-function isReadBack({ kind, p, q }: Row): boolean {
-  return (kind === ROW_KIND.append && q === 1) || (kind === ROW_KIND.snapshot && p === 0);
+function isReadBack(row: Row): boolean {
+  return row.kind === ROW_KIND.append
+    ? AppendRow.isFromDisk(row)
+    : row.kind === ROW_KIND.snapshot && !SnapshotRow.isFromLeader(row);
 }
 
 /** Drops everything that a process holds only in memory. */
@@ -148,18 +171,19 @@ function stopMember(fold: Fold, member: FoldedMember, time: number, health: 'sto
 }
 
 function foldRole(fold: Fold, member: FoldedMember, row: Row): void {
-  const role = ROLES[row.p] ?? 'follower';
+  const role = ROLES[RoleRow.code(row)] ?? 'follower';
+  const leader = RoleRow.leader(row);
   const isNew = role !== member.role || row.term !== member.term;
   // Earlier refusals are obsolete once it leads, or has lost the leader that it found in the meantime.
-  if (row.r === row.a || (row.r === 0 && member.leader !== 0)) member.refusals = [];
+  if (leader === row.a || (leader === 0 && member.leader !== 0)) member.refusals = [];
   // When it follows a newer term, only the refusals caused by its stale term remain relevant.
   if (role === 'follower' && row.term > member.term)
     member.refusals = member.refusals.filter((refusal) => refusal.type === 'laterTerm');
-  if (isNew || row.r !== member.leader) member.changedAt = row.time;
+  if (isNew || leader !== member.leader) member.changedAt = row.time;
   member.role = role;
   member.term = row.term;
-  member.vote = row.q;
-  member.leader = row.r;
+  member.vote = RoleRow.vote(row);
+  member.leader = leader;
   if (!isNew) return;
   if (role === 'leader' && row.term >= fold.led.term && !isFormer(fold, member)) fold.led = { term: row.term, member: row.a };
   else if (role !== 'leader') clearLeader(fold, row.a);
@@ -181,17 +205,25 @@ export function foldRefusal(fold: Fold, row: Row): void {
   candidate.version++;
 }
 
-export function refusalOf({ time: at, a: voter, term, index, p, q, r, ref }: Row): Refusal | undefined {
-  const common = { voter, at, isAnswered: ref === 1 };
-  switch (p) {
+export function refusalOf(row: Row): Refusal | undefined {
+  const { time: at, a: voter, term, index } = row;
+  const common = { voter, at, isAnswered: RefusalRow.isAnswered(row) };
+  switch (RefusalRow.code(row)) {
     case REFUSAL_CODE.newerLog:
-      return { ...common, type: 'newerLog', term, index, candidateTerm: q, candidateIndex: r };
+      return {
+        ...common,
+        type: 'newerLog',
+        term,
+        index,
+        candidateTerm: RefusalRow.candidateTerm(row),
+        candidateIndex: RefusalRow.candidateIndex(row),
+      };
     case REFUSAL_CODE.voted:
-      return { ...common, type: 'voted', term, vote: q };
+      return { ...common, type: 'voted', term, vote: RefusalRow.vote(row) };
     case REFUSAL_CODE.hearsLeader:
-      return { ...common, type: 'hearsLeader', leader: q, ago: r };
+      return { ...common, type: 'hearsLeader', leader: RefusalRow.leader(row), ago: RefusalRow.leaderHeardAgo(row) };
     case REFUSAL_CODE.laterTerm:
-      return { ...common, type: 'laterTerm', term, asked: q };
+      return { ...common, type: 'laterTerm', term, asked: RefusalRow.candidateTerm(row) };
     default:
       return undefined;
   }
@@ -212,13 +244,13 @@ function clearLeader(fold: Fold, member: number): void {
 
 /** Keeps the latest configuration that any member has applied. An empty one comes from a new process and is ignored. */
 function foldConfig(fold: Fold, row: Row): void {
-  if (row.index < fold.config.index || row.p === 0) return;
+  if (row.index < fold.config.index || ConfigRow.voters(row) === 0) return;
   const config: ConfigFrame = {
     index: row.index,
-    voters: ordinalsIn(row.p),
-    votersOutgoing: ordinalsIn(row.q),
-    learners: ordinalsIn(row.r),
-    learnersNext: ordinalsIn(row.ref),
+    voters: ordinalsIn(ConfigRow.voters(row)),
+    votersOutgoing: ordinalsIn(ConfigRow.votersOutgoing(row)),
+    learners: ordinalsIn(ConfigRow.learners(row)),
+    learnersNext: ordinalsIn(ConfigRow.learnersNext(row)),
     unplacedVoters: row.b,
     unplacedOutgoing: row.term,
   };

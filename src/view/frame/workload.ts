@@ -1,18 +1,19 @@
 /** The view state of the background workload: its results per second, and which log entries are its routine traffic. */
-import { isWorkloadCall, OUTCOME_CODE, ROW_KIND, type Row, SECOND, workloadCallStart } from '../../sim/index.ts';
+import { EndRow, isWorkloadCall, OUTCOME_CODE, ROW_KIND, type Row, SECOND, workloadCallStart } from '../../sim/index.ts';
 import { entryText } from './entryTexts.ts';
 import type { Frame, MemberFrame } from './frame.ts';
 import { logTerm } from './lookup.ts';
 import type { WorkloadSample } from './timeline.ts';
 
 /** Counts the row if it ends a request of the workload. Samples are replaced, not changed, so copies of the list share them. */
-export function sampleWorkload(samples: WorkloadSample[], { kind, time, p, ref }: Row): void {
+export function sampleWorkload(samples: WorkloadSample[], row: Row): void {
+  const { kind, time, ref } = row;
   if (kind !== ROW_KIND.end || !isWorkloadCall(ref)) return;
   const second = Math.floor(time / SECOND);
   const sample = (samples.at(-1)?.second === second ? samples.pop() : undefined) ?? emptySample(second);
   const latency = time - workloadCallStart(ref);
   samples.push(
-    p === OUTCOME_CODE.ok
+    EndRow.outcomeCode(row) === OUTCOME_CODE.ok
       ? {
           ...sample,
           ok: sample.ok + 1,

@@ -1,5 +1,5 @@
 /** Finds the events of a message, a call or a log entry. */
-import { type EventRef, eventRefOfRow, ROW_KIND } from '../../sim/index.ts';
+import { AppendRow, type EventRef, eventRefOfRow, ROW_KIND } from '../../sim/index.ts';
 import { recordedRow } from '../fold/traceRecording.ts';
 import type { LanePoint } from './causalCone.ts';
 import type { SequenceEvent } from './events.ts';
@@ -30,7 +30,7 @@ export function findRequest(index: SequenceIndex, call: number): SequenceEvent |
 export function findAppend(index: SequenceIndex, term: number, entry: number): SequenceEvent | undefined {
   const id = kindIndexOf(index, 'log').ids.find((candidate) => {
     const row = recordedRow(index.recording, index.columns.position[candidate] ?? 0);
-    return row.kind === ROW_KIND.append && row.term === term && row.index <= entry && entry < row.index + row.p;
+    return row.kind === ROW_KIND.append && row.term === term && row.index <= entry && entry < row.index + AppendRow.count(row);
   });
   return id === undefined ? undefined : sequenceEventAt(index, id);
 }

@@ -1,15 +1,22 @@
 /** Reads events from the index: by id, by time range and filter, and the neighbours of an event. */
 import { assert, firstWhere } from '../../base/index.ts';
 import {
+  AnswerRow,
+  AppendRow,
+  ApplyRow,
+  CallRow,
   callText,
+  EndRow,
   isFault,
   isLossEffect,
   isWorkloadCall,
   messageFaultEffect,
   OUTCOME_CODE,
+  RefusalRow,
   ROW_KIND,
+  RoleRow,
   type Row,
-  stopReasonOf,
+  StopRow,
   workloadCallText,
 } from '../../sim/index.ts';
 import { describeFault, isHarmful } from '../fold/faults/table.ts';
@@ -96,7 +103,7 @@ function rowOf({ recording, columns }: SequenceIndex, id: number): Row {
 }
 
 function bodyOf(index: SequenceIndex, id: number, row: Row): SequenceEventBody {
-  const { time, a, b, p, q, r, ref } = row;
+  const { a, b, ref } = row;
   switch (row.kind) {
     case ROW_KIND.send:
     case ROW_KIND.copy: {
@@ -126,12 +133,12 @@ function bodyOf(index: SequenceIndex, id: number, row: Row): SequenceEventBody {
         member: b,
         call: ref,
         text: textOf(index, ref),
-        arrivesAt: time + r,
+        arrivesAt: CallRow.arrivesAt(row),
         loss: lossOf(index, id),
       };
     case ROW_KIND.answer: {
-      const outcome = p === 0 ? 'error' : p === 2 ? 'stream' : q === 1 ? 'compareFailed' : 'ok';
-      return { type: 'response', client: a, member: b, call: ref, text: textOf(index, ref), arrivesAt: time + r, outcome };
+      const [arrivesAt, outcome] = [AnswerRow.arrivesAt(row), AnswerRow.outcome(row)];
+      return { type: 'response', client: a, member: b, call: ref, text: textOf(index, ref), arrivesAt, outcome };
     }
     case ROW_KIND.end:
       return {
@@ -139,7 +146,7 @@ function bodyOf(index: SequenceIndex, id: number, row: Row): SequenceEventBody {
         client: a,
         call: ref,
         text: textOf(index, ref),
-        outcome: p === OUTCOME_CODE.timeout ? 'timeout' : 'canceled',
+        outcome: EndRow.outcomeCode(row) === OUTCOME_CODE.timeout ? 'timeout' : 'canceled',
       };
     case ROW_KIND.role: {
       const previous = index.previousRole.get(id);
@@ -152,7 +159,7 @@ function bodyOf(index: SequenceIndex, id: number, row: Row): SequenceEventBody {
     }
     case ROW_KIND.refusal: {
       const refusal = refusalOf(row);
-      assert(refusal !== undefined, 'a refusal row has a known reason', { code: p });
+      assert(refusal !== undefined, 'a refusal row has a known reason', { code: RefusalRow.code(row) });
       return { type: 'refusal', member: a, candidate: b, refusal };
     }
     case ROW_KIND.action: {
@@ -166,11 +173,11 @@ function bodyOf(index: SequenceIndex, id: number, row: Row): SequenceEventBody {
     case ROW_KIND.boot:
       return { type: 'boot', member: a };
     case ROW_KIND.stop:
-      return { type: 'stop', member: a, reason: stopReasonOf(row) };
+      return { type: 'stop', member: a, reason: StopRow.reason(row) };
     case ROW_KIND.append:
-      return { type: 'append', member: a, term: row.term, index: row.index, count: p };
+      return { type: 'append', member: a, term: row.term, index: row.index, count: AppendRow.count(row) };
     case ROW_KIND.apply:
-      return { type: 'apply', member: a, index: row.index, revision: p };
+      return { type: 'apply', member: a, index: row.index, revision: ApplyRow.revision(row) };
     case ROW_KIND.truncate:
       return { type: 'truncate', member: a, index: row.index };
     case ROW_KIND.durable:
@@ -182,8 +189,8 @@ function bodyOf(index: SequenceIndex, id: number, row: Row): SequenceEventBody {
   }
 }
 
-function roleOf({ term, p, q, r }: Row): RoleState {
-  return { role: ROLES[p] ?? 'follower', term, vote: q, leader: r };
+function roleOf(row: Row): RoleState {
+  return { role: ROLES[RoleRow.code(row)] ?? 'follower', term: row.term, vote: RoleRow.vote(row), leader: RoleRow.leader(row) };
 }
 
 const FATES = Object.keys(FATE) as (keyof typeof FATE)[]; // by their codes, which count from 0

@@ -2,7 +2,28 @@
  * Indexes a recording's rows as sequence events, incrementally and only when asked. The index is a set of columns by event id, with
  * sorted id lists by kind and lane, so that any range is found by binary search. `readEvents.ts` makes records from it.
  */
-import { isFault, isLossEffect, messageFaultEffect, OUTCOME_CODE, REPEATED_ROW, ROW_KIND, type RowBatch } from '../../sim/index.ts';
+import {
+  AnswerRow,
+  AppendRow,
+  CallRow,
+  DropRow,
+  EndRow,
+  isFault,
+  isLossEffect,
+  LinkRow,
+  MESSAGE_FAULT_CODE,
+  MessageFaultRow,
+  makeRow,
+  OUTCOME_CODE,
+  ROW_KIND,
+  RoleRow,
+  type Row,
+  type RowBatch,
+  rowAt,
+  SendRow,
+  SnapshotRow,
+  StopRow,
+} from '../../sim/index.ts';
 import type { Recording } from '../fold/traceRecording.ts';
 import { type Lane, SEQUENCE_KINDS, type SequenceKind } from './events.ts';
 import { addBoot, addFault, type FaultBands } from './faultBands.ts';
@@ -151,7 +172,7 @@ function phaseOf(rows: RowBatch, i: number): number {
     case ROW_KIND.role:
       return 0;
     case ROW_KIND.stop:
-      return rows.p[i] === 0 ? 0 : 2; // a crash precedes a restart; a removal follows its apply
+      return StopRow.reason(rowAt(rows, i)) === 'crash' ? 0 : 2; // a crash precedes a restart; a removal follows its apply
     case ROW_KIND.send:
     case ROW_KIND.copy:
     case ROW_KIND.messageFault:
@@ -173,31 +194,27 @@ function addBatch(index: SequenceIndex, rows: RowBatch): void {
       if ((phases & (1 << phase)) === 0) continue;
       for (let i = first; i < end; i++) {
         index.position = start + i;
-        if (phaseOf(rows, i) === phase) addRow(index, rows, i);
+        if (phaseOf(rows, i) === phase) addRow(index, rowAt(rows, i, currentRow));
       }
     }
   }
   index.position = start + rows.count;
 }
 
-/** Reads the columns directly, because a `Row` object for each of several hundred thousand rows would delay opening. */
-function addRow(index: SequenceIndex, rows: RowBatch, i: number): void {
-  const kind = rows.kind[i];
+/** Overwritten for each row, because an object for each of several hundred thousand rows would delay opening. */
+const currentRow = makeRow(0, 0, {});
+
+function addRow(index: SequenceIndex, row: Row): void {
+  const { kind, time, a, b, ref } = row;
   if (kind === ROW_KIND.timer || kind === ROW_KIND.progress) return;
-  const time = rows.time[i] ?? 0;
-  const a = rows.a[i] ?? 0;
-  const b = rows.b[i] ?? 0;
-  const p = rows.p[i] ?? 0;
-  const r = rows.r[i] ?? 0;
-  const ref = rows.ref[i] ?? 0;
   switch (kind) {
     case ROW_KIND.send:
     case ROW_KIND.copy: {
-      const id = addEvent(index, messageKindCode(p), time, a, b, time + Math.abs(r));
+      const id = addEvent(index, messageKindCode(SendRow.code(row)), time, a, b, time + SendRow.latency(row));
       const sender = memberOf(index, a);
       sender.sent.push(id);
       sender.lastFlight = ref;
-      if (r < 0) markLost(index, id, time + Math.floor(-r / 2), FATE.cut);
+      if (SendRow.isLost(row)) markLost(index, id, time + Math.floor(SendRow.latency(row) / 2), FATE.cut);
       return;
     }
     case ROW_KIND.lost: {
@@ -207,30 +224,31 @@ function addRow(index: SequenceIndex, rows: RowBatch, i: number): void {
       return;
     }
     case ROW_KIND.messageFault: {
-      const effect = messageFaultEffect(p);
+      const effect = MessageFaultRow.effect(row);
       const id = idOfFlight(index, a, ref);
-      if (effect === 'absent') index.ineffective.add(rows.q[i] ?? 0);
+      if (effect === 'absent') index.ineffective.add(MessageFaultRow.order(row));
       else if (isLossEffect(effect)) markLost(index, id, time, FATE[effect]);
       else if (id !== undefined) {
-        index.columns.effect[id] = p;
-        setEnd(index, id, effect === 'held' ? Number.POSITIVE_INFINITY : time + r);
+        index.columns.effect[id] = MESSAGE_FAULT_CODE[effect];
+        setEnd(index, id, effect === 'held' ? Number.POSITIVE_INFINITY : MessageFaultRow.arrivesAt(row));
       }
       return;
     }
     case ROW_KIND.link:
-      if (p === 1) index.lastCut = { from: a, to: b, time };
+      if (LinkRow.isCut(row)) index.lastCut = { from: a, to: b, time };
       return;
     case ROW_KIND.call:
-      index.requestOfCall.set(ref, addEvent(index, kindCode('client'), time, -a, b, time + r));
+      index.requestOfCall.set(ref, addEvent(index, kindCode('client'), time, -a, b, CallRow.arrivesAt(row)));
       return;
     case ROW_KIND.answer:
-      addEvent(index, kindCode('client'), time, b, -a, time + r);
+      addEvent(index, kindCode('client'), time, b, -a, AnswerRow.arrivesAt(row));
       return;
     case ROW_KIND.drop:
-      if (p === 0) markLost(index, index.requestOfCall.get(ref), time, FATE.stopped);
+      if (DropRow.isRequest(row)) markLost(index, index.requestOfCall.get(ref), time, FATE.stopped);
       return;
     case ROW_KIND.end:
-      if (p === OUTCOME_CODE.timeout || p === OUTCOME_CODE.canceled) addEvent(index, kindCode('client'), time, -a, 0, time);
+      if (EndRow.outcomeCode(row) === OUTCOME_CODE.timeout || EndRow.outcomeCode(row) === OUTCOME_CODE.canceled)
+        addEvent(index, kindCode('client'), time, -a, 0, time);
       return;
     case ROW_KIND.action: {
       const action = index.recording.actions.get(ref);
@@ -246,18 +264,17 @@ function addRow(index: SequenceIndex, rows: RowBatch, i: number): void {
     }
     default: {
       if (kind === ROW_KIND.boot) addBoot(index.faults, a, time);
-      const markKind = markKindOf(index, rows, i);
+      const markKind = markKindOf(index, row);
       if (markKind !== undefined) addEvent(index, kindCode(markKind), time, a, 0, time);
     }
   }
 }
 
 /** The kind of a row about one member; undefined if it is no event, such as the log being read back at boot. */
-function markKindOf(index: SequenceIndex, rows: RowBatch, i: number): SequenceKind | undefined {
-  const time = rows.time[i] ?? 0;
-  const logIndex = rows.index[i] ?? 0;
-  const member = memberOf(index, rows.a[i] ?? 0);
-  switch (rows.kind[i]) {
+function markKindOf(index: SequenceIndex, row: Row): SequenceKind | undefined {
+  const { time, index: logIndex } = row;
+  const member = memberOf(index, row.a);
+  switch (row.kind) {
     case ROW_KIND.boot:
       member.bootAt = time;
       member.durable = 0;
@@ -266,14 +283,14 @@ function markKindOf(index: SequenceIndex, rows: RowBatch, i: number): SequenceKi
     case ROW_KIND.stop:
       return 'role';
     case ROW_KIND.role:
-      if (rows.ref[i] === REPEATED_ROW) return undefined;
+      if (RoleRow.isRepeated(row)) return undefined;
       if (member.role >= 0) index.previousRole.set(index.count, member.role);
       member.role = index.count;
       return 'role';
     case ROW_KIND.refusal:
       return 'election';
     case ROW_KIND.append:
-      return rows.q[i] === 1 ? undefined : 'log';
+      return AppendRow.isFromDisk(row) ? undefined : 'log';
     case ROW_KIND.truncate:
       member.durable = Math.min(member.durable, logIndex - 1);
       return 'log';
@@ -287,7 +304,7 @@ function markKindOf(index: SequenceIndex, rows: RowBatch, i: number): SequenceKi
     case ROW_KIND.apply:
       return 'apply';
     case ROW_KIND.snapshot:
-      return rows.p[i] === 1 ? 'snapshot' : undefined;
+      return SnapshotRow.isFromLeader(row) ? 'snapshot' : undefined;
     case ROW_KIND.compact:
       return 'snapshot';
     default:

@@ -260,3 +260,11 @@ it('allows each browser storage API in one file only', () => {
     'src/ui/planted.ts:3 uses indexedDB: go through src/ui/persistence/openDatabase.ts',
   ]);
 });
+
+it('rejects reads of raw trace columns, and allows writing a row', () => {
+  write('src/ui/planted.ts', 'use(row.q);\nconst { p: count } = row;\nuse({ r: 1 }, row[p]);\n');
+  expect(violations()).toEqual([
+    'src/ui/planted.ts:1 reads the trace column q: use an accessor of src/sim/run/rowFields.ts',
+    'src/ui/planted.ts:2 reads the trace column p: use an accessor of src/sim/run/rowFields.ts',
+  ]);
+});

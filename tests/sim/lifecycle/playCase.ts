@@ -22,7 +22,7 @@ import {
   replayHistory,
   SECOND,
   type StopReason,
-  stopReasonOf,
+  StopRow,
 } from '../../../src/sim/index.ts';
 import { summarizeLog } from '../../recorded/lifecycle/summarizeLog.mjs';
 
@@ -79,7 +79,7 @@ export function playCase(steps: readonly string[], seed = 1): PlayedCase {
     );
     const member = hosts.get(ordinal)?.member;
     const stop = released.flatMap(({ rows }) => rows).findLast(({ kind, a }) => kind === ROW_KIND.stop && a === ordinal);
-    if (member === undefined) return { exit: stopReasonOf(stop ?? { p: 0 }), lines };
+    if (member === undefined) return { exit: StopRow.reason(stop ?? { p: 0 }), lines };
     const { isPaused, isShuttingDown } = kernel.members[ordinal - 1] ?? {};
     if (isPaused || isShuttingDown || member.changes.publication !== undefined) return { lines };
     const members = member.membership.members.map(({ name }) => name).sort();

@@ -6,7 +6,8 @@
 import { chunkAt, chunkPush, chunkTruncate } from '../../../base/index.ts';
 import type { ReleasedOutput } from '../../kernel/index.ts';
 import { restoredStateOf, withBumpedRevision } from '../../run/initialCluster.ts';
-import { isForcedBoot, ROLE_CODE, ROW_KIND, type Row } from '../../run/trace.ts';
+import { AppendRow, ApplyRow, BootRow, ConfigRow, RoleRow } from '../../run/rowFields.ts';
+import { ROW_KIND, type Row } from '../../run/trace.ts';
 import { executeEntry, isRevocation } from './executeEntry.ts';
 import { type AppliedEntry, revisionOf, rollBack } from './modelStore.ts';
 import { type ClientChecker, createAcknowledged, createModel, type Process, type Slot } from './state.ts';
@@ -43,9 +44,9 @@ export function followRow(checker: ClientChecker, row: Row): void {
 }
 
 function onBoot(checker: ClientChecker, slot: Slot, row: Row): void {
-  if (isForcedBoot(row)) beginGeneration(checker, row);
-  const isFollowed = row.r === checker.generation;
-  const isJoining = row.q === 1;
+  if (BootRow.isForced(row)) beginGeneration(checker, row);
+  const isFollowed = BootRow.generation(row) === checker.generation;
+  const isJoining = BootRow.isJoining(row);
   if (slot.isWiped && isFollowed && !(slot.isRemoved && isJoining)) checker.hasWipedVoter = true;
   if (slot.isWiped || isJoining) slot.isRemoved = false;
   slot.isWiped = false;
@@ -69,13 +70,13 @@ function beginGeneration(checker: ClientChecker, row: Row): void {
   const isFresh = row.index === 0 || restored !== undefined;
   if (isFresh) checker.model = createModel(restored && restoredStateOf(restored));
   else if (row.term !== checker.generation) checker.model.status = 'diverged';
-  checker.generation = row.r;
+  checker.generation = BootRow.generation(row);
   checker.hasWipedVoter = false;
   checker.config = { ...checker.config, index: -1 };
   checker.elections.clear();
   if (isFresh) for (const slot of checker.slots) slot.isWiped = false;
   for (const [index, candidates] of checker.proposals) {
-    const kept = candidates.filter(({ record }) => index <= row.index || (record.generation ?? 0) >= row.r);
+    const kept = candidates.filter(({ record }) => index <= row.index || (record.generation ?? 0) >= BootRow.generation(row));
     checker.proposals.set(index, kept);
   }
 }
@@ -97,12 +98,13 @@ function takeBaseline(checker: ClientChecker, index: number): void {
   model.isExact = false;
 }
 
-function onAppend(checker: ClientChecker, process: Process, { time, term, index, p: count }: Row): void {
+function onAppend(checker: ClientChecker, process: Process, row: Row): void {
+  const { time, term, index } = row;
   const { terms } = process;
   while ((terms.at(-1)?.index ?? 0) >= index) terms.pop();
   if (terms.at(-1)?.term !== term) terms.push({ index, term });
   if (!process.isLeader || checker.model.leases.size === 0) return;
-  for (let i = index; i < index + count; i++) {
+  for (let i = index; i < index + AppendRow.count(row); i++) {
     const proposal = checker.proposals
       .get(i)
       ?.findLast(({ record }) => record.term === term && (record.generation ?? 0) <= checker.generation);
@@ -110,27 +112,29 @@ function onAppend(checker: ClientChecker, process: Process, { time, term, index,
   }
 }
 
-function onRole({ elections, model }: ClientChecker, process: Process, { time, term, p: role }: Row): void {
+function onRole({ elections, model }: ClientChecker, process: Process, row: Row): void {
+  const { time, term } = row;
   const wasLeader = process.isLeader;
-  process.isLeader = role === ROLE_CODE.StateLeader;
+  process.isLeader = RoleRow.isLeader(row);
   if (wasLeader || !process.isLeader) return;
   // With two leaders in one term, term and index no longer identify an entry.
   if (elections.has(term)) model.status = 'diverged';
   else elections.set(term, time);
 }
 
-function onConfig(checker: ClientChecker, { index, p, q, r, ref }: Row): void {
-  const slots = p | q | r | ref;
+function onConfig(checker: ClientChecker, row: Row): void {
+  const { index } = row;
+  const slots = ConfigRow.voters(row) | ConfigRow.votersOutgoing(row) | ConfigRow.learners(row) | ConfigRow.learnersNext(row);
   if (index <= checker.config.index || slots === 0) return;
   const removed = (checker.config.slots & ~slots) << 1;
   for (const [ordinal, slot] of checker.slots.entries()) if ((removed >> ordinal) & 1) slot.isRemoved = true;
   checker.config = { index, slots };
 }
 
-/** The last `row.q` entries up to `row.index` raised the revision by one each, and the others that the row covers did not. */
+/** The last `writes` entries up to `index` raised the revision by one each, and the others that the row covers did not. */
 function onApply(checker: ClientChecker, process: Process, row: Row): void {
   const { model } = checker;
-  const firstWrite = row.index - row.q + 1;
+  const firstWrite = row.index - ApplyRow.writes(row) + 1;
   const from = Math.max(process.applied, process.snapshotIndex) + 1;
   for (let index = from; index <= row.index && model.status !== 'diverged'; index++) {
     const term = termAt(process, index);
@@ -142,7 +146,7 @@ function onApply(checker: ClientChecker, process: Process, row: Row): void {
     else applyFirst(checker, { time: row.time, member: row.a, term, index, call: 0 }, previous, index >= firstWrite);
   }
   process.applied = row.index;
-  const isKnown = row.index < model.entries.start || chunkAt(model.entries, row.index)?.revision === row.p;
+  const isKnown = row.index < model.entries.start || chunkAt(model.entries, row.index)?.revision === ApplyRow.revision(row);
   if (!isKnown) model.status = 'diverged';
 }
 

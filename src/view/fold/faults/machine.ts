@@ -1,6 +1,6 @@
 /** The views of disk and clock faults. */
 import { durationText, offsetText } from '../../../base/index.ts';
-import { type FaultOf, faultsOfMachine, machineOf, type Row, withMachineFault } from '../../../sim/index.ts';
+import { type FaultOf, FaultySyncRow, faultsOfMachine, machineOf, type Row, withMachineFault } from '../../../sim/index.ts';
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
 import type { Fold } from '../state.ts';
@@ -34,9 +34,11 @@ export const MACHINE_VIEWS: FaultViews<'disk' | 'clock'> = {
 };
 
 /** Applies a `faultySync` row. */
-export function foldFaultySync(fold: Fold, { a, p, q, ref }: Row): void {
-  const sync = p === 0 ? undefined : { since: ref, isBlocking: q === 1 };
-  fold.faults = { ...fold.faults, syncs: { ...fold.faults.syncs, [a]: sync } };
+export function foldFaultySync(fold: Fold, row: Row): void {
+  const sync = FaultySyncRow.isRunning(row)
+    ? { since: FaultySyncRow.since(row), isBlocking: FaultySyncRow.blocksReadyLoop(row) }
+    : undefined;
+  fold.faults = { ...fold.faults, syncs: { ...fold.faults.syncs, [row.a]: sync } };
 }
 
 function foldMachine(fold: Fold, fault: FaultOf<'disk' | 'clock'>, time: number): void {

@@ -126,10 +126,10 @@ export function defaultWall(frame: Frame, layout: StageLayout): DefaultWall | un
 function widestGap(a: readonly Point[], b: readonly Point[]): { readonly line: Segment; readonly margin: number } | undefined {
   const hullA = hull(a);
   const hullB = hull(b);
-  let best: { readonly p: Point; readonly q: Point; readonly distance: number } | undefined;
+  let best: { readonly from: Point; readonly to: Point; readonly distance: number } | undefined;
   const consider = (p: Point, q: Point, flip: boolean) => {
     const distance = Math.hypot(p.x - q.x, p.y - q.y);
-    if (best === undefined || distance < best.distance) best = flip ? { p: q, q: p, distance } : { p, q, distance };
+    if (best === undefined || distance < best.distance) best = flip ? { from: q, to: p, distance } : { from: p, to: q, distance };
   };
   for (const [points, edges, flip] of [
     [hullA, hullB, false],
@@ -143,10 +143,10 @@ function widestGap(a: readonly Point[], b: readonly Point[]): { readonly line: S
     }
   }
   if (best === undefined || best.distance < 2) return undefined;
-  const mx = (best.p.x + best.q.x) / 2;
-  const my = (best.p.y + best.q.y) / 2;
-  const nx = (best.q.x - best.p.x) / best.distance;
-  const ny = (best.q.y - best.p.y) / best.distance;
+  const mx = (best.from.x + best.to.x) / 2;
+  const my = (best.from.y + best.to.y) / 2;
+  const nx = (best.to.x - best.from.x) / best.distance;
+  const ny = (best.to.y - best.from.y) / best.distance;
   const line = { from: { x: mx - ny * 10, y: my + nx * 10 }, to: { x: mx + ny * 10, y: my - nx * 10 } };
   // Overlapping hulls also have a closest pair of points, so check that the line really separates them.
   const sides = hullA.map((p) => Math.sign(sideOf(line, p)));

@@ -1,0 +1,127 @@
+/**
+ * What the columns of each kind of row mean. `p`, `q` and `r` are read only through these accessors (`npm run tidy` checks it).
+ * Unless stated otherwise, `a` is the member, `ref` identifies the message or call, and unused columns are 0.
+ *
+ * Kinds without an accessor: action (`ref`: journal order), wipe, truncate (`index`: the first entry removed), durable (the last
+ * on disk), commit, compact (the last that is no longer in memory), lost (from `a` to `b`), and receive (client `a` gets a message
+ * of a stream).
+ */
+import {
+  type MessageFaultEffect,
+  messageFaultEffect,
+  REPEATED_ROW,
+  ROLE_CODE,
+  ROW_KIND,
+  type Row,
+  STOP_REASONS,
+  type StopReason,
+} from './trace.ts';
+
+/** The link from `a` to `b` is cut or healed. */
+export const LinkRow = { isCut: (row: Row): boolean => row.p === 1 };
+
+export const BootRow = {
+  commitIndex: (row: Row): number => row.p,
+  isJoining: (row: Row): boolean => row.q === 1,
+  /** It forces a new cluster: `term` is its previous generation, and `index` the last entry kept. False for other kinds. */
+  isForced: (row: Row): boolean => row.kind === ROW_KIND.boot && row.q === 2,
+  /** See `KernelMember.generation`. */
+  generation: (row: Row): number => row.r,
+};
+
+/** With `no-fsync`, `index` is the first entry lost. */
+export const StopRow = { reason: (row: Row): StopReason => STOP_REASONS[row.p] ?? 'crash' };
+
+/** The member's role in `term`. */
+export const RoleRow = {
+  /** One of `ROLE_CODE`. */
+  code: (row: Row): number => row.p,
+  isLeader: (row: Row): boolean => row.p === ROLE_CODE.StateLeader,
+  vote: (row: Row): number => row.q,
+  leader: (row: Row): number => row.r,
+  isRepeated: (row: Row): boolean => row.ref === REPEATED_ROW,
+};
+
+/** In µs. `remaining` is 0 if no timer is set. */
+export const TimerRow = { remaining: (row: Row): number => row.p, duration: (row: Row): number => row.q };
+
+/** Entries of `term`, from `index` on. */
+export const AppendRow = { count: (row: Row): number => row.p, isFromDisk: (row: Row): boolean => row.q === 1 };
+
+/** Entries up to `index` are applied. */
+export const ApplyRow = {
+  revision: (row: Row): number => row.p,
+  /** How many of the newest entries raised the revision by one each. */
+  writes: (row: Row): number => row.q,
+  generation: (row: Row): number => row.r,
+};
+
+/** Leader `a` about peer `b`; `index` is the match index. `stateCode` is one of `PROGRESS_STATE_CODE`. */
+export const ProgressRow = { nextIndex: (row: Row): number => row.p, stateCode: (row: Row): number => row.q };
+
+/** Candidate `a` counts the vote of `b`. */
+export const TallyRow = { isGranted: (row: Row): boolean => row.p === 1, isRepeated: RoleRow.isRepeated };
+
+/** A message from `a` to `b` in `term`. Also reads a copy row: a duplicate that the network made, with an id of its own. */
+export const SendRow = {
+  /** One of `MESSAGE_CODE`, which also explains `index`. */
+  code: (row: Row): number => row.p,
+  entryCount: (row: Row): number => row.q,
+  /** µs in flight. */
+  latency: (row: Row): number => Math.abs(row.r),
+  isLost: (row: Row): boolean => row.r < 0,
+};
+
+/** What an action did to a message from `a` to `b`. */
+export const MessageFaultRow = {
+  effect: (row: Row): MessageFaultEffect => messageFaultEffect(row.p),
+  /** The action's position in the journal. */
+  order: (row: Row): number => row.q,
+  arrivesAt: (row: Row): number => row.time + row.r,
+};
+
+/** A request of client `a` to member `b`. For `index`, see `encodeWorkloadRequest`. */
+export const CallRow = { arrivesAt: (row: Row): number => row.time + row.r };
+
+/** The response of member `b` to client `a`. */
+export const AnswerRow = {
+  outcome: (row: Row): 'error' | 'stream' | 'compareFailed' | 'ok' =>
+    row.p === 0 ? 'error' : row.p === 2 ? 'stream' : row.q === 1 ? 'compareFailed' : 'ok',
+  arrivesAt: CallRow.arrivesAt,
+};
+
+/** A request or its response is lost between client `a` and member `b`. */
+export const DropRow = { isRequest: (row: Row): boolean => row.p === 0 };
+
+/** A call of client `a` ends, with one of `OUTCOME_CODE`. */
+export const EndRow = { outcomeCode: (row: Row): number => row.p };
+
+/** The log begins after the entry at `index` and `term`. A snapshot comes from a leader, or from disk at boot. */
+export const SnapshotRow = { isFromLeader: (row: Row): boolean => row.p === 1 };
+
+/** Bit masks, with bit n - 1 for member n. `b` counts the voters without a slot, and `term` the outgoing ones. */
+export const ConfigRow = {
+  voters: (row: Row): number => row.p,
+  votersOutgoing: (row: Row): number => row.q,
+  learners: (row: Row): number => row.r,
+  learnersNext: (row: Row): number => row.ref,
+};
+
+/** Voter `a` refuses candidate `b`. `REFUSAL_CODE` says which accessors apply. */
+export const RefusalRow = {
+  code: (row: Row): number => row.p,
+  /** Otherwise the request is ignored. */
+  isAnswered: (row: Row): boolean => row.ref === 1,
+  candidateTerm: (row: Row): number => row.q,
+  candidateIndex: (row: Row): number => row.r,
+  vote: (row: Row): number => row.q,
+  leader: (row: Row): number => row.q,
+  leaderHeardAgo: (row: Row): number => row.r,
+};
+
+/** An fsync on a slow or stalled disk begins or ends. */
+export const FaultySyncRow = {
+  isRunning: (row: Row): boolean => row.p !== 0,
+  blocksReadyLoop: (row: Row): boolean => row.q === 1,
+  since: (row: Row): number => row.ref,
+};
