@@ -29,7 +29,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
   partition: {
     viewport: { width: 1120, height: 640 },
     async play(page, capture) {
-      const film = async (frames: number, strideMs: number, delayMs: number) => {
+      const recordFrames = async (frames: number, strideMs: number, delayMs: number) => {
         for (let frame = 0; frame < frames; frame++) {
           await advance(page, strideMs);
           await capture(delayMs);
@@ -38,17 +38,17 @@ const SCENES: Readonly<Record<string, Scene>> = {
       await advance(page, 600);
       await capture(1_500);
       await partition(page);
-      await film(1, 1, 1_800);
+      await recordFrames(1, 1, 1_800);
       await chooseForMember(page, await evaluate(page, `return ${LEADER}`), 'put');
-      await film(9, 3, 160);
-      await film(1, 30, 2_000);
+      await recordFrames(9, 3, 160);
+      await recordFrames(1, 30, 2_000);
       await advanceUntil(page, `run.frame().members.some((member) => member.role === 'preCandidate')`);
-      await film(16, 4, 180);
-      await film(1, 40, 2_500);
+      await recordFrames(16, 4, 180);
+      await recordFrames(1, 40, 2_500);
       await page.click('[data-cluster-action="heal"]');
-      await film(1, 1, 1_200);
-      await film(14, 8, 180);
-      await film(1, 200, 3_000);
+      await recordFrames(1, 1, 1_200);
+      await recordFrames(14, 8, 180);
+      await recordFrames(1, 200, 3_000);
     },
   },
   screen: {

@@ -19,8 +19,15 @@ export interface Mutant {
 const ENGINE = 'src/engine/raft';
 
 /** Defines a mutant with one edit in an engine file; create further edits with {@link edit}. */
-export function mutant(id: string, about: string, file: string, find: string, replace: string, ...more: readonly Edit[]): Mutant {
-  return { id, description: about, edits: [edit(file, find, replace), ...more] };
+export function mutant(
+  id: string,
+  description: string,
+  file: string,
+  find: string,
+  replace: string,
+  ...more: readonly Edit[]
+): Mutant {
+  return { id, description, edits: [edit(file, find, replace), ...more] };
 }
 
 export function edit(file: string, find: string, replace: string): Edit {

@@ -72,8 +72,8 @@ export const UNDETECTED: readonly Mutant[] = [
     '9.2/8',
     'a transfer asks for pre-votes',
     'follower.ts',
-    "standForElection(raft, 'transfer');",
-    "standForElection(raft, raft.config.preVote ? 'preElection' : 'transfer');",
+    "startCampaign(raft, 'transfer');",
+    "startCampaign(raft, raft.config.preVote ? 'preElection' : 'transfer');",
   ),
   mutant(
     '9.2/9',

@@ -57,7 +57,7 @@ export interface Found {
 export function readDocuments(file: Bytes): readonly ReadDocument[] {
   if (file.length > MAX_FILE_BYTES) return [tooLong(file)];
   const text = readText(file);
-  if (!text.ok && JSON_START.test(file)) return [fail({ code: 'encoding', flaw: text.error })];
+  if (!text.ok && JSON_START.test(file)) return [fail({ code: 'encoding', problem: text.error })];
   // Links are ASCII, so they can also be found in a text of another code page.
   return Array.from(documentsIn(text.ok ? text.value : file, documentLinkReader()), ({ read }) => read);
 }

@@ -43,11 +43,11 @@ export function* findLinks(source: string, most: number): Generator<LinkText> {
 function piecesAt(text: string, index: number, most: number): readonly string[] {
   const pieces: string[] = [];
   PIECE.lastIndex = index;
-  for (let room = most; room > 0; ) {
-    const word = PIECE.exec(text)?.[1]?.slice(0, room) ?? '';
+  for (let remaining = most; remaining > 0; ) {
+    const word = PIECE.exec(text)?.[1]?.slice(0, remaining) ?? '';
     const [piece = ''] = word.split(DASHES, 1);
     if (piece !== '') pieces.push(piece);
-    room = piece === '' || piece !== word ? 0 : room - piece.length;
+    remaining = piece === '' || piece !== word ? 0 : remaining - piece.length;
   }
   return pieces;
 }

@@ -13,6 +13,7 @@ import {
   isObject,
   type Json,
   journalShape,
+  LOCALIZED_TEXT,
   list,
   MAX_ANSWERS,
   MAX_MARKS,
@@ -22,7 +23,6 @@ import {
   pattern,
   record,
   required,
-  SAYING,
   type Shape,
   type ShapeError,
   text,
@@ -53,9 +53,9 @@ const TITLE = text(MAX_TITLE_LENGTH);
 
 /** A run that holds a challenge. */
 const CHALLENGE: Shape<Challenge> = {
-  check: (json, spot) =>
-    EMBEDDED_RUN.check(json, spot) ??
-    (EMBEDDED_RUN.read(json).challenge === undefined ? errorAt(inside(spot, 'challenge'), { code: 'missing' }) : undefined),
+  check: (json, context) =>
+    EMBEDDED_RUN.check(json, context) ??
+    (EMBEDDED_RUN.read(json).challenge === undefined ? errorAt(inside(context, 'challenge'), { code: 'missing' }) : undefined),
   read(json) {
     const challenge = challengeOf(EMBEDDED_RUN.read(json));
     assert(challenge !== undefined, 'a checked run has a challenge');
@@ -79,7 +79,7 @@ const ITEM = variants<'type', Item>('type', {
     story: optional(BOTH),
     challenge: required(CHALLENGE),
   }),
-  question: record<Omit<QuestionItem, 'type'>>({ text: required(SAYING), answers: required(ANSWERS) }),
+  question: record<Omit<QuestionItem, 'type'>>({ text: required(LOCALIZED_TEXT), answers: required(ANSWERS) }),
 });
 
 const ASSIGNMENT = record<Assignment & { readonly format: string }>(
@@ -93,7 +93,7 @@ const ASSIGNMENT = record<Assignment & { readonly format: string }>(
 
 const ANSWER_INDEX = integer(0, MAX_ANSWERS - 1);
 const FIRST_ANSWER: Shape<number | undefined> = {
-  check: (json, spot) => (json === null ? undefined : ANSWER_INDEX.check(json, spot)),
+  check: (json, context) => (json === null ? undefined : ANSWER_INDEX.check(json, context)),
   read: (json) => (json === null ? undefined : ANSWER_INDEX.read(json)),
   write: (index) => index ?? null,
   schema: { anyOf: [ANSWER_INDEX.schema, { type: 'null' }] },
@@ -102,8 +102,8 @@ const FIRST_ANSWER: Shape<number | undefined> = {
 const NAME_TEXT = text(MAX_NAME_LENGTH);
 const NAME: Shape<string> = {
   ...NAME_TEXT,
-  check: (json, spot) =>
-    NAME_TEXT.check(json, spot) ?? (NAME_TEXT.read(json).trim() === '' ? errorAt(spot, { code: 'missing' }) : undefined),
+  check: (json, context) =>
+    NAME_TEXT.check(json, context) ?? (NAME_TEXT.read(json).trim() === '' ? errorAt(context, { code: 'missing' }) : undefined),
 };
 
 /** Version 1 of a submission has the actions of version 2 of a run. */
@@ -145,14 +145,14 @@ export function readDocument(
   if (type === undefined) return fail({ code: 'foreign' });
   if (type === 'run') return fail({ code: 'run' });
   if (Number(version) > FORMAT_VERSION) return fail({ code: 'newer', version: Number(version), known: FORMAT_VERSION });
-  const spot: CheckContext = { trail: undefined, ignored: [] };
-  const flaw = (type === 'assignment' ? ASSIGNMENT : SUBMISSION).check(json, spot);
-  if (flaw !== undefined) return fail({ code: 'content', ...flaw });
+  const context: CheckContext = { trail: undefined, ignored: [] };
+  const problem = (type === 'assignment' ? ASSIGNMENT : SUBMISSION).check(json, context);
+  if (problem !== undefined) return fail({ code: 'content', ...problem });
   const document: Document =
     type === 'assignment'
       ? { type, assignment: withoutFormat(ASSIGNMENT.read(json)) }
       : { type: 'submission', submission: withoutFormat(SUBMISSION.read(json)) };
-  return ok({ document, ignored: spot.ignored });
+  return ok({ document, ignored: context.ignored });
 }
 
 function withoutFormat<T extends { readonly format: string }>({ format: _, ...content }: T): Omit<T, 'format'> {

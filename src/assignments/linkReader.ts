@@ -7,7 +7,7 @@ import type { ReadDocument } from './model.ts';
 /** Each possible end costs a checksum of all before it. This many characters take a few seconds. */
 const MAX_CHECKED_CHARACTERS = 300_000_000;
 /** The length of a word that may be glued to an assignment's link, which is too long to try every end. */
-const MAX_GLUED_LENGTH = 64;
+const MAX_ADJACENT_TEXT_LENGTH = 64;
 
 export type LinkReader = (link: LinkText) => ReadDocument;
 
@@ -46,5 +46,5 @@ function* possibleEnds({ type, pieces }: LinkText): Generator<number> {
     yield total;
   }
   const last = type === 'submission' ? total : (pieces[0]?.length ?? 0);
-  for (let end = type === 'submission' ? 1 : Math.max(1, last - MAX_GLUED_LENGTH); end < last; end++) yield end;
+  for (let end = type === 'submission' ? 1 : Math.max(1, last - MAX_ADJACENT_TEXT_LENGTH); end < last; end++) yield end;
 }

@@ -12,7 +12,7 @@ const HELP = `usage: ${invocationOf('bench')} [--json] [--etcd PATH] [--raftscop
 
 Runs the named benchmark suites, or all of them, and prints one line per figure.
 
-${SUITES.map(({ name, about }) => `  ${name.padEnd(13)} ${about}`).join('\n')}
+${SUITES.map(({ name, description }) => `  ${name.padEnd(13)} ${description}`).join('\n')}
 
   --json                print one JSON object: {"figures": [{"id", "value", "unit"}]}
   --etcd PATH           serve: also measure a three-member cluster of this etcd binary
@@ -71,7 +71,7 @@ function raftscopeSuite(folder: string, names: readonly string[]): Suite {
   if (missing !== undefined) throw new UsageError(`--raftscope: ${join(folder, missing)} does not exist`);
   return {
     name: 'ui',
-    about: 'comparison with RaftScope',
+    description: 'comparison with RaftScope',
     run: (log) => runScript(['scripts/bench/compareRaftscope.ts', folder], log),
   };
 }

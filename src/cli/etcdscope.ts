@@ -14,16 +14,16 @@ import { integerOption, type ParsedArgs, reportUsageError, runCommand, UsageErro
 const PAGE_PORT = 23_823;
 
 /** A subcommand runs when its module is imported, and reads its arguments from `process.argv`. */
-const COMMANDS: Readonly<Record<string, { readonly about: string; readonly load: () => Promise<unknown> }>> = {
-  serve: { about: 'run a local etcd-compatible cluster for programs and tests', load: () => import('./serve.ts') },
-  live: { about: "connect the page's console and panels to a real etcd", load: () => import('./live.ts') },
-  shell: { about: "run the page's console in a terminal", load: () => import('./shell.ts') },
-  sim: { about: 'check invariants under random workloads and faults', load: () => import('./sim.ts') },
-  transcript: { about: 'replay a session of etcdctl commands', load: () => import('./transcript.ts') },
-  trace: { about: "print a run file's events as JSON, Mermaid or ShiViz text", load: () => import('./trace.ts') },
-  grade: { about: 'grade the submissions of an assignment', load: () => import('./grade.ts') },
-  conformance: { about: 'run the data-driven test files of etcd-io/raft', load: () => import('./conformance.ts') },
-  bench: { about: 'run the benchmarks', load: () => import('./bench.ts') },
+const COMMANDS: Readonly<Record<string, { readonly description: string; readonly load: () => Promise<unknown> }>> = {
+  serve: { description: 'run a local etcd-compatible cluster for programs and tests', load: () => import('./serve.ts') },
+  live: { description: "connect the page's console and panels to a real etcd", load: () => import('./live.ts') },
+  shell: { description: "run the page's console in a terminal", load: () => import('./shell.ts') },
+  sim: { description: 'check invariants under random workloads and faults', load: () => import('./sim.ts') },
+  transcript: { description: 'replay a session of etcdctl commands', load: () => import('./transcript.ts') },
+  trace: { description: "print a run file's events as JSON, Mermaid or ShiViz text", load: () => import('./trace.ts') },
+  grade: { description: 'grade the submissions of an assignment', load: () => import('./grade.ts') },
+  conformance: { description: 'run the data-driven test files of etcd-io/raft', load: () => import('./conformance.ts') },
+  bench: { description: 'run the benchmarks', load: () => import('./bench.ts') },
 };
 
 const HELP = `usage: ${invocationOf(PROGRAM)} [--port N] [--host ADDRESS] [--base PATH] [--no-open]
@@ -40,7 +40,7 @@ Serves the page, prints its URL, and opens it in a browser.
   --help           print this help
 
 ${Object.entries(COMMANDS)
-  .map(([name, { about }]) => `  ${name.padEnd(16)} ${about}`)
+  .map(([name, { description }]) => `  ${name.padEnd(16)} ${description}`)
   .join('\n')}
 
 Each command has --help.

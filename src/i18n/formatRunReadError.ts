@@ -14,7 +14,7 @@ export function formatRunReadError(messages: Messages, refusal: RunReadError): F
   const texts = runReadErrorMessages(messages);
   switch (refusal.code) {
     case 'encoding': {
-      const { encoding, line, byte } = refusal.flaw;
+      const { encoding, line, byte } = refusal.problem;
       return { why: texts.encoding(encoding), where: texts.byte(line, byte) };
     }
     case 'syntax': {

@@ -6,7 +6,7 @@ export { FAULT_NOTES, formatFaultHelp, nextFaultWords, readFaultCommand } from '
 export { type FaultContext, parseDuration } from './faults/row/operands.ts';
 export { FAULTS } from './faults/table.ts';
 export { FAULT_HELP, FAULT_WORDS, type FaultLine, faultsOfLine, parseFaultLine } from './faults/text.ts';
-export { ANSWERS, SAYING } from './format/annotations.ts';
+export { ANSWERS, LOCALIZED_TEXT } from './format/annotations.ts';
 export { BOTH } from './format/challenge.ts';
 export { EMBEDDED_RUN } from './format/embeddedRun.ts';
 export { commonPrefixLength, journalShape } from './format/journal.ts';

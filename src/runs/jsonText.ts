@@ -36,7 +36,7 @@ export function suggestionOf({ problem }: ShapeError): string | undefined {
 }
 
 export function misspellingIn(ignored: readonly ShapeError[]): ShapeError | undefined {
-  return ignored.find((flaw) => suggestionOf(flaw) !== undefined);
+  return ignored.find((error) => suggestionOf(error) !== undefined);
 }
 
 export function locateError({ trail, problem }: ShapeError, text: string): RunReadError {

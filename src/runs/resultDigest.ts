@@ -14,9 +14,9 @@ const VERSION = 1;
 /** Running hash of the responses to each call. */
 export type ResponseHashes = Map<number, Hash>;
 
-/** Hashes `ReleasedOutput.news` in order, without its timing. */
-export function hashResponses(answers: ResponseHashes, news: readonly ClientNotification[]): void {
-  for (const item of news) {
+/** Hashes `ReleasedOutput.notifications` in order, without its timing. */
+export function hashResponses(answers: ResponseHashes, notifications: readonly ClientNotification[]): void {
+  for (const item of notifications) {
     if (item.type === 'begin' || item.type === 'failed') continue; // neither is a result
     const hash = answers.get(item.call) ?? createHash();
     answers.set(item.call, hash);

@@ -39,7 +39,7 @@ export function writeRunFile(run: SavedRun, schemaUrl?: (fileName: string) => st
 export function readRunFile(file: Bytes): Result<ReadRun, RunReadError> {
   if (file.length > MAX_FILE_BYTES) return fail({ code: 'long', unit: 'bytes', count: file.length, most: MAX_FILE_BYTES });
   const text = readText(file);
-  return text.ok ? readRunText(text.value) : fail({ code: 'encoding', flaw: text.error });
+  return text.ok ? readRunText(text.value) : fail({ code: 'encoding', problem: text.error });
 }
 
 export function readRunText(text: string): Result<ReadRun, RunReadError> {
@@ -47,9 +47,9 @@ export function readRunText(text: string): Result<ReadRun, RunReadError> {
   if (!json.ok) return json;
   const run = readRun(json.value);
   if (!run.ok) return fail(run.error.code === 'content' ? locateError(run.error, text) : run.error);
-  const ignored = run.value.ignored.map((flaw) => {
-    const suggestion = suggestionOf(flaw);
-    return suggestion === undefined ? pathOf(flaw.trail) : `${pathOf(flaw.trail)} (${suggestion}?)`;
+  const ignored = run.value.ignored.map((problem) => {
+    const suggestion = suggestionOf(problem);
+    return suggestion === undefined ? pathOf(problem.trail) : `${pathOf(problem.trail)} (${suggestion}?)`;
   });
   return ok({ run: run.value.run, ignored });
 }

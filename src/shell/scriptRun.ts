@@ -246,7 +246,7 @@ export class ScriptRun implements RunningProgram, Host {
         run.closeInput();
         return run;
       },
-      (said) => backgroundIo.stderr(utf8Encode(said)),
+      (message) => backgroundIo.stderr(utf8Encode(message)),
     );
   }
 

@@ -98,7 +98,7 @@ export interface Callers {
   /** The earliest time later than `after` at which a `sleep` ends; Infinity if there is none. */
   nextWake(after: SimTime): SimTime;
   /** Delivers notifications to their calls' callbacks, then ends the sleeps that are due. @param executed the actions since the last call */
-  dispatch(news: readonly ClientNotification[], now: SimTime, executed?: readonly JournalEntry[]): void;
+  dispatch(notifications: readonly ClientNotification[], now: SimTime, executed?: readonly JournalEntry[]): void;
   /**
    * Resumes a command that was running when its run was saved. Its first requests are matched, in order, to the calls that it had
    * already made. These are not sent again; their notifications are replayed, each at its original time.
@@ -118,8 +118,8 @@ interface PauseChange {
 
 /** One instance serves all clients of a run. */
 export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], memberAdded }: Dependencies): Callers {
-  const open = new Map<number, (news: ClientNotification) => void>();
-  const sleepers = new Set<{ readonly at: SimTime; readonly wake: () => void }>();
+  const open = new Map<number, (notifications: ClientNotification) => void>();
+  const timers = new Set<{ readonly at: SimTime; readonly wake: () => void }>();
   const callers = new Map<number, Caller>();
   let nextCall = firstCall;
   const pauses: PauseChange[] = [];
@@ -144,7 +144,7 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
     client: number,
     { endpoints, token, login, once }: CallOptions,
     spec: { readonly request: ApiRequest; readonly timeout: SimTime | undefined; readonly requireLeader: boolean },
-    onNotification: (news: Delivered) => void,
+    onNotification: (notifications: Delivered) => void,
     onFailed: ((failed: FailedAt) => void) | undefined,
   ): Handle | undefined {
     const known = resuming?.client === client ? resuming.calls.shift() : undefined;
@@ -154,10 +154,10 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
     const isStarted =
       known !== undefined || act({ type: 'call', client, call, text, endpoints: ordinals, ...spec, token, login, once });
     if (!isStarted) return undefined;
-    open.set(call, (news) => {
-      if (news.type === 'begin') return;
-      if (news.type !== 'failed') return onNotification(news);
-      const { attempt, peer, error, of } = news;
+    open.set(call, (notifications) => {
+      if (notifications.type === 'begin') return;
+      if (notifications.type !== 'failed') return onNotification(notifications);
+      const { attempt, peer, error, of } = notifications;
       onFailed?.({ attempt, peer: peer > 0 ? endpoints[ordinals.indexOf(peer)] : undefined, error, of });
     });
     return {
@@ -174,9 +174,9 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
       request(options, onReply, onFailed) {
         const { request, timeout, requireLeader = false } = options;
         const spec = { request, timeout, requireLeader };
-        const onNotification = (news: Delivered) => {
-          if (news.type !== 'end') return;
-          const { outcome } = news;
+        const onNotification = (notifications: Delivered) => {
+          if (notifications.type !== 'end') return;
+          const { outcome } = notifications;
           if (outcome.type === 'ok') {
             if ('member' in outcome.response) memberAdded?.(outcome.response.member);
             onReply({ ok: true, response: outcome.response });
@@ -189,18 +189,18 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
       },
       openStream(options, onEvent, onFailed) {
         const spec = { request: options.request, timeout: undefined, requireLeader: options.requireLeader };
-        const onNotification = (news: Delivered) => {
-          if (news.type === 'message') onEvent({ type: 'message', response: news.response });
-          else onEvent({ type: 'end', error: news.outcome.type === 'error' ? news.outcome.error : undefined });
+        const onNotification = (notifications: Delivered) => {
+          if (notifications.type === 'message') onEvent({ type: 'message', response: notifications.response });
+          else onEvent({ type: 'end', error: notifications.outcome.type === 'error' ? notifications.outcome.error : undefined });
         };
         const handle = begin(client, options, spec, onNotification, onFailed);
         if (handle === undefined) onEvent({ type: 'end', error: { code: 'canceled' } });
         return handle ?? NULL_HANDLE;
       },
       sleep(duration, onDone) {
-        const sleeper = { at: now() + duration, wake: onDone };
-        sleepers.add(sleeper);
-        return { id: undefined, cancel: () => void sleepers.delete(sleeper) };
+        const timer = { at: now() + duration, wake: onDone };
+        timers.add(timer);
+        return { id: undefined, cancel: () => void timers.delete(timer) };
       },
       onPause(listener) {
         pauseListeners.set(client, listener);
@@ -218,13 +218,13 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
     isWaiting: () => open.size > 0,
     nextWake(after) {
       let next = Number.POSITIVE_INFINITY;
-      for (const { at } of sleepers) if (at > after) next = Math.min(next, at);
+      for (const { at } of timers) if (at > after) next = Math.min(next, at);
       return next;
     },
-    dispatch(news, until, executed = []) {
+    dispatch(notifications, until, executed = []) {
       const changes = executed.flatMap(pauseChangeOf);
       pauses.push(...changes);
-      for (const item of inOrder(changes, news)) deliver(item);
+      for (const item of inOrder(changes, notifications)) deliver(item);
       wake(until);
       instant = undefined;
     },
@@ -271,10 +271,10 @@ export function createCallers({ live, act, ordinalOf, firstCall, resumed = [], m
 
   /** Ends the sleeps that are due, earliest first. */
   function wake(until: SimTime): void {
-    for (const sleeper of [...sleepers].sort((a, b) => a.at - b.at)) {
-      if (sleeper.at > until || !sleepers.delete(sleeper)) continue;
-      instant = sleeper.at;
-      sleeper.wake();
+    for (const timer of [...timers].sort((a, b) => a.at - b.at)) {
+      if (timer.at > until || !timers.delete(timer)) continue;
+      instant = timer.at;
+      timer.wake();
     }
   }
 }
@@ -287,9 +287,9 @@ function pauseChangeOf({ at: time, action }: JournalEntry): readonly PauseChange
 /** Merges by time. An action precedes the notifications of its instant. */
 function inOrder(
   changes: readonly PauseChange[],
-  news: readonly ClientNotification[],
+  notifications: readonly ClientNotification[],
 ): readonly (ClientNotification | PauseChange)[] {
-  return changes.length === 0 ? news : [...changes, ...news].sort((a, b) => a.time - b.time);
+  return changes.length === 0 ? notifications : [...changes, ...notifications].sort((a, b) => a.time - b.time);
 }
 
 const NULL_HANDLE: Handle = { id: undefined, cancel: () => {} };

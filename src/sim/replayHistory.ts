@@ -104,7 +104,7 @@ export function replayHistory(history: History, entries: readonly JournalEntry[]
   while (run.kernel.now < until && !isAtRowBudget(run.kernel)) {
     const last = checkpoints.at(-1)?.kernel.now ?? 0;
     const released = advanceInline(run, Math.min(until, last + CHECKPOINT_INTERVAL));
-    for (const item of released.news) recordWatchNotification(history, item);
+    for (const item of released.notifications) recordWatchNotification(history, item);
     history.observer?.onRelease(released);
     if (run.kernel.now < last + CHECKPOINT_INTERVAL) continue;
     checkpoints.push(cloneInlineRun(run));
@@ -127,20 +127,20 @@ export function debugLevelHistory({ run: { kernel } }: History, before: History 
   return detailed;
 }
 
-function recordWatchNotification(history: History, news: ClientNotification): void {
-  const origin = history.watchCalls.get(news.call);
+function recordWatchNotification(history: History, notifications: ClientNotification): void {
+  const origin = history.watchCalls.get(notifications.call);
   if (origin === undefined) return;
-  const { time, call } = news;
-  if (news.type === 'message') {
-    const { response } = news;
+  const { time, call } = notifications;
+  if (notifications.type === 'message') {
+    const { response } = notifications;
     if (response.type !== 'watch') return;
     const received = history.watchEvents.get(call) ?? [];
     for (const event of response.events) received.push({ time, event });
     history.watchEvents.set(call, received);
     if (!response.canceled) return;
     addEndedWatch(history, { ...origin, call, time, compactRevision: response.compactRevision, reason: response.cancelReason });
-  } else if (news.type === 'end' && history.endedWatches.findLast((watch) => watch.call === call) === undefined) {
-    const reason = news.outcome.type === 'error' ? describeApiError(news.outcome.error).text : '';
+  } else if (notifications.type === 'end' && history.endedWatches.findLast((watch) => watch.call === call) === undefined) {
+    const reason = notifications.outcome.type === 'error' ? describeApiError(notifications.outcome.error).text : '';
     addEndedWatch(history, { ...origin, call, time, compactRevision: 0, reason });
   }
 }

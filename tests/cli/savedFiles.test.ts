@@ -18,7 +18,7 @@ const utf16 = (text: string) => Buffer.from(text, 'utf16le');
 const crlf = (text: string) => text.replaceAll('\n', '\r\n');
 
 /** The encodings and line endings that editors write. */
-const WAYS: readonly (readonly [string, (text: string) => Buffer])[] = [
+const ENCODINGS: readonly (readonly [string, (text: string) => Buffer])[] = [
   ['as it is', (text) => Buffer.from(text)],
   ['with a byte-order mark', (text) => Buffer.from(`\ufeff${text}`)],
   ['with CRLF', (text) => Buffer.from(crlf(text))],
@@ -42,7 +42,7 @@ function save(name: string, content: Buffer): string {
   return path;
 }
 
-describe.each(WAYS)('saved %s', (_, saved) => {
+describe.each(ENCODINGS)('saved %s', (_, saved) => {
   test('a session has the same steps', () => {
     const { steps } = readSession(save('session.json', saved(SESSION)));
     expect(steps).toMatchObject([{ type: 'run', args: ['put', 'naïve', '数 🙂'] }]);
@@ -66,11 +66,11 @@ test.each<[string, Buffer, string]>([
   ['UTF-16 that was cut', utf16('\ufeff{\n}').subarray(0, 7), ':2: byte 7 is not UTF-16'],
   ['half a character', utf16('{\n"🙂"').subarray(0, 8), ':2: byte 7 is not UTF-16'],
   ['UTF-32', Buffer.from('\xff\xfe\0\0{\0\0\0}\0\0\0', 'latin1'), ':1: it is in UTF-32'],
-])('%s is refused with its position', (_, content, said) => {
+])('%s is refused with its position', (_, content, output) => {
   for (const name of ['session.json', 'quorum/joint.txt']) {
     const path = save(name, content);
     const read = () => (name === 'session.json' ? readSession(path) : checkDataFile(path));
-    expect(read).toThrow(new UsageError(`${path}${said}: save it as text in UTF-8`));
+    expect(read).toThrow(new UsageError(`${path}${output}: save it as text in UTF-8`));
   }
 });
 

@@ -55,7 +55,7 @@ function firstViolationOf({ kernel: { scenario, journal, now } }: InlineRun): ob
   checkReleased(monitor, released);
   const [violation] = monitor.findings.violations;
   const entry = released.entries.find(({ index }) => index === violation?.index);
-  return { rule: violation?.rule, kind: entry?.kind, end: released.news.findLast(({ call }) => call === entry?.call) };
+  return { rule: violation?.rule, kind: entry?.kind, end: released.notifications.findLast(({ call }) => call === entry?.call) };
 }
 
 const recorded = new URL('../recorded/etcdctl/', import.meta.url);

@@ -21,7 +21,7 @@ function fileOf(name: string, content: string | Buffer): string {
   return path;
 }
 
-const AWKWARD = 'a;b #1; %%{x}%% "q" <br> wrap: $$x$$\nend\u2028数';
+const SPECIAL_CHARACTERS = 'a;b #1; %%{x}%% "q" <br> wrap: $$x$$\nend\u2028数';
 /** n1 is elected, then cut off with a put that n2's election overwrites. The run crosses the first checkpoint, at 10 s. */
 const RUN = JSON.stringify({
   format: 'etcdscope run 1',
@@ -30,7 +30,7 @@ const RUN = JSON.stringify({
     { at: 0.1, electionTimeout: [1] },
     { at: 7, get: 'k', to: 2 },
     { at: 7.5, put: ['forwarded', '1'], to: 3 },
-    { at: 8, put: ['k', AWKWARD] },
+    { at: 8, put: ['k', SPECIAL_CHARACTERS] },
     { at: 8.5, cut: '1-2,3' },
     { at: 8.6, put: ['k', 'lost'] },
     { at: 10, electionTimeout: [2] },
@@ -86,7 +86,7 @@ describe('json', { tags: 'long' }, () => {
     expect(messages.find(({ at, type }) => at > 8 && type === 'MsgApp')).toMatchObject({
       from: 1,
       reject: false,
-      entries: [{ request: 'put', key: 'k', value: AWKWARD }],
+      entries: [{ request: 'put', key: 'k', value: SPECIAL_CHARACTERS }],
     });
     expect(messages.find(({ type }) => type === 'MsgReadIndex')).toMatchObject({ entries: [{ request: 'readIndex' }] });
     expect(wholeRun().join('')).not.toMatch(/[\n\u2028]/);

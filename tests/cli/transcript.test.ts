@@ -122,8 +122,8 @@ describe('every form of step', () => {
       ...[0, 1, 2].map(values),
     ]);
     expect(records[1]).toMatchObject({ exit: 1, stderr: expect.stringContaining('required revision is a future revision') });
-    const told = outputs(records);
-    expect([told.slice(3, 6), told.slice(8, 11), told.slice(12, 15)]).toEqual([
+    const reported = outputs(records);
+    expect([reported.slice(3, 6), reported.slice(8, 11), reported.slice(12, 15)]).toEqual([
       ['1\n', '2\n', '2\n'],
       ['3\n', '3\n', '3\n'],
       ['3\n', '4\n', '4\n'],
@@ -290,7 +290,7 @@ describe('a broken file', () => {
       }
     };
     for (let length = 0; length < good.length; length++) check(good.slice(0, length));
-    const strange = fc.oneof(
+    const unusual = fc.oneof(
       fc.constant(null),
       fc.boolean(),
       fc.integer(),
@@ -300,7 +300,7 @@ describe('a broken file', () => {
       fc.object(),
     );
     fc.assert(
-      fc.property(fc.nat(), strange, (which, value) => {
+      fc.property(fc.nat(), unusual, (which, value) => {
         // Replaces one value in the file.
         const places: [Record<string, unknown>, string][] = [];
         const whole: unknown = JSON.parse(good, function (this: Record<string, unknown>, key, item: unknown) {

@@ -211,7 +211,7 @@ test('watch output lines carry the revision of their event', () => {
   const shell = createShell(model, [ENDPOINT], {}, () => {});
   shell.submit('watch a --prefix');
   for (const line of ['put a 1', 'put b 2', 'put ab 3', 'del a']) ask(model, line);
-  const told = () => shell.state().lines.flatMap((line) => (line.kind === 'stdout' ? [[line.text, line.revision]] : []));
+  const reported = () => shell.state().lines.flatMap((line) => (line.kind === 'stdout' ? [[line.text, line.revision]] : []));
   const events = [
     ['PUT', 2],
     ['a', 2],
@@ -223,14 +223,14 @@ test('watch output lines carry the revision of their event', () => {
     ['a', 5],
     ['', 5],
   ];
-  expect(told()).toEqual(events);
+  expect(reported()).toEqual(events);
   shell.interrupt();
   shell.submit('watch a --prefix --rev=2 -w json');
   wait(model, 1);
-  expect(told().at(-1)).toEqual([expect.stringContaining('"Events"'), 5]); // of several in one line it is the last
+  expect(reported().at(-1)).toEqual([expect.stringContaining('"Events"'), 5]); // of several in one line it is the last
   shell.interrupt();
   shell.submit('get ab');
-  expect(told().slice(-2)).toEqual([
+  expect(reported().slice(-2)).toEqual([
     ['ab', undefined],
     ['3', undefined],
   ]);

@@ -118,7 +118,7 @@ test('trap, the branch not taken: its errors are ignored; an error in the taken 
 test('trap, one response a revision: a watch may begin at the compact revision, and not before it', () => {
   const terminal = openTerminal(1);
   const { stage, start } = terminal;
-  const heard = (out: string) =>
+  const received = (out: string) =>
     out
       .split('\n')
       .filter((line) => line !== '')
@@ -126,13 +126,13 @@ test('trap, one response a revision: a watch may begin at the compact revision, 
   const live = start('watch "" --prefix -w json');
   stage.pass(stage.run.kernel.now + SECOND / 2);
   say(terminal, 'put a 1', txn('put a 2\nput b 2\ndel none'), txn('del a\nput b 3'));
-  const events = heard(live.stdout);
+  const events = received(live.stdout);
   expect(events.map(({ length }) => length)).toEqual([1, 2, 2]);
   expect(events[2][0]).toEqual({ type: 1, kv: { key: 'YQ==', mod_revision: 4 } });
   say(terminal, 'compact 4');
   const there = terminal.type('watch "" --prefix --rev=4 -w json', 1);
   expect(there.exit).toBe(undefined);
-  expect(heard(there.out)).toEqual([events[2]]);
+  expect(received(there.out)).toEqual([events[2]]);
   const before = terminal.type('watch "" --prefix --rev=3', 1);
   expect([before.exit, before.err]).toEqual([
     5,

@@ -258,7 +258,7 @@ const SHELL = fc.oneof(
 );
 
 /** A line with one character deleted, doubled, swapped or replaced. */
-const spoiled = (line: fc.Arbitrary<string>): fc.Arbitrary<string> =>
+const corrupted = (line: fc.Arbitrary<string>): fc.Arbitrary<string> =>
   fc
     .tuple(line, fc.nat(200), one('', '', '"', "'", '\\', '=', '-', ' ', '\u0000', '\u{1f511}', '\ud800', '\r', '--'))
     .map(([text, place, into]) => {
@@ -279,7 +279,7 @@ const GRAMMATICAL = fc.oneof(
 /** One line at the prompt. */
 export const LINE: fc.Arbitrary<string> = fc.oneof(
   { weight: 12, arbitrary: GRAMMATICAL },
-  { weight: 2, arbitrary: spoiled(GRAMMATICAL) },
+  { weight: 2, arbitrary: corrupted(GRAMMATICAL) },
   { weight: 1, arbitrary: fc.string({ maxLength: 30 }) },
   { weight: 1, arbitrary: fc.string({ unit: 'binary', maxLength: 16 }) },
 );
@@ -300,7 +300,7 @@ export const TYPED: fc.Arbitrary<string> = fc.oneof(
   { weight: 4, arbitrary: fc.constant('') },
   { weight: 2, arbitrary: quoted(fc.tuple(fc.constant('watch'), KEY)) },
   { weight: 1, arbitrary: one('progress', 'progress now', 'watch', 'watch a --rev=x', 's3cret') },
-  { weight: 1, arbitrary: spoiled(COMPARE) },
+  { weight: 1, arbitrary: corrupted(COMPARE) },
   { weight: 1, arbitrary: fc.string({ maxLength: 20 }) },
 );
 

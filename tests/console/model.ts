@@ -561,11 +561,11 @@ export function createModelEtcd(memberHex: string, clientUrl: string, clusterId 
     pass: (until, isOver = () => false) => {
       while (!isOver()) {
         const due = [...timers].sort((a, b) => a.at - b.at)[0];
-        const dying = [...leases.values()].sort((a, b) => a.expiry - b.expiry)[0];
-        const at = Math.min(due?.at ?? Number.POSITIVE_INFINITY, dying?.expiry ?? Number.POSITIVE_INFINITY);
+        const nextToExpire = [...leases.values()].sort((a, b) => a.expiry - b.expiry)[0];
+        const at = Math.min(due?.at ?? Number.POSITIVE_INFINITY, nextToExpire?.expiry ?? Number.POSITIVE_INFINITY);
         if (at > until) break;
         time = Math.max(time, at);
-        if (dying !== undefined && dying.expiry === at) revoke(dying);
+        if (nextToExpire !== undefined && nextToExpire.expiry === at) revoke(nextToExpire);
         else if (due !== undefined) {
           timers.delete(due);
           due.wake();

@@ -9,22 +9,22 @@ import { SECOND } from '../../src/sim/index.ts';
 async function enter(
   ...texts: readonly string[]
 ): Promise<{ readonly out: string; readonly err: string; readonly hints: string[] }> {
-  let said = { out: '', err: '', hints: [] as string[] };
+  let output = { out: '', err: '', hints: [] as string[] };
   const terminal = new Terminal({
     members: 1,
     onDone: ({ stdout, stderr, hints }) => {
-      said = {
-        out: said.out + utf8Decode(stdout),
-        err: said.err + utf8Decode(stderr),
-        hints: [...said.hints, ...hints.map((hint) => formatHint(ENGLISH, hint))],
+      output = {
+        out: output.out + utf8Decode(stdout),
+        err: output.err + utf8Decode(stderr),
+        hints: [...output.hints, ...hints.map((hint) => formatHint(ENGLISH, hint))],
       };
     },
   });
   for (const text of texts) {
-    said = { out: '', err: '', hints: [] };
+    output = { out: '', err: '', hints: [] };
     await terminal.enter(text, 2 * SECOND);
   }
-  return said;
+  return output;
 }
 
 test.each([

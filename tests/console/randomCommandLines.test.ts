@@ -171,8 +171,8 @@ function faultOf(
     if (broken !== undefined) return `no JSON: ${broken.text}`;
   }
   if (!Number.isInteger(exit.code) || exit.code < 0 || exit.code > 255) return `its exit code is ${exit.code}`;
-  const said = texts.filter((one) => one.kind === 'stderr' && one.text !== '' && !isLogOrProgressLine(one.text));
-  const [first] = said;
+  const output = texts.filter((one) => one.kind === 'stderr' && one.text !== '' && !isLogOrProgressLine(one.text));
+  const [first] = output;
   if (first !== undefined && !FORMS.some((form) => form.test(first.text))) return `it says ${JSON.stringify(first.text)}`;
   // Programs other than etcdctl may fail silently.
   if (exit.code !== 0 && texts.length === 0 && !/false|exit|curl|sh/.test(line))

@@ -9,7 +9,7 @@ import { actInline } from '../../src/sim/index.ts';
 import { ask, openTerminal, pass, type Terminal } from './terminal.ts';
 
 const DENIED = 'Error: etcdserver: permission denied';
-const NOT_HIM = 'Error: etcdserver: authentication failed, invalid user ID or password';
+const AUTH_FAILED = 'Error: etcdserver: authentication failed, invalid user ID or password';
 const ROOT = '--user root:rootPass';
 const USER = '--user user0:user0Pass';
 
@@ -92,7 +92,7 @@ describe('users', () => {
     const terminal = guarded('simple');
     expect(ask(terminal, `user passwd nobody ${ROOT} --interactive=false`, 'new\n')).toBe('Error: etcdserver: user name not found');
     expect(ask(terminal, `user passwd user0 ${ROOT} --interactive=false`, 'new\n')).toBe('Password updated\n');
-    expect([ask(terminal, `get foo ${USER}`), ask(terminal, 'get foo --user user0:new')]).toEqual([NOT_HIM, 'foo\na\n']);
+    expect([ask(terminal, `get foo ${USER}`), ask(terminal, 'get foo --user user0:new')]).toEqual([AUTH_FAILED, 'foo\na\n']);
   });
 });
 
@@ -145,10 +145,10 @@ describe.each(PROVIDERS)('with auth on (%s)', (authToken) => {
     const terminal = guarded(authToken);
     expect(ask(terminal, `put foo bar ${ROOT}`)).toBe('OK\n');
     expect(ask(terminal, `put foo bar2 ${USER}`)).toBe('OK\n');
-    expect(ask(terminal, 'put foo x --user a:b')).toBe(NOT_HIM);
-    expect(ask(terminal, 'put foo x --user user0:wrong')).toBe(NOT_HIM);
+    expect(ask(terminal, 'put foo x --user a:b')).toBe(AUTH_FAILED);
+    expect(ask(terminal, 'put foo x --user user0:wrong')).toBe(AUTH_FAILED);
     ask(terminal, `user delete user0 ${ROOT}`);
-    expect(ask(terminal, `put foo baz ${USER}`)).toBe(NOT_HIM);
+    expect(ask(terminal, `put foo baz ${USER}`)).toBe(AUTH_FAILED);
     expect(ask(terminal, `get foo ${ROOT}`)).toBe('foo\nbar2\n');
     expect(ask(terminal, 'put foo x')).toBe('Error: etcdserver: user name is empty');
   });
@@ -314,7 +314,7 @@ describe.each(PROVIDERS)('maintenance (%s)', (authToken) => {
       return lines.map((text) => refusal.exec(text)?.[1]).find((text) => text !== undefined) ?? lines.join(' ');
     };
     expect(say('')).toBe(NOBODY);
-    expect(ask(terminal, `${words} --user invalid:invalid`)).toBe(NOT_HIM);
+    expect(ask(terminal, `${words} --user invalid:invalid`)).toBe(AUTH_FAILED);
     expect(say(USER)).toBe(forUser.replace('Error: ', ''));
     expect(say(ROOT)).toBe('done');
   });
@@ -335,9 +335,9 @@ test('a watch ends if the leader changes during its authentication, as in etcdct
   expect(ask(terminal, `put foo b ${ROOT} --endpoints=n${other}:2379`)).toBe('OK\n');
   pass(terminal, 1);
   expect([moved.exit?.code, moved.stdout]).toEqual([5, '']);
-  const [asked = '', logged = '', ...said] = moved.stderr.split('\n');
+  const [asked = '', logged = '', ...output] = moved.stderr.split('\n');
   expect(asked).toContain('Unavailable desc = etcdserver: leader changed');
   expect(logged).toContain('"msg":"clientv3/retry_interceptor: getToken failed","error":"etcdserver: leader changed"');
-  expect(said).toEqual(['watch was canceled (etcdserver: leader changed)', 'Error: watch is canceled by the server', '']);
+  expect(output).toEqual(['watch was canceled (etcdserver: leader changed)', 'Error: watch is canceled by the server', '']);
   expect([stayed.exit, stayed.stdout]).toEqual([undefined, 'PUT\nfoo\nb\n']);
 });

@@ -102,7 +102,7 @@ describe('keys', () => {
   });
 
   test('TestWatch: a key, a range, a prefix, from a revision on; in order', () => {
-    const heard = (words: string, puts: readonly string[], before: readonly string[] = []) => {
+    const received = (words: string, puts: readonly string[], before: readonly string[] = []) => {
       const terminal = openTerminal(1);
       for (const line of before) ask(terminal, line);
       const watch = terminal.start(`watch ${words}`);
@@ -111,11 +111,13 @@ describe('keys', () => {
       pass(terminal, 0.5);
       return watch.stdout.trimEnd().split('\n').join(' ');
     };
-    expect(heard('sample', ['put sample value', 'put other value'])).toBe('PUT sample value');
-    expect(heard('key --prefix', ['put key1 val1', 'put key2 val2', 'del key1'])).toBe('PUT key1 val1 PUT key2 val2 DELETE key1');
-    expect(heard('key1 key3', ['put key1 val1', 'put key3 val3', 'put key2 val2'])).toBe('PUT key1 val1 PUT key2 val2');
+    expect(received('sample', ['put sample value', 'put other value'])).toBe('PUT sample value');
+    expect(received('key --prefix', ['put key1 val1', 'put key2 val2', 'del key1'])).toBe(
+      'PUT key1 val1 PUT key2 val2 DELETE key1',
+    );
+    expect(received('key1 key3', ['put key1 val1', 'put key3 val3', 'put key2 val2'])).toBe('PUT key1 val1 PUT key2 val2');
     const past = ['put etcd revision_1', 'put etcd revision_2', 'put etcd revision_3'];
-    expect(heard('etcd --rev=3', ['put etcd revision_4'], past)).toBe(
+    expect(received('etcd --rev=3', ['put etcd revision_4'], past)).toBe(
       'PUT etcd revision_2 PUT etcd revision_3 PUT etcd revision_4',
     );
   });
@@ -194,8 +196,8 @@ describe('the store', () => {
     const fill = 'x'.repeat(20_000);
     let refused = '';
     for (let i = 0; i < 20 && refused === ''; i++) {
-      const said = ask(terminal, `put key${i} ${fill}`);
-      if (said !== 'OK\n') refused = said;
+      const output = ask(terminal, `put key${i} ${fill}`);
+      if (output !== 'OK\n') refused = output;
     }
     expect(refused).toBe('Error: etcdserver: mvcc: database space exceeded');
     expect(ask(terminal, 'alarm list')).toMatch(/^memberID:\d+ alarm:NOSPACE \n$/);

@@ -97,7 +97,7 @@ describe('keys', () => {
 });
 
 describe('watch', () => {
-  const heard = (line: string, input?: string): string => {
+  const received = (line: string, input?: string): string => {
     const terminal = openTerminal(1);
     ask(terminal, 'put key before');
     const watch = terminal.start(line, input);
@@ -123,7 +123,7 @@ describe('watch', () => {
     ['watch key key9 --rev=1 -- echo heard', 'PUT\nkey\nbefore\nheard\nPUT\nkey\nvalue\nheard\n'],
     ['ETCDCTL_WATCH_KEY=key etcdctl watch -- echo heard', 'PUT\nkey\nvalue\nheard\n'],
   ])('TestCtlV3Watch: %s', (line, out) => {
-    expect(heard(line)).toBe(out);
+    expect(received(line)).toBe(out);
   });
 
   test.each([
@@ -131,7 +131,7 @@ describe('watch', () => {
     ['watch -- echo heard', 'Error: bad number of arguments'],
     ['ETCDCTL_WATCH_RANGE_END=x etcdctl watch', 'Error: ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END="x"'],
   ])('TestCtlV3Watch: %s is refused', (line, error) => {
-    expect(heard(line)).toContain(error);
+    expect(received(line)).toContain(error);
   });
 
   test.each([
@@ -141,7 +141,7 @@ describe('watch', () => {
     ['watch key -- echo heard\n', 'PUT\nkey\nvalue\nheard\n'],
     ['watch key\nprogress\n', 'progress notify: 2\nPUT\nkey\nvalue\n'],
   ])('TestCtlV3WatchInteractive: %j', (input, out) => {
-    expect(heard('watch --interactive', input)).toBe(out);
+    expect(received('watch --interactive', input)).toBe(out);
   });
 });
 

@@ -6,7 +6,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { rehearse, withBackup } from '../../src/cli/lesson/compile.ts';
+import { dryRun, withBackup } from '../../src/cli/lesson/compile.ts';
 import {
   type CompiledFile,
   catalogFile,
@@ -26,7 +26,7 @@ const failuresOf = (report: readonly ReportEntry[]) => report.filter(({ isFailur
 
 /** No expectation may depend on a few milliseconds of latency. */
 async function expectTolerant(scenes: readonly SceneSource[]): Promise<void> {
-  for (const slower of [1, 2, 3, 5]) expect([slower, await rehearse(scenes, slower * MILLISECOND)]).toEqual([slower, []]);
+  for (const slower of [1, 2, 3, 5]) expect([slower, await dryRun(scenes, slower * MILLISECOND)]).toEqual([slower, []]);
 }
 
 /** Plays to each of the digests, then again from each question on. */
@@ -36,7 +36,7 @@ function playWithStepsBack({ scenario, journal, digests, marks, end }: SavedRun)
   const playOn = (run: InlineRun, answers: ResponseHashes, isFirst: boolean) => {
     for (const [i, { at, digest }] of digests.entries()) {
       if (at <= run.kernel.now) continue;
-      hashResponses(answers, advanceInline(run, at).news);
+      hashResponses(answers, advanceInline(run, at).notifications);
       expect([i, resultDigest(run, answers)]).toEqual([i, digest]);
       if (!isFirst || !questions.includes(at)) continue;
       const known = [...answers].map(([call, hash]) => [call, { ...hash }] as const);

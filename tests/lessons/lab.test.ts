@@ -73,11 +73,11 @@ describe.each(UNSAFE_SWITCHES)('%s', (name) => {
     const answers: ResponseHashes = new Map();
     let run = createInlineRun(scenario, { journal });
     for (const { at } of marks) {
-      hashResponses(answers, advanceInline(run, at).news);
+      hashResponses(answers, advanceInline(run, at).notifications);
       const stored = unpack(structuredClone(pack([serializeCluster(run)])))(0) as SerializedCluster; // as packed
       run = deserializeCluster(stored, scenario, journal);
     }
-    hashResponses(answers, advanceInline(run, end).news);
+    hashResponses(answers, advanceInline(run, end).notifications);
     expect(resultDigest(run, answers)).toBe(digests.at(-1)?.digest);
   });
 });

@@ -132,18 +132,18 @@ const anyScenario = fc
     return logs !== undefined && areLogsPossible({ ...rest, logs }) ? { ...rest, logs } : rest;
   });
 
-const anySaying: fc.Arbitrary<MarkText> = fc.oneof(anyText, fc.record({ en: anyText, zh: anyText }));
+const anyMarkText: fc.Arbitrary<MarkText> = fc.oneof(anyText, fc.record({ en: anyText, zh: anyText }));
 const of = fc.constantFrom(...TOPICS);
 const anyMark: fc.Arbitrary<Mark> = fc.oneof(
-  fc.record({ type: fc.constant('caption' as const), at: moment, text: anySaying, of }, { requiredKeys: ['type', 'at', 'text'] }),
+  fc.record({ type: fc.constant('caption' as const), at: moment, text: anyMarkText, of }, { requiredKeys: ['type', 'at', 'text'] }),
   fc.record(
     {
       type: fc.constant('question' as const),
       at: moment,
-      text: anySaying,
+      text: anyMarkText,
       of,
       answers: fc
-        .array(fc.record({ text: anySaying, isRight: flag, why: anySaying }), { minLength: 1, maxLength: 3 })
+        .array(fc.record({ text: anyMarkText, isRight: flag, why: anyMarkText }), { minLength: 1, maxLength: 3 })
         .map((answers) => [...answers, { text: 'yes', isRight: true, why: '' }]),
     },
     { requiredKeys: ['type', 'at', 'text', 'answers'] },

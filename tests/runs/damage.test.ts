@@ -21,22 +21,22 @@ const LINKS = RUNS.map((run) => {
 
 /** Applies one to three mutations: characters replaced, inserted, deleted or duplicated, or a truncation. */
 function damage(text: string, prng: Prng, letters: string): string {
-  let hurt = text;
-  for (let wounds = 1 + below(prng, 3); wounds > 0; wounds--) {
-    const at = below(prng, hurt.length + 1);
+  let damaged = text;
+  for (let edits = 1 + below(prng, 3); edits > 0; edits--) {
+    const at = below(prng, damaged.length + 1);
     const letter = letters[below(prng, letters.length)] ?? '';
     const length = below(prng, 12);
-    const [head, tail] = [hurt.slice(0, at), hurt.slice(at)];
-    const ways = [
+    const [head, tail] = [damaged.slice(0, at), damaged.slice(at)];
+    const mutations = [
       head + letter + tail.slice(1),
       head + letter + tail,
       head + tail.slice(length),
       head + tail.slice(0, length) + tail,
       head,
     ];
-    hurt = ways[below(prng, below(prng, 4) === 0 ? 5 : 4)] ?? '';
+    damaged = mutations[below(prng, below(prng, 4) === 0 ? 5 : 4)] ?? '';
   }
-  return hurt;
+  return damaged;
 }
 
 /** Counts the outcomes. */
@@ -49,7 +49,7 @@ function judge(read: Read, counts: Map<string, number>): void {
   createInlineRun(scenario, { journal });
 }
 
-function hurtMany(texts: readonly string[], letters: string, count: number, read: (text: string) => Read): Map<string, number> {
+function damageMany(texts: readonly string[], letters: string, count: number, read: (text: string) => Read): Map<string, number> {
   const counts = new Map<string, number>();
   const prng = createPrng(count, 'damage');
   for (let i = 0; i < count; i++) {
@@ -71,10 +71,10 @@ describe('a damaged link', () => {
     return read;
   };
   it('is refused', () => {
-    expect(hurtMany(LINKS, IN_LINKS, 100, readLink).get('damaged')).toBeGreaterThan(90);
+    expect(damageMany(LINKS, IN_LINKS, 100, readLink).get('damaged')).toBeGreaterThan(90);
   });
   it('is refused, thousands of times', { tags: 'long' }, () => {
-    expect(hurtMany(LINKS, IN_LINKS, MUTATIONS, readLink).get('damaged')).toBeGreaterThan(0.9 * MUTATIONS);
+    expect(damageMany(LINKS, IN_LINKS, MUTATIONS, readLink).get('damaged')).toBeGreaterThan(0.9 * MUTATIONS);
   });
   it('is refused at each length', () => {
     const link = LINKS[0] ?? '';
@@ -105,10 +105,10 @@ describe('a crafted link', () => {
 
 describe('a damaged file', () => {
   it('is refused, or another run', () => {
-    expect(hurtMany(FILES, IN_FILES, 100, readRunFile).size).toBeGreaterThan(3);
+    expect(damageMany(FILES, IN_FILES, 100, readRunFile).size).toBeGreaterThan(3);
   });
   it('is refused, or another run, thousands of times', { tags: 'long' }, () => {
-    const counts = hurtMany(FILES, IN_FILES, MUTATIONS, readRunFile);
+    const counts = damageMany(FILES, IN_FILES, MUTATIONS, readRunFile);
     // Every kind of error occurred, and some mutations changed only a number.
     for (const code of ['run', 'syntax', 'encoding', 'foreign', 'content unknown', 'content kind', 'content order', 'content act'])
       expect(counts.get(code), code).toBeGreaterThan(10);

@@ -64,9 +64,9 @@ function change(json: unknown, prng: Prng): unknown {
   const entries = Object.entries(json);
   const at = below(prng, entries.length + 1);
   const [name = NAMES[below(prng, NAMES.length)] ?? '', item] = entries[at] ?? [];
-  const way = below(prng, 10);
-  if (Array.isArray(json)) return [...json.slice(0, at), ...(way === 0 ? [] : [change(item, prng)]), ...json.slice(at + 1)];
+  const choice = below(prng, 10);
+  if (Array.isArray(json)) return [...json.slice(0, at), ...(choice === 0 ? [] : [change(item, prng)]), ...json.slice(at + 1)];
   const rest = Object.fromEntries(entries.filter(([each]) => each !== name));
-  if (way === 0) return rest;
-  return { ...rest, [way === 1 ? (NAMES[below(prng, NAMES.length)] ?? '') : name]: change(item, prng) };
+  if (choice === 0) return rest;
+  return { ...rest, [choice === 1 ? (NAMES[below(prng, NAMES.length)] ?? '') : name]: change(item, prng) };
 }

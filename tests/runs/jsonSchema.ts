@@ -1,7 +1,7 @@
 /** Whether a value has a JSON Schema's shape, for the few keywords that ours uses; an unknown one throws. */
 type Schema = { readonly [keyword: string]: unknown };
 
-const SAYS_NOTHING = ['$schema', 'title', 'description', 'default', 'definitions'];
+const ANNOTATION_KEYWORDS = ['$schema', 'title', 'description', 'default', 'definitions'];
 
 export function isValid(whole: Schema, value: unknown, schema: Schema = whole): boolean {
   const fits = (part: unknown, item: unknown) => isValid(whole, item, part as Schema); // schemas hold schemas
@@ -43,7 +43,7 @@ export function isValid(whole: Schema, value: unknown, schema: Schema = whole): 
           Object.entries(value as object).every(([name, item]) => fitsField(schema, keyword, name, item, fits))
         );
       default:
-        if (SAYS_NOTHING.includes(keyword)) return true;
+        if (ANNOTATION_KEYWORDS.includes(keyword)) return true;
         throw new Error(`no such keyword: ${keyword}`);
     }
   });

@@ -10,6 +10,6 @@ export function play(
 ): { readonly trace: string; readonly meaning: string } {
   const run = createInlineRun(scenario, { journal: journal.filter(({ at }) => at < until) });
   const answers: ResponseHashes = new Map();
-  while (run.kernel.now < until) hashResponses(answers, advanceInline(run, Math.min(until, run.kernel.now + stride)).news);
+  while (run.kernel.now < until) hashResponses(answers, advanceInline(run, Math.min(until, run.kernel.now + stride)).notifications);
   return { trace: traceDigest(run.kernel.hash), meaning: resultDigest(run, answers) };
 }

@@ -41,8 +41,8 @@ test.each<[keyof SettingValues, string, string, string?]>([
   ['fsync-time', '0,500', 'domain'],
   ['fsync-time', '1e3', 'domain'],
   ['network', 'custom', 'domain'],
-])('%s "%s" is refused', (flag, text, code, blamed = flag) => {
-  expect(applySettings(DEFAULTS, { [flag]: text })).toMatchObject({ ok: false, error: [{ flag: blamed, code }] });
+])('%s "%s" is refused', (flag, text, code, reportedFlag = flag) => {
+  expect(applySettings(DEFAULTS, { [flag]: text })).toMatchObject({ ok: false, error: [{ flag: reportedFlag, code }] });
 });
 
 test.each(NETWORK_NAMES)('every setting survives the run format, with the network %s', (network) => {

@@ -14,19 +14,19 @@ import { SECOND } from '../../src/sim/index.ts';
 const CHINESE = await loadMessages('zh');
 
 function openPrompt(members = 1) {
-  let said = { out: '', err: '', hints: [] as readonly Hint[] };
+  let output = { out: '', err: '', hints: [] as readonly Hint[] };
   const terminal = new Terminal({
     members,
     onDone: ({ stdout, stderr, hints }) => {
-      said = { out: said.out + utf8Decode(stdout), err: said.err + utf8Decode(stderr), hints: [...said.hints, ...hints] };
+      output = { out: output.out + utf8Decode(stdout), err: output.err + utf8Decode(stderr), hints: [...output.hints, ...hints] };
     },
   });
   return async (text: string) => {
-    said = { out: '', err: '', hints: [] };
+    output = { out: '', err: '', hints: [] };
     await terminal.enter(text, 2 * SECOND);
     // Every hint has words in both languages.
-    for (const hint of said.hints) expect(formatHint(CHINESE, hint)).toMatch(/[\u4e00-\u9fff]/);
-    return { ...said, hint: said.hints.map((hint) => formatHint(ENGLISH, hint)).join(' | ') };
+    for (const hint of output.hints) expect(formatHint(CHINESE, hint)).toMatch(/[\u4e00-\u9fff]/);
+    return { ...output, hint: output.hints.map((hint) => formatHint(ENGLISH, hint)).join(' | ') };
   };
 }
 

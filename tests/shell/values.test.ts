@@ -24,10 +24,10 @@ test.each([
   ['a decision', 'POD=$(kubectl get pods); if [ -z "$POD" ]; then put x none; fi', '$POD: kubectl: command not found'],
   ['where a failure is passed over', 'put x "$(kubectl get pods || true)"', 'kubectl: command not found'],
   ['by its path', 'put x "$(/usr/bin/python3 -c 1)"', '/usr/bin/python3: No such file or directory'],
-])('a missing program leaves no empty value: %s', async (_, line, said) => {
+])('a missing program leaves no empty value: %s', async (_, line, output) => {
   const prompt = openPrompt();
   const entered = await prompt.paste(`put a 1\n${line}`);
-  expect(entered).toMatchObject([{ err: `bash: line 2: ${said}\n`, exit: 2 }]);
+  expect(entered).toMatchObject([{ err: `bash: line 2: ${output}\n`, exit: 2 }]);
   expect(await prompt.store()).toEqual({});
 });
 

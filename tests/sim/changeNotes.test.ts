@@ -27,8 +27,8 @@ test.each(Array.from({ length: 12 }, (_, seed) => [seed + 1]))('seed %i', (seed)
     compared += compare(cluster);
   }
   expect(compared).toBeGreaterThan(400);
-  const told = cluster.changes.map(({ index }) => index);
-  expect(told).toEqual(told.toSorted((a, b) => a - b));
+  const reported = cluster.changes.map(({ index }) => index);
+  expect(reported).toEqual(reported.toSorted((a, b) => a - b));
 });
 
 /** Compares every running member with the change notes. Returns the number of values compared. */
@@ -36,8 +36,8 @@ function compare(cluster: Cluster): number {
   let count = 0;
   for (const { member } of cluster.run.hosts.values()) {
     for (const key of KEYS) {
-      const told = cluster.changes.findLast((change) => change.key === key && change.index <= member.appliedIndex)?.value;
-      expect(told).toBe(getKey(member.kv, key)?.value);
+      const reported = cluster.changes.findLast((change) => change.key === key && change.index <= member.appliedIndex)?.value;
+      expect(reported).toBe(getKey(member.kv, key)?.value);
       count++;
     }
   }

@@ -132,7 +132,7 @@ describe('a write', () => {
     pass(cluster, 6 * SECOND);
     expect(endOf(cluster, call)?.outcome.type).toBe('canceled');
     expect(endOf(cluster, call)?.time).toBe(now);
-    expect(cluster.news.filter((news) => news.call === call)).toHaveLength(1);
+    expect(cluster.notifications.filter((notifications) => notifications.call === call)).toHaveLength(1);
   });
 });
 
@@ -223,7 +223,7 @@ describe('a watch', () => {
     const leader = leaderOf(cluster);
     const [one = 0, two = 0] = followersOf(cluster);
     const stream = ask(cluster, watch('k'), [one], { timeout: undefined, requireLeader: true });
-    const patient = ask(cluster, watch('k'), [one], { timeout: undefined, requireLeader: false });
+    const waitingCall = ask(cluster, watch('k'), [one], { timeout: undefined, requireLeader: false });
     pass(cluster, 200 * MILLISECOND);
     isolate(cluster, [one, two]);
     pass(cluster, 8 * SECOND);
@@ -233,7 +233,7 @@ describe('a watch', () => {
     const waited = (end?.time ?? 0) - (orphaned?.time ?? 0);
     expect(waited).toBeGreaterThan(2 * SECOND);
     expect(waited).toBeLessThan(4 * SECOND);
-    expect(endOf(cluster, patient)).toBeUndefined();
+    expect(endOf(cluster, waitingCall)).toBeUndefined();
     expect([leader]).not.toContain(one);
     // A new watch there is rejected immediately.
     const late = ask(cluster, watch('k'), [one], { timeout: undefined, requireLeader: true });

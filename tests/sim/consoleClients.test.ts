@@ -33,31 +33,31 @@ const end = (time: number, call: number, outcome: Extract<ClientNotification, { 
 describe('a caller', () => {
   it('sends a call action with its number, endpoints and text, and gets the response at the time of the response', () => {
     const { callers, target, acts } = openRun(100);
-    const heard: unknown[] = [];
-    const handle = target.request({ ...ASKED, request: PUT, timeout: 5 }, (outcome) => heard.push([target.now(), outcome.ok]));
+    const received: unknown[] = [];
+    const handle = target.request({ ...ASKED, request: PUT, timeout: 5 }, (outcome) => received.push([target.now(), outcome.ok]));
     expect(handle.id).toBe(7);
     expect(acts).toMatchObject([{ type: 'call', client: 3, call: 7, endpoints: [2, 1], text: 'put color red', timeout: 5 }]);
     expect([target.now(), callers.isWaiting()]).toEqual([100, true]);
     callers.dispatch([end(90, 7, { type: 'ok', response: { type: 'put', header: HEADER, prevKv: undefined } })], 100);
-    expect(heard).toEqual([[90, true]]);
+    expect(received).toEqual([[90, true]]);
     expect([target.now(), callers.isWaiting()]).toEqual([100, false]);
   });
 
   it('reports failed attempts by address, and a deadline or cancellation by error code', () => {
     const { callers, target } = openRun(0);
-    const heard: unknown[] = [];
+    const received: unknown[] = [];
     for (const _ of [7, 8]) {
       target.request(
         { ...ASKED, request: PUT, timeout: 5 },
-        (outcome) => heard.push(outcome),
-        (failed) => heard.push(failed.peer),
+        (outcome) => received.push(outcome),
+        (failed) => received.push(failed.peer),
       );
     }
     const failed = { type: 'failed', time: 1, client: 3, call: 7, error: { code: 'connectionLost' } } as const;
     const timeouts = [end(5, 7, { type: 'timeout' }), end(5, 8, { type: 'canceled' })];
     callers.dispatch([{ ...failed, attempt: 0, peer: 1 }, { ...failed, attempt: 1, peer: 0 }, ...timeouts], 5);
     const [late, canceled] = ['deadlineExceeded', 'canceled'].map((code) => ({ ok: false, error: { code } }));
-    expect(heard).toEqual(['n1:2379', undefined, late, canceled]);
+    expect(received).toEqual(['n1:2379', undefined, late, canceled]);
   });
 
   it('gets no callback after cancelling, and cancels only once', () => {
@@ -71,11 +71,11 @@ describe('a caller', () => {
 
   it('fails immediately if the run accepts no actions', () => {
     const { callers, target } = openRun(0, false);
-    const heard: unknown[] = [];
-    const handle = target.request({ ...ASKED, request: PUT, timeout: undefined }, (outcome) => heard.push(outcome));
+    const received: unknown[] = [];
+    const handle = target.request({ ...ASKED, request: PUT, timeout: undefined }, (outcome) => received.push(outcome));
     const watch = { type: 'snapshot' } as never;
-    target.openStream({ ...ASKED, request: watch, requireLeader: true }, (event) => heard.push(event));
-    expect(heard).toEqual([
+    target.openStream({ ...ASKED, request: watch, requireLeader: true }, (event) => received.push(event));
+    expect(received).toEqual([
       { ok: false, error: { code: 'canceled' } },
       { type: 'end', error: { code: 'canceled' } },
     ]);
@@ -93,16 +93,16 @@ describe('a caller', () => {
 
 it('sleeps end in time order, after the notifications, each at its own time', () => {
   const { callers, target } = openRun(100);
-  const heard: string[] = [];
-  const sleep = (duration: number, name: string) => target.sleep(duration, () => heard.push(`${name} ${target.now()}`));
+  const received: string[] = [];
+  const sleep = (duration: number, name: string) => target.sleep(duration, () => received.push(`${name} ${target.now()}`));
   sleep(30, 'second');
   sleep(20, 'first');
   sleep(10, 'never').cancel();
   sleep(50, 'later');
-  target.request({ ...ASKED, request: PUT, timeout: 5 }, () => heard.push(`answer ${target.now()}`));
+  target.request({ ...ASKED, request: PUT, timeout: 5 }, () => received.push(`answer ${target.now()}`));
   expect([callers.nextWake(0), callers.nextWake(120), callers.nextWake(150)]).toEqual([120, 130, Number.POSITIVE_INFINITY]);
   callers.dispatch([end(125, 7, { type: 'timeout' })], 130);
-  expect(heard).toEqual(['answer 125', 'first 120', 'second 130']);
+  expect(received).toEqual(['answer 125', 'first 120', 'second 130']);
 });
 
 describe('a resumed command', () => {
@@ -123,8 +123,8 @@ describe('a resumed command', () => {
 
   it('reuses its earlier calls, and gets each response at its original time', () => {
     const { callers, target, acts } = keep();
-    const heard: string[] = [];
-    const say = (what: string) => heard.push(`${what} ${target.now()}`);
+    const received: string[] = [];
+    const say = (what: string) => received.push(`${what} ${target.now()}`);
     const isWhole = callers.resume(3, [4, 5], 30, () => {
       say('begins');
       ask(target, () => {
@@ -137,7 +137,7 @@ describe('a resumed command', () => {
     });
     expect([isWhole, target.now(), acts]).toEqual([true, 100, []]);
     callers.dispatch([end(130, 5, { type: 'timeout' })], 140);
-    expect(heard).toEqual(['begins 30', 'first 40', 'slept 60', 'second 130']);
+    expect(received).toEqual(['begins 30', 'first 40', 'slept 60', 'second 130']);
     expect(ask(target, () => {}).id).toBe(7);
   });
 

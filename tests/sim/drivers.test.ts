@@ -136,7 +136,7 @@ describe('a member that throws', () => {
     expect(digestsInline(run).filter((digest) => digest === '')).toHaveLength(1);
     actInline(run, callAt(2, 1 + ((thrown?.member ?? 0) % 5)));
     const after = advanceInline(run, 20 * SECOND);
-    expect(after.news.map((news) => news.type === 'end' && news.outcome.type)).toEqual(['ok']);
+    expect(after.notifications.map((notifications) => notifications.type === 'end' && notifications.outcome.type)).toEqual(['ok']);
     actInline(run, { type: 'restart', member: thrown?.member ?? 0 });
     advanceInline(run, 22 * SECOND);
     expect(digestsInline(run).filter((digest) => digest === '')).toHaveLength(0);

@@ -44,12 +44,12 @@ describe('one timer', () => {
   test('is ignored while a leader is heard: the member campaigns and becomes a follower again', () => {
     const cluster = createLedCluster(5);
     const leader = leaderOf(cluster);
-    const [impatient = 0] = followersOf(cluster);
+    const [shortTimeout = 0] = followersOf(cluster);
     const term = termOf(cluster, leader);
     const before = cluster.rows.length;
-    act(cluster, { type: 'electionTimeout', members: [impatient] });
+    act(cluster, { type: 'electionTimeout', members: [shortTimeout] });
     pass(cluster, SECOND);
-    const since = cluster.rows.slice(before).filter((row) => row.kind === ROW_KIND.role && row.a === impatient);
+    const since = cluster.rows.slice(before).filter((row) => row.kind === ROW_KIND.role && row.a === shortTimeout);
     expect(since.map((row) => [row.p, row.term, row.r])).toEqual([
       [1, term, 0],
       [0, term, leader],
@@ -59,10 +59,10 @@ describe('one timer', () => {
 
   test('without PreVote and CheckQuorum it takes over', () => {
     const cluster = createLedCluster(5, { scenario: { preVote: false, checkQuorum: false } });
-    const [impatient = 0] = followersOf(cluster);
-    act(cluster, { type: 'electionTimeout', members: [impatient] });
+    const [shortTimeout = 0] = followersOf(cluster);
+    act(cluster, { type: 'electionTimeout', members: [shortTimeout] });
     pass(cluster, 100 * MILLISECOND);
-    expect(leaderOf(cluster)).toBe(impatient);
+    expect(leaderOf(cluster)).toBe(shortTimeout);
   });
 
   test('has no effect on a leader, a stopped member or an empty slot', () => {
@@ -100,9 +100,9 @@ describe('several timers at once', () => {
   ])('of %i members %i campaign: each votes for itself, and none wins', (members, count) => {
     for (let seed = 1; seed <= 12; seed++) {
       const { cluster, term } = splitVote(members, count, seed);
-      const said = `seed ${seed}`;
-      expect(roles(cluster.rows, CANDIDATE, term).length, said).toBe(count);
-      expect(roles(cluster.rows, LEADER, term), said).toEqual([]);
+      const output = `seed ${seed}`;
+      expect(roles(cluster.rows, CANDIDATE, term).length, output).toBe(count);
+      expect(roles(cluster.rows, LEADER, term), output).toEqual([]);
     }
   });
 
@@ -147,14 +147,14 @@ test('a triggered timeout has the same effect as a natural one', () => {
   const rows = [...advanceInline(natural, 3 * SECOND).rows];
   const first = rows.find((row) => row.kind === ROW_KIND.role && row.p === 1);
   if (first === undefined) throw new Error('no member campaigns in the first three seconds');
-  const told = createInlineRun(freshScenario(3, 5));
-  advanceInline(told, first.time - 1);
+  const reported = createInlineRun(freshScenario(3, 5));
+  advanceInline(reported, first.time - 1);
   const action: Action = { type: 'electionTimeout', members: [first.a] };
-  actInline(told, action);
+  actInline(reported, action);
   const sends = (all: readonly Row[], from: number) =>
     all
       .filter((row) => row.kind === ROW_KIND.send && row.a === first.a && row.time >= from)
       .slice(0, 2)
       .map(({ time, b, term, index, p }) => [time - from, b, term, index, p]);
-  expect(sends(advanceInline(told, 3 * SECOND).rows, first.time - 1)).toEqual(sends(rows, first.time));
+  expect(sends(advanceInline(reported, 3 * SECOND).rows, first.time - 1)).toEqual(sends(rows, first.time));
 });

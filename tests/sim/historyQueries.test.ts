@@ -100,7 +100,7 @@ test('a watch whose member is gone is reported from its client, with the revisio
   pass(cluster, SECOND);
   ask(cluster, put('color', 'red'), [leader]);
   pass(cluster, SECOND);
-  const heard = cluster.run.kernel.now;
+  const received = cluster.run.kernel.now;
   act(cluster, { type: 'crash', member: follower });
   pass(cluster, SECOND);
   const alone = cluster.run.kernel.now;
@@ -113,7 +113,7 @@ test('a watch whose member is gone is reported from its client, with the revisio
   const history = createHistory(scenario);
   replayHistory(history, journal, now);
 
-  expect(watchesAt(history, heard)).toMatchObject({ open: [{ call, member: follower }], away: [] });
+  expect(watchesAt(history, received)).toMatchObject({ open: [{ call, member: follower }], away: [] });
   expect(watchesAt(history, alone)).toMatchObject({ open: [], away: [{ call, client: 2, nextRevision: 3 }], ended: [] });
   expect(watchesAt(history, back)).toMatchObject({ open: [{ call, member: follower }], away: [] });
   expect(watchesAt(history, now)).toMatchObject({ open: [], away: [], ended: [{ call }] });
@@ -127,7 +127,7 @@ test('a new leader extends leases to their full TTL, until they are renewed', ()
   const late = cluster.run.kernel.now;
   act(cluster, { type: 'crash', member: before });
   pass(cluster, 4 * SECOND);
-  const anew = cluster.run.kernel.now;
+  const restartedAt = cluster.run.kernel.now;
   const leader = leaderOf(cluster);
   ask(cluster, { type: 'leaseKeepAlive', id: toId64(7) }, [leader]);
   pass(cluster, SECOND);
@@ -138,9 +138,9 @@ test('a new leader extends leases to their full TTL, until they are renewed', ()
   const leaseAt = (time: number) => leasesAt(history, time).leases[0];
   expect(leaseAt(late)).toMatchObject({ isExtended: false });
   expect(leaseAt(late)?.endsAt).toBeLessThan(late + 3 * SECOND);
-  expect(leasesAt(history, anew).clock).toBe(leader);
-  expect(leaseAt(anew)).toMatchObject({ isExtended: true });
-  expect(leaseAt(anew)?.endsAt).toBeGreaterThan(late + 11 * SECOND);
+  expect(leasesAt(history, restartedAt).clock).toBe(leader);
+  expect(leaseAt(restartedAt)).toMatchObject({ isExtended: true });
+  expect(leaseAt(restartedAt)?.endsAt).toBeGreaterThan(late + 11 * SECOND);
   expect(leaseAt(now)).toMatchObject({ isExtended: false });
 });
 
@@ -155,7 +155,7 @@ test('leases follow the leader’s clock, and log lines come from the member’s
     [leader],
   );
   pass(cluster, SECOND);
-  const led = cluster.run.kernel.now;
+  const electedAt = cluster.run.kernel.now;
   for (const ordinal of [1, 2, 3]) act(cluster, { type: 'crash', member: ordinal });
   pass(cluster, SECOND);
   act(cluster, { type: 'restart', member: leader });
@@ -164,20 +164,20 @@ test('leases follow the leader’s clock, and log lines come from the member’s
   const history = createHistory(scenario);
   replayHistory(history, journal, now);
 
-  const before = leasesAt(history, led);
+  const before = leasesAt(history, electedAt);
   expect(before).toMatchObject({ clock: leader, leases: [{ id: toId64(7), ttl: 60, keys: ['lock'] }] });
-  expect(before.leases[0]?.endsAt).toBeGreaterThan(led + 57 * SECOND);
-  expect(leasesAt(history, led + SECOND)).toEqual({ clock: 0, leases: [] }); // no member is running
+  expect(before.leases[0]?.endsAt).toBeGreaterThan(electedAt + 57 * SECOND);
+  expect(leasesAt(history, electedAt + SECOND)).toEqual({ clock: 0, leases: [] }); // no member is running
   // Alone it cannot lead: it reads its log back, but does not learn what was committed.
   expect(leasesAt(history, now).clock).toBe(0);
 
-  const lines = linesAt(history, leader, led).map((line) => line.message);
+  const lines = linesAt(history, leader, electedAt).map((line) => line.message);
   expect(lines.some((line) => line.includes('became leader at term'))).toBe(true);
-  const anew = linesAt(history, leader, now);
-  expect(anew.every((line) => line.time > led)).toBe(true);
-  expect(anew.some((line) => line.logger === 'raft' && line.level === 'info')).toBe(true);
+  const restartedAt = linesAt(history, leader, now);
+  expect(restartedAt.every((line) => line.time > electedAt)).toBe(true);
+  expect(restartedAt.some((line) => line.logger === 'raft' && line.level === 'info')).toBe(true);
   // While it is stopped, its last process's log remains.
-  expect(linesAt(history, leader, led + SECOND).map((line) => line.message)).toEqual(lines);
+  expect(linesAt(history, leader, electedAt + SECOND).map((line) => line.message)).toEqual(lines);
 });
 
 test('lines of level debug come from the same run, with the others around them', () => {

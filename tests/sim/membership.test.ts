@@ -279,16 +279,16 @@ describe('membership', () => {
   });
 
   it('refuses what would break the cluster, at once or when the entry is applied', () => {
-    const young = createLedCluster(3, { scenario: ETCD });
-    expect(call(young, add(4), leaderOf(young))).toBe('unhealthyCluster');
+    const newCluster = createLedCluster(3, { scenario: ETCD });
+    expect(call(newCluster, add(4), leaderOf(newCluster))).toBe('unhealthyCluster');
     const cluster = settled(3);
     const leader = leaderOf(cluster);
-    const strange = '00000000000000ff' as Id64;
+    const unknownId = '00000000000000ff' as Id64;
     const before = memberIn(cluster, leader).appliedIndex;
-    expect(call(cluster, { type: 'memberRemove', id: strange }, leader)).toBe('memberNotFound');
+    expect(call(cluster, { type: 'memberRemove', id: unknownId }, leader)).toBe('memberNotFound');
     expect(memberIn(cluster, leader).appliedIndex).toBe(before + 1); // it costs an entry
-    expect(call(cluster, { type: 'memberPromote', id: strange }, leader)).toBe('memberNotFound');
-    expect(call(cluster, { type: 'memberUpdate', id: strange, peerUrls: ['http://x:1'] }, leader)).toBe('memberNotFound');
+    expect(call(cluster, { type: 'memberPromote', id: unknownId }, leader)).toBe('memberNotFound');
+    expect(call(cluster, { type: 'memberUpdate', id: unknownId, peerUrls: ['http://x:1'] }, leader)).toBe('memberNotFound');
     expect(call(cluster, { type: 'memberAdd', peerUrls: ['nonsense'], isLearner: false }, leader)).toBe('badMemberUrls');
     expect(call(cluster, add(1), leader)).toBe('peerUrlExists');
     expect(call(cluster, { type: 'memberUpdate', id: idOf(cluster, 1), peerUrls: ['http://n2:2380'] }, leader)).toBe(
@@ -420,24 +420,24 @@ describe('move-leader', () => {
 });
 
 describe('replacing a voter', () => {
-  const replace = (cluster: Cluster, leaving: number, coming: number): ApiRequest => ({
+  const replace = (cluster: Cluster, leaving: number, joining: number): ApiRequest => ({
     type: 'memberReplace',
     id: idOf(cluster, leaving),
-    peerUrls: [`http://n${coming}:2380`],
+    peerUrls: [`http://n${joining}:2380`],
   });
 
   it('takes one entry, and a joint configuration that ends automatically', () => {
     const cluster = settled(3);
     const leader = leaderOf(cluster);
-    const [leaving = 0, staying = 0] = followersOf(cluster);
+    const [leaving = 0, remaining = 0] = followersOf(cluster);
     const since = cluster.rows.length;
-    const answer = done(cluster, replace(cluster, leaving, 4), staying); // proposed by a follower
+    const answer = done(cluster, replace(cluster, leaving, 4), remaining); // proposed by a follower
     expect(answer).toMatchObject({ type: 'memberReplace', member: { peerUrls: ['http://n4:2380'], isLearner: false } });
     act(cluster, { type: 'restart', member: 4 });
     pass(cluster, 4 * SECOND);
     const bit = (ordinal: number) => 1 << (ordinal - 1);
-    const before = bit(leader) | bit(leaving) | bit(staying);
-    const after = bit(leader) | bit(staying) | bit(4);
+    const before = bit(leader) | bit(leaving) | bit(remaining);
+    const after = bit(leader) | bit(remaining) | bit(4);
     const configs = cluster.rows
       .slice(since)
       .filter(({ kind, a }) => kind === ROW_KIND.config && a === leader)
@@ -450,7 +450,7 @@ describe('replacing a voter', () => {
       membersOf(cluster, leader)
         .map(({ name }) => name)
         .sort(),
-    ).toEqual([`n${leader}`, `n${staying}`, 'n4'].sort());
+    ).toEqual([`n${leader}`, `n${remaining}`, 'n4'].sort());
     expect(cluster.rows.some(({ kind, a, p }) => kind === ROW_KIND.stop && a === leaving && p === 2)).toBe(true);
     expect(call(cluster, put('a', 'b'), 4)).toMatchObject({ type: 'put' });
     expect(memberIn(cluster, 4).kv.revision).toBe(memberIn(cluster, leader).kv.revision);

@@ -25,7 +25,7 @@ import { act, ask, createLedCluster, endOf, followersOf, get, leaderOf, pass, pu
 
 const SEEDS = scaled(40);
 
-function lifeOf(seed: number) {
+function runOf(seed: number) {
   return { seed, members: initialSizeOf(seed), duration: 30 * SECOND };
 }
 
@@ -34,7 +34,7 @@ describe('clusters that change their members', () => {
     const total: Record<string, number> = {};
     const complaints: string[] = [];
     for (let seed = 1; seed <= SEEDS; seed++) {
-      const { report, counts } = runChurn(lifeOf(seed));
+      const { report, counts } = runChurn(runOf(seed));
       for (const [what, count] of Object.entries({ ...report.counts, ...counts })) total[what] = (total[what] ?? 0) + count;
       for (const violation of report.violations) {
         complaints.push(`${describeViolation(violation)}\n  again: npm run sim -- --lives --seed ${seed}`);
@@ -89,7 +89,7 @@ describe('clusters that change their members', () => {
 
   it('are the same run by horizons, one by one, and in the historian', () => {
     for (let seed = 1; seed <= scaled(3); seed++) {
-      const life = lifeOf(seed);
+      const life = runOf(seed);
       const { run } = runChurn({ ...life, rules: ETCD_RULES }); // as a worker, which cannot be sent rules
       const { scenario, journal, now } = run.kernel;
       const again = createInlineRun(scenario, { journal, pacing: 'oneByOne' });

@@ -25,8 +25,8 @@ function open(journal: readonly JournalEntry[], saved?: SessionState) {
   const shell = createShell(callers.of(1), ['n1:2379'], { initialState: saved && requeueRunningCommand(saved) }, () => {});
   function passUntil(seconds: number): void {
     while (run.kernel.now < seconds * SECOND) {
-      const { news, actions } = advanceInline(run, run.kernel.now + 50 * MILLISECOND);
-      callers.dispatch(news, run.kernel.now, actions);
+      const { notifications, actions } = advanceInline(run, run.kernel.now + 50 * MILLISECOND);
+      callers.dispatch(notifications, run.kernel.now, actions);
     }
   }
   const resume = () => callers.resume(1, calls, saved?.lines[0]?.at ?? 0, shell.resume);

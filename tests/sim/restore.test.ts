@@ -44,7 +44,7 @@ import {
 function save(cluster: Cluster, member: number): string {
   const call = ask(cluster, { type: 'snapshot' }, [member], { timeout: undefined, client: 9 });
   pass(cluster, SECOND);
-  const parts = cluster.news.flatMap((item) => (item.type === 'message' && item.call === call ? [item.response] : []));
+  const parts = cluster.notifications.flatMap((item) => (item.type === 'message' && item.call === call ? [item.response] : []));
   return parts.map((part) => (part.type === 'snapshot' ? part.blob : '')).join('');
 }
 
@@ -103,9 +103,9 @@ test.each(['etcd', 'lean'] as const)(
     for (const member of [1, 2, 3, 4, 5]) expect(hashOf(cluster, member)).toEqual(before);
 
     const status = answer(cluster, { type: 'status' }, leader);
-    const told = answer(saved, { type: 'status' }, leaderOf(saved));
-    expect(status.header.clusterId).not.toBe(told.header.clusterId);
-    expect(status.header.memberId).not.toBe(told.header.memberId);
+    const reported = answer(saved, { type: 'status' }, leaderOf(saved));
+    expect(status.header.clusterId).not.toBe(reported.header.clusterId);
+    expect(status.header.memberId).not.toBe(reported.header.memberId);
     // The leader's no-op, and with etcd's boot one publish entry per member; no version entry is needed.
     expect(status).toMatchObject({ raftAppliedIndex: boot === 'etcd' ? 11 : 6, raftTerm: 2 });
     const list = answer(cluster, { type: 'memberList', linearizable: true }, leader);
@@ -273,8 +273,8 @@ describe('TestRestoreCompactionRevBump', () => {
     const cluster = restore(1, file, bump);
     const host = cluster.run.hosts.get(1);
     const lines = host === undefined ? [] : hostLines(host, 0, cluster.run.kernel.now);
-    const told = lines.flatMap(({ line }) => ('fields' in line && /compact|kvstore/.test(line.message) ? [line] : []));
-    expect(told.map(({ message, fields }) => [message, ...(fields[0] ?? [])])).toEqual([
+    const reported = lines.flatMap(({ line }) => ('fields' in line && /compact|kvstore/.test(line.message) ? [line] : []));
+    expect(reported.map(({ message, fields }) => [message, ...(fields[0] ?? [])])).toEqual([
       ['kvstore restored', 'current-rev', 1006],
       ['resume scheduled compaction', 'scheduled-compact-revision', 1006],
       ['compact tree index', 'revision', 1006],
@@ -290,22 +290,22 @@ describe('TestRestoreCompactionRevBump', () => {
   });
 
   test('etcdutl’s error messages, verbatim', () => {
-    const said = (bump: string, markCompacted: boolean) => readRestoreOptions(bump, markCompacted, 6);
+    const output = (bump: string, markCompacted: boolean) => readRestoreOptions(bump, markCompacted, 6);
     const refused = (error: string) => ({ ok: false, error });
-    expect(said('', false)).toEqual({ ok: true, value: { bumpRevision: 0, markCompacted: false } });
-    expect(said('0', false)).toEqual({ ok: true, value: { bumpRevision: 0, markCompacted: false } });
-    expect(said('1000', true)).toEqual({ ok: true, value: { bumpRevision: 1000, markCompacted: true } });
+    expect(output('', false)).toEqual({ ok: true, value: { bumpRevision: 0, markCompacted: false } });
+    expect(output('0', false)).toEqual({ ok: true, value: { bumpRevision: 0, markCompacted: false } });
+    expect(output('1000', true)).toEqual({ ok: true, value: { bumpRevision: 1000, markCompacted: true } });
     for (const [bump, mark] of [
       ['5', false],
       ['0', true],
       ['', true],
     ] as const)
-      expect(said(bump, mark)).toEqual(refused('--mark-compacted required if --revision-bump > 0'));
+      expect(output(bump, mark)).toEqual(refused('--mark-compacted required if --revision-bump > 0'));
     const flag = 'for "--bump-revision" flag: strconv.ParseUint: parsing';
     for (const bump of ['-1', 'x', '1.5', '1e3', ' 1'])
-      expect(said(bump, true)).toEqual(refused(`invalid argument "${bump}" ${flag} "${bump}": invalid syntax`));
+      expect(output(bump, true)).toEqual(refused(`invalid argument "${bump}" ${flag} "${bump}": invalid syntax`));
     const much = String(2 ** 52 - 5);
-    expect(said(much, true)).toEqual(refused(`invalid argument "${much}" ${flag} "${much}": value out of range`));
+    expect(output(much, true)).toEqual(refused(`invalid argument "${much}" ${flag} "${much}": value out of range`));
     expect(() => restore(1, file, { bumpRevision: 5, markCompacted: false })).toThrow('--mark-compacted required');
   });
 

@@ -46,12 +46,12 @@ describe('an action while others are scheduled', () => {
     expect(actInline(run, { type: 'crash', member: 3 })).toMatchObject({ at: 3_000 * MILLISECOND, order: 1 });
     advanceInline(run, 3_500 * MILLISECOND);
     expect(actInline(run, { type: 'restart', member: 3 })).toMatchObject({ at: 3_500 * MILLISECOND, order: 2 });
-    const { actions, news } = advanceInline(run, 6 * SECOND);
+    const { actions, notifications } = advanceInline(run, 6 * SECOND);
     expect(actions.map(({ at, order, action }) => [at, order, action.type])).toEqual([
       [3_500 * MILLISECOND, 2, 'restart'],
       [4_000 * MILLISECOND, 3, 'call'],
     ]);
-    expect(news.map((item) => [item.type, item.call])).toContainEqual(['end', 2]);
+    expect(notifications.map((item) => [item.type, item.call])).toContainEqual(['end', 2]);
 
     const again = createInlineRun(scenario, { journal: run.kernel.journal });
     advanceInline(again, 6 * SECOND);

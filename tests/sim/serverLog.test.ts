@@ -123,7 +123,7 @@ describe("a member's log", () => {
     ask(cluster, { type: 'memberPromote', id: '00000000000000ff' as Id64 }, [leader]);
     ask(cluster, { type: 'memberRemove', id: '00000000000000ff' as Id64 }, [leader]);
     pass(cluster, SECOND);
-    const learner = cluster.run.kernel.roster.members.find(({ isLearner }) => isLearner);
+    const learner = cluster.run.kernel.membership.members.find(({ isLearner }) => isLearner);
     ask(cluster, { type: 'memberRemove', id: learner?.id ?? ('0' as Id64) }, [leader]);
     pass(cluster, SECOND);
     expectInOrder(linesOf(cluster, leader, at), [

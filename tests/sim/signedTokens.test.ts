@@ -124,8 +124,8 @@ test('a member logs the tokens that it issues and rejects, and unknown options',
   const cluster = guarded(1, '5m', 'debug');
   const token = login(cluster, 1);
   expect(asked(cluster, get('color'), 1, `${token}x`)).toBe(INVALID);
-  const said = lines(cluster, 1);
-  const about = said.filter(({ message }) => /token|JWT/.test(message) && message !== 'authenticated a user');
+  const output = lines(cluster, 1);
+  const about = output.filter(({ message }) => /token|JWT/.test(message) && message !== 'authenticated a user');
   expect(about.map(({ level, message, fields }) => [level, message, ...fields.slice(0, 2)])).toEqual([
     ['warn', 'unknown JWT options', ['keys', ['colour']]],
     ['debug', 'created/assigned a new JWT token', ['user-name', 'root'], ['revision', 3]],
@@ -133,7 +133,7 @@ test('a member logs the tokens that it issues and rejects, and unknown options',
     ['warn', 'invalid auth token', ['token-fingerprint', expect.stringMatching(/^[0-9a-f]{12}$/)]],
   ]);
   const [, made] = about;
-  const authenticated = said.find(({ message }) => message === 'authenticated a user');
+  const authenticated = output.find(({ message }) => message === 'authenticated a user');
   expect(authenticated?.fields[1]).toEqual(made?.fields[2]);
   // An expired lease is revoked as root, with an internal token.
   const { length } = about;

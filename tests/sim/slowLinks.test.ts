@@ -60,14 +60,14 @@ test.each([
   ['slower than everything else', 150 * MILLISECOND],
   ['quicker than everything else', 3 * MILLISECOND],
 ])('members run ahead as far as links allow that are %s', (_, latency) => {
-  const everybody = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+  const allMembers = [1, 2, 3, 4, 5, 6, 7, 8, 9];
   const acts: [SimTime, Action][] = [
-    [3 * SECOND, { type: 'slow', links: everybody.flatMap((a) => bothWays(a, everybody.slice(a))), latency }],
+    [3 * SECOND, { type: 'slow', links: allMembers.flatMap((a) => bothWays(a, allMembers.slice(a))), latency }],
     ...[3.1, 3.3, 3.7, 5.1, 6.2].map((at, i): [SimTime, Action] => [at * SECOND, put(i + 1)]),
     [4 * SECOND, { type: 'crash', member: 2 }],
     [5 * SECOND, { type: 'crash', member: 1 }],
     [5.5 * SECOND, { type: 'restart', member: 2 }],
-    [6 * SECOND, { type: 'slow', links: bothWays(3, everybody.slice(3)) }],
+    [6 * SECOND, { type: 'slow', links: bothWays(3, allMembers.slice(3)) }],
   ];
   const journal = acts.sort(([a], [b]) => a - b).map(([at, action], order): JournalEntry => ({ at, order, action }));
   const ends = (['horizons', 'oneByOne'] as const).map((pacing) => {

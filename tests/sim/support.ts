@@ -25,7 +25,7 @@ import {
 export interface Cluster {
   readonly run: InlineRun;
   readonly rows: Row[];
-  readonly news: ClientNotification[];
+  readonly notifications: ClientNotification[];
   readonly entries: EntryRecord[];
   readonly changes: ChangeNote[];
   readonly thrown: number[];
@@ -44,7 +44,7 @@ export function createCluster(
   const scenario = { ...freshScenario(members, options.seed ?? 1), ...options.scenario };
   const { rules, pacing } = options;
   const run = createInlineRun(scenario, { ...(rules && { rules }), ...(pacing && { pacing }) });
-  return { run, rows: [], news: [], entries: [], changes: [], thrown: [], calls: 0 };
+  return { run, rows: [], notifications: [], entries: [], changes: [], thrown: [], calls: 0 };
 }
 
 /** A cluster with a leader, a few virtual seconds in. */
@@ -60,7 +60,7 @@ export function pass(cluster: Cluster, duration: SimTime): void {
   const released = advanceInline(cluster.run, cluster.run.kernel.now + duration);
   cluster.rows.push(...released.rows);
   cluster.changes.push(...released.changes);
-  cluster.news.push(...released.news);
+  cluster.notifications.push(...released.notifications);
   cluster.entries.push(...released.entries);
   cluster.thrown.push(...released.thrown.map(({ member }) => member));
 }
@@ -100,13 +100,13 @@ export function ask(
 
 /** How a call ended, and when; undefined while it is open. */
 export function endOf(cluster: Cluster, call: number): Extract<ClientNotification, { type: 'end' }> | undefined {
-  for (const item of cluster.news) if (item.type === 'end' && item.call === call) return item;
+  for (const item of cluster.notifications) if (item.type === 'end' && item.call === call) return item;
   return undefined;
 }
 
 /** The messages of a watch. */
 export function messagesOf(cluster: Cluster, call: number): WatchResponse[] {
-  return cluster.news.flatMap((item) =>
+  return cluster.notifications.flatMap((item) =>
     item.type === 'message' && item.call === call && item.response.type === 'watch' ? [item.response] : [],
   );
 }
@@ -148,8 +148,8 @@ export function watch(key: string, startRevision = 0): Extract<Action, { type: '
 }
 
 /** Cuts these members off from all others, both ways. */
-export function isolate(cluster: Cluster, island: readonly number[], cause: CutCause = 'hand'): void {
-  act(cluster, { type: 'cut', cause, links: linksBetween(cluster, island) });
+export function isolate(cluster: Cluster, group: readonly number[], cause: CutCause = 'hand'): void {
+  act(cluster, { type: 'cut', cause, links: linksBetween(cluster, group) });
 }
 
 export function healAll(cluster: Cluster): void {
@@ -158,7 +158,7 @@ export function healAll(cluster: Cluster): void {
   act(cluster, { type: 'heal', cause: 'all', links });
 }
 
-function linksBetween(cluster: Cluster, island: readonly number[]): (readonly [number, number])[] {
+function linksBetween(cluster: Cluster, group: readonly number[]): (readonly [number, number])[] {
   const all = cluster.run.kernel.members.map(({ ordinal }) => ordinal);
-  return all.flatMap((from) => all.flatMap((to) => (island.includes(from) === island.includes(to) ? [] : [[from, to] as const])));
+  return all.flatMap((from) => all.flatMap((to) => (group.includes(from) === group.includes(to) ? [] : [[from, to] as const])));
 }

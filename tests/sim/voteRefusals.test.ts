@@ -37,11 +37,11 @@ function why(cluster: Cluster): string {
 test('a member that cannot hear its leader campaigns forever, and those that can hear it ignore the requests', () => {
   const cluster = createLedCluster(3);
   const leader = leaderOf(cluster);
-  const [deaf = 0, other = 0] = followersOf(cluster);
-  act(cluster, { type: 'cut', cause: 'hand', links: [[leader, deaf]] });
+  const [disconnected = 0, other = 0] = followersOf(cluster);
+  act(cluster, { type: 'cut', cause: 'hand', links: [[leader, disconnected]] });
   pass(cluster, 5 * SECOND);
-  expect(why(cluster)).toBe(`n${other} ignored n${deaf}: it had heard from leader n${leader} within the last 0.1 s.`);
-  const asked = cluster.rows.filter((row) => row.kind === ROW_KIND.refusal && row.b === deaf);
+  expect(why(cluster)).toBe(`n${other} ignored n${disconnected}: it had heard from leader n${leader} within the last 0.1 s.`);
+  const asked = cluster.rows.filter((row) => row.kind === ROW_KIND.refusal && row.b === disconnected);
   expect(new Set(asked.map((row) => row.a))).toEqual(new Set([leader, other]));
   for (const { a, q, r, ref } of asked) expect([q, ref, a === leader || r <= 110 * MILLISECOND]).toEqual([leader, 0, true]);
 });
@@ -90,15 +90,15 @@ test('a log that is behind is refused by its last entry', () => {
 
 test('one vote per term: a rival candidate has voted for itself', () => {
   const cluster = createLedCluster(3);
-  const rivals = followersOf(cluster);
+  const candidates = followersOf(cluster);
   act(cluster, { type: 'crash', member: leaderOf(cluster) });
   pass(cluster, 20 * MILLISECOND);
-  act(cluster, { type: 'electionTimeout', members: rivals });
+  act(cluster, { type: 'electionTimeout', members: candidates });
   pass(cluster, 100 * MILLISECOND);
   expect(why(cluster)).toMatch(/^n\d and n\d voted for themselves, but a leader needs 2\./);
   const refusals = cluster.rows.filter((row) => row.kind === ROW_KIND.refusal && row.p === REFUSAL_CODE.voted);
   expect(refusals.map(({ a, b, q, ref }) => [a, b, q, ref]).sort()).toEqual(
-    [rivals, [...rivals].reverse()].map(([a, b]) => [a, b, a, 1]),
+    [candidates, [...candidates].reverse()].map(([a, b]) => [a, b, a, 1]),
   );
 });
 
@@ -106,13 +106,13 @@ test('a failed vote request stays visible, even if the leader is heard again imm
   const cluster = createLedCluster(3);
   const [eager = 0, other = 0] = followersOf(cluster);
   // Shortly before the next heartbeat.
-  const beats = () => cluster.rows.filter((row) => row.kind === ROW_KIND.send && row.p === MESSAGE_CODE.heartbeat).length;
-  for (const before = beats(); beats() === before; ) pass(cluster, MILLISECOND);
+  const heartbeats = () => cluster.rows.filter((row) => row.kind === ROW_KIND.send && row.p === MESSAGE_CODE.heartbeat).length;
+  for (const before = heartbeats(); heartbeats() === before; ) pass(cluster, MILLISECOND);
   pass(cluster, 80 * MILLISECOND);
   act(cluster, { type: 'electionTimeout', members: [eager] });
-  const isLed = () => frameOf(cluster).members[eager - 1]?.leader !== 0;
+  const hasLeader = () => frameOf(cluster).members[eager - 1]?.leader !== 0;
   const hasAsked = () => cluster.rows.some((row) => row.kind === ROW_KIND.refusal && row.b === eager);
-  while (!hasAsked() || !isLed()) pass(cluster, MILLISECOND);
+  while (!hasAsked() || !hasLeader()) pass(cluster, MILLISECOND);
   const frame = frameOf(cluster);
   expect(why(cluster)).toMatch(/ignored n/);
   expect(roleLabelOf(frame, frame.members[other - 1] as Frame['members'][number])).toEqual({ type: 'ignored', name: `n${eager}` });

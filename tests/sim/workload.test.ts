@@ -34,7 +34,7 @@ const workload = (rate: number, reads = 50, keys = 3): Action => ({ type: 'workl
 const journalOf = (...script: readonly (readonly [seconds: number, action: Action])[]): JournalEntry[] =>
   script.map(([seconds, action], order) => ({ at: seconds * SECOND, order, action }));
 
-const EVENTFUL = journalOf(
+const FAULT_JOURNAL = journalOf(
   [2, workload(30)],
   [3, { type: 'crash', member: 1 }],
   [3.5, { type: 'pause', member: 2 }],
@@ -46,8 +46,8 @@ const EVENTFUL = journalOf(
 
 it('sends its rate in every second, with its share of reads and its keys, until it is changed or stopped', () => {
   const journal = journalOf([3, workload(70, 25)], [5, workload(7, 100, 1)], [6, workload(0)]);
-  const { news, rows } = advanceInline(createInlineRun(scenario, { journal }), 8 * SECOND);
-  const begun = news.filter((item) => item.type === 'begin');
+  const { notifications, rows } = advanceInline(createInlineRun(scenario, { journal }), 8 * SECOND);
+  const begun = notifications.filter((item) => item.type === 'begin');
   const inSecond = (second: number) => begun.filter(({ time }) => Math.floor(time / SECOND) === second);
   expect([2, 3, 4, 5, 6].map((second) => inSecond(second).length)).toEqual([0, 70, 70, 7, 0]);
   const first = begun.slice(0, 140).map(({ action }) => action);
@@ -55,20 +55,20 @@ it('sends its rate in every second, with its share of reads and its keys, until 
   expect(new Set(first.map(({ text }) => text.split(' ')[1]))).toEqual(new Set(['load/1', 'load/2', 'load/3']));
   expect(new Set(first.map(({ endpoints }) => endpoints[0])).size).toBe(3);
   expect(new Set(inSecond(5).map(({ action }) => action.text))).toEqual(new Set(['get load/1']));
-  expect(news.filter((item) => item.type === 'end' && item.outcome.type === 'ok')).toHaveLength(147);
+  expect(notifications.filter((item) => item.type === 'end' && item.outcome.type === 'ok')).toHaveLength(147);
   const texts = rows.filter(({ kind }) => kind === ROW_KIND.call).map(({ ref, index }) => workloadCallText(ref, index));
   expect(texts).toEqual(begun.map(({ action }) => action.text));
 });
 
 it('gives the same trace with either pacing, in any steps, and from copies and checkpoints', () => {
   const digestOf = (pacing: Pacing, step: number) => {
-    let run = createInlineRun(scenario, { journal: EVENTFUL, pacing });
+    let run = createInlineRun(scenario, { journal: FAULT_JOURNAL, pacing });
     while (run.kernel.now < 10 * SECOND) {
       const original = run;
       run = cloneInlineRun(original);
       if (step === SECOND) {
         advanceInline(original, original.kernel.now + 100 * MILLISECOND);
-        run = deserializeCluster(structuredClone(serializeCluster(run)), scenario, EVENTFUL);
+        run = deserializeCluster(structuredClone(serializeCluster(run)), scenario, FAULT_JOURNAL);
       }
       advanceInline(run, Math.min(10 * SECOND, run.kernel.now + step));
     }
@@ -91,7 +91,7 @@ it('decides a race between a response and its deadline the same way with either 
 });
 
 it('hands its requests to the checkers, which read its writes back', () => {
-  const { counts, violations } = runExperiment({ scenario, journal: EVENTFUL, healedAt: 9 * SECOND, nextCall: 1 });
+  const { counts, violations } = runExperiment({ scenario, journal: FAULT_JOURNAL, healedAt: 9 * SECOND, nextCall: 1 });
   expect(violations).toEqual([]);
   expect(counts.calls).toBe(160);
   expect(counts.unanswered).toBeGreaterThan(10);
@@ -103,7 +103,7 @@ it('has its requests in the event log, caused by its action', () => {
   const journal = journalOf([3, workload(5, 0)]);
   const history = createHistory(scenario);
   replayHistory(history, journal, 5 * SECOND);
-  const { call = 0 } = advanceInline(createInlineRun(scenario, { journal }), 5 * SECOND).news[0] ?? {};
+  const { call = 0 } = advanceInline(createInlineRun(scenario, { journal }), 5 * SECOND).notifications[0] ?? {};
   const events = eventLogOf(history).eventsOfCall(call, 5 * SECOND);
   expect(events[0]).toMatchObject({ kind: 'timer', timer: 'workload', cause: { id: 'action:0' } });
   expect(events[1]).toMatchObject({ kind: 'request', cause: { id: events[0]?.id } });

@@ -122,7 +122,7 @@ it('predicts when each member accepts a membership change', { tags: 'long' }, ()
 /** Whether etcd finds the cluster unhealthy. Asked in a copy, so that the run is unaffected. */
 function isRefused(run: InlineRun, member: number, wish: RequestNeed): boolean {
   const copy = cloneInlineRun(run);
-  const fifth = run.kernel.roster.members.find(({ name }) => name === 'n5' || name === 'm5');
+  const fifth = run.kernel.membership.members.find(({ name }) => name === 'n5' || name === 'm5');
   if (fifth === undefined) throw new Error('there are five');
   actInline(copy, {
     type: 'call',
@@ -137,8 +137,8 @@ function isRefused(run: InlineRun, member: number, wish: RequestNeed): boolean {
     requireLeader: false,
     text: 'a change',
   });
-  const { news } = advanceInline(copy, copy.kernel.now + 50 * MILLISECOND);
-  return JSON.stringify(news).includes('unhealthyCluster');
+  const { notifications } = advanceInline(copy, copy.kernel.now + 50 * MILLISECOND);
+  return JSON.stringify(notifications).includes('unhealthyCluster');
 }
 
 it('predicts no time for a membership change while a link is slow', () => {

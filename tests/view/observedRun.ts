@@ -56,7 +56,7 @@ export function observe(run: InlineRun, members: number): (until: number) => Mom
       const asked = life.calls.get(call);
       if (asked !== undefined) life.calls.set(call, { ...asked, entry: { term, index } });
     }
-    for (const item of released.news) {
+    for (const item of released.notifications) {
       const call = life.calls.get(item.call);
       if (item.type === 'failed' && call !== undefined) life.calls.set(item.call, { ...call, result: 'error' });
       if (item.type !== 'end' || call === undefined) continue;

@@ -97,7 +97,7 @@ function drawLogs(prng: Prng, members: number): NonNullable<Scenario['logs']> {
 function drawActs(run: InlineRun, prng: Prng, calls: { next: number }): readonly Action[] {
   const { kernel, hosts } = run;
   const places = kernel.members.map(({ ordinal }) => ordinal);
-  const roster = kernel.roster.members;
+  const membership = kernel.membership.members;
   const leader = leaderInline(run);
   const ask = (request: Extract<Action, { type: 'call' }>['request'], member = pick(prng, places)): Action => ({
     type: 'call',
@@ -135,12 +135,15 @@ function drawActs(run: InlineRun, prng: Prng, calls: { next: number }): readonly
       return [ask({ type: 'memberAdd', peerUrls, isLearner: chance(prng, 2, 3) }, leader || 1)];
     case 9:
       return [
-        ask({ type: 'memberPromote', id: (roster.find(({ isLearner }) => isLearner) ?? pick(prng, roster)).id }, leader || 1),
+        ask(
+          { type: 'memberPromote', id: (membership.find(({ isLearner }) => isLearner) ?? pick(prng, membership)).id },
+          leader || 1,
+        ),
       ];
     case 10:
-      return roster.length > 3 ? [ask({ type: 'memberRemove', id: pick(prng, roster).id }, leader || 1)] : [];
+      return membership.length > 3 ? [ask({ type: 'memberRemove', id: pick(prng, membership).id }, leader || 1)] : [];
     case 11:
-      return [ask({ type: 'moveLeader', targetId: pick(prng, roster).id }, leader || 1)];
+      return [ask({ type: 'moveLeader', targetId: pick(prng, membership).id }, leader || 1)];
     case 12:
       return [{ type: 'electionTimeout', members: places.filter(() => chance(prng, 1, 2)) }];
     case 13:

@@ -90,7 +90,7 @@ it('keeps showing the user’s key on the stage, and one of its own until there 
 it('counts successes, errors and latency by second, also after a checkpoint', () => {
   const timeline = updateTimeline(createTimelineBuilder(3), recording);
   expect(timeline.events.slice(0, 2).map(({ kind }) => kind)).toEqual(['workload', 'call']);
-  const latencies = outputs[0]?.news.flatMap(({ type, time, call }) =>
+  const latencies = outputs[0]?.notifications.flatMap(({ type, time, call }) =>
     type === 'end' && Math.floor(time / SECOND) === 4 ? time - workloadCallStart(call) : [],
   );
   expect(timeline.workload?.[1]).toEqual({

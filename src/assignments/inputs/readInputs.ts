@@ -80,7 +80,7 @@ async function readData(data: Uint8Array, place: Place): Results {
   if (format === 'json') {
     // Decoded strictly, so that a student's name is never misread.
     const json = readText(bytesOfOctets(data));
-    return json.ok ? readTexts(source, [json.value], budget) : named(source, { code: 'encoding', flaw: json.error });
+    return json.ok ? readTexts(source, [json.value], budget) : named(source, { code: 'encoding', problem: json.error });
   }
   const text = decodeText(data);
   return readTexts(source, hasMarkup(text) ? [await textOfHtml(text), text] : [text], budget);

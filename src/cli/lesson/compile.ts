@@ -103,7 +103,7 @@ function describeFailure({ outcome, at, kind }: Verdict): string {
  *
  * @returns the failures
  */
-export async function rehearse(scenes: readonly SceneSource[], extraLatency: SimTime): Promise<readonly ReportEntry[]> {
+export async function dryRun(scenes: readonly SceneSource[], extraLatency: SimTime): Promise<readonly ReportEntry[]> {
   const report: ReportEntry[] = [];
   for (const scene of scenes) {
     const { latency, clientLatency, uneven } = scene.scenario;
@@ -207,7 +207,7 @@ function digestsOf({ scenario, journal, marks, end }: SavedRun, trace: string): 
   const answers: ResponseHashes = new Map();
   const moments = [...new Set([...marks.map(({ at }) => at), end])];
   const digests = moments.map((at) => {
-    hashResponses(answers, advanceInline(run, at).news);
+    hashResponses(answers, advanceInline(run, at).notifications);
     return { at, digest: resultDigest(run, answers) };
   });
   assert(traceDigest(run.kernel.hash) === trace, 'a journal repeats what was played', { end });

@@ -17,7 +17,7 @@ import {
   type Condition,
   checkMember,
   readCondition,
-  readSaying,
+  readNarration,
   STEP_KEYS,
   type Step,
   StepReader,
@@ -285,6 +285,6 @@ function readMinutes(node: YamlNode): number {
 }
 
 function readBoth(node: YamlNode): BilingualText {
-  const saying = readSaying(node);
+  const saying = readNarration(node);
   return typeof saying === 'string' ? { en: saying, zh: saying } : saying;
 }

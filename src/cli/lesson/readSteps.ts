@@ -82,8 +82,8 @@ export class StepReader {
       return { node, type: 'expect', conditions: expect.oneOrMore().map((item) => this.#readCondition(item)) };
     const json: JsonObject = {
       at: 0,
-      ...(say && { say: readSaying(say) }),
-      ...(ask && { ask: readSaying(ask) }),
+      ...(say && { say: readNarration(say) }),
+      ...(ask && { ask: readNarration(ask) }),
       ...(of && { of: of.text() }),
       ...(answers && { answers: answers.items().map(readAnswer) }),
     };
@@ -141,7 +141,7 @@ export function readCondition(node: YamlNode, scope: Scope): Condition {
 }
 
 /** One text, or a mapping with `en` and `zh`. If only one language is given, it is shown in both. */
-export function readSaying(node: YamlNode): MarkText {
+export function readNarration(node: YamlNode): MarkText {
   if (!node.isMapping()) return node.prose();
   const { en, zh } = node.fields('en', 'zh');
   if (en !== undefined && zh !== undefined) return { en: en.prose(), zh: zh.prose() };
@@ -151,8 +151,8 @@ export function readSaying(node: YamlNode): MarkText {
 function readAnswer(node: YamlNode): Json {
   const { text, isRight, why } = node.fields('text', 'isRight', 'why');
   return {
-    ...(text && { text: readSaying(text) }),
+    ...(text && { text: readNarration(text) }),
     ...(isRight && { isRight: isRight.json() }),
-    ...(why && { why: readSaying(why) }),
+    ...(why && { why: readNarration(why) }),
   };
 }

@@ -209,7 +209,7 @@ export class ScenePlayer {
     const released = advanceInline(this.run, next, this.#callers.isWaiting() ? 'row' : stop);
     record(this.#projector.recording, { ...released, rows: packRows(released.rows) }, kernel.now);
     checkReleased(this.#monitor, released);
-    this.#callers.dispatch(released.news, kernel.now, released.actions);
+    this.#callers.dispatch(released.notifications, kernel.now, released.actions);
     await this.commands.settle();
   }
 }

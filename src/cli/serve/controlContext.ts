@@ -5,12 +5,12 @@ import { type InlineRun, isStart, type Kernel, leaderInline } from '../../sim/in
 type Link = Kernel['network']['links'][number];
 
 export function controlContextOf(run: InlineRun): FaultContext {
-  const { roster, places, network, scenario } = run.kernel;
+  const { membership, places, network, scenario } = run.kernel;
   const linkOf = (from: number, to: number) => network.links.find((link) => link.from === from && link.to === to);
   return {
     dialect: 'serve',
-    members: roster.members.map(({ id }) => places.get(id) ?? 0).filter((place) => place > 0),
-    removed: [...places].filter(([id]) => !roster.members.some((member) => member.id === id)).map(([, place]) => place),
+    members: membership.members.map(({ id }) => places.get(id) ?? 0).filter((place) => place > 0),
+    removed: [...places].filter(([id]) => !membership.members.some((member) => member.id === id)).map(([, place]) => place),
     leader: leaderInline(run),
     isRunning: (member) => isRunning(run.kernel, member),
     rules: run.kernel.messageFaults.rules,

@@ -36,8 +36,9 @@ export function encodeRun(recorder: Recorder, warn: (message: string) => void): 
 
 function encodeRecording({ state, scenario, journal, end }: Recording): Buffer | string {
   // An estimate from below saves the seconds that it takes to encode a file that is then refused.
-  const room = MAX_FILE_BYTES - stringsSize(journal.map(({ action }) => (action.type === 'call' ? action.request : undefined)));
-  if (room < 0 || (state !== undefined && storeExceeds(state, room))) return TOO_LARGE;
+  const remaining =
+    MAX_FILE_BYTES - stringsSize(journal.map(({ action }) => (action.type === 'call' ? action.request : undefined)));
+  if (remaining < 0 || (state !== undefined && storeExceeds(state, remaining))) return TOO_LARGE;
   // Preset logs and a revision bump describe the original start, not a later store.
   const { logs: _logs, restoreOptions: _restoreOptions, ...restartable } = scenario;
   const file = toRunFile({

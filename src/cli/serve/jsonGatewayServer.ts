@@ -84,8 +84,8 @@ const processMetrics: NonNullable<HttpHost['processMetrics']> = () => {
 function sinkOf(response: ServerResponse): HttpSink {
   return {
     *head({ status, headers }) {
-      const kept = headers.filter(([name]) => name !== 'Transfer-Encoding');
-      response.writeHead(status, kept.flat());
+      const forwardedHeaders = headers.filter(([name]) => name !== 'Transfer-Encoding');
+      response.writeHead(status, forwardedHeaders.flat());
       response.flushHeaders();
     },
     // biome-ignore lint/correctness/useYield: the socket buffers the write

@@ -62,8 +62,8 @@ function parseHeader(header: string): { readonly scenario: Scenario; readonly fo
 
 function checkSnapshot(record: SnapshotRecord): SnapshotRecord {
   const hasPosition = Number.isSafeInteger(record.snapshot?.index) && Number.isSafeInteger(record.snapshot.term);
-  const flaw = hasPosition ? findInvalidPath(record.state) : 'its index';
-  if (flaw !== undefined) throw new Error(`the snapshot is malformed at ${flaw === '' ? 'its state' : flaw}`);
+  const problem = hasPosition ? findInvalidPath(record.state) : 'its index';
+  if (problem !== undefined) throw new Error(`the snapshot is malformed at ${problem === '' ? 'its state' : problem}`);
   return record;
 }
 

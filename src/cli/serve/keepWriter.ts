@@ -40,7 +40,7 @@ interface Tail {
 export function newestMember({ hosts, kernel }: InlineRun): Member | undefined {
   let newest: Member | undefined;
   for (const { member, config } of hosts.values()) {
-    if (config.generation === kernel.roster.generation && member.appliedIndex > (newest?.appliedIndex ?? -1)) newest = member;
+    if (config.generation === kernel.membership.generation && member.appliedIndex > (newest?.appliedIndex ?? -1)) newest = member;
   }
   return newest;
 }
@@ -51,23 +51,23 @@ export function createKeepWriter(path: string, warn: (message: string) => void =
   let file: number | undefined;
   let tail: Tail = { size: 0, lines: 0, crc: 0 };
   let snapshotIndex = 0;
-  let keptIndex = 0;
-  let keptGeneration = 0;
-  let keptMember: Member | undefined;
+  let savedIndex = 0;
+  let savedGeneration = 0;
+  let savedMember: Member | undefined;
   /** The size limit, and the compaction that had finished when the store was measured for it. */
   let limit = { bytes: 0, compaction: 0 };
 
   function keep(member: Member, generation: number): void {
-    const isNewCluster = generation !== keptGeneration;
-    if (!isNewCluster && member.appliedIndex < keptIndex) return; // the members that were ahead have stopped
-    const entries = file === undefined || isNewCluster ? undefined : appliedEntriesAfter(member, keptIndex);
+    const isNewCluster = generation !== savedGeneration;
+    if (!isNewCluster && member.appliedIndex < savedIndex) return; // the members that were ahead have stopped
+    const entries = file === undefined || isNewCluster ? undefined : appliedEntriesAfter(member, savedIndex);
     if (entries?.length === 0 || !recreateIfChanged(member)) {
       if (file !== undefined && entries !== undefined && entries.length > 0) append(file, entries);
       if (entries === undefined || member.appliedIndex - snapshotIndex > MAX_ENTRIES || hasOutgrownStore(member)) rewrite(member);
     }
-    keptIndex = member.appliedIndex;
-    keptGeneration = generation;
-    keptMember = member;
+    savedIndex = member.appliedIndex;
+    savedGeneration = generation;
+    savedMember = member;
   }
 
   /** If the path no longer leads to the open file as it was written, the next start would not see an append. @returns whether it rewrote */
@@ -78,10 +78,10 @@ export function createKeepWriter(path: string, warn: (message: string) => void =
     if (found?.dev === open.dev && found.ino === open.ino && found.size === BigInt(tail.size)) return false;
     release();
     target = followLinks(path);
-    const aside = `${target}.replaced-${Date.now()}`;
-    if (found !== undefined) renameSync(target, aside);
+    const backupPath = `${target}.replaced-${Date.now()}`;
+    if (found !== undefined) renameSync(target, backupPath);
     rewrite(member);
-    const change = found === undefined ? 'deleted or moved' : `changed by another program (its version is in ${aside})`;
+    const change = found === undefined ? 'deleted or moved' : `changed by another program (its version is in ${backupPath})`;
     warn(`${path} was ${change}, and has been written again from the running store`);
     return true;
   }
@@ -141,7 +141,7 @@ export function createKeepWriter(path: string, warn: (message: string) => void =
     persist: (member, generation = 0) => guarded(() => keep(member, generation)),
     close: () =>
       guarded(() => {
-        if (keptMember !== undefined) recreateIfChanged(keptMember);
+        if (savedMember !== undefined) recreateIfChanged(savedMember);
         if (file !== undefined) fsyncSync(file);
         release();
       }),

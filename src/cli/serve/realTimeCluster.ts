@@ -129,8 +129,8 @@ export function startCluster(run: InlineRun, { ordinalOf, placeOf, onReleased, f
         isStopped = true;
         return;
       }
-      for (const item of released.news) if (item.type === 'end') awaited.delete(item.call);
-      callers.dispatch(released.news, kernel.now);
+      for (const item of released.notifications) if (item.type === 'end') awaited.delete(item.call);
+      callers.dispatch(released.notifications, kernel.now);
     }
   }
 

@@ -61,7 +61,7 @@ export function createRecorder(run: InlineRun, initialState?: StateSnapshot): Re
   let segmentBytes = 0;
   /** Stays referenced after it has crashed, so that the store is known while all members are down. */
   let newest: Member | undefined = newestMember(run);
-  let newestGeneration = kernel.roster.generation;
+  let newestGeneration = kernel.membership.generation;
 
   function segmentFromNow(): Segment | undefined {
     return newest && { from: kernel.now, state: captureState(newest), faults: faultsOf(run), actions: [] };
@@ -77,7 +77,7 @@ export function createRecorder(run: InlineRun, initialState?: StateSnapshot): Re
   return {
     record(actions) {
       const running = newestMember(run);
-      const { generation } = kernel.roster;
+      const { generation } = kernel.membership;
       if (running !== undefined && (generation > newestGeneration || running.appliedIndex >= (newest?.appliedIndex ?? 0))) {
         newest = running;
         newestGeneration = generation;

@@ -115,7 +115,7 @@ async function openServer(options: ServerOptions): Promise<Server> {
     const keeper = keep === undefined ? undefined : createKeepWriter(keep, options.warn ?? print);
     const persist = () => {
       const member = keeper && newestMember(run);
-      if (member !== undefined) keeper?.persist(member, run.kernel.roster.generation);
+      if (member !== undefined) keeper?.persist(member, run.kernel.membership.generation);
     };
     persist();
     const cluster = startCluster(run, {

@@ -87,7 +87,7 @@ export function advanceAndCheck({ run, monitor, history, thrown, onProgress, onR
     const released = advanceInline(run, Math.min(until, run.kernel.now + STRIDE));
     checkReleased(monitor, released);
     onRows?.(released.rows);
-    recordClientCalls(history, released.actions, released.news);
+    recordClientCalls(history, released.actions, released.notifications);
     for (const { stack } of released.thrown) thrown.push(stack);
     onProgress?.(run.kernel.now);
   }

@@ -119,7 +119,7 @@ function scenarioOf(seed: number, members: number): Scenario {
  * voter cannot start while another member occupies its slot.
  */
 function voterOrdinals({ kernel, hosts }: InlineRun): number[] {
-  const voters = kernel.roster.members.filter(({ isLearner }) => !isLearner);
+  const voters = kernel.membership.members.filter(({ isLearner }) => !isLearner);
   const ordinals = [...hosts]
     .filter(([, { member }]) => voters.some(({ id }) => id === member.config.id))
     .map(([ordinal]) => ordinal);
@@ -129,8 +129,8 @@ function voterOrdinals({ kernel, hosts }: InlineRun): number[] {
 function takeRandomAction(run: InlineRun, calls: { next: number }, prng: Prng): void {
   const { kernel, hosts } = run;
   const ordinals = kernel.members.map(({ ordinal }) => ordinal);
-  const roster = kernel.roster.members;
-  const randomMember = (): MemberInfo => pick(prng, roster);
+  const membership = kernel.membership.members;
+  const randomMember = (): MemberInfo => pick(prng, membership);
   const act = (action: Action) => actInline(run, action);
   const sendRequest = (request: UnaryRequest) => {
     const leader = leaderInline(run);
@@ -155,10 +155,10 @@ function takeRandomAction(run: InlineRun, calls: { next: number }, prng: Prng): 
       return;
     case 2:
     case 3:
-      if (roster.length > 2) sendRequest({ type: 'memberRemove', id: randomMember().id });
+      if (membership.length > 2) sendRequest({ type: 'memberRemove', id: randomMember().id });
       return;
     case 4:
-      sendRequest({ type: 'memberPromote', id: (roster.find(({ isLearner }) => isLearner) ?? randomMember()).id });
+      sendRequest({ type: 'memberPromote', id: (membership.find(({ isLearner }) => isLearner) ?? randomMember()).id });
       return;
     case 5:
       sendRequest({ type: 'moveLeader', targetId: randomMember().id });

@@ -161,12 +161,12 @@ function drawCalls({ seed, members, clients, rate }: PlanOptions, end: SimTime):
 /** Every value is unique, so that a read identifies the write it saw. */
 export function drawRequest(prng: Prng, call: number): UnaryRequest {
   const key = `k${below(prng, KEYS)}`;
-  const dice = below(prng, 20);
-  if (dice < 12) {
+  const roll = below(prng, 20);
+  if (roll < 12) {
     return plainPut(key, `v${call}`);
   }
-  if (dice < 13) return { type: 'deleteRange', key, rangeEnd: '', prevKv: false };
-  return readOf(key, 0, dice === 19);
+  if (roll < 13) return { type: 'deleteRange', key, rangeEnd: '', prevKv: false };
+  return readOf(key, 0, roll === 19);
 }
 
 /** A read of one key. @param revision 0 = the current one */

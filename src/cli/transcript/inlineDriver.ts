@@ -26,8 +26,8 @@ export function createInlineDriver(run: InlineRun, ordinalOf: (endpoint: string)
         // An overdue sleeper is woken immediately.
         const next = Math.min(until, Math.max(live(), callers.nextWake(Number.NEGATIVE_INFINITY)));
         // Stopping at each trace row lets a waiting program continue in the microsecond after its response.
-        const { news, actions } = advanceInline(run, next, callers.isWaiting() ? 'row' : undefined);
-        callers.dispatch(news, live(), actions);
+        const { notifications, actions } = advanceInline(run, next, callers.isWaiting() ? 'row' : undefined);
+        callers.dispatch(notifications, live(), actions);
       }
     },
   };

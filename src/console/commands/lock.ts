@@ -165,8 +165,8 @@ function* putCandidateKey(keeper: LeaseKeeper, key: Bytes, value: Bytes, more: r
   if (outcome === INTERRUPTED) return fail<AcquireFailure>(INTERRUPTED);
   if (!outcome.ok) return fail<AcquireFailure>(outcome.error);
   const { response } = outcome;
-  const [mine] = response.responses;
-  const found = mine?.type === 'range' ? mine.kvs[0] : undefined;
+  const [ownKeyResponse] = response.responses;
+  const found = ownKeyResponse?.type === 'range' ? ownKeyResponse.kvs[0] : undefined;
   const revision = found?.createRevision ?? response.header.revision;
   return ok({ candidate: { key, revision, header: response.header }, response });
 }

@@ -62,8 +62,8 @@ export function suggestCompare(line: string): string | undefined {
   const [, target = '', key = '', operator = '', value = ''] = COMPARE.exec(toAscii(line)) ?? [];
   const [known, sign] = [lookUp(TARGETS, target.toLowerCase()), lookUp(OPERATORS, operator)];
   if (known === undefined || sign === undefined) return undefined;
-  const meant = `${target in TARGETS ? target : known}(${inQuotes(key)}) ${sign} ${inQuotes(value)}`;
-  return parseCompare(utf8Encode(meant)).ok ? meant : undefined;
+  const suggestionText = `${target in TARGETS ? target : known}(${inQuotes(key)}) ${sign} ${inQuotes(value)}`;
+  return parseCompare(utf8Encode(suggestionText)).ok ? suggestionText : undefined;
 }
 
 /** @param line a line that is not a valid operation @param isLast the line is in the last block */
@@ -71,8 +71,11 @@ export function hintForOperation(line: string, isLast: boolean): Hint {
   if (isNextCommand(line, isLast)) return { code: 'txnEmptyLine', before: line };
   const lookalike = lookalikeIn(line);
   if (lookalike !== undefined) return lookalikeHint(lookalike);
-  const meant = operationOf(line);
-  return { code: 'txnOperation', instead: meant === undefined || meant === line || !/\s/.test(meant) ? undefined : meant };
+  const suggestionText = operationOf(line);
+  return {
+    code: 'txnOperation',
+    instead: suggestionText === undefined || suggestionText === line || !/\s/.test(suggestionText) ? undefined : suggestionText,
+  };
 }
 
 /** Whether a line was meant to run after the transaction. Some users also prefix operations inside it with `etcdctl`. */

@@ -74,8 +74,8 @@ function* lock(connection: Connection, request: AcquireRequest): Steps<Concurren
   const owner = rangeUnder(prefix, { sortTarget: 'create', sortOrder: 'ascend', limit: 1 });
   const entered = yield* callMember(connection, putCandidateKey(key, '', lease.value, [owner]));
   if (!entered.ok) return entered.error;
-  const [mine, oldest] = entered.value.responses;
-  const revision = mine?.type === 'range' ? (mine.kvs[0]?.createRevision ?? 0) : entered.value.header.revision;
+  const [ownKeyResponse, oldest] = entered.value.responses;
+  const revision = ownKeyResponse?.type === 'range' ? (ownKeyResponse.kvs[0]?.createRevision ?? 0) : entered.value.header.revision;
   const isFree = oldest?.type === 'range' && (oldest.kvs.length === 0 || oldest.kvs[0]?.createRevision === revision);
   if (isFree) return okResult(LockResponse, { header: entered.value.header, key });
   const waited = yield* waitForOthers(connection, prefix, revision - 1);
@@ -102,8 +102,8 @@ function* campaign(connection: Connection, request: AcquireRequest & { readonly 
   const entered = yield* callMember(connection, putCandidateKey(key, value, lease.value, []));
   if (!entered.ok) return entered.error;
   const { header, responses } = entered.value;
-  const [mine] = responses;
-  const before = mine?.type === 'range' ? mine.kvs[0] : undefined;
+  const [ownKeyResponse] = responses;
+  const before = ownKeyResponse?.type === 'range' ? ownKeyResponse.kvs[0] : undefined;
   const revision = before?.createRevision ?? header.revision;
   if (before !== undefined && before.value !== value) {
     const updated = yield* updateLeaderValue(connection, key, revision, value, lease.value);

@@ -81,18 +81,18 @@ export function replacementFlag(typed: string): string | undefined {
  * @param words the arguments after `etcdctl`, including `snapshot`
  */
 export function toEtcdutlCommand(words: readonly string[]): { readonly command: string; readonly today: string } | undefined {
-  const kept: string[] = [];
+  const remaining: string[] = [];
   for (let at = 0; at < words.length; at++) {
     const word = words[at] ?? '';
     const name = word.startsWith('--') ? word.slice(2).replace(/=[\s\S]*/, '') : undefined;
     const spec = Object.values(GLOBAL).find((flag) => flag.name === name && flag !== GLOBAL.writeOut);
-    if (spec === undefined) kept.push(word);
+    if (spec === undefined) remaining.push(word);
     else if (spec.kind !== 'bool' && !word.includes('=')) at++;
   }
-  const command = kept.find((word) => /^(?:restore|status)$/.test(word));
+  const command = remaining.find((word) => /^(?:restore|status)$/.test(word));
   if (command === undefined) return undefined;
-  const group = kept.findIndex((word) => word !== '' && 'snapshot'.startsWith(word));
-  const rest = kept.filter((_, at) => at !== group && at !== kept.indexOf(command));
+  const group = remaining.findIndex((word) => word !== '' && 'snapshot'.startsWith(word));
+  const rest = remaining.filter((_, at) => at !== group && at !== remaining.indexOf(command));
   return { command, today: ['etcdutl snapshot', command, ...rest.map(quoteFlag)].join(' ') };
 }
 

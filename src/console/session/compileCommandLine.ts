@@ -159,8 +159,9 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
   const found = findCommand(words);
   if (!found.ok) {
     const { typed, suggestions } = found.error;
-    const meant = suggestions.length === 0 ? '' : `\n\nDid you mean this?\n${suggestions.map((name) => `\t${name}\n`).join('')}`;
-    yield* printError(`Error: unknown command ${goQuote(typed)} for "etcdctl"${meant}\nRun 'etcdctl --help' for usage.\n`);
+    const suggestionText =
+      suggestions.length === 0 ? '' : `\n\nDid you mean this?\n${suggestions.map((name) => `\t${name}\n`).join('')}`;
+    yield* printError(`Error: unknown command ${goQuote(typed)} for "etcdctl"${suggestionText}\nRun 'etcdctl --help' for usage.\n`);
     const today = replacementCommand(args.slice(args.indexOf(utf8Decode(typed))));
     yield* emitHint(today === undefined ? { code: 'unknownCommand', typed, suggestions } : oldApi(utf8Decode(typed), today));
     return EXIT.error;

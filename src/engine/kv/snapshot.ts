@@ -50,7 +50,10 @@ function load(kv: Kv, snapshot: KvSnapshot): void {
     revision = Math.max(revision, pair.modRevision);
   }
   // Every revision from the compact revision on has at least one stored version, possibly a tombstone.
-  assert(revision === snapshot.revision, 'the current revision follows from what is stored', { revision, said: snapshot.revision });
+  assert(revision === snapshot.revision, 'the current revision follows from what is stored', {
+    revision,
+    declared: snapshot.revision,
+  });
   kv.revision = revision;
   kv.compactRevision = compactRevision;
   kv.finishedCompactRevision = finishedCompactRevision;

@@ -180,21 +180,21 @@ export function sweepChunk(
   const at = chunkOf(log, position);
   const chunk = log.chunks[at];
   if (chunk === undefined) return { visited: 0, next: undefined };
-  const kept: Version[] = [];
+  const remaining: Version[] = [];
   let visited = 0;
   let reachedEnd = false;
   for (const version of chunk.versions) {
     if (reachedEnd || version.kv.modRevision > through) {
       reachedEnd = true;
-      kept.push(version);
-    } else if (version.position < position) kept.push(version);
+      remaining.push(version);
+    } else if (version.position < position) remaining.push(version);
     else {
       visited++;
-      if (keep(version)) kept.push(version);
+      if (keep(version)) remaining.push(version);
     }
   }
   const next = reachedEnd ? undefined : log.firsts[at + 1];
-  if (kept.length < chunk.versions.length) replaceChunk(log, owner, at, kept);
+  if (remaining.length < chunk.versions.length) replaceChunk(log, owner, at, remaining);
   return { visited, next };
 }
 

@@ -15,7 +15,7 @@ import { recordVoteRefusal, voteUnavailableReason } from './voteRefusals.ts';
 type CampaignKind = 'preElection' | 'election' | 'transfer';
 
 /** Starts a campaign if this member is eligible. etcd: hup. */
-export function standForElection(raft: Raft, kind: CampaignKind): void {
+export function startCampaign(raft: Raft, kind: CampaignKind): void {
   if (raft.role === 'StateLeader') {
     writeLine(raft.lines, DEBUG, 'alreadyLeader', [raft.id]);
     return;

@@ -1,7 +1,7 @@
 /** Message handlers for followers and candidates in the current term (etcd-io/raft:raft.go, stepFollower, stepCandidate). */
 import { ZERO_ID } from '../../base/index.ts';
 import { restoreConfiguration } from './applyConfChange.ts';
-import { handleVoteResponse, standForElection } from './election.ts';
+import { handleVoteResponse, startCampaign } from './election.ts';
 import { DEBUG, ERROR, fatal, INFO, WARN, writeLine } from './lineSink.ts';
 import { appendToLog, commitTo, findConflict, findConflictByTerm, lastIndex, lastTerm, restoreLog, termAt } from './log.ts';
 import { createMessage, readdress } from './message.ts';
@@ -31,7 +31,7 @@ export function stepFollower(raft: Raft, message: Message): StepError | undefine
     case 'MsgTimeoutNow':
       writeLine(raft.lines, INFO, 'receivedTimeoutNow', [raft.id, raft.term, message.from]);
       // Leadership transfers skip PreVote, because this member is known not to be recovering from a partition.
-      standForElection(raft, 'transfer');
+      startCampaign(raft, 'transfer');
       break;
     case 'MsgReadIndex':
       if (raft.lead === ZERO_ID) writeLine(raft.lines, INFO, 'noLeaderForRead', [raft.id, raft.term]);

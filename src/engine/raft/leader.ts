@@ -95,8 +95,8 @@ function handleRefusal(raft: Raft, peer: Progress, message: Message): void {
 /** Handles a successful append: the peer's log matches up to the message's index. Raft §5.3. */
 function handleAcknowledgement(raft: Raft, peer: Progress, message: Message): void {
   // A response that does not advance `matchIndex` still ends probing, because it confirms that the logs match.
-  const isNews = maybeUpdate(peer, message.index) || (peer.matchIndex === message.index && peer.state === 'StateProbe');
-  if (!isNews) return;
+  const isUpdated = maybeUpdate(peer, message.index) || (peer.matchIndex === message.index && peer.state === 'StateProbe');
+  if (!isUpdated) return;
   if (peer.state === 'StateProbe') becomeReplicate(peer);
   else if (peer.state === 'StateSnapshot') recoverFromSnapshot(raft, peer);
   else freeInflightsTo(peer.inflights, message.index);

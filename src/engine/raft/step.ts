@@ -3,7 +3,7 @@
  * Step).
  */
 import { ZERO_ID } from '../../base/index.ts';
-import { handleVoteRequest, standForElection, voteLine } from './election.ts';
+import { handleVoteRequest, startCampaign, voteLine } from './election.ts';
 import { encodedSize } from './entry.ts';
 import { stepCandidate, stepFollower } from './follower.ts';
 import { assertRaftInvariants } from './invariants.ts';
@@ -32,10 +32,10 @@ export function stepCore(raft: Raft, message: Message): StepError | undefined {
 /** Applies the term rules of Raft §5.1. @returns false if the message needs no further handling */
 function settleTerms(raft: Raft, message: Message): boolean {
   if (message.term === 0 || message.term === raft.term) return true; // term 0: a local message
-  return message.term > raft.term ? meetHigherTerm(raft, message) : answerLowerTerm(raft, message);
+  return message.term > raft.term ? handleHigherTerm(raft, message) : answerLowerTerm(raft, message);
 }
 
-function meetHigherTerm(raft: Raft, message: Message): boolean {
+function handleHigherTerm(raft: Raft, message: Message): boolean {
   const { type } = message;
   const isRequest = type === 'MsgVote' || type === 'MsgPreVote';
   if (isRequest && message.context !== TRANSFER_CONTEXT) {
@@ -84,7 +84,7 @@ function answerLowerTerm(raft: Raft, message: Message): boolean {
 function dispatch(raft: Raft, message: Message): StepError | undefined {
   switch (message.type) {
     case 'MsgHup':
-      standForElection(raft, raft.config.preVote ? 'preElection' : 'election');
+      startCampaign(raft, raft.config.preVote ? 'preElection' : 'election');
       return undefined;
     case 'MsgStorageAppendResp':
       if (message.index !== 0) stableTo(raft.lines, raft.log.unstable, message.logTerm, message.index);

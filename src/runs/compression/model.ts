@@ -12,7 +12,7 @@ export interface Model {
   readonly cells: Uint32Array;
   /** Mixer weights: one set for each longest matching context. */
   readonly weights: Float64Array;
-  readonly opinions: Float64Array;
+  readonly predictions: Float64Array;
   /** Hash of each context, and the offset of its cells for the current nibble. */
   readonly contexts: Int32Array;
   readonly blocks: Int32Array;
@@ -66,12 +66,12 @@ export function trainModel(text: Bytes): Model {
 
 /** An independent copy. */
 export function cloneModel(odds: Model): Model {
-  const { cells, weights, opinions, contexts, blocks } = odds;
+  const { cells, weights, predictions, contexts, blocks } = odds;
   return {
     ...odds,
     cells: cells.slice(),
     weights: weights.slice(),
-    opinions: opinions.slice(),
+    predictions: predictions.slice(),
     contexts: contexts.slice(),
     blocks: blocks.slice(),
   };
@@ -79,17 +79,17 @@ export function cloneModel(odds: Model): Model {
 
 /** Probability that the next bit is 1, from 1 to 65,535 out of 65,536. */
 export function predict(odds: Model): number {
-  const { cells, weights, opinions, blocks, node } = odds;
+  const { cells, weights, predictions, blocks, node } = odds;
   let known = 0;
   for (let i = 0; i < CONTEXTS; i++) {
     const cell = cells[(blocks[i] as number) + node] as number;
     const isKnown = (cell & 255) > 0;
-    opinions[i] = isKnown ? (FROM_CHANCE[cell >>> 12] as number) : 0;
+    predictions[i] = isKnown ? (FROM_CHANCE[cell >>> 12] as number) : 0;
     if (isKnown) known = i;
   }
   odds.known = known;
   let sum = 0;
-  for (let i = 0; i < CONTEXTS; i++) sum += (weights[known * CONTEXTS + i] as number) * (opinions[i] as number);
+  for (let i = 0; i < CONTEXTS; i++) sum += (weights[known * CONTEXTS + i] as number) * (predictions[i] as number);
   const point = Math.min(2 * HALF, Math.max(0, Math.floor(sum * FINE + HALF + 0.5)));
   odds.chance = TO_CHANCE[point] as number;
   return Math.min(65_535, Math.max(1, Math.floor(odds.chance * 65_536)));
@@ -97,11 +97,11 @@ export function predict(odds: Model): number {
 
 /** Updates the model with the actual bit. Call it after {@link predict}. */
 export function learn(odds: Model, bit: 0 | 1): void {
-  const { cells, weights, opinions, blocks, node, known } = odds;
-  const surprise = (bit - odds.chance) * LEARNING;
+  const { cells, weights, predictions, blocks, node, known } = odds;
+  const scaledError = (bit - odds.chance) * LEARNING;
   for (let i = 0; i < CONTEXTS; i++) {
     const weight = known * CONTEXTS + i;
-    weights[weight] = (weights[weight] as number) + surprise * (opinions[i] as number);
+    weights[weight] = (weights[weight] as number) + scaledError * (predictions[i] as number);
     const at = (blocks[i] as number) + node;
     const cell = cells[at] as number;
     const count = cell & 255;
@@ -119,7 +119,7 @@ function createOdds(): Model {
   const odds: Model = {
     cells: new Uint32Array(CONTEXTS * CELLS).fill(EVEN_CHANCE),
     weights: new Float64Array(CONTEXTS * CONTEXTS).fill(FIRST_WEIGHT),
-    opinions: new Float64Array(CONTEXTS),
+    predictions: new Float64Array(CONTEXTS),
     contexts: new Int32Array(CONTEXTS),
     blocks: new Int32Array(CONTEXTS),
     recent: 0,

@@ -12,26 +12,30 @@ import { errorAt, isObject, type Json, type Shape } from '../validation/shape.ts
 const MARK_TEXT = text(MAX_TEXT_LENGTH);
 const BILINGUAL = record({ en: required(MARK_TEXT), zh: required(MARK_TEXT) });
 
-export const SAYING: Shape<MarkText> = {
-  check(json, spot) {
-    if (typeof json === 'string') return MARK_TEXT.check(json, spot);
-    return isObject(json) ? BILINGUAL.check(json, spot) : errorAt(spot, { code: 'kind', expected: 'saying' });
+export const LOCALIZED_TEXT: Shape<MarkText> = {
+  check(json, context) {
+    if (typeof json === 'string') return MARK_TEXT.check(json, context);
+    return isObject(json) ? BILINGUAL.check(json, context) : errorAt(context, { code: 'kind', expected: 'saying' });
   },
   read: (json) => (typeof json === 'string' ? MARK_TEXT.read(json) : BILINGUAL.read(json)),
-  write: (saying) => (typeof saying === 'string' ? MARK_TEXT.write(saying) : BILINGUAL.write(saying)),
+  write: (value) => (typeof value === 'string' ? MARK_TEXT.write(value) : BILINGUAL.write(value)),
   schema: { anyOf: [MARK_TEXT.schema, BILINGUAL.schema] },
 };
 
 const ANSWER = record<Answer>(
-  { text: required(SAYING), isRight: withDefault(flag, false), why: withDefault(SAYING, '', 'Why the answer is right or wrong') },
+  {
+    text: required(LOCALIZED_TEXT),
+    isRight: withDefault(flag, false),
+    why: withDefault(LOCALIZED_TEXT, '', 'Why the answer is right or wrong'),
+  },
   'ignored',
 );
 const ANSWER_LIST = list(ANSWER, { least: 2, most: MAX_ANSWERS });
 export const ANSWERS: Shape<readonly Answer[]> = {
   ...ANSWER_LIST,
-  check: (json, spot) =>
-    ANSWER_LIST.check(json, spot) ??
-    (ANSWER_LIST.read(json).some(({ isRight }) => isRight) ? undefined : errorAt(spot, { code: 'answer' })),
+  check: (json, context) =>
+    ANSWER_LIST.check(json, context) ??
+    (ANSWER_LIST.read(json).some(({ isRight }) => isRight) ? undefined : errorAt(context, { code: 'answer' })),
 };
 const OF = optional(word(...TOPICS), 'The member or part of the page to point at');
 
@@ -58,13 +62,13 @@ function markShape(version: FormatVersion): Shape<Mark> {
   const shown = { show: optional(SHOWN_VIEW, 'The view to open') };
   const added = (version === 1 ? {} : shown) as typeof shown; // an optional field may be missing
   const caption = record<MarkFields & { readonly say: MarkText }>(
-    { at: required(MOMENT), say: required(SAYING, 'A caption'), of: OF, ...added },
+    { at: required(MOMENT), say: required(LOCALIZED_TEXT, 'A caption'), of: OF, ...added },
     'ignored',
   );
   const question = record<MarkFields & { readonly ask: MarkText; readonly answers: readonly Answer[] }>(
     {
       at: required(MOMENT),
-      ask: required(SAYING, 'A question; playback pauses at it'),
+      ask: required(LOCALIZED_TEXT, 'A question; playback pauses at it'),
       of: OF,
       ...added,
       answers: required(ANSWERS),
@@ -72,7 +76,7 @@ function markShape(version: FormatVersion): Shape<Mark> {
     'ignored',
   );
   return {
-    check: (json, spot) => (isQuestion(json) ? question : caption).check(json, spot),
+    check: (json, context) => (isQuestion(json) ? question : caption).check(json, context),
     read(json) {
       if (isQuestion(json)) {
         const { at, ask, of, show, answers } = question.read(json);

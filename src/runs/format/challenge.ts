@@ -7,19 +7,19 @@ import { MOMENT } from '../notation/sharedShapes.ts';
 import { list, optional, record, required, withDefault } from '../validation/containers.ts';
 import { scaled, text, word } from '../validation/scalars.ts';
 import type { Shape } from '../validation/shape.ts';
-import { SAYING } from './annotations.ts';
+import { LOCALIZED_TEXT } from './annotations.ts';
 
 /** In a file, the setup is the journal before `at`. */
 export type ChallengeFields = Omit<RunChallenge, 'setup'>;
 
 /** A single text stands for both languages. */
 export const BOTH: Shape<BilingualText> = {
-  ...SAYING,
+  ...LOCALIZED_TEXT,
   read(json) {
-    const saying = SAYING.read(json);
+    const saying = LOCALIZED_TEXT.read(json);
     return typeof saying === 'string' ? { en: saying, zh: saying } : saying;
   },
-  write: (both) => SAYING.write(both.en === both.zh ? both.en : both),
+  write: (both) => LOCALIZED_TEXT.write(both.en === both.zh ? both.en : both),
 };
 const CONDITION = text(MAX_CONDITION_LENGTH);
 const MISS = record<Miss>({ when: required(CONDITION), text: required(BOTH) });

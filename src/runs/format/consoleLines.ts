@@ -43,11 +43,11 @@ type Word = keyof typeof LINES;
 const WORDS = Object.keys(LINES) as Word[]; // the keys of a constant
 
 const LINE: Shape<ConsoleLine> = {
-  check(json, spot) {
-    if (!isObject(json)) return errorAt(spot, { code: 'kind', expected: 'object' });
+  check(json, context) {
+    if (!isObject(json)) return errorAt(context, { code: 'kind', expected: 'object' });
     const [found, another] = WORDS.filter((each) => json[each] !== undefined);
-    if (found === undefined || another !== undefined) return errorAt(spot, { code: 'act', words: WORDS });
-    return LINES[found].check(json, spot);
+    if (found === undefined || another !== undefined) return errorAt(context, { code: 'act', words: WORDS });
+    return LINES[found].check(json, context);
   },
   read: (json) => shapeOf(json as object).read(json), // as checked
   write: (line) => shapeOf(line).write(line),

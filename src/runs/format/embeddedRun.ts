@@ -7,13 +7,13 @@ import { readRun, writeRun } from './run.ts';
 const FORMAT_NAMES = Array.from({ length: LATEST_FORMAT_VERSION }, (_, i) => `etcdscope run ${i + 1}`);
 
 export const EMBEDDED_RUN: Shape<SavedRun> = {
-  check(json, spot) {
-    const below = ({ trail, problem }: ShapeError) => errorAt(keysOf(trail).reduce(inside, spot), problem);
+  check(json, context) {
+    const below = ({ trail, problem }: ShapeError) => errorAt(keysOf(trail).reduce(inside, context), problem);
     const read = readRun(json);
-    if (read.ok) return void spot.ignored.push(...read.value.ignored.map(below));
+    if (read.ok) return void context.ignored.push(...read.value.ignored.map(below));
     return read.error.code === 'content'
       ? below(read.error)
-      : errorAt(inside(spot, 'format'), { code: 'word', words: FORMAT_NAMES });
+      : errorAt(inside(context, 'format'), { code: 'word', words: FORMAT_NAMES });
   },
   read(json) {
     const read = readRun(json);

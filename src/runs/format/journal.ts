@@ -22,7 +22,7 @@ export function journalShape(version: FormatVersion): Shape<readonly JournalEntr
   const entries = list(compactEntryShape(version), { most: MAX_JOURNAL_ENTRIES });
   const read = (json: Json) => expand(entries.read(json));
   return {
-    check: (json, spot) => entries.check(json, spot) ?? checkOrder(read(json), json as readonly Json[], spot), // a list, as checked
+    check: (json, context) => entries.check(json, context) ?? checkOrder(read(json), json as readonly Json[], context), // a list, as checked
     read,
     write: (journal) => entries.write(compact(journal)),
     schema: entries.schema,
@@ -57,11 +57,11 @@ function expand(entries: readonly CompactEntry[]): readonly JournalEntry[] {
 }
 
 /** Checks that entries are in time order and that call numbers are unique. */
-function checkOrder(journal: readonly JournalEntry[], json: readonly Json[], spot: CheckContext): ShapeError | undefined {
+function checkOrder(journal: readonly JournalEntry[], json: readonly Json[], context: CheckContext): ShapeError | undefined {
   const calls = new Set<number>();
   let before = 0;
   for (const { at, order, action } of journal) {
-    const act = inside(spot, order);
+    const act = inside(context, order);
     if (at < before) return errorAt(inside(act, 'at'), { code: 'order' });
     before = at;
     if (action.type !== 'call') continue;

@@ -66,16 +66,16 @@ const ACTION_KEYS = [...ENTRIES.keys()];
 export function compactEntryShape(version: FormatVersion): Shape<CompactEntry> {
   const keys = ACTION_KEYS.filter((key) => versionOfKey(key) <= version);
   return {
-    check(json, spot) {
-      if (!isObject(json)) return errorAt(spot, { code: 'kind', expected: 'object' });
+    check(json, context) {
+      if (!isObject(json)) return errorAt(context, { code: 'kind', expected: 'object' });
       const [word, another] = ACTION_KEYS.filter((each) => json[each] !== undefined);
       for (const name of word === undefined ? Object.keys(json) : []) {
         const problem = unknownField(name, ACTION_KEYS);
-        if (problem.suggestion !== undefined) return errorAt(inside(spot, name), problem);
+        if (problem.suggestion !== undefined) return errorAt(inside(context, name), problem);
       }
-      if (word === undefined || another !== undefined) return errorAt(spot, { code: 'act', words: keys });
-      if (!keys.includes(word)) return errorAt(inside(spot, word), { code: 'version', version: versionOfKey(word) });
-      return shapeOf(word).check(json, spot);
+      if (word === undefined || another !== undefined) return errorAt(context, { code: 'act', words: keys });
+      if (!keys.includes(word)) return errorAt(inside(context, word), { code: 'version', version: versionOfKey(word) });
+      return shapeOf(word).check(json, context);
     },
     read: (json) => shapeOf(actionKeyOf(json as JsonObject)).read(json), // as checked
     write: (entry) => shapeOf(entry.fault === undefined ? actionKeyOf(entry) : FAULTS[entry.fault.type].key).write(entry),
@@ -101,7 +101,7 @@ function shapeOf(key: string): Shape<CompactEntry> {
 function oneOrMore<T extends number>(each: Shape<T>): Shape<readonly T[]> {
   const several = list(each, { most: 100 });
   return {
-    check: (json, spot) => (Array.isArray(json) ? several : each).check(json, spot),
+    check: (json, context) => (Array.isArray(json) ? several : each).check(json, context),
     read: (json) => (Array.isArray(json) ? several.read(json) : [each.read(json)]),
     write: (values) => (values.length === 1 && values[0] !== undefined ? each.write(values[0]) : several.write(values)),
     schema: { anyOf: [each.schema, several.schema] },
@@ -110,7 +110,7 @@ function oneOrMore<T extends number>(each: Shape<T>): Shape<readonly T[]> {
 
 function orNever(time: Shape<SimTime>): Shape<SimTime | 'never'> {
   return {
-    check: (json, spot) => (json === 'never' ? undefined : time.check(json, spot)),
+    check: (json, context) => (json === 'never' ? undefined : time.check(json, context)),
     read: (json) => (json === 'never' ? json : time.read(json)),
     write: (value) => (value === 'never' ? value : time.write(value)),
     schema: { anyOf: [time.schema, { const: 'never' }] },

@@ -18,13 +18,13 @@ export function byLink(each: Shape<SimTime>): Shape<Readonly<Record<string, SimT
   const form = /^([1-9])[->](?!\1)[1-9]$/;
   const check = table(form, each);
   return {
-    check(json, spot) {
-      const flaw = check(json, spot);
-      if (flaw !== undefined) return flaw;
+    check(json, context) {
+      const problem = check(json, context);
+      if (problem !== undefined) return problem;
       const seen = new Set<string>();
       for (const name of Object.keys(json as JsonObject)) {
-        const twice = directed(name).find((link) => seen.has(link));
-        if (twice !== undefined) return errorAt(inside(spot, name), { code: 'twice', value: twice });
+        const duplicate = directed(name).find((link) => seen.has(link));
+        if (duplicate !== undefined) return errorAt(inside(context, name), { code: 'twice', value: duplicate });
         for (const link of directed(name)) seen.add(link);
       }
       return undefined;
@@ -53,12 +53,12 @@ function directed(name: string): readonly string[] {
 }
 
 function table<T>(names: RegExp, each: Shape<T>): Shape<unknown>['check'] {
-  return (json, spot) => {
-    if (!isObject(json)) return errorAt(spot, { code: 'kind', expected: 'object' });
+  return (json, context) => {
+    if (!isObject(json)) return errorAt(context, { code: 'kind', expected: 'object' });
     for (const [name, item] of Object.entries(json)) {
-      const there = inside(spot, name);
-      const flaw = names.test(name) ? each.check(item, there) : errorAt(there, { code: 'unknown' });
-      if (flaw !== undefined) return flaw;
+      const there = inside(context, name);
+      const problem = names.test(name) ? each.check(item, there) : errorAt(there, { code: 'unknown' });
+      if (problem !== undefined) return problem;
     }
     return undefined;
   };

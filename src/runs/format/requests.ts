@@ -96,7 +96,7 @@ export const REQUEST_DEFINITIONS = [REQUEST, ...KV_DEFINITIONS];
 function wordOrNumber<const W extends string>(...words: readonly W[]): Shape<W | number> {
   const one = word(...words);
   return {
-    check: (json, spot) => (Number.isSafeInteger(json) ? undefined : one.check(json, spot)),
+    check: (json, context) => (Number.isSafeInteger(json) ? undefined : one.check(json, context)),
     read: (json) => json as W | number, // as checked
     write: (value) => value,
     schema: { anyOf: [one.schema, NUMBER.schema] },

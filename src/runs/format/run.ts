@@ -147,9 +147,9 @@ export function readRun(json: Json): Result<{ readonly run: SavedRun; readonly i
   const version = Number(format[1]);
   if (version > LATEST_FORMAT_VERSION) return fail({ code: 'newer', version, known: LATEST_FORMAT_VERSION });
   const shape = RUN_SHAPES[version as FormatVersion]; // from 1 to the latest
-  const spot: CheckContext = { trail: undefined, ignored: [] };
-  const flaw = shape.check(json, spot);
-  if (flaw !== undefined) return fail({ code: 'content', ...flaw });
+  const context: CheckContext = { trail: undefined, ignored: [] };
+  const problem = shape.check(json, context);
+  if (problem !== undefined) return fail({ code: 'content', ...problem });
   const { format: _, $schema, end: givenEnd, place, challenge, ...rest } = shape.read(json);
   const lastAction = lastActionTime(rest);
   const end = givenEnd ?? Math.max(lastAction, place.at ?? 0, challenge?.at ?? 0);
@@ -164,8 +164,8 @@ export function readRun(json: Json): Result<{ readonly run: SavedRun; readonly i
   };
   const isEndValid = end >= lastAction && end >= run.place.at && end >= (challenge?.at ?? 0);
   return isEndValid
-    ? ok({ run, ignored: spot.ignored })
-    : fail({ code: 'content', ...errorAt(inside(spot, 'end'), { code: 'order' }) });
+    ? ok({ run, ignored: context.ignored })
+    : fail({ code: 'content', ...errorAt(inside(context, 'end'), { code: 'order' }) });
 }
 
 function lastActionTime({ journal }: Pick<SavedRun, 'journal'>): SimTime {

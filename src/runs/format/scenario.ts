@@ -121,26 +121,26 @@ export function scenarioShape(version: FormatVersion): Shape<Scenario> {
   return {
     ...fields,
     read,
-    check(json, spot) {
+    check(json, context) {
       const newer = version === 1 && isObject(json) ? ['unsafe', 'firstMemberUrls'].find((field) => field in json) : undefined;
-      if (newer !== undefined) return errorAt(inside(spot, newer), { code: 'version', version: 2 });
-      return fields.check(json, spot) ?? checkConsistency(read(json), spot);
+      if (newer !== undefined) return errorAt(inside(context, newer), { code: 'version', version: 2 });
+      return fields.check(json, context) ?? checkConsistency(read(json), context);
     },
   };
 }
 
 /** Checks the constraints that span several fields. */
-function checkConsistency(scenario: Scenario, spot: CheckContext): ShapeError | undefined {
+function checkConsistency(scenario: Scenario, context: CheckContext): ShapeError | undefined {
   const { latency, jitter, uneven, options, snapshot, restoreOptions } = scenario;
-  if (latency <= jitter) return errorAt(inside(spot, 'latency'), { code: 'latency' });
-  if (Object.values(uneven).some((time) => time <= jitter)) return errorAt(inside(spot, 'uneven'), { code: 'latency' });
-  if (!areLogsPossible(scenario)) return errorAt(inside(spot, 'logs'), { code: 'logs' });
+  if (latency <= jitter) return errorAt(inside(context, 'latency'), { code: 'latency' });
+  if (Object.values(uneven).some((time) => time <= jitter)) return errorAt(inside(context, 'uneven'), { code: 'latency' });
+  if (!areLogsPossible(scenario)) return errorAt(inside(context, 'logs'), { code: 'logs' });
   const why = options && optionsError(options);
-  if (why !== undefined) return errorAt(inside(spot, 'options'), { code: 'flags', why });
+  if (why !== undefined) return errorAt(inside(context, 'options'), { code: 'flags', why });
   const saved = snapshot === undefined ? undefined : decodeSnapshotFile(snapshot);
-  if (saved?.ok === false) return errorAt(inside(spot, 'snapshot'), { code: 'snapshot' });
+  if (saved?.ok === false) return errorAt(inside(context, 'snapshot'), { code: 'snapshot' });
   if (restoreOptions === undefined) return undefined;
   const { bumpRevision, markCompacted } = restoreOptions;
   const isValid = saved !== undefined && readRestoreOptions(String(bumpRevision), markCompacted, saved.value.kv.revision).ok;
-  return isValid ? undefined : errorAt(inside(spot, 'restoreOptions'), { code: 'snapshot' });
+  return isValid ? undefined : errorAt(inside(context, 'restoreOptions'), { code: 'snapshot' });
 }

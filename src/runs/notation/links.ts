@@ -11,10 +11,10 @@ const FORM = new RegExp(`^(all|${PART}( ${PART})*)?$`);
 const MAX_LENGTH = 4 * MAX_MEMBERS * MAX_MEMBERS;
 
 export const LINKS: Shape<Links> = {
-  check(json, spot) {
+  check(json, context) {
     const links = typeof json === 'string' && json.length <= MAX_LENGTH && FORM.test(json) ? parse(json) : undefined;
     const isValid = links?.every(([from, to]) => from !== to) === true;
-    return isValid ? undefined : errorAt(spot, { code: 'kind', expected: 'links' });
+    return isValid ? undefined : errorAt(context, { code: 'kind', expected: 'links' });
   },
   read: (json) => parse(json as string), // as checked
   write: (links) => print(links),

@@ -6,13 +6,13 @@ export function list<T>(
   { least = 0, most }: { readonly least?: number; readonly most: number },
 ): Shape<readonly T[]> {
   return {
-    check(json, spot) {
-      if (!Array.isArray(json)) return errorAt(spot, { code: 'kind', expected: 'list' });
-      if (json.length < least) return errorAt(spot, { code: 'short', least });
-      if (json.length > most) return errorAt(spot, { code: 'long', most });
+    check(json, context) {
+      if (!Array.isArray(json)) return errorAt(context, { code: 'kind', expected: 'list' });
+      if (json.length < least) return errorAt(context, { code: 'short', least });
+      if (json.length > most) return errorAt(context, { code: 'long', most });
       for (const [i, item] of json.entries()) {
-        const flaw = each.check(item, inside(spot, i));
-        if (flaw !== undefined) return flaw;
+        const error = each.check(item, inside(context, i));
+        if (error !== undefined) return error;
       }
       return undefined;
     },
@@ -76,8 +76,8 @@ export function record<T extends object>(fields: Fields<T>, others: 'refused' | 
   const entries = Object.entries(fields) as [keyof T & string, Field<T[keyof T]>][]; // each under its name
   const known = new Set<string>(entries.map(([name]) => name));
   return {
-    check(json, spot) {
-      if (!isObject(json)) return errorAt(spot, { code: 'kind', expected: 'object' });
+    check(json, context) {
+      if (!isObject(json)) return errorAt(context, { code: 'kind', expected: 'object' });
       for (const name of Object.keys(json)) {
         if (known.has(name)) continue;
         // Next to the field that it resembles, an ignorable field is more likely an annotation than a misspelling.
@@ -85,18 +85,18 @@ export function record<T extends object>(fields: Fields<T>, others: 'refused' | 
           name,
           others === 'refused' ? [...known] : [...known].filter((other) => json[other] === undefined),
         );
-        const flaw = errorAt(inside(spot, name), problem);
+        const error = errorAt(inside(context, name), problem);
         // A misspelled required field is reported as the misspelling, not as missing.
         const isRequired = entries.some(([other, { usual }]) => other === problem.suggestion && usual === undefined);
-        if (others === 'refused' || isRequired) return flaw;
-        spot.ignored.push(flaw);
+        if (others === 'refused' || isRequired) return error;
+        context.ignored.push(error);
       }
       for (const [name, field] of entries) {
         const item = json[name];
-        const there = inside(spot, name);
+        const there = inside(context, name);
         if (item === undefined && field.usual === undefined) return errorAt(there, { code: 'missing' });
-        const flaw = item === undefined ? undefined : field.check(item, there);
-        if (flaw !== undefined) return flaw;
+        const error = item === undefined ? undefined : field.check(item, there);
+        if (error !== undefined) return error;
       }
       return undefined;
     },
@@ -141,11 +141,11 @@ export function variants<Tag extends string, T extends { readonly [Name in Tag]:
     return { name, rest };
   };
   return {
-    check(json, spot) {
-      if (!isObject(json)) return errorAt(spot, { code: 'kind', expected: 'object' });
+    check(json, context) {
+      if (!isObject(json)) return errorAt(context, { code: 'kind', expected: 'object' });
       const { name, rest } = split(json);
       const shape = typeof name === 'string' ? byName.get(name) : undefined;
-      return shape === undefined ? errorAt(inside(spot, tag), { code: 'word', words }) : shape.check(rest, spot);
+      return shape === undefined ? errorAt(inside(context, tag), { code: 'word', words }) : shape.check(rest, context);
     },
     read(json) {
       const { name, rest } = split(json);
@@ -171,7 +171,7 @@ export function named<T>(name: string, make: () => Shape<T>): Named<T> {
     return made;
   };
   return {
-    check: (json, spot: CheckContext) => shape().check(json, spot),
+    check: (json, context: CheckContext) => shape().check(json, context),
     read: (json) => shape().read(json),
     write: (value) => shape().write(value),
     schema: { $ref: `#/definitions/${name}` },

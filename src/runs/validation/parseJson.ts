@@ -17,14 +17,14 @@ const MAX_DEPTH = 100;
 
 /** @param most maximum number of values */
 export function parseJson(text: string, most: number): Result<Json, JsonError> {
-  const parser: Parser = { text, most, at: 0, depth: 0, flaw: undefined, way: [], reached: 0, found: 0 };
+  const parser: Parser = { text, most, at: 0, depth: 0, problem: undefined, way: [], reached: 0, found: 0 };
   const json = parseAll(parser);
-  return json === undefined ? fail(parser.flaw ?? { code: 'text', at: parser.at }) : ok(json);
+  return json === undefined ? fail(parser.problem ?? { code: 'text', at: parser.at }) : ok(json);
 }
 
 /** Offset of the value at a path, or of its nearest existing ancestor. The text must be valid for {@link parseJson}. */
 export function findInJson(text: string, way: readonly (string | number)[]): number {
-  const parser: Parser = { text, most: Number.POSITIVE_INFINITY, at: 0, depth: 0, flaw: undefined, way, reached: 0, found: 0 };
+  const parser: Parser = { text, most: Number.POSITIVE_INFINITY, at: 0, depth: 0, problem: undefined, way, reached: 0, found: 0 };
   parseAll(parser);
   return parser.found;
 }
@@ -36,7 +36,7 @@ interface Parser {
   most: number;
   at: number;
   depth: number;
-  flaw: JsonError | undefined;
+  problem: JsonError | undefined;
   /** Number of path segments matched so far, and the offset of the last one. */
   reached: number;
   found: number;
@@ -164,6 +164,6 @@ function moveTo(parser: Parser, at: number): undefined {
 }
 
 function stop(parser: Parser, code: JsonError['code'], at: number): undefined {
-  parser.flaw ??= { code, at };
+  parser.problem ??= { code, at };
   return undefined;
 }

@@ -13,12 +13,12 @@ export function print(json: Json, indent = ''): string {
   return `${open}\n${items.join(',\n')}\n${indent}${close}`;
 }
 
-/** Undefined if the value needs more than `room` characters. */
-function printFlat(json: Json, room: number): string | undefined {
-  if (typeof json === 'string' && json.length > room) return undefined;
+/** Undefined if the value needs more than `remaining` characters. */
+function printFlat(json: Json, remaining: number): string | undefined {
+  if (typeof json === 'string' && json.length > remaining) return undefined;
   if (typeof json !== 'object' || json === null) {
     const text = JSON.stringify(json);
-    return text.length <= room ? text : undefined;
+    return text.length <= remaining ? text : undefined;
   }
   const items = itemsOf(json);
   if (items.length === 0) return isObject(json) ? '{}' : '[]';
@@ -26,7 +26,7 @@ function printFlat(json: Json, room: number): string | undefined {
   let line = open;
   for (const [name, item] of items) {
     const start = `${line === open ? '' : ', '}${name}`;
-    const flat = printFlat(item, room - line.length - start.length - close.length);
+    const flat = printFlat(item, remaining - line.length - start.length - close.length);
     if (flat === undefined) return undefined;
     line += start + flat;
   }

@@ -11,9 +11,9 @@ export function integer(least: number, most: number): Shape<number> {
 /** An integer in memory and a decimal in the file: 4,160,000 µs is 4.16 seconds. Finer fractions are rounded. */
 export function scaled(parts: number, least: number, most: number): Shape<number> {
   return {
-    check(json, spot) {
+    check(json, context) {
       const problem = checkRange(json, least / parts, most / parts);
-      return problem && errorAt(spot, problem);
+      return problem && errorAt(context, problem);
     },
     read: (json) => Math.round((json as number) * parts), // a number, as checked
     write: (value) => value / parts,
@@ -31,9 +31,9 @@ export const flag: Shape<boolean> = plain({ type: 'boolean' }, (json) => (typeof
 /** A string of at most `most` code points. Lone surrogates become U+FFFD. */
 export function text(most: number): Shape<string> {
   return {
-    check(json, spot) {
-      if (typeof json !== 'string') return errorAt(spot, kind('text'));
-      return json.length > most && countCharacters(json) > most ? errorAt(spot, { code: 'long', most }) : undefined;
+    check(json, context) {
+      if (typeof json !== 'string') return errorAt(context, kind('text'));
+      return json.length > most && countCharacters(json) > most ? errorAt(context, { code: 'long', most }) : undefined;
     },
     read: (json) => wellFormed(json as string), // as checked
     write: wellFormed,
@@ -59,11 +59,11 @@ const BASE64 = /^[A-Za-z0-9+/]*={0,2}$/;
 
 /** A byte string: text if it is valid UTF-8, otherwise `{"base64": …}`. */
 export const bytes: Shape<Bytes> = {
-  check(json, spot) {
+  check(json, context) {
     if (typeof json === 'string') return undefined;
     const coded = base64In(json);
     const isCoded = coded !== undefined && coded.length % 4 === 0 && BASE64.test(coded);
-    return isCoded ? undefined : errorAt(spot, kind('bytes'));
+    return isCoded ? undefined : errorAt(context, kind('bytes'));
   },
   read: (json) => (typeof json === 'string' ? utf8Encode(json) : (base64Decode(base64In(json) ?? '') ?? '')), // as checked
   write(value) {
@@ -90,9 +90,9 @@ function base64In(json: Json): string | undefined {
 /** A value that is the same in memory and in the file. */
 function plain<T extends Json>(schema: JsonObject, validate: (json: Json) => Problem | undefined): Shape<T> {
   return {
-    check(json, spot) {
+    check(json, context) {
       const problem = validate(json);
-      return problem && errorAt(spot, problem);
+      return problem && errorAt(context, problem);
     },
     read: (json) => json as T, // as checked
     write: (value) => value,

@@ -28,15 +28,15 @@ export interface CheckContext {
 
 export interface Shape<T> {
   /** Returns the first error. If there is none, `read` accepts the value. */
-  check(json: Json, spot: CheckContext): ShapeError | undefined;
+  check(json: Json, context: CheckContext): ShapeError | undefined;
   read(json: Json): T;
   write(value: T): Json;
   readonly schema: JsonObject;
 }
 
 /** The context of a child value. */
-export function inside(spot: CheckContext, key: string | number): CheckContext {
-  return { trail: { up: spot.trail, key }, ignored: spot.ignored };
+export function inside(context: CheckContext, key: string | number): CheckContext {
+  return { trail: { up: context.trail, key }, ignored: context.ignored };
 }
 
 export function errorAt({ trail }: CheckContext, problem: Problem): ShapeError {

@@ -87,10 +87,10 @@ export async function runConsoleProgram(host: Host, words: readonly string[], co
   if (words.some((each) => toBytes(each).length > LONGEST_ARGUMENT))
     return host.show(failed('bash: /usr/local/bin/etcdctl: Argument list too long', 126), streams, { code: 'longArgument' });
   const head = /h(\d+),/.exec(streams)?.[1];
-  const kept = { stdout: '', stderr: '' };
+  const captured = { stdout: '', stderr: '' };
   let program: RunningProgram | undefined;
   const stopAtHead = (): void => {
-    if (head !== undefined && kept.stdout.split('\n').length > Number(head)) program?.kill();
+    if (head !== undefined && captured.stdout.split('\n').length > Number(head)) program?.kill();
   };
   const started = startConsoleProgram(host, words, context, (to, data) => {
     if (!streams.includes(to === 'stdout' ? 'o' : 'e')) {
@@ -98,7 +98,7 @@ export async function runConsoleProgram(host: Host, words: readonly string[], co
       host.io.stderr(data);
       return true;
     }
-    kept[to] += data;
+    captured[to] += data;
     stopAtHead();
     return true;
   });
@@ -109,5 +109,5 @@ export async function runConsoleProgram(host: Host, words: readonly string[], co
   detach();
   host.propagateInterrupt(started.program, exit);
   const code = exit.code ?? (exit.signal === 'SIGINT' ? 130 : head === undefined ? 137 : 141);
-  return { stdout: toText(kept.stdout), stderr: utf8Decode(kept.stderr), exitCode: code, stdoutKind: 'text' };
+  return { stdout: toText(captured.stdout), stderr: utf8Decode(captured.stderr), exitCode: code, stdoutKind: 'text' };
 }

@@ -4,11 +4,11 @@ import { quoteWord, type Waiting } from '../../console/index.ts';
 import type { Context, Host } from '../session/scriptHostInterface.ts';
 import { exitWith, failed } from '../system/commandResult.ts';
 
-interface Wish {
-  readonly isPatient: boolean;
+interface FlockOptions {
+  readonly isBlocking: boolean;
   readonly unlocks: boolean;
   /** The timeout in µs; undefined waits forever. */
-  readonly patience: number | undefined;
+  readonly timeout: number | undefined;
   /** The exit status if the lock is not acquired. */
   readonly conflict: number;
   readonly words: readonly string[];
@@ -18,19 +18,19 @@ export async function runLocked(host: Host, args: readonly string[], context: Co
   const { locks, fs } = host.session;
   const { shell } = host;
   const ends = host.streamsOf(context);
-  const wish = readWish(args);
-  const [file = '', ...given] = wish.words;
+  const options = readOptions(args);
+  const [file = '', ...given] = options.words;
   const [name, ...words] = given[0] === '-c' ? ['sh', ...given] : given;
   const descriptor = name === undefined ? file : undefined;
   const path = name === undefined ? pathOf(file, context) : fs.resolvePath(context.cwd, file);
   if (path === undefined) return host.show(failed(`flock: ${file}: Bad file descriptor`, 65), ends);
-  if (wish.unlocks) {
+  if (options.unlocks) {
     locks.releaseOne(shell, path);
     return exitWith(0);
   }
   if (!(await fs.exists(path))) await fs.writeFile(path, '');
-  const isNew = await takeLock(host, descriptor, path, wish);
-  if (isNew === undefined) return exitWith(wish.conflict);
+  const isNew = await takeLock(host, descriptor, path, options);
+  if (isNew === undefined) return exitWith(options.conflict);
   if (isNew) host.onStop(() => locks.releaseOne(shell, path));
   const { exec, cwd, env } = context;
   if (name === undefined || exec === undefined) return exitWith(0);
@@ -39,21 +39,21 @@ export async function runLocked(host: Host, args: readonly string[], context: Co
   return host.show(result, ends);
 }
 
-function readWish(args: readonly string[]): Wish {
+function readOptions(args: readonly string[]): FlockOptions {
   let at = 0;
-  let [patience, conflict]: [number | undefined, number] = [undefined, 1];
+  let [timeout, conflict]: [number | undefined, number] = [undefined, 1];
   for (; args[at]?.startsWith('-') === true; at++) {
     const [, short, long, joined] = /^(?:-\w*([wE])|--(wait|timeout|conflict-exit-code))(?:=?(.+))?$/.exec(args[at] ?? '') ?? [];
     if (short === undefined && long === undefined) continue;
     const value = Number(joined ?? args[++at]);
     if (short === 'E' || long === 'conflict-exit-code') conflict = value;
-    else patience = value * 1_000_000;
+    else timeout = value * 1_000_000;
   }
   const flags = args.slice(0, at);
   return {
-    isPatient: !flags.some((flag) => /^(?:-\w*n|--nonblock$|--nb$)/.test(flag)),
+    isBlocking: !flags.some((flag) => /^(?:-\w*n|--nonblock$|--nb$)/.test(flag)),
     unlocks: flags.some((flag) => /^(?:-\w*u|--unlock$)/.test(flag)),
-    patience,
+    timeout,
     conflict,
     words: args.slice(at),
   };
@@ -64,17 +64,17 @@ async function takeLock(
   host: Host,
   descriptor: string | undefined,
   path: string,
-  { isPatient, patience }: Wish,
+  { isBlocking, timeout }: FlockOptions,
 ): Promise<boolean | undefined> {
   const { session, shell, target } = host;
   const since = target.now();
-  const until = patience === undefined ? undefined : since + patience;
+  const until = timeout === undefined ? undefined : since + timeout;
   for (
     let free = session.locks.heldFrom(shell, descriptor, path);
     free !== undefined;
     free = session.locks.heldFrom(shell, descriptor, path)
   ) {
-    if (!isPatient || (until !== undefined && target.now() >= until)) return undefined;
+    if (!isBlocking || (until !== undefined && target.now() >= until)) return undefined;
     const awaited = free;
     const isHeld = () =>
       session.locks.heldFrom(shell, descriptor, path) === awaited && (until === undefined || target.now() < until);

@@ -44,7 +44,7 @@ export function rewriteArithmetic(script: ScriptNode, parse: (text: string) => S
   const quoted = (text: string): WordNode => {
     const expanded = text.replace(
       new RegExp(`(${SUBSTITUTION.source})|(${ELEMENT.source})|${DYNAMIC.source}`, 'g'),
-      (found, kept, element) => (kept !== undefined ? found : element !== undefined ? `[\${${found}:-0}]` : `\${${found}}`),
+      (found, verbatim, element) => (verbatim !== undefined ? found : element !== undefined ? `[\${${found}:-0}]` : `\${${found}}`),
     );
     const parsed = commandIn(`: "${expanded}"`);
     const result = (parsed?.type === 'SimpleCommand' ? parsed.args[0] : undefined) ?? word(text);

@@ -27,8 +27,8 @@ export async function readChildScript(
   if (args.some((arg) => arg.startsWith('--'))) return undefined;
   const text = isText ? given : await read(given);
   if (text === undefined) return undefined;
-  const kept = options.replace(/(?<= [-+]\w*)[cslir]/g, '').replace(/ [-+](?= |$)/g, '');
-  const set = kept === '' ? '' : `set${kept}; `;
+  const inheritedOptions = options.replace(/(?<= [-+]\w*)[cslir]/g, '').replace(/ [-+](?= |$)/g, '');
+  const set = inheritedOptions === '' ? '' : `set${inheritedOptions}; `;
   return {
     text: set + preprocessSource(text.replace(/^#!.*/, '')),
     name: isText ? (rest[0] ?? 'bash') : (given ?? 'bash'),

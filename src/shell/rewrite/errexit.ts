@@ -44,7 +44,7 @@ export function suspendErrexit(statements: readonly StatementNode[], isFunction:
 /** `if P; then :; else __begin $? && :; fi`. */
 function asCondition(tested: PipelineNode, keep: string): PipelineNode {
   const status: WordNode = { type: 'Word', parts: [{ type: 'ParameterExpansion', parameter: '?', operation: null }] };
-  const kept = statement([pipeline({ ...command(keep), args: [status] }), pipeline(command(':'))], ['&&']);
+  const saveStatus = statement([pipeline({ ...command(keep), args: [status] }), pipeline(command(':'))], ['&&']);
   const clause = { condition: [statement({ ...tested, negated: false })], body: [statement(pipeline(command(':')))] };
-  return { ...pipeline({ type: 'If', clauses: [clause], elseBody: [kept], redirections: [] }), negated: tested.negated };
+  return { ...pipeline({ type: 'If', clauses: [clause], elseBody: [saveStatus], redirections: [] }), negated: tested.negated };
 }

@@ -106,9 +106,9 @@ function follow(line: number): SimpleCommandNode {
   const status: WordNode = { type: 'Word', parts: [{ type: 'ParameterExpansion', parameter: '?', operation: null }] };
   const asked: SimpleCommandNode = { ...command(FAILED), args: [status, word(String(line))] };
   const body: ScriptNode = { type: 'Script', statements: [statement(pipeline(asked))] };
-  const said: WordNode = {
+  const messageWord: WordNode = {
     type: 'Word',
     parts: [{ type: 'DoubleQuoted', parts: [{ type: 'CommandSubstitution', body, legacy: false }] }],
   };
-  return { ...command('eval'), args: [said] };
+  return { ...command('eval'), args: [messageWord] };
 }

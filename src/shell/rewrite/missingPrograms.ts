@@ -30,7 +30,7 @@ type Goal = (cause: Cause) => void;
 const SHOWN: Goal = () => {};
 
 /** Commands that act on their input; all others pass it on. */
-const TAKERS: ReadonlySet<string> = new Set([
+const INPUT_CONSUMERS: ReadonlySet<string> = new Set([
   ...['etcdctl', 'curl', 'xargs', 'bash', 'sh', 'source', '.', 'eval', 'read', 'mapfile', 'readarray'],
   ...COMMAND_NAMES,
 ]);
@@ -40,20 +40,24 @@ const MAKES_NOTHING = /^(?:true|false|:|exit|return|break|continue)$/;
 /** Limits how many function calls are followed, so that recursion ends. */
 const MOST_CALLS = 500;
 
-/** @param unmade from earlier commands; changed in place @returns the first value that would be empty */
-export function findMissingValue(script: ScriptNode, around: AnalysisContext, unmade: MissingValues): ScriptError | undefined {
+/** @param missingValues from earlier commands; changed in place @returns the first value that would be empty */
+export function findMissingValue(
+  script: ScriptNode,
+  around: AnalysisContext,
+  missingValues: MissingValues,
+): ScriptError | undefined {
   const defined = new Set<string>();
   collectFunctions(script, defined);
   const isGone = (name: string) => !defined.has(name) && isMissing(name, around);
   const functions = new Map<string, CommandNode>();
-  const objections: ScriptError[] = [];
+  const errors: ScriptError[] = [];
   let callsLeft = MOST_CALLS;
   /** The enclosing command's line, because a substitution numbers its own lines. */
   let line = 1;
   let depth = 0;
 
   const asValue: Goal = ({ via, text, hint }) => {
-    objections.push({ text: via === undefined ? text : `${via}: ${text}`, hint, line });
+    errors.push({ text: via === undefined ? text : `${via}: ${text}`, hint, line });
   };
 
   const visit = (node: unknown, goal: Goal): void => {
@@ -80,7 +84,7 @@ export function findMissingValue(script: ScriptNode, around: AnalysisContext, un
         return;
       case 'For':
         visit(node.words, asValue);
-        unmade.delete(`$${node.variable}`);
+        missingValues.delete(`$${node.variable}`);
         visit(node.body, outputOf(node.redirections, goal));
         return;
       case 'Case':
@@ -99,7 +103,7 @@ export function findMissingValue(script: ScriptNode, around: AnalysisContext, un
         return;
       case 'ParameterExpansion':
       case 'ArithVariable': {
-        const cause = unmade.get(`$${node.type === 'ArithVariable' ? node.name : node.parameter}`);
+        const cause = missingValues.get(`$${node.type === 'ArithVariable' ? node.name : node.parameter}`);
         const operation = node.type === 'ArithVariable' ? null : node.operation;
         if (cause !== undefined && !hasDefault(operation)) goal(cause);
         visit(operation, goal);
@@ -116,7 +120,7 @@ export function findMissingValue(script: ScriptNode, around: AnalysisContext, un
     for (const each of commands) {
       if (each.type === 'SimpleCommand') normalizeInvocation(each);
       for (const { operator, target } of each.redirections)
-        if (operator === '>' && target.type === 'Word') unmade.delete(pathOf(target));
+        if (operator === '>' && target.type === 'Word') missingValues.delete(pathOf(target));
     }
     const goals = [goal];
     for (const each of commands.slice(1).reverse()) goals.unshift(readBy(each, goals[0] ?? goal));
@@ -152,11 +156,11 @@ export function findMissingValue(script: ScriptNode, around: AnalysisContext, un
       else if (name === 'eval') visit(arg, (cause) => !cause.namesPlaces && asValue(cause));
       else if (name === 'etcdctl' && isAddress(node.args, at)) visit(arg, SHOWN);
       else visit(arg, asValue);
-      const file = TAKERS.has(name) || gone ? undefined : fileOf(arg);
+      const file = INPUT_CONSUMERS.has(name) || gone ? undefined : fileOf(arg);
       if (file !== undefined) output(file);
     }
     if (body !== undefined && callsLeft-- > 0) visit(body, output);
-    if (gone) output({ text: said(node), via: undefined, hint: hintFor(node), namesPlaces: CONTAINER_TOOLS.test(name) });
+    if (gone) output({ text: commandText(node), via: undefined, hint: hintFor(node), namesPlaces: CONTAINER_TOOLS.test(name) });
     else if (isHalf(node)) output({ text: HALF, via: undefined, hint: undefined, namesPlaces: false });
   };
 
@@ -165,14 +169,14 @@ export function findMissingValue(script: ScriptNode, around: AnalysisContext, un
     visit([value, array], (cause) => causes.push(cause));
     const [cause] = causes;
     if (cause !== undefined && !cause.namesPlaces) asValue(cause);
-    if (cause !== undefined) unmade.set(`$${name}`, { ...cause, via: `$${name}` });
-    else if (!append) unmade.delete(`$${name}`);
+    if (cause !== undefined) missingValues.set(`$${name}`, { ...cause, via: `$${name}` });
+    else if (!append) missingValues.delete(`$${name}`);
   };
 
   /** The destination of a command's input. */
   const readBy = (reader: CommandNode, goal: Goal): Goal => {
     const name = reader.type === 'SimpleCommand' ? literalOf(reader.name) : undefined;
-    if (reader.type !== 'SimpleCommand' || name === undefined || TAKERS.has(name) || functions.has(name)) return asValue;
+    if (reader.type !== 'SimpleCommand' || name === undefined || INPUT_CONSUMERS.has(name) || functions.has(name)) return asValue;
     if (isGone(name)) return SHOWN;
     const output = outputOf(reader.redirections, goal);
     if (name !== 'tee') return output;
@@ -192,15 +196,15 @@ export function findMissingValue(script: ScriptNode, around: AnalysisContext, un
     return output;
   };
 
-  const fileOf = (word: WordNode): Cause | undefined => (unmade.size === 0 ? undefined : unmade.get(pathOf(word)));
+  const fileOf = (word: WordNode): Cause | undefined => (missingValues.size === 0 ? undefined : missingValues.get(pathOf(word)));
 
   const intoFile = (target: WordNode): Goal => {
     const path = pathOf(target);
-    return path === '/dev/null' ? SHOWN : (cause) => unmade.set(path, { ...cause, via: literalOf(target) ?? 'file' });
+    return path === '/dev/null' ? SHOWN : (cause) => missingValues.set(path, { ...cause, via: literalOf(target) ?? 'file' });
   };
 
   visit(script, SHOWN);
-  return objections[0];
+  return errors[0];
 }
 
 /** `$(uuidgen || echo none)` has a fallback. */
@@ -233,7 +237,7 @@ function isHalf({ name, args }: SimpleCommandNode): boolean {
 }
 
 /** The error message without the `bash:` prefix. */
-function said(node: SimpleCommandNode): string {
+function commandText(node: SimpleCommandNode): string {
   return formatMissingProgram(wordsOf(node)).replace(/^bash: |\n$/g, '');
 }
 

@@ -19,11 +19,11 @@ export interface Job {
 
 const FIRST_PID = 1001;
 /** The signals that end a job, with the exit status and the word that the shell reports. */
-export const SIGNALS: Readonly<Record<string, { readonly status: number; readonly said: string }>> = {
-  HUP: { status: 129, said: 'Hangup' },
-  INT: { status: 130, said: 'Interrupt' },
-  KILL: { status: 137, said: 'Killed' },
-  TERM: { status: 143, said: 'Terminated' },
+export const SIGNALS: Readonly<Record<string, { readonly status: number; readonly description: string }>> = {
+  HUP: { status: 129, description: 'Hangup' },
+  INT: { status: 130, description: 'Interrupt' },
+  KILL: { status: 137, description: 'Killed' },
+  TERM: { status: 143, description: 'Terminated' },
 };
 
 export class Jobs {
@@ -54,7 +54,7 @@ export class Jobs {
     const program = begin(({ code, signal }) => {
       const sent = this.#sent.get(pid) ?? (signal === 'SIGKILL' ? 'KILL' : 'INT');
       job.status = code ?? SIGNALS[sent]?.status ?? 1;
-      const state = code === undefined ? SIGNALS[sent]?.said : code === 0 ? 'Done' : `Exit ${code}`;
+      const state = code === undefined ? SIGNALS[sent]?.description : code === 0 ? 'Done' : `Exit ${code}`;
       if (shell === '') say(`${this.#name(job)}  ${(state ?? '').padEnd(24)}${text}\n`);
       this.#ended.set(pid, job.status);
       this.#all = this.#all.filter((other) => other !== job);

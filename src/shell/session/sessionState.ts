@@ -201,8 +201,8 @@ export class SessionState {
   /** Checks a line of plain words, in which only the variables can be at fault. */
   #judgeValues(text: string, around: AnalysisContext, missingValues: MissingValues): SyntaxVerdict {
     const script = this.read(text);
-    const objection = script === undefined ? undefined : findMissingValue(script, around, missingValues);
-    return objection === undefined ? { is: 'whole' } : { is: 'wrong', fault: { code: 'shell', ...objection } };
+    const scriptError = script === undefined ? undefined : findMissingValue(script, around, missingValues);
+    return scriptError === undefined ? { is: 'whole' } : { is: 'wrong', fault: { code: 'shell', ...scriptError } };
   }
 
   #judge(text: string, around: AnalysisContext, missingValues: MissingValues): SyntaxVerdict {
@@ -227,8 +227,8 @@ export class SessionState {
     const { script } = alone;
     const late = script.statements.find((statement) => statement.deferredError !== undefined);
     if (late?.deferredError !== undefined) return wrong(late.deferredError.message, late.line ?? 1);
-    const objection = findMissingValue(script, around, missingValues) ?? rewrite(script, around);
-    return objection === undefined ? { is: 'whole' } : { is: 'wrong', fault: { code: 'shell', ...objection } };
+    const scriptError = findMissingValue(script, around, missingValues) ?? rewrite(script, around);
+    return scriptError === undefined ? { is: 'whole' } : { is: 'wrong', fault: { code: 'shell', ...scriptError } };
   }
 
   #trackIntegers({ name }: SimpleCommandNode, sourceText: string): void {

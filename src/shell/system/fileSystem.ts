@@ -122,8 +122,8 @@ export async function runDd(
 ): Promise<ExecResult> {
   const options = new Map(args.map((arg) => [arg.slice(0, arg.indexOf('=')), arg.slice(arg.indexOf('=') + 1)]));
   const fail = (text: string): ExecResult => failed(`dd: ${text}`);
-  const strange = args.find((arg) => !/^(?:if|of|bs|count|status|conv|iflag|oflag)=./.test(arg));
-  if (strange !== undefined) return fail(`unrecognized operand '${strange}'`);
+  const unsupported = args.find((arg) => !/^(?:if|of|bs|count|status|conv|iflag|oflag)=./.test(arg));
+  if (unsupported !== undefined) return fail(`unrecognized operand '${unsupported}'`);
   const flags = args.find((arg) => /^(?:conv|iflag|oflag)=(?!(?:(?:f(?:data)?sync|fullblock|direct|dsync)(?:,|$))+$)/.test(arg));
   if (flags !== undefined) return fail(`${flags} is not supported in this shell`);
   const [block, count] = [sizeOf(options.get('bs') ?? '512'), sizeOf(options.get('count') ?? 'all')];
@@ -141,8 +141,8 @@ export async function runDd(
   const to = options.get('of');
   if (to !== undefined) await files.writeFile(files.resolvePath(folder, to), toBuffer(copied));
   const blocks = `${Math.floor(copied.length / block)}+${copied.length % block === 0 ? 0 : 1}`;
-  const said = `${blocks} records in\n${blocks} records out\n${copied.length} bytes copied\n`;
-  const stderr = options.get('status') === 'none' ? '' : said;
+  const message = `${blocks} records in\n${blocks} records out\n${copied.length} bytes copied\n`;
+  const stderr = options.get('status') === 'none' ? '' : message;
   return { stdout: to === undefined ? toText(copied) : '', stdoutKind: 'text', stderr, exitCode: 0 };
 }
 

@@ -35,8 +35,8 @@ export async function list(args: readonly string[], input: ToolInput): Promise<E
     else if (long !== undefined) flags += LONG[long];
     else if (/^-[^-]/.test(arg)) flags += arg.slice(1);
   }
-  const strange = [...flags].find((flag) => !KNOWN.test(flag));
-  if (strange !== undefined) return wrong(`invalid option -- '${strange}'`);
+  const unsupported = [...flags].find((flag) => !KNOWN.test(flag));
+  if (unsupported !== undefined) return wrong(`invalid option -- '${unsupported}'`);
   return await new Listing(flags, input).print(paths.length === 0 ? ['.'] : paths);
 }
 

@@ -3,15 +3,15 @@
 /** @param unified with any context @returns commands as `2,3c2`, with the lines that differ */
 export function toNormalDiff(unified: string): string {
   let [left, right] = [0, 0];
-  let [gone, come]: [string[], string[]] = [[], []];
+  let [removed, added]: [string[], string[]] = [[], []];
   let out = '';
   const flush = (): void => {
-    if (gone.length + come.length === 0) return;
-    const what = gone.length === 0 ? 'a' : come.length === 0 ? 'd' : 'c';
+    if (removed.length + added.length === 0) return;
+    const what = removed.length === 0 ? 'a' : added.length === 0 ? 'd' : 'c';
     const count = (lines: readonly string[]): number => lines.filter((line) => !line.startsWith('\\')).length;
-    out += `${rangeOf(left, count(gone))}${what}${rangeOf(right, count(come))}\n${gone.join('')}`;
-    out += `${what === 'c' ? '---\n' : ''}${come.join('')}`;
-    [gone, come] = [[], []];
+    out += `${rangeOf(left, count(removed))}${what}${rangeOf(right, count(added))}\n${removed.join('')}`;
+    out += `${what === 'c' ? '---\n' : ''}${added.join('')}`;
+    [removed, added] = [[], []];
   };
   for (const line of unified.split('\n').slice(0, -1)) {
     const hunk = /^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@/.exec(line);
@@ -21,14 +21,14 @@ export function toNormalDiff(unified: string): string {
       // An empty range is numbered by the line before it.
       left = Number(hunk[1]) - (hunk[2] === '0' ? 0 : 1);
       right = Number(hunk[3]) - (hunk[4] === '0' ? 0 : 1);
-    } else if (/^(?:=+|--- .*|\+\+\+ .*)$/.test(line) && left + right + gone.length + come.length === 0) continue;
+    } else if (/^(?:=+|--- .*|\+\+\+ .*)$/.test(line) && left + right + removed.length + added.length === 0) continue;
     else if (line.startsWith('-')) {
       left++;
-      gone.push(`< ${rest}`);
+      removed.push(`< ${rest}`);
     } else if (line.startsWith('+')) {
       right++;
-      come.push(`> ${rest}`);
-    } else if (line.startsWith('\\')) (come.length > 0 ? come : gone).push(`${line}\n`);
+      added.push(`> ${rest}`);
+    } else if (line.startsWith('\\')) (added.length > 0 ? added : removed).push(`${line}\n`);
     else {
       flush();
       left++;

@@ -11,16 +11,16 @@ import type { Tool, ToolInput } from './utilityInterface.ts';
 export const HOSTNAME = 'etcdscope';
 
 export const GENERATORS: readonly (readonly [name: string, run: Tool])[] = [
-  ['uuidgen', async (_args, { random }) => said(makeUuid(random))],
+  ['uuidgen', async (_args, { random }) => outputLine(makeUuid(random))],
   ['openssl', makeSecret],
   ['shuf', shuffle],
-  ['uname', async (args) => said(describeMachine(args))],
-  ['nproc', async () => said('2')],
-  ['hostname', async (args) => said(args.some((arg) => /^-\w*[Ii]/.test(arg)) ? '127.0.0.1' : HOSTNAME)],
+  ['uname', async (args) => outputLine(describeMachine(args))],
+  ['nproc', async () => outputLine('2')],
+  ['hostname', async (args) => outputLine(args.some((arg) => /^-\w*[Ii]/.test(arg)) ? '127.0.0.1' : HOSTNAME)],
   ['cmp', compare],
 ];
 
-function said(text: string): ExecResult {
+function outputLine(text: string): ExecResult {
   return { ...exitWith(0), stdout: `${text}\n`, stdoutKind: 'text' };
 }
 
@@ -44,9 +44,9 @@ async function makeSecret([command, ...args]: readonly string[], { random }: Too
   if (command !== 'rand' || Number.isNaN(count) || args.some((arg) => /^-(?!hex$|base64$)/.test(arg)))
     return failed('openssl: only openssl rand -hex N and openssl rand -base64 N are here');
   const bytes = makeBytes(random, count);
-  if (args.includes('-hex')) return said(toHex(bytes));
+  if (args.includes('-hex')) return outputLine(toHex(bytes));
   const data = String.fromCharCode(...bytes);
-  if (args.includes('-base64')) return said(btoa(data).replace(/(.{64})(?=.)/g, '$1\n'));
+  if (args.includes('-base64')) return outputLine(btoa(data).replace(/(.{64})(?=.)/g, '$1\n'));
   return { ...exitWith(0), stdout: toText(data), stdoutKind: 'text' };
 }
 
@@ -113,7 +113,7 @@ async function compare(args: readonly string[], { stdin, fs, folder }: ToolInput
   const line = left.slice(0, at).split('\n').length;
   if (isSilent) return exitWith(1);
   if (at < left.length && at < right.length)
-    return { ...said(`${first} ${second} differ: byte ${at + 1}, line ${line}`), exitCode: 1 };
+    return { ...outputLine(`${first} ${second} differ: byte ${at + 1}, line ${line}`), exitCode: 1 };
   const shorter = left.length < right.length ? first : second;
   return failed(at === 0 ? `cmp: EOF on ${shorter} which is empty` : `cmp: EOF on ${shorter} after byte ${at}, in line ${line}`);
 }

@@ -11,8 +11,10 @@ type Read = (path: string | undefined) => Promise<string | undefined>;
 export async function adaptFilter(name: string, args: readonly string[], clock: Clock, read: Read): Promise<string[]> {
   switch (name) {
     case 'sed': {
-      const apart = args.flatMap((arg) => (arg.startsWith('--expression=') ? ['-e', arg.slice('--expression='.length)] : [arg]));
-      const { programs, others } = await takeFiles(apart, read);
+      const splitArgs = args.flatMap((arg) =>
+        arg.startsWith('--expression=') ? ['-e', arg.slice('--expression='.length)] : [arg],
+      );
+      const { programs, others } = await takeFiles(splitArgs, read);
       const given = programs.flatMap((program) => ['-e', program.replace(/\n$/, '')]);
       return adaptAt([...given, ...others], /^(?:-[nErsiuz]*e|--expression)$/, /^-[nErsuz]*e(?=.)/, keepBackslashes);
     }

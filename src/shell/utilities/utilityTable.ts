@@ -100,8 +100,8 @@ export function negativeHead(args: readonly string[]): Tool | undefined {
     const data = await readAll('head', withoutFlags(others), input);
     if (typeof data !== 'string') return data;
     const parts = unit === 'c' ? data : data.split(/(?<=\n)/);
-    const kept = parts.slice(0, Math.max(0, parts.length - count));
-    return printed(typeof kept === 'string' ? kept : kept.join(''));
+    const remaining = parts.slice(0, Math.max(0, parts.length - count));
+    return printed(typeof remaining === 'string' ? remaining : remaining.join(''));
   };
 }
 

@@ -10,7 +10,7 @@ interface Asked {
   items: number;
   lines: number;
   skipsNothing: boolean;
-  tells: boolean;
+  isVerbose: boolean;
   file: string | undefined;
   end: string | undefined;
   command: readonly string[];
@@ -40,7 +40,7 @@ function readAsked(args: readonly string[]): Asked | string {
     items: Number.POSITIVE_INFINITY,
     lines: Number.POSITIVE_INFINITY,
     skipsNothing: false,
-    tells: false,
+    isVerbose: false,
     file: undefined,
     end: undefined,
     command: [],
@@ -48,7 +48,7 @@ function readAsked(args: readonly string[]): Asked | string {
   const set = (letter: string, value: string): void => {
     if (letter === '0') asked.delimiter = '\0';
     else if (letter === 'r') asked.skipsNothing = true;
-    else if (letter === 't') asked.tells = true;
+    else if (letter === 't') asked.isVerbose = true;
     else if (letter === 'n') asked.items = Number(value);
     else if (letter === 'L') asked.lines = Number(value || 1);
     else if (letter === 'I') asked.place = value || '{}';
@@ -159,7 +159,7 @@ export async function runXargs(
     return failed('xargs: unmatched quote; by default quotes are special to xargs unless you use the -0 option');
   const all = { ...exitWith(0), stdoutKind: 'text' as const };
   for (const words of calls) {
-    if (asked.tells) all.stderr += `${words.join(' ')}\n`;
+    if (asked.isVerbose) all.stderr += `${words.join(' ')}\n`;
     const result = await run(words);
     all.stdout += result.stdout;
     all.stderr += result.stderr;

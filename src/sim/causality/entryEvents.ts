@@ -56,15 +56,15 @@ export function eventsOfEntry(windows: Windows, entry: LogPosition, until: SimTi
 /** For a forward search. Unless indexes are reused, a member is ignored once it has applied the index, so its restarts cost nothing. */
 function entryFilter({ term, index }: LogPosition, isReused: boolean): SpanFilter {
   const finished = new Set<number>();
-  const standing = ({ kernel, hosts }: RunState, ordinal: number) => {
+  const memberState = ({ kernel, hosts }: RunState, ordinal: number) => {
     const host = hosts.get(ordinal);
     const incarnation = kernel.members[ordinal - 1]?.incarnation;
     if (host === undefined) return `down ${incarnation}`;
     const { raft, appliedIndex } = host.member;
-    const reached = [host.told.durable, raft.log.committed, appliedIndex].map((position) => position >= index);
+    const reached = [host.emitted.durable, raft.log.committed, appliedIndex].map((position) => position >= index);
     return `${incarnation} ${raft.term} ${raftTermAt(raft, index)} ${reached}`;
   };
-  const isStillToCome = ({ hosts }: RunState) => {
+  const isPending = ({ hosts }: RunState) => {
     const rafts = [...hosts.values()].map(({ member }) => member.raft);
     // The entry's leader has not appended it, or the latest leader is of an earlier term.
     const leader = rafts.find((raft) => raft.role === 'StateLeader' && rafts.every((other) => other.term <= raft.term));
@@ -73,10 +73,10 @@ function entryFilter({ term, index }: LogPosition, isReused: boolean): SpanFilte
   return (before, after) => {
     if (!isReused) {
       for (const [ordinal, { member }] of before.hosts) if (member.appliedIndex >= index) finished.add(ordinal);
-      if (before.kernel.hasStarted && isStillToCome(after)) return false;
+      if (before.kernel.hasStarted && isPending(after)) return false;
     }
     return after.kernel.members.some(
-      ({ ordinal }) => !finished.has(ordinal) && standing(before, ordinal) !== standing(after, ordinal),
+      ({ ordinal }) => !finished.has(ordinal) && memberState(before, ordinal) !== memberState(after, ordinal),
     );
   };
 }

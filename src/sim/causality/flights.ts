@@ -20,7 +20,7 @@ export function flightOf(windows: Windows, flight: number, sentAt: SimTime | und
   const message = find(window, sending);
   if (window === undefined || (message?.kind !== 'message' && message?.kind !== 'peerMessage')) return undefined;
 
-  const fateIn = (within: Window | undefined) => find(within, receiveRef(flight, 0)) ?? find(within, lossRef(flight, 0));
+  const arrivalOrLossIn = (within: Window | undefined) => find(within, receiveRef(flight, 0)) ?? find(within, lossRef(flight, 0));
   /** Infinity while it is held; undefined once it has left the link and the receiver's inbox. */
   const arrivalIn = ({ kernel }: RunState) => {
     const isSame = ({ from, ref }: Queued) => from > 0 && ref === flight;
@@ -32,15 +32,15 @@ export function flightOf(windows: Windows, flight: number, sentAt: SimTime | und
       event.kind === 'messageFault' && event.flight === flight ? resolved(windows, within, event) : [],
     );
   const faults = faultsIn(window);
-  for (const later of fateIn(window) === undefined ? windowsWhere(windows, window.end, end, changeOf(arrivalIn)) : []) {
+  for (const later of arrivalOrLossIn(window) === undefined ? windowsWhere(windows, window.end, end, changeOf(arrivalIn)) : []) {
     window = later;
     faults.push(...faultsIn(later));
-    if (fateIn(later) !== undefined) break;
+    if (arrivalOrLossIn(later) !== undefined) break;
   }
-  const fate = fateIn(window);
-  const receive = fate?.kind === 'receive' || fate?.kind === 'peerReceive' ? fate : undefined;
+  const arrivalOrLoss = arrivalOrLossIn(window);
+  const receive = arrivalOrLoss?.kind === 'receive' || arrivalOrLoss?.kind === 'peerReceive' ? arrivalOrLoss : undefined;
   const replies = receive === undefined ? [] : repliesTo(windows, window, receive);
-  return { message, receive, loss: fate?.kind === 'loss' ? fate : undefined, faults, replies };
+  return { message, receive, loss: arrivalOrLoss?.kind === 'loss' ? arrivalOrLoss : undefined, faults, replies };
 }
 
 /** The messages that came out of the receipt's step, or of the events of that step. */

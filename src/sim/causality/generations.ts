@@ -5,7 +5,7 @@ import { changeOf } from './recording.ts';
 import { stateBefore, type Window, type Windows, windowsWhere } from './windows.ts';
 
 export function hasGenerations({ source }: Windows): boolean {
-  return source.run.kernel.changesTold.length > 1;
+  return source.run.kernel.lastEmittedChange.length > 1;
 }
 
 /** A window's events at members before `until`, each with the generation that its member was in. */
@@ -23,7 +23,7 @@ export function* eventsWithGeneration(windows: Windows, window: Window, until: S
 export function forcedBoots(windows: Windows, until: SimTime): Map<number, EventOf<'boot'>> {
   const boots = new Map<number, EventOf<'boot'>>();
   if (!hasGenerations(windows)) return boots;
-  const filter = changeOf(({ kernel }) => kernel.changesTold.length);
+  const filter = changeOf(({ kernel }) => kernel.lastEmittedChange.length);
   for (const { events } of windowsWhere(windows, 0, until, filter)) {
     for (const event of events)
       if (event.kind === 'boot' && event.forcedFrom && event.at < until) boots.set(event.generation, event);

@@ -88,7 +88,7 @@ export function raftStateOf(host: Host): RaftState {
     firstIndex: raftFirstIndex(raft),
     lastIndex,
     lastTerm: raftTermAt(raft, lastIndex) ?? 0,
-    durable: host.told.durable,
+    durable: host.emitted.durable,
     electionElapsed: raft.electionElapsed,
     electionTimeout: raft.randomizedElectionTimeout,
   };
@@ -107,7 +107,7 @@ export function memberRaftStateOf(host: Host, isPaused: boolean): MemberRaftStat
     config: configurationOf(host),
     tick: tickLengthOf(host),
     nextTickAt: faultySync(host) === undefined ? host.nextTick : timeAfterRaftTicks(host, 1),
-    electionAt: host.told.timerAt,
+    electionAt: host.emitted.timerAt,
     checkQuorumAt: isLeader && raft.config.checkQuorum ? timeAfterRaftTicks(host, ticksToCheck) : 0,
     leaderHeardAt: host.leaderHeardAt,
     syncEndsAt: host.sync?.doneAt ?? 0,

@@ -24,10 +24,15 @@ export function traceMessageFault(kernel: Kernel, recording: Recording, row: Row
     recording.marks.set(sentKey(flight), record(recording, source, messageRef(flight, time), action, body));
     return;
   }
-  const about = { flight, from, to, sent: sentRef(recording, flight) };
-  if (isLossEffect(effect)) record(recording, source, lossRef(flight, time), action, { kind: 'loss', ...about, reason: effect });
+  const common = { flight, from, to, sent: sentRef(recording, flight) };
+  if (isLossEffect(effect)) record(recording, source, lossRef(flight, time), action, { kind: 'loss', ...common, reason: effect });
   else {
     const arrivesAt = effect === 'held' ? undefined : MessageFaultRow.arrivesAt(row);
-    record(recording, source, messageFaultRef(effect, flight, time), action, { kind: 'messageFault', ...about, effect, arrivesAt });
+    record(recording, source, messageFaultRef(effect, flight, time), action, {
+      kind: 'messageFault',
+      ...common,
+      effect,
+      arrivesAt,
+    });
   }
 }

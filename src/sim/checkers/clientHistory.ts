@@ -55,12 +55,12 @@ const TERM_LIMIT = 1_000_000;
 export function recordClientCalls(
   history: ClientHistory,
   actions: readonly JournalEntry[],
-  news: readonly ClientNotification[],
+  notifications: readonly ClientNotification[],
 ): void {
   const begin = ({ call, request }: CallAction, called: SimTime) =>
     history.calls.set(call, { call, called, request, returned: Number.POSITIVE_INFINITY, outcome: undefined });
   for (const { at, action } of actions) if (action.type === 'call' && action.request.type !== 'watch') begin(action, at);
-  for (const item of news) {
+  for (const item of notifications) {
     if (item.type === 'begin') begin(item.action, item.time);
     const call = history.calls.get(item.call);
     if (item.type !== 'end' || call === undefined) continue;

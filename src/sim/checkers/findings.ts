@@ -72,7 +72,7 @@ export function addViolation(findings: Findings, rule: CheckedInvariant, describ
   const known = findings.violations.filter((each) => each.rule === rule);
   if (known.length >= MAX_VIOLATIONS_PER_RULE) return;
   const violation = describe();
-  const blamed = violation.facts?.[1];
-  if (known.some(({ facts }) => facts?.[1].member === blamed?.member && facts?.[1].client === blamed?.client)) return;
+  const culpritFact = violation.facts?.[1];
+  if (known.some(({ facts }) => facts?.[1].member === culpritFact?.member && facts?.[1].client === culpritFact?.client)) return;
   findings.violations = [...findings.violations, violation].sort((a, b) => a.time - b.time);
 }

@@ -69,16 +69,16 @@ export function watchRun(monitor: Monitor, run: InlineRun): void {
 /** Checks the output of one advance. */
 export function checkReleased(monitor: Monitor, released: ReleasedOutput): void {
   const { cluster } = monitor;
-  const { rows, news } = released;
+  const { rows, notifications } = released;
   for (const record of released.entries) recordProposal(cluster, record);
   let next = 0;
   const recordOutcomesBefore = (time: SimTime) => {
-    for (let item = news[next]; item !== undefined && item.time < time; item = news[++next])
+    for (let item = notifications[next]; item !== undefined && item.time < time; item = notifications[++next])
       if (item.type === 'end') recordOutcome(cluster, item);
   };
   for (const row of rows) {
     if (isIrrelevant(row)) continue;
-    if (next < news.length) recordOutcomesBefore(row.time);
+    if (next < notifications.length) recordOutcomesBefore(row.time);
     checkRow(cluster, row);
     observeRow(monitor, row);
   }

@@ -52,8 +52,8 @@ export function simulateLostWrites(crashAt: SimTime): readonly CrashOutcome[] {
 function simulate(kind: StoreKind, scenario: Scenario, crashAt: SimTime): CrashOutcome {
   const run = startRun(scenario);
   const start = run.kernel.now;
-  const news: ClientNotification[] = [];
-  const advanceTo = (time: SimTime) => news.push(...advanceInline(run, time).news);
+  const notifications: ClientNotification[] = [];
+  const advanceTo = (time: SimTime) => notifications.push(...advanceInline(run, time).notifications);
   const writes = Array.from({ length: WRITE_PLAN.count }, (_, i) => {
     const key = `${PREFIX}${i + 1}`;
     const sentAt = start + i * WRITE_PLAN.interval;
@@ -71,7 +71,7 @@ function simulate(kind: StoreKind, scenario: Scenario, crashAt: SimTime): CrashO
   const read = sendAndWait(run, Math.min(2, scenario.members), rangeOf(PREFIX, prefixEnd(PREFIX)));
   assert(read.type === 'ok' && read.response.type === 'range', 'the store is readable after the crash', { kind, crashAt });
   const left = new Set(read.response.kvs.map(({ key }) => key));
-  const acknowledged = news.filter((each) => each.type === 'end').filter(({ outcome }) => outcome.type === 'ok');
+  const acknowledged = notifications.filter((each) => each.type === 'end').filter(({ outcome }) => outcome.type === 'ok');
   const latencies: number[] = [];
   const fates = writes.map((write): WriteFate => {
     if (write === undefined) return 'notSent';

@@ -41,8 +41,8 @@ export function send(run: InlineRun, member: number, request: UnaryRequest): num
 /** Sends a request, and simulates until it must have ended. */
 export function sendAndWait(run: InlineRun, member: number, request: UnaryRequest): CallEnd {
   const call = send(run, member, request);
-  const { news } = advanceInline(run, run.kernel.now + CALL_TIMEOUT + MILLISECOND);
-  const end = news.filter((each) => each.type === 'end').find((each) => each.call === call);
+  const { notifications } = advanceInline(run, run.kernel.now + CALL_TIMEOUT + MILLISECOND);
+  const end = notifications.filter((each) => each.type === 'end').find((each) => each.call === call);
   assert(end !== undefined, 'a call ends by its timeout', { call });
   return end.outcome;
 }

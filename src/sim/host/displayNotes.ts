@@ -36,15 +36,15 @@ export function noteChanges(
  * Adds a note if the member's alarm or store size has changed. It measures only during an alarm, because that scans the whole
  * store.
  */
-export function noteStore({ config, member, told }: Host, time: SimTime, notes: StoreNote[]): void {
-  if (member.alarms.length === 0 && told.store === undefined) return;
+export function noteStore({ config, member, emitted }: Host, time: SimTime, notes: StoreNote[]): void {
+  if (member.alarms.length === 0 && emitted.store === undefined) return;
   const alarm = (['corrupt', 'nospace'] as const).find((type) => member.alarms.some((raised) => raised.alarm === type));
   const { file } = member.disk;
-  if (alarm === told.store?.alarm && (alarm === undefined || file === told.file)) return;
+  if (alarm === emitted.store?.alarm && (alarm === undefined || file === emitted.file)) return;
   const store = { alarm, ...putHeadroom(member) };
-  told.file = file;
-  if (deepEqual(store, told.store)) return;
-  told.store = alarm === undefined ? undefined : store;
+  emitted.file = file;
+  if (deepEqual(store, emitted.store)) return;
+  emitted.store = alarm === undefined ? undefined : store;
   notes.push({ time, member: config.ordinal, ...store });
 }
 

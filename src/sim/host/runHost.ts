@@ -64,7 +64,7 @@ export function bootHost(
       leaderHeardAt: now,
       added: new Map(),
       lines: createChunks<HostLine>(),
-      told: {
+      emitted: {
         term: 0,
         role: 'StateFollower',
         vote: member.config.id,
@@ -177,7 +177,7 @@ export function hostDigest(host: Host): string {
 
 /** A copy that behaves exactly as the original would. */
 export function cloneHost(host: Host): Host {
-  return { ...host, member: cloneMember(host.member), lines: cloneChunks(host.lines), told: { ...host.told } };
+  return { ...host, member: cloneMember(host.member), lines: cloneChunks(host.lines), emitted: { ...host.emitted } };
 }
 
 /** The retained server log lines that the member wrote in [from, to). */

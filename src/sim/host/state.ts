@@ -164,7 +164,7 @@ export interface Host {
   /** The latest lines of its server log. */
   readonly lines: Chunks<HostLine>;
   /** The values last emitted in rows and notes. */
-  told: EmittedState;
+  emitted: EmittedState;
 }
 
 /** A server log line with its time. */

@@ -44,14 +44,14 @@ export function runClient(kernel: Kernel, client: KernelClient, until: SimTime, 
     removeFirstEvent(client.inbox);
     kernel.observer?.onClientEvent(client.client, head);
     if (event.type === 'begin') {
-      const news: ClientNotification = {
+      const notifications: ClientNotification = {
         type: 'begin',
         call: event.call,
         action: event.action,
         time,
         client: client.client.ordinal,
       };
-      kernel.pendingRows.push({ source: head.source, sequence: client.sequence++, time, row: undefined, news });
+      kernel.pendingRows.push({ source: head.source, sequence: client.sequence++, time, row: undefined, notifications });
       scheduleWorkloadCall(kernel, time + 1);
     }
     applyClientEffects(kernel, client, time, handleClientEvent(client.client, event));
@@ -128,8 +128,8 @@ export function applyClientEffects(kernel: Kernel, client: KernelClient, time: S
         break;
       }
       case 'failed': {
-        const news: ClientNotification = { ...effect, time, client: ordinal };
-        kernel.pendingRows.push({ source, sequence, time, row: undefined, news });
+        const notifications: ClientNotification = { ...effect, time, client: ordinal };
+        kernel.pendingRows.push({ source, sequence, time, row: undefined, notifications });
         break;
       }
       case 'end': {

@@ -6,7 +6,7 @@ import { makeRow, ROW_KIND, STOP_REASONS, type StopReason } from '../run/trace.t
 import { noteChange, noteSync } from '../unsafe/crashDamage.ts';
 import { notifyClient, ownerOf } from './clients.ts';
 import { settleConnections } from './connections.ts';
-import { updateRoster } from './memberSlots.ts';
+import { updateMembership } from './memberSlots.ts';
 import { sendMessage, sendPeer } from './messageTransport.ts';
 import { killProcess } from './processLifecycle.ts';
 import { addRow } from './releaseRows.ts';
@@ -75,7 +75,7 @@ function commit(kernel: Kernel, member: KernelMember, result: HostResult): void 
 
 /** Releases each key change once, when the first member applies its entry, and all of a member's own notes. */
 function releaseChanges(kernel: Kernel, member: KernelMember, changes: readonly ChangeNote[]): void {
-  const releasedIndex = kernel.changesTold[member.generation] ?? 0;
+  const releasedIndex = kernel.lastEmittedChange[member.generation] ?? 0;
   for (const change of changes) {
     if (change.applied !== undefined) {
       noteChange(kernel.scenario, member.disk, change.index);
@@ -83,7 +83,7 @@ function releaseChanges(kernel: Kernel, member: KernelMember, changes: readonly 
     }
     if (change.applied !== undefined || change.index <= releasedIndex) continue;
     kernel.released.changes.push(inGeneration(change, member));
-    kernel.changesTold[member.generation] = change.index;
+    kernel.lastEmittedChange[member.generation] = change.index;
   }
 }
 
@@ -100,7 +100,7 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
       sendPeer(kernel, member, time, sequence, output);
       return;
     case 'members':
-      updateRoster(kernel, member, output);
+      updateMembership(kernel, member, output);
       return;
     case 'write':
       assert(

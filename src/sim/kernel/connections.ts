@@ -21,15 +21,15 @@ export function settleConnections(kernel: Kernel, time: SimTime): void {
       // timeout.
       const isSilent = !isUp && !isLinked;
       const delay = isUp ? outbound.latency + inbound.latency : Math.max(outbound.latency, inbound.latency);
-      const newsAt = Math.max(time + delay, connection.newsAt + 1);
-      kernel.connections[index] = { isUp, version, newsAt: isSilent ? connection.newsAt : newsAt };
+      const notifiedAt = Math.max(time + delay, connection.notifiedAt + 1);
+      kernel.connections[index] = { isUp, version, notifiedAt: isSilent ? connection.notifiedAt : notifiedAt };
       for (const [member, peer] of [
         [low, high],
         [high, low],
       ] as const) {
         if (!member.isUp) continue;
         notifyMember(member, {
-          time: isSilent ? time + PEER_TIMEOUT : newsAt,
+          time: isSilent ? time + PEER_TIMEOUT : notifiedAt,
           source: ADDRESS_SOURCE + peer.ordinal,
           sequence: peer.addressSequence++,
           input: { type: 'peer', peer: peer.id, ...(isUp ? { isConnected: isUp, roundTrip: delay } : { isConnected: isUp }) },

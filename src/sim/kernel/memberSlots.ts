@@ -5,7 +5,7 @@ import { createDisk } from '../environment/disk.ts';
 import { addressOf, MAX_MEMBERS } from '../run/scenario.ts';
 import type { Kernel, KernelMember } from './state.ts';
 
-export function updateRoster(
+export function updateMembership(
   kernel: Kernel,
   member: KernelMember,
   { index, members }: Extract<MemberOutput, { type: 'members' }>,
@@ -18,9 +18,9 @@ export function updateRoster(
     kernel.places.set(id, slot);
   }
   const { generation } = member;
-  const { roster } = kernel;
-  if (generation > roster.generation || (generation === roster.generation && index > roster.index))
-    kernel.roster = { generation, index, members };
+  const { membership } = kernel;
+  if (generation > membership.generation || (generation === membership.generation && index > membership.index))
+    kernel.membership = { generation, index, members };
 }
 
 /**
@@ -28,11 +28,11 @@ export function updateRoster(
  * unused.
  */
 export function claimSlot(kernel: Kernel, member: KernelMember): boolean {
-  const known = kernel.roster.members.find(({ id }) => kernel.places.get(id) === member.ordinal);
+  const known = kernel.membership.members.find(({ id }) => kernel.places.get(id) === member.ordinal);
   if (known !== undefined && known.id !== member.id) {
     member.id = known.id;
     member.disk = createDisk();
-    member.generation = kernel.roster.generation;
+    member.generation = kernel.membership.generation;
     member.dataDir = 'initial';
   }
   return member.id !== ZERO_ID;

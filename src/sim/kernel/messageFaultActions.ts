@@ -85,8 +85,8 @@ function takeInFlight(kernel: Kernel, from: number, to: number, at: SimTime, mat
 
 function takeHeld({ messageFaults: { held } }: Kernel, from: number, to: number, matches: (queued: Queued) => boolean): Queued[] {
   const waiting = held.get(linkIndex(from, to)) ?? [];
-  const kept = waiting.filter((queued) => !matches(queued));
-  if (kept.length === 0) held.delete(linkIndex(from, to));
-  else held.set(linkIndex(from, to), kept);
+  const remaining = waiting.filter((queued) => !matches(queued));
+  if (remaining.length === 0) held.delete(linkIndex(from, to));
+  else held.set(linkIndex(from, to), remaining);
   return waiting.filter(matches);
 }

@@ -6,8 +6,8 @@ import { compareOrder } from './eventQueue.ts';
 import { endIfBudgetSpent, enterRowSecond } from './rowBudget.ts';
 import type { ClientNotification, Kernel, PendingRow } from './state.ts';
 
-export function addRow(kernel: Kernel, source: number, sequence: number, row: Row, news?: ClientNotification): void {
-  kernel.pendingRows.push({ source, sequence, time: row.time, row, news });
+export function addRow(kernel: Kernel, source: number, sequence: number, row: Row, notifications?: ClientNotification): void {
+  kernel.pendingRows.push({ source, sequence, time: row.time, row, notifications });
   kernel.observer?.onRow(row, source, sequence);
 }
 
@@ -20,7 +20,7 @@ export function releaseRows(kernel: Kernel, bound: SimTime): void {
   due.sort(compareOrder);
   kernel.pendingRows = rest;
   for (const pending of due) {
-    const { row, news, time } = pending;
+    const { row, notifications, time } = pending;
     if (time >= kernel.budgetEnd) {
       rest.push(pending);
       continue;
@@ -31,9 +31,9 @@ export function releaseRows(kernel: Kernel, bound: SimTime): void {
       kernel.released.rows.push(row);
       endIfBudgetSpent(kernel, time);
     }
-    if (news === undefined) continue;
-    hashVisibleText(kernel.hash, JSON.stringify(news));
-    kernel.released.news.push(news);
+    if (notifications === undefined) continue;
+    hashVisibleText(kernel.hash, JSON.stringify(notifications));
+    kernel.released.notifications.push(notifications);
   }
 }
 

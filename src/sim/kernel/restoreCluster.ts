@@ -16,11 +16,11 @@ export function* restoreCluster(kernel: Kernel, { size, bumpRevision }: FaultOf<
   if (scenario?.members !== size || !isAllWiped) return;
   const { members } = clusterOf(scenario);
   const records = initialDiskRecords(scenario);
-  const generation = kernel.changesTold.length;
+  const generation = kernel.lastEmittedChange.length;
   // The snapshot's index is the number of members, as it was in the first generation.
   const forcedFrom = { generation: 0, commit: size };
-  kernel.changesTold.push(size);
-  kernel.roster = { generation, index: 0, members };
+  kernel.lastEmittedChange.push(size);
+  kernel.membership = { generation, index: 0, members };
   const restored = kernel.members.slice(0, size);
   for (const [i, member] of restored.entries()) {
     member.id = members[i]?.id ?? ZERO_ID;

@@ -54,7 +54,7 @@ function bootstrap(kernel: Kernel, member: KernelMember, isExisting: boolean, at
   const failure = checkBootstrap({ ...config, isJoining }, peer?.memberList);
   if (failure === undefined) {
     member.dataDir = isJoining ? 'joined' : 'initial';
-    member.generation = (peer ?? kernel.roster).generation;
+    member.generation = (peer ?? kernel.membership).generation;
     return true;
   }
   member.incarnation++;
@@ -85,12 +85,12 @@ function* beginGeneration(kernel: Kernel, member: KernelMember, forceNewCluster:
   const commit = diskRecords(member.disk).findLast((record) => record.type === 'hardState')?.hardState.commit ?? 0;
   const forcedFrom = { generation: member.generation, commit };
   kernel.hasLostData = true;
-  member.generation = kernel.changesTold.length;
-  kernel.changesTold.push(Math.min(commit, kernel.changesTold[forcedFrom.generation] ?? 0));
+  member.generation = kernel.lastEmittedChange.length;
+  kernel.lastEmittedChange.push(Math.min(commit, kernel.lastEmittedChange[forcedFrom.generation] ?? 0));
   const { config, ...work } = bootWork(kernel, member, at);
   yield* performWork(kernel, [{ ...work, config: { ...config, forcedFrom, member: { ...config.member, forceNewCluster } } }]);
   if (member.isUp) return;
   // It has panicked, and left its disk as it was.
   member.generation = forcedFrom.generation;
-  kernel.changesTold.pop();
+  kernel.lastEmittedChange.pop();
 }

@@ -67,7 +67,7 @@ export interface ReleasedOutput {
   readonly changes: readonly ChangeNote[];
   /** In time order for each member. */
   readonly stores: readonly StoreNote[];
-  readonly news: readonly ClientNotification[];
+  readonly notifications: readonly ClientNotification[];
   readonly thrown: readonly MemberException[];
 }
 
@@ -126,7 +126,7 @@ export interface Connection {
   /** Incremented on every change, which invalidates a pending timeout notification. */
   readonly version: number;
   /** When both ends learn of the last change. Notifications never overtake each other. */
-  readonly newsAt: SimTime;
+  readonly notifiedAt: SimTime;
 }
 
 export interface KernelClient {
@@ -149,7 +149,7 @@ export interface PendingRow {
   /** undefined for a notification without a row. */
   readonly row: Row | undefined;
   /** The client notification at that instant, if any. */
-  readonly news: ClientNotification | undefined;
+  readonly notifications: ClientNotification | undefined;
 }
 
 /** A rule with the journal order of its action. */
@@ -171,7 +171,7 @@ export interface Kernel {
   /** By ordinal - 1: the initial members, then further slots, which are created on first use. */
   readonly members: KernelMember[];
   /** The cluster's membership, according to the member with the highest applied index in the latest generation. */
-  roster: { readonly generation: number; readonly index: number; readonly members: readonly MemberInfo[] };
+  membership: { readonly generation: number; readonly index: number; readonly members: readonly MemberInfo[] };
   /** A wipe or a forced new cluster has broken Raft's assumptions, so a panic is no longer a bug. */
   hasLostData: boolean;
   /** The slot of every member that has ever been in the roster, by id; 0 = it has none. */
@@ -197,11 +197,11 @@ export interface Kernel {
     entries: EntryRecord[];
     changes: ChangeNote[];
     stores: StoreNote[];
-    news: ClientNotification[];
+    notifications: ClientNotification[];
     thrown: MemberException[];
   };
   /** Index of the last entry whose changes were released, by generation. */
-  readonly changesTold: number[];
+  readonly lastEmittedChange: number[];
   actionSequence: number;
   readonly hash: TraceHash;
   /** The row budget (`rowBudget.ts`), counted in the rows of `hash`; Infinity = none. Set it before the first advance. */
@@ -242,10 +242,10 @@ export function createKernel(scenario: Scenario, rules: KernelRules = rulesOf(sc
     scenario,
     rules,
     now: 0,
-    roster: { generation: 0, index: 0, members: cluster.members },
+    membership: { generation: 0, index: 0, members: cluster.members },
     hasLostData: false,
     places: new Map(cluster.members.map((member, i) => [member.id, i + 1])),
-    connections: linkTable(() => ({ isUp: false, version: 0, newsAt: 0 })),
+    connections: linkTable(() => ({ isUp: false, version: 0, notifiedAt: 0 })),
     members: cluster.members.map((member, i) => createMember(i + 1, member.id, initialRecords[i] ?? [])),
     network: createNetwork(scenario),
     messageFaults: { rules: [], held: new Map(), streams: new Map() },
@@ -255,7 +255,7 @@ export function createKernel(scenario: Scenario, rules: KernelRules = rulesOf(sc
     calls: new Map(),
     pendingRows: [],
     released: emptyOutput(),
-    changesTold: [0],
+    lastEmittedChange: [0],
     actionSequence: 0,
     hash: createTraceHash(),
     maxRows: Number.POSITIVE_INFINITY,
@@ -286,7 +286,7 @@ export function cloneKernel(kernel: Kernel): Kernel {
       ]),
     ),
     calls: new Map(kernel.calls),
-    changesTold: kernel.changesTold.slice(),
+    lastEmittedChange: kernel.lastEmittedChange.slice(),
     pendingRows: kernel.pendingRows.slice(),
     released: {
       rows: kernel.released.rows.slice(),
@@ -294,7 +294,7 @@ export function cloneKernel(kernel: Kernel): Kernel {
       entries: kernel.released.entries.slice(),
       changes: kernel.released.changes.slice(),
       stores: kernel.released.stores.slice(),
-      news: kernel.released.news.slice(),
+      notifications: kernel.released.notifications.slice(),
       thrown: kernel.released.thrown.slice(),
     },
     hash: { hash: { ...kernel.hash.hash }, rows: kernel.hash.rows },
@@ -309,7 +309,7 @@ export function takeReleased(kernel: Kernel): ReleasedOutput {
 }
 
 function emptyOutput(): Kernel['released'] {
-  return { rows: [], actions: [], entries: [], changes: [], stores: [], news: [], thrown: [] };
+  return { rows: [], actions: [], entries: [], changes: [], stores: [], notifications: [], thrown: [] };
 }
 
 /** The highest ordinal of a slot in which a member has ever run. */

@@ -12,7 +12,7 @@ export function setWorkload(kernel: Kernel, { rate, reads, keys }: Workload, tim
     const client = clientOf(kernel, WORKLOAD_CLIENT);
     client.inbox = filterEvents(client.inbox, ({ event }) => event.type !== 'begin');
   }
-  const endpoints = kernel.roster.members.filter(({ isLearner }) => !isLearner).map(({ id }) => kernel.places.get(id) ?? 0);
+  const endpoints = kernel.membership.members.filter(({ isLearner }) => !isLearner).map(({ id }) => kernel.places.get(id) ?? 0);
   kernel.workload = rate === 0 ? undefined : { rate, reads, keys, endpoints: endpoints.sort((a, b) => a - b) };
   scheduleWorkloadCall(kernel, time);
 }

@@ -104,8 +104,8 @@ export function rulesAfter<Extra>(
   rules: readonly (MessageRule & Extra)[],
   fault: (MessageRule | MessageRepair) & Extra,
 ): readonly (MessageRule & Extra)[] {
-  const kept = rules.flatMap((rule) => (endsRule(fault, rule) ? withoutLinks(rule, fault.links) : [rule]));
-  return isMessageRule(fault) && fault.links.length > 0 ? [...kept, fault] : kept;
+  const remaining = rules.flatMap((rule) => (endsRule(fault, rule) ? withoutLinks(rule, fault.links) : [rule]));
+  return isMessageRule(fault) && fault.links.length > 0 ? [...remaining, fault] : remaining;
 }
 
 /** The rules after the oldest `dropNext` for this type has dropped its message on a link. */

@@ -81,7 +81,7 @@ export function reachedBy(cluster: ClusterState, member: number): number[] {
 
 function isRemoved({ run: { kernel } }: ClusterState, member: number): boolean {
   const slot = kernel.members[member - 1];
-  return slot !== undefined && slot.incarnation > 0 && !kernel.roster.members.some(({ id }) => id === slot.id);
+  return slot !== undefined && slot.incarnation > 0 && !kernel.membership.members.some(({ id }) => id === slot.id);
 }
 
 /** Why a member does nothing; undefined if it is running. */

@@ -42,7 +42,7 @@ export interface CheckpointWriter {
 
 interface PageState {
   readonly picture: ViewCheckpoint;
-  readonly news: Chunks<ClientNotification>;
+  readonly notifications: Chunks<ClientNotification>;
   readonly thrown: Chunks<MemberException>;
 }
 
@@ -58,7 +58,9 @@ export function createCheckpointWriter(
   maxRows?: number,
 ): CheckpointWriter {
   const parts = from && readCheckpoint(from);
-  const pageState = pageStateOf(parts?.page() ?? { picture: createViewCheckpoint(scenario.members), news: [], thrown: [] });
+  const pageState = pageStateOf(
+    parts?.page() ?? { picture: createViewCheckpoint(scenario.members), notifications: [], thrown: [] },
+  );
   const context = createViewCheckpointContext(pageState.picture, (order) => history.run.kernel.journal[order]?.action);
   const copies = new Map<SimTime, PageState>();
   const observer: HistoryObserver = {
@@ -78,19 +80,19 @@ export function createCheckpointWriter(
     return historyFrom({ run, watchCalls, endedWatches: [...endedWatches] }, observer);
   }
 
-  function applyReleased({ picture, news, thrown }: PageState, released: ReleasedOutput): void {
+  function applyReleased({ picture, notifications, thrown }: PageState, released: ReleasedOutput): void {
     updateViewCheckpoint(picture, released, context);
-    for (const each of released.news) if (!isWorkloadCall(each.call)) chunkPush(news, each);
+    for (const each of released.notifications) if (!isWorkloadCall(each.call)) chunkPush(notifications, each);
     for (const each of released.thrown) chunkPush(thrown, each);
   }
 
-  function write(run: InlineRun, { picture, news, thrown }: PageState, calls: readonly number[]): Checkpoint {
+  function write(run: InlineRun, { picture, notifications, thrown }: PageState, calls: readonly number[]): Checkpoint {
     const { watchCalls, endedWatches } = history;
     return writeCheckpoint(
       run,
       {
         picture,
-        news: chunkSlice(news, news.start, news.end).filter(({ call }) => calls.includes(call)),
+        notifications: chunkSlice(notifications, notifications.start, notifications.end).filter(({ call }) => calls.includes(call)),
         thrown: chunkSlice(thrown, thrown.start, thrown.end),
       },
       { watchCalls, endedWatches: endedWatches.filter(({ time }) => time < run.kernel.now) },
@@ -122,13 +124,13 @@ export function prependEarlierHistory(writer: CheckpointWriter, earlier: Checkpo
   for (const [at, pageState] of earlier.copies) writer.copies.set(at, pageState);
 }
 
-function pageStateOf({ picture, news, thrown }: PagePart): PageState {
-  const pageState = { picture, news: createChunks<ClientNotification>(), thrown: createChunks<MemberException>() };
-  for (const each of news) chunkPush(pageState.news, each);
+function pageStateOf({ picture, notifications, thrown }: PagePart): PageState {
+  const pageState = { picture, notifications: createChunks<ClientNotification>(), thrown: createChunks<MemberException>() };
+  for (const each of notifications) chunkPush(pageState.notifications, each);
   for (const each of thrown) chunkPush(pageState.thrown, each);
   return pageState;
 }
 
-function clonePageState({ picture, news, thrown }: PageState): PageState {
-  return { picture: cloneViewCheckpoint(picture), news: cloneChunks(news), thrown: cloneChunks(thrown) };
+function clonePageState({ picture, notifications, thrown }: PageState): PageState {
+  return { picture: cloneViewCheckpoint(picture), notifications: cloneChunks(notifications), thrown: cloneChunks(thrown) };
 }

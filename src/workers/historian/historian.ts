@@ -64,7 +64,7 @@ export function startHistorian(init: WorkerInit): void {
 
   /** Receives the run's output in order, from time 0. */
   function observe(released: ReleasedOutput): void {
-    digests.record(released.news);
+    digests.record(released.notifications);
     tracker?.check(released);
   }
 
@@ -77,7 +77,7 @@ export function startHistorian(init: WorkerInit): void {
       writer = createCheckpointWriter(
         scenario,
         from,
-        (released) => (earlier === undefined ? observe(released) : bufferedEvents.push(released.news)),
+        (released) => (earlier === undefined ? observe(released) : bufferedEvents.push(released.notifications)),
         maxRows,
       );
       earlier =

@@ -58,7 +58,7 @@ export function precheckSnapshot(head: Bytes, tail: Bytes, size: number): Snapsh
   const { error } = read;
   if (error.code === 'foreign') return diagnose(raw.error, head, tail);
   if (error.code !== 'size') return undefined;
-  if (size < error.said || size > error.said + MAX_ADDED_BYTES) return diagnose({ ...error, size }, head, tail);
+  if (size < error.declared || size > error.declared + MAX_ADDED_BYTES) return diagnose({ ...error, size }, head, tail);
   return size > MAX_SNAPSHOT_BYTES ? { code: 'large', size, most: MAX_SNAPSHOT_BYTES } : undefined;
 }
 
@@ -89,8 +89,8 @@ function summarize(file: Bytes, { kv, leases, auth }: StateSnapshot): SnapshotSu
 function revertEditorChanges(file: Bytes): Bytes {
   const plain = file.replace(/^\xef\xbb\xbf/, '').replaceAll('\r\n', '\n');
   const read = decodeSnapshotFile(plain);
-  const isLonger = !read.ok && read.error.code === 'size' && read.error.said < plain.length;
-  return isLonger && /^\n+$/.test(plain.slice(read.error.said)) ? plain.slice(0, read.error.said) : plain;
+  const isLonger = !read.ok && read.error.code === 'size' && read.error.declared < plain.length;
+  return isLonger && /^\n+$/.test(plain.slice(read.error.declared)) ? plain.slice(0, read.error.declared) : plain;
 }
 
 /** Attributes a decoding error to a text editor if there is evidence for that. */
@@ -98,7 +98,7 @@ function diagnose(error: SnapshotFileError, head: Bytes, tail: Bytes): SnapshotR
   if (isUtf16(head)) return { code: 'edited', as: 'utf16' };
   if (/^\xef\xbb\xbfetcdscope snapshot/.test(head)) return { code: 'edited', as: 'mark' };
   if (/^etcdscope snapshot \d+\r/.test(head)) return { code: 'edited', as: 'lines' };
-  const hasGrown = error.code === 'hash' || (error.code === 'size' && error.size > error.said);
+  const hasGrown = error.code === 'hash' || (error.code === 'size' && error.size > error.declared);
   return hasGrown && isText(tail) ? { code: 'edited', as: 'text' } : error;
 }
 

@@ -32,7 +32,7 @@ interface RunParts {
   readonly history: TimelineBuilder;
 }
 
-export interface ResumedRun extends Pick<PagePart, 'news' | 'thrown'> {
+export interface ResumedRun extends Pick<PagePart, 'notifications' | 'thrown'> {
   readonly from: Checkpoint;
   /** The journal entries executed before the checkpoint. */
   readonly executed: readonly JournalEntry[];
@@ -97,5 +97,5 @@ export async function resumeFromCheckpoint(
     return true;
   }
 
-  return { from, executed, news: page.news, thrown: page.thrown, backfill };
+  return { from, executed, notifications: page.notifications, thrown: page.thrown, backfill };
 }

@@ -129,7 +129,7 @@ export function openPageRun(
     for (const entry of resumed.executed) journal.push(entry);
     traceHash = resumed.from.hash;
     update({ thrown: resumed.thrown, missing: { until: resumed.from.at, percent: 0 } });
-    callers.dispatch(resumed.news, recording.live, resumed.executed);
+    callers.dispatch(resumed.notifications, recording.live, resumed.executed);
     void opened.then(() => backfill(resumed)).catch((error: unknown) => fail(failureOf(error)));
     return true;
   }
@@ -194,7 +194,7 @@ export function openPageRun(
       waiting: actions.waiting(),
       ...(batch.thrown.length > 0 ? { thrown: [...state().thrown, ...batch.thrown] } : {}),
     });
-    callers.dispatch(batch.news, batch.now, batch.actions);
+    callers.dispatch(batch.notifications, batch.now, batch.actions);
     actions.sendDue(batch.now);
     pauseAtMark(before);
   }

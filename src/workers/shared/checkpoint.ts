@@ -34,7 +34,7 @@ export interface Checkpoint {
 export interface PagePart {
   readonly picture: ViewCheckpoint;
   /** Client notifications of the calls whose console commands will be resumed. */
-  readonly news: readonly ClientNotification[];
+  readonly notifications: readonly ClientNotification[];
   readonly thrown: readonly MemberException[];
 }
 

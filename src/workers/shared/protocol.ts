@@ -56,7 +56,7 @@ export interface Batch {
   readonly entries: readonly EntryRecord[];
   readonly changes: readonly ChangeNote[];
   readonly stores: readonly StoreNote[];
-  readonly news: readonly ClientNotification[];
+  readonly notifications: readonly ClientNotification[];
   readonly thrown: readonly MemberException[];
   /** Digest of the whole trace up to `now`. */
   readonly hash: string;

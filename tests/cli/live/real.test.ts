@@ -180,10 +180,10 @@ it('reopens a watch with a new token when etcd 3.4 reports an expired one as per
 
 it('connects only to members of the cluster', async () => {
   const other = await startServer({ members: 1, port: 0, seed: 2 });
-  const [stranger = ''] = other.endpoints;
+  const [otherEndpoint = ''] = other.endpoints;
   const target = open(server.endpoints.slice(0, 1)).connect();
   const ask = (endpoint = '') => run(target, ['get', 'nothing', `--endpoints=${endpoint}`]);
-  expect((await ask(stranger)).stderr).toContain('only members of the cluster can be reached');
+  expect((await ask(otherEndpoint)).stderr).toContain('only members of the cluster can be reached');
   // The endpoints in `member list` are allowed too.
   expect((await ask(server.endpoints[1])).code).toBe(1);
   await run(target, ['member', 'list']);

@@ -16,11 +16,11 @@ const echo: Service = (greeting, line) => {
   line.send(greeting);
   return {
     onMessage: (message) => (message === 'end' ? line.end('asked') : line.send(message)),
-    onEnd: (why) => heard.push(why),
+    onEnd: (why) => received.push(why),
   };
 };
 /** The reasons with which the server's subchannels ended. */
-const heard: (string | undefined)[] = [];
+const received: (string | undefined)[] = [];
 
 function onPage(page: Channel): void {
   page.offer('echo', echo);
@@ -142,7 +142,7 @@ describe('subchannels', () => {
 
   it('end on both sides when the page disconnects', async () => {
     const page = await ownPage();
-    heard.length = 0;
+    received.length = 0;
     let isThere: () => void = () => undefined;
     const greeted = new Promise<void>((fulfil) => {
       isThere = fulfil;
@@ -151,7 +151,7 @@ describe('subchannels', () => {
     await greeted;
     page.close();
     expect(await ended).toBe(LOST);
-    await expect.poll(() => heard).toEqual([LOST]);
+    await expect.poll(() => received).toEqual([LOST]);
     // A subchannel that is opened later ends at once.
     expect(await collect(page, 'echo', ['late'])).toEqual([{ why: LOST }]);
   });
@@ -159,7 +159,7 @@ describe('subchannels', () => {
 
 describe('malformed input', () => {
   const greet = (greeting: unknown) => JSON.stringify({ line: 1, open: TAB, greeting });
-  const news = (message: unknown) => [greet({ ports: [], cluster: ['up'] }), JSON.stringify({ line: 1, message })];
+  const notifications = (message: unknown) => [greet({ ports: [], cluster: ['up'] }), JSON.stringify({ line: 1, message })];
 
   it.each([
     [['{']],
@@ -170,9 +170,9 @@ describe('malformed input', () => {
     [[greet(null)]],
     [[greet({ ports: [], cluster: ['gone'] })]],
     [[greet({ ports: ['a.sock'], cluster: ['up'] })]],
-    [news(null)],
-    [news({ cluster: 5 })],
-    [news({ member: -1, state: 'up' })],
+    [notifications(null)],
+    [notifications({ cluster: 5 })],
+    [notifications({ member: -1, state: 'up' })],
   ])('%j closes that channel only', async (texts) => {
     const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
     const other = await ownPage();

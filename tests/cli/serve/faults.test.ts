@@ -63,8 +63,8 @@ async function putAtLast(client: GrpcClient, key: string, value: string): Promis
 }
 
 async function leaderOf(server: Server): Promise<number> {
-  const said = (await server.execute('status')) as unknown as { leader: string };
-  return Number(said.leader.slice(1));
+  const output = (await server.execute('status')) as unknown as { leader: string };
+  return Number(output.leader.slice(1));
 }
 
 describe('a control script', () => {
@@ -119,19 +119,19 @@ describe('a control script', () => {
 
   it('freezes time: nothing happens after the response, and clients wait', async () => {
     const server = await start();
-    const asker = client(server, 1);
+    const requester = client(server, 1);
     // The cluster lags behind the clock, as on a busy machine.
     for (const late = performance.now() + 20; performance.now() < late; );
-    const stood = (await server.execute('time x0')) as unknown as { at: number };
-    const put = asker.ask(PUT, { 1: 'a', 2: 'x' });
+    const paused = (await server.execute('time x0')) as unknown as { at: number };
+    const put = requester.ask(PUT, { 1: 'a', 2: 'x' });
     // On the same connection, so that all earlier requests have arrived.
-    const arrive = () => expect(asker.ask('/etcdserverpb.KV/Nothing', {})).rejects.toThrow('unknown method');
-    const given = asker.open(PUT);
+    const arrive = () => expect(requester.ask('/etcdserverpb.KV/Nothing', {})).rejects.toThrow('unknown method');
+    const given = requester.open(PUT);
     given.send({ 1: 'given up', 2: 'x' });
     await arrive();
     given.stream.close(8);
     await arrive();
-    expect(await server.execute('status')).toMatchObject({ at: stood.at });
+    expect(await server.execute('status')).toMatchObject({ at: paused.at });
     await server.execute('time x1');
     await put;
     expect((await keyAt(server, 1, 'given up')).value).toBeUndefined();

@@ -59,22 +59,22 @@ afterAll(async () => {
 
 /** What a frame reader reports for these chunks. */
 async function readChunks(chunks: readonly Buffer[]): Promise<readonly unknown[]> {
-  const heard: unknown[] = [];
+  const received: unknown[] = [];
   let isOver = false;
   const stream = Readable.from(chunks);
   readFrames(stream, {
     maxSize: 100,
     isGzip: true,
     isOver: () => isOver,
-    onMessage: (message) => heard.push(message),
+    onMessage: (message) => received.push(message),
     onError({ code }) {
       isOver = true;
-      heard.push(code);
+      received.push(code);
     },
-    onEnd: (isTruncated) => heard.push(isTruncated),
+    onEnd: (isTruncated) => received.push(isTruncated),
   });
   await once(stream, 'end');
-  return heard;
+  return received;
 }
 
 test('gRPC frames give the same messages or error however they are chunked', async () => {

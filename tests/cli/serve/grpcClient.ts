@@ -39,12 +39,12 @@ export class Call {
 
   constructor(stream: ClientHttp2Stream) {
     this.stream = stream;
-    let said: IncomingHttpHeaders = {};
+    let output: IncomingHttpHeaders = {};
     stream.on('response', (headers) => {
-      said = { ...said, ...headers };
+      output = { ...output, ...headers };
     });
     stream.on('trailers', (headers) => {
-      said = { ...said, ...headers };
+      output = { ...output, ...headers };
     });
     stream.on('data', (part: Buffer) => this.#take(part));
     stream.on('error', () => undefined);
@@ -52,7 +52,7 @@ export class Call {
       stream.on('close', () => {
         this.#isOver = true;
         this.#wake();
-        fulfil({ code: Number(said['grpc-status'] ?? -1), message: decodeURIComponent(String(said['grpc-message'] ?? '')) });
+        fulfil({ code: Number(output['grpc-status'] ?? -1), message: decodeURIComponent(String(output['grpc-message'] ?? '')) });
       });
     });
   }

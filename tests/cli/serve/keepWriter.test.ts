@@ -72,7 +72,7 @@ describe('the restored store', () => {
     expect(keysIn(path)).toHaveLength(5);
     actInline(run, { type: 'forceNewCluster', member: 1 });
     advanceInline(run, run.kernel.now + 3 * SECOND);
-    keeper.persist(memberOf(run), run.kernel.roster.generation);
+    keeper.persist(memberOf(run), run.kernel.membership.generation);
     expect(keysIn(path)).toEqual(['a']);
   });
 

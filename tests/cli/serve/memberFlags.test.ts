@@ -114,7 +114,7 @@ function ask(run: InlineRun, request: UnaryRequest): string | undefined {
     requireLeader: false,
     text: '',
   });
-  const { news } = advanceInline(run, run.kernel.now + 3 * SECOND);
-  const end = news.find((item) => item.type === 'end');
+  const { notifications } = advanceInline(run, run.kernel.now + 3 * SECOND);
+  const end = notifications.find((item) => item.type === 'end');
   return end?.outcome.type === 'error' ? end.outcome.error.code : end?.outcome.type;
 }

@@ -7,11 +7,11 @@ import { startCluster } from '../../../src/cli/serve/realTimeCluster.ts';
 it('serves no client until a quorum has published the member', async () => {
   const run = createServedRun({ members: 2, seed: 1, clientPorts: [1, 2], snapshot: undefined });
   const cluster = startCluster(run, { ordinalOf: () => 0, placeOf: () => 0 });
-  const heard: string[] = [];
+  const received: string[] = [];
   const bothAreUp = new Promise<void>((fulfil) => {
     cluster.onMember((ordinal, state) => {
-      heard.push(`n${ordinal} ${state}`);
-      if (heard.slice(-2).every((news) => news.endsWith('up')) && heard.length > 2) fulfil();
+      received.push(`n${ordinal} ${state}`);
+      if (received.slice(-2).every((notifications) => notifications.endsWith('up')) && received.length > 2) fulfil();
     });
   });
   cluster.act([1, 2].map((member) => ({ type: 'crash', member })));
@@ -19,5 +19,5 @@ it('serves no client until a quorum has published the member', async () => {
   cluster.act([{ type: 'restart', member: 2 }]);
   await bothAreUp;
   cluster.stop();
-  expect(heard.slice(0, 6)).toEqual(['n1 up', 'n2 up', 'n1 down', 'n2 down', 'n1 paused', 'n2 paused']);
+  expect(received.slice(0, 6)).toEqual(['n1 up', 'n2 up', 'n1 down', 'n2 down', 'n1 paused', 'n2 paused']);
 });

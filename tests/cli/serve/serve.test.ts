@@ -76,7 +76,7 @@ describe('gRPC', () => {
     watch.send({ 1: message({ 1: 'seen/', 2: 'seen0' }) });
     watch.send({ 1: message({ 1: 'seen/b', 7: 9 }) });
     const created = [await watch.next(), await watch.next()];
-    expect(created.map((said = '') => [fieldsOf(said, 2)[0]?.value ?? 0, fieldsOf(said, 3)[0]?.value])).toEqual([
+    expect(created.map((output = '') => [fieldsOf(output, 2)[0]?.value ?? 0, fieldsOf(output, 3)[0]?.value])).toEqual([
       [0, 1],
       [9, 1],
     ]);
@@ -104,8 +104,8 @@ describe('gRPC', () => {
     expect(fieldsOf((await watch.next()) ?? '', 11)).toHaveLength(1);
     askProgress();
     watch.send({ 1: message({ 1: 'far/last' }) });
-    const said = [await watch.next(), await watch.next()];
-    expect(said.map((each = '') => fieldsOf(each, 3)[0]?.value)).toEqual([undefined, 1]);
+    const output = [await watch.next(), await watch.next()];
+    expect(output.map((each = '') => fieldsOf(each, 3)[0]?.value)).toEqual([undefined, 1]);
     watch.stream.close();
   });
 

@@ -77,9 +77,9 @@ async function answerAt(endpoint = ''): Promise<string> {
   );
   const answered = client.ask(PUT, { 1: 'key', 2: 'x' }).then(() => 'answered');
   answered.catch(() => undefined);
-  const said = await Promise.race([refused, answered.catch(() => refused)]);
+  const output = await Promise.race([refused, answered.catch(() => refused)]);
   client.close();
-  return said;
+  return output;
 }
 
 it('forwards calls to the cluster in the tab until the page disconnects', async () => {

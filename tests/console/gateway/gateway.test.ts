@@ -109,11 +109,11 @@ describe('protojson', () => {
 
 describe('JSON values', () => {
   test('the scanner accepts the same values as JSON.parse', () => {
-    const ugly = fc.string({ unit: fc.constantFrom(...'{}[]",:\\ \n0123456789.eE+-truefalsn/u'), maxLength: 12 });
+    const malformed = fc.string({ unit: fc.constantFrom(...'{}[]",:\\ \n0123456789.eE+-truefalsn/u'), maxLength: 12 });
     fc.assert(
       fc.property(
         fc.oneof(
-          ugly,
+          malformed,
           fc.json().map(utf8Encode),
           fc.json().chain((text) => mutated(utf8Encode(text))),
         ),

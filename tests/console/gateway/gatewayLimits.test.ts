@@ -57,12 +57,14 @@ describe('messages', () => {
 });
 
 test('a watch ID keeps all its digits', () => {
-  const said = (id: string) => `{"watch_id":"${id}","key":"YQ=="}`;
+  const output = (id: string) => `{"watch_id":"${id}","key":"YQ=="}`;
   const ids = ['9007199254740993', '9007199254740995', '-5', '9007199254740993'];
-  const body = [...ids.map((id) => `{"create_request":${said(id)}}`), `{"cancel_request":${said('9007199254740995')}}`].join('');
+  const body = [...ids.map((id) => `{"create_request":${output(id)}}`), `{"cancel_request":${output('9007199254740995')}}`].join(
+    '',
+  );
   const { out } = terminal.type(`curl -sN -m 2 n1:2379/v3/watch -d '${body}'`);
-  const heard = out.trimEnd().split('\n');
-  expect(heard.map((line) => JSON.parse(line).result).map((result) => [result.watch_id, result.canceled ?? false])).toEqual([
+  const received = out.trimEnd().split('\n');
+  expect(received.map((line) => JSON.parse(line).result).map((result) => [result.watch_id, result.canceled ?? false])).toEqual([
     ['9007199254740993', false],
     ['9007199254740995', false],
     ['-5', false],

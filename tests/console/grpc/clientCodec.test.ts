@@ -19,11 +19,11 @@ import { anyRequest } from '../../runs/anyRequest.ts';
 /** Request types that are streams or are not part of etcd's API. */
 const OTHERS = ['snapshot', 'leaseKeepAlive', 'watchProgress', 'memberReplace', 'inspect', 'health'];
 
-function heard(request: ApiRequest): unknown {
+function received(request: ApiRequest): unknown {
   const { path = '', message = '' } = encodeGrpcRequest(request) ?? {};
   if (request.type === 'watch') {
-    const said = decode(WatchRequest, message);
-    return said.ok && said.value.create;
+    const output = decode(WatchRequest, message);
+    return output.ok && output.value.create;
   }
   const type = GRPC_UNARY.get(path);
   const read = type && decode<UnaryWireRequest>(REQUESTS[type], message);
@@ -36,7 +36,7 @@ test('every encoded request decodes to the same request', () => {
     fc.property(asked, (request) => {
       const isRefused = request.type === 'range' && request.key === '';
       const whole = request.type === 'watch' ? { fragment: false, watchId: ZERO_ID, ...request } : request;
-      expect(heard(request)).toEqual(isRefused ? 'emptyKey' : whole);
+      expect(received(request)).toEqual(isRefused ? 'emptyKey' : whole);
     }),
     { numRuns: 2_000, seed: 1 },
   );

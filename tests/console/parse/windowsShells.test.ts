@@ -77,16 +77,16 @@ test.each(['set V=a b', 'set J={"a":1}', 'set /a N=1+2', 'set /p V=Which?'])(
 
 /** Returns the messages for a paste that is preceded by a write. */
 async function refused(text: string): Promise<string> {
-  const said: string[] = [];
+  const output: string[] = [];
   const terminal = new Terminal({
     members: 1,
-    onDone: ({ hints }) => said.push(...hints.map((hint) => formatHint(ENGLISH, hint))),
+    onDone: ({ hints }) => output.push(...hints.map((hint) => formatHint(ENGLISH, hint))),
   });
   await terminal.enter(`etcdctl put before 1\n${text}`, 2 * SECOND);
-  const [hint = '', ...others] = said;
+  const [hint = '', ...others] = output;
   expect(others, text).toEqual(['None of the pasted commands ran.']);
   await terminal.enter('get before', 2 * SECOND);
-  expect(said.at(-1), text).toBe('The store is empty.');
+  expect(output.at(-1), text).toBe('The store is empty.');
   return hint;
 }
 

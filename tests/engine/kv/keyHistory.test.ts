@@ -33,11 +33,11 @@ test('a history matches a read at every readable revision, before and after the 
       expect(keyCount).toBe(histories.length);
       for (let revision = Math.max(1, compactRevision(kv)); revision <= currentRevision(kv); revision++) {
         const read = must(range(kv, rangeOptions('\0', '\0', { revision }))).kvs;
-        const told = histories.flatMap(({ versions }) => {
+        const reported = histories.flatMap(({ versions }) => {
           const version = versions.findLast((each) => each.modRevision <= revision);
           return version === undefined || version.version === 0 ? [] : [version];
         });
-        expect(told).toEqual(read);
+        expect(reported).toEqual(read);
       }
       // No compacted version is listed.
       for (const { versions } of histories) {

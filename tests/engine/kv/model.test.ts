@@ -69,11 +69,11 @@ import { getKeyAt } from './support.ts';
 interface Pair {
   kv: Kv;
   readonly model: Model;
-  readonly watchers: Map<number, Heard>;
+  readonly watchers: Map<number, ReceivedEvents>;
 }
 
 /** The progress of one watcher. */
-interface Heard {
+interface ReceivedEvents {
   readonly options: WatchOptions;
   /** The watcher has received all events before this revision. */
   next: number;
@@ -94,12 +94,12 @@ const counts = {
 };
 
 /** Runs random steps on a store and up to two clones of it. */
-function run(seed: number, operations: number, flavour: RunProfile): void {
+function run(seed: number, operations: number, variant: RunProfile): void {
   const prng = createPrng(seed, 'kv against its model');
   const pairs: Pair[] = [{ kv: createKv(), model: createModel(), watchers: new Map() }];
   for (let operation = 1; operation <= operations; operation++) {
     const pair = pick(prng, pairs);
-    const step = drawStep(prng, flavour, pair.model);
+    const step = drawStep(prng, variant, pair.model);
     try {
       if (step.type === 'clone') addClone(pairs, pair);
       else apply(pair, step);
@@ -115,8 +115,8 @@ function run(seed: number, operations: number, flavour: RunProfile): void {
 }
 
 function addClone(pairs: Pair[], { kv, model, watchers }: Pair): void {
-  const heard = [...watchers].map(([id, watcher]) => [id, { ...watcher }] as const);
-  pairs.push({ kv: cloneKv(kv), model: cloneModel(model), watchers: new Map(heard) });
+  const received = [...watchers].map(([id, watcher]) => [id, { ...watcher }] as const);
+  pairs.push({ kv: cloneKv(kv), model: cloneModel(model), watchers: new Map(received) });
   if (pairs.length > 3) pairs.shift();
 }
 
@@ -377,8 +377,8 @@ test.each<[string, number, number, RunProfile]>([
   ['few keys, streams that overflow', 3, 10_000, { keys: FEW, bulk: 4, depth: 2_000, takeEvery: 1_000 }],
   ['keys of several leaves, long transactions', 1, 15_000, { keys: numbered(300), bulk: 40, depth: 500, takeEvery: 20 }],
   ['keys of several levels', 1, 5_000, { keys: numbered(3_000), bulk: 150, depth: 1_000, takeEvery: 20 }],
-])('%s', (_, seeds, operations, flavour) => {
-  for (let seed = 1; seed <= scaled(seeds); seed++) run(seed, operations, flavour);
+])('%s', (_, seeds, operations, variant) => {
+  for (let seed = 1; seed <= scaled(seeds); seed++) run(seed, operations, variant);
 });
 
 test('the runs covered every kind of event', () => {

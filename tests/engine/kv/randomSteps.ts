@@ -54,19 +54,19 @@ const WEIGHTS: readonly (readonly [Step['type'], number])[] = [
 ];
 const TYPES = WEIGHTS.flatMap(([type, weight]) => new Array<Step['type']>(weight).fill(type));
 
-export function drawStep(prng: Prng, flavour: RunProfile, model: Model): Step {
-  if (chance(prng, 1, flavour.takeEvery)) return { type: chance(prng, 1, 10) ? 'settle' : 'take' };
-  const { keys, depth } = flavour;
+export function drawStep(prng: Prng, variant: RunProfile, model: Model): Step {
+  if (chance(prng, 1, variant.takeEvery)) return { type: chance(prng, 1, 10) ? 'settle' : 'take' };
+  const { keys, depth } = variant;
   const type = pick(prng, TYPES);
   switch (type) {
     case 'write':
       return {
         type,
-        conditions: drawSome(prng, 2, () => drawCondition(prng, flavour, model)),
-        changes: drawChanges(prng, flavour, model),
+        conditions: drawSome(prng, 2, () => drawCondition(prng, variant, model)),
+        changes: drawChanges(prng, variant, model),
       };
     case 'range':
-      return { type, options: drawRange(prng, flavour, model) };
+      return { type, options: drawRange(prng, variant, model) };
     case 'compact': {
       // Usually compact only a tenth of the readable history, so that historical reads stay possible.
       const some = Math.floor((model.revision - model.compactRevision) / 10);
@@ -77,7 +77,7 @@ export function drawStep(prng: Prng, flavour: RunProfile, model: Model): Step {
     case 'compactStep':
       return { type, budget: pick(prng, [1, 1, 300, 10_000]) };
     case 'install': {
-      const writes = drawSome(prng, 20, () => drawChanges(prng, flavour, model));
+      const writes = drawSome(prng, 20, () => drawChanges(prng, variant, model));
       return { type, writes, compactTo: chance(prng, 1, 2) ? -1 : model.revision + below(prng, 5) };
     }
     case 'watch': {
@@ -111,20 +111,20 @@ function drawRevision(prng: Prng, depth: number, model: Model): number {
   return model.revision - back;
 }
 
-function drawChanges(prng: Prng, flavour: RunProfile, model: Model): Change[] {
-  return Array.from({ length: between(prng, 1, chance(prng, 3, 4) ? 2 : flavour.bulk) }, () => drawChange(prng, flavour, model));
+function drawChanges(prng: Prng, variant: RunProfile, model: Model): Change[] {
+  return Array.from({ length: between(prng, 1, chance(prng, 3, 4) ? 2 : variant.bulk) }, () => drawChange(prng, variant, model));
 }
 
-function drawChange(prng: Prng, flavour: RunProfile, model: Model): Change {
+function drawChange(prng: Prng, variant: RunProfile, model: Model): Change {
   const kind = below(prng, 10);
-  if (kind === 0) return { type: 'range', options: drawRange(prng, flavour, model) };
+  if (kind === 0) return { type: 'range', options: drawRange(prng, variant, model) };
   if (kind <= 2) {
-    const keys = drawKeys(prng, flavour.keys);
+    const keys = drawKeys(prng, variant.keys);
     return { type: 'delete', keys: chance(prng, 1, 2) ? { ...keys, rangeEnd: '' } : keys };
   }
   const ignore = chance(prng, 5, 6) ? 0 : between(prng, 1, 3);
   const options = { ignoreValue: ignore % 2 === 1, ignoreLease: ignore >= 2, lease: drawLease(prng), value: drawValue(prng) };
-  return { type: 'put', options: { key: pick(prng, flavour.keys), ...options } };
+  return { type: 'put', options: { key: pick(prng, variant.keys), ...options } };
 }
 
 function drawValue(prng: Prng): string {

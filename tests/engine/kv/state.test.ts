@@ -45,20 +45,20 @@ test('every change of any kind changes the digest, and only a change does', () =
 });
 
 test('stores with the same history have the same digest, and so does a clone until it diverges', () => {
-  const [kv, twin] = [filled(), filled()];
+  const [kv, copy] = [filled(), filled()];
   const early = cloneKv(kv);
   expect(kvDigest(early)).toBe(kvDigest(kv));
-  for (const each of [kv, twin, early]) {
+  for (const each of [kv, copy, early]) {
     put(each, 'a', '1');
     compactFully(each, 500);
   }
-  expect(kvDigest(kv)).toBe(kvDigest(twin));
+  expect(kvDigest(kv)).toBe(kvDigest(copy));
   expect(kvDigest(early)).toBe(kvDigest(kv));
   put(early, 'a', '2');
   put(kv, 'a', '3');
   expect(kvDigest(early)).not.toBe(kvDigest(kv));
-  put(twin, 'a', '3');
-  expect(kvDigest(kv)).toBe(kvDigest(twin));
+  put(copy, 'a', '3');
+  expect(kvDigest(kv)).toBe(kvDigest(copy));
 });
 
 test('a restored store has the same canonical state despite a different internal layout', () => {

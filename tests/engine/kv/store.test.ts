@@ -174,7 +174,7 @@ describe.each<readonly [string, string, DeleteOne]>([
 });
 
 describe('sequences', () => {
-  const born = (revision: number) => ({
+  const createdAt = (revision: number) => ({
     key: 'foo',
     value: 'bar',
     createRevision: revision,
@@ -190,7 +190,7 @@ describe('sequences', () => {
       expect(put(kv, 'foo', 'bar')).toBe(base + 1);
       expect(must(range(kv, rangeOptions('foo', '', { revision: base + 1 })))).toMatchObject({
         revision: base + 1,
-        kvs: [born(base + 1)],
+        kvs: [createdAt(base + 1)],
       });
       expect(write(kv, (open) => expect(writeDelete(open, { key: 'foo', rangeEnd: '' }).deleted).toBe(1))).toBe(base + 2);
       expect(must(range(kv, rangeOptions('foo', '', { revision: base + 2 })))).toMatchObject({ revision: base + 2, kvs: [] });
@@ -201,9 +201,9 @@ describe('sequences', () => {
     const kv = createKv();
     for (let revision = 2; revision <= 11; revision++) {
       const open = beginWrite(kv);
-      expect(must(writePut(open, putOptions('foo', 'bar'))).kv).toEqual(born(revision));
-      expect(must(writeRange(open, rangeOptions('foo', '', { revision })))).toMatchObject({ revision, kvs: [born(revision)] });
-      expect(writeDelete(open, { key: 'foo', rangeEnd: '' })).toEqual({ deleted: 1, prevKvs: [born(revision)] });
+      expect(must(writePut(open, putOptions('foo', 'bar'))).kv).toEqual(createdAt(revision));
+      expect(must(writeRange(open, rangeOptions('foo', '', { revision })))).toMatchObject({ revision, kvs: [createdAt(revision)] });
+      expect(writeDelete(open, { key: 'foo', rangeEnd: '' })).toEqual({ deleted: 1, prevKvs: [createdAt(revision)] });
       expect(must(writeRange(open, rangeOptions('foo', '', { revision })))).toMatchObject({ revision, kvs: [] });
       expect(endWrite(open)).toEqual({ revision, changed: true });
     }

@@ -244,10 +244,10 @@ describe('unsynced watchers', () => {
     if (after) syncWatchers(kv);
     del(kv, 'foo');
     syncWatchers(kv);
-    const heard = new Map<number, string[]>();
-    for (const [id, , events] of taken(kv)) heard.set(id, [...(heard.get(id) ?? []), ...events]);
+    const received = new Map<number, string[]>();
+    for (const [id, , events] of taken(kv)) received.set(id, [...(received.get(id) ?? []), ...events]);
     const both = ['PUT foo=bar@2', 'DELETE foo@3'];
-    expect(starts.map((id) => heard.get(id) ?? [])).toEqual([both, both, both, both.slice(1), []]);
+    expect(starts.map((id) => received.get(id) ?? [])).toEqual([both, both, both, both.slice(1), []]);
   });
 });
 
@@ -487,16 +487,16 @@ describe('cancel and progress', () => {
 
   test('TestStressWatchCancelClose: creating and cancelling many watchers between writes leaks none', { tags: 'long' }, () => {
     const kv = createKv();
-    const heard = new Map<number, number>();
+    const received = new Map<number, number>();
     for (let id = 0; id < 1000; id++) watch(kv, id, watchOptions('foo', id % 2 === 0 ? '' : 'fop'));
     for (let round = 0; round < 100; round++) {
       put(kv, 'foo', 'bar');
       for (let i = 0; i < 10; i++) cancelWatcher(kv, round * 10 + i);
-      for (const { watcherId } of takeWatchResponses(kv)) heard.set(watcherId, (heard.get(watcherId) ?? 0) + 1);
+      for (const { watcherId } of takeWatchResponses(kv)) received.set(watcherId, (received.get(watcherId) ?? 0) + 1);
     }
     // A watcher cancelled in round n, before the streams were drained, has received only the earlier rounds.
-    expect([...heard].every(([id, count]) => count === Math.floor(id / 10))).toBe(true);
-    expect(heard.size).toBe(990);
+    expect([...received].every(([id, count]) => count === Math.floor(id / 10))).toBe(true);
+    expect(received.size).toBe(990);
     expect(kv.watchers).toEqual(createKv().watchers);
   });
 });

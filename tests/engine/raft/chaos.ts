@@ -90,7 +90,7 @@ export type Action =
   /** Restarts the crashed members in the bit mask `among`. */
   | { readonly do: 'start'; readonly among: number }
   /** Runs some members without faults for a number of messages. One of them may campaign first. */
-  | { readonly do: 'run'; readonly among: number; readonly messages: number; readonly stands: number | undefined };
+  | { readonly do: 'run'; readonly among: number; readonly messages: number; readonly candidate: number | undefined };
 
 export interface Operation {
   readonly type: ConfChangeType;
@@ -122,16 +122,16 @@ export interface World {
   wire: Message[];
   proposals: number;
   /** Runs after every call into an engine, to inject bugs that no rule can express. */
-  readonly sabotage: (raft: Raft) => void;
+  readonly injectBug: (raft: Raft) => void;
 }
 
 /** Creates the initial state. The initial voters share a snapshot at index 1, and later members start empty. */
-export function createWorld(scenario: Scenario, rules: RaftRules, sabotage: (raft: Raft) => void = () => undefined): World {
-  const founded = snapshotAt(1, 1, upTo(scenario.voters));
+export function createWorld(scenario: Scenario, rules: RaftRules, injectBug: (raft: Raft) => void = () => undefined): World {
+  const bootstrap = snapshotAt(1, 1, upTo(scenario.voters));
   const processes = upTo(MEMBERS).map((number): Process => {
     const durable = createStorage();
     if (number <= scenario.voters) {
-      applySnapshot(durable, founded);
+      applySnapshot(durable, bootstrap);
       setHardState(durable, { term: 1, vote: id(0), commit: 1 });
     }
     return {
@@ -147,10 +147,10 @@ export function createWorld(scenario: Scenario, rules: RaftRules, sabotage: (raf
       applied: 0,
       known: [],
       checkedCommit: 0,
-      ledTerm: 0,
+      leaderTerm: 0,
     };
   });
-  const world = { scenario, rules, processes, promises: createSafetyChecker(1), wire: [], proposals: 0, sabotage };
+  const world = { scenario, rules, processes, promises: createSafetyChecker(1), wire: [], proposals: 0, injectBug };
   for (const process of processes) start(world, process);
   return world;
 }
@@ -175,7 +175,7 @@ function perform(world: World, action: Action): void {
       handleMessage(world, action.do, action.at);
       return;
     case 'run':
-      run(world, action.among, action.messages, action.stands);
+      run(world, action.among, action.messages, action.candidate);
       return;
     case 'start':
       for (const process of among(world, action.among)) if (process.raft === undefined) start(world, process);
@@ -249,7 +249,7 @@ function among(world: World, bits: number): readonly Process[] {
 
 function look(world: World, process: Process): void {
   if (process.raft === undefined) return;
-  world.sabotage(process.raft);
+  world.injectBug(process.raft);
   observe(world.promises, process, world.processes);
 }
 
@@ -286,9 +286,9 @@ function receive(world: World, message: Message): void {
   look(world, process);
 }
 
-function run(world: World, bits: number, messages: number, stands: number | undefined): void {
+function run(world: World, bits: number, messages: number, candidate: number | undefined): void {
   const running = among(world, bits).filter((process) => process.raft !== undefined);
-  const first = stands === undefined ? undefined : running[stands % Math.max(1, running.length)];
+  const first = candidate === undefined ? undefined : running[candidate % Math.max(1, running.length)];
   if (first?.raft !== undefined) {
     campaign(first.raft);
     look(world, first);

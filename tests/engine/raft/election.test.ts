@@ -430,16 +430,16 @@ describe('timers', () => {
   ])('TestPastElectionTimeout: after %i ticks without a leader, a fraction of %d campaigns', (count, share) => {
     const rounds = 2000;
     const raft = member(1);
-    let standing = 0;
+    let campaigns = 0;
     for (let round = 0; round < rounds; round++) {
       becomeFollower(raft, raft.term + 1, ZERO_ID);
       const { term } = raft;
       for (let i = 0; i < count && raft.term === term; i++) tick(raft);
-      if (raft.term > term) standing++;
+      if (raft.term > term) campaigns++;
       if (round % 100 === 0) settle(raft);
     }
     // Uniform over [E, 2E-1]: one in ten more with each tick.
-    expect(Math.abs(standing / rounds - share)).toBeLessThan(share === 0 || share === 1 ? 1e-9 : 0.03);
+    expect(Math.abs(campaigns / rounds - share)).toBeLessThan(share === 0 || share === 1 ? 1e-9 : 0.03);
   });
 
   test('an append restarts the election timer', () => {
@@ -578,10 +578,10 @@ describe('CheckQuorum', () => {
   test.each([
     [[2, 4, 5], LEADER],
     [[2, 3], FOLLOWER],
-  ])('the outgoing half must be active too, %j: %s', (heard, role) => {
+  ])('the outgoing half must be active too, %j: %s', (received, role) => {
     const raft = leader({ voters: [1, 2, 3], votersOutgoing: [4, 5], ...CHECK_QUORUM });
     ticks(raft, 10); // clears the activity of the election
-    for (const peer of heard) answerHeartbeat(raft, peer);
+    for (const peer of received) answerHeartbeat(raft, peer);
     ticks(raft, 10);
     expect(raft.role).toBe(role);
   });

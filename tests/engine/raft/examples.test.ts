@@ -38,7 +38,7 @@ describe('an entry of an older term (rules.ts, mayCommit)', () => {
   }
 
   /** Member 3 campaigns until it wins or has lost in two terms. */
-  function member3Stands(net: Network): void {
+  function member3Campaigns(net: Network): void {
     heal(net);
     isolate(net, 1);
     for (let i = 0; i < 2; i++) act(net, 3, campaign);
@@ -54,7 +54,7 @@ describe('an entry of an older term (rules.ts, mayCommit)', () => {
   ])('%s', (_name, rules, committed) => {
     const net = countedEntry(rules);
     expect(at(net, 1).log.committed).toBe(committed);
-    member3Stands(net);
+    member3Campaigns(net);
     expect(at(net, 3).role).toBe('StateLeader');
     expect(logOf(at(net, 2))).toBe('1/1 3/2 5/3');
   });
@@ -63,7 +63,7 @@ describe('an entry of an older term (rules.ts, mayCommit)', () => {
     const net = countedEntry(etcdRules);
     next(net);
     expect(at(net, 1).log.committed).toBe(3);
-    member3Stands(net);
+    member3Campaigns(net);
     expect(at(net, 3).role).not.toBe('StateLeader');
     expect(logOf(at(net, 2))).toBe('1/1 2/2 4/3');
   });

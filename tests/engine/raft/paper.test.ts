@@ -57,8 +57,8 @@ describe('§5.2 Leader election', () => {
         ticks(raft, heartbeatTicks - 1);
         expect(sent(raft)).toEqual([]);
         tick(raft);
-        const beat = { ...message('MsgHeartbeat', 1, 2), term: 1 };
-        expect(sent(raft)).toEqual([beat, { ...beat, to: id(3) }]);
+        const heartbeat = { ...message('MsgHeartbeat', 1, 2), term: 1 };
+        expect(sent(raft)).toEqual([heartbeat, { ...heartbeat, to: id(3) }]);
       }
     }
   });
@@ -237,19 +237,22 @@ describe('§5.3 Log replication', () => {
     [0, 0, '1/1', '1/1 2/2', ''],
     [0, 0, '3/1', '3/1', '3/1'],
     [0, 0, '', '1/1 2/2', ''],
-  ])('TestFollowerAppendEntries: after %i/%i come %s: the log is %s, to be written %s', (logTerm, index, coming, log, unstable) => {
-    const raft = member(1, { terms: [1, 2] });
-    const entries = coming.split(' ').flatMap((one) => {
-      const [term, position] = one.split('/').map(Number);
-      return term === undefined || position === undefined ? [] : [entry(term, position)];
-    });
-    step(raft, message('MsgApp', 2, 1, { term: 4, logTerm, index, entries }));
-    expect(logOf(raft)).toBe(log);
-    const toWrite = nextUnstableEntries(raft.log.unstable);
-    expect(toWrite.map((one) => `${one.term}/${one.index}`).join(' ')).toBe(unstable);
-    settle(raft);
-    expect(logOf(raft)).toBe(log);
-  });
+  ])(
+    'TestFollowerAppendEntries: after %i/%i come %s: the log is %s, to be written %s',
+    (logTerm, index, incoming, log, unstable) => {
+      const raft = member(1, { terms: [1, 2] });
+      const entries = incoming.split(' ').flatMap((one) => {
+        const [term, position] = one.split('/').map(Number);
+        return term === undefined || position === undefined ? [] : [entry(term, position)];
+      });
+      step(raft, message('MsgApp', 2, 1, { term: 4, logTerm, index, entries }));
+      expect(logOf(raft)).toBe(log);
+      const toWrite = nextUnstableEntries(raft.log.unstable);
+      expect(toWrite.map((one) => `${one.term}/${one.index}`).join(' ')).toBe(unstable);
+      settle(raft);
+      expect(logOf(raft)).toBe(log);
+    },
+  );
 
   test.each([
     ['a', [1, 1, 1, 4, 4, 5, 5, 6, 6]],

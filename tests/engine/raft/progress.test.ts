@@ -107,10 +107,13 @@ describe('progress', () => {
     [4, true, 4, 5],
     [5, true, 5, 6],
     [9, true, 9, 10],
-  ])('TestProgressUpdate: match 3, next 5: an acknowledgement of %i updates: %s, match %i, next %i', (index, news, match, next) => {
-    const peer = progress({ matchIndex: 3, nextIndex: 5 });
-    expect([maybeUpdate(peer, index), peer.matchIndex, peer.nextIndex]).toEqual([news, match, next]);
-  });
+  ])(
+    'TestProgressUpdate: match 3, next 5: an acknowledgement of %i updates: %s, match %i, next %i',
+    (index, isUpdated, match, next) => {
+      const peer = progress({ matchIndex: 3, nextIndex: 5 });
+      expect([maybeUpdate(peer, index), peer.matchIndex, peer.nextIndex]).toEqual([isUpdated, match, next]);
+    },
+  );
 
   test.each([
     ['StateReplicate', 5, 10, 5, 5, false, 10],

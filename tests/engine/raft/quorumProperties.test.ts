@@ -101,12 +101,12 @@ describe('quorum', () => {
         const halves = [one, other].filter((half) => half.length > 0).map((half) => slowCommitted(half.map(ack)));
         const expected = Math.min(...halves); // Infinity if there are no voters
         const tracker = createTracker(10, 0);
-        const everybody = [...new Set([...one, ...other])].sort();
-        const peers = everybody.map((voter) => Object.assign(createProgress(voter, 10, false, 10, 0), { matchIndex: ack(voter) }));
+        const allMembers = [...new Set([...one, ...other])].sort();
+        const peers = allMembers.map((voter) => Object.assign(createProgress(voter, 10, false, 10, 0), { matchIndex: ack(voter) }));
         const config = { ...EMPTY_CONFIG, voters: one, votersOutgoing: other };
         installConfig(tracker, config, peers);
         expect(trackerQuorumIndex(etcdRules, tracker)).toBe(expected);
-        expect(ackQuorumIndex(etcdRules, config, new Map(everybody.map((voter) => [voter, ack(voter)])))).toBe(expected);
+        expect(ackQuorumIndex(etcdRules, config, new Map(allMembers.map((voter) => [voter, ack(voter)])))).toBe(expected);
       }),
       { numRuns: 1000 },
     );

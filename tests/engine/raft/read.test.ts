@@ -33,10 +33,10 @@ import { act, at, cluster, deliver, heal, isolate, type Network, network } from 
 
 const LEASE = { config: { checkQuorum: true, readOnlyOption: 'leaseBased' as const } };
 
-/** Ten proposals before each read; `askers` ask in turn. */
-function readsOf(net: Network, askers: readonly number[]): readonly (ReadState | undefined)[] {
+/** Ten proposals before each read; `requesters` ask in turn. */
+function readsOf(net: Network, requesters: readonly number[]): readonly (ReadState | undefined)[] {
   act(net, 1, campaign);
-  return askers.map((number, round) => {
+  return requesters.map((number, round) => {
     for (let i = 0; i < 10; i++) deliver(net, proposal(1, 'x'));
     act(net, number, (raft) => readIndex(raft, `ctx${round}`));
     return net.readStates.get(id(number))?.at(-1);
@@ -61,10 +61,10 @@ describe('requesters', () => {
   test('TestReadOnlyWithLearner: a learner’s heartbeat response confirms nothing', () => {
     const raft = leader({ voters: [1, 2], learners: [3] });
     step(raft, message('MsgReadIndex', 3, 1, { entries: [entry(0, 0, 'ctx')] }));
-    const beats = sent(raft);
-    answerHeartbeat(raft, 3, beats[0]?.context);
+    const heartbeats = sent(raft);
+    answerHeartbeat(raft, 3, heartbeats[0]?.context);
     expect(sent(raft)).toEqual([]);
-    answerHeartbeat(raft, 2, beats[0]?.context);
+    answerHeartbeat(raft, 2, heartbeats[0]?.context);
     expect(sent(raft)).toMatchObject([{ type: 'MsgReadIndexResp', to: id(3), index: 1, entries: [{ data: 'ctx' }] }]);
   });
 
@@ -90,9 +90,9 @@ describe('requesters', () => {
     act(net, 1, campaign);
     act(net, 3, campaign);
     const old = at(net, 1);
-    for (const asker of [2, 3]) step(old, message('MsgReadIndex', asker, 1, { entries: [entry(0, 0, 'ctx')] }));
+    for (const requester of [2, 3]) step(old, message('MsgReadIndex', requester, 1, { entries: [entry(0, 0, 'ctx')] }));
     expect(sent(old).map((one) => describeMessage(one))).toEqual(
-      [2, 3].map((asker) => `${asker}->3 MsgReadIndex Term:0 Log:0/0 Entries:[0/0 EntryNormal "ctx"]`),
+      [2, 3].map((requester) => `${requester}->3 MsgReadIndex Term:0 Log:0/0 Entries:[0/0 EntryNormal "ctx"]`),
     );
   });
 });
@@ -109,9 +109,9 @@ describe('when it is answered', () => {
     readIndex(raft, 'early');
     expect(sent(raft)).toEqual([]);
     acknowledge(raft, 2, 3);
-    const beats = sent(raft).filter((one) => one.type === 'MsgHeartbeat');
-    expect(beats).toHaveLength(2);
-    answerHeartbeat(raft, 2, beats[0]?.context);
+    const heartbeats = sent(raft).filter((one) => one.type === 'MsgHeartbeat');
+    expect(heartbeats).toHaveLength(2);
+    answerHeartbeat(raft, 2, heartbeats[0]?.context);
     expect(settle(raft).readStates).toEqual([{ index: 3, context: 'early' }]);
   });
 
@@ -158,12 +158,12 @@ describe('when it is answered', () => {
   test('TestReadOnlyDuplicateRequest: a late answer to an older read confirms nothing newer', () => {
     const raft = leader();
     readIndex(raft, 'a');
-    const [beat] = sent(raft);
+    const [heartbeat] = sent(raft);
     readIndex(raft, 'b');
     settle(raft);
-    answerHeartbeat(raft, 2, beat?.context);
+    answerHeartbeat(raft, 2, heartbeat?.context);
     expect(settle(raft).readStates).toEqual([{ index: 1, context: 'a' }]);
-    for (let i = 0; i < 2; i++) answerHeartbeat(raft, 3, beat?.context);
+    for (let i = 0; i < 2; i++) answerHeartbeat(raft, 3, heartbeat?.context);
     expect(settle(raft).readStates).toEqual([]);
     expect(raft.reads.unconfirmed).toHaveLength(1);
   });
@@ -171,9 +171,9 @@ describe('when it is answered', () => {
   test('TestRaftFreesReadOnlyMem: confirmed reads are freed', () => {
     const raft = leader({ voters: [1, 2] });
     step(raft, message('MsgReadIndex', 2, 1, { entries: [entry(0, 0, 'ctx')] }));
-    const beats = sent(raft);
-    expect([types(beats), raft.reads.unconfirmed.length]).toEqual([['MsgHeartbeat'], 1]);
-    answerHeartbeat(raft, 2, beats[0]?.context);
+    const heartbeats = sent(raft);
+    expect([types(heartbeats), raft.reads.unconfirmed.length]).toEqual([['MsgHeartbeat'], 1]);
+    answerHeartbeat(raft, 2, heartbeats[0]?.context);
     expect(raft.reads.unconfirmed).toEqual([]);
   });
 
@@ -182,11 +182,11 @@ describe('when it is answered', () => {
     propose(raft, 'x');
     settle(raft);
     readIndex(raft, 'ctx');
-    const [beat] = sent(raft);
+    const [heartbeat] = sent(raft);
     acknowledge(raft, 2, 2);
     settle(raft);
     expect(raft.log.committed).toBe(2);
-    answerHeartbeat(raft, 2, beat?.context);
+    answerHeartbeat(raft, 2, heartbeat?.context);
     expect(settle(raft).readStates).toEqual([{ index: 1, context: 'ctx' }]);
   });
 
@@ -220,10 +220,10 @@ describe('when it is answered', () => {
   test('after both halves of a joint configuration have confirmed it', () => {
     const raft = leader({ voters: [1, 2, 3], votersOutgoing: [4, 5] });
     readIndex(raft, 'ctx');
-    const [beat] = sent(raft);
-    for (const from of [2, 4]) answerHeartbeat(raft, from, beat?.context);
+    const [heartbeat] = sent(raft);
+    for (const from of [2, 4]) answerHeartbeat(raft, from, heartbeat?.context);
     expect(settle(raft).readStates).toEqual([]);
-    answerHeartbeat(raft, 5, beat?.context);
+    answerHeartbeat(raft, 5, heartbeat?.context);
     expect(settle(raft).readStates).toEqual([{ index: raft.log.committed, context: 'ctx' }]);
   });
 

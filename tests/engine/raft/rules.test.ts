@@ -21,8 +21,8 @@ import {
 import { entry, id, ids, logOf, type MemberOptions, member, message, sent, settle } from './harness.ts';
 
 /** Runs the same scenario with etcd's rules and with some of them broken. */
-function both<T>(bent: Partial<RaftRules>, story: (rules: RaftRules) => T): { readonly etcd: T; readonly bent: T } {
-  return { etcd: story(etcdRules), bent: story({ ...etcdRules, ...bent }) };
+function both<T>(broken: Partial<RaftRules>, scenario: (rules: RaftRules) => T): { readonly etcd: T; readonly broken: T } {
+  return { etcd: scenario(etcdRules), broken: scenario({ ...etcdRules, ...broken }) };
 }
 
 function elected(options: MemberOptions): Raft {
@@ -43,7 +43,7 @@ describe('rules', () => {
       settle(raft);
       return raft.role;
     });
-    expect(result).toEqual({ etcd: 'StateCandidate', bent: 'StateLeader' });
+    expect(result).toEqual({ etcd: 'StateCandidate', broken: 'StateLeader' });
   });
 
   test('skip the up-to-date check', () => {
@@ -52,7 +52,7 @@ describe('rules', () => {
       step(raft, message('MsgVote', 2, 1, { term: 2, logTerm: 1, index: 1 }));
       return sent(raft)[0]?.reject;
     });
-    expect(result).toEqual({ etcd: true, bent: false });
+    expect(result).toEqual({ etcd: true, broken: false });
   });
 
   test('commit old-term entries by counting', () => {
@@ -61,7 +61,7 @@ describe('rules', () => {
       step(raft, message('MsgAppResp', 2, 1, { term: 3, index: 2 }));
       return raft.log.committed;
     });
-    expect(result).toEqual({ etcd: 0, bent: 2 });
+    expect(result).toEqual({ etcd: 0, broken: 2 });
   });
 
   test('forget the vote on disk', () => {
@@ -72,7 +72,7 @@ describe('rules', () => {
       expect(raft.vote).toBe(id(2));
       return raft.storage.hardState.vote;
     });
-    expect(result).toEqual({ etcd: id(2), bent: ZERO_ID });
+    expect(result).toEqual({ etcd: id(2), broken: ZERO_ID });
   });
 
   test('acknowledge before the disk', () => {
@@ -81,7 +81,7 @@ describe('rules', () => {
       step(raft, message('MsgApp', 2, 1, { term: 1, entries: [entry(1, 1)] }));
       return ready(raft).messages.map((one) => one.type);
     });
-    expect(result).toEqual({ etcd: ['MsgStorageAppend'], bent: ['MsgAppResp', 'MsgStorageAppend'] });
+    expect(result).toEqual({ etcd: ['MsgStorageAppend'], broken: ['MsgAppResp', 'MsgStorageAppend'] });
   });
 
   test('a member’s own vote waits for its disk under any rules', () => {
@@ -100,7 +100,7 @@ describe('rules', () => {
       step(raft, message('MsgVoteResp', 2, 1, { term: 1 }));
       return raft.role;
     });
-    expect(result).toEqual({ etcd: 'StateCandidate', bent: 'StateLeader' });
+    expect(result).toEqual({ etcd: 'StateCandidate', broken: 'StateLeader' });
   });
 
   test('a leader reads its own memory', () => {
@@ -110,7 +110,7 @@ describe('rules', () => {
       readIndex(raft, 'ctx');
       return settle(raft).readStates.length;
     });
-    expect(result).toEqual({ etcd: 0, bent: 1 });
+    expect(result).toEqual({ etcd: 0, broken: 1 });
   });
 
   test('from three to five in one step', () => {
@@ -120,7 +120,7 @@ describe('rules', () => {
       applyConfChange(raft, { version: 2, transition: 'ConfChangeTransitionAuto', changes: [add(4), add(5)], context: undefined });
       return confStateOf(raft).votersOutgoing;
     });
-    expect(result).toEqual({ etcd: ids([1, 2, 3]), bent: [] });
+    expect(result).toEqual({ etcd: ids([1, 2, 3]), broken: [] });
   });
 
   test('no check of the previous entry', () => {
@@ -129,7 +129,7 @@ describe('rules', () => {
       step(raft, message('MsgApp', 2, 1, { term: 3, index: 2, logTerm: 2, entries: [entry(3, 3)] }));
       return logOf(raft);
     });
-    expect(result).toEqual({ etcd: '1/1 1/2', bent: '1/1 1/2 3/3' });
+    expect(result).toEqual({ etcd: '1/1 1/2', broken: '1/1 1/2 3/3' });
   });
 
   test('heartbeats carry the raw commit index', () => {
@@ -140,7 +140,7 @@ describe('rules', () => {
       tick(raft);
       return sent(raft).map((one) => one.commit);
     });
-    expect(result).toEqual({ etcd: [1, 0], bent: [1, 1] });
+    expect(result).toEqual({ etcd: [1, 0], broken: [1, 1] });
   });
 
   test('always truncate on append', () => {
@@ -149,7 +149,7 @@ describe('rules', () => {
       step(raft, message('MsgApp', 2, 1, { term: 1, index: 1, logTerm: 1, entries: [entry(1, 2)] }));
       return logOf(raft);
     });
-    expect(result).toEqual({ etcd: '1/1 1/2 1/3', bent: '1/1 1/2' });
+    expect(result).toEqual({ etcd: '1/1 1/2 1/3', broken: '1/1 1/2' });
   });
 
   test('read before the first commit of the term', () => {
@@ -158,7 +158,7 @@ describe('rules', () => {
       readIndex(raft, 'ctx');
       return sent(raft).length;
     });
-    expect(result).toEqual({ etcd: 0, bent: 2 });
+    expect(result).toEqual({ etcd: 0, broken: 2 });
   });
 
   test('leases, votes and syncs also use their rules', () => {
@@ -168,13 +168,13 @@ describe('rules', () => {
       step(raft, message('MsgVote', 3, 1, { term: 2 }));
       return raft.term;
     });
-    expect(lease).toEqual({ etcd: 1, bent: 2 });
+    expect(lease).toEqual({ etcd: 1, broken: 2 });
     const vote = both({ isVoteFree: () => true }, (rules) => {
       const raft = member(1, { rules, term: 1, vote: 2 });
       step(raft, message('MsgVote', 3, 1, { term: 1 }));
       return sent(raft)[0]?.reject;
     });
-    expect(vote).toEqual({ etcd: true, bent: false });
+    expect(vote).toEqual({ etcd: true, broken: false });
     const sync = both({ mustSync: () => false }, (rules) => {
       const raft = member(1, { rules, voters: [1] });
       campaign(raft);
@@ -182,6 +182,6 @@ describe('rules', () => {
       expect(hasReady(raft)).toBe(true);
       return ready(raft).mustSync;
     });
-    expect(sync).toEqual({ etcd: true, bent: false });
+    expect(sync).toEqual({ etcd: true, broken: false });
   });
 });

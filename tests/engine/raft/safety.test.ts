@@ -31,12 +31,12 @@ const member = fc.nat(MEMBERS - 1);
 const anyOrLeader = fc.oneof(member, fc.constant(LEADER));
 const leader = fc.constant(LEADER);
 const at = fc.nat(59);
-const everybody = 2 ** MEMBERS - 1;
+const allMembers = 2 ** MEMBERS - 1;
 /** Usually all members, or all but one or two, because less than a quorum makes no progress. */
 const among = fc.oneof(
-  { weight: 2, arbitrary: fc.constant(everybody) },
-  { weight: 4, arbitrary: fc.tuple(member, member).map(([one, other]) => everybody & ~(1 << one) & ~(1 << other)) },
-  { weight: 1, arbitrary: fc.integer({ min: 1, max: everybody }) },
+  { weight: 2, arbitrary: fc.constant(allMembers) },
+  { weight: 4, arbitrary: fc.tuple(member, member).map(([one, other]) => allMembers & ~(1 << one) & ~(1 << other)) },
+  { weight: 1, arbitrary: fc.integer({ min: 1, max: allMembers }) },
 );
 /** Few enough to end in the middle of an election or an append, or enough for both. */
 const messages = fc.oneof(fc.integer({ min: 1, max: 15 }), fc.constant(80));
@@ -48,7 +48,10 @@ const alone = <const Do extends string>(...words: readonly Do[]) =>
   fc.record({ do: fc.constantFrom(...words), member: anyOrLeader });
 
 const actions: fc.Arbitrary<Action> = fc.oneof(
-  { weight: 6, arbitrary: fc.record({ do: fc.constant('run'), among, messages, stands: fc.option(member, { nil: undefined }) }) },
+  {
+    weight: 6,
+    arbitrary: fc.record({ do: fc.constant('run'), among, messages, candidate: fc.option(member, { nil: undefined }) }),
+  },
   { weight: 6, arbitrary: fc.record({ do: fc.constantFrom('deliver', 'deliver', 'lose', 'repeat'), at }) },
   { weight: 6, arbitrary: alone('drive', 'drive', 'apply') },
   { weight: 4, arbitrary: alone('propose') },
@@ -103,7 +106,7 @@ interface Mistake {
   readonly broken: RegExp;
   readonly rules?: Partial<RaftRules>;
   /** Injects a bug that no rule can express. Runs after every call into an engine. */
-  readonly sabotage?: (raft: Raft) => void;
+  readonly injectBug?: (raft: Raft) => void;
 }
 
 const mistakes: readonly Mistake[] = [
@@ -145,14 +148,14 @@ const mistakes: readonly Mistake[] = [
   {
     name: 'the incoming half of a joint configuration commits alone',
     broken: /quorum of disks/,
-    sabotage: (raft) => {
+    injectBug: (raft) => {
       raft.tracker.outgoing = [];
     },
   },
   {
     name: 'the outgoing half of a joint configuration commits alone',
     broken: /quorum of disks/,
-    sabotage: (raft) => {
+    injectBug: (raft) => {
       if (raft.tracker.outgoing.length > 0) raft.tracker.incoming = raft.tracker.outgoing;
     },
   },
@@ -165,12 +168,12 @@ const mistakes: readonly Mistake[] = [
   { name: 'a new leader reads before its first commit', broken: /read sees all/, rules: { mayTakeReads: () => true } },
 ];
 
-test.each(mistakes)('a violation is detected if $name', ({ broken, rules, sabotage }) => {
+test.each(mistakes)('a violation is detected if $name', ({ broken, rules, injectBug }) => {
   const run = fc.check(
     fc.property(
       scenarios,
       scripts,
-      (scenario, script) => void play(createWorld(scenario, { ...etcdRules, ...rules }, sabotage), script),
+      (scenario, script) => void play(createWorld(scenario, { ...etcdRules, ...rules }, injectBug), script),
     ),
     { numRuns: 20_000, endOnFailure: true },
   );

@@ -29,7 +29,7 @@ export interface Observed {
   known: (Entry | undefined)[];
   checkedCommit: LogIndex;
   /** The last term that it was seen to lead. */
-  ledTerm: Term;
+  leaderTerm: Term;
 }
 
 export interface SafetyChecker {
@@ -46,10 +46,10 @@ export interface SafetyChecker {
   readonly seen: Record<'leaders' | 'committed' | 'overwritten' | 'snapshots' | 'joint' | 'applied' | 'reads' | 'restarts', number>;
 }
 
-/** @param founded the index of the term 1 snapshot from which the initial members start */
-export function createSafetyChecker(founded: LogIndex): SafetyChecker {
+/** @param bootstrap the index of the term 1 snapshot from which the initial members start */
+export function createSafetyChecker(bootstrap: LogIndex): SafetyChecker {
   const committed: SafetyChecker['committed'] = [];
-  committed[founded] = { term: 1, inTerm: 1 };
+  committed[bootstrap] = { term: 1, inTerm: 1 };
   const seen = { leaders: 0, committed: 0, overwritten: 0, snapshots: 0, joint: 0, applied: 0, reads: 0, restarts: 0 };
   return { leaders: new Map(), votes: new Map(), entries: new Map(), committed, reads: new Map(), seen };
 }
@@ -58,7 +58,7 @@ export function createSafetyChecker(founded: LogIndex): SafetyChecker {
 export function recordRestart(member: Observed): void {
   member.known = [];
   member.checkedCommit = 0;
-  member.ledTerm = 0;
+  member.leaderTerm = 0;
 }
 
 /** Checks a member after each of its steps. */
@@ -195,8 +195,8 @@ function checkLeader(promises: SafetyChecker, member: Observed, raft: Raft): voi
   const leader = promises.leaders.get(raft.term);
   assert(leader === undefined || leader === raft.id, 'a term has one leader', { term: raft.term, leader, id: raft.id });
   if (raft.tracker.config.votersOutgoing.length > 0) promises.seen.joint++;
-  if (member.ledTerm === raft.term) return;
-  member.ledTerm = raft.term;
+  if (member.leaderTerm === raft.term) return;
+  member.leaderTerm = raft.term;
   promises.leaders.set(raft.term, raft.id);
   promises.seen.leaders++;
   const first = raftFirstIndex(raft);

@@ -147,9 +147,9 @@ describe('snapshots', () => {
 
   test('TestStorageApplySnapshot: a snapshot replaces everything, an older one is rejected, and an initial one may hold only a configuration', () => {
     const storage = createStorage();
-    const founding = { ...EMPTY_SNAPSHOT, confState: { ...EMPTY_CONF_STATE, voters: ids(upTo(3)) } };
-    expect(applySnapshot(storage, founding)).toEqual({ ok: true, value: undefined });
-    expect([storage.snapshot, storageFirstIndex(storage), storageLastIndex(storage)]).toEqual([founding, 1, 0]);
+    const bootstrap = { ...EMPTY_SNAPSHOT, confState: { ...EMPTY_CONF_STATE, voters: ids(upTo(3)) } };
+    expect(applySnapshot(storage, bootstrap)).toEqual({ ok: true, value: undefined });
+    expect([storage.snapshot, storageFirstIndex(storage), storageLastIndex(storage)]).toEqual([bootstrap, 1, 0]);
     appendToStorage(storage, [entry(1, 1)]);
     expect(applySnapshot(storage, snapshotAt(4, 4, [1, 2]))).toMatchObject({ ok: true });
     expect([storageFirstIndex(storage), storageLastIndex(storage), storageTerm(storage, 4)]).toEqual([

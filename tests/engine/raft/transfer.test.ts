@@ -27,7 +27,7 @@ const [FOLLOWER, LEADER] = ['StateFollower', 'StateLeader'] as const;
 const state = (raft: Raft) => [raft.role, raft.lead, raft.leadTransferee];
 
 /** Member 1 leads two others. */
-function led(options: Parameters<typeof cluster>[1] = {}): Network {
+function clusterWithLeader(options: Parameters<typeof cluster>[1] = {}): Network {
   const net = cluster(3, options);
   act(net, 1, campaign);
   return net;
@@ -52,7 +52,7 @@ describe('to a member that has the whole log', () => {
   ])(
     'TestLeaderTransferToUpToDateNode, TestLeaderTransferToUpToDateNodeFromFollower: requested on %s, it happens immediately, and so does the transfer back',
     (_who, first, second) => {
-      const net = led();
+      const net = clusterWithLeader();
       act(net, first, (raft) => transferLeader(raft, id(2)));
       expect([roles(net), state(at(net, 1))]).toEqual([
         [FOLLOWER, LEADER, FOLLOWER],
@@ -68,7 +68,7 @@ describe('to a member that has the whole log', () => {
   );
 
   test('TestLeaderTransferWithCheckQuorum: it overrides leases and skips PreVote', () => {
-    const net = led({ config: { checkQuorum: true, preVote: true } });
+    const net = clusterWithLeader({ config: { checkQuorum: true, preVote: true } });
     net.trace.length = 0;
     act(net, 1, (raft) => transferLeader(raft, id(2)));
     expect([roles(net), at(net, 2).term]).toEqual([[FOLLOWER, LEADER, FOLLOWER], 2]);
@@ -82,7 +82,7 @@ describe('to a member that has the whole log', () => {
 
 describe('to a lagging member', () => {
   test('TestLeaderTransferToSlowFollower: the member catches up first', () => {
-    const net = led();
+    const net = clusterWithLeader();
     isolate(net, 3);
     deliver(net, proposal(1, 'x'));
     heal(net);
@@ -106,7 +106,7 @@ describe('to a lagging member', () => {
   });
 
   test('TestLeaderTransferAfterSnapshot: also by a snapshot', () => {
-    const net = led();
+    const net = clusterWithLeader();
     isolate(net, 3);
     deliver(net, proposal(1, 'x'));
     compactAll(at(net, 1));

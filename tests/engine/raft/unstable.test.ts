@@ -221,10 +221,10 @@ describe('replacing', () => {
     [[1, 1, 1], 8, [2], 7, 5, 7, [1, 1, 2]],
   ])(
     'TestUnstableTruncateAndAppend: %j in progress before %i, %j from %i on: from %i, in progress before %i, %j',
-    (terms, inProgress, coming, from, offset, inProgressAfter, after) => {
+    (terms, inProgress, incoming, from, offset, inProgressAfter, after) => {
       const unstable = unstableWith(terms, 5, inProgress);
       const lines = sink();
-      truncateAndAppend(lines, unstable, [entry(9, 1), ...entriesOf(coming, from)], 1);
+      truncateAndAppend(lines, unstable, [entry(9, 1), ...entriesOf(incoming, from)], 1);
       const what = from === 5 + terms.length ? [] : [from <= 5 ? 'replaceUnstable' : 'truncateUnstable'];
       expect(lines.lines.map((line) => line.template)).toEqual(what);
       expect([unstable.offset, unstable.offsetInProgress]).toEqual([offset, inProgressAfter]);

@@ -95,7 +95,7 @@ export function createCluster(count: number, more: Partial<MemberConfig> = {}): 
 }
 
 /** A cluster in which the first member leads. */
-export function createClusterWithLeader(count: number, more: Partial<MemberConfig> = {}): Cluster {
+export function createLedCluster(count: number, more: Partial<MemberConfig> = {}): Cluster {
   const cluster = createCluster(count, more);
   advanceTime(cluster, 1_500_000);
   if (leaderOf(cluster) !== 1) throw new Error(`member ${leaderOf(cluster)} leads`);

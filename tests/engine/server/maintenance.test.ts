@@ -14,7 +14,7 @@ import {
   ask,
   type Cluster,
   call,
-  createClusterWithLeader,
+  createLedCluster,
   del,
   get,
   grant,
@@ -37,7 +37,7 @@ const hash = (cluster: Cluster, ordinal: number, revision = 0) =>
   must(call(cluster, ordinal, { type: 'hashKv', revision }), 'hashKv');
 
 test('compaction works once at 0, rejects past and future revisions, and keeps its revision readable', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   for (let i = 0; i < 4; i++) call(cluster, 1, put('a', `${i}`));
   expect(call(cluster, 2, compact(-1))).toBe('compacted');
   must(call(cluster, 2, compact(0)), 'compaction');
@@ -50,7 +50,7 @@ test('compaction works once at 0, rejects past and future revisions, and keeps i
 });
 
 test('a physical compaction is answered when the work is done', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   for (let i = 0; i < 6_000; i++) call(cluster, 1, put(`k${i % 100}`, `${i}`));
   const plain = call(cluster, 1, compact(2_000));
   expect(must(plain, 'compaction')).toBeDefined();
@@ -63,22 +63,22 @@ test('a physical compaction is answered when the work is done', () => {
 });
 
 test('every member logs a compaction once, and not again after a restart', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   call(cluster, 1, put('a', '1'));
   call(cluster, 1, compact(2));
   advanceTime(cluster, 200_000);
-  const told = ['compact tree index', 'finished scheduled compaction', 'storing new hash'];
-  const said = (ordinal: number) => linesOf(cluster, ordinal, ...told).map(({ message }) => message);
-  for (const ordinal of [1, 2, 3]) expect(said(ordinal)).toEqual(told);
+  const reported = ['compact tree index', 'finished scheduled compaction', 'storing new hash'];
+  const said = (ordinal: number) => linesOf(cluster, ordinal, ...reported).map(({ message }) => message);
+  for (const ordinal of [1, 2, 3]) expect(said(ordinal)).toEqual(reported);
   stop(cluster, 3);
   start(cluster, 3);
   advanceTime(cluster, 2_000_000);
-  expect(said(3)).toEqual(told);
+  expect(said(3)).toEqual(reported);
   expect(memberOf(cluster, 3).kv.finishedCompactRevision).toBe(2);
 });
 
 test('trap, hashes after a compaction: members agree; after a compaction at 0 a member reports 1084519789 until it restarts', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   for (let i = 0; i < 20; i++) call(cluster, 1, put(`k${i % 3}`, `${i}`));
   call(cluster, 1, del('k1'));
   advanceTime(cluster, 200_000);
@@ -95,7 +95,7 @@ test('trap, hashes after a compaction: members agree; after a compaction at 0 a 
 });
 
 test('trap, the quota: an alarm is raised and writes are rejected until compaction, defragmentation and disarming', () => {
-  const cluster = createClusterWithLeader(3, { quotaBytes: 64 * 1024 });
+  const cluster = createLedCluster(3, { quotaBytes: 64 * 1024 });
   const id = grant(cluster, 1, 600);
   let puts = 0;
   while (typeof call(cluster, 1, put('fill', 'x'.repeat(1000), { lease: id })) !== 'string') puts++;
@@ -129,7 +129,7 @@ test('trap, the quota: an alarm is raised and writes are rejected until compacti
 });
 
 test('an alarm survives a restart', () => {
-  const cluster = createClusterWithLeader(1, { quotaBytes: 1 });
+  const cluster = createLedCluster(1, { quotaBytes: 1 });
   expect(call(cluster, 1, put('a', 'v'))).toBe('noSpace');
   stop(cluster, 1);
   start(cluster, 1);
@@ -139,7 +139,7 @@ test('an alarm survives a restart', () => {
 });
 
 test('a CORRUPT alarm blocks only store changes, on all members', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   const id = grant(cluster, 1, 60);
   const alarm = { memberId: memberOf(cluster, 2).config.id, alarm: 'corrupt' as const };
   must(call(cluster, 1, { type: 'alarm', action: 'activate', ...alarm }), 'alarm');
@@ -159,7 +159,7 @@ test('a CORRUPT alarm blocks only store changes, on all members', () => {
 });
 
 test('status reports the leader, or that there is none', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   const leader = memberOf(cluster, 1).config.id;
   expect(must(call(cluster, 2, { type: 'status' }), 'status')).toMatchObject({
     version: '3.6.14',
@@ -179,7 +179,7 @@ test('status reports the leader, or that there is none', () => {
 });
 
 test('a downgrade is allowed by one minor version, one at a time', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   const downgrade = (action: 'validate' | 'enable' | 'cancel', version = '') =>
     call(cluster, 1, { type: 'downgrade', action, version });
   expect(downgrade('validate', 'x')).toBe('downgradeVersionFormat');
@@ -196,7 +196,7 @@ test('a downgrade is allowed by one minor version, one at a time', () => {
 });
 
 test('TestCtlV3SnapshotCorrupt: a snapshot is streamed in chunks, contains the whole state, and is rejected if damaged', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   const id = grant(cluster, 1, 60);
   for (let i = 0; i < 300; i++) call(cluster, 1, put(`k\xff${i}`, 'ü\0'.repeat(50), { lease: id }));
   call(cluster, 1, { type: 'authUserAdd', name: 'u', password: 'p', noPassword: false });
@@ -221,7 +221,7 @@ test('TestCtlV3SnapshotCorrupt: a snapshot is streamed in chunks, contains the w
 });
 
 test('a member that receives or reloads a snapshot has the whole replicated state', () => {
-  const cluster = createClusterWithLeader(3, {
+  const cluster = createLedCluster(3, {
     snapshotCount: 20,
     catchUpEntries: 5,
     options: { featureGates: ['LeaseCheckpoint'] },
@@ -261,7 +261,7 @@ test('a member that receives or reloads a snapshot has the whole replicated stat
 });
 
 test('in-memory snapshots are more than 100 entries apart, and the log retains entries for lagging followers', () => {
-  const cluster = createClusterWithLeader(1, { catchUpEntries: 5 });
+  const cluster = createLedCluster(1, { catchUpEntries: 5 });
   const { storage } = memberOf(cluster, 1).raft.log;
   const indexes = new Set<number>();
   for (let i = 0; i < 250; i++) {
@@ -273,7 +273,7 @@ test('in-memory snapshots are more than 100 entries apart, and the log retains e
 });
 
 test('the log is not compacted while a snapshot is in transit, or for 30 s afterwards', () => {
-  const cluster = createClusterWithLeader(3, { snapshotCount: 20, catchUpEntries: 5 });
+  const cluster = createLedCluster(3, { snapshotCount: 20, catchUpEntries: 5 });
   const { raft } = memberOf(cluster, 1);
   const write = (count: number) => {
     for (let i = 0; i < count; i++) call(cluster, 1, put('k', ''));
@@ -296,7 +296,7 @@ test('the log is not compacted while a snapshot is in transit, or for 30 s after
 });
 
 test('a foreign file or an invalid state is rejected with the location of the error', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   for (const key of ['a', 'b', 'c']) call(cluster, 1, put(key, '1'));
   const refuse = (file: string) => {
     const read = decodeSnapshotFile(file);
@@ -355,7 +355,7 @@ test('a foreign file or an invalid state is rejected with the location of the er
 });
 
 test('progress: all streams of a connection or none', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   call(cluster, 1, put('a', '1'));
   const one = ask(cluster, 1, watch('a'));
   const two = ask(cluster, 1, watch('b'));
@@ -369,7 +369,7 @@ test('progress: all streams of a connection or none', () => {
 });
 
 test('a watch with progressNotify gets a notification after ten idle minutes', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   const quiet = ask(cluster, 1, watch('a', { progressNotify: true }));
   const silent = ask(cluster, 1, watch('a'));
   advanceTime(cluster, 599_000_000);
@@ -384,7 +384,7 @@ test('a watch with progressNotify gets a notification after ten idle minutes', (
 });
 
 test('a large response is fragmented only on request', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   const big = 'x'.repeat(900_000);
   for (let i = 0; i < 5; i++) call(cluster, 1, put(`b${i}`, big));
   const partsOf = (wanted: Pick<WatchRequest, 'fragment'>) => {
@@ -403,7 +403,7 @@ test('a large response is fragmented only on request', () => {
 });
 
 test('a fragment holds as many events as fit to the byte', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   for (let i = 0; i < 401; i++) call(cluster, 1, put('before', ''));
   for (let i = 0; i < 990; i++) call(cluster, 1, put(`g${String(i).padStart(3, '0')}`, 'y'.repeat(2_200)));
   const number = ask(cluster, 1, watch('g', { rangeEnd: 'h', startRevision: 403, fragment: true }));
@@ -418,7 +418,7 @@ test('a fragment holds as many events as fit to the byte', () => {
 });
 
 test('a cloned member is independent of the original', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   const id = grant(cluster, 1, 60);
   call(cluster, 1, put('a', '1', { lease: id }));
   const copy = cloneMember(memberOf(cluster, 1));
@@ -432,7 +432,7 @@ test('a cloned member is independent of the original', () => {
 });
 
 test('every rejected request gets an error: too large, empty key, no leader', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   expect(call(cluster, 1, put('a', 'x'.repeat(1_572_864)))).toBe('requestTooLarge');
   stop(cluster, 1);
   stop(cluster, 3);

@@ -26,7 +26,7 @@ export interface ManualMember {
 }
 
 export interface ManualCluster {
-  readonly hands: readonly ManualMember[];
+  readonly manualMembers: readonly ManualMember[];
   now: number;
 }
 
@@ -35,30 +35,30 @@ export function createManualCluster(members: number): ManualCluster {
   // A kernel's first request is to boot its members, which yields their configs.
   const first = advance(createKernel(freshScenario(members, 1)), 1, 'horizons').next();
   const work = first.done === true ? [] : first.value;
-  const hands = work.flatMap((item): ManualMember[] => {
+  const manualMembers = work.flatMap((item): ManualMember[] => {
     if (item.type !== 'boot') return [];
     const config = item.config.member;
     return [{ config, member: bootMember(config, [], 0), outputs: [], disk: [], unsynced: [] }];
   });
-  if (hands.length !== members) throw new Error('every member is booted');
-  const bench = { hands, now: 0 };
-  for (const hand of hands) take(hand, takeOutputs(hand.member));
+  if (manualMembers.length !== members) throw new Error('every member is booted');
+  const bench = { manualMembers, now: 0 };
+  for (const manualMember of manualMembers) take(manualMember, takeOutputs(manualMember.member));
   return bench;
 }
 
 /** The member of an ordinal. */
 export function manualMemberOf(bench: ManualCluster, ordinal: number): ManualMember {
-  const hand = bench.hands[ordinal - 1];
-  if (hand === undefined) throw new Error(`there is no member ${ordinal}`);
-  return hand;
+  const manualMember = bench.manualMembers[ordinal - 1];
+  if (manualMember === undefined) throw new Error(`there is no member ${ordinal}`);
+  return manualMember;
 }
 
 /** Sends one input, one microsecond later. @returns the resulting outputs */
 export function feed(bench: ManualCluster, ordinal: number, input: MemberInput): readonly MemberOutput[] {
-  const hand = manualMemberOf(bench, ordinal);
+  const manualMember = manualMemberOf(bench, ordinal);
   bench.now++;
-  const outputs = handleInput(hand.member, input, bench.now).filter((output) => output.type !== 'log');
-  take(hand, outputs);
+  const outputs = handleInput(manualMember.member, input, bench.now).filter((output) => output.type !== 'log');
+  take(manualMember, outputs);
   return outputs;
 }
 
@@ -70,10 +70,10 @@ export function tick(bench: ManualCluster, ordinal: number): readonly MemberOutp
 
 /** Reports all pending writes as durable. */
 export function sync(bench: ManualCluster, ordinal: number): readonly MemberOutput[] {
-  const hand = manualMemberOf(bench, ordinal);
-  const [position, ...rest] = hand.unsynced;
+  const manualMember = manualMemberOf(bench, ordinal);
+  const [position, ...rest] = manualMember.unsynced;
   if (position === undefined) return [];
-  hand.unsynced = rest;
+  manualMember.unsynced = rest;
   return feed(bench, ordinal, { type: 'synced', position });
 }
 
@@ -97,11 +97,11 @@ export function settle(bench: ManualCluster, first: readonly Message[] = []): vo
   for (let moves = 0; moves < 10_000; moves++) {
     const message = queue.shift();
     if (message !== undefined) {
-      const to = bench.hands.findIndex((hand) => hand.config.id === message.to) + 1;
+      const to = bench.manualMembers.findIndex((manualMember) => manualMember.config.id === message.to) + 1;
       queue.push(...sent(feed(bench, to, { type: 'message', message })));
       continue;
     }
-    const waiting = bench.hands.findIndex((hand) => hand.unsynced.length > 0) + 1;
+    const waiting = bench.manualMembers.findIndex((manualMember) => manualMember.unsynced.length > 0) + 1;
     if (waiting === 0) return;
     queue.push(...sent(sync(bench, waiting)));
   }
@@ -115,7 +115,7 @@ export function createManualClusterWithLeader(members: number): ManualCluster {
     settle(bench, sent(tick(bench, 1)));
   if (manualMemberOf(bench, 1).member.raft.role !== 'StateLeader') throw new Error('member 1 leads');
   settle(bench, sent(tick(bench, 1)));
-  for (const hand of bench.hands) hand.outputs.length = 0;
+  for (const manualMember of bench.manualMembers) manualMember.outputs.length = 0;
   return bench;
 }
 
@@ -143,15 +143,15 @@ export function get(key: string, serializable = false): RangeRequest {
 }
 
 /** The outputs addressed to a call. */
-export function answersTo(hand: ManualMember, call: number): MemberOutput[] {
-  return hand.outputs.filter((output) => (output.type === 'answer' || output.type === 'refuse') && output.call === call);
+export function answersTo(manualMember: ManualMember, call: number): MemberOutput[] {
+  return manualMember.outputs.filter((output) => (output.type === 'answer' || output.type === 'refuse') && output.call === call);
 }
 
-function take(hand: ManualMember, outputs: readonly MemberOutput[]): void {
+function take(manualMember: ManualMember, outputs: readonly MemberOutput[]): void {
   for (const output of outputs) {
-    hand.outputs.push(output);
+    manualMember.outputs.push(output);
     if (output.type !== 'write') continue;
-    hand.disk.push(...output.records);
-    if (output.sync) hand.unsynced.push(output.position);
+    manualMember.disk.push(...output.records);
+    if (output.sync) manualMember.unsynced.push(output.position);
   }
 }

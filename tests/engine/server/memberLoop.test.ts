@@ -39,7 +39,7 @@ describe('one Ready at a time', () => {
     if (toSecond === undefined) throw new Error('an append was sent');
     // Only its own disk has the entry, so there is no response yet.
     expect(kinds(sync(bench, 1))).toEqual([]);
-    const second = bench.hands.findIndex((hand) => hand.config.id === toSecond.to) + 1;
+    const second = bench.manualMembers.findIndex((manualMember) => manualMember.config.id === toSecond.to) + 1;
     feed(bench, second, { type: 'message', message: toSecond });
     const [ack] = sent(sync(bench, second));
     if (ack === undefined) throw new Error('the append was acknowledged');
@@ -104,16 +104,16 @@ describe('one Ready at a time', () => {
 describe('a write', () => {
   test('waits for a leader to be known, and is forwarded then', () => {
     const bench = createManualCluster(3);
-    const hand = manualMemberOf(bench, 2);
+    const manualMember = manualMemberOf(bench, 2);
     expect(kinds(ask(bench, 2, 7, put('k', 'v')))).toEqual([]);
-    expect(hand.outputs.some((output) => output.type === 'proposed')).toBe(false);
+    expect(manualMember.outputs.some((output) => output.type === 'proposed')).toBe(false);
     for (let ticks = 0; ticks < 25 && manualMemberOf(bench, 1).member.raft.role !== 'StateLeader'; ticks++)
       settle(bench, sent(tick(bench, 1)));
     settle(bench, sent(tick(bench, 1)));
     settle(bench, sent(tick(bench, 1)));
-    expect(hand.outputs.filter((output) => output.type === 'proposed')).toMatchObject([{ call: 7 }]);
-    expect(sent(hand.outputs).filter((message) => message.type === 'MsgProp')).toHaveLength(1);
-    expect(answersTo(hand, 7)).toMatchObject([{ type: 'answer', response: { type: 'put', header: { revision: 2 } } }]);
+    expect(manualMember.outputs.filter((output) => output.type === 'proposed')).toMatchObject([{ call: 7 }]);
+    expect(sent(manualMember.outputs).filter((message) => message.type === 'MsgProp')).toHaveLength(1);
+    expect(answersTo(manualMember, 7)).toMatchObject([{ type: 'answer', response: { type: 'put', header: { revision: 2 } } }]);
     expect(manualMemberOf(bench, 1).outputs.some((output) => output.type === 'answer')).toBe(false);
   });
 
@@ -216,7 +216,7 @@ describe('a read', () => {
     expect(answersTo(manualMemberOf(bench, 1), 1)).toEqual([]);
     const [beat] = first;
     if (beat === undefined) throw new Error('a heartbeat was sent');
-    const peer = bench.hands.findIndex((hand) => hand.config.id === beat.to) + 1;
+    const peer = bench.manualMembers.findIndex((manualMember) => manualMember.config.id === beat.to) + 1;
     const [echo] = sent(feed(bench, peer, { type: 'message', message: beat }));
     if (echo === undefined) throw new Error('it was answered');
     const outputs = feed(bench, 1, { type: 'message', message: echo });

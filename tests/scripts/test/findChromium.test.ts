@@ -31,13 +31,13 @@ function machine(fake: FakeOptions): Machine & { readonly commands: string[] } {
       if (!show) return existing.has(command) && !broken.includes(command) && args[0] === '--version';
       const line = [command, ...args].join(' ').replace(/^.* (?=install chromium)/, 'playwright ');
       commands.push(line);
-      const brings = line.startsWith('playwright')
+      const installs = line.startsWith('playwright')
         ? fake.playwrightBrings
         : line.includes('apt-get install')
           ? fake.aptBrings?.find((path) => line.endsWith(` ${path.replace(/.*\//, '')}`))
           : '';
-      if (brings) existing.add(brings);
-      return brings !== undefined;
+      if (installs) existing.add(installs);
+      return installs !== undefined;
     },
   };
 }

@@ -53,7 +53,7 @@ function injectFault(cluster: Cluster, prng: Prng): void {
 }
 
 function sendRequest(cluster: Cluster, prng: Prng): void {
-  const { members, roster } = cluster.run.kernel;
+  const { members, membership } = cluster.run.kernel;
   const running = members.filter(({ incarnation }) => incarnation > 0).map(({ ordinal }) => ordinal);
   const endpoints = chance(prng, 1, 2)
     ? [leaderOf(cluster) || 1]
@@ -61,17 +61,17 @@ function sendRequest(cluster: Cluster, prng: Prng): void {
   const key = `k${below(prng, 3)}`;
   const write = put(key, `v${cluster.calls}`);
   const lease = toId64(BigInt(1 + below(prng, 2)));
-  const { id } = pick(prng, roster.members);
+  const { id } = pick(prng, membership.members);
   const peerUrls = [`http://n${1 + below(prng, 6)}:2380`];
   const compare = [{ key, rangeEnd: '', result: 'greater', target: 'version', version: below(prng, 6) }] as const;
   const operation = chance(prng, 2, 3) ? write : get(key);
   const success = operation.type === 'put' || operation.type === 'range' ? [operation] : [];
-  const membership: ApiRequest[] = [
+  const membershipRequests: ApiRequest[] = [
     { type: 'memberAdd', peerUrls, isLearner: chance(prng, 1, 2) },
     { type: 'memberPromote', id },
     { type: 'memberReplace', id, peerUrls },
     { type: 'moveLeader', targetId: id },
-    roster.members.length > 2 ? { type: 'memberRemove', id } : write,
+    membership.members.length > 2 ? { type: 'memberRemove', id } : write,
   ];
   const request = pick<ApiRequest>(prng, [
     ...[write, write, write, write, get(key), get(key, { serializable: true })],
@@ -80,8 +80,8 @@ function sendRequest(cluster: Cluster, prng: Prng): void {
     { type: 'leaseKeepAlive', id: lease },
     write.type === 'put' ? { ...write, lease } : write,
     chance(prng, 1, 3) ? watch(key, below(prng, 2)) : write,
-    pick(prng, membership),
-    pick(prng, membership),
+    pick(prng, membershipRequests),
+    pick(prng, membershipRequests),
   ]);
   const timeout = request.type === 'watch' || chance(prng, 1, 4) ? undefined : 5 * SECOND;
   const call = ask(cluster, request, endpoints, { client: 1 + below(prng, 3), timeout });

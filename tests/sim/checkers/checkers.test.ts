@@ -18,7 +18,7 @@ import { act, ask, type Cluster, createLedCluster, pass, put as putRequest } fro
 
 function monitorOf(rows: readonly Row[]): Monitor {
   const monitor = createMonitor(createInlineRun(freshScenario(3, 1)));
-  checkReleased(monitor, { rows, actions: [], entries: [], changes: [], stores: [], news: [], thrown: [] });
+  checkReleased(monitor, { rows, actions: [], entries: [], changes: [], stores: [], notifications: [], thrown: [] });
   return monitor;
 }
 
@@ -135,7 +135,7 @@ describe('Raft safety, checked from rows', () => {
 describe('replica consistency', () => {
   const membersOf = ({ run }: Cluster) => new Map([...run.hosts].map(([ordinal, { member }]) => [ordinal, member]));
   /** The same cluster, with this value written to it. */
-  const told = (value: string) => {
+  const reported = (value: string) => {
     const cluster = createLedCluster(3);
     ask(cluster, putRequest('k', value), [1]);
     pass(cluster, 2 * SECOND);
@@ -143,7 +143,7 @@ describe('replica consistency', () => {
   };
 
   test('members agree when idle, and not while one is down', () => {
-    const cluster = told('v');
+    const cluster = reported('v');
     const check = () => checkAgreement(membersOf(cluster), 3, 0).map(({ rule }) => rule);
     expect(check()).toEqual([]);
     act(cluster, { type: 'crash', member: 2 });

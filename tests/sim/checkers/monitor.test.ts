@@ -265,7 +265,9 @@ test('the acknowledged writes after a snapshot are known to the run that saved i
   const monitor = createMonitor(run);
   const released = advanceInline(run, 3 * SECOND);
   checkReleased(monitor, released);
-  const chunks = released.news.map((item) => (item.type === 'message' && 'blob' in item.response ? item.response.blob : ''));
+  const chunks = released.notifications.map((item) =>
+    item.type === 'message' && 'blob' in item.response ? item.response.blob : '',
+  );
   const fileId = snapshotFileId(chunks.join(''));
   expect(writesAfterSnapshot(monitor.clients, 3 * SECOND, fileId)).toEqual({ count: 1, first: ['put lost 1'] });
   expect(writesAfterSnapshot(monitor.clients, 2.2 * SECOND, fileId)).toEqual({ count: 0, first: [] });
@@ -305,7 +307,7 @@ test('the model of a long log is bounded', () => {
     rows.push(makeRow(index, ROW_KIND.append, { a: 1, term: 1, index: index - 99, p: 100 }));
     rows.push(makeRow(index, ROW_KIND.commit, { a: 1, index }), makeRow(index, ROW_KIND.apply, { a: 1, index, p: 1 }));
   }
-  checkReleased(monitor, { rows, actions: [], entries: [], changes: [], stores: [], news: [], thrown: [] });
+  checkReleased(monitor, { rows, actions: [], entries: [], changes: [], stores: [], notifications: [], thrown: [] });
   const { members, committed, applied } = monitor.cluster;
   for (const list of [members[0]?.log, committed, applied]) expect(list?.start).toBeGreaterThan(2.5 * RETAINED_ENTRIES);
   expect(monitor.findings.violations).toEqual([]);

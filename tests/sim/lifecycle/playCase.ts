@@ -15,6 +15,7 @@ import {
   linesAt,
   MILLISECOND,
   type Monitor,
+  makeRow,
   memberNames,
   namesAt,
   type ReleasedOutput,
@@ -79,7 +80,7 @@ export function playCase(steps: readonly string[], seed = 1): PlayedCase {
     );
     const member = hosts.get(ordinal)?.member;
     const stop = released.flatMap(({ rows }) => rows).findLast(({ kind, a }) => kind === ROW_KIND.stop && a === ordinal);
-    if (member === undefined) return { exit: StopRow.reason(stop ?? { p: 0 }), lines };
+    if (member === undefined) return { exit: StopRow.reason(stop ?? makeRow(0, ROW_KIND.stop, { p: 0 })), lines };
     const { isPaused, isShuttingDown } = kernel.members[ordinal - 1] ?? {};
     if (isPaused || isShuttingDown || member.changes.publication !== undefined) return { lines };
     const members = member.membership.members.map(({ name }) => name).sort();

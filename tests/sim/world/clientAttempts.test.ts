@@ -22,7 +22,7 @@ import {
 } from '../support.ts';
 
 const attempts = (cluster: Cluster, call: number) =>
-  cluster.news.flatMap((item) =>
+  cluster.notifications.flatMap((item) =>
     item.type === 'failed' && item.call === call ? [`${item.attempt} n${item.peer} ${item.error.code}`] : [],
   );
 
@@ -30,7 +30,7 @@ const crash = (cluster: Cluster, member: number) => act(cluster, { type: 'crash'
 const grant: UnaryRequest = { type: 'leaseGrant', id: ZERO_ID, ttl: 60 };
 
 /** A follower whose leader and peers are gone, and those other members. */
-function lonely(): { readonly cluster: Cluster; readonly member: number } {
+function isolatedMember(): { readonly cluster: Cluster; readonly member: number } {
   const cluster = createLedCluster(3);
   const [member = 0] = followersOf(cluster);
   for (const other of [1, 2, 3]) if (other !== member) crash(cluster, other);
@@ -38,7 +38,7 @@ function lonely(): { readonly cluster: Cluster; readonly member: number } {
 }
 
 test('a read without quorum is retried after each error, until its deadline', () => {
-  const { cluster, member } = lonely();
+  const { cluster, member } = isolatedMember();
   const call = ask(cluster, get('k'), [member], { timeout: 16 * SECOND });
   pass(cluster, 8 * SECOND);
   expect(attempts(cluster, call)).toEqual([`0 n${member} timeout`]); // reported as it happens
@@ -48,7 +48,7 @@ test('a read without quorum is retried after each error, until its deadline', ()
 });
 
 test('a put is not retried, but a lease grant is', () => {
-  const { cluster, member } = lonely();
+  const { cluster, member } = isolatedMember();
   const write = ask(cluster, put('k', 'v'), [member], { timeout: 16 * SECOND });
   const lease = ask(cluster, grant, [member], { timeout: undefined });
   pass(cluster, 16 * SECOND);
@@ -77,10 +77,10 @@ test('a learner costs one attempt, even for a write, if there is another endpoin
   const refused = { type: 'error', error: { code: 'learnerNotSupported' } };
   const alone = ask(cluster, put('k', 'w'), [4]);
   const stream = ask(cluster, watch('k'), [4, leader]); // a stream is not reopened: the library treats the error as a response
-  const patient = ask(cluster, put('k', 'w'), [4, 4]);
+  const waitingCall = ask(cluster, put('k', 'w'), [4, 4]);
   pass(cluster, 5 * SECOND);
-  for (const call of [alone, stream, patient]) expect(endOf(cluster, call)?.outcome).toEqual(refused);
-  expect(attempts(cluster, patient)).toHaveLength(100);
+  for (const call of [alone, stream, waitingCall]) expect(endOf(cluster, call)?.outcome).toEqual(refused);
+  expect(attempts(cluster, waitingCall)).toHaveLength(100);
 });
 
 test('an unreachable address costs no attempt, unless it is the only one', () => {
@@ -142,7 +142,7 @@ test('a crash fails the attempt: a read is retried, a write fails', () => {
 });
 
 test('the library fails a call after a hundred attempts', { tags: 'long' }, () => {
-  const { cluster, member } = lonely();
+  const { cluster, member } = isolatedMember();
   const call = ask(cluster, { type: 'authUserList' }, [member], { timeout: undefined });
   pass(cluster, 710 * SECOND);
   const failed = attempts(cluster, call);

@@ -61,15 +61,15 @@ describe('a link', () => {
     const before = cluster.rows.length;
     ask(cluster, put('k', 'v'), [leader]);
     pass(cluster, 4 * MILLISECOND); // the append is in flight
-    const flying = sends(cluster.rows.slice(before)).filter(
+    const inFlight = sends(cluster.rows.slice(before)).filter(
       (row) => row.a === leader && row.b === peer && row.p === MESSAGE_CODE.append,
     );
-    expect(flying).toHaveLength(1);
+    expect(inFlight).toHaveLength(1);
     const since = cluster.rows.length;
     act(cluster, { type: 'cut', cause: 'hand', links: [[leader, peer]] });
     pass(cluster, 300 * MILLISECOND);
     const after = cluster.rows.slice(since);
-    expect(after.filter((row) => row.kind === ROW_KIND.lost).map((row) => row.ref)).toContain(flying[0]?.ref);
+    expect(after.filter((row) => row.kind === ROW_KIND.lost).map((row) => row.ref)).toContain(inFlight[0]?.ref);
     const cutSends = sends(after).filter((row) => row.a === leader && row.b === peer);
     expect(cutSends.length).toBeGreaterThan(2);
     expect(cutSends.every((row) => row.r < 0)).toBe(true);
@@ -129,8 +129,8 @@ describe('a crashed process', () => {
     const sent = sends(rows).find((row) => row.a === leader && row.b === peer);
     const lost = rows.find((row) => row.kind === ROW_KIND.lost && row.ref === sent?.ref);
     expect(lost?.time).toBe((sent?.time ?? 0) + 10 * MILLISECOND);
-    const doubted = rows.find((row) => row.kind === ROW_KIND.progress && row.a === leader && row.b === peer && row.q === 0);
-    expect(doubted?.time).toBe((sent?.time ?? 0) + 20 * MILLISECOND);
+    const probeRow = rows.find((row) => row.kind === ROW_KIND.progress && row.a === leader && row.b === peer && row.q === 0);
+    expect(probeRow?.time).toBe((sent?.time ?? 0) + 20 * MILLISECOND);
   });
 
   test('keeps what was synced, and nothing else', () => {
@@ -272,19 +272,19 @@ describe('a paused process', () => {
     const late = ask(cluster, put('k', 'late'), [leader], { timeout: 200 * MILLISECOND });
     pass(cluster, 300 * MILLISECOND);
     expect(endOf(cluster, late)?.outcome.type).toBe('timeout');
-    const patient = ask(cluster, put('k', 'patient'), [leader]);
+    const waitingCall = ask(cluster, put('k', 'patient'), [leader]);
     pass(cluster, 100 * MILLISECOND);
     act(cluster, { type: 'resume', member: leader });
     pass(cluster, 500 * MILLISECOND);
-    const outcome = endOf(cluster, patient)?.outcome;
+    const outcome = endOf(cluster, waitingCall)?.outcome;
     expect(outcome?.type === 'ok' && outcome.response.type === 'put' && outcome.response.header.revision).toBe(2);
   });
 
   test('is dropped by connected clients after sixteen seconds of silence', () => {
     const cluster = createLedCluster(3);
     const [peer = 0, other = 0] = followersOf(cluster);
-    const choosy = ask(cluster, watch('k'), [peer, other], { timeout: undefined });
-    const loyal = ask(cluster, watch('k'), [peer], { timeout: undefined });
+    const withFallback = ask(cluster, watch('k'), [peer, other], { timeout: undefined });
+    const singleEndpoint = ask(cluster, watch('k'), [peer], { timeout: undefined });
     const brief = ask(cluster, watch('k'), [other, peer], { timeout: undefined });
     pass(cluster, 1 * SECOND);
     const values = (call: number) => messagesOf(cluster, call).flatMap(({ events }) => events.map(({ kv }) => kv.value));
@@ -295,14 +295,14 @@ describe('a paused process', () => {
     pass(cluster, 5 * SECOND);
     ask(cluster, put('k', 'v'), [other]);
     pass(cluster, 500 * MILLISECOND);
-    expect([values(choosy), values(loyal), values(brief)]).toEqual([[], [], ['v']]);
+    expect([values(withFallback), values(singleEndpoint), values(brief)]).toEqual([[], [], ['v']]);
     pass(cluster, 1 * SECOND);
-    expect([values(choosy), values(loyal), values(brief)]).toEqual([['v'], [], ['v']]);
+    expect([values(withFallback), values(singleEndpoint), values(brief)]).toEqual([['v'], [], ['v']]);
     act(cluster, { type: 'resume', member: peer });
     pass(cluster, 1 * SECOND);
     ask(cluster, put('k', 'w'), [other]);
     pass(cluster, 1 * SECOND);
-    expect([values(choosy), values(loyal), values(brief)]).toEqual([
+    expect([values(withFallback), values(singleEndpoint), values(brief)]).toEqual([
       ['v', 'w'],
       ['v', 'w'],
       ['v', 'w'],

@@ -20,9 +20,16 @@ const END = 15 * SECOND;
 /** A checkpoint's content, independent of its packing. */
 function contentOf(checkpoint: Checkpoint): unknown {
   const { parts: _parts, ...rest } = checkpoint;
-  const { picture, news, thrown } = readCheckpoint(checkpoint).page();
+  const { picture, notifications, thrown } = readCheckpoint(checkpoint).page();
   const { fold, entries, changes, turns } = picture;
-  return { ...rest, news, thrown, position: fold.position, calls: fold.calls, counts: [entries.end, changes.end, turns.end] };
+  return {
+    ...rest,
+    notifications,
+    thrown,
+    position: fold.position,
+    calls: fold.calls,
+    counts: [entries.end, changes.end, turns.end],
+  };
 }
 
 test('a history from a checkpoint matches that of the whole run', () => {

@@ -13,7 +13,7 @@ it('is the same regardless of query order', () => {
   const run = preparedState(3);
   const meaning = createDigestTracker();
   const history = createHistory(run.scenario, {
-    onRelease: ({ news: notifications }) => meaning.record(notifications),
+    onRelease: ({ notifications }) => meaning.record(notifications),
     onCheckpoint: () => undefined,
   });
   const given = run.journal.filter(({ at }) => at < 12 * SECOND);

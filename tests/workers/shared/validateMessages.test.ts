@@ -179,7 +179,11 @@ describe('a bus', () => {
     await bus.control.act(end);
     const batch = await bus.advance({ until: bus.now + 6 * SECOND, stop: undefined });
     if ('failure' in batch) throw new Error(batch.failure);
-    expect(batch.news.some((news) => news.type === 'end' && news.call === call + 1 && news.outcome.type === 'ok')).toBe(true);
+    expect(
+      batch.notifications.some(
+        (notifications) => notifications.type === 'end' && notifications.call === call + 1 && notifications.outcome.type === 'ok',
+      ),
+    ).toBe(true);
     expect((await bus.control.digests()).filter((digest) => digest !== '')).toHaveLength(3);
   });
 });

@@ -27,12 +27,12 @@ function contender(rate: number, seconds: number, hasCheckers: boolean): Contend
   return {
     id,
     slice: () => {
-      const before = run.kernel.changesTold[0] ?? 0;
+      const before = run.kernel.lastEmittedChange[0] ?? 0;
       for (let second = 0; second < seconds; second++) {
         if (checked === undefined) advanceInline(run, run.kernel.now + SECOND);
         else advanceAndCheck(checked, run.kernel.now + SECOND);
       }
-      const applied = (run.kernel.changesTold[0] ?? 0) - before;
+      const applied = (run.kernel.lastEmittedChange[0] ?? 0) - before;
       if (applied < (rate * seconds) / 2) throw new Error(`${id} has applied only ${applied} puts`);
       return seconds;
     },

@@ -51,14 +51,14 @@ export function beginMembershipChange(
       const refusal = addError(member, added);
       if (refusal !== undefined) return refusal;
       const type = request.isLearner ? 'ConfChangeAddLearnerNode' : 'ConfChangeAddNode';
-      return configure(member, { call, asker: undefined, type: request.type }, type, added, false);
+      return configure(member, { call, requester: undefined, type: request.type }, type, added, false);
     }
     case 'memberRemove': {
       const refusal = removeError(member, request.id);
       if (refusal !== undefined) return refusal;
       return configure(
         member,
-        { call, asker: undefined, type: request.type },
+        { call, requester: undefined, type: request.type },
         'ConfChangeRemoveNode',
         unpublishedMember(request.id, []),
         undefined,
@@ -70,7 +70,7 @@ export function beginMembershipChange(
       if (isKnown && normalizePeerUrls(request.peerUrls) === undefined) return 'badMemberUrls';
       return configure(
         member,
-        { call, asker: undefined, type: request.type },
+        { call, requester: undefined, type: request.type },
         'ConfChangeUpdateNode',
         unpublishedMember(request.id, request.peerUrls),
         undefined,
@@ -86,7 +86,7 @@ export function beginMembershipChange(
         forwardPromotions(member);
         return undefined;
       }
-      return promote(member, { call, asker: undefined, type: request.type }, request.id);
+      return promote(member, { call, requester: undefined, type: request.type }, request.id);
     }
   }
 }
@@ -101,11 +101,11 @@ export function finishMembershipChange(member: Member, change: ConfChangeV1, ref
     ['raft-conf-change', change.type],
     idField('raft-conf-change-node-id', change.nodeId),
   ]);
-  const { call, type, asker } = pending;
+  const { call, type, requester } = pending;
   if (type === 'memberPromote') countPromotion(member, refusal);
-  if (asker !== undefined) {
+  if (requester !== undefined) {
     const error = refusal === undefined ? undefined : { code: refusal };
-    member.outputs.push({ type: 'sendPeer', to: asker, message: { type: 'promoted', call, error } });
+    member.outputs.push({ type: 'sendPeer', to: requester, message: { type: 'promoted', call, error } });
     return;
   }
   if (refusal !== undefined) {
@@ -125,7 +125,7 @@ export function finishMembershipChange(member: Member, change: ConfChangeV1, ref
 /** Handles a learner promotion forwarded by a peer. */
 export function onPromote(member: Member, from: Id64, call: CallId, id: Id64): void {
   const refusal =
-    member.raft.role === 'StateLeader' ? promote(member, { call, asker: from, type: 'memberPromote' }, id) : 'notLeader';
+    member.raft.role === 'StateLeader' ? promote(member, { call, requester: from, type: 'memberPromote' }, id) : 'notLeader';
   if (refusal === undefined) return;
   member.outputs.push({ type: 'sendPeer', to: from, message: { type: 'promoted', call, error: { code: refusal } } });
 }
@@ -167,7 +167,7 @@ function forwardPromotions(member: Member): void {
   if (lead === member.config.id) {
     member.changes.waitingPromotions = member.changes.waitingPromotions.filter(({ askedOf }) => askedOf === lead);
     for (const { call, id } of waiting) {
-      const refusal = promote(member, { call, asker: undefined, type: 'memberPromote' }, id);
+      const refusal = promote(member, { call, requester: undefined, type: 'memberPromote' }, id);
       if (refusal !== undefined) member.outputs.push({ type: 'refuse', call, error: { code: refusal } });
     }
     return;
@@ -349,9 +349,9 @@ function configure(
 
 /** Proposes a conf change, or queues it until a leader is known. The requester gets a response when it is applied. */
 export function proposeChange(member: Member, pending: PendingConfiguration, change: ConfChange): void {
-  const { requestId, call, asker } = pending;
+  const { requestId, call, requester } = pending;
   member.changes.configurations.set(requestId, pending);
-  const own = asker === undefined ? call : 0;
+  const own = requester === undefined ? call : 0;
   member.writes.waitingProposals = [...member.writes.waitingProposals, { requestId, call: own, data: '', change }];
   proposeWaiting(member);
 }

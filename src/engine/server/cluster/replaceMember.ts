@@ -37,11 +37,11 @@ export function beginReplace(member: Member, call: CallId, request: MemberReplac
   const peerUrls = normalizePeerUrls(request.peerUrls);
   if (peerUrls === undefined) return 'badMemberUrls';
   const voters = votersOf(member.membership);
-  const staying = voters.filter((voter) => voter.id !== id);
-  if (staying.length === voters.length) return 'memberNotFound';
+  const remaining = voters.filter((voter) => voter.id !== id);
+  if (remaining.length === voters.length) return 'memberNotFound';
   const quorum = quorumOf(voters.length);
-  if (staying.filter(isStarted).length < quorum) return 'notEnoughStartedMembers';
-  if (countConnectedSince(member, staying, member.now - HEALTH_INTERVAL) < quorum) return 'unhealthyCluster';
+  if (remaining.filter(isStarted).length < quorum) return 'notEnoughStartedMembers';
+  if (countConnectedSince(member, remaining, member.now - HEALTH_INTERVAL) < quorum) return 'unhealthyCluster';
   const added = unpublishedMember(newMemberId(member, peerUrls), peerUrls);
   const requestId = nextRequestId(member);
   const change: ConfChangeV2 = {
@@ -53,7 +53,7 @@ export function beginReplace(member: Member, call: CallId, request: MemberReplac
     ],
     context: encodeReplacement(requestId, added),
   };
-  proposeChange(member, { requestId, call, asker: undefined, type: 'memberReplace' }, change);
+  proposeChange(member, { requestId, call, requester: undefined, type: 'memberReplace' }, change);
   return undefined;
 }
 

@@ -43,7 +43,7 @@ export interface PendingConfiguration {
   readonly requestId: Id64;
   readonly call: CallId;
   /** The peer that forwarded the request; undefined for this member's own client. */
-  readonly asker: Id64 | undefined;
+  readonly requester: Id64 | undefined;
   readonly type: MembershipChangeRequest['type'];
 }
 

@@ -24,10 +24,10 @@ const DATABASE_MAGIC_AT = 16;
 export type SnapshotFileError =
   /** The file has another format. `begins` holds its first bytes; `isDatabase` is set for a real etcd database. */
   | { readonly code: 'foreign'; readonly begins: Bytes; readonly isDatabase: boolean }
-  /** The length field at `at` implies a file size of `said`, but the actual size is `size`. */
-  | { readonly code: 'size'; readonly at: number; readonly said: number; readonly size: number }
-  /** The checksum stored at `at` (`said`) differs from the computed one (`is`). Both are in hex. */
-  | { readonly code: 'hash'; readonly at: number; readonly said: string; readonly is: string }
+  /** The length field at `at` implies a file size of `declared`, but the actual size is `size`. */
+  | { readonly code: 'size'; readonly at: number; readonly declared: number; readonly size: number }
+  /** The checksum stored at `at` (`declared`) differs from the computed one (`is`). Both are in hex. */
+  | { readonly code: 'hash'; readonly at: number; readonly declared: string; readonly is: string }
   /** The checksum is correct but the state is invalid. `path` names the first invalid value. */
   | { readonly code: 'state'; readonly path: string };
 
@@ -52,11 +52,11 @@ export function decodeSnapshotFile(file: Bytes): Result<StateSnapshot, SnapshotF
   }
   const hashAt = file.length - HASH_SIZE;
   const length = file.slice(MAGIC.length, BODY_AT);
-  const said = BODY_AT + readUint32(length) + HASH_SIZE;
-  if (length.length < 4 || said !== file.length) return fail({ code: 'size', at: MAGIC.length, said, size: file.length });
+  const declared = BODY_AT + readUint32(length) + HASH_SIZE;
+  if (length.length < 4 || declared !== file.length) return fail({ code: 'size', at: MAGIC.length, declared, size: file.length });
   const hash = sha256(file.slice(0, hashAt));
   if (hash !== file.slice(hashAt))
-    return fail({ code: 'hash', at: hashAt, said: hexEncode(file.slice(hashAt)), is: hexEncode(hash) });
+    return fail({ code: 'hash', at: hashAt, declared: hexEncode(file.slice(hashAt)), is: hexEncode(hash) });
   return readState(file.slice(BODY_AT, hashAt));
 }
 

@@ -78,12 +78,12 @@ export interface PutHeadroom {
 export function putHeadroom(member: Member): PutHeadroom {
   const { kv } = member;
   const newest = range(kv, { ...DEFAULT_RANGE_OPTIONS, key: '\0', rangeEnd: '\0' });
-  const kept = newest.ok ? newest.value.kvs.map((pair) => storedSizeOf({ kv: pair })) : [];
+  const liveSizes = newest.ok ? newest.value.kvs.map((pair) => storedSizeOf({ kv: pair })) : [];
   const headroomAt = (size: number) => quotaOf(member) - PUT_OVERHEAD - size;
   return {
     room: headroomAt(databaseBytes(member)),
     defragmented: headroomAt(fileSize(createDatabaseFile(storedSizes(kv, 0)))),
-    compacted: headroomAt(fileSize(createDatabaseFile(kept))),
+    compacted: headroomAt(fileSize(createDatabaseFile(liveSizes))),
   };
 }
 

@@ -71,9 +71,9 @@ export function addPairs(file: DatabaseFile, sizes: readonly number[]): Database
 
 /** The layout after a compaction. Freed pages are treated as one contiguous run. @param sizes the sizes of the remaining pairs */
 export function compactDatabaseFile(file: DatabaseFile, sizes: readonly number[]): DatabaseFile {
-  const kept = createDatabaseFile(sizes);
-  if (file.pages <= kept.pages) return kept;
-  return { ...kept, pages: file.pages, free: [file.pages - kept.pages] };
+  const defragmented = createDatabaseFile(sizes);
+  if (file.pages <= defragmented.pages) return defragmented;
+  return { ...defragmented, pages: file.pages, free: [file.pages - defragmented.pages] };
 }
 
 function pagesOf(leaf: readonly number[]): number {

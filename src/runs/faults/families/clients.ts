@@ -25,7 +25,7 @@ export const CLIENT_FAULTS: FaultRows<ClientFault['type']> = {
 
 function clientRow(
   type: ClientFault['type'],
-  about: string,
+  description: string,
   example: string,
   help: FaultText,
 ): FaultRow<{ readonly client: number }> {
@@ -33,7 +33,7 @@ function clientRow(
     key: type,
     version: 2,
     target: 'client',
-    fields: { client: requiredField({ file: CLIENT, memory: CLIENT }, about) },
+    fields: { client: requiredField({ file: CLIENT, memory: CLIENT }, description) },
     lines: [lineForm({ example, help, operands: [CLIENT_NUMBER], faults: ([client]) => [{ type, client }] })],
     refuse({ client }, { hasClient }) {
       if (hasClient === undefined)

@@ -171,17 +171,23 @@ export const MESSAGE_FAULTS: FaultRows<MessageFault['type']> = {
 
 type Fields<Type extends MessageFault['type']> = Omit<Extract<MessageFault, { readonly type: Type }>, 'type'>;
 
-function typeRow(type: 'drop' | 'hold', about: string, example: string, help: FaultText): FaultRow<Fields<'drop'>> {
+function typeRow(type: 'drop' | 'hold', description: string, example: string, help: FaultText): FaultRow<Fields<'drop'>> {
   const line = lineForm({
     example,
     help,
     operands: [TYPE, LINKS_OR_ALL],
     faults: ([name, links]) => [{ type, links, message: name } as MessageFault], // both types have these fields
   });
-  return { key: type, version: 2, target: 'links', fields: { links: requiredField(LINKS_FIELD, about), message }, lines: [line] };
+  return {
+    key: type,
+    version: 2,
+    target: 'links',
+    fields: { links: requiredField(LINKS_FIELD, description), message },
+    lines: [line],
+  };
 }
 
-function percentRow(type: 'loss' | 'duplicate', about: string, example: string, help: FaultText): FaultRow<Fields<'loss'>> {
+function percentRow(type: 'loss' | 'duplicate', description: string, example: string, help: FaultText): FaultRow<Fields<'loss'>> {
   const percent = requiredField(inBothForms(fraction(0, 100)), 'The share of messages; 0 ends the fault');
   const line = lineForm({
     example,
@@ -189,5 +195,11 @@ function percentRow(type: 'loss' | 'duplicate', about: string, example: string, 
     operands: [LINKS_OR_ALL, PERCENT],
     faults: ([links, share]) => [{ type, links, percent: share }],
   });
-  return { key: type, version: 2, target: 'links', fields: { links: requiredField(LINKS_FIELD, about), percent }, lines: [line] };
+  return {
+    key: type,
+    version: 2,
+    target: 'links',
+    fields: { links: requiredField(LINKS_FIELD, description), percent },
+    lines: [line],
+  };
 }

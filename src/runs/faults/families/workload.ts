@@ -69,6 +69,6 @@ function range(least: number, most: number): Parameters<typeof requiredField<num
   return { file: integer(least, most), memory: integer(least, most) };
 }
 
-function setting(name: 'reads' | 'keys', least: number, most: number, about: string): FaultField<number> {
-  return defaultField(range(least, most), DEFAULT_WORKLOAD[name], `${about}; default: ${DEFAULT_WORKLOAD[name]}`);
+function setting(name: 'reads' | 'keys', least: number, most: number, description: string): FaultField<number> {
+  return defaultField(range(least, most), DEFAULT_WORKLOAD[name], `${description}; default: ${DEFAULT_WORKLOAD[name]}`);
 }

@@ -17,18 +17,18 @@ export interface FaultField<T> {
   readonly memory: Field<unknown>;
 }
 
-/** @param about its description in the JSON Schema */
-export function requiredField<T>({ file, memory }: FieldType<T>, about: string): FaultField<T> {
-  return { file: required(file, about), memory: required(memory) };
+/** @param description its description in the JSON Schema */
+export function requiredField<T>({ file, memory }: FieldType<T>, description: string): FaultField<T> {
+  return { file: required(file, description), memory: required(memory) };
 }
 
-export function optionalField<T>({ file, memory }: FieldType<T>, about: string): FaultField<T | undefined> {
-  return { file: optional(file, about), memory: optional(memory) };
+export function optionalField<T>({ file, memory }: FieldType<T>, description: string): FaultField<T | undefined> {
+  return { file: optional(file, description), memory: optional(memory) };
 }
 
 /** Required in memory; a file omits it if it has this value. */
-export function defaultField<T>({ file, memory }: FieldType<T>, value: T, about: string): FaultField<T> {
-  return { file: { ...required(file, about), usual: { value } }, memory: required(memory) };
+export function defaultField<T>({ file, memory }: FieldType<T>, value: T, description: string): FaultField<T> {
+  return { file: { ...required(file, description), usual: { value } }, memory: required(memory) };
 }
 
 export const UNLIMITED = Number.MAX_SAFE_INTEGER;

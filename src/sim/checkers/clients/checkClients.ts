@@ -16,21 +16,21 @@ import { checkWatchMessage, createWatch } from './watches.ts';
 
 /** Checks the output of one advance. All output must be passed, from time 0; the findings do not depend on how it is divided. */
 export function checkClients(checker: ClientChecker, released: ReleasedOutput): void {
-  const { actions, rows, news } = released;
+  const { actions, rows, notifications } = released;
   recordProposals(checker, released);
   let nextAction = 0;
-  let nextNews = 0;
+  let nextNotification = 0;
   /** Within an instant, actions come first and notifications last. */
   const catchUp = (time: SimTime): SimTime => {
     for (;;) {
       const action = actions[nextAction];
-      const item = news[nextNews];
+      const item = notifications[nextNotification];
       if (action !== undefined && action.at <= time && (item === undefined || action.at <= item.time)) {
         onAction(checker, action);
         nextAction++;
       } else if (item !== undefined && item.time < time) {
         onNotification(checker, item);
-        nextNews++;
+        nextNotification++;
       } else return Math.min(action?.at ?? Number.POSITIVE_INFINITY, item?.time ?? Number.POSITIVE_INFINITY);
     }
   };

@@ -76,8 +76,8 @@ function beginGeneration(checker: ClientChecker, row: Row): void {
   checker.elections.clear();
   if (isFresh) for (const slot of checker.slots) slot.isWiped = false;
   for (const [index, candidates] of checker.proposals) {
-    const kept = candidates.filter(({ record }) => index <= row.index || (record.generation ?? 0) >= BootRow.generation(row));
-    checker.proposals.set(index, kept);
+    const remaining = candidates.filter(({ record }) => index <= row.index || (record.generation ?? 0) >= BootRow.generation(row));
+    checker.proposals.set(index, remaining);
   }
 }
 

@@ -86,8 +86,8 @@ function checkDeletedKeys(checker: ClientChecker, entry: AppliedEntry, proposal:
   const deleted = new Set(isWrite ? proposal.deleted : []);
   const attached = new Set(keys.map(utf8Decode));
   const survivor = keys.find((key) => !deleted.has(utf8Decode(key)));
-  const stranger = [...deleted].find((key) => !attached.has(key));
-  const key = survivor ?? (stranger === undefined ? undefined : utf8Encode(stranger));
+  const unattachedKey = [...deleted].find((key) => !attached.has(key));
+  const key = survivor ?? (unattachedKey === undefined ? undefined : utf8Encode(unattachedKey));
   if (key === undefined) return 'holds';
   if (checker.hasWipedVoter) return 'undecided'; // the deleted keys may be those of a lost entry at this index
   const pair = pairAt(store, key, revision);

@@ -88,9 +88,9 @@ function checkOrder(message: Message): Contradiction | undefined {
   const first = events[0]?.kv;
   if (first === undefined) return undefined;
   if (lastEvent !== undefined && first.modRevision <= lastEvent.revision) {
-    const twin = lastEvents.find(({ kv }) => kv.key === first.key && kv.modRevision === first.modRevision);
-    const earlier = twin === undefined ? lastEvent : { ...lastEvent, detail: valueDetail(twin.kv) };
-    const rule = first.modRevision < lastEvent.revision ? 'watchOrdered' : twin === undefined ? 'watchAtomic' : 'watchUnique';
+    const duplicate = lastEvents.find(({ kv }) => kv.key === first.key && kv.modRevision === first.modRevision);
+    const earlier = duplicate === undefined ? lastEvent : { ...lastEvent, detail: valueDetail(duplicate.kv) };
+    const rule = first.modRevision < lastEvent.revision ? 'watchOrdered' : duplicate === undefined ? 'watchAtomic' : 'watchUnique';
     return { rule, facts: [earlier, eventFact(message, first)] };
   }
   if (lastProgress === undefined || first.modRevision > lastProgress.revision) return undefined;

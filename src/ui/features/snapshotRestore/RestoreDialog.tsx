@@ -226,11 +226,11 @@ export function formatSnapshotError(
       return { why: texts.foreign, where: texts.begins(readable(refusal.begins)) };
     }
     case 'size': {
-      const { at, said: labels, size } = refusal;
+      const { at, declared: labels, size } = refusal;
       return { why: size < labels ? texts.cutShort : texts.tooLong, where: texts.sizes(at + 1, at + 4, labels, size) };
     }
     case 'hash': {
-      const { at, said: labels, is } = refusal;
+      const { at, declared: labels, is } = refusal;
       return { why: texts.changed, where: texts.hashes(at, labels, is) };
     }
     case 'large':

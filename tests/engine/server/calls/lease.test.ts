@@ -6,7 +6,7 @@ import {
   ask,
   type Cluster,
   call,
-  createClusterWithLeader,
+  createLedCluster,
   del,
   get,
   grant,
@@ -29,7 +29,7 @@ const ttlOf = (cluster: Cluster, ordinal: number, id: ReturnType<typeof toId64>)
   must(call(cluster, ordinal, { type: 'leaseTimeToLive', id, keys: true }), 'leaseTimeToLive');
 
 test('TestLessorGrant, TestLessorMaxTTL: a grant enforces the minimum and maximum TTL, rejects a used id and generates a missing one', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   const grantTtl = (id: number, ttl: number) => call(cluster, 1, { type: 'leaseGrant', id: toId64(id), ttl });
   expect(must(grantTtl(5, 60), 'leaseGrant')).toMatchObject({ id: toId64(5), ttl: 60, header: { revision: 1 } });
   expect(must(grantTtl(6, -1), 'leaseGrant').ttl).toBe(2);
@@ -43,7 +43,7 @@ test('TestLessorGrant, TestLessorMaxTTL: a grant enforces the minimum and maximu
 });
 
 test('TestLessorRevoke, TestLessorDetach: a key is attached to the lease of its last put, and is deleted with it', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   const one = grant(cluster, 1, 60);
   const other = grant(cluster, 1, 60);
   for (const key of ['d', 'a', 'c', 'b']) call(cluster, 1, put(key, 'v', { lease: one }));
@@ -68,14 +68,14 @@ test('TestLessorRevoke, TestLessorDetach: a key is attached to the lease of its 
 });
 
 test('revoking a lease without keys leaves the revision as it is', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   call(cluster, 1, put('a', '1'));
   const id = grant(cluster, 1, 60);
   expect(must(call(cluster, 1, { type: 'leaseRevoke', id }), 'leaseRevoke').header.revision).toBe(2);
 });
 
 test('trap, the end of a lease: it expires through the log, on all members, up to a second after its TTL', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   const id = grant(cluster, 2, 5);
   call(cluster, 3, put('k', 'v', { lease: id }));
   advanceTime(cluster, 4.9 * S);
@@ -91,7 +91,7 @@ test('trap, the end of a lease: it expires through the log, on all members, up t
 });
 
 test('TestLessorRenew: the leader serves keep-alive and time-to-live, whichever member receives them', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   const id = grant(cluster, 1, 10);
   call(cluster, 1, put('k', 'v', { lease: id }));
   advanceTime(cluster, 6 * S);
@@ -110,7 +110,7 @@ test('TestLessorRenew: the leader serves keep-alive and time-to-live, whichever 
 });
 
 test('trap, the end of a lease: an unknown lease is not an error: keep-alive returns 0 and time-to-live returns -1', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   for (const ordinal of [1, 2]) {
     expect(must(call(cluster, ordinal, { type: 'leaseKeepAlive', id: toId64(9) }), 'leaseKeepAlive').ttl).toBe(0);
     expect(ttlOf(cluster, ordinal, toId64(9))).toMatchObject({ ttl: -1, grantedTtl: 0, keys: [] });
@@ -118,7 +118,7 @@ test('trap, the end of a lease: an unknown lease is not an error: keep-alive ret
 });
 
 test('TestLessorExpire: a keep-alive of an expired lease waits for its revocation, then returns 0', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   const id = grant(cluster, 1, 2);
   advanceTime(cluster, 1.9 * S);
   // Without a quorum the revocation cannot commit.
@@ -134,24 +134,24 @@ test('TestLessorExpire: a keep-alive of an expired lease waits for its revocatio
 });
 
 test('trap, the end of a lease: a new leader restarts every lease with its full TTL plus an election timeout', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   const id = grant(cluster, 1, 10);
   call(cluster, 1, put('k', 'v', { lease: id }));
   advanceTime(cluster, 9 * S);
   stop(cluster, 1);
   while (leaderOf(cluster) === 0) advanceTime(cluster, 0.1 * S);
-  const led = cluster.now;
+  const electedAt = cluster.now;
   advanceTime(cluster, 0.2 * S);
   const { ttl } = ttlOf(cluster, 2, id);
   expect(ttl).toBe(10);
-  advanceTime(cluster, led + 10.9 * S - cluster.now);
+  advanceTime(cluster, electedAt + 10.9 * S - cluster.now);
   expect(valuesAt(cluster, 2)).toEqual({ k: 'v' });
   advanceTime(cluster, 1.5 * S);
   expect(valuesAt(cluster, 2)).toEqual({});
 });
 
 test('without a leader, the error depends on whether one was known before', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   const id = grant(cluster, 1, 60);
   stop(cluster, 1);
   stop(cluster, 3);
@@ -166,7 +166,7 @@ test('without a leader, the error depends on whether one was known before', () =
 });
 
 test('a partitioned leader responds until it steps down, then its client gets a no-leader error', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   const id = grant(cluster, 1, 60);
   isolate(cluster, 1);
   expect(must(call(cluster, 1, { type: 'leaseKeepAlive', id }), 'leaseKeepAlive').ttl).toBe(60);
@@ -179,7 +179,7 @@ test('a partitioned leader responds until it steps down, then its client gets a 
 });
 
 test('TestLessorRecover: a restarted member has its leases and their keys again', { tags: 'long' }, () => {
-  const cluster = createClusterWithLeader(3, { snapshotCount: 20, catchUpEntries: 5 });
+  const cluster = createLedCluster(3, { snapshotCount: 20, catchUpEntries: 5 });
   const id = grant(cluster, 1, 600);
   for (let i = 0; i < 100; i++) call(cluster, 1, put(`k${i % 10}`, `${i}`, { lease: i % 2 === 0 ? id : ZERO_ID }));
   advanceTime(cluster, S);
@@ -194,7 +194,7 @@ test('TestLessorRecover: a restarted member has its leases and their keys again'
 });
 
 test('TestLessorRenewExtendPileup: a new leader spreads out leases that would expire together', { tags: 'long' }, () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   // The 31 s leases overlap with the delayed 30 s leases.
   for (let i = 1; i <= 3_000; i++) call(cluster, 1, { type: 'leaseGrant', id: toId64(i), ttl: 30 + (i % 2) });
   stop(cluster, 1);

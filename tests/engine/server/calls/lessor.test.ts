@@ -10,7 +10,7 @@ import {
   ask,
   type Cluster,
   call,
-  createClusterWithLeader,
+  createLedCluster,
   del,
   grant,
   heal,
@@ -46,7 +46,7 @@ function changeLeader(cluster: Cluster): number {
 
 describe('checkpoints', () => {
   test('are not taken unless their feature gate is enabled', { tags: 'long' }, () => {
-    const cluster = createClusterWithLeader(1);
+    const cluster = createLedCluster(1);
     grant(cluster, 1, 1_000);
     advanceTime(cluster, 700 * S);
     expect(checkpointsIn(cluster)).toEqual([]);
@@ -55,7 +55,7 @@ describe('checkpoints', () => {
   test('TestLessorCheckpointScheduling: are taken every five minutes, for leases with more time left than that', {
     tags: 'long',
   }, () => {
-    const cluster = createClusterWithLeader(3, CHECKPOINTS);
+    const cluster = createLedCluster(3, CHECKPOINTS);
     const long = grant(cluster, 1, 1_000);
     grant(cluster, 2, 300);
     advanceTime(cluster, 301 * S);
@@ -73,7 +73,7 @@ describe('checkpoints', () => {
   });
 
   test('are batched by 1000 leases per entry, and the rest follow when it is applied', { tags: 'long' }, () => {
-    const cluster = createClusterWithLeader(1, CHECKPOINTS);
+    const cluster = createLedCluster(1, CHECKPOINTS);
     for (let i = 1; i <= 1_200; i++) call(cluster, 1, { type: 'leaseGrant', id: toId64(i), ttl: 1_000 });
     advanceTime(cluster, 299 * S);
     expect(checkpointsIn(cluster)).toEqual([]);
@@ -84,12 +84,12 @@ describe('checkpoints', () => {
   test('TestLessorCheckpointsRestoredOnPromote: a new leader gives a lease its remaining TTL plus an election timeout', {
     tags: 'long',
   }, () => {
-    const without = createClusterWithLeader(3);
+    const without = createLedCluster(3);
     const whole = grant(without, 1, 1_000);
     advanceTime(without, 305 * S);
     expect(ttlOf(without, changeLeader(without), whole)).toBe(1_000);
 
-    const cluster = createClusterWithLeader(3, CHECKPOINTS);
+    const cluster = createLedCluster(3, CHECKPOINTS);
     const id = grant(cluster, 1, 1_000);
     const short = grant(cluster, 1, 200);
     advanceTime(cluster, 100 * S);
@@ -99,7 +99,7 @@ describe('checkpoints', () => {
     const renewed = ttlOf(cluster, changeLeader(cluster), id);
     expect(renewed).toBe(1_000);
 
-    const other = createClusterWithLeader(3, CHECKPOINTS);
+    const other = createLedCluster(3, CHECKPOINTS);
     const left = grant(other, 1, 1_000);
     advanceTime(other, 305 * S);
     const leader = changeLeader(other);
@@ -113,7 +113,7 @@ describe('checkpoints', () => {
   test('TestLessorRenewWithCheckpointer: a renewal clears an existing checkpoint by writing a checkpoint of 0', {
     tags: 'long',
   }, () => {
-    const cluster = createClusterWithLeader(3, CHECKPOINTS);
+    const cluster = createLedCluster(3, CHECKPOINTS);
     const id = grant(cluster, 1, 1_000);
     expect(must(keepAlive(cluster, 2, id), 'leaseKeepAlive').ttl).toBe(1_000);
     expect(checkpointsIn(cluster)).toEqual([]);
@@ -129,7 +129,7 @@ describe('checkpoints', () => {
   });
 
   test('a renewal waits until the clearing entry is applied', { tags: 'long' }, () => {
-    const cluster = createClusterWithLeader(3, CHECKPOINTS);
+    const cluster = createLedCluster(3, CHECKPOINTS);
     const id = grant(cluster, 1, 1_000);
     advanceTime(cluster, 301 * S);
     isolate(cluster, 1);
@@ -152,7 +152,7 @@ describe('checkpoints', () => {
     const featureGates = persist ? (['LeaseCheckpoint', 'LeaseCheckpointPersist'] as const) : (['LeaseCheckpoint'] as const);
     // First with the checkpoint replayed from the log, then with it inside a snapshot.
     for (const putsAfter of [0, 20]) {
-      const cluster = createClusterWithLeader(1, { snapshotCount: 10, options: { featureGates } });
+      const cluster = createLedCluster(1, { snapshotCount: 10, options: { featureGates } });
       const member = memberOf(cluster, 1);
       member.membership = { ...member.membership, clusterVersion: version };
       const id = grant(cluster, 1, 1_000);
@@ -171,7 +171,7 @@ describe('checkpoints', () => {
   });
 
   test('installing a snapshot discards checkpoints that were only in memory', { tags: 'long' }, () => {
-    const cluster = createClusterWithLeader(3, { ...CHECKPOINTS, snapshotCount: 20, catchUpEntries: 5 });
+    const cluster = createLedCluster(3, { ...CHECKPOINTS, snapshotCount: 20, catchUpEntries: 5 });
     const members = [1, 2, 3].map((ordinal) => memberOf(cluster, ordinal));
     for (const member of members) member.membership = { ...member.membership, clusterVersion: '3.5.0' };
     const id = grant(cluster, 1, 1_000);
@@ -194,7 +194,7 @@ describe('checkpoints', () => {
   });
 
   test('a pending checkpoint blocks the expiry scan', { tags: 'long' }, () => {
-    const cluster = createClusterWithLeader(3, CHECKPOINTS);
+    const cluster = createLedCluster(3, CHECKPOINTS);
     grant(cluster, 1, 1_000);
     advanceTime(cluster, 0.2 * S);
     grant(cluster, 1, 300);
@@ -212,7 +212,7 @@ describe('checkpoints', () => {
   });
 
   test('a cloned member behaves like the original', () => {
-    const cluster = createClusterWithLeader(1, CHECKPOINTS);
+    const cluster = createLedCluster(1, CHECKPOINTS);
     grant(cluster, 1, 1_000);
     advanceTime(cluster, 299 * S);
     const member = memberOf(cluster, 1);
@@ -230,7 +230,7 @@ describe('checkpoints', () => {
   });
 
   test('are logged at debug level', () => {
-    const cluster = createClusterWithLeader(1, { options: { featureGates: ['LeaseCheckpoint'], logLevel: 'debug' } });
+    const cluster = createLedCluster(1, { options: { featureGates: ['LeaseCheckpoint'], logLevel: 'debug' } });
     call(cluster, 1, { type: 'leaseGrant', id: 'f000000000000001' as Id64, ttl: 1_000 });
     advanceTime(cluster, 301 * S);
     const leaseID = -1_152_921_504_606_846_975n;
@@ -250,7 +250,7 @@ describe('checkpoints', () => {
 });
 
 test('TestLessorExpireAndDemote: a renewal that waits for its lease’s revocation is forwarded to the next leader', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   const id = grant(cluster, 1, 2);
   advanceTime(cluster, 1.9 * S);
   isolate(cluster, 1);
@@ -268,7 +268,7 @@ test('TestLessorExpireAndDemote: a renewal that waits for its lease’s revocati
 });
 
 test('TestLeaseQueue: leases expire in order of expiry time, not of creation', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   const ttls = [9, 3, 7, 5, 11, 4];
   ttls.forEach((ttl, i) => {
     call(cluster, 1, { type: 'leaseGrant', id: toId64(i + 1), ttl });
@@ -281,7 +281,7 @@ test('TestLeaseQueue: leases expire in order of expiry time, not of creation', (
 });
 
 test('TestLeaseConcurrentKeys: a clone’s lease keys are unaffected by changes to the original', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   const id = grant(cluster, 1, 100);
   for (let i = 0; i < 10; i++) call(cluster, 1, put(`foo${i}`, 'v', { lease: id }));
   const copy = cloneMember(memberOf(cluster, 1));
@@ -292,7 +292,7 @@ test('TestLeaseConcurrentKeys: a clone’s lease keys are unaffected by changes 
 
 describe('a stalled leader', () => {
   test('confirms its leadership before it renews a lease', () => {
-    const cluster = createClusterWithLeader(3);
+    const cluster = createLedCluster(3);
     const id = grant(cluster, 1, 10);
     cluster.now += 0.4 * S; // no member ticks
     expect(must(keepAlive(cluster, 1, id), 'leaseKeepAlive').ttl).toBe(10);
@@ -311,7 +311,7 @@ describe('a stalled leader', () => {
   });
 
   test('confirms only for its own clients, and not while it is ticking', () => {
-    const cluster = createClusterWithLeader(3);
+    const cluster = createLedCluster(3);
     const id = grant(cluster, 1, 10);
     isolate(cluster, 1);
     expect(must(keepAlive(cluster, 1, id), 'leaseKeepAlive').ttl).toBe(10);
@@ -320,7 +320,7 @@ describe('a stalled leader', () => {
 
 describe('revocations', () => {
   test('at most sixteen are pending at a time', () => {
-    const cluster = createClusterWithLeader(3);
+    const cluster = createLedCluster(3);
     for (let i = 0; i < 40; i++) grant(cluster, 1, 2);
     advanceTime(cluster, 1.9 * S);
     stop(cluster, 2);
@@ -336,7 +336,7 @@ describe('revocations', () => {
   });
 
   test('failures are logged and retried', () => {
-    const cluster = createClusterWithLeader(3);
+    const cluster = createLedCluster(3);
     const id = grant(cluster, 1, 2);
     call(cluster, 1, put('k', 'v', { lease: id }));
     advanceTime(cluster, 1.9 * S);

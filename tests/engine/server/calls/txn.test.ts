@@ -8,7 +8,7 @@ import {
   ask,
   type Cluster,
   call,
-  createClusterWithLeader,
+  createLedCluster,
   del,
   get,
   isolate,
@@ -21,7 +21,7 @@ import {
 
 let cluster: Cluster;
 beforeEach(() => {
-  cluster = createClusterWithLeader(1);
+  cluster = createLedCluster(1);
 });
 
 const version = (key: string, number: number, more: Partial<Compare> = {}): Compare =>
@@ -152,7 +152,7 @@ test('a read-only transaction needs no log entry, but a nested one does', () => 
 });
 
 test('without a quorum a read-only transaction waits for its round, and a serializable one does not', () => {
-  const three = createClusterWithLeader(3);
+  const three = createLedCluster(3);
   call(three, 1, put('a', '1'));
   isolate(three, 2);
   const serial = txn([], [get('a', { serializable: true })]);
@@ -184,7 +184,7 @@ test('random transactions of puts and deletes never change a key twice, and memb
         .map(([k, then, otherwise]) => txn([version(k, 0)], then, otherwise)),
     ),
   })).one;
-  const three = createClusterWithLeader(3);
+  const three = createLedCluster(3);
   let done = 0;
   fc.assert(
     fc.property(fc.array(operation, { maxLength: 4 }), (operations) => {

@@ -8,7 +8,7 @@ import {
   advanceTime,
   type Cluster,
   call,
-  createClusterWithLeader,
+  createLedCluster,
   isolate,
   leaderOf,
   linesOf,
@@ -22,8 +22,7 @@ import {
 const S = 1_000_000;
 const HOUR = 3_600 * S;
 
-const clusterOf = (members: number, autoCompaction: AutoCompaction) =>
-  createClusterWithLeader(members, { options: { autoCompaction } });
+const clusterOf = (members: number, autoCompaction: AutoCompaction) => createLedCluster(members, { options: { autoCompaction } });
 const compactedAt = (cluster: Cluster, ordinal = 1) =>
   logOf(cluster, ordinal).flatMap((request) => (request.type === 'compaction' ? [request.revision] : []));
 const putSome = (cluster: Cluster, count: number) => {
@@ -31,7 +30,7 @@ const putSome = (cluster: Cluster, count: number) => {
 };
 
 test('is disabled by default', { tags: 'long' }, () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   putSome(cluster, 10);
   advanceTime(cluster, 3 * HOUR);
   expect(compactedAt(cluster)).toEqual([]);
@@ -135,8 +134,8 @@ test('logs the same lines as etcd 3.6.14', () => {
   const revision = clusterOf(1, { mode: 'revision', retention: 5 });
   putSome(revision, 9);
   advanceTime(revision, 300 * S);
-  const said = linesOf(revision, 1, 'starting auto revision compaction', 'completed auto revision compaction');
-  expect(said.map(({ fields }) => Object.fromEntries(fields))).toEqual([
+  const output = linesOf(revision, 1, 'starting auto revision compaction', 'completed auto revision compaction');
+  expect(output.map(({ fields }) => Object.fromEntries(fields))).toEqual([
     { revision: 5, 'revision-compaction-retention': 5 },
     { revision: 5, 'revision-compaction-retention': 5, took: '0s' },
   ]);

@@ -12,7 +12,7 @@ import {
   ask,
   type Cluster,
   call,
-  createClusterWithLeader,
+  createLedCluster,
   get,
   grant,
   heal,
@@ -28,7 +28,7 @@ const WHOLES: readonly string[] = ['config', 'raft', 'kv', 'leases', 'auth', 'me
 
 /** A leader that has just been isolated, with pending work in every part of its state. */
 function busyCluster(): Cluster {
-  const cluster = createClusterWithLeader(3, { options: { autoCompaction: { mode: 'periodic', period: 3_600_000_000 } } });
+  const cluster = createLedCluster(3, { options: { autoCompaction: { mode: 'periodic', period: 3_600_000_000 } } });
   const leader = memberOf(cluster, 1);
   const [, second, third] = cluster.nodes.map(({ config }) => config.id);
   if (second === undefined || third === undefined) throw new Error('there are three members');
@@ -90,7 +90,7 @@ test('no part of a clone changes while the original continues', () => {
   const member = memberOf(cluster, 1);
   const copy = cloneMember(member);
   const before = memberDigest(copy);
-  const fresh = recordsOf(memberOf(createClusterWithLeader(3), 1));
+  const fresh = recordsOf(memberOf(createLedCluster(3), 1));
   for (const [name, record] of recordsOf(member)) expect(record, `something is in ${name}`).not.toEqual(fresh.get(name));
   heal(cluster);
   advanceTime(cluster, 10_000_000);

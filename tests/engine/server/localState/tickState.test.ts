@@ -5,7 +5,7 @@ import {
   advanceTime,
   ask,
   call,
-  createClusterWithLeader,
+  createLedCluster,
   get,
   grant,
   heal,
@@ -20,7 +20,7 @@ import {
 const SECOND = 1_000_000;
 
 test('a leader with a stalled disk does not tick Raft: one tick is deferred and the rest are dropped', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   const leader = memberOf(cluster, 1);
   let { now } = cluster;
   const give = (input: MemberInput, after = 0): readonly MemberOutput[] => {
@@ -46,7 +46,7 @@ test('a leader with a stalled disk does not tick Raft: one tick is deferred and 
 });
 
 test('with asynchronous storage, ticks do not wait for the disk', () => {
-  const cluster = createClusterWithLeader(3, { storageWrites: 'async' });
+  const cluster = createLedCluster(3, { storageWrites: 'async' });
   const leader = memberOf(cluster, 1);
   const request = { type: 'request', call: 999, request: put('k', 'v'), requireLeader: false, token: undefined } as const;
   handleInput(leader, request, cluster.now);
@@ -55,7 +55,7 @@ test('with asynchronous storage, ticks do not wait for the disk', () => {
 });
 
 test('a leader with a stalled disk confirms its leadership before it answers a keep-alive', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   const leader = memberOf(cluster, 1);
   const id = grant(cluster, 1, 60);
   const give = (input: MemberInput, at: number) => handleInput(leader, input, cluster.now + at);
@@ -67,15 +67,15 @@ test('a leader with a stalled disk confirms its leadership before it answers a k
 });
 
 test('only the newly elected member attributes a timeout to the previous leaderâ€™s failure', () => {
-  const codes = [2, 3].map((asker) => {
-    const cluster = createClusterWithLeader(3);
+  const codes = [2, 3].map((requester) => {
+    const cluster = createLedCluster(3);
     isolate(cluster, 1);
-    const write = ask(cluster, asker, put('k', 'v')); // forwarded to a leader that receives nothing
+    const write = ask(cluster, requester, put('k', 'v')); // forwarded to a leader that receives nothing
     advanceTime(cluster, 8 * SECOND);
     expect(leaderOf(cluster)).toBeGreaterThan(0);
     const [elected] = [2, 3].filter((ordinal) => memberOf(cluster, ordinal).raft.role === 'StateLeader');
-    expect(memberOf(cluster, asker).clock.electedAt === undefined).toBe(asker !== elected);
-    return [asker === elected, outcomeOf(cluster, write)];
+    expect(memberOf(cluster, requester).clock.electedAt === undefined).toBe(requester !== elected);
+    return [requester === elected, outcomeOf(cluster, write)];
   });
   expect(codes).toEqual([
     [true, 'timeoutDueToLeaderFail'],
@@ -84,12 +84,12 @@ test('only the newly elected member attributes a timeout to the previous leaderâ
 });
 
 test('a response header has the last applied term, not that of a failed election', () => {
-  const cluster = createClusterWithLeader(3);
+  const cluster = createLedCluster(3);
   const termOf = (ordinal: number) => must(call(cluster, ordinal, { type: 'status' }), 'status');
   const before = termOf(2);
   expect([before.raftTerm, before.header.raftTerm]).toEqual([1, 1]);
   // Without PreVote an isolated member keeps incrementing its term.
-  const alone = createClusterWithLeader(3, { preVote: false });
+  const alone = createLedCluster(3, { preVote: false });
   isolate(alone, 3);
   advanceTime(alone, 10 * SECOND);
   expect(memberOf(alone, 3).raft.term).toBeGreaterThan(2);

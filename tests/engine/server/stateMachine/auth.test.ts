@@ -16,7 +16,7 @@ import {
   type Cluster,
   call,
   commandsIn,
-  createClusterWithLeader,
+  createLedCluster,
   del,
   get,
   heal,
@@ -60,13 +60,13 @@ const SETUP: readonly AuthRequest[] = [
 ];
 
 function guarded(count: number): Cluster {
-  const cluster = createClusterWithLeader(count);
+  const cluster = createLedCluster(count);
   all(cluster, SETUP);
   return cluster;
 }
 
 test('users and roles: each invalid request has its own error, and each change advances the auth revision', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   const revision = () => must(call(cluster, 1, { type: 'authStatus' }), 'authStatus').authRevision;
   expect(revision()).toBe(1);
   all(cluster, [
@@ -106,7 +106,7 @@ test('users and roles: each invalid request has its own error, and each change a
 });
 
 test('permissions are sorted by key, and a second grant on the same range replaces the first', () => {
-  const cluster = createClusterWithLeader(1);
+  const cluster = createLedCluster(1);
   all(cluster, [
     { type: 'authRoleAdd', name: 'r' },
     permit('r', 'read', 'z'),
@@ -316,7 +316,7 @@ test('TestAuthAlarm, TestAuthCompact: requests from users other than root are re
 });
 
 test('the receiving member hashes a password once, with a unique salt, and the entry carries the hash', () => {
-  const cluster = createClusterWithLeader(3, { options: { bcryptCost: 5 } });
+  const cluster = createLedCluster(3, { options: { bcryptCost: 5 } });
   for (const name of ['a', 'b'])
     must(call(cluster, 2, { type: 'authUserAdd', name, password: 'same', noPassword: false }), 'authUserAdd');
   const logged = logOf(cluster, 1).flatMap((request) => (request.type === 'authUserAdd' ? [request.passwordHash] : []));

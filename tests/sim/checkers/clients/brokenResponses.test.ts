@@ -74,7 +74,7 @@ function end(call: number, outcome: Extract<ClientNotification, { type: 'end' }>
 const fail = (call: number, code: ApiErrorCode) => end(call, { type: 'error', error: { code } });
 
 function responseOf(call: number): UnaryResponse & { kvs: KeyValue[] } {
-  const item = output.news.find((each) => each.type === 'end' && each.call === call);
+  const item = output.notifications.find((each) => each.type === 'end' && each.call === call);
   if (item?.type !== 'end' || item.outcome.type !== 'ok') throw new Error(`call ${call} has failed`);
   return item.outcome.response as never;
 }
@@ -153,9 +153,9 @@ test.each<[string, string | undefined, Change]>([
   ['a watch is canceled without a compaction', 'watchResumable', deliver(2, () => [canceled(3)])],
   ['a lease expires before the TTL of its keep-alive', 'leaseNeverEarly', respond(keepAlive, () => ({ ttl: 3 }))],
 ])('%s: %s', (_, rule, change) => {
-  const news = output.news.flatMap(change);
-  expect(news).not.toEqual(output.news);
-  expect(checkWith({ news }).rules[0]).toBe(rule);
+  const notifications = output.notifications.flatMap(change);
+  expect(notifications).not.toEqual(output.notifications);
+  expect(checkWith({ notifications }).rules[0]).toBe(rule);
 });
 
 describe('a revocation', () => {
@@ -175,7 +175,9 @@ describe('a revocation', () => {
 });
 
 test('a violation is reported when the response arrives, with both operations and what each saw', () => {
-  const { violations, checker } = checkWith({ news: output.news.flatMap(atRevision(localFirst, 3)).flatMap(atRevision(readA, 3)) });
+  const { violations, checker } = checkWith({
+    notifications: output.notifications.flatMap(atRevision(localFirst, 3)).flatMap(atRevision(readA, 3)),
+  });
   const returned = checker.byCall.get(readA)?.returned;
   expect(violations[0]).toMatchObject({
     time: returned,
@@ -185,7 +187,7 @@ test('a violation is reported when the response arrives, with both operations an
     ],
   });
   expect(checker.conflict?.calls).toEqual([nested, readA]);
-  const wrong = checkWith({ news: output.news.flatMap(respond(readPast, () => ({ kvs: [] }))) });
+  const wrong = checkWith({ notifications: output.notifications.flatMap(respond(readPast, () => ({ kvs: [] }))) });
   expect(wrong.violations[0]?.facts).toMatchObject([
     { type: 'storeState', call: putA, detail: { key: 'a', value: '1' } },
     { type: 'response', call: readPast, detail: { key: 'a', value: undefined } },
@@ -194,8 +196,11 @@ test('a violation is reported when the response arrives, with both operations an
 
 test('once members have applied different entries, only contradictions between responses count', () => {
   const rows = output.rows.map((row) => (row.kind === ROW_KIND.append && row.a === follower ? { ...row, term: 9 } : row));
-  const miscounted = checkWith({ rows, news: output.news.flatMap(respond(readSorted, () => ({ count: 2 }))) });
+  const miscounted = checkWith({ rows, notifications: output.notifications.flatMap(respond(readSorted, () => ({ count: 2 }))) });
   expect([miscounted.rules, miscounted.undecided > 10]).toEqual([[], true]);
   const otherValue = respond(localFirst, ({ kvs }) => ({ kvs: [{ ...kvs[0], value: '?' }] }));
-  expect(checkWith({ rows, news: output.news.flatMap(otherValue) }).checker.conflict?.calls).toEqual([putB, localFirst]);
+  expect(checkWith({ rows, notifications: output.notifications.flatMap(otherValue) }).checker.conflict?.calls).toEqual([
+    putB,
+    localFirst,
+  ]);
 });

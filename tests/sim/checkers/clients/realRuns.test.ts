@@ -129,7 +129,7 @@ test.each([0, 1_000])('a restored store is checked, with its revision raised by 
   send(original, { type: 'leaseGrant', id: LEASE, ttl: 2 }, 1);
   for (const request of [putOf('a', '1'), putOf('a', '2'), putOf('b', '3', LEASE)]) send(original, request, 1);
   send(original, { type: 'snapshot' }, 1);
-  const snapshot = original.news
+  const snapshot = original.notifications
     .map((item) => (item.type === 'message' && 'blob' in item.response ? item.response.blob : ''))
     .join('');
   const cluster = createLedCluster(3, {

@@ -122,7 +122,7 @@ describe('a file', () => {
     await offerRestore(overlay, hugeFile(FILE.slice(0, 25)));
     expect(overlay.getState().opened.restore?.file?.outcome).toEqual({
       ok: false,
-      error: { code: 'size', at: 21, said: FILE.length, size: 300_000_000 },
+      error: { code: 'size', at: 21, declared: FILE.length, size: 300_000_000 },
     });
     const body = 300_000_000 - 57;
     const length = String.fromCharCode(body >>> 24, (body >>> 16) & 255, (body >>> 8) & 255, body & 255);
