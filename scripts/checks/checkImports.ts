@@ -1,11 +1,12 @@
 /**
  * Enforces the architecture (scripts/checks/layers.ts, ARCHITECTURE.md): imports point down and go through a layer's index, files and
  * folders form no cycles, deterministic layers use nothing nondeterministic, exports are named, long files give a reason, cited
- * paths exist, trace columns are read through accessors, and only `ui/persistence` accesses browser storage. Prints each violation
- * as `file:line reason`, then a count.
+ * paths exist, trace columns are read through accessors, only `ui/persistence` accesses browser storage, and only `ui/session`
+ * replaces the run. Prints each violation as `file:line reason`, then a count.
  *
  *     npm run tidy
  */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -13,6 +14,7 @@ import { checkCitations } from './citedPaths.ts';
 import { findCycles } from './cycles.ts';
 import { LAYERS, type Layer } from './layers.ts';
 import { isNode, type Node, parse, type Reference, referenceOf, textOf, walk } from './syntaxTree.ts';
+import { crowdedUiFolders, uiImportError } from './uiFolders.ts';
 
 /** One broken rule. `file` is relative to the root of the tree, with forward slashes; `line` counts from 1. */
 export interface Violation {
@@ -28,6 +30,7 @@ export function checkTree(root: string): { readonly files: number; readonly viol
     ...missingReadmes(root),
     ...sources.flatMap((source) => checkSource(root, source)),
     ...findCycles(sources),
+    ...crowdedUiFolders(root),
     ...checkCitations(root),
   ];
   violations.sort((a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1));
@@ -90,8 +93,9 @@ const NONDETERMINISTIC_METHODS = new Map([
   ['toLocaleUpperCase', 'depends on the locale'],
 ]);
 
-/** The browser's storage APIs, and the only file that may use each. */
-const STORAGE_OWNERS = new Map([
+/** The browser's storage APIs and the setter of the current run, and the only file that may use each. */
+const OWNERS = new Map([
+  ['setRuns', 'src/ui/session/replaceRun.ts'],
   ['localStorage', 'src/ui/persistence/storage.ts'],
   ['sessionStorage', 'src/ui/persistence/storage.ts'],
   ['indexedDB', 'src/ui/persistence/openDatabase.ts'],
@@ -122,7 +126,7 @@ function readSource(root: string, path: string): Source {
     const why = isDefaultExport(node)
       ? 'has a default export: use named exports'
       : (rawColumnOf(node, parent, field, file) ??
-        (deterministic ? nondeterminismOf(node, parent, field) : storageAccessOf(node, file)));
+        (deterministic ? nondeterminismOf(node, parent, field) : ownedNameError(node, parent, field, file)));
     if (why !== undefined) misuses.push({ file, line: lineAt(node.start), why });
   });
   if (isTooLong(text)) misuses.push({ file, line: MAX_LINES + 1, why: 'is over 400 lines long, and its header does not say why' });
@@ -139,9 +143,10 @@ function isDefaultExport(node: Node): boolean {
   return node.type === 'ExportSpecifier' && isNode(node.exported) && node.exported.name === 'default';
 }
 
-function storageAccessOf(node: Node, file: string): string | undefined {
-  const owner = node.type === 'Identifier' ? STORAGE_OWNERS.get(String(node.name)) : undefined;
-  return owner === undefined || owner === file ? undefined : `uses ${node.name}: go through ${owner}`;
+function ownedNameError(node: Node, parent: Node | undefined, field: string, file: string): string | undefined {
+  const owner = node.type === 'Identifier' ? OWNERS.get(String(node.name)) : undefined;
+  const isDeclaration = field === 'key' && parent?.shorthand !== true && file === 'src/ui/core/stores/runs.ts';
+  return owner === undefined || owner === file || isDeclaration ? undefined : `uses ${node.name}: go through ${owner}`;
 }
 
 /** Finds `row.p` and `{ p } = row`. The check knows no types, so no other object may have a property `p`, `q` or `r` that is read. */
@@ -230,7 +235,7 @@ function fileImportError(root: string, from: string, layer: Layer, specifier: st
   if (layer.packages.includes(target)) return undefined;
   const other = layerOf(target);
   if (other === undefined) return `imports ${specifier}, which is outside all layers`;
-  if (other === layer) return undefined;
+  if (other === layer) return layer.folder === 'ui' ? uiImportError(from, target) : undefined;
   const module = target.slice(`src/${other.folder}/`.length).replace(/\.tsx?$/, '');
   const rule = layer.mayImport.find((entry) => entry.split(':')[0] === other.folder);
   if (rule === undefined) return `${layer.folder} must not import ${other.folder}${rankHint(layer, other)}`;

@@ -56,6 +56,22 @@ export const LAYERS: readonly Layer[] = [
   ),
 ];
 
+/** The folders of `src/ui` from the top down: imports point down this list. The folders inside `features` do not import each other. */
+export const UI_FOLDERS: readonly string[] = [
+  'app',
+  'pages',
+  'learn',
+  'features',
+  'regions',
+  'session',
+  'persistence',
+  'components',
+  'core',
+];
+
+/** The most files that a folder of `src/ui` may have, without those of its subfolders. */
+export const MAX_UI_FOLDER_FILES = 30;
+
 function layer(folder: string, rank: number | undefined, mayImport: readonly string[], packages: readonly string[]): Layer {
   return { folder, rank, mayImport, packages, deterministic: false };
 }

@@ -25,12 +25,12 @@ import { HasInspector } from '../core/inspectorContext.ts';
 import { useKeyboardShortcuts } from '../core/keyboardShortcuts.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
 import { useLoadedMessages } from '../core/lazy/useLoadedMessages.ts';
+import { type Slots, SlotsContext } from '../core/slots.ts';
 import { shownPanels } from '../core/stores/panels.ts';
 import { visibleDockView } from '../core/stores/workbench.ts';
 import { applyFontWidth, applyTheme } from '../core/theme/applyTheme.ts';
 import { DARK } from '../core/theme/mediaQueries.ts';
 import { useDoubleClickGuard } from '../core/useDoubleClickGuard.ts';
-import { FileDropTarget } from '../features/openRun/FileDropTarget.tsx';
 import { UnsafeBanner } from '../learn/lab/UnsafeBanner.tsx';
 import { WelcomeBar } from '../learn/welcome/WelcomeBar.tsx';
 import { Dock } from '../regions/dock/Dock.tsx';
@@ -48,7 +48,10 @@ import { Stage } from '../regions/stage/Stage.tsx';
 import { TimelineBar } from '../regions/timeline/TimelineBar.tsx';
 import { SharedTimelineScale } from '../regions/timeline/timelineScale.tsx';
 import { TopBar } from '../regions/topbar/TopBar.tsx';
+import { ActivityBanners, ActivityHeader, LessonStep } from './ActivityViews.tsx';
 import styles from './App.module.css';
+import { FileDropTarget } from './files/FileDropTarget.tsx';
+import { openUserFiles } from './files/openUserFiles.ts';
 import { Overlays } from './Overlays.tsx';
 import { readUrlParams } from './urlParams.ts';
 import { ViolationAlert } from './ViolationAlert.tsx';
@@ -64,6 +67,8 @@ const EmbedPage = lazyComponent(() => import('../pages/embed/EmbedPage.tsx').the
 
 const InlineView = lazyComponent(() => import('./InlineView.tsx').then((module) => module.InlineView), ChunkError);
 
+const SLOTS: Slots = { ActivityHeader, LessonStep, loadMenus: () => import('./commands/menuItems.ts'), openFiles: openUserFiles };
+
 /** Loads framer-motion's animation features after the first paint. */
 const loadMotion = () => import('../core/lazy/motionFeatures.ts').then((module) => module.domAnimation);
 
@@ -71,7 +76,9 @@ const loadMotion = () => import('../core/lazy/motionFeatures.ts').then((module) 
 export function App({ app, messages }: { readonly app: AppServices; readonly messages: Messages }) {
   return (
     <AppProvider app={app}>
-      <Layout first={messages} />
+      <SlotsContext value={SLOTS}>
+        <Layout first={messages} />
+      </SlotsContext>
     </AppProvider>
   );
 }
@@ -100,6 +107,7 @@ function Layout({ first }: { readonly first: Messages }) {
             <HasInspector value>{phone ? <Phone key={generation} /> : <Desktop key={generation} />}</HasInspector>
           )}
           <ViolationAlert />
+          <ActivityBanners />
           <Overlays />
           <FileDropTarget />
         </MotionConfig>

@@ -11,7 +11,6 @@ const LONG_REPLAY = 10_000_000;
 
 export function Overlays() {
   useReplayProgress();
-  useSceneTask();
   return useOverlay(({ opened }) => Object.keys(opened).length > 0) && <OpenOverlays />;
 }
 
@@ -26,17 +25,6 @@ function useReplayProgress(): void {
     overlay.getState().open('replayProgress');
     return () => overlay.getState().close('replayProgress');
   }, [overlay, isReplaying]);
-}
-
-/** Shows a scene's task while that scene, or a branch of it, is the current run. */
-function useSceneTask(): void {
-  const { overlay, recent } = useApp();
-  const run = useRun();
-  useEffect(() => {
-    const { sceneTask } = recent.getState().infoOf(run);
-    if (sceneTask === undefined) overlay.getState().close('sceneTask');
-    else overlay.getState().open('sceneTask', { id: sceneTask });
-  }, [overlay, recent, run]);
 }
 
 /** No overlay can be shown without the table, so all of them close. */

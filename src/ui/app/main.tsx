@@ -2,6 +2,7 @@
  * The page's entry point. Opens the run in the URL, or the tab's autosaved run, or a fresh five-member cluster with the seed and
  * quota of the URL. `?lesson=` and `?scene=` then replace it. `?notes=` and `?live` mount other pages instead.
  */
+import { loadLessonPlayer } from '../learn/lessons/openLesson.ts';
 import '../core/fonts/preloadFonts.ts';
 import { createRoot } from 'react-dom/client';
 import { DEFAULT_RUN, openRestoredRun, openRun, type Run } from '../../workers/index.ts';
@@ -62,10 +63,7 @@ else if (canStart) {
       assignmentsOpened?.then(() => openLinkedContent(app, contentLink)).catch(app.actions.reportChunkError);
     if (loadClass() !== undefined) app.overlay.getState().open('projector');
     if (embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined)
-      Promise.all([import('../learn/lessons/openLesson.ts'), assignmentsOpened]).then(
-        ([{ resumeLesson }]) => resumeLesson(app, hasLink),
-        app.actions.reportChunkError,
-      );
+      void Promise.all([loadLessonPlayer(app), assignmentsOpened]).then(([player]) => player?.resume(hasLink));
     if (resumes ? loading === undefined : embed === undefined)
       void Promise.all([whenStarted(first), drawn.then(afterFirstPaint)]).then(() => enableAutosave(app, resumes));
     // Precaching must not compete with the first view. The development server's files change too often to cache.

@@ -1,19 +1,20 @@
 /** Restores a tab after a reload (its run, branches and recent runs) and starts autosave. */
 
 import type { AppServices } from '../core/appContext.tsx';
+import { SCENE } from '../core/stores/activity.ts';
 import { loadPorts } from '../features/externalClients/persistedPorts.ts';
 import { loadTutorialRow } from '../learn/tutorial/storedProgress.ts';
 import { autosave } from '../persistence/autosave.ts';
 import { type AutosaveDb, openAutosaveDb, type TabRun } from '../persistence/autosaveDb.ts';
+import { storedActivityOf } from '../persistence/autosaveRecords.ts';
 import { readTree } from '../persistence/branchDb.ts';
 import { isOtherEngine } from '../persistence/digestSampler.ts';
 import { warnIfReplayDiffers } from '../persistence/importExport/resultDigests.ts';
-import { reopenRun } from '../persistence/reopenRun.ts';
+import { type OpenedRun, reopenRun } from '../persistence/reopenRun.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
 import { acquireTabName, previousTabName } from '../persistence/tabName.ts';
 import { retryDelayMs } from '../persistence/writeQueue.ts';
 import { reportWrite } from '../persistence/writeStatus.ts';
-import type { OpenedRun } from '../session/importRun.ts';
 import { archiveClosedTabs, offerClosedTab } from '../session/recentRuns/closedTabs.ts';
 import { loadRecentManager } from '../session/recentRuns/loadManager.ts';
 import { historyOf, recentKey } from '../session/recentRuns/records.ts';
@@ -56,10 +57,12 @@ export async function restoreTab(before: string | undefined): Promise<RestoredTa
       storedRun: opened,
       start(app) {
         app.attachSessions(opened);
-        const row = loadTutorialRow(info.id);
-        // Without its lesson or tutorial bar, an exercise continues as a scene.
-        const origin = info.isGuided && !isInLesson && row === undefined ? { isGuided: false, isScene: true } : {};
-        app.recent.getState().track(opened.run, { ...info, ...origin, isEdited: info.isEdited || tree !== undefined });
+        const activity = storedActivityOf(info);
+        const row = activity.type === 'exercise' ? loadTutorialRow(info.id) : undefined;
+        // Without its lesson or tutorial row, an exercise continues as a scene.
+        const resumed = activity.type === 'exercise' && !isInLesson ? SCENE : activity;
+        app.runs.getState().setActivity(row === undefined ? resumed : { type: 'tutorial', row });
+        app.recent.getState().track(opened.run, { id: info.id, isEdited: info.isEdited || tree !== undefined });
         app.recent.setState({ keys });
         const { loadManager } = app.branches.getState();
         if (tree !== undefined) void loadManager().then((manager) => manager?.attach(opened.run, tree));
@@ -67,9 +70,7 @@ export async function restoreTab(before: string | undefined): Promise<RestoredTa
         if (stored.meant !== undefined && isOtherEngine(stored.meant))
           void warnIfReplayDiffers(app, opened.run, stored.meant.digests);
         if (row !== undefined)
-          import('../learn/tutorial/openRow.ts')
-            .then(({ resumeRow }) => resumeRow(app, row, info.id))
-            .catch(app.actions.reportChunkError);
+          import('../learn/tutorial/openRow.ts').then(({ resumeRow }) => resumeRow(app)).catch(app.actions.reportChunkError);
         // Reopen the ports that were open before the reload: external clients will reconnect.
         if (loadPorts() !== undefined)
           import('../features/externalClients/portBridge.ts')

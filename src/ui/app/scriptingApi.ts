@@ -5,9 +5,11 @@
  *     await run.advanceTo(run.live() + 5_000_000); // five virtual seconds, then it pauses
  *     run.frame().members.map((member) => member.role);
  */
+
 import { openPlannedRun, type RunPlan } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { isComponentLoading } from '../core/lazy/lazyComponent.tsx';
+import { replaceRun } from '../session/replaceRun.ts';
 import { type ScriptedRun, withScriptAliases } from './scriptAliases.ts';
 
 export interface ScriptingApi {
@@ -33,7 +35,8 @@ declare global {
 }
 
 /** @param drawn resolves after the first render */
-export function createScriptingApi({ runs, scheduler }: AppServices, drawn: Promise<void>): ScriptingApi {
+export function createScriptingApi(app: AppServices, drawn: Promise<void>): ScriptingApi {
+  const { runs, scheduler } = app;
   let paints = 0;
   scheduler.register(() => {
     paints++;
@@ -42,7 +45,7 @@ export function createScriptingApi({ runs, scheduler }: AppServices, drawn: Prom
     run: () => withScriptAliases(runs.getState().run),
     open(plan) {
       const run = openPlannedRun(plan);
-      runs.getState().replace(run);
+      replaceRun(app, { run, isFinal: true });
       return withScriptAliases(run);
     },
     wake: () => scheduler.wake(),

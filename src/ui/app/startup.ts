@@ -26,15 +26,19 @@ export function loadInitialRun(location: Location, resumes: boolean): Promise<St
       const restored = resumes ? await restoreTab(tab) : undefined;
       return (begin, start) => {
         const own = restored?.storedRun;
-        const first = own ?? (read?.ok === true ? startImportedRun(read.value) : undefined);
+        const first = own ?? (read?.ok === true ? startImportedRun(read.value.run) : undefined);
         const app = begin(first?.run ?? start());
         if (own === undefined && first !== undefined) {
           app.attachSessions(first);
           app.recent.getState().track(first.run);
         }
         if (own === undefined && read?.ok === true) {
-          app.actions.announceOpened(read.value.run.title, read.value.ignored);
-          void warnIfReplayDiffers(app, app.runs.getState().run, read.value.run.digests);
+          const { run, ignored } = read.value;
+          if (run.title !== '' || ignored.length > 0)
+            app.toasts
+              .getState()
+              .show({ text: (messages) => messages.persistence.opened(run.title, ignored), undo: undefined, tone: 'done' });
+          void warnIfReplayDiffers(app, app.runs.getState().run, run.digests);
         }
         restored?.start(app);
         // The link replaces the tab's own run, which becomes a recent run. A damaged link is refused.
@@ -80,14 +84,11 @@ export async function openAssignments(app: AppServices): Promise<void> {
 
 /** Replaces the first run with a URL's lesson or scene, and removes the parameter, so that a reload continues instead of starting over. */
 export async function openLinkedContent(app: AppServices, link: ContentLink): Promise<void> {
-  const [{ openContentLink }] = await Promise.all([
-    import('../learn/catalog/openContentLink.ts'),
-    whenStarted(app.runs.getState().run),
-  ]);
+  const [{ openContent }] = await Promise.all([import('../learn/openContent.ts'), whenStarted(app.runs.getState().run)]);
   const url = new URL(window.location.href);
   for (const name of CONTENT_PARAMS) url.searchParams.delete(name);
   window.history.replaceState(window.history.state, '', url);
-  await openContentLink(app, link);
+  await openContent(app, link);
 }
 
 /** Removes the link and the names of its switches from the URL, so that a reload continues the run instead of reopening the link. */

@@ -67,7 +67,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   const pageState = createPageState();
   const scheduler = createScheduler();
   scheduler.attach(first);
-  runs.subscribe(({ run }) => scheduler.attach(run));
+  runs.subscribe(({ run }, before) => run !== before.run && scheduler.attach(run));
   const selection = createSelection();
   const panels = createPanels();
   const sequence = createSequenceStore();
@@ -86,7 +86,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   });
   const workbench = createWorkbench(settings);
   const branches = createBranches();
-  revealOpenedContent(workbench, { panels, pageState, branches });
+  revealOpenedContent(workbench, { runs, panels, pageState, branches });
   const runInNewBranch = (act: () => void) =>
     void branches
       .getState()
@@ -97,7 +97,7 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   // While a run replays its journal, its consoles have not resumed yet.
   const sessions = (run: Run) => (run.state().phase === 'starting' ? undefined : registry?.sessionsOf(run)) ?? attached.get(run);
   const recent = createRecent(runs, sessions);
-  const actions = createAppActions({ runs, recent, toasts, pageState, settings, scheduler, runInNewBranch });
+  const actions = createAppActions({ runs, toasts, pageState, settings, scheduler, runInNewBranch });
   const media = (query: string) => (root.ownerDocument.defaultView ?? window).matchMedia(query);
   const showPanel = (panel: PanelId) => {
     if (!media(PHONE).matches) return panels.getState().show(panel);

@@ -1,4 +1,5 @@
 /** Selector hooks for the run and the stores. A component re-renders only when its selected value changes. */
+
 import { useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Language } from '../../i18n/index.ts';
@@ -6,6 +7,7 @@ import type { Frame } from '../../view/index.ts';
 import type { Run, RunState } from '../../workers/index.ts';
 import { useApp } from './appContext.tsx';
 import type { Painter, PaintRate } from './rendering/frameScheduler.ts';
+import type { Activity } from './stores/activity.ts';
 import type { Branches } from './stores/branches.ts';
 import type { OverlayState } from './stores/overlay.ts';
 import type { PageState } from './stores/pageState.ts';
@@ -30,6 +32,10 @@ export function useRun(): Run {
 
 export function useRuns<T>(select: (runs: Runs) => T, equal?: Equal<T>): T {
   return useStore(useApp().runs, select, equal);
+}
+
+export function useActivity<T>(select: (activity: Activity) => T): T {
+  return useRuns((runs) => select(runs.activity));
 }
 
 export function useRecent<T>(select: (recent: Recent) => T): T {
@@ -179,7 +185,7 @@ export function useMedia(query: string): boolean {
   );
 }
 
-function useStore<S, T>(store: StoreApi<S>, select: (state: S) => T, equal?: Equal<T>): T {
+function useStore<S, T>(store: Pick<StoreApi<S>, 'subscribe' | 'getState'>, select: (state: S) => T, equal?: Equal<T>): T {
   return useSelected(store.subscribe, store.getState, select, equal);
 }
 

@@ -1,7 +1,9 @@
 /** The table of all keyboard shortcuts that do not belong to one focused widget. The help dialog lists its labelled rows. */
+
 import type { Messages } from '../../i18n/index.ts';
 import type { AppServices } from './appContext.tsx';
 import { goToAnnotation } from './run/annotationNavigation.ts';
+import { navigateActivity } from './stores/activity.ts';
 import { MAXIMIZABLE_REGIONS } from './stores/workbench.ts';
 
 export interface KeyPress {
@@ -151,24 +153,24 @@ function typeIntoLoadingPalette({ overlay }: AppServices, { key, typed }: KeyPre
   return true;
 }
 
-export function togglePlayback({ runs, pageState }: AppServices): void {
+export function togglePlayback({ runs }: AppServices): void {
   const { run } = runs.getState();
   if (run.state().playing) run.pause();
-  else if (!pageState.getState().guide?.navigate('play')) run.play();
+  else if (!navigateActivity(runs.getState().activity, 'play')) run.play();
 }
 
-export function stepBack({ runs, pageState }: AppServices): void {
-  if (!pageState.getState().guide?.navigate('back')) runs.getState().run.stepBack();
+export function stepBack({ runs }: AppServices): void {
+  if (!navigateActivity(runs.getState().activity, 'back')) runs.getState().run.stepBack();
 }
 
-export function stepForward({ runs, pageState }: AppServices, { shiftKey }: Pick<KeyPress, 'shiftKey'>): void {
-  if (shiftKey || !pageState.getState().guide?.navigate('on')) runs.getState().run.step(shiftKey ? 'row' : 'decision');
+export function stepForward({ runs }: AppServices, { shiftKey }: Pick<KeyPress, 'shiftKey'>): void {
+  if (shiftKey || !navigateActivity(runs.getState().activity, 'next')) runs.getState().run.step(shiftKey ? 'row' : 'decision');
 }
 
 /** Goes to the previous or next lesson step or annotation, if there is one. */
-function turnPage({ runs, pageState }: AppServices, { key }: KeyPress): boolean {
+function turnPage({ runs }: AppServices, { key }: KeyPress): boolean {
   const isBack = key === 'PageUp';
-  return pageState.getState().guide?.navigate(isBack ? 'back' : 'on') || goToAnnotation(runs.getState().run, isBack);
+  return navigateActivity(runs.getState().activity, isBack ? 'back' : 'next') || goToAnnotation(runs.getState().run, isBack);
 }
 
 function focusConsole({ pageState }: AppServices): void {

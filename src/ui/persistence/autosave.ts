@@ -1,9 +1,11 @@
 /** Autosave: polls the current run and persists its changes to IndexedDB, with periodic checkpoints. */
+
 import type { Checkpoint, Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import type { Sessions } from '../core/stores/consoles.ts';
 import { whenStarted } from '../core/stores/runs.ts';
 import type { AutosaveDb, RunContext } from './autosaveDb.ts';
+import { toStoredInfo } from './autosaveRecords.ts';
 import { createDigestSampler } from './digestSampler.ts';
 import { hasReplayed } from './reopenRun.ts';
 import { retryDelayMs } from './writeQueue.ts';
@@ -48,7 +50,7 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean):
 
   function contextOf(run: Run): RunContext {
     const { infoOf, keys } = app.recent.getState();
-    return { sessions: app.sessions(run), history: { info: infoOf(run), keys } };
+    return { sessions: app.sessions(run), history: { info: toStoredInfo(infoOf(run), app.runs.getState().activityOf(run)), keys } };
   }
 
   function poll(): void {

@@ -1,8 +1,13 @@
 /** Turns a serialized run back into a running one. */
 import { type KeptTab, openSavedRun, type Run } from '../../workers/index.ts';
-import type { ConsoleTab } from '../core/stores/consoles.ts';
+import type { ConsoleTab, Sessions } from '../core/stores/consoles.ts';
 import type { SerializedRun } from '../core/stores/serializedRun.ts';
-import type { OpenedRun } from '../session/importRun.ts';
+
+/** A run that is replaying to its opening time, with its console sessions. */
+export interface OpenedRun {
+  readonly run: Run;
+  readonly sessions: Sessions | undefined;
+}
 
 const sources = new WeakMap<Run, SerializedRun>();
 

@@ -1,21 +1,16 @@
 /** Imports a run from a link or a file, or shows why it is invalid. */
+
 import type { Result } from '../../base/index.ts';
-import { loadRunFormat, openSavedRun, type ReadRun, type Run, type RunReadError } from '../../workers/index.ts';
+import { loadRunFormat, openSavedRun, type ReadRun, type Run, type RunReadError, type SavedRun } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
-import type { Sessions } from '../core/stores/consoles.ts';
-import type { RunInfo } from '../core/stores/recentRuns.ts';
 import { PHONE } from '../core/theme/mediaQueries.ts';
 import { importSessions } from '../persistence/importExport/importSessions.ts';
 import { warnIfReplayDiffers } from '../persistence/importExport/resultDigests.ts';
 import { bytesOfFile } from '../persistence/importExport/snapshotFile.ts';
+import type { OpenedRun } from '../persistence/reopenRun.ts';
+import { type Replacement, replaceRun } from './replaceRun.ts';
 
 export { warnIfReplayDiffers };
-
-/** A run that is replaying to its opening time, with its console sessions. */
-export interface OpenedRun {
-  readonly run: Run;
-  readonly sessions: Sessions | undefined;
-}
 
 /** @param link the value of `#run=` */
 export async function readLink(link: string): Promise<Result<ReadRun, RunReadError>> {
@@ -23,7 +18,7 @@ export async function readLink(link: string): Promise<Result<ReadRun, RunReadErr
   return withinRowBudget(decodeRunLink(link));
 }
 
-export function startImportedRun({ run }: ReadRun): OpenedRun {
+export function startImportedRun(run: SavedRun): OpenedRun {
   const sessions = importSessions(run.consoles);
   // On a phone an open console would cover the cluster.
   const open = sessions?.open === true && !matchMedia(PHONE).matches;
@@ -48,25 +43,22 @@ export async function importRunFile(app: AppServices, file: File): Promise<void>
   }
 }
 
-/**
- * @param name the file's name; '' for a link
- * @param origin marks a scene, or a run of the tutorial
- * @returns the new current run; undefined if `read` is an error
- */
-export function importRun(
+/** @param name the file's name; '' for a link @returns the new current run; undefined if `read` is an error */
+export function importRun(app: AppServices, name: string, read: Result<ReadRun, RunReadError>): Run | undefined {
+  if (read.ok) return openSaved(app, read.value.run, {}, read.value.ignored);
+  app.overlay.getState().open('openError', { name, error: read.error });
+  return undefined;
+}
+
+/** Replaces the current run with a saved one, with Undo. @param ignored the unknown fields of its file */
+export function openSaved(
   app: AppServices,
-  name: string,
-  read: Result<ReadRun, RunReadError>,
-  origin?: Partial<RunInfo>,
-): Run | undefined {
-  if (!read.ok) {
-    app.overlay.getState().open('openError', { name, error: read.error });
-    return undefined;
-  }
-  const opened = startImportedRun(read.value);
-  app.attachSessions(opened);
-  app.recent.getState().track(opened.run, origin);
-  app.actions.open(opened.run, read.value.run.title, read.value.ignored);
-  void warnIfReplayDiffers(app, opened.run, read.value.run.digests);
+  saved: SavedRun,
+  as: Pick<Replacement, 'activity' | 'info'>,
+  ignored: readonly string[] = [],
+): Run {
+  const opened = startImportedRun(saved);
+  replaceRun(app, { ...opened, ...as, toast: (messages) => messages.persistence.opened(saved.title, ignored) });
+  void warnIfReplayDiffers(app, opened.run, saved.digests);
   return opened.run;
 }

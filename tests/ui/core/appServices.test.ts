@@ -3,17 +3,18 @@
  * The app's core services: the frame scheduler, settings, actions with undo, replacing the run, keyboard shortcuts, the action
  * bar's order and colour mixing.
  */
+
 import { describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../../src/i18n/index.ts';
 import { createAppActions } from '../../../src/ui/core/actions/appActions.ts';
 import { createAppServices } from '../../../src/ui/core/appContext.tsx';
 import { handleShortcut } from '../../../src/ui/core/keyboardShortcuts.ts';
 import { createScheduler, type FrameSource } from '../../../src/ui/core/rendering/frameScheduler.ts';
-import { createRuns } from '../../../src/ui/core/stores/runs.ts';
 import { createSettings } from '../../../src/ui/core/stores/settings.ts';
 import { mixColours } from '../../../src/ui/core/theme/cssTokens.ts';
 import { WEB_STORAGE } from '../../../src/ui/persistence/storage.ts';
 import { actionBarItems } from '../../../src/ui/regions/headline/actionBarItems.ts';
+import { replaceRun, resetCluster, swapRuns } from '../../../src/ui/session/replaceRun.ts';
 import type { Action, Run } from '../../../src/workers/index.ts';
 import { createSceneRun, type Scene } from '../inlineRun.ts';
 import { stubWebStorage } from '../persistence/stubWebStorage.ts';
@@ -244,7 +245,7 @@ describe('actions', () => {
     expect(shownText()).toBe('Nothing to undo');
     // Another cluster's actions can be undone only when it is current again.
     app.actions.stop(5);
-    app.actions.restart(3);
+    resetCluster(app, 3);
     app.actions.undo();
     expect(app.runs.getState().run).toBe(run);
     app.actions.undo();
@@ -368,34 +369,30 @@ describe('actions', () => {
 
 describe('replacing the cluster', () => {
   it('keeps the previous run for going back, and disposes of older ones', { tags: 'long' }, () => {
-    const { app, run } = appOf('open');
-    const started: { run: Run; members: number; snapshot: string | undefined }[] = [];
     const ended: Run[] = [];
-    const runs = createRuns({ ...run, dispose: () => ended.push(run) }, (members, restored) => {
-      const fresh = createSceneRun('open');
-      const next = { ...fresh, dispose: () => void ended.push(fresh) };
-      started.push({ run: fresh, members, snapshot: restored?.snapshot });
-      return next;
-    });
-    const now = () => runs.getState();
+    const start = (): Run => {
+      const run: Run = { ...createSceneRun('open'), dispose: () => void ended.push(run) };
+      return run;
+    };
+    const app = createAppServices(document.documentElement, createSettings(undefined), start(), start);
+    const now = () => app.runs.getState();
     const first = now().run;
-    now().restart(3);
+    first.play();
+    swapRuns(app); // there is no previous run
+    expect(now().generation).toBe(1);
+    resetCluster(app, 3);
     expect(now()).toMatchObject({ generation: 2, before: first });
     expect(first.state().playing).toBe(false);
-    now().goBack();
+    swapRuns(app);
     expect(now().run).toBe(first);
     expect(first.state().playing).toBe(true);
     expect(ended).toEqual([]);
     // Swapping is repeatable; a third cluster disposes of the previous run.
-    now().goBack();
-    now().restart(5, { snapshot: 'file', options: { bumpRevision: 0, markCompacted: false } });
-    expect(started.map(({ members, snapshot }) => [members, snapshot])).toEqual([
-      [3, undefined],
-      [5, 'file'],
-    ]);
-    expect(ended).toEqual([run]);
-    app.runs.getState().goBack(); // there is none
-    expect(app.runs.getState().generation).toBe(1);
+    swapRuns(app);
+    resetCluster(app, 5);
+    expect(ended).toEqual([first]);
+    replaceRun(app, { run: start(), isFinal: true });
+    expect([ended.length, now().before]).toEqual([3, undefined]);
   });
 
   it('offers Undo in a toast, and clears the selection', { tags: 'long' }, () => {
@@ -403,7 +400,7 @@ describe('replacing the cluster', () => {
     app.selection.getState().select({ type: 'member', member: 2 });
     app.stageTool.getState().enter('cut');
     app.panels.getState().showMember(4);
-    app.actions.restart(3);
+    resetCluster(app, 3);
     expect(app.runs.getState().run).not.toBe(run);
     expect(app.selection.getState().selected).toBeUndefined();
     expect(app.stageTool.getState().mode).toBe('none');

@@ -5,13 +5,13 @@ import { createOverlayStore } from '../../../src/ui/core/stores/overlay.ts';
 it('replaces an exclusive dialog, and leaves banners and error dialogs open', () => {
   const store = createOverlayStore();
   const { open, close } = store.getState();
-  open('tutorialBar', { number: 3 });
+  open('unknownLink', { kind: 'lab', id: '3' });
   open('savedRuns');
   open('openError', { name: 'a.json', error: { code: 'unreadable', message: 'gone' } });
-  expect(Object.keys(store.getState().opened)).toEqual(['tutorialBar', 'savedRuns', 'openError']);
+  expect(Object.keys(store.getState().opened)).toEqual(['unknownLink', 'savedRuns', 'openError']);
   open('share');
   close('savedRuns');
   close('openError');
-  open('tutorialBar', { number: 4 });
-  expect(store.getState().opened).toEqual({ tutorialBar: { number: 4 }, share: {} });
+  open('unknownLink', { kind: 'lab', id: '4' });
+  expect(store.getState().opened).toEqual({ unknownLink: { kind: 'lab', id: '4' }, share: {} });
 });

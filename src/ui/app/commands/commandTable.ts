@@ -2,6 +2,7 @@
  * The command table. Each row is an item of a menu in the top bar and a result of the palette, so a new action is one row here. Lazy-loaded
  * after the first paint. paletteEntries.ts adds the groups that have no menu.
  */
+
 import {
   chaosMessages,
   clusterSettingsMessages,
@@ -18,14 +19,14 @@ import { chooseFile } from '../../components/chooseFile.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
-import { isOwnWork } from '../../core/stores/recentRuns.ts';
 import { RESIZABLE_REGIONS } from '../../core/stores/settings.ts';
 import { DOCK_TABS, isDockTabVisible, MAXIMIZABLE_REGIONS } from '../../core/stores/workbench.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { describeSettings } from '../../features/clusterSettings/describeSettings.ts';
-import { openUserFile } from '../../features/openRun/openUserFile.ts';
 import { isLocalHost } from '../../persistence/importExport/runLink.ts';
 import { distinctNames } from '../../session/branches/branchNames.ts';
+import { resetCluster, swapRuns } from '../../session/replaceRun.ts';
+import { openUserFiles } from '../files/openUserFiles.ts';
 import { memberCommands } from './clusterCommands.ts';
 import type { Command, CommandContext, CommandGroup } from './command.ts';
 
@@ -48,9 +49,9 @@ const cluster: CommandGroup = (context) => {
         id: String(size),
         text: chrome.scene(size),
         chosen: size === members,
-        run: () => actions.restart(size),
+        run: () => resetCluster(app, size),
       })),
-      { id: 'reset', text: chrome.reset, run: () => actions.restart(members) },
+      { id: 'reset', text: chrome.reset, run: () => resetCluster(app, members) },
       {
         id: 'clusterSettings',
         text: clusterSettingsMessages(messages).open,
@@ -100,7 +101,7 @@ const learn: CommandGroup = ({ app, language, messages }) => [
       id: scene.id,
       text: scene.title[language],
       note: scene.text[language].replaceAll('`', ''),
-      run: async () => (await import('../../learn/scenes/openScene.ts')).startScene(app, scene),
+      run: async () => (await import('../../learn/openContent.ts')).openContent(app, { kind: 'scene', id: scene.id }),
     })),
   ),
 ];
@@ -149,10 +150,13 @@ const runs: CommandGroup = ({ app, messages }) => {
     ...section(text.goBack, [
       previous !== undefined && {
         id: 'backToMyRun',
-        text: (isOwnWork(recent.infoOf(run)) ? persistence.toPreviousRun : persistence.backToMyRun).long,
+        text: (app.runs.getState().activity.type === 'free' && recent.infoOf(run).isEdited
+          ? persistence.toPreviousRun
+          : persistence.backToMyRun
+        ).long,
         run: async () => (await recent.loadManager())?.open(previous.key),
       },
-      before !== undefined && { id: 'goBack', text: text.previousCluster, run: app.actions.goBack },
+      before !== undefined && { id: 'goBack', text: text.previousCluster, run: () => swapRuns(app) },
     ]),
   ];
 };
@@ -243,14 +247,13 @@ const more: CommandGroup = (context) => [
 ];
 
 export const MENUS = { cluster, learn, runs, view, speed, page, more };
-export type MenuId = keyof typeof MENUS;
 
 function section(name: string, rows: ReturnType<CommandGroup>): ReturnType<CommandGroup> {
   return rows.map((row) => row && { ...row, section: name });
 }
 
-function isInAssignment({ pageState }: AppServices): boolean {
-  return pageState.getState().isInAssignment;
+function isInAssignment({ runs }: AppServices): boolean {
+  return runs.getState().isInAssignment;
 }
 
 function isPhone({ media }: AppServices): boolean {
@@ -259,7 +262,7 @@ function isPhone({ media }: AppServices): boolean {
 
 /** The file's content decides whether it opens as a run or as a snapshot. */
 function openFile(app: AppServices): void {
-  chooseFile((file) => void openUserFile(app, file));
+  chooseFile((file) => void openUserFiles(app, [file]));
 }
 
 function chaos({ app, messages }: CommandContext): Command {

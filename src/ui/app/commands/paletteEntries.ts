@@ -5,7 +5,7 @@ import { glossarySections } from '../../components/glossary/glossary.ts';
 import { stepBack, stepForward, togglePlayback } from '../../core/shortcutTable.ts';
 import { EXHIBITS } from '../../core/stores/overlay.ts';
 import { PANEL_KEYS, PANELS } from '../../core/stores/panels.ts';
-import { startLesson } from '../../learn/lessons/openLesson.ts';
+import { openLesson } from '../../learn/lessons/openLesson.ts';
 import { openRow } from '../../learn/tutorial/openRow.ts';
 import { exerciseOf } from '../../learn/tutorial/rows/row.ts';
 import { ROWS } from '../../learn/tutorial/rows/table.ts';
@@ -53,7 +53,7 @@ const panels: CommandGroup = ({ app, messages }) =>
   }));
 
 const lessons: CommandGroup = ({ app, language }) =>
-  LESSONS.map(({ id, title }, i) => ({ id, text: `${i + 1}. ${title[language]}`, section: id, run: () => startLesson(app, id) }));
+  LESSONS.map(({ id, title }, i) => ({ id, text: `${i + 1}. ${title[language]}`, section: id, run: () => openLesson(app, id) }));
 
 const tutorial: CommandGroup = ({ app, language, messages }) =>
   ROWS.map(({ claim, task, opens }, i) => ({

@@ -1,8 +1,8 @@
 /** A dropdown menu. While it is closed it is only a button: Base UI's menu is mounted when it opens. */
 import { type ReactNode, useEffect, useState } from 'react';
+import type { MenuItem } from '../../core/menuItem.ts';
 import controls from '../controls.module.css';
 import styles from './Menu.module.css';
-import type { MenuItem } from './menuItem.ts';
 import { preloadPopups, usePopups } from './usePopups.ts';
 
 export type { MenuItem };

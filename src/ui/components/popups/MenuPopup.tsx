@@ -2,10 +2,10 @@
 import { Menu } from '@base-ui/react/menu';
 import { useCallback, useState } from 'react';
 import { isKeyboardFocus } from '../../core/focusOrigin.ts';
+import type { MenuItem } from '../../core/menuItem.ts';
 import { Icon } from '../Icon.tsx';
 import { Backdrop, closeUnlessPressed } from './Backdrop.tsx';
 import styles from './MenuPopup.module.css';
-import type { MenuItem } from './menuItem.ts';
 import popup from './popup.module.css';
 import { containerOf, POSITIONER, type Side } from './popupPlacement.ts';
 

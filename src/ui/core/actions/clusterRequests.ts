@@ -2,17 +2,16 @@
  * Actions that send etcd requests (put, membership changes, leadership transfer). Where etcdctl has a command for one, it runs in
  * the console, against a member that can answer.
  */
+
 import { formatHex, type Id64 } from '../../../base/index.ts';
 import type { CallOutcome, UnaryRequest } from '../../../console/index.ts';
-import type { Messages } from '../../../i18n/index.ts';
 import { betterEndpoint, freeSlot, type RequestNeed, reconfigAllowedAt } from '../../../view/index.ts';
 import type { Action, Run } from '../../../workers/index.ts';
 import { formatClock } from '../format/formatTime.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
 import type { PageStateStore } from '../stores/pageState.ts';
+import type { LocalizedText } from '../stores/toasts.ts';
 import { nextPutValue } from './nextPutValue.ts';
-
-export type LocalizedText = (messages: Messages) => string;
 
 export interface ClusterRequests {
   /** Puts the followed key with the next value of a short cycle, in the active console session. */

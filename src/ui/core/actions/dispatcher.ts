@@ -1,11 +1,11 @@
 /** Dispatches actions to the current run, shows a toast for each, and records its inverse on the undo stack. */
+
 import type { Messages } from '../../../i18n/index.ts';
 import type { Action, Run } from '../../../workers/index.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
 import type { RunStore } from '../stores/runs.ts';
 import type { FirstRunHintId, SettingsStore } from '../stores/settings.ts';
-import type { ToastStore } from '../stores/toasts.ts';
-import type { LocalizedText } from './clusterRequests.ts';
+import type { LocalizedText, ToastStore } from '../stores/toasts.ts';
 import type { UndoStack } from './undoStack.ts';
 
 /** Names the effect that an inverse action cannot reverse. */

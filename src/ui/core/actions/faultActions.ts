@@ -1,11 +1,12 @@
 /** The user's faults and repairs. Toasts and inverses come from `view/fold/faults/table.ts`, unless an action combines several faults. */
+
 import { formatAction } from '../../../i18n/index.ts';
 import { cutState, describeFault, isCut, linksWithRules, undoFault } from '../../../view/index.ts';
 import type { Fault, Links, Run } from '../../../workers/index.ts';
 import { allLinks, bothWays, causesPartition, linksOf, pendingOnLink } from '../run/linkLists.ts';
 import type { FirstRunHintId } from '../stores/settings.ts';
 import type { WallPlan } from '../stores/stageTool.ts';
-import type { LocalizedText } from './clusterRequests.ts';
+import type { LocalizedText } from '../stores/toasts.ts';
 import type { Dispatcher, UndoCaveat } from './dispatcher.ts';
 
 /** Latency of a link that the user slows down, µs: far more than usual, but less than an election timeout. */

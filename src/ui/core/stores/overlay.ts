@@ -1,9 +1,9 @@
 /** The overlay store: which dialogs and banners are open, and their props. src/ui/app/overlayTable.tsx has their components. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { DocumentError, Submission } from '../../../assignments/index.ts';
+import type { DocumentError } from '../../../assignments/index.ts';
 import type { Result } from '../../../base/index.ts';
 import type { Violation } from '../../../view/index.ts';
-import type { Run, RunReadError, SnapshotReadError, SnapshotSummary } from '../../../workers/index.ts';
+import type { RunReadError, SnapshotReadError, SnapshotSummary } from '../../../workers/index.ts';
 import type { ComparedRun, SameActions } from './branches.ts';
 
 /** The dialogs that a button or menu opens. Opening one closes the others; all other overlays stay open. */
@@ -33,7 +33,6 @@ export type ExhibitId = (typeof EXHIBITS)[number];
 
 type OverlayWithoutProps =
   | Exclude<(typeof EXCLUSIVE_DIALOGS)[number], 'exhibit' | 'palette'>
-  | 'assignmentBar'
   | 'projector'
   | 'externalClientsBar'
   | 'unsavedWork'
@@ -41,15 +40,9 @@ type OverlayWithoutProps =
 
 /** The props of each overlay's component. */
 export interface OverlayProps extends Readonly<Record<OverlayWithoutProps, object>> {
-  /** `number` is the tutorial's current row, counted from 1. `isOpening`: its run is not on the page yet. */
-  readonly tutorialBar: { readonly number: number; readonly isOpening?: boolean };
   readonly exhibit: { readonly exhibit: ExhibitId };
   /** `query` is the text of its search field. */
   readonly palette: { readonly query: string };
-  /** `id` names the scene. */
-  readonly sceneTask: { readonly id: string };
-  /** `run` is the attempt of `submission` at the assignment's item of index `item`. */
-  readonly gradingBar: { readonly run: Run; readonly submission: Submission; readonly item: number };
   readonly unknownLink: ContentLink;
   /** `sameActions`: the second run replays the actions of the first under other settings. `violation`: under all rules. */
   readonly compare: {

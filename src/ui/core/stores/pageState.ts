@@ -1,10 +1,9 @@
 /**
- * Transient page state (phone tab, followed key, answers), and the handles through which console, lesson and port bridge are
+ * Transient page state (phone tab, followed key, answers), and the handles through which console and port bridge are
  * controlled.
  */
-import type { ComponentType, ReactNode } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { ClientBridgeState, Mark, Run } from '../../../workers/index.ts';
+import type { ClientBridgeState, Mark } from '../../../workers/index.ts';
 import type { PanelId } from './panels.ts';
 import type { DockView } from './settings.ts';
 
@@ -28,20 +27,6 @@ export interface PromptHandle {
   readonly split?: { isOn(): boolean; toggle(): void };
 }
 
-/** How an open lesson takes over the headline and the playback controls. */
-export interface LessonControls {
-  /** Rendered above the headline. */
-  readonly Head: ComponentType;
-  /** Replaces the headline. Undefined: the normal headline is shown. */
-  readonly Words: ComponentType<{ readonly page: string; readonly verbs: ReactNode }> | undefined;
-  /** Handles a playback control in lesson steps. @returns false if the default behaviour should apply */
-  navigate(way: 'back' | 'on' | 'play'): boolean;
-  /** Whether actions in this run start a branch even at the live edge. */
-  isReadOnly(run: Run): boolean;
-  /** Ends the lesson and leaves the run on the page. */
-  close(): void;
-}
-
 /** The members' ports, open to external clients. */
 export interface PortBridge extends ClientBridgeState {
   /** Slows time down, so that external requests can be seen in flight. */
@@ -62,12 +47,10 @@ export interface PageState {
   readonly editedAnnotation: Mark | 'new' | undefined;
   /** The indexes of the answers chosen for each question, in order. */
   readonly answered: ReadonlyMap<Mark, readonly number[]>;
-  /** Undefined: no lesson is open. */
-  readonly guide: LessonControls | undefined;
+  /** The tutorial row that the user has chosen, until its run is on the page. */
+  readonly openingRow: { readonly row: number } | undefined;
   /** Undefined: the ports are closed. */
   readonly portBridge: PortBridge | undefined;
-  /** A student has an assignment open, so the teacher's tools are hidden. */
-  readonly isInAssignment: boolean;
   /** The first visit's banner is shown. */
   readonly isWelcomeOpen: boolean;
   setTab(tab: PhoneTab): void;
@@ -87,9 +70,8 @@ export function createPageState(): PageStateStore {
     followedKey: 'color',
     editedAnnotation: undefined,
     answered: new Map(),
-    guide: undefined,
+    openingRow: undefined,
     portBridge: undefined,
-    isInAssignment: false,
     isWelcomeOpen: false,
     setTab: (tab) => set({ tab }),
     setPrompt: (prompt) => set({ prompt }),

@@ -1,6 +1,8 @@
 /** Tracks which runs hold the user's work. `session/recentRuns/manager.ts` persists such a run when another one replaces it. */
+
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Mark, Run, RunChallenge } from '../../../workers/index.ts';
+import type { RunOrigin } from './activity.ts';
 import type { Sessions } from './consoles.ts';
 import type { RunStore } from './runs.ts';
 import type { ThumbnailData } from './thumbnailData.ts';
@@ -8,21 +10,15 @@ import type { ThumbnailData } from './thumbnailData.ts';
 /** Shared by all branches of a run, and persisted with it. */
 export interface RunInfo {
   readonly id: string;
-  /** Opened by a lesson or by the tutorial. */
-  readonly isGuided: boolean;
-  /** One of the page's examples: a scene, or a tutorial row that has lost its tutorial bar. */
-  readonly isScene: boolean;
   /** The user has acted, typed a command, changed a note or started a branch. */
   readonly isEdited: boolean;
-  /** The id of the scene whose task is shown with the run. Undefined: there is none, or the user has hidden it. */
-  readonly sceneTask?: string | undefined;
 }
 
 /**
  * 'exercise': an edited run of a lesson or the tutorial. 'scene': an edited scene. 'own': any other edited run. 'untouched': not edited, and
  * kept only so that leaving a lesson can return to it.
  */
-export type RecentKind = 'own' | 'scene' | 'exercise' | 'untouched';
+export type RecentKind = RunOrigin | 'untouched';
 
 /** The summary of a recent run. The run itself is stored under `key`. */
 export interface RecentRun {
@@ -41,15 +37,15 @@ export interface RecentRun {
   /** The last command typed in the active console, or ''. */
   readonly lastCommand: string;
   readonly sketch: ThumbnailData | undefined;
-  /** Its {@link RunInfo.sceneTask}. */
+  /** The id of the scene whose task is shown with it. */
   readonly sceneTask?: string | undefined;
 }
 
 export interface RecentActions {
-  /** Puts a recent run on the page, with its branches and consoles, and closes any lesson or tutorial. */
+  /** Puts a recent run on the page, with its branches and consoles. */
   open(key: string): Promise<void>;
   /** Returns to the run that a lesson or the tutorial replaced. An edited run of the user's own stays on the page. */
-  returnFromGuide(): Promise<void>;
+  returnFromExercises(): Promise<void>;
 }
 
 export interface Recent {
@@ -71,11 +67,6 @@ export function randomId(): string {
   return crypto.getRandomValues(new Uint32Array(4)).join('-');
 }
 
-/** Whether the user has worked in a run that is not one of the page's examples. */
-export function isOwnWork({ isEdited, isGuided, isScene }: RunInfo): boolean {
-  return isEdited && !isGuided && !isScene;
-}
-
 interface Tracked {
   info: RunInfo;
   /** Notes, challenge and number of typed commands that the run came with. */
@@ -89,7 +80,7 @@ export function createRecent(runs: RunStore, sessionsOf: (run: Run) => Sessions 
   const countCommands = (run: Run) => (sessionsOf(run)?.tabs ?? []).reduce((sum, { session }) => sum + session.history.length, 0);
 
   function track(run: Run, given?: Partial<RunInfo>): Tracked {
-    const info = { id: randomId(), isGuided: false, isScene: false, isEdited: false, ...given };
+    const info = { id: randomId(), isEdited: false, ...given };
     const { marks, challenge } = run.state().about;
     const entry = { info, marks, challenge, commandCount: countCommands(run) };
     tracked.set(run, entry);

@@ -5,15 +5,17 @@ import type { Messages } from '../../../i18n/index.ts';
 /** Wall-clock time until a toast is dismissed. Hover or focus suspends the timer. */
 export const DISMISS_AFTER_MS = 9_000;
 
+/** Evaluated on render, so that it follows the language. */
+export type LocalizedText = (messages: Messages) => string;
+
 export interface Toast {
   /** Unique on this page. */
   readonly id: number;
-  /** Evaluated on render, so that it follows the language. */
-  readonly text: (messages: Messages) => string;
+  readonly text: LocalizedText;
   /** The button's callback, usually Undo. Undefined: no button. */
   readonly undo: (() => void) | undefined;
   /** The button's label, if it is not Undo. */
-  readonly button?: (messages: Messages) => string;
+  readonly button?: LocalizedText;
   /** 'refused' marks an error. */
   readonly tone: 'done' | 'refused';
 }

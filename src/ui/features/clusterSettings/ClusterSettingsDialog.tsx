@@ -1,4 +1,5 @@
 /** The cluster settings dialog: starts a new cluster with the settings, or replays the current run's actions under them. */
+
 import { useRef, useState } from 'react';
 import { clusterSettingsMessages } from '../../../i18n/index.ts';
 import {
@@ -17,6 +18,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { replaceRun } from '../../session/replaceRun.ts';
 import styles from './ClusterSettingsDialog.module.css';
 import { compareSettings } from './compareSettings.ts';
 import { describeSettings } from './describeSettings.ts';
@@ -56,16 +58,17 @@ export function ClusterSettingsDialog() {
     const scenario = fresh.value;
     const run = openExampleRun(scenario);
     close();
-    app.runs.getState().open(run);
     const plain = { ...defaults, members: scenario.members };
-    // Chosen settings are the user's work, so the run is kept among the recent ones when it is replaced.
-    app.recent.getState().track(run, { isEdited: changedSettings(scenario, plain).length > 0 });
-    app.actions.announceReplacement((messages) =>
-      clusterSettingsMessages(messages).started(
-        messages.chrome.fresh(scenario.members),
-        describeSettings(messages, scenario, plain),
-      ),
-    );
+    replaceRun(app, {
+      run,
+      // Chosen settings are the user's work, so the run is kept among the recent ones when it is replaced.
+      info: { isEdited: changedSettings(scenario, plain).length > 0 },
+      toast: (messages) =>
+        clusterSettingsMessages(messages).started(
+          messages.chrome.fresh(scenario.members),
+          describeSettings(messages, scenario, plain),
+        ),
+    });
   }
 
   function compare(): void {

@@ -1,7 +1,9 @@
 /** Opens the members' ports for external clients through the local server, and connects them to whichever run is current. */
+
 import { externalClientsMessages } from '../../../i18n/index.ts';
 import { loadExternalClients, loadLocalServer } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { isReadOnly } from '../../core/stores/activity.ts';
 import { loadPortSpeed, loadPorts, persistPorts } from './persistedPorts.ts';
 
 /** Rejects if a lazy-loaded chunk fails to load. */
@@ -13,7 +15,6 @@ export async function openPortBridge({ runs, overlay, pageState, scheduler, toas
     toasts.getState().show({ text: (messages) => externalClientsMessages(messages).noServer, undo: undefined, tone: 'refused' });
     return;
   }
-  const subscriptions: (() => void)[] = [];
   const watch = (isWatched: boolean) => outside.watch(isWatched);
   const pace = loadPortSpeed();
   pageState.setState({
@@ -32,29 +33,21 @@ export async function openPortBridge({ runs, overlay, pageState, scheduler, toas
   const outside = openClientBridge(channel, runs.getState().run, {
     ports: loadPorts() ?? [],
     pace,
-    isOpen: (run) => run.state().atLive && pageState.getState().guide?.isReadOnly(run) !== true,
+    isOpen: (run) => run.state().atLive && !isReadOnly(runs.getState().activity),
     wake: scheduler.wake,
     onChange(state) {
-      if (state.isLost) unsubscribeAll();
+      if (state.isLost) unsubscribe();
       if (state.ports.length > 0) persistPorts(state.ports, state.pace);
       pageState.setState({ portBridge: { ...state, setSlowMotion: watch, close } });
     },
   });
-  subscriptions.push(
-    runs.subscribe(({ run }, before) => {
-      if (run !== before.run) outside.serve(run);
-    }),
-    pageState.subscribe(({ guide }, before) => {
-      if (guide !== before.guide) outside.refresh();
-    }),
-  );
-
-  function unsubscribeAll(): void {
-    for (const unsubscribe of subscriptions.splice(0)) unsubscribe();
-  }
+  const unsubscribe = runs.subscribe(({ run, activity }, before) => {
+    if (run !== before.run) outside.serve(run);
+    if (activity !== before.activity) outside.refresh();
+  });
 
   function close(): void {
-    unsubscribeAll();
+    unsubscribe();
     outside.close();
     persistPorts(undefined, undefined);
     overlay.getState().close('externalClientsBar');

@@ -3,11 +3,14 @@
 import { externalClientsBarMessages } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { tutorialOrFree } from '../../core/stores/activity.ts';
+import { replaceRun } from '../../session/replaceRun.ts';
 
 /** An unused client ID: consoles count from 1 and external clients from 100. */
 const SNAPSHOT_CLIENT_ID = 99;
 
-export async function restartFromSnapshot({ runs, actions, toasts }: AppServices): Promise<void> {
+export async function restartFromSnapshot(app: AppServices): Promise<void> {
+  const { runs, toasts } = app;
   const { run } = runs.getState();
   run.backToLive();
   run.play();
@@ -17,8 +20,12 @@ export async function restartFromSnapshot({ runs, actions, toasts }: AppServices
     toasts.getState().show({ text: (messages) => externalClientsBarMessages(messages).noLeader, undo: undefined, tone: 'refused' });
     return;
   }
-  runs.getState().restart(run.scenario.members, { snapshot, options: { bumpRevision: 0, markCompacted: false } });
-  actions.announceReplacement((messages) => externalClientsBarMessages(messages).wentOn);
+  const { start, activity } = runs.getState();
+  replaceRun(app, {
+    run: start(run.scenario.members, { snapshot, options: { bumpRevision: 0, markCompacted: false } }),
+    activity: tutorialOrFree(activity),
+    toast: (messages) => externalClientsBarMessages(messages).wentOn,
+  });
 }
 
 /** Streams a snapshot from the leader, which has every acknowledged write. Undefined without a leader or if the stream fails. */

@@ -1,16 +1,18 @@
 /** The dialog that explains why a run link or file could not be opened. */
+
 import { formatRunReadError, shareMessages } from '../../../i18n/index.ts';
 import { chooseFile } from '../../components/chooseFile.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import styles from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
+import { useSlots } from '../../core/slots.ts';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
-import { openUserFile } from './openUserFile.ts';
 
 export function OpenErrorDialog({ name, error }: OverlayProps['openError']) {
   const messages = useMessages();
   const text = shareMessages(messages);
+  const { openFiles } = useSlots();
   const app = useApp();
   const close = () => app.overlay.getState().close('openError');
   const { why, where } =
@@ -20,7 +22,7 @@ export function OpenErrorDialog({ name, error }: OverlayProps['openError']) {
   const another = () =>
     chooseFile((file) => {
       close();
-      void openUserFile(app, file);
+      void openFiles(app, [file]);
     });
   return (
     <Dialog labelledBy="refused-title" size="text" onClose={close}>

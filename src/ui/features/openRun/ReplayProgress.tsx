@@ -1,10 +1,12 @@
 /** A progress bar with a cancel button, shown while a stored or shared run replays to its opening time. */
+
 import { useEffect, useState } from 'react';
 import { shareMessages } from '../../../i18n/index.ts';
 import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useRun } from '../../core/hooks.ts';
+import { replaceRun, returnToPreviousRun } from '../../session/replaceRun.ts';
 import styles from './ReplayProgress.module.css';
 
 /** Shorter replays show no progress bar, ms. */
@@ -13,15 +15,16 @@ const POLL_INTERVAL_MS = 100;
 
 export function ReplayProgress() {
   const messages = shareMessages(useMessages());
-  const { actions, attachSessions, sessions } = useApp();
+  const app = useApp();
   const pendingBranch = useBranches((branches) => branches.pending);
   const shown = useRun();
   const run = pendingBranch?.run ?? shown;
-  const again = () => {
-    const arrived = { run: run.recreate(), sessions: sessions(run) };
-    attachSessions(arrived);
-    return arrived.run;
-  };
+  function cancelOpening(): void {
+    const [sessions, { activity }] = [app.sessions(run), app.runs.getState()];
+    returnToPreviousRun(app, { isFinal: true });
+    const undo = () => replaceRun(app, { run: run.recreate(), activity, sessions });
+    app.toasts.getState().show({ text: ({ persistence }) => persistence.gaveUp, undo, tone: 'done' });
+  }
   const [live, setLive] = useState<number>();
   useEffect(() => {
     let polls = 0;
@@ -38,11 +41,7 @@ export function ReplayProgress() {
       <progress id="on-its-way" max={run.openAt} value={live} />
       <p>
         <span className={styles.clock}>{messages.openingAt(formatClock(live), formatClock(run.openAt))}</span>
-        <button
-          type="button"
-          className={controls.button}
-          onClick={() => (pendingBranch === undefined ? actions.cancelOpening(again) : pendingBranch.cancel())}
-        >
+        <button type="button" className={controls.button} onClick={pendingBranch?.cancel ?? cancelOpening}>
           {messages.giveUp}
         </button>
       </p>

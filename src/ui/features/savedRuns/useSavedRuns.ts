@@ -1,15 +1,18 @@
 /** State and operations of the saved runs dialog. A deletion can be undone in the dialog, or from a toast after it closes. */
+
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Bytes } from '../../../base/index.ts';
 import { savedRunsMessages } from '../../../i18n/index.ts';
 import { loadRunFormat, type RunReadError, switchesOf } from '../../../workers/index.ts';
 import { type AppServices, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { useSlots } from '../../core/slots.ts';
 import { download } from '../../core/stores/downloadFile.ts';
 import type { RecentRun } from '../../core/stores/recentRuns.ts';
 import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
 import { readTree, savedKey, setTemporary, writeTree } from '../../persistence/branchDb.ts';
 import { exportSerializedRun, exportWholeRun } from '../../persistence/importExport/exportRun.ts';
+import { isRunFile } from '../../persistence/importExport/fileHead.ts';
 import { addResultDigests } from '../../persistence/importExport/resultDigests.ts';
 import { encodeRunFile, fileNameOf } from '../../persistence/importExport/runFile.ts';
 import { bytesOfFile } from '../../persistence/importExport/snapshotFile.ts';
@@ -17,7 +20,6 @@ import { openSavedRunDb, type SavedRunDb } from '../../persistence/savedRunDb.ts
 import { normalizeName, type SavedRunSummary } from '../../persistence/savedRunSummary.ts';
 import { importRun } from '../../session/importRun.ts';
 import { loadRecentManager } from '../../session/recentRuns/loadManager.ts';
-import { isRunFile, openUserFiles } from '../openRun/openUserFile.ts';
 
 /** How long saving waits for the result digests, ms. */
 const DIGEST_TIMEOUT_MS = 2_000;
@@ -64,6 +66,7 @@ export interface SavedRuns {
 }
 
 export function useSavedRuns(app: AppServices): SavedRuns {
+  const { openFiles } = useSlots();
   const store = useRef<SavedRunDb | undefined>(undefined);
   const [notes, setNotes] = useState<SavedRuns['summaries']>();
   const [deleted, setDeleted] = useState<ReadonlyMap<number, Bytes>>(new Map());
@@ -262,7 +265,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
         if (!(await isRunFile(file)) || store.current === undefined) {
           // A snapshot, or no database: open the file as if it were dropped on the page.
           close();
-          return openUserFiles(app, files.slice(files.indexOf(file)));
+          return openFiles(app, files.slice(files.indexOf(file)));
         }
         const data = await bytesOfFile(file);
         const { readRunFile, withinRowBudget } = await loadRunFormat();

@@ -2,6 +2,7 @@
  * The snapshot restore dialog: summarizes a snapshot file and asks for the cluster size and options, or explains why the file is
  * invalid.
  */
+
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { utf8Decode } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
@@ -15,9 +16,10 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { useFrameValue, useRun } from '../../core/hooks.ts';
 import { backupOf } from '../../core/run/backup.ts';
+import { useSlots } from '../../core/slots.ts';
 import type { OverlayProps, SnapshotFile, SnapshotFileError } from '../../core/stores/overlay.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
-import { openUserFile } from '../openRun/openUserFile.ts';
+import { replaceRun } from '../../session/replaceRun.ts';
 import styles from './RestoreDialog.module.css';
 
 export function RestoreDialog({ file: given }: OverlayProps['restore']) {
@@ -49,7 +51,7 @@ function RestoreForm({
   readonly onDone: () => void;
 }) {
   const messages = useMessages();
-  const { actions } = useApp();
+  const app = useApp();
   const run = useRun();
   const present = run.scenario.members;
   const isBackup = store.file === backupOf(run);
@@ -71,11 +73,15 @@ function RestoreForm({
         }
         onDone();
         if (isBackup)
-          actions.scheduleFaults(
+          app.actions.scheduleFaults(
             (target) => target.actAll(restoreFaults(target.frame(), present, options.value.bumpRevision)),
             ({ chrome }) => chrome.restored(given.name),
           );
-        else actions.restore(members, { snapshot: store.file, options: options.value }, given.name);
+        else
+          replaceRun(app, {
+            run: app.runs.getState().start(members, { snapshot: store.file, options: options.value }),
+            toast: ({ chrome }) => chrome.restored(given.name),
+          });
       }}
     >
       <h2 id="restore-title" className={notice.title}>
@@ -187,6 +193,7 @@ interface InvalidFileProps {
 
 function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
   const messages = useMessages();
+  const { openFiles } = useSlots();
   const app = useApp();
   const labels = messages.snapshotRestore;
   const { why, where } = formatSnapshotError(messages, refusal);
@@ -203,7 +210,7 @@ function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
       )}
       <p className={notice.note}>{labels.unchanged}</p>
       <footer className={notice.foot}>
-        <button type="button" className={controls.button} onClick={() => chooseFile((file) => void openUserFile(app, file))}>
+        <button type="button" className={controls.button} onClick={() => chooseFile((file) => void openFiles(app, [file]))}>
           {labels.another}
         </button>
         <button type="button" className={controls.button} data-kind="primary" onClick={onClose}>

@@ -5,7 +5,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import styles from './AssignmentBar.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
-import { leaveAssignment, useAssignmentSession, useAssignmentState } from './currentAssignment.tsx';
+import { leaveAssignment, useAssignmentSession, useAssignmentState } from './currentAssignment.ts';
 import { unfinishedItems } from './progress.ts';
 
 export function AssignmentBar() {

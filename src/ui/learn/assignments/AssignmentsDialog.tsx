@@ -10,7 +10,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { storeAssignment } from '../../persistence/storedAssignments.ts';
 import { AssignmentForm } from './AssignmentForm.tsx';
 import styles from './Assignments.module.css';
-import { openAssignment } from './currentAssignment.tsx';
+import { openAssignment } from './currentAssignment.ts';
 import { DocumentExport } from './DocumentExport.tsx';
 import { StoredAssignmentList } from './StoredAssignmentList.tsx';
 

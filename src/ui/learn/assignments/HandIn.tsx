@@ -9,7 +9,7 @@ import { useLanguage } from '../../core/hooks.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import styles from './Assignments.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
-import { useAssignmentState } from './currentAssignment.tsx';
+import { useAssignmentState } from './currentAssignment.ts';
 import { DocumentExport } from './DocumentExport.tsx';
 import { describeProgress } from './describeItem.ts';
 import { submissionOf, unfinishedItems } from './progress.ts';

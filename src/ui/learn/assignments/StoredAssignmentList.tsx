@@ -8,7 +8,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { loadAssignment, removeAssignment, storedAssignments } from '../../persistence/storedAssignments.ts';
 import styles from './Assignments.module.css';
-import { openAssignment } from './currentAssignment.tsx';
+import { openAssignment } from './currentAssignment.ts';
 
 interface StoredAssignmentListProps {
   /** Shows its link and file. */

@@ -11,7 +11,7 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import styles from './Assignments.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
-import { useAssignmentSession, useAssignmentState } from './currentAssignment.tsx';
+import { useAssignmentSession, useAssignmentState } from './currentAssignment.ts';
 import { describeProgress } from './describeItem.ts';
 import { HandIn } from './HandIn.tsx';
 import { type ItemProgress, statusOf, unfinishedItems } from './progress.ts';

@@ -1,15 +1,17 @@
 /** The assignment that a student has open in this tab: opens its tasks, and records answers and attempts. */
-import type { ComponentType } from 'react';
+
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type Assignment, attemptOf, digestOf } from '../../../assignments/index.ts';
-import { type Challenge, type Outcome, runWithChallenge } from '../../../lessons/index.ts';
+import { assignmentMessages } from '../../../i18n/index.ts';
+import type { Challenge, Outcome } from '../../../lessons/index.ts';
 import type { JournalEntry, Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { EXERCISE } from '../../core/stores/activity.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { storeAssignment } from '../../persistence/storedAssignments.ts';
-import { importRun } from '../../session/importRun.ts';
-import { endTutorial } from '../../session/recentRuns/endTutorial.ts';
-import { challengeSessionOf } from '../challenge/challengeSession.ts';
+import { closeExercise } from '../../session/replaceRun.ts';
+import { type Continuation, challengeSessionOf } from '../challenge/challengeSession.ts';
+import { openChallenge } from '../challenge/openChallenge.ts';
 import type { AssignedLesson } from '../lessons/assignedLesson.ts';
 import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
 import { type ItemProgress, withAnswer, withAttempt, withName, withStep } from './progress.ts';
@@ -40,13 +42,7 @@ export interface AssignmentSession {
   close(): boolean;
 }
 
-/** @param TasksButton opens the task list, shown after a lesson and after a passed challenge */
-export function createAssignmentSession(
-  app: AppServices,
-  player: LessonPlayer,
-  assignment: Assignment,
-  TasksButton: ComponentType,
-): AssignmentSession {
+export function createAssignmentSession(app: AppServices, player: LessonPlayer, assignment: Assignment): AssignmentSession {
   const { overlay, pageState, recent, runs, scheduler } = app;
   const { items } = assignment;
   const digest = digestOf(assignment);
@@ -70,13 +66,19 @@ export function createAssignmentSession(
   const answer: AssignmentSession['answer'] = (index, question, chosen) =>
     change(index, (item) => withAnswer(item, question, chosen, Date.now()));
 
+  const backToTasks: Continuation = {
+    id: 'backToTasks',
+    label: (messages) => assignmentMessages(messages).backToTasks,
+    run: showTasks,
+  };
+
   const lessons = items.map((item, index): AssignedLesson | undefined =>
     item.type === 'lesson'
       ? {
           lesson: { ...item, id: `${digest}/${index}` },
           copyOf: item.id,
           number: index + 1,
-          TasksButton,
+          backToTasks,
           answers: () => progress.sync().items[index]?.answers ?? [],
           commit: (question, chosen) => answer(index, question, chosen),
           onStep(step, isLast) {
@@ -128,7 +130,7 @@ export function createAssignmentSession(
       return challenge && challenges.isOpen(challenge);
     };
     const { id } = recent.getState().infoOf(runs.getState().run);
-    if ('grading' in overlay.getState().opened) gradedId = id;
+    if (runs.getState().activity.type === 'grading') gradedId = id;
     const index = id === gradedId ? undefined : [store.getState().challengeAt, ...items.keys()].find(isOpen);
     const challenge = challengeAt(index);
     store.setState({ challengeAt: index });
@@ -139,12 +141,19 @@ export function createAssignmentSession(
         noteActions(runs.getState().run);
         recordAttempt(index, journal, end, verdict.outcome);
       },
-      Passed: TasksButton,
-      hasExit: true,
+      next: backToTasks,
     });
   }
 
-  const isInLesson = () => player.store.getState().led?.assigned !== undefined;
+  function showTasks(): void {
+    const { run } = runs.getState();
+    if (store.getState().challengeAt !== undefined) run.pause();
+    recordUnfinished(run);
+    progress.sync();
+    overlay.getState().open('assignmentTasks');
+  }
+
+  const isInLesson = () => player.store.getState().current?.assigned !== undefined;
 
   async function openItem(index: number): Promise<void> {
     overlay.getState().close('assignmentTasks');
@@ -154,16 +163,12 @@ export function createAssignmentSession(
       runs.getState().run.play();
       return scheduler.wake();
     }
-    if (overlay.getState().opened.tutorialBar !== undefined) endTutorial(app, 'scene');
     if (lesson !== undefined) {
       const { step = 0, hasEnded } = progress.sync().items[index] ?? {};
-      if (player.store.getState().led?.lesson.id !== lesson.id) await player.open(lesson.id, hasEnded ? 0 : step);
+      if (player.store.getState().current?.lesson.id !== lesson.id) await player.open(lesson.id, { step: hasEnded ? 0 : step });
     } else if (challenge !== undefined) {
-      pageState.getState().guide?.close();
       const item = items[index];
-      const story = item?.type === 'challenge' ? item.story : undefined;
-      const run = { ...runWithChallenge({ ...challenge, story }), place: { at: challenge.run.end, isPlaying: true } };
-      importRun(app, '', { ok: true, value: { run, ignored: [] } }, { isGuided: true });
+      openChallenge(app, { ...challenge, story: item?.type === 'challenge' ? item.story : undefined }, { activity: EXERCISE });
       store.setState({ challengeAt: index });
       followChallenge();
     }
@@ -183,16 +188,14 @@ export function createAssignmentSession(
   const recordCurrent = () => recordUnfinished(runs.getState().run);
   window.addEventListener('pagehide', recordCurrent);
   player.setAssigned(lessons.filter((lesson) => lesson !== undefined));
-  pageState.setState({ isInAssignment: true, editedAnnotation: undefined });
+  runs.getState().setInAssignment(true);
+  pageState.setState({ editedAnnotation: undefined, isWelcomeOpen: false });
   WEB_STORAGE.openAssignment.write(digest);
   noteActions(runs.getState().run);
   followChallenge();
-  if (store.getState().challengeAt !== undefined) {
-    // A reload makes it a scene, from which leaving would not return to the student's own run.
-    const { infoOf, track } = recent.getState();
-    const { run } = runs.getState();
-    if (infoOf(run).isScene) track(run, { ...infoOf(run), isGuided: true, isScene: false });
-  }
+  // A reload makes it a scene, from which leaving would not return to the student's own run.
+  if (store.getState().challengeAt !== undefined && runs.getState().activity.type === 'scene')
+    runs.getState().setActivity(EXERCISE);
 
   return {
     assignment,
@@ -202,13 +205,7 @@ export function createAssignmentSession(
     openItem,
     answer,
     setName: (name) => progress.change((before) => withName(before, name, Date.now())),
-    showTasks() {
-      const { run } = runs.getState();
-      if (store.getState().challengeAt !== undefined) run.pause();
-      recordUnfinished(run);
-      progress.sync();
-      overlay.getState().open('assignmentTasks');
-    },
+    showTasks,
     close() {
       const hadTask = isInLesson() || store.getState().challengeAt !== undefined;
       recordCurrent();
@@ -218,9 +215,9 @@ export function createAssignmentSession(
       unsubscribeProgress();
       progress.close();
       detachChallenge();
-      if (isInLesson()) pageState.getState().guide?.close();
+      if (isInLesson()) closeExercise(app);
       player.setAssigned([]);
-      pageState.setState({ isInAssignment: false });
+      runs.getState().setInAssignment(false);
       WEB_STORAGE.openAssignment.write(undefined);
       return hadTask;
     },

@@ -4,7 +4,7 @@ import { utf8Encode } from '../../../base/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { loadAssignment } from '../../persistence/storedAssignments.ts';
-import { enterAssignment, openAssignment } from './currentAssignment.tsx';
+import { enterAssignment, openAssignment } from './currentAssignment.ts';
 
 /** A single assignment opens for the student, unless grading is waiting for it. Everything else goes to grading. */
 export async function openDocumentFiles(app: AppServices, files: readonly (File | FileSystemEntry)[]): Promise<void> {

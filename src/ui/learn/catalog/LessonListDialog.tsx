@@ -11,7 +11,7 @@ import { useLanguage } from '../../core/hooks.ts';
 import type { ContentLink } from '../../core/stores/overlay.ts';
 import { readProgress } from '../../persistence/courseProgress.ts';
 import { CopyLinkButton, usePageUrl } from '../lessons/CopyLinkButton.tsx';
-import { startLesson } from '../lessons/openLesson.ts';
+import { openLesson } from '../lessons/openLesson.ts';
 import { PATH_CHOICES, type PathChoice, readPathChoice, savePathChoice } from '../lessons/storedPath.ts';
 import styles from './LessonListDialog.module.css';
 
@@ -35,7 +35,7 @@ export function LessonListDialog() {
     const isBegun = !isDone && step > 0;
     const start = (from: number) => {
       close();
-      void startLesson(app, id, from);
+      void openLesson(app, id, { step: from });
     };
     return (
       <Row
@@ -54,7 +54,7 @@ export function LessonListDialog() {
   const linkRow = (link: ContentLink, title: string, notes: RowProps['notes']) => {
     const onOpen = () => {
       close();
-      void import('./openContentLink.ts').then(({ openContentLink }) => openContentLink(app, link), app.actions.reportChunkError);
+      void import('../openContent.ts').then(({ openContent }) => openContent(app, link), app.actions.reportChunkError);
     };
     return <Row key={link.id} link={link} pageUrl={pageUrl} title={title} notes={notes} onOpen={onOpen} />;
   };
@@ -112,7 +112,7 @@ export function LessonListDialog() {
             lessons.reduce((sum, { minutes }) => sum + minutes, 0),
           )}
         </p>
-        {!app.pageState.getState().isInAssignment && (
+        {!app.runs.getState().isInAssignment && (
           <button
             type="button"
             className={controls.button}

@@ -7,8 +7,8 @@ import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import type { OverlayProps } from '../../core/stores/overlay.ts';
+import { openContent } from '../openContent.ts';
 import styles from './LessonListDialog.module.css';
-import { openContentLink } from './openContentLink.ts';
 
 const MAX_ID_LENGTH = 30;
 
@@ -20,7 +20,7 @@ export function UnknownLinkDialog({ kind, id: given }: OverlayProps['unknownLink
   const close = () => app.overlay.getState().close('unknownLink');
   const open = (id: string) => {
     close();
-    void openContentLink(app, { kind, id });
+    void openContent(app, { kind, id });
   };
   const choices =
     kind === 'lab'

@@ -1,4 +1,5 @@
 /** The current run's challenge, above the headline: its task and rules, hints on request, feedback and the verdict. */
+
 import { useEffect, useRef, useSyncExternalStore } from 'react';
 import { challengeMessages } from '../../../i18n/index.ts';
 import { type Challenge, isPassed } from '../../../lessons/index.ts';
@@ -12,6 +13,7 @@ import { VerdictIcon } from '../../regions/annotations/AnswerButtons.tsx';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { showView } from '../../regions/annotations/showView.ts';
 import styles from './ChallengeBar.module.css';
+import { ContinueButton } from './ContinueButton.tsx';
 import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
 
 export function ChallengeBar() {
@@ -73,8 +75,8 @@ export function ChallengeBar() {
           >
             {texts.tryAgain}
           </button>
-          {hasPassed && owner?.Passed && <owner.Passed />}
-          {owner?.hasExit !== true && (
+          {hasPassed && owner?.next && <ContinueButton next={owner.next} />}
+          {owner?.next === undefined && (
             <button
               type="button"
               className={controls.button}

@@ -3,10 +3,10 @@
  * own. The judge reads the recorded trace, so neither the speed nor the playhead affects the verdict. Until there is one,
  * the run refuses the actions that the challenge forbids.
  */
-import type { ComponentType } from 'react';
+
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { deepEqual } from '../../../base/index.ts';
-import { challengeMessages, type Messages } from '../../../i18n/index.ts';
+import { challengeMessages, type Language, type Messages } from '../../../i18n/index.ts';
 import {
   type Challenge,
   challengeOf,
@@ -18,8 +18,10 @@ import {
 } from '../../../lessons/index.ts';
 import { type Action, type JournalEntry, openSavedRun, type Run, type RunChallenge } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { originOf, SCENE } from '../../core/stores/activity.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { holdsChallenge } from '../../session/heldChallenge.ts';
+import { replaceRun } from '../../session/replaceRun.ts';
 import { saveCoursePass } from './saveCoursePass.ts';
 
 /** `judgeChallenge(challenge, journal, end)` gives the same verdict. */
@@ -30,14 +32,20 @@ export interface Attempt {
   readonly end: number;
 }
 
+/** Where the user goes from a passed challenge or a finished lesson. */
+export interface Continuation {
+  readonly id: 'nextLesson' | 'backToTasks';
+  label(messages: Messages, language: Language): string;
+  /** Undefined: there is nowhere to go, and the label says so. */
+  readonly run: (() => void) | undefined;
+}
+
 /** The feature that has opened a challenge: a lesson, an assignment or grading. It applies to every run that holds the challenge. */
 export interface ChallengeOwner {
   /** Called once for each attempt that ends, including branches and retries. */
   readonly onVerdict?: (attempt: Attempt) => void;
-  /** Rendered after a pass: the button that continues. */
-  readonly Passed?: ComponentType;
-  /** The owner has its own control for leaving, so the bar has none. */
-  readonly hasExit?: boolean;
+  /** Offered after a pass. An owner that has one also has its own control for leaving, so the bar has none. */
+  readonly next?: Continuation;
 }
 
 export interface ChallengeState {
@@ -74,18 +82,16 @@ interface Judged {
   readonly judge: Judge;
 }
 
-type SessionNeeds = Pick<AppServices, 'attachSessions' | 'recent' | 'runs' | 'scheduler' | 'toasts'>;
-
-const sessions = new WeakMap<SessionNeeds, ChallengeSession>();
+const sessions = new WeakMap<AppServices, ChallengeSession>();
 
 /** One for each app, created on first use. */
-export function challengeSessionOf(app: SessionNeeds): ChallengeSession {
+export function challengeSessionOf(app: AppServices): ChallengeSession {
   const session = sessions.get(app) ?? createChallengeSession(app);
   sessions.set(app, session);
   return session;
 }
 
-function createChallengeSession(app: SessionNeeds): ChallengeSession {
+function createChallengeSession(app: AppServices): ChallengeSession {
   const { recent, runs, scheduler, toasts } = app;
   const store = createStore<ChallengeState>(() => ({ hint: -1 }));
   let judged = new WeakMap<Run, Judged>();
@@ -169,12 +175,13 @@ function createChallengeSession(app: SessionNeeds): ChallengeSession {
       if (challenge === undefined) return;
       const saved = runWithChallenge(challenge);
       const run = openSavedRun({ ...saved, place: { at: saved.end, isPlaying: true } });
-      app.attachSessions({ run, sessions: importSessions(saved.consoles) });
+      const { activity } = runs.getState();
       // Retries are not the user's own runs, so they never push those out of the recent runs.
-      const { isGuided } = recent.getState().infoOf(runs.getState().run);
-      recent.getState().track(run, { isGuided, isScene: !isGuided });
-      runs.getState().open(run);
-      scheduler.wake();
+      replaceRun(app, {
+        run,
+        activity: originOf(activity) === 'exercise' ? activity : SCENE,
+        sessions: importSessions(saved.consoles),
+      });
     },
   };
 }

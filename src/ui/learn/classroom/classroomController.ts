@@ -1,8 +1,10 @@
 /** Runs a class in the projector window: executes the commands of the presenter notes and broadcasts the state to them. */
+
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { goToAnnotation } from '../../core/run/annotationNavigation.ts';
+import { navigateActivity } from '../../core/stores/activity.ts';
 import type { LessonPlayer } from '../lessons/lessonPlayer.ts';
 import { loadLessonPlayer } from '../lessons/openLesson.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
@@ -35,20 +37,20 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
 
   const currentRun = (): Run => runs.getState().run;
   /** Set once a lesson has been opened. */
-  let leader: LessonPlayer | undefined;
+  let player: LessonPlayer | undefined;
   let unsubscribe = (): void => {};
-  const led = () => {
-    const now = leader?.store.getState().led;
+  const lessonState = () => {
+    const now = player?.store.getState().current;
     // The notes would show the right answers of an assignment.
     if (now?.assigned !== undefined) return undefined;
     return now?.where === 'step' || now?.where === 'between' ? now : undefined;
   };
   /** A lesson may be opened before or during the class. */
   function findPlayer(): void {
-    if (leader !== undefined || pageState.getState().guide === undefined) return;
+    if (player !== undefined || runs.getState().activity.type !== 'lesson') return;
     void loadLessonPlayer(app).then((found) => {
-      if (found === undefined || leader !== undefined) return;
-      leader = found;
+      if (found === undefined || player !== undefined) return;
+      player = found;
       unsubscribe = found.store.subscribe(publish);
       publish();
     });
@@ -58,7 +60,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const run = currentRun();
     const { about, playing } = run.state();
     findPlayer();
-    const lesson = led();
+    const lesson = lessonState();
     const moment =
       lesson === undefined
         ? positionInRun(about.marks, run.playhead(), playing, pageState.getState().answered)
@@ -67,7 +69,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     const rounds = question === undefined ? [] : (now.votes[questionKey(question)] ?? []);
     const next: ProjectorState = {
       ...moment,
-      isAway: lesson === undefined && leader?.store.getState().led !== undefined,
+      isAway: lesson === undefined && player?.store.getState().current !== undefined,
       language: settings.getState().language,
       rounds,
       begunAt: now.begunAt,
@@ -88,19 +90,19 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
 
   /** Plays to the next annotation; a second press skips to it. */
   function goForward(run: Run): void {
-    const lesson = led();
+    const lesson = lessonState();
     const nextLesson = lesson?.steps[lesson.at]?.type === 'end' ? nextOnPath(lesson.lesson.id) : undefined;
-    if (nextLesson !== undefined) return void leader?.open(nextLesson.id);
-    if (pageState.getState().guide?.navigate('on')) return;
+    if (nextLesson !== undefined) return void player?.open(nextLesson.id);
+    if (navigateActivity(runs.getState().activity, 'next')) return;
     if (run.state().playing) {
       if (!goToAnnotation(run, false)) run.pause();
     } else run.play();
   }
 
   function goBack(run: Run): void {
-    if (pageState.getState().guide?.navigate('back')) return;
+    if (navigateActivity(runs.getState().activity, 'back')) return;
     // From a branch or a challenge, Back returns to the lesson.
-    if (leader?.store.getState().led !== undefined) leader.returnToLesson();
+    if (player?.store.getState().current !== undefined) player.returnToLesson();
     else goToAnnotation(run, true);
   }
 
@@ -110,9 +112,9 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
     if (question === undefined || isAnswered) return;
     const right = question.answers.findIndex(({ isRight }) => isRight);
     const most = mostVotedAnswer(rounds);
-    if (led() !== undefined) {
-      if (most === undefined) leader?.skipQuestion();
-      else leader?.choose(most);
+    if (lessonState() !== undefined) {
+      if (most === undefined) player?.skipQuestion();
+      else player?.choose(most);
       return;
     }
     // Mark the most popular answer as wrong, then explain the correct one.
@@ -170,7 +172,12 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
 
   channel.addEventListener('message', ({ data }: MessageEvent<PresenterCommand>) => press(data));
   send({ type: 'hello' });
-  const stops = [scheduler.register(publish, 'words'), settings.subscribe(publish), pageState.subscribe(publish)];
+  const stops = [
+    scheduler.register(publish, 'words'),
+    settings.subscribe(publish),
+    pageState.subscribe(publish),
+    runs.subscribe(publish),
+  ];
   publish();
   return {
     store,

@@ -1,4 +1,5 @@
 /** The lab: lists the unsafe switches with their rules, opens their prepared runs, and starts a cluster with the selected ones. */
+
 import { useState } from 'react';
 import { labMessages } from '../../../i18n/index.ts';
 import {
@@ -15,8 +16,9 @@ import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
+import { replaceRun } from '../../session/replaceRun.ts';
+import { openContent } from '../openContent.ts';
 import styles from './LabDialog.module.css';
-import { openLabRun } from './openLabRun.ts';
 import { SwitchRow } from './SwitchRow.tsx';
 import { CounterexampleSearch } from './search/CounterexampleSearch.tsx';
 import { SWITCH_GROUPS } from './switchGroups.ts';
@@ -34,7 +36,7 @@ export function LabDialog() {
 
   function showDamage(name: UnsafeSwitch): void {
     close();
-    void openLabRun(app, name);
+    void openContent(app, { kind: 'lab', id: name });
   }
 
   function start(): void {
@@ -42,8 +44,7 @@ export function LabDialog() {
     const members = selected.includes('half-is-quorum') && current.members % 2 === 1 ? 4 : current.members;
     const run = openExampleRun(withSwitches({ ...defaultScenario(current.seed), members }, selected));
     close();
-    app.runs.getState().open(run);
-    app.actions.announceReplacement((messages) => messages.chrome.fresh(members));
+    replaceRun(app, { run, toast: (messages) => messages.chrome.fresh(members) });
   }
 
   return (

@@ -15,19 +15,19 @@ import { stepPlainText } from './stepPlainText.ts';
 import { useLessonPlayer, useLessonState } from './useLessonPlayer.ts';
 
 export function LessonHeader() {
-  const led = useLessonState();
-  return led && <HeaderContent led={led} />;
+  const current = useLessonState();
+  return current && <HeaderContent current={current} />;
 }
 
-function HeaderContent({ led }: { readonly led: LessonState }) {
+function HeaderContent({ current }: { readonly current: LessonState }) {
   const messages = lessonMessages(useMessages());
   const language = useLanguage();
-  const leader = useLessonPlayer();
-  const { lesson, where } = led;
-  const number = led.assigned?.number ?? lessonNumber(lesson.id);
+  const player = useLessonPlayer();
+  const { lesson, where } = current;
+  const number = current.assigned?.number ?? lessonNumber(lesson.id);
   const title = localize(language, lesson.title);
-  const stepText = where === 'step' ? stripMarkup(stepPlainText(led, messages, language)) : '';
-  useAutoplay(led, stepText);
+  const stepText = where === 'step' ? stripMarkup(stepPlainText(current, messages, language)) : '';
+  useAutoplay(current, stepText);
   const place = useRef<HTMLElement>(null);
   useFocus(place);
   return (
@@ -36,21 +36,21 @@ function HeaderContent({ led }: { readonly led: LessonState }) {
       className={styles.head}
       aria-label={messages.region(number, title)}
       data-lesson={lesson.id}
-      data-step={led.at}
+      data-step={current.at}
       data-where={where}
     >
       <div className={styles.row}>
         <p className={styles.title}>
           <b>{number}</b> <span>{title}</span>
         </p>
-        <Progress led={led} />
-        <p className={styles.expected}>{where === 'between' && <Expected led={led} />}</p>
+        <Progress current={current} />
+        <p className={styles.expected}>{where === 'between' && <Expected current={current} />}</p>
         {where === 'away' || where === 'challenge' ? (
-          <button type="button" className={controls.button} data-action="comeBack" onClick={leader.returnToLesson}>
+          <button type="button" className={controls.button} data-action="comeBack" onClick={player.returnToLesson}>
             {messages.comeBack}
           </button>
         ) : (
-          <NavigationButtons led={led} />
+          <NavigationButtons current={current} />
         )}
         <button
           type="button"
@@ -60,7 +60,7 @@ function HeaderContent({ led }: { readonly led: LessonState }) {
           data-action="leaveLesson"
           aria-label={messages.leave}
           title={messages.leave}
-          onClick={() => void leader.leave()}
+          onClick={() => void player.leave()}
         >
           <Icon name="close" />
         </button>
@@ -86,26 +86,26 @@ function useFocus(place: React.RefObject<HTMLElement | null>): void {
 
 /** During autoplay, advances once there has been time to read the step. */
 function useAutoplay({ isAutoplay, where, at, steps }: LessonState, stepText: string): void {
-  const leader = useLessonPlayer();
+  const player = useLessonPlayer();
   const isOver = steps[at]?.type === 'end';
   // biome-ignore lint/correctness/useExhaustiveDependencies: the timer restarts for each step, even if two have the same text
   useEffect(() => {
     if (!isAutoplay || where !== 'step' || isOver) return;
-    const timer = setTimeout(leader.next, readingTime(stepText));
+    const timer = setTimeout(player.next, readingTime(stepText));
     return () => clearTimeout(timer);
-  }, [isAutoplay, where, at, isOver, stepText, leader]);
+  }, [isAutoplay, where, at, isOver, stepText, player]);
 }
 
-function NavigationButtons({ led }: { readonly led: LessonState }) {
+function NavigationButtons({ current }: { readonly current: LessonState }) {
   const messages = lessonMessages(useMessages());
-  const leader = useLessonPlayer();
-  const { at, steps, where, isAutoplay, chosen } = led;
+  const player = useLessonPlayer();
+  const { at, steps, where, isAutoplay, chosen } = current;
   const step = steps[at];
   const needsAnswer = where === 'step' && step?.type === 'ask' && !chosen.has(at) && !isAutoplay;
   const isOver = step?.type === 'end' && where === 'step';
   return (
     <>
-      {led.assigned === undefined && (
+      {current.assigned === undefined && (
         <button
           type="button"
           className={`${controls.button} ${styles.autoplay}`}
@@ -113,7 +113,7 @@ function NavigationButtons({ led }: { readonly led: LessonState }) {
           data-action="through"
           aria-pressed={isAutoplay}
           title={messages.throughTitle}
-          onClick={() => leader.setAutoplay(!isAutoplay)}
+          onClick={() => player.setAutoplay(!isAutoplay)}
         >
           {isAutoplay ? messages.stop : messages.through}
         </button>
@@ -126,7 +126,7 @@ function NavigationButtons({ led }: { readonly led: LessonState }) {
         aria-label={messages.back}
         title={`${messages.back} (←)`}
         aria-disabled={at === 0}
-        onClick={leader.back}
+        onClick={player.back}
       >
         <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">
           <path
@@ -146,7 +146,7 @@ function NavigationButtons({ led }: { readonly led: LessonState }) {
         data-action="nextInLesson"
         title={`${messages.next} (→)`}
         aria-disabled={needsAnswer || isOver}
-        onClick={leader.next}
+        onClick={player.next}
       >
         {where === 'between' ? messages.skip : messages.next}
       </button>
@@ -155,7 +155,7 @@ function NavigationButtons({ led }: { readonly led: LessonState }) {
 }
 
 /** A dot for each step. */
-function Progress({ led: { at, steps } }: { readonly led: LessonState }) {
+function Progress({ current: { at, steps } }: { readonly current: LessonState }) {
   const messages = lessonMessages(useMessages());
   return (
     <span className={styles.dots} role="img" aria-label={messages.step(at + 1, steps.length)}>
@@ -168,7 +168,7 @@ function Progress({ led: { at, steps } }: { readonly led: LessonState }) {
 }
 
 /** Shows the user's prediction while its result plays. */
-function Expected({ led: { steps, at, chosen } }: { readonly led: LessonState }) {
+function Expected({ current: { steps, at, chosen } }: { readonly current: LessonState }) {
   const messages = lessonMessages(useMessages());
   const language = useLanguage();
   const step = steps[at];

@@ -16,20 +16,20 @@ import styles from './StepContent.module.css';
 import { useLessonPlayer } from './useLessonPlayer.ts';
 
 interface QuestionProps {
-  readonly led: LessonState;
+  readonly current: LessonState;
   readonly question: Extract<Mark, { readonly type: 'question' }>;
 }
 
-export function AnswerChoices({ led, question }: QuestionProps) {
+export function AnswerChoices({ current, question }: QuestionProps) {
   const messages = lessonMessages(useMessages());
   const language = useLanguage();
-  const leader = useLessonPlayer();
+  const player = useLessonPlayer();
   const place = useRef<HTMLDivElement>(null);
   useHideExplanation(place, 'lesson');
-  useLetterKeys(question.answers.length, leader.choose);
-  const final = led.assigned && answerAt(led);
+  useLetterKeys(question.answers.length, player.choose);
+  const final = current.assigned && answerAt(current);
   const note =
-    led.assigned === undefined
+    current.assigned === undefined
       ? messages.choose
       : final === undefined
         ? messages.firstCounts
@@ -45,9 +45,9 @@ export function AnswerChoices({ led, question }: QuestionProps) {
               type="button"
               className={answers.answer}
               data-answer={letter}
-              aria-pressed={i === answerAt(led)}
+              aria-pressed={i === answerAt(current)}
               disabled={final !== undefined && i !== final}
-              onClick={() => leader.choose(i)}
+              onClick={() => player.choose(i)}
             >
               <b className={answers.letter}>{letter}</b>
               <span>{stripMarkup(localize(language, answer.text))}</span>
@@ -61,10 +61,10 @@ export function AnswerChoices({ led, question }: QuestionProps) {
 }
 
 /** Explains only the chosen answer and the correct one. */
-export function AnswerExplanation({ led, question }: QuestionProps) {
+export function AnswerExplanation({ current, question }: QuestionProps) {
   const messages = lessonMessages(useMessages());
   const language = useLanguage();
-  const chosen = answerAt(led);
+  const chosen = answerAt(current);
   return (
     <ul className={styles.reasons}>
       {answersToExplain(question.answers, chosen).map((i) => {

@@ -1,7 +1,8 @@
 /** A lesson that is part of an assignment: its first answers are final, and nothing after an unanswered question is shown. Pure. */
-import type { ComponentType } from 'react';
+
 import type { Challenge, Lesson } from '../../../lessons/index.ts';
 import type { SavedRun } from '../../../workers/index.ts';
+import type { Continuation } from '../challenge/challengeSession.ts';
 import type { Step } from './steps.ts';
 
 /** The fields of a lesson that the player needs. An assigned one has no challenge: that is a task of its own. */
@@ -18,7 +19,7 @@ export interface AssignedLesson {
   /** Its place among the tasks, from 1. */
   readonly number: number;
   /** Shown at the last step. */
-  readonly TasksButton: ComponentType;
+  readonly backToTasks: Continuation;
   /** The first answer to each question, as an index into its answers. */
   answers(): readonly (number | undefined)[];
   commit(question: number, answer: number): void;

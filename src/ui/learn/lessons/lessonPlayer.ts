@@ -6,39 +6,42 @@
 import { LESSONS, loadLesson, runWithChallenge } from '../../../lessons/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
-import type { LessonControls } from '../../core/stores/pageState.ts';
+import { originOf, type PlaybackControl, tutorialRowOf } from '../../core/stores/activity.ts';
+import type { Sessions } from '../../core/stores/consoles.ts';
 import type { PanelId } from '../../core/stores/panels.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
-import { saveProgress } from '../../persistence/courseProgress.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
-import { type ChallengeOwner, challengeSessionOf } from '../challenge/challengeSession.ts';
-import {
-  type AssignedLesson,
-  commitAnswer,
-  committedAnswers,
-  lastAllowedStep,
-  type PlayedLesson,
-  withoutTexts,
-} from './assignedLesson.ts';
+import { closeExercise, leaveExercises, replaceRun } from '../../session/replaceRun.ts';
+import { challengeSessionOf } from '../challenge/challengeSession.ts';
+import { type AssignedLesson, commitAnswer, committedAnswers, type PlayedLesson, withoutTexts } from './assignedLesson.ts';
 import { followFirstKey } from './followFirstKey.ts';
-import { createLessonStore, type LessonState, type LessonStore } from './lessonState.ts';
+import { followStepViews } from './followStepViews.ts';
+import { createLessonStore, type LessonState, type LessonStore, lastStepOf, stateAt } from './lessonState.ts';
 import { isUnmodifiedScene, type Question, questionIn, sceneUpTo } from './sceneRun.ts';
 import { speedUpLongWaits } from './speedUp.ts';
-import { stepAfter, stepAt, stepBefore, stepsOf, withShuffledAnswers } from './steps.ts';
-import { type LessonPosition, saveLessonPosition } from './storedPosition.ts';
+import { stepAfter, stepAt, stepBefore } from './steps.ts';
+import { nextLessonAfter } from './storedPath.ts';
+import { type LessonPosition, loadLessonPosition, saveLessonPosition, saveLessonState } from './storedPosition.ts';
 
 /** The root branch of a scene's run is the lesson itself. */
 const LESSON_BRANCH = 1;
 
+export interface LessonStart {
+  /** Counted from 0. */
+  readonly step?: number | undefined;
+  /** The row of the tutorial that opens the lesson. Its bar describes the step, so the scene does not play up to it first. */
+  readonly tutorialRow?: number;
+}
+
 export interface LessonPlayer {
   readonly store: LessonStore;
-  /** Opens a lesson at a step, replacing the current run. @param playsIntro a scene plays from its start up to its first step */
-  open(id: string, step?: number, playsIntro?: boolean): Promise<void>;
+  /** Replaces the current run. */
+  open(id?: string, start?: LessonStart): Promise<void>;
   /** Sets the lessons of the open assignment. */
   setAssigned(lessons: readonly AssignedLesson[]): void;
-  /** Resumes a lesson after a reload. */
-  resume(place: LessonPosition): Promise<void>;
+  /** Resumes the tab's lesson after a reload, unless the page has opened a link. */
+  resume(hasLink: boolean): Promise<void>;
   next(): void;
   back(): void;
   /** Locks in an answer and plays its result. */
@@ -54,13 +57,17 @@ export interface LessonPlayer {
   leave(): Promise<void>;
 }
 
-/** @param parts the components shown during a lesson */
-export function createLessonPlayer(
-  app: AppServices,
-  parts: Pick<LessonControls, 'Head'> &
-    Required<Pick<ChallengeOwner, 'Passed'>> & { readonly Words: NonNullable<LessonControls['Words']> },
-): LessonPlayer {
-  const { actions, branches, pageState, panels, recent, runs, scheduler, settings } = app;
+const players = new WeakMap<AppServices, LessonPlayer>();
+
+/** One for each app, created on first use. */
+export function lessonPlayerOf(app: AppServices): LessonPlayer {
+  const player = players.get(app) ?? createLessonPlayer(app);
+  players.set(app, player);
+  return player;
+}
+
+function createLessonPlayer(app: AppServices): LessonPlayer {
+  const { actions, branches, pageState, panels, runs, scheduler, settings } = app;
   const store = createLessonStore();
   /** The panels that were open before the first lesson. */
   let panelsBefore: readonly PanelId[] = [];
@@ -70,43 +77,29 @@ export function createLessonPlayer(
   let requestCount = 0;
   /** The player itself is replacing the run. */
   let isReplacing = false;
+  /** The lesson that another activity has ended. Undo returns to it. */
+  let ended: LessonState | undefined;
   let isOpeningNextScene = false;
   let assignedLessons: readonly AssignedLesson[] = [];
 
-  const led = () => store.getState().led;
+  const lessonState = () => store.getState().current;
   const currentRun = () => runs.getState().run;
   const sceneOf = ({ lesson, steps, at }: LessonState) => lesson.scenes[steps[at]?.scene ?? 0];
 
-  const lastStepOf = ({ assigned, steps, chosen }: LessonState) => (assigned ? lastAllowedStep(steps, chosen) : steps.length - 1);
-
-  const withoutContent: LessonControls = { Head: parts.Head, Words: undefined, navigate: press, isReadOnly: keeps, close };
-  const withContent: LessonControls = { ...withoutContent, Words: parts.Words };
+  const currentRow = () => tutorialRowOf(runs.getState().activity);
 
   function change(part: Partial<LessonState>): void {
-    const now = led();
+    const now = lessonState();
     if (now === undefined) return;
     const next = { ...now, ...part };
-    store.setState({ led: next });
-    pageState.setState({ guide: next.where === 'step' ? withContent : withoutContent });
-    persist(next);
-  }
-
-  function persist({ lesson, assigned, steps, at, chosen, where }: LessonState): void {
-    const step = where === 'challenge' ? 'challenge' : at;
-    saveLessonPosition({ id: lesson.id, step, chosen: [...chosen], isAway: where === 'away' });
-    const isDone = steps[at]?.type === 'end';
-    if (assigned === undefined) saveProgress(lesson.id, { step: at, isDone });
-    else assigned.onStep(at, isDone);
-  }
-
-  function keeps(run: Run): boolean {
-    const now = led();
-    return (now?.where === 'step' || now?.where === 'between') && run === currentRun();
+    store.setState({ current: next });
+    runs.getState().setActivity({ type: 'lesson', where: next.where, tutorialRow: currentRow(), navigate });
+    saveLessonState(next);
   }
 
   /** Updates the current step from the playhead. */
   function syncStep(): void {
-    const now = led();
+    const now = lessonState();
     const run = currentRun();
     const { phase, playing } = run.state();
     if (now === undefined || now.where === 'away' || now.where === 'challenge' || phase !== 'ready') return;
@@ -127,8 +120,12 @@ export function createLessonPlayer(
     unsubscribe = currentRun().subscribe(syncStep);
   }
 
-  runs.subscribe(({ run }, before) => {
-    const now = led();
+  runs.subscribe(({ run, activity, generation }, before) => {
+    // A lesson that is still starting must not replace what the user has opened since.
+    if (generation !== before.generation && !isReplacing) requestCount++;
+    if (activity.type !== 'lesson') return before.activity.type === 'lesson' && close();
+    if (lessonState() === undefined && ended !== undefined) return enter(ended);
+    const now = lessonState();
     const scene = now && sceneOf(now);
     if (run === before.run || now === undefined || scene === undefined) return;
     subscribeToRun();
@@ -151,7 +148,7 @@ export function createLessonPlayer(
 
   /** Seeks to a step of the current scene. */
   function show(to: number): void {
-    const step = led()?.steps[to];
+    const step = lessonState()?.steps[to];
     if (step === undefined) return;
     const run = currentRun();
     change({ at: to });
@@ -175,31 +172,36 @@ export function createLessonPlayer(
   }
 
   /** Makes one of the lesson's own runs current. */
-  function makeCurrent(run: Run): void {
-    recent.getState().track(run, { isGuided: true });
+  function makeCurrent(state: LessonState, run: Run, tutorialRow: number | undefined, sessions?: Sessions): void {
+    store.setState({ current: state });
     isReplacing = true;
-    runs.getState().open(run);
+    replaceRun(app, { run, sessions, activity: { type: 'lesson', where: state.where, tutorialRow, navigate } });
     isReplacing = false;
+    saveLessonState(state);
   }
 
-  async function openScene(now: LessonState, to: number, playsIntro = true): Promise<void> {
+  async function openScene(now: LessonState, to: number, start?: LessonStart): Promise<void> {
     const token = ++requestCount;
     const step = now.steps[to];
     const scene = now.lesson.scenes[step?.scene ?? 0];
     if (step === undefined || scene === undefined) return;
     const isFirst = now.steps[to - 1]?.scene !== step.scene;
-    const from = isFirst && playsIntro ? Math.min(scene.place.at, step.at) : step.at;
+    const from = isFirst && start?.tutorialRow === undefined ? Math.min(scene.place.at, step.at) : step.at;
     const { run: saved, examples } = sceneUpTo(now.assigned ? withoutTexts(scene, now.lesson) : scene, from);
     const run = openSavedRun({ ...saved, title: '' }, examples);
-    app.attachSessions({ run, sessions: importSessions(saved.consoles) });
     if (!(await waitForStart(run, token))) return;
-    store.setState({ led: { ...now, at: to, where: 'between' } });
+    if (lessonState() === undefined) panelsBefore = panels.getState().open;
+    // Each step opens the panel that it refers to (see PointerLine). Another lesson's panels could cover this one's text.
+    if (lessonState()?.lesson.id !== now.lesson.id) panels.setState({ open: [], focusTarget: undefined });
     followFirstKey(app, scene);
-    makeCurrent(run);
-    change({});
+    makeCurrent(
+      { ...now, at: to, where: 'between' },
+      run,
+      start ? start.tutorialRow : currentRow(),
+      importSessions(saved.consoles),
+    );
     syncStep();
     if (from < step.at) run.play();
-    scheduler.wake();
   }
 
   /** Ignores a repeated Next, which would discard the run that is starting and begin again. */
@@ -209,39 +211,41 @@ export function createLessonPlayer(
     await openScene(now, to).finally(() => (isOpeningNextScene = false));
   }
 
-  async function open(id: string, step = 0, playsIntro = true): Promise<void> {
-    const loaded = await load(assignedLessons.find(({ copyOf }) => copyOf === id)?.lesson.id ?? id, step, []);
-    if (loaded === undefined) return;
-    if (led() === undefined) panelsBefore = panels.getState().open;
-    // Each step opens the panel that it refers to (see PointerLine). Another lesson's panels could cover this one's text.
-    if (led()?.lesson.id !== loaded.lesson.id) panels.setState({ open: [], focusTarget: undefined });
-    await openScene(loaded, loaded.at, playsIntro);
+  async function open(id: string = LESSONS[0]?.id ?? '', start: LessonStart = {}): Promise<void> {
+    const loaded = await load(assignedLessons.find(({ copyOf }) => copyOf === id)?.lesson.id ?? id, start.step ?? 0, []);
+    if (loaded !== undefined) await openScene(loaded, loaded.at, start);
   }
 
-  /** The state at a step, or at the nearest one that may be shown. Undefined: the lesson's chunk failed to load. */
+  /** Undefined: the lesson's chunk failed to load. */
   async function load(id: string, step: number, answers: LessonPosition['chosen']): Promise<LessonState | undefined> {
     const assigned = assignedLessons.find(({ lesson }) => lesson.id === id);
     const stored = assigned?.lesson ?? (await loadLesson(id).catch(() => void actions.reportChunkError()));
-    if (stored === undefined) return undefined;
-    const lesson = assigned ? stored : { ...stored, scenes: stored.scenes.map(withShuffledAnswers) };
-    const steps = stepsOf(lesson);
-    const chosen = assigned ? committedAnswers(assigned, steps) : new Map(answers);
-    const first: LessonState = { lesson, assigned, steps, at: 0, where: 'between', chosen, isAutoplay: false };
-    return { ...first, at: Math.max(0, Math.min(step, lastStepOf(first))) };
+    return stored && stateAt(stored, assigned, step, answers);
   }
 
-  async function resume({ id, step, chosen, isAway }: LessonPosition): Promise<void> {
-    // The lesson of an assignment that is no longer open.
-    if (![...LESSONS, ...assignedLessons.map(({ lesson }) => lesson)].some((each) => each.id === id))
-      return saveLessonPosition(undefined);
+  async function resume(hasLink: boolean): Promise<void> {
+    const position = loadLessonPosition();
+    if (position === undefined) return;
+    const { id, step, chosen, isAway } = position;
+    // An assignment's lesson is unknown once that is no longer open.
+    const isKnown = [...LESSONS, ...assignedLessons.map(({ lesson }) => lesson)].some((each) => each.id === id);
+    if (!isKnown || hasLink) return saveLessonPosition(undefined);
+    const { generation } = runs.getState();
     const now = await load(id, step === 'challenge' ? Number.POSITIVE_INFINITY : step, chosen);
-    if (now === undefined || led() !== undefined) return;
-    const { lesson, at } = now;
+    if (now === undefined || generation !== runs.getState().generation) return;
     const scene = sceneOf(now);
-    const isOurs = scene !== undefined && isUnmodifiedScene(currentRun(), scene);
-    if (!isOurs && !isAway && step !== 'challenge') return openScene(now, at);
-    const where = isOurs && step !== 'challenge' ? 'between' : step === 'challenge' && !isAway ? 'challenge' : 'away';
-    store.setState({ led: { ...now, where } });
+    const isScene = step !== 'challenge' && scene !== undefined && isUnmodifiedScene(currentRun(), scene);
+    const hasLessonRun = originOf(runs.getState().activity) === 'exercise';
+    if (isScene) enter({ ...now, where: 'between' });
+    else if (hasLessonRun && (isAway || step === 'challenge')) enter({ ...now, where: isAway ? 'away' : 'challenge' });
+    else if (isAway) saveLessonPosition(undefined);
+    else await openScene(now, now.at);
+  }
+
+  /** Continues a lesson in the run that is on the page. */
+  function enter(state: LessonState): void {
+    const { lesson, where } = state;
+    store.setState({ current: state });
     change({});
     if (where === 'challenge' && lesson.challenge !== undefined) {
       // A run that an earlier release has saved does not hold its challenge.
@@ -254,7 +258,7 @@ export function createLessonPlayer(
   }
 
   function next(mayPass = false): void {
-    const now = led();
+    const now = lessonState();
     if (now === undefined || now.where === 'away' || now.where === 'challenge') return;
     const run = currentRun();
     const step = now.steps[now.at];
@@ -275,7 +279,7 @@ export function createLessonPlayer(
   }
 
   function back(): void {
-    const now = led();
+    const now = lessonState();
     if (now === undefined || now.where === 'away' || now.where === 'challenge') return;
     const to = stepBefore(now.steps, now.at, currentRun().playhead());
     change({ isAutoplay: false });
@@ -283,17 +287,17 @@ export function createLessonPlayer(
     else void openScene(now, to);
   }
 
-  function press(way: 'back' | 'on' | 'play'): boolean {
-    const where = led()?.where;
+  function navigate(control: PlaybackControl): boolean {
+    const where = lessonState()?.where;
     if (where === undefined || where === 'away' || where === 'challenge') return false;
-    if (way === 'back') back();
-    else if (way === 'on' || where === 'step') next();
+    if (control === 'back') back();
+    else if (control === 'next' || where === 'step') next();
     else return false;
     return true;
   }
 
-  function comeBack(): void {
-    const now = led();
+  function returnToLesson(): void {
+    const now = lessonState();
     if (now === undefined) return;
     const { tree } = branches.getState();
     const isKept = now.where === 'away' && tree?.branches.some(({ id }) => id === LESSON_BRANCH) === true;
@@ -301,31 +305,29 @@ export function createLessonPlayer(
       void branches
         .getState()
         .loadManager()
-        .then((futures) => futures?.switchTo(LESSON_BRANCH));
+        .then((manager) => manager?.switchTo(LESSON_BRANCH));
     else void openScene(now, now.at);
   }
 
   async function startChallenge(): Promise<void> {
-    const now = led();
+    const now = lessonState();
     if (now?.lesson.challenge === undefined) return;
     const token = ++requestCount;
     const run = openSavedRun(runWithChallenge(now.lesson.challenge));
     if (!(await waitForStart(run, token))) return;
-    change({ where: 'challenge', isAutoplay: false });
     attachChallenge(now.lesson);
-    makeCurrent(run);
+    makeCurrent({ ...now, where: 'challenge', isAutoplay: false }, run, currentRow());
     run.play();
-    scheduler.wake();
   }
 
-  function attachChallenge({ challenge }: PlayedLesson): void {
+  function attachChallenge({ id, challenge }: PlayedLesson): void {
     if (challenge === undefined) return;
-    detachChallenge = challengeSessionOf(app).attach(challenge, { Passed: parts.Passed, hasExit: true });
+    detachChallenge = challengeSessionOf(app).attach(challenge, { next: nextLessonAfter(id, open) });
   }
 
   /** The current question, as the current run's own object. */
   function currentQuestion(): Question | undefined {
-    const now = led();
+    const now = lessonState();
     const step = now?.steps[now.at];
     return now?.where === 'step' && step?.type === 'ask' ? questionIn(currentRun(), step.mark) : undefined;
   }
@@ -335,14 +337,14 @@ export function createLessonPlayer(
     if (answered === before.answered) return;
     const question = currentQuestion();
     const answer = question && answered.get(question)?.at(-1);
-    const now = led();
+    const now = lessonState();
     if (now === undefined || answer === undefined) return;
     change({ chosen: new Map(now.chosen).set(now.at, answer) });
     next();
   });
 
   speedUpLongWaits(scheduler, (run) => {
-    const now = led();
+    const now = lessonState();
     return now?.where === 'between' ? now.steps[stepAfter(now.steps, now.at, run.playhead())]?.at : undefined;
   });
 
@@ -350,17 +352,14 @@ export function createLessonPlayer(
     requestCount++;
     unsubscribe();
     detachChallenge();
-    store.setState({ led: undefined });
-    pageState.setState({ guide: undefined });
+    ended = lessonState();
+    store.setState({ current: undefined });
     panels.setState({ open: panelsBefore, focusTarget: undefined });
     panelsBefore = [];
     saveLessonPosition(undefined);
   }
 
-  async function leave(): Promise<void> {
-    close();
-    await (await recent.getState().loadManager())?.returnFromGuide();
-  }
+  followStepViews(app, store);
 
   return {
     store,
@@ -373,7 +372,7 @@ export function createLessonPlayer(
       assignedLessons = lessons;
     },
     choose(answer) {
-      const now = led();
+      const now = lessonState();
       const question = currentQuestion();
       if (question !== undefined) pageState.getState().answer(question, answer);
       if (now?.assigned === undefined || now.where !== 'step' || now.steps[now.at]?.type !== 'ask') return;
@@ -385,8 +384,11 @@ export function createLessonPlayer(
       change({ isAutoplay: isThrough });
       if (!isThrough) currentRun().pause();
     },
-    returnToLesson: comeBack,
+    returnToLesson,
     startChallenge,
-    leave,
+    leave() {
+      closeExercise(app);
+      return leaveExercises(app);
+    },
   };
 }

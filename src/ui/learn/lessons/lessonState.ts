@@ -1,8 +1,12 @@
 /** The lesson player's state: the current step, the chosen answers and the challenge's status. */
+
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Mark } from '../../../workers/index.ts';
+import type { LessonActivity } from '../../core/stores/activity.ts';
 import type { AssignedLesson, PlayedLesson } from './assignedLesson.ts';
+import { committedAnswers, lastAllowedStep } from './assignedLesson.ts';
 import type { Step } from './steps.ts';
+import { stepsOf, withShuffledAnswers } from './steps.ts';
 
 export interface LessonState {
   readonly lesson: PlayedLesson;
@@ -11,11 +15,7 @@ export interface LessonState {
   readonly steps: readonly Step[];
   /** Index of the step that is shown, or was shown last. */
   readonly at: number;
-  /**
-   * 'step': the step's text is shown. 'between': the playhead is between steps. 'away': the current run is not the lesson's, e.g. a
-   * branch. 'challenge': the user is working on the challenge.
-   */
-  readonly where: 'step' | 'between' | 'away' | 'challenge';
+  readonly where: LessonActivity['where'];
   /** Answer indexes by step index. */
   readonly chosen: ReadonlyMap<number, number>;
   /** Steps advance automatically. */
@@ -23,10 +23,28 @@ export interface LessonState {
 }
 
 /** Undefined: no lesson is open. */
-export type LessonStore = StoreApi<{ readonly led: LessonState | undefined }>;
+export type LessonStore = StoreApi<{ readonly current: LessonState | undefined }>;
 
 export function createLessonStore(): LessonStore {
-  return createStore(() => ({ led: undefined }));
+  return createStore(() => ({ current: undefined }));
+}
+
+export function lastStepOf({ assigned, steps, chosen }: LessonState): number {
+  return assigned ? lastAllowedStep(steps, chosen) : steps.length - 1;
+}
+
+/** The state at a step, or at the nearest one that may be shown. */
+export function stateAt(
+  stored: PlayedLesson,
+  assigned: AssignedLesson | undefined,
+  step: number,
+  answers: Iterable<readonly [number, number]>,
+): LessonState {
+  const lesson = assigned ? stored : { ...stored, scenes: stored.scenes.map(withShuffledAnswers) };
+  const steps = stepsOf(lesson);
+  const chosen = assigned ? committedAnswers(assigned, steps) : new Map(answers);
+  const first: LessonState = { lesson, assigned, steps, at: 0, where: 'between', chosen, isAutoplay: false };
+  return { ...first, at: Math.max(0, Math.min(step, lastStepOf(first))) };
 }
 
 /** The answer to a question, for its own step and for the one that explains it. */

@@ -7,11 +7,11 @@ import { answerAt, answersToExplain, type LessonState } from './lessonState.ts';
 type LessonMessages = ReturnType<typeof lessonMessages>;
 
 export function stepPlainText(
-  led: Pick<LessonState, 'lesson' | 'steps' | 'at' | 'chosen'>,
+  current: Pick<LessonState, 'lesson' | 'steps' | 'at' | 'chosen'>,
   messages: LessonMessages,
   language: Language,
 ): string {
-  const step = led.steps[led.at];
+  const step = current.steps[current.at];
   if (step === undefined) return '';
   const translate = (text: Parameters<typeof localize>[1]) => localize(language, text);
   switch (step.type) {
@@ -23,7 +23,7 @@ export function stepPlainText(
       );
     case 'explain': {
       const { answers } = step.mark;
-      const chosen = answerAt(led);
+      const chosen = answerAt(current);
       return answersToExplain(answers, chosen)
         .map((i) => {
           const { text = '', why = '', isRight = false } = answers[i] ?? {};
@@ -32,7 +32,7 @@ export function stepPlainText(
         .join(' ');
     }
     case 'end':
-      return messages.ended(translate(led.lesson.title));
+      return messages.ended(translate(current.lesson.title));
     default:
       return unreachable(step);
   }

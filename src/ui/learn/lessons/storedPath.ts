@@ -1,6 +1,9 @@
 /** Persists the chosen path through the course in localStorage. */
+
+import { lessonMessages } from '../../../i18n/index.ts';
 import { type LessonHead, lessonAfter, PATH_IDS, type PathId } from '../../../lessons/index.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
+import type { Continuation } from '../challenge/challengeSession.ts';
 
 export const PATH_CHOICES = ['all', ...PATH_IDS] as const;
 export type PathChoice = (typeof PATH_CHOICES)[number];
@@ -27,4 +30,15 @@ export function chosenPath(): PathId | undefined {
 
 export function nextOnPath(id: string): LessonHead | undefined {
   return lessonAfter(id, chosenPath());
+}
+
+/** Leads to the next lesson on the user's path. */
+export function nextLessonAfter(id: string, open: (next: string) => Promise<void>): Continuation {
+  const next = nextOnPath(id);
+  return {
+    id: 'nextLesson',
+    label: (messages, language) =>
+      next === undefined ? lessonMessages(messages).last : lessonMessages(messages).nextLesson(next.title[language]),
+    run: next && (() => void open(next.id)),
+  };
 }

@@ -1,5 +1,8 @@
 /** Persists the tab's position in a lesson in sessionStorage, so that a reload resumes there. */
+
+import { saveProgress } from '../../persistence/courseProgress.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
+import type { LessonState } from './lessonState.ts';
 
 export interface LessonPosition {
   readonly id: string;
@@ -28,4 +31,13 @@ export function loadLessonPosition(): LessonPosition | undefined {
 
 export function saveLessonPosition(position: LessonPosition | undefined): void {
   WEB_STORAGE.lessonPosition.write(position && ({ ...position, search: window.location.search } satisfies StoredPosition));
+}
+
+/** Saves the position, and the progress in the course or the assignment. */
+export function saveLessonState({ lesson, assigned, steps, at, chosen, where }: LessonState): void {
+  const step = where === 'challenge' ? 'challenge' : at;
+  saveLessonPosition({ id: lesson.id, step, chosen: [...chosen], isAway: where === 'away' });
+  const isDone = steps[at]?.type === 'end';
+  if (assigned === undefined) saveProgress(lesson.id, { step: at, isDone });
+  else assigned.onStep(at, isDone);
 }

@@ -1,29 +1,23 @@
 /** The banner with the current scene's task. Hiding it is remembered with the run. */
+
 import { contentLinkMessages } from '../../../i18n/index.ts';
 import { SCENES } from '../../../lessons/index.ts';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
-import type { OverlayProps } from '../../core/stores/overlay.ts';
+import { SCENE } from '../../core/stores/activity.ts';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { CopyLinkButton, usePageUrl } from '../lessons/CopyLinkButton.tsx';
 import styles from './SceneTaskBar.module.css';
 
-export function SceneTaskBar({ id }: OverlayProps['sceneTask']) {
+export function SceneTaskBar({ id }: { readonly id: string }) {
   const messages = contentLinkMessages(useMessages());
   const language = useLanguage();
-  const { overlay, recent, runs } = useApp();
+  const { runs } = useApp();
   const pageUrl = usePageUrl();
   const scene = SCENES.find((each) => each.id === id);
   if (scene === undefined) return undefined;
-
-  function hide(): void {
-    const { run } = runs.getState();
-    const { infoOf, track } = recent.getState();
-    track(run, { ...infoOf(run), sceneTask: undefined });
-    overlay.getState().close('sceneTask');
-  }
 
   return (
     <section className={styles.bar} aria-label={messages.task} data-region="sceneTask">
@@ -40,7 +34,7 @@ export function SceneTaskBar({ id }: OverlayProps['sceneTask']) {
         data-icon="only"
         aria-label={messages.hideTask}
         title={messages.hideTask}
-        onClick={hide}
+        onClick={() => runs.getState().setActivity(SCENE)}
       >
         <Icon name="close" />
       </button>

@@ -1,25 +1,25 @@
 /** The banner shown during the tutorial: the current row's title and task, its action, and buttons for the previous and the next row. */
+
 import { tutorialMessages } from '../../../i18n/index.ts';
 import { LESSONS } from '../../../lessons/index.ts';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useLanguage, usePageState } from '../../core/hooks.ts';
-import type { OverlayProps } from '../../core/stores/overlay.ts';
+import { useActivity, useLanguage } from '../../core/hooks.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
-import { endTutorial } from '../../session/recentRuns/endTutorial.ts';
-import { openRow } from './openRow.ts';
+import { endTutorial, openRow } from './openRow.ts';
 import { RunButton } from './RunButton.tsx';
 import { exerciseOf, lesson } from './rows/row.ts';
 import { ROWS } from './rows/table.ts';
 import styles from './TutorialBar.module.css';
 
-export function TutorialBar({ number, isOpening = false }: OverlayProps['tutorialBar']) {
+/** @param number counted from 1 @param isOpening the row's run is not on the page yet */
+export function TutorialBar({ number, isOpening }: { readonly number: number; readonly isOpening: boolean }) {
   const messages = tutorialMessages(useMessages());
   const language = useLanguage();
   const app = useApp();
   const row = ROWS[number - 1];
-  const isInLesson = usePageState(({ guide }) => guide !== undefined);
+  const isInLesson = useActivity(({ type }) => type === 'lesson');
   if (row === undefined) return undefined;
   const exercise = exerciseOf(row.opens);
   const { commands, exhibit } = exercise;
@@ -88,7 +88,7 @@ export function TutorialBar({ number, isOpening = false }: OverlayProps['tutoria
           data-icon="only"
           aria-label={messages.leave}
           title={messages.leave}
-          onClick={() => endTutorial(app, 'own')}
+          onClick={() => endTutorial(app)}
         >
           <Icon name="close" />
         </button>

@@ -1,11 +1,15 @@
 /** Opens a row of the tutorial: a lesson step, a scene or a prepared cluster, with the view that the row refers to. */
+
 import { loadLesson, loadScene } from '../../../lessons/index.ts';
 import { loadRunFormat, openSavedRun, type SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { FREE, originOf, tutorialRowOf } from '../../core/stores/activity.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
+import type { LocalizedText } from '../../core/stores/toasts.ts';
 import { importSessions } from '../../persistence/importExport/importSessions.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { showView } from '../../regions/annotations/showView.ts';
+import { closeExercise, replaceRun, undoReplacement } from '../../session/replaceRun.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { stepsOf } from '../lessons/steps.ts';
 import { loadLessonPosition } from '../lessons/storedPosition.ts';
@@ -31,36 +35,44 @@ export function openRow(app: AppServices, number: number, title: string, target 
   if (target === undefined) return Promise.resolve();
   const state = stateOf(app);
   const { open, close } = app.overlay.getState();
-  const request = { number, isOpening: true };
-  const isWanted = () => app.overlay.getState().opened.tutorialBar === request;
+  const request = { row: number };
+  const isWanted = () => app.pageState.getState().openingRow === request;
   saveVisit(ROWS.length, number);
   close('tutorial');
-  open('tutorialBar', request);
+  app.pageState.setState({ openingRow: request });
   state.opening = state.opening.then(async () => {
     if (!isWanted()) return;
     try {
-      await replaceRun(app, target, title, isWanted);
+      await openTarget(app, number, target, title, isWanted);
     } catch {
-      if (isWanted()) close('tutorialBar');
+      if (isWanted()) endTutorial(app);
       return app.actions.reportChunkError();
     }
     if (!isWanted()) return;
     const { exhibit, showsLog } = exerciseOf(target);
     if (showsLog === true) app.pageState.getState().setTab('log');
-    showRow(app, number, exerciseOf(target));
+    showRow(app, exerciseOf(target));
+    app.pageState.setState({ openingRow: undefined });
     if (exhibit !== undefined) open('exhibit', { exhibit });
   });
   return state.opening;
 }
 
-/** Brings the bar and the row's view back after a reload. @param runId the stored run, which a link may have replaced since */
-export async function resumeRow(app: AppServices, number: number, runId: string): Promise<void> {
+/** Brings the row's view back after a reload. */
+export async function resumeRow(app: AppServices): Promise<void> {
+  stateOf(app);
   await whenStarted(app.runs.getState().run);
-  const { id, isGuided } = app.recent.getState().infoOf(app.runs.getState().run);
-  const target = ROWS[number - 1]?.opens;
-  if (target === undefined || (id !== runId && !isGuided)) return;
+  const target = ROWS[(tutorialRowOf(app.runs.getState().activity) ?? 0) - 1]?.opens;
   // A lesson, also a related one, opens its own views.
-  showRow(app, number, loadLessonPosition() === undefined ? exerciseOf(target) : {});
+  if (target !== undefined && loadLessonPosition() === undefined) showRow(app, exerciseOf(target));
+}
+
+/** Closes the tutorial's bar. A lesson stays open; any other run of a row becomes the user's own. */
+export function endTutorial({ pageState, runs }: AppServices): void {
+  const { activity, setActivity } = runs.getState();
+  pageState.setState({ openingRow: undefined });
+  if (activity.type === 'lesson') setActivity({ ...activity, tutorialRow: undefined });
+  else if (activity.type === 'tutorial') setActivity(FREE);
 }
 
 /** The positions of the lesson's captions and questions that contain the target's words. */
@@ -70,18 +82,19 @@ export async function matchingSteps({ id, step: words }: LessonTarget): Promise<
   );
 }
 
-/** Creates the state on first use. From then on the tab remembers its row, and closing the bar closes the row's view. */
+/** Creates the state on first use. From then on the tab remembers its row, and the row's view closes with the tutorial. */
 function stateOf(app: AppServices): TutorialState {
   const known = states.get(app);
   if (known !== undefined) return known;
-  const { overlay, recent, runs } = app;
+  const { recent, runs } = app;
   const state: TutorialState = { opening: Promise.resolve(), hideView: undefined };
   const update = () => {
-    const bar = overlay.getState().opened.tutorialBar;
-    saveTutorialPosition(bar && { row: bar.number, run: recent.getState().infoOf(runs.getState().run).id });
-    if (bar === undefined) hideView(state);
+    const { run, activity } = runs.getState();
+    const row = tutorialRowOf(activity);
+    saveTutorialPosition(row === undefined ? undefined : { row, run: recent.getState().infoOf(run).id });
+    if (row === undefined) hideView(state);
   };
-  overlay.subscribe(update);
+  update();
   runs.subscribe(update);
   states.set(app, state);
   return state;
@@ -92,34 +105,37 @@ function hideView(state: TutorialState): void {
   state.hideView = undefined;
 }
 
-function showRow(app: AppServices, number: number, { show, isRealTime }: Exercise): void {
+function showRow(app: AppServices, { show, isRealTime }: Exercise): void {
   stateOf(app).hideView = show && showView(app, show);
   if (isRealTime === true) app.runs.getState().run.setPace(1);
-  app.overlay.getState().open('tutorialBar', { number });
 }
 
-async function replaceRun(app: AppServices, target: RowTarget, title: string, isWanted: () => boolean): Promise<void> {
-  const { actions, recent, runs, scheduler } = app;
+async function openTarget(app: AppServices, row: number, target: RowTarget, title: string, isWanted: () => boolean): Promise<void> {
+  const { actions, runs } = app;
+  const toast: LocalizedText = (messages) => messages.persistence.opened(title, []);
   if (target.type === 'lesson') {
     const [step] = await matchingSteps(target);
     if (!isWanted()) return;
-    const replaced = runs.getState().run;
+    const { run: replaced, activity } = runs.getState();
     clearPage(app, 'name');
     // A step's dock tab would otherwise remember an earlier row's console, and reopen it when the step ends.
-    if (recent.getState().infoOf(replaced).isGuided) app.workbench.setState({ isConsoleOpen: false });
-    // The bar already describes the step, so the lesson must not play up to it first.
-    await openLesson(app, target.id, step, false);
-    if (runs.getState().run !== replaced) actions.announceReplacement((messages) => messages.persistence.opened(title, []));
+    if (originOf(activity) === 'exercise') app.workbench.setState({ isConsoleOpen: false });
+    await openLesson(app, target.id, { step, tutorialRow: row });
+    // The bar may have been closed while the lesson started.
+    if (app.pageState.getState().openingRow === undefined) endTutorial(app);
+    if (runs.getState().run !== replaced) actions.announceReplacement(toast, () => undoReplacement(app));
     return;
   }
   const saved = await loadRun(target, title);
   if (!isWanted()) return;
   const run = openSavedRun(saved);
   clearPage(app, (target.type === 'page' ? (target.follows ?? target.puts?.at(-1)?.[0]) : undefined) ?? 'name');
-  app.attachSessions({ run, sessions: importSessions({ ...saved.consoles, isOpen: false }) });
-  recent.getState().track(run, { isGuided: true });
-  actions.open(run, title, []);
-  scheduler.wake();
+  replaceRun(app, {
+    run,
+    activity: { type: 'tutorial', row },
+    sessions: importSessions({ ...saved.consoles, isOpen: false }),
+    toast,
+  });
   await whenStarted(run);
 }
 
@@ -134,10 +150,10 @@ async function loadRun(target: SceneTarget | PageTarget, title: string): Promise
 function clearPage(app: AppServices, followedKey: string): void {
   const { overlay, pageState, panels, toasts, workbench } = app;
   hideView(stateOf(app));
-  pageState.getState().guide?.close();
+  closeExercise(app);
   overlay.getState().close('exhibit');
   panels.setState({ open: [], focusTarget: undefined });
   workbench.setState({ dockView: undefined, maximized: undefined });
-  pageState.setState({ tab: 'stage', followedKey });
+  pageState.setState({ followedKey });
   toasts.setState({ current: undefined });
 }

@@ -1,8 +1,10 @@
 /** The first visit's banner: what the page is, and three ways to start. The first paint reserves its height. */
+
 import { useEffect } from 'react';
 import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useGeneration, usePageState } from '../../core/hooks.ts';
+import { openLesson } from '../lessons/openLesson.ts';
 import styles from './WelcomeBar.module.css';
 
 export function WelcomeBar() {
@@ -17,8 +19,7 @@ export function WelcomeBar() {
   if (!isOpen || !isFirstRun) return undefined;
 
   const starts = {
-    lesson: () =>
-      import('../lessons/openLesson.ts').then(({ startFirstLesson }) => startFirstLesson(app), app.actions.reportChunkError),
+    lesson: () => openLesson(app),
     tutorial: () => app.overlay.getState().open('tutorial'),
     explore: () => undefined,
   };

@@ -1,11 +1,12 @@
 /** Shows the annotations at the playhead, or their editor, in place of the headline, which continues below in smaller type. */
+
 import { type ReactNode, useEffect } from 'react';
 import { annotationMessages } from '../../../i18n/index.ts';
 import { type Mark, switchesOf } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
-import { useLanguage, usePageState, useRun, useRunState } from '../../core/hooks.ts';
+import { useActivity, useLanguage, usePageState, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { AnnotationEditor } from './AnnotationEditor.tsx';
 import styles from './Annotations.module.css';
@@ -74,8 +75,8 @@ function ContinueButton({ after }: { readonly after: number }) {
   const { scheduler } = useApp();
   const run = useRun();
   const hasNext = useRunState(({ about }) => about.marks.some(({ at }) => at > after));
-  const isGuided = usePageState((page) => page.guide !== undefined);
-  if (!hasNext || isGuided || switchesOf(run.scenario).length === 0) return undefined;
+  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  if (!hasNext || isInLesson || switchesOf(run.scenario).length === 0) return undefined;
   return (
     <button
       type="button"
@@ -94,7 +95,7 @@ function ContinueButton({ after }: { readonly after: number }) {
 function EditButton() {
   const messages = annotationMessages(useMessages());
   const { actions } = useApp();
-  if (usePageState((page) => page.isInAssignment)) return undefined;
+  if (useRuns((runs) => runs.isInAssignment)) return undefined;
   return (
     <button
       type="button"

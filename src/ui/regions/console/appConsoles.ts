@@ -1,6 +1,8 @@
 /** Connects the console registry to the app's stores. */
+
 import type { Messages } from '../../../i18n/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { isReadOnly } from '../../core/stores/activity.ts';
 import { type ConsoleRegistry, createConsoleRegistry } from '../../core/stores/consoleRegistry.ts';
 import { PHONE } from '../../core/theme/mediaQueries.ts';
 import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
@@ -15,7 +17,7 @@ export function consoleRegistryOf(app: AppServices, messages: Messages): Console
         followKey: (key) => pageState.getState().followKey(key),
         wake: () => scheduler.wake(),
         canSplit: () => !media(PHONE).matches,
-        isReadOnly: (target) => pageState.getState().guide?.isReadOnly(target) === true,
+        isReadOnly: (target) => target === app.runs.getState().run && isReadOnly(app.runs.getState().activity),
         runInNewBranch: (act) =>
           void branches
             .getState()

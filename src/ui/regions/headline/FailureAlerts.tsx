@@ -7,6 +7,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun, useRunState, useRuns } from '../../core/hooks.ts';
+import { resetCluster, swapRuns } from '../../session/replaceRun.ts';
 import styles from './Headline.module.css';
 
 export function FailureAlerts() {
@@ -44,7 +45,7 @@ export function FailureAlerts() {
 /** The current run cannot continue. Offers a reload or reset, and a return to the previous run if there is one. */
 function RunFailure({ failure }: { readonly failure: string }) {
   const { chrome } = useMessages();
-  const { actions } = useApp();
+  const app = useApp();
   const run = useRun();
   const isPartMissing = useRunState((state) => state.isPartMissing);
   const hasPreviousRun = useRuns((runs) => runs.before !== undefined);
@@ -64,13 +65,13 @@ function RunFailure({ failure }: { readonly failure: string }) {
             type="button"
             className={controls.button}
             data-kind="primary"
-            onClick={() => actions.restart(run.scenario.members)}
+            onClick={() => resetCluster(app, run.scenario.members)}
           >
             {chrome.reset}
           </button>
         )}
         {hasPreviousRun && (
-          <button type="button" className={controls.button} onClick={actions.goBack}>
+          <button type="button" className={controls.button} onClick={() => swapRuns(app)}>
             {chrome.wentBack}
           </button>
         )}

@@ -2,14 +2,26 @@
  * The headline above the stage: one sentence on the cluster's state, its explanation and the action bar. Captions and lessons
  * replace it.
  */
+
 import { m } from 'framer-motion';
 import { type ReactNode, useRef } from 'react';
 import type { Mark } from '../../../workers/index.ts';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { hasVisibleFrame, PHONE, useFrame, useMedia, usePageState, useRun, useRunState, useStageTool } from '../../core/hooks.ts';
+import {
+  hasVisibleFrame,
+  PHONE,
+  useActivity,
+  useFrame,
+  useMedia,
+  usePageState,
+  useRun,
+  useRunState,
+  useStageTool,
+} from '../../core/hooks.ts';
 import { useHasInspector } from '../../core/inspectorContext.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
+import { useSlots } from '../../core/slots.ts';
 import { useCurrentAnnotations } from '../annotations/useCurrentAnnotations.ts';
 import { useHideExplanation } from '../annotations/useHideExplanation.ts';
 import { ActionBar } from './ActionBar.tsx';
@@ -27,11 +39,6 @@ const LazyCaption = lazyComponent(
 
 const LazyRecoveryNotice = lazyComponent(
   () => import('./RecoveryNotice.tsx').then((module) => module.RecoveryNotice),
-  () => undefined,
-);
-
-const LazyChallengeBar = lazyComponent(
-  () => import('../../learn/challenge/ChallengeBar.tsx').then((module) => module.ChallengeBar),
   () => undefined,
 );
 
@@ -58,8 +65,9 @@ export function Headline() {
   );
   const currentAnnotations = useCurrentAnnotations();
   const isWriting = usePageState((state) => state.editedAnnotation !== undefined);
-  const guide = usePageState((state) => state.guide);
-  const showsDefault = isDrawn && !isWriting && (guide === undefined ? currentAnnotations.length === 0 : guide.Words === undefined);
+  const { ActivityHeader, LessonStep } = useSlots();
+  const lessonAt = useActivity((activity) => (activity.type === 'lesson' ? activity.where : undefined));
+  const showsDefault = isDrawn && !isWriting && (lessonAt === undefined ? currentAnnotations.length === 0 : lessonAt !== 'step');
   useFitText(headline, showsDefault ? sentence : '', 0.7);
   useFitText(reason, showsDefault ? why : '', 0.78);
   if (phase === 'starting' && !isDrawn) {
@@ -119,14 +127,13 @@ export function Headline() {
       data-note={note?.type}
       data-why={explanation.why.type}
     >
-      {guide && <guide.Head />}
-      {hasChallenge && <LazyChallengeBar />}
+      <ActivityHeader />
       {showsDefault ? (
         fallback
-      ) : guide?.Words === undefined || isWriting ? (
+      ) : lessonAt !== 'step' || isWriting ? (
         <LazyCaption marks={currentAnnotations} page={page} verbs={actionBar} fallback={fallback} />
       ) : (
-        <guide.Words page={page} verbs={actionBar} />
+        <LessonStep page={page} verbs={actionBar} />
       )}
       <FailureAlerts />
       {/* In a challenge, the steps to recover would give the solution away. */}

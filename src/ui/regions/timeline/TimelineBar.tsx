@@ -1,4 +1,5 @@
 /** The timeline of the run: a canvas that acts as a slider for seeking and zooming, with a text version for screen readers. */
+
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Run } from '../../../workers/index.ts';
@@ -6,7 +7,7 @@ import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
-import { useBranches, useFrame, usePageState, usePainter, useRun, useRunState } from '../../core/hooks.ts';
+import { useActivity, useBranches, useFrame, usePainter, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { lazyComponent } from '../../core/lazy/lazyComponent.tsx';
 import type { ScaleListener } from './branches/BranchTracks.tsx';
 import {
@@ -66,8 +67,8 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
   const run = useRun();
   const { actions, scheduler, tokens } = useApp();
   // A lesson presents its annotations step by step, so the timeline must not reveal them.
-  const isInLesson = usePageState((state) => state.guide !== undefined);
-  const isInAssignment = usePageState((page) => page.isInAssignment);
+  const isInLesson = useActivity(({ type }) => type === 'lesson');
+  const isInAssignment = useRuns((runs) => runs.isInAssignment);
   const marks = useRunState((state) => state.about.marks);
   const hasAnnotations = marks.length > 0 && !isInLesson && !hidesAnnotations;
   const placeAnnotations = useRef<(plot: Plot) => void>(undefined);

@@ -1,4 +1,5 @@
 /** The playback controls: step, play, clock, speed and live. Clock and speed change every frame and are written outside React. */
+
 import { type MouseEvent, useRef } from 'react';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
@@ -6,18 +7,19 @@ import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock, formatSpeed } from '../../core/format/formatTime.ts';
 import { usePainter, useRun, useRunState } from '../../core/hooks.ts';
 import { writeText } from '../../core/rendering/domWrites.ts';
+import { navigateActivity, type PlaybackControl } from '../../core/stores/activity.ts';
 import { CommandMenu } from './CommandMenu.tsx';
 import styles from './TopBar.module.css';
 
 export function PlaybackButtons() {
   const messages = useMessages();
   const run = useRun();
-  const { pageState, scheduler } = useApp();
+  const { runs, scheduler } = useApp();
   const playing = useRunState((state) => state.playing);
   const atLive = useRunState((state) => state.atLive);
   const playLabel = playing ? messages.chrome.pause : atLive ? messages.chrome.play : messages.chrome.showAgain;
   /** Lets an open lesson handle the button in its own steps. */
-  const isHandledByLesson = (way: 'back' | 'on' | 'play') => pageState.getState().guide?.navigate(way) === true;
+  const isHandledByLesson = (control: PlaybackControl) => navigateActivity(runs.getState().activity, control);
   const press = (act: (event: MouseEvent) => void) => (event: MouseEvent) => {
     act(event);
     scheduler.wake();
@@ -54,7 +56,7 @@ export function PlaybackButtons() {
         data-action="step"
         aria-label={messages.chrome.step}
         title={messages.chrome.stepTitle}
-        onClick={press(({ shiftKey }) => (!shiftKey && isHandledByLesson('on')) || run.step(shiftKey ? 'row' : 'decision'))}
+        onClick={press(({ shiftKey }) => (!shiftKey && isHandledByLesson('next')) || run.step(shiftKey ? 'row' : 'decision'))}
       >
         <Icon name="step" />
       </button>

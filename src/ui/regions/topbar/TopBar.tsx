@@ -1,4 +1,5 @@
 /** The top bar: the Cluster, Learn and Runs menus, playback controls, search, Share, the View menu, language and help. */
+
 import { LANGUAGES } from '../../../i18n/index.ts';
 import { reconfigAllowedAt } from '../../../view/index.ts';
 import controls from '../../components/controls.module.css';
@@ -7,6 +8,7 @@ import { Toasts } from '../../components/Toasts.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import {
   PHONE,
+  useActivity,
   useFrame,
   useFrameValue,
   useLanguage,
@@ -16,7 +18,6 @@ import {
   useRunState,
   useSettings,
 } from '../../core/hooks.ts';
-import { isOwnWork } from '../../core/stores/recentRuns.ts';
 import { CommandMenu } from './CommandMenu.tsx';
 import { Clock, LiveIndicator, PlaybackButtons, SpeedMenu } from './PlaybackControls.tsx';
 import styles from './TopBar.module.css';
@@ -87,7 +88,8 @@ function BackToMyRun() {
   const messages = useMessages();
   const { infoOf, loadManager, previous: target } = useRecent((recent) => recent);
   const run = useRun();
-  const isInOwnRun = useRunState(() => isOwnWork(infoOf(run)));
+  const isFree = useActivity(({ type }) => type === 'free');
+  const isInOwnRun = useRunState(() => isFree && infoOf(run).isEdited);
   if (target === undefined) return undefined;
   const { long, short } = isInOwnRun ? messages.persistence.toPreviousRun : messages.persistence.backToMyRun;
   const name = [long, target.title || messages.chrome.scene(target.members), target.lastCommand].filter(Boolean).join(' · ');

@@ -2,18 +2,19 @@
  * The branch manager: creates, switches, compares and deletes branches. Acting in the past starts a branch at the playhead and
  * serializes the old one. The old run stays on screen until the new one has replayed to the same moment.
  */
+
 import { branchMessages, compareMessages } from '../../../i18n/index.ts';
 import type { Checkpoint, JournalEntry, Run, SavedRun } from '../../../workers/index.ts';
-import type { LocalizedText } from '../../core/actions/clusterRequests.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import type { BranchManager, BranchTree, ComparedRun, SerializedTree } from '../../core/stores/branches.ts';
 import { whenStarted } from '../../core/stores/runs.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
+import type { LocalizedText } from '../../core/stores/toasts.ts';
 import { writeTree } from '../../persistence/branchDb.ts';
-import { hasReplayed, reopenRun, sourceOf } from '../../persistence/reopenRun.ts';
+import { hasReplayed, type OpenedRun, reopenRun, sourceOf } from '../../persistence/reopenRun.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import { ownTabName } from '../../persistence/tabName.ts';
-import type { OpenedRun } from '../importRun.ts';
+import { showBranch } from '../replaceRun.ts';
 import { differenceOf } from './branchDifference.ts';
 import { branchOf, forkBranch, removeBranch, singleBranchTree, switchBranch, updateBranch } from './branchTree.ts';
 import { serializeBranch, serializeToPlayhead, toSavedRun, withPendingInput } from './serializeBranch.ts';
@@ -29,7 +30,7 @@ interface Family {
 }
 
 export function createBranchManager(app: AppServices): BranchManager {
-  const { actions, branches, runs, scheduler, toasts } = app;
+  const { actions, branches, runs, toasts } = app;
   /** The branch of each run, including the previous run. */
   const branchOfRun = new WeakMap<Run, { readonly family: Family; readonly id: number }>();
   /** Actions requested while a new branch is replaying. */
@@ -84,8 +85,7 @@ export function createBranchManager(app: AppServices): BranchManager {
   function makeCurrent(run: Run, family: Family, tree: BranchTree): void {
     family.tree = tree;
     branchOfRun.set(run, { family, id: tree.present });
-    runs.getState().openBranch(run);
-    scheduler.wake();
+    showBranch(app, run);
   }
 
   /** Shows a toast whose Undo restores the previous run and its tree. Undoing that returns to this branch. */

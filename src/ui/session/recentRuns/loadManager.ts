@@ -1,8 +1,8 @@
 /** Lazy-loads the manager of recent runs and hands it every run that is replaced, including those replaced while it loads. */
 
-import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
 import { lazyService } from '../../core/lazy/lazyService.ts';
+import type { RecentManager } from './manager.ts';
 
 export const loadRecentManager = lazyService(async (app) => {
   const [module, branchManager] = await Promise.all([import('./manager.ts'), app.branches.getState().loadManager()]);
@@ -10,13 +10,13 @@ export const loadRecentManager = lazyService(async (app) => {
 });
 
 export function recordReplacedRuns(app: AppServices): void {
-  const queue: { readonly replaced: Run; readonly next: Run }[] = [];
+  const queue: Parameters<RecentManager['record']>[] = [];
   app.recent.setState({ loadManager: () => loadRecentManager(app) });
-  app.runs.subscribe(({ run: next, generation }, old) => {
+  app.runs.subscribe(({ activity, generation }, old) => {
     if (generation === old.generation) return;
-    queue.push({ replaced: old.run, next });
+    queue.push([old.run, old.activity, activity]);
     void loadRecentManager(app).then((manager) => {
-      if (manager !== undefined) for (const each of queue.splice(0)) manager.record(each.replaced, each.next);
+      if (manager !== undefined) for (const each of queue.splice(0)) manager.record(...each);
     });
   });
 }

@@ -1,22 +1,26 @@
 /** Persists every edited run when another run replaces it, and reopens it with its branches and consoles. */
+
 import { type Messages, savedRunsMessages } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
+import { type Activity, FREE, originOf, sceneTaskOf } from '../../core/stores/activity.ts';
 import type { BranchManager, SerializedTree } from '../../core/stores/branches.ts';
 import { type RecentActions, type RecentRun, randomId } from '../../core/stores/recentRuns.ts';
 import { thumbnailDataOf } from '../../core/stores/thumbnailData.ts';
 import type { ClosedTab } from '../../persistence/autosaveDb.ts';
+import { storedActivityOf } from '../../persistence/autosaveRecords.ts';
 import { onTreeWrite, readTree } from '../../persistence/branchDb.ts';
 import { hasReplayed, reopenRun } from '../../persistence/reopenRun.ts';
 import { ownTabName, tabsInUse } from '../../persistence/tabName.ts';
 import { reportWrite } from '../../persistence/writeStatus.ts';
 import { singleBranchTree } from '../branches/branchTree.ts';
+import { closeExercise, replaceRun, returnToPreviousRun, undoReplacement } from '../replaceRun.ts';
 import { deleteRecent, historyOf, listRecent, recentKey, writeRecent } from './records.ts';
-import { kindOf, othersOf, overLimit, previousRun, RECENT_LIMIT, runBeforeGuide } from './retentionPolicy.ts';
+import { kindOf, othersOf, overLimit, previousRun, RECENT_LIMIT, runBeforeExercises } from './retentionPolicy.ts';
 
 export interface RecentManager extends RecentActions {
   /** Persists `replaced` if it holds work. */
-  record(replaced: Run, next: Run): void;
+  record(replaced: Run, activity: Activity, next: Activity): void;
   /** Adds the last run of a closed tab if it holds work. */
   recordClosed(closed: ClosedTab): Promise<void>;
   /** Applies the limit, and tells the user if that deletes a run. */
@@ -26,9 +30,9 @@ export interface RecentManager extends RecentActions {
 }
 
 export function createRecentManager(app: AppServices, branchManager: BranchManager): RecentManager {
-  const { actions, pageState, recent, runs, scheduler, toasts } = app;
-  const { infoOf, track } = recent.getState();
-  const current = () => infoOf(runs.getState().run);
+  const { actions, recent, runs, toasts } = app;
+  const { infoOf } = recent.getState();
+  const current = () => ({ ...infoOf(runs.getState().run), origin: originOf(runs.getState().activity) });
   /** Stands in until autosave has taken a tab name. */
   let tab = randomId();
   void ownTabName.then((name) => {
@@ -64,15 +68,15 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     toasts.getState().show({ undo: undefined, tone: 'done', ...shown, text: say });
   }
 
-  function record(replaced: Run, next: Run): void {
+  function record(replaced: Run, activity: Activity, next: Activity): void {
     const info = infoOf(replaced);
-    const kind = kindOf(info, infoOf(next).isGuided);
+    const kind = kindOf({ ...info, origin: originOf(activity) }, originOf(next));
     const serialized = kind && branchManager.snapshot(replaced);
     if (kind !== undefined && serialized !== undefined) {
       const key = recentKey(tab, info.id);
       newestAt = Math.max(newestAt + 1, Date.now());
       const sketch = hasReplayed(replaced) ? thumbnailDataOf(replaced.frame()) : undefined;
-      writeRecent({ key, id: info.id, kind, leftAt: newestAt, sketch, sceneTask: info.sceneTask }, serialized);
+      writeRecent({ key, id: info.id, kind, leftAt: newestAt, sketch, sceneTask: sceneTaskOf(activity) }, serialized);
       recent.setState(({ keys }) => ({ keys: [...keys.filter((other) => other !== key), key] }));
     }
     scheduleRefresh();
@@ -82,7 +86,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     const { tree, left }: SerializedTree = (await readTree(closed)) ?? { tree: singleBranchTree(), left: new Map() };
     const { info } = historyOf(closed, run, false);
     const { id } = info;
-    const kind = kindOf({ ...info, isEdited: info.isEdited || left.size > 0 }, false);
+    const kind = kindOf({ id, isEdited: info.isEdited || left.size > 0, origin: originOf(storedActivityOf(info)) });
     if (kind === undefined) return;
     const key = recentKey(closed, id);
     const all = new Map(left).set(tree.present, { ...run, checkpoint: undefined });
@@ -99,9 +103,9 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     const openTabs = summary === undefined || isOwn ? [] : [...(await tabsInUse())];
     if (request !== requestCount || summary === undefined || serialized === undefined || shelved === undefined) return false;
     const { id, key, kind, sceneTask } = summary;
-    pageState.getState().guide?.close();
-    app.overlay.getState().close('tutorialBar');
-    const info = { id: isOwn ? id : randomId(), isScene: kind === 'scene', isEdited: kind !== 'untouched', sceneTask };
+    closeExercise(app);
+    const info = { id: isOwn ? id : randomId(), isEdited: kind !== 'untouched' };
+    const activity: Activity = kind === 'scene' ? { type: 'scene', task: sceneTask } : FREE;
     if (!isOwn) {
       recent.setState(({ keys }) => ({ keys: keys.filter((other) => other !== key) }));
       // The record of a closed tab moves to this one. An open tab keeps its record, and the run continues here as a copy.
@@ -113,16 +117,12 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     const { before } = runs.getState();
     // A run that is still in memory is reopened immediately, with its undo history.
     if (isOwn && before !== undefined && infoOf(before).id === id && before.state().phase !== 'failed') {
-      track(before, info);
-      runs.getState().goBack();
+      returnToPreviousRun(app, { activity, info });
     } else {
       const opened = reopenRun(shelved);
-      app.attachSessions(opened);
-      track(opened.run, info);
       branchManager.attach(opened.run, serialized);
-      runs.getState().open(opened.run);
+      replaceRun(app, { ...opened, activity, info });
     }
-    scheduler.wake();
     return true;
   }
 
@@ -136,12 +136,15 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     async open(key) {
       const request = requestCount + 1;
       if (await restore((all) => all.find((each) => each.key === key)))
-        actions.announceReplacement((messages) => messages.persistence.returned);
+        actions.announceReplacement(
+          (messages) => messages.persistence.returned,
+          () => undoReplacement(app),
+        );
       else if (request === requestCount) {
         toasts.getState().show({ text: (messages) => savedRunsMessages(messages).unreadable, undo: undefined, tone: 'refused' });
         scheduleRefresh();
       }
     },
-    returnFromGuide: async () => void (await restore((all) => runBeforeGuide(ofTab(all), current()))),
+    returnFromExercises: async () => void (await restore((all) => runBeforeExercises(ofTab(all), current()))),
   };
 }

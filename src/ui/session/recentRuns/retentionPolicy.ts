@@ -1,13 +1,18 @@
 /** Decides which replaced runs are kept, which are dropped, and which one the user returns to. Pure. */
+import type { RunOrigin } from '../../core/stores/activity.ts';
 import type { RecentKind, RecentRun, RunInfo } from '../../core/stores/recentRuns.ts';
 
 /** Applies to each kind separately, so that scenes and exercises never push out the user's own runs. */
 export const RECENT_LIMIT = 20;
 
-/** Undefined: the replaced run need not be kept. */
-export function kindOf(replaced: RunInfo, isReplacedByGuide: boolean): RecentKind | undefined {
-  if (replaced.isEdited) return replaced.isGuided ? 'exercise' : replaced.isScene ? 'scene' : 'own';
-  return isReplacedByGuide && !replaced.isGuided ? 'untouched' : undefined;
+export interface RunStatus extends RunInfo {
+  readonly origin: RunOrigin;
+}
+
+/** Undefined: the replaced run need not be kept. @param next the origin of the run that replaced it */
+export function kindOf({ isEdited, origin }: RunStatus, next?: RunOrigin): RecentKind | undefined {
+  if (isEdited) return origin;
+  return next === 'exercise' && origin !== 'exercise' ? 'untouched' : undefined;
 }
 
 /** All except the run on the page, newest first. */
@@ -22,16 +27,16 @@ export function overLimit(all: readonly RecentRun[], current: RunInfo): readonly
 }
 
 /** The target of "Back to my run". */
-export function previousRun(ofTab: readonly RecentRun[], current: RunInfo): RecentRun | undefined {
+export function previousRun(ofTab: readonly RecentRun[], current: RunStatus): RecentRun | undefined {
   const others = othersOf(ofTab, current);
   return (
     others.find(({ kind }) => kind === 'own') ??
-    others.find(({ kind }) => kind === 'scene' || (kind === 'exercise' && !current.isGuided))
+    others.find(({ kind }) => kind === 'scene' || (kind === 'exercise' && current.origin !== 'exercise'))
   );
 }
 
 /** The run to return to from a lesson or the tutorial. Undefined: the run on the page stays. */
-export function runBeforeGuide(ofTab: readonly RecentRun[], current: RunInfo): RecentRun | undefined {
-  if (current.isEdited && !current.isGuided) return undefined;
+export function runBeforeExercises(ofTab: readonly RecentRun[], current: RunStatus): RecentRun | undefined {
+  if (current.isEdited && current.origin !== 'exercise') return undefined;
   return othersOf(ofTab, current).find(({ kind }) => kind !== 'exercise');
 }

@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
 /** The command table over a real run: menus and palette agree, and rows are found in both languages and act on the app. */
+
 import { describe, expect, it } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { zh } from '../../../../src/i18n/zh/index.ts';
@@ -11,6 +12,7 @@ import { search } from '../../../../src/ui/app/commands/search.ts';
 import { type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { handleShortcut } from '../../../../src/ui/core/keyboardShortcuts.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { resetCluster } from '../../../../src/ui/session/replaceRun.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
 function createApp(): AppServices {
@@ -96,7 +98,7 @@ describe('the command table', { tags: 'long' }, () => {
     expect(view().flatMap(({ id, chosen }) => (chosen === true ? id : []))).toEqual(['timeline', 'black', 'en']);
     expect(view().flatMap(({ id, heading }) => (heading === undefined ? [] : id))).toEqual(['console', 'light', 'en']);
     expect(runIds()).not.toContain('goBack');
-    app.actions.restart(1);
+    resetCluster(app, 1);
     expect(runIds()).toContain('goBack');
   });
 

@@ -1,9 +1,11 @@
 // @vitest-environment happy-dom
 /** A challenge on the page: forbidden actions are refused, and the pass of a built-in one is stored. */
+
 import { expect, test, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type Challenge, loadDrill, loadLesson } from '../../../../src/lessons/index.ts';
 import type { AppServices } from '../../../../src/ui/core/appContext.tsx';
+import { SCENE } from '../../../../src/ui/core/stores/activity.ts';
 import { challengeSessionOf } from '../../../../src/ui/learn/challenge/challengeSession.ts';
 import { openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.ts';
 import { readProgress } from '../../../../src/ui/persistence/courseProgress.ts';
@@ -18,14 +20,14 @@ const until = (check: () => void) => vi.waitFor(check, { interval: 1, timeout: 2
 
 async function open(challenge: Challenge): Promise<AppServices> {
   const app = createInlineApp(false);
-  openChallenge(app, challenge);
+  openChallenge(app, challenge, { activity: SCENE });
   await pass(app, 0.1);
   return app;
 }
 
 /** Animation frames do not run here. Any change of the store of runs also updates the session. */
 function outcomeOf(app: AppServices): string | undefined {
-  app.runs.setState({});
+  app.runs.setRuns({});
   return challengeSessionOf(app).store.getState().verdict?.outcome;
 }
 

@@ -18,8 +18,8 @@ async function playerOf(id: string, isPhone = false) {
   followStepViews(app, store);
   const lesson = await loadLesson(id);
   const go = (at: number, where: LessonState['where'] = 'step') =>
-    store.setState({ led: { lesson, steps: stepsOf(lesson), at, where, chosen: new Map(), isAutoplay: false } });
-  return { ...app, go, leave: () => store.setState({ led: undefined }) };
+    store.setState({ current: { lesson, steps: stepsOf(lesson), at, where, chosen: new Map(), isAutoplay: false } });
+  return { ...app, go, leave: () => store.setState({ current: undefined }) };
 }
 
 it('opens a panel on its subject, keeps it during playback, and closes it on a step back', async () => {

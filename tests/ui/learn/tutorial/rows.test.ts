@@ -5,11 +5,13 @@
  *
  * @module-tag long
  */
+
 import { expect, test } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { compileGoal, factsOf, holds } from '../../../../src/lessons/index.ts';
 import { readRun, writeRun } from '../../../../src/runs/index.ts';
 import type { AppServices } from '../../../../src/ui/core/appContext.tsx';
+import { tutorialRowOf } from '../../../../src/ui/core/stores/activity.ts';
 import { openRow } from '../../../../src/ui/learn/tutorial/openRow.ts';
 import { enteredCount, offerCommand, runCommand } from '../../../../src/ui/learn/tutorial/rowCommands.ts';
 import { exerciseOf } from '../../../../src/ui/learn/tutorial/rows/row.ts';
@@ -42,14 +44,14 @@ async function expectOpened(app: AppServices, number: number, isPhone: boolean):
   const expected = EXPECTATIONS[number];
   if (expected === undefined) throw new Error(`row ${number} has no expectation`);
   await openRow(app, number, `topic ${number}`);
-  const { run } = app.runs.getState();
-  if (expected.mode === 'lesson') expect.soft(app.pageState.getState().guide?.Words, `row ${number} shows its step`).toBeDefined();
+  const { run, activity } = app.runs.getState();
+  if (expected.mode === 'lesson') expect.soft(activity, `row ${number} shows its step`).toMatchObject({ where: 'step' });
   const opened = {
     members: run.frame().members.length,
-    mode: app.pageState.getState().guide === undefined ? (run.state().playing ? 'playing' : 'paused') : 'lesson',
+    mode: activity.type !== 'lesson' ? (run.state().playing ? 'playing' : 'paused') : 'lesson',
     opens: isTrue(app, expected.opens),
     views: viewsOf(app, isPhone),
-    bar: app.overlay.getState().opened.tutorialBar,
+    bar: { number: tutorialRowOf(activity), opening: app.pageState.getState().openingRow },
     afterReload: loadTutorialRow(app.recent.getState().infoOf(run).id),
     toast: app.toasts.getState().current?.text(ENGLISH),
     isRealTime: run.state().pace === 1,

@@ -1,18 +1,20 @@
 // @vitest-environment happy-dom
 /** Recent runs over scripted clusters: what counts as work, the limits, the way back, and the records of release 7237d82. Without IndexedDB, all records stay in the write queue. */
+
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type AppServices, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import type { RunInfo } from '../../../../src/ui/core/stores/recentRuns.ts';
+import { type Activity, EXERCISE, FREE, SCENE } from '../../../../src/ui/core/stores/activity.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
+import { endTutorial } from '../../../../src/ui/learn/tutorial/openRow.ts';
 import { readTree, writeTree } from '../../../../src/ui/persistence/branchDb.ts';
 import { parseWrites, serializeWrites } from '../../../../src/ui/persistence/branchRecords.ts';
 import { importSessions } from '../../../../src/ui/persistence/importExport/importSessions.ts';
 import { createBranchManager } from '../../../../src/ui/session/branches/branchManager.ts';
-import { endTutorial } from '../../../../src/ui/session/recentRuns/endTutorial.ts';
 import { loadRecentManager, recordReplacedRuns } from '../../../../src/ui/session/recentRuns/loadManager.ts';
 import { deleteRecent, historyOf, listRecent } from '../../../../src/ui/session/recentRuns/records.ts';
 import { RECENT_LIMIT } from '../../../../src/ui/session/recentRuns/retentionPolicy.ts';
+import { replaceRun, swapRuns } from '../../../../src/ui/session/replaceRun.ts';
 import type { Run } from '../../../../src/workers/index.ts';
 import { createSceneRun } from '../../inlineRun.ts';
 
@@ -34,10 +36,8 @@ async function openPage() {
       run().setAnnotations({ ...run().state().about, title });
       run().act({ type: 'crash', member: 1 });
     },
-    async replace(origin: Partial<RunInfo> = {}) {
-      const next = fresh();
-      app.recent.getState().track(next, origin);
-      app.actions.open(next, '', []);
+    async replace(activity: Activity = FREE) {
+      replaceRun(app, { run: fresh(), activity, toast: (messages) => messages.persistence.opened('', []) });
       await settle();
     },
   };
@@ -75,7 +75,7 @@ describe('a replaced run', { tags: 'long' }, () => {
     await replace();
     work('b');
     for (const expected of ['b', 'a', 'b']) {
-      app.actions.goBack();
+      swapRuns(app);
       await settle();
       expect(previousTitle(app)).toBe(expected);
     }
@@ -96,8 +96,8 @@ describe('a replaced run', { tags: 'long' }, () => {
   });
 
   it.each([
-    ['exercises', { isGuided: true }],
-    ['edited scenes', { isScene: true }],
+    ['exercises', EXERCISE],
+    ['edited scenes', SCENE],
   ])('stays the way back through any number of %s', async (_, origin) => {
     const { app, work, replace } = await openPage();
     work('mine');
@@ -111,12 +111,12 @@ describe('a replaced run', { tags: 'long' }, () => {
 
   it('comes back on leaving a lesson even if untouched, unless the user has begun another run', async () => {
     const { app, run, work, replace } = await openPage();
-    const leave = async () => (await loadRecentManager(app))?.returnFromGuide();
+    const leave = async () => (await loadRecentManager(app))?.returnFromExercises();
     const first = run();
-    await replace({ isGuided: true });
+    await replace(EXERCISE);
     await leave();
     expect(run()).toBe(first);
-    await replace({ isGuided: true });
+    await replace(EXERCISE);
     await replace();
     work('new');
     await leave();
@@ -126,26 +126,26 @@ describe('a replaced run', { tags: 'long' }, () => {
 
 describe('work in a scene or a tutorial row', { tags: 'long' }, () => {
   it.each([
-    ['a scene', { isScene: true }, undefined, 'mine'],
-    ['a row whose bar was closed', { isGuided: true }, 'own', 'homework'],
-    ['a row that was left for a lesson', { isGuided: true }, 'scene', 'mine'],
-  ] as const)('in %s comes back on leaving a lesson', async (_, origin, keepAs, backLabel) => {
+    ['a scene', SCENE, false, 'mine'],
+    ['a row whose bar was closed', { type: 'tutorial', row: 1 }, true, 'homework'],
+    ['a row that was left for a lesson', { type: 'tutorial', row: 1 }, false, 'mine'],
+  ] as const)('in %s comes back on leaving a lesson', async (_, origin, closesBar, backLabel) => {
     const { app, run, work, replace } = await openPage();
     work('mine');
     await replace(origin);
-    if (keepAs !== undefined) endTutorial(app, keepAs);
+    if (closesBar) endTutorial(app);
     work('homework');
-    await replace({ isGuided: true });
+    await replace(EXERCISE);
     expect(previousTitle(app)).toBe(backLabel);
-    await (await loadRecentManager(app))?.returnFromGuide();
+    await (await loadRecentManager(app))?.returnFromExercises();
     expect(run().state().about.title).toBe('homework');
   });
 
   it('is the way back from a lesson if the user has no other run', async () => {
     const { app, work, replace } = await openPage();
-    await replace({ isScene: true });
+    await replace(SCENE);
     work('scene');
-    await replace({ isGuided: true });
+    await replace(EXERCISE);
     expect(previousTitle(app)).toBe('scene');
   });
 });

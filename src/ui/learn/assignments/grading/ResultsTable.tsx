@@ -20,7 +20,8 @@ export const ResultsTable = memo(function ResultsTable({ assignment, graded }: R
   const language = useLanguage();
   const body = useRef<HTMLTableSectionElement>(null);
   const labels = assignment.items.map((item, i) => formatMarkedItem(item, i, language));
-  const viewed = app.overlay.getState().opened.gradingBar;
+  const { activity } = app.runs.getState();
+  const viewed = activity.type === 'grading' ? activity : undefined;
 
   useEffect(() => {
     // The dialog takes the focus in its own effect, which runs after this one.

@@ -1,21 +1,16 @@
 /** Opens a student's attempt as the current run, at its verdict, below a bar that leads back to the results. */
 import { type Assignment, type Graded, runOfAttempt } from '../../../../assignments/index.ts';
 import type { AppServices } from '../../../core/appContext.tsx';
-import { importRun } from '../../../session/importRun.ts';
-import { endTutorial } from '../../../session/recentRuns/endTutorial.ts';
+import { openSaved } from '../../../session/importRun.ts';
 import { challengeSessionOf } from '../../challenge/challengeSession.ts';
 
 /** @param index the challenge's position among the items */
 export function openAttempt(app: AppServices, { items }: Assignment, graded: Graded, index: number): void {
   const [item, result, work] = [items[index], graded.items[index], graded.submission.items[index]];
   if (item?.type !== 'challenge' || result?.type !== 'challenge' || !result.verdict || !work?.attempt) return;
-  app.pageState.getState().guide?.close();
-  endTutorial(app, 'scene');
   // Whichever feature had opened this challenge must not take the student's verdict for the user's own.
   challengeSessionOf(app).attach(item.challenge, {});
   const run = { ...runOfAttempt(item.challenge, work.attempt, result.verdict), title: graded.submission.name };
-  const opened = importRun(app, '', { ok: true, value: { run, ignored: [] } }, { isScene: true });
-  const { close, open } = app.overlay.getState();
-  close('grading');
-  if (opened !== undefined) open('gradingBar', { run: opened, submission: graded.submission, item: index });
+  openSaved(app, run, { activity: { type: 'grading', submission: graded.submission, item: index } });
+  app.overlay.getState().close('grading');
 }

@@ -52,8 +52,7 @@ export function GoalDialog() {
     invalid?.focus();
     if (invalid) return false;
     close();
-    app.pageState.getState().guide?.close();
-    openChallenge(app, { ...rulesOf(draft), run: start.run }, { isEdited: true });
+    openChallenge(app, { ...rulesOf(draft), run: start.run }, { info: { isEdited: true } });
     return true;
   }
 

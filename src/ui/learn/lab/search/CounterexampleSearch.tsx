@@ -6,8 +6,8 @@ import type { SavedRun, UnsafeSwitch } from '../../../../workers/index.ts';
 import { ChunkError } from '../../../components/ChunkError.tsx';
 import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
-import { importRun } from '../../../session/importRun.ts';
-import { endTutorial } from '../../../session/recentRuns/endTutorial.ts';
+import { SCENE } from '../../../core/stores/activity.ts';
+import { openSaved } from '../../../session/importRun.ts';
 import styles from './CounterexampleSearch.module.css';
 import { SEARCH_TIMEOUT_MS, type SearchStatus, useSearch } from './useSearch.ts';
 
@@ -32,8 +32,7 @@ function SearchControls({ unsafe, onOpen }: Props) {
 
   function open(found: SavedRun): void {
     onOpen();
-    endTutorial(app, 'scene');
-    importRun(app, '', { ok: true, value: { run: { ...found, title: messages.runTitle }, ignored: [] } }, { isScene: true });
+    openSaved(app, { ...found, title: messages.runTitle }, { activity: SCENE });
   }
 
   function searchAgain(): void {

@@ -1,9 +1,9 @@
 /** The open menu of a member or link, with its icons. An item can replace it with a member picker. */
 
 import { type ReactNode, useState } from 'react';
-import type { MenuItem } from '../../../components/popups/menuItem.ts';
 import { MenuPopup, Popover } from '../../../components/popups/popups.ts';
 import { useMedia } from '../../../core/hooks.ts';
+import type { MenuItem } from '../../../core/menuItem.ts';
 import type { Point } from '../geometry/primitives.ts';
 import { StageAnchor } from '../geometry/StageAnchor.tsx';
 import { CLOCK_PATH, DISK_PATH } from '../geometry/svgPaths.ts';

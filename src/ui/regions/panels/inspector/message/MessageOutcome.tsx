@@ -1,9 +1,11 @@
 /** A message's status at the playhead: unsent, in flight, or handled, with the deciding check and the replies. `Why` explains a loss. */
+
 import type { inspectorMessages } from '../../../../../i18n/index.ts';
 import { type Check, isPaused, type MessageDetails, type MessageFate, type MessageName } from '../../../../../view/index.ts';
 import { useApp } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
-import { useFrame, usePageState, useRun } from '../../../../core/hooks.ts';
+import { useActivity, useFrame, useRun } from '../../../../core/hooks.ts';
+import { isReadOnly } from '../../../../core/stores/activity.ts';
 import { InspectLink, LinkButton, Note, Section } from '../parts/parts.tsx';
 import { useInspectorTexts, useMemberName } from '../parts/useInspectorTexts.ts';
 import styles from '../parts/views.module.css';
@@ -67,7 +69,7 @@ function InFlight({ message: { flight, sentAt, to }, playhead, arrivesAt }: Outc
   const follow = useFollowCause();
   const isWaiting = useFrame((frame) => isPaused(frame, to)) && playhead >= arrivesAt;
   // A lesson simulates its run only as far as the current step.
-  const canAdvance = usePageState(({ guide }) => guide?.isReadOnly(run) !== true);
+  const canAdvance = !useActivity(isReadOnly);
   if (isWaiting) return <p>{texts.waits(name)}</p>;
   const isRecorded = arrivesAt < run.live();
   const goToArrival = () => {

@@ -1,7 +1,9 @@
 /** Injects a fault at a time when its message is in flight, even if the playhead has moved since the user saw it. */
+
 import { type MessageDetails, timeOnLink } from '../../../../../view/index.ts';
 import type { Fault } from '../../../../../workers/index.ts';
 import type { AppServices } from '../../../../core/appContext.tsx';
+import { isReadOnly } from '../../../../core/stores/activity.ts';
 
 export async function injectInFlight(app: AppServices, message: MessageDetails, fault: Fault): Promise<void> {
   const { run } = app.runs.getState();
@@ -12,7 +14,7 @@ export async function injectInFlight(app: AppServices, message: MessageDetails, 
   if (app.runs.getState().run !== run) return;
   const time = timeOnLink(run.frame(), message);
   if (time !== run.playhead()) run.seek(time);
-  if (run.state().atLive && app.pageState.getState().guide?.isReadOnly(run) !== true) {
+  if (run.state().atLive && !isReadOnly(app.runs.getState().activity)) {
     if (wasPlaying) run.play();
     app.actions.inject(fault);
     return;

@@ -1,10 +1,10 @@
 /** Opens and leaves the tab's assignment, and gives components its session. */
+
 import { useSyncExternalStore } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { type Assignment, digestOf } from '../../../assignments/index.ts';
-import { assignmentMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
-import { type AppServices, useMessages } from '../../core/appContext.tsx';
+import type { AppServices } from '../../core/appContext.tsx';
+import { leaveExercises } from '../../session/replaceRun.ts';
 import { loadLessonPlayer } from '../lessons/openLesson.ts';
 import { type AssignmentSession, type AssignmentState, createAssignmentSession } from './assignmentSession.ts';
 
@@ -16,10 +16,8 @@ export async function enterAssignment(app: AppServices, assignment: Assignment):
   const before = current.getState().session;
   if (player === undefined || before?.digest === digestOf(assignment)) return before;
   before?.close();
-  const session = createAssignmentSession(app, player, assignment, TasksButton);
+  const session = createAssignmentSession(app, player, assignment);
   current.setState({ session });
-  app.pageState.setState({ isWelcomeOpen: false });
-  app.overlay.getState().open('assignmentBar');
   return session;
 }
 
@@ -28,12 +26,11 @@ export async function openAssignment(app: AppServices, assignment: Assignment): 
 }
 
 /** Returns to the run that the first task replaced. */
-export async function leaveAssignment({ overlay, recent }: AppServices): Promise<void> {
+export async function leaveAssignment(app: AppServices): Promise<void> {
   const hadTask = current.getState().session?.close();
-  overlay.getState().close('assignmentBar');
-  overlay.getState().close('assignmentTasks');
+  app.overlay.getState().close('assignmentTasks');
   current.setState({ session: undefined });
-  if (hadTask) await (await recent.getState().loadManager())?.returnFromGuide();
+  if (hadTask) await leaveExercises(app);
 }
 
 export function useAssignmentSession(): AssignmentSession | undefined {
@@ -42,14 +39,4 @@ export function useAssignmentSession(): AssignmentSession | undefined {
 
 export function useAssignmentState({ store }: AssignmentSession): AssignmentState {
   return useSyncExternalStore(store.subscribe, store.getState);
-}
-
-function TasksButton() {
-  const texts = assignmentMessages(useMessages());
-  const session = useAssignmentSession();
-  return (
-    <button type="button" className={controls.button} data-kind="primary" data-action="backToTasks" onClick={session?.showTasks}>
-      {texts.backToTasks}
-    </button>
-  );
 }

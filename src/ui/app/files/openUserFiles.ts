@@ -1,19 +1,10 @@
 /** Opens dropped or chosen files, as a run, a snapshot, an assignment or submissions. */
+
 import type { AppServices } from '../../core/appContext.tsx';
-import { bytesOfFile, offerRestore } from '../../persistence/importExport/snapshotFile.ts';
+import { headOf, isDocument, isRunFile } from '../../persistence/importExport/fileHead.ts';
+import { offerRestore } from '../../persistence/importExport/snapshotFile.ts';
 
-/** The start of a JSON object in UTF-8 or UTF-16, with or without a BOM. */
-const RUN = /^(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\s\0]*\{/;
-const DOCUMENT = /"format"\s*:\s*"etcdscope (?:assignment|submission)/;
-/** A link, also inside a link scanner's, or the start of a ZIP archive, a mailbox or a mail. */
-const MAY_HOLD_DOCUMENTS = /(?:[#*]|23)(?:assignment|submission)[=%-]|^PK|^From |^(?:[\w-]+:.*\r?\n(?:[ \t].*\r?\n)*){2}/;
 const MAY_HOLD_DOCUMENTS_NAME = /\.(?:eml|emlx|mbox|msg|html?|mht|rar|7z)$/i;
-/** Enough for the headers of a mail. */
-const HEAD_SIZE = 32_768;
-
-export function openUserFile(app: AppServices, file: File): Promise<void> {
-  return openUserFiles(app, [file]);
-}
 
 /**
  * If one of them is a folder or may hold an assignment or a submission, or grading is open, all go there. Otherwise only the first is
@@ -37,20 +28,4 @@ export async function openUserFiles(app: AppServices, files: readonly (File | Fi
 
 async function isForGrading(file: File | FileSystemEntry): Promise<boolean> {
   return !(file instanceof File) || MAY_HOLD_DOCUMENTS_NAME.test(file.name) || isDocument(await headOf(file));
-}
-
-/** Whether the file's name or first bytes suggest a run. It may still be invalid. */
-export async function isRunFile(file: File): Promise<boolean> {
-  const head = await headOf(file);
-  return (file.name.endsWith('.json') || RUN.test(head)) && !isDocument(head);
-}
-
-/** Without its NULs, UTF-16 reads as ASCII. */
-function isDocument(head: string): boolean {
-  return (RUN.test(head) ? DOCUMENT : MAY_HOLD_DOCUMENTS).test(head.replaceAll('\0', ''));
-}
-
-/** Empty if the file cannot be read; its reader then reports the error. */
-function headOf(file: File): Promise<string> {
-  return bytesOfFile(file.slice(0, HEAD_SIZE)).catch(() => '');
 }

@@ -5,7 +5,7 @@
 import { useEffect, useState } from 'react';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import styles from './FileDropTarget.module.css';
-import { openUserFiles } from './openUserFile.ts';
+import { openUserFiles } from './openUserFiles.ts';
 
 export function FileDropTarget() {
   const messages = useMessages().snapshotRestore;

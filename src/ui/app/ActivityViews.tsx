@@ -1,0 +1,51 @@
+/** What each activity adds to the page: a banner at the top, and a header and a step in the headline. */
+import { ChunkError } from '../components/ChunkError.tsx';
+import { useActivity, usePageState, useRunState, useRuns } from '../core/hooks.ts';
+import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
+import type { StepProps } from '../core/slots.ts';
+import { sceneTaskOf, tutorialRowOf } from '../core/stores/activity.ts';
+import { loadedLessonViews } from '../learn/lessons/openLesson.ts';
+
+const GradingBar = lazyComponent(() => import('../learn/assignments/grading/GradingBar.tsx').then((m) => m.GradingBar), ChunkError);
+const AssignmentBar = lazyComponent(
+  () => import('../learn/assignments/AssignmentBar.tsx').then((m) => m.AssignmentBar),
+  ChunkError,
+);
+const TutorialBar = lazyComponent(() => import('../learn/tutorial/TutorialBar.tsx').then((m) => m.TutorialBar), ChunkError);
+const SceneTaskBar = lazyComponent(() => import('../learn/scenes/SceneTaskBar.tsx').then((m) => m.SceneTaskBar), ChunkError);
+const ChallengeBar = lazyComponent(
+  () => import('../learn/challenge/ChallengeBar.tsx').then((m) => m.ChallengeBar),
+  () => undefined,
+);
+
+export function ActivityBanners() {
+  const activity = useActivity((current) => current);
+  const isInAssignment = useRuns((runs) => runs.isInAssignment);
+  const opening = usePageState((page) => page.openingRow);
+  const [row, task] = [opening?.row ?? tutorialRowOf(activity), sceneTaskOf(activity)];
+  return (
+    <>
+      {activity.type === 'grading' && <GradingBar submission={activity.submission} item={activity.item} />}
+      {isInAssignment && <AssignmentBar />}
+      {row !== undefined && <TutorialBar number={row} isOpening={opening !== undefined} />}
+      {task !== undefined && <SceneTaskBar id={task} />}
+    </>
+  );
+}
+
+/** A challenge belongs to the run, so a file or a link can have one in any activity. */
+export function ActivityHeader() {
+  const views = useActivity(({ type }) => type === 'lesson') ? loadedLessonViews() : undefined;
+  const hasChallenge = useRunState(({ about }) => about.challenge !== undefined);
+  return (
+    <>
+      {views && <views.LessonHeader />}
+      {hasChallenge && <ChallengeBar />}
+    </>
+  );
+}
+
+export function LessonStep(props: StepProps) {
+  const views = loadedLessonViews();
+  return views && <views.StepContent {...props} />;
+}

@@ -1,0 +1,41 @@
+/** The parts of the page that regions and features have room for, but that belong to a folder above them. `app` provides them. */
+import { type ComponentType, createContext, type ReactNode, useContext } from 'react';
+import type { Language, Messages } from '../../i18n/index.ts';
+import type { AppServices } from './appContext.tsx';
+import type { MenuItem } from './menuItem.ts';
+
+export type MenuId = 'cluster' | 'learn' | 'runs' | 'speed' | 'view' | 'more';
+
+export type MenuItemsOf = (
+  menu: MenuId,
+  context: { readonly app: AppServices; readonly language: Language; readonly messages: Messages },
+) => readonly MenuItem[];
+
+export interface StepProps {
+  /** The normal headline. */
+  readonly page: string;
+  /** The action bar. */
+  readonly verbs: ReactNode;
+}
+
+export interface Slots {
+  /** Above the headline: a lesson's header, and the run's challenge. */
+  readonly ActivityHeader: ComponentType;
+  /** In place of the headline, at a lesson's step. */
+  readonly LessonStep: ComponentType<StepProps>;
+  /** Lazy-loads the items of the top bar's menus. */
+  loadMenus(): Promise<{ readonly menuItemsOf: MenuItemsOf }>;
+  /** Opens runs, snapshots, assignments or submissions. */
+  openFiles(app: AppServices, files: readonly File[]): Promise<void>;
+}
+
+export const SlotsContext = createContext<Slots>({
+  ActivityHeader: () => undefined,
+  LessonStep: () => undefined,
+  loadMenus: async () => ({ menuItemsOf: () => [] }),
+  openFiles: async () => undefined,
+});
+
+export function useSlots(): Slots {
+  return useContext(SlotsContext);
+}

@@ -1,0 +1,74 @@
+/** The activity: what the user is doing with the run on the page. */
+import type { Submission } from '../../../assignments/index.ts';
+
+export type Activity =
+  /** The user's own run: a new cluster, a file, a link or a saved run. */
+  | { readonly type: 'free' }
+  /** One of the page's examples: a scene, a drill or a run of the lab. `task` is the id of the scene whose task is shown. */
+  | { readonly type: 'scene'; readonly task?: string | undefined }
+  | LessonActivity
+  /** `row` counts from 1. */
+  | { readonly type: 'tutorial'; readonly row: number }
+  /** A challenge of the open assignment, or the run of a lesson that has been closed or has not yet resumed after a reload. */
+  | { readonly type: 'exercise' }
+  /** The attempt of `submission` at the assignment's item of index `item`. */
+  | { readonly type: 'grading'; readonly submission: Submission; readonly item: number };
+
+export interface LessonActivity {
+  readonly type: 'lesson';
+  /**
+   * 'step': a step's text is shown. 'between': the playhead is between steps. 'away': the run is a branch of the lesson's.
+   * 'challenge': the user is working on the lesson's challenge.
+   */
+  readonly where: 'step' | 'between' | 'away' | 'challenge';
+  /** The row of the tutorial that has opened the lesson. */
+  readonly tutorialRow: number | undefined;
+  /** Handles a playback control. @returns false if the default behaviour should apply */
+  navigate(control: PlaybackControl): boolean;
+}
+
+export type PlaybackControl = 'back' | 'next' | 'play';
+
+export const FREE: Activity = { type: 'free' };
+export const SCENE: Activity = { type: 'scene' };
+export const EXERCISE: Activity = { type: 'exercise' };
+
+/** Decides how a replaced run is kept (session/recentRuns/retentionPolicy.ts). The values are stored. */
+export type RunOrigin = 'own' | 'scene' | 'exercise';
+
+const ORIGINS: Readonly<Record<Activity['type'], RunOrigin>> = {
+  free: 'own',
+  scene: 'scene',
+  lesson: 'exercise',
+  tutorial: 'exercise',
+  exercise: 'exercise',
+  grading: 'scene',
+};
+
+export function originOf({ type }: Activity): RunOrigin {
+  return ORIGINS[type];
+}
+
+export function sceneTaskOf(activity: Activity): string | undefined {
+  return activity.type === 'scene' ? activity.task : undefined;
+}
+
+export function tutorialRowOf(activity: Activity): number | undefined {
+  return activity.type === 'tutorial' ? activity.row : activity.type === 'lesson' ? activity.tutorialRow : undefined;
+}
+
+/** The activity of a cluster that a row of the tutorial may have asked the user to start. */
+export function tutorialOrFree(activity: Activity): Activity {
+  const row = tutorialRowOf(activity);
+  return row === undefined ? FREE : { type: 'tutorial', row };
+}
+
+/** Whether actions start a branch even at the live edge. */
+export function isReadOnly(activity: Activity): boolean {
+  return activity.type === 'lesson' && (activity.where === 'step' || activity.where === 'between');
+}
+
+/** Offers a playback control to the activity. @returns whether it has handled it */
+export function navigateActivity(activity: Activity, control: PlaybackControl): boolean {
+  return activity.type === 'lesson' && activity.navigate(control);
+}

@@ -1,0 +1,104 @@
+/**
+ * Changes the run on the page. Whatever belongs to an activity subscribes to the store of runs and cleans up when the activity has
+ * ended, and so do the recent runs, which keep the replaced run.
+ */
+import { DEFAULT_RUN, type Run } from '../../workers/index.ts';
+import type { AppServices } from '../core/appContext.tsx';
+import { type Activity, EXERCISE, FREE, originOf, SCENE, tutorialRowOf } from '../core/stores/activity.ts';
+import type { Sessions } from '../core/stores/consoles.ts';
+import type { RunInfo } from '../core/stores/recentRuns.ts';
+import type { LocalizedText } from '../core/stores/toasts.ts';
+
+export interface Replacement {
+  /** It may be the previous run. */
+  readonly run: Run;
+  /** Omitted: free. */
+  readonly activity?: Activity;
+  /** Its consoles. */
+  readonly sessions?: Sessions | undefined;
+  readonly info?: Partial<RunInfo>;
+  /** The text of a toast with Undo. */
+  readonly toast?: LocalizedText;
+  /** Disposes of the replaced run at once. */
+  readonly isFinal?: boolean;
+}
+
+/** Ends the current activity, keeps the user's run, and shows the new run with its consoles. */
+export function replaceRun(app: AppServices, { run, activity = FREE, sessions, info, toast, isFinal }: Replacement): void {
+  const { actions, pageState, recent, runs } = app;
+  const { activity: ended, before, setActivity } = runs.getState();
+  app.attachSessions({ run, sessions });
+  if (run !== before || info !== undefined) recent.getState().track(run, info);
+  if (tutorialRowOf(activity) === undefined) {
+    pageState.setState({ openingRow: undefined });
+    // As a scene, the row's run is one that "Back to my run" and leaving a lesson return to.
+    if (ended.type === 'tutorial') setActivity(SCENE);
+  }
+  // On a phone, only this tab shows the cluster and the activity's text.
+  pageState.getState().setTab('stage');
+  makeCurrent(app, run, activity, { isSameCluster: false, isFinal });
+  if (toast !== undefined) actions.announceReplacement(toast, () => undoReplacement(app));
+}
+
+/** Makes another branch of the same cluster current. The activity continues. */
+export function showBranch(app: AppServices, run: Run): void {
+  makeCurrent(app, run, app.runs.getState().activity, { isSameCluster: true });
+}
+
+function makeCurrent(
+  { runs, scheduler }: AppServices,
+  run: Run,
+  activity: Activity,
+  { isSameCluster, isFinal = false }: { readonly isSameCluster: boolean; readonly isFinal?: boolean | undefined },
+): void {
+  const { run: replaced, before, generation } = runs.getState();
+  const wasPlaying = replaced.state().playing;
+  replaced.pause();
+  runs.setRuns({
+    run,
+    activity,
+    before: isFinal ? undefined : replaced,
+    wasPlaying,
+    generation: generation + (isSameCluster ? 0 : 1),
+  });
+  if (isFinal) replaced.dispose();
+  if (before !== run) before?.dispose();
+  scheduler.wake();
+}
+
+/** Replaces the run with a fresh cluster. */
+export function resetCluster(app: AppServices, members: number): void {
+  replaceRun(app, { run: app.runs.getState().start(members), toast: (messages) => messages.chrome.fresh(members) });
+}
+
+/** Returns to the previous run and its activity, or to a fresh cluster. The run plays if it did before. */
+export function returnToPreviousRun(app: AppServices, changes: Omit<Replacement, 'run'> = {}): void {
+  const { before, wasPlaying, start, activityOf } = app.runs.getState();
+  const run = before ?? start(DEFAULT_RUN.members);
+  replaceRun(app, { run, activity: activityOf(run), ...changes });
+  if (wasPlaying) run.play();
+}
+
+/** Swaps the current and the previous run, with a toast whose Undo swaps them again. */
+export function swapRuns(app: AppServices): void {
+  if (app.runs.getState().before === undefined) return;
+  returnToPreviousRun(app);
+  app.toasts.getState().show({ text: (messages) => messages.chrome.wentBack, undo: () => swapRuns(app), tone: 'done' });
+}
+
+/** Closes a lesson or the tutorial while its run stays. */
+export function closeExercise({ runs }: AppServices): void {
+  const { activity, setActivity } = runs.getState();
+  if (originOf(activity) === 'exercise') setActivity(EXERCISE);
+}
+
+/** Returns to the run that the first of a series of exercises replaced. */
+export async function leaveExercises({ recent }: AppServices): Promise<void> {
+  await (await recent.getState().loadManager())?.returnFromExercises();
+}
+
+export function undoReplacement(app: AppServices): boolean {
+  if (originOf(app.runs.getState().activity) === 'exercise') void leaveExercises(app);
+  else swapRuns(app);
+  return true;
+}

@@ -1,0 +1,47 @@
+/** Each activity shows its own banner or header and no other, also after a reload. tests/ui/session/transitions.test.ts has every pair. */
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
+import { drop, inPage, openUnseeded, pauseWhenReady } from './helpers.ts';
+import { openLastScene, openLesson, openTutorialRow, phoneTab, whenAutosaving } from './navigation.ts';
+
+const FILE = JSON.stringify({ format: 'etcdscope run 1', scenario: { members: 1 }, place: { at: 3 } });
+const HEADERS = { lesson: '[data-lesson]', tutorial: '[data-region="tutorial"]', scene: '[data-region="sceneTask"]' };
+
+const OPEN = {
+  lesson: (page: Page) => openLesson(page, /The leader crashes/),
+  tutorial: (page: Page) => openTutorialRow(page, 54),
+  scene: openLastScene,
+  file: (page: Page) => drop(page, 'a.json', Buffer.from(FILE)),
+};
+
+async function expectOnly(page: Page, name: string): Promise<void> {
+  for (const [other, header] of Object.entries(HEADERS))
+    if (other === name) await expect(page.locator(header)).toBeInViewport();
+    else await expect(page.locator(header)).toHaveCount(0);
+}
+
+for (const [device, viewport] of [
+  ['laptop', { width: 1366, height: 657 }],
+  ['phone', { width: 390, height: 844 }],
+] as const)
+  test(`on a ${device}, an activity ends the one before, survives a reload, and leads back to the user's run`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await openUnseeded(page);
+    await whenAutosaving(page);
+    await inPage(page, (run) => run.act({ type: 'crash', member: 5 }));
+    if (device === 'phone') await phoneTab(page, 'Keys').click();
+    for (const name of ['lesson', 'scene', 'tutorial', 'lesson', 'file'] as const)
+      await test.step(name, async () => {
+        const old = await page.evaluateHandle(() => window.etcdscope?.run());
+        await OPEN[name](page);
+        await page.waitForFunction((run) => window.etcdscope?.run() !== run, old);
+        await pauseWhenReady(page);
+        await expectOnly(page, name);
+        await page.reload();
+        await pauseWhenReady(page);
+        await expectOnly(page, name);
+      });
+    await page.locator('[data-action="backToMyRun"]').click();
+    await expect.poll(() => inPage(page, (run) => run.scenario.members)).toBe(5);
+    await expectOnly(page, 'own');
+  });

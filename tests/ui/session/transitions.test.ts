@@ -1,0 +1,108 @@
+// @vitest-environment happy-dom
+/**
+ * Every transition from one activity to another, on a laptop and on a phone: nothing of the first remains, the second is in view, and
+ * "Back to my run" still leads to the user's run. tests/e2e/activities.spec.ts adds reloads.
+ *
+ * @module-tag long
+ */
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { gradedOf, judgeSubmission } from '../../../src/assignments/index.ts';
+import { DRILLS, SCENES } from '../../../src/lessons/index.ts';
+import { readRun } from '../../../src/runs/index.ts';
+import type { AppServices } from '../../../src/ui/core/appContext.tsx';
+import { enterAssignment, leaveAssignment } from '../../../src/ui/learn/assignments/currentAssignment.ts';
+import { openAttempt } from '../../../src/ui/learn/assignments/grading/openAttempt.ts';
+import { lessonPlayerOf } from '../../../src/ui/learn/lessons/lessonPlayer.ts';
+import { loadLessonPosition } from '../../../src/ui/learn/lessons/storedPosition.ts';
+import { openContent } from '../../../src/ui/learn/openContent.ts';
+import { openRow } from '../../../src/ui/learn/tutorial/openRow.ts';
+import { ROWS } from '../../../src/ui/learn/tutorial/rows/table.ts';
+import { WEB_STORAGE } from '../../../src/ui/persistence/storage.ts';
+import { createBranchManager } from '../../../src/ui/session/branches/branchManager.ts';
+import { importRun } from '../../../src/ui/session/importRun.ts';
+import { loadRecentManager, recordReplacedRuns } from '../../../src/ui/session/recentRuns/loadManager.ts';
+import { deleteRecent, listRecent } from '../../../src/ui/session/recentRuns/records.ts';
+import { resetCluster, swapRuns } from '../../../src/ui/session/replaceRun.ts';
+import { ASSIGNMENT, bytesOf, submissionIn } from '../../assignments/support.ts';
+import { createInlineApp } from '../learn/tutorial/inlineApp.ts';
+
+const rowOf = (type: string) => 1 + ROWS.findLastIndex(({ opens }) => opens.type === type);
+const CHALLENGE = ASSIGNMENT.items.findIndex(({ type }) => type === 'challenge');
+const submission = submissionIn(bytesOf('submission-1.json'));
+const GRADED = gradedOf(ASSIGNMENT, { submission } as never, judgeSubmission({ assignment: ASSIGNMENT, submission })); // only its submission is read
+const SCENE = SCENES[0]?.id ?? '';
+
+const openTask = async (app: AppServices, index: number) => (await enterAssignment(app, ASSIGNMENT))?.openItem(index);
+
+/** How each is opened, and the activity that results. */
+const ACTIVITIES: Readonly<Record<string, readonly [(app: AppServices) => unknown, { type: string; [field: string]: unknown }]>> = {
+  file: [(app) => importRun(app, 'a.json', readRun({ format: 'etcdscope run 1', scenario: { members: 1 } })), { type: 'free' }],
+  reset: [(app) => resetCluster(app, 1), { type: 'free' }],
+  scene: [(app) => openContent(app, { kind: 'scene', id: SCENE }), { type: 'scene', task: SCENE }],
+  drill: [(app) => openContent(app, { kind: 'drill', id: DRILLS[0]?.id ?? '' }), { type: 'scene' }],
+  lesson: [(app) => openContent(app, { kind: 'lesson', id: 'L01' }), { type: 'lesson', tutorialRow: undefined }],
+  row: [(app) => openRow(app, rowOf('page'), ''), { type: 'tutorial', row: rowOf('page') }],
+  'row with a lesson': [(app) => openRow(app, rowOf('lesson'), ''), { type: 'lesson', tutorialRow: rowOf('lesson') }],
+  'assigned challenge': [(app) => openTask(app, CHALLENGE), { type: 'exercise' }],
+  attempt: [(app) => openAttempt(app, ASSIGNMENT, GRADED, CHALLENGE), { type: 'grading', item: CHALLENGE }],
+};
+
+/** Only the test's own timeout applies. */
+const until = (check: () => void) => vi.waitFor(check, { interval: 1, timeout: 2 ** 30 });
+
+async function openPage(isPhone: boolean): Promise<AppServices> {
+  const app = createInlineApp(isPhone);
+  const branches = createBranchManager(app);
+  app.branches.setState({ loadManager: async () => branches });
+  recordReplacedRuns(app);
+  await loadRecentManager(app);
+  const { run } = app.runs.getState();
+  run.setAnnotations({ title: 'mine', marks: [] });
+  run.act({ type: 'crash', member: 1 });
+  return app;
+}
+
+async function open(app: AppServices, name: string): Promise<void> {
+  const [start, activity] = ACTIVITIES[name] ?? [];
+  app.pageState.getState().setTab('keys');
+  await start?.(app);
+  const isLesson = activity?.type === 'lesson';
+  expect(app.runs.getState().activity, name).toMatchObject(activity ?? {});
+  expect({
+    tab: app.pageState.getState().tab,
+    hasLesson: lessonPlayerOf(app).store.getState().current !== undefined,
+    resumesLesson: loadLessonPosition() !== undefined,
+    resumesRow: WEB_STORAGE.tutorialPosition.read() !== undefined,
+  }).toEqual({ tab: 'stage', hasLesson: isLesson, resumesLesson: isLesson, resumesRow: name.startsWith('row') });
+}
+
+afterEach(async () => {
+  for (const { key } of await listRecent()) deleteRecent(key);
+});
+
+describe.each([
+  ['laptop', false],
+  ['phone', true],
+])('on a %s', (_, isPhone) => {
+  it.each(Object.keys(ACTIVITIES))('from %s to every activity', async (from) => {
+    const app = await openPage(isPhone);
+    for (const to of Object.keys(ACTIVITIES)) {
+      await open(app, from);
+      await open(app, to);
+    }
+    await until(() => expect(app.recent.getState().previous?.title).toBe('mine'));
+    await (await loadRecentManager(app))?.open(app.recent.getState().previous?.key ?? '');
+    const { run, activity } = app.runs.getState();
+    expect([run.state().about.title, activity.type]).toEqual(['mine', 'free']);
+    await leaveAssignment(app);
+  });
+});
+
+it('Undo returns to the lesson that a file has ended, at its step', async () => {
+  const app = await openPage(false);
+  await lessonPlayerOf(app).open('L01', { step: 1 });
+  await open(app, 'file');
+  swapRuns(app);
+  expect(app.runs.getState().activity).toMatchObject({ type: 'lesson', where: 'step' });
+  expect(loadLessonPosition()).toMatchObject({ id: 'L01', step: 1 });
+});
