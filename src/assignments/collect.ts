@@ -43,7 +43,7 @@ export interface Collection {
 export function collect(assignment: Assignment | undefined, received: readonly Received[]): Collection {
   const digest = assignment && digestOf(assignment);
   const sources = new Map<string, string>();
-  const kept: { source: string; submission: Submission; name: string; work: string | undefined }[] = [];
+  const entries: { source: string; submission: Submission; name: string; work: string | undefined }[] = [];
   const rejected: Rejected[] = [];
   const skipped: Rejected[] = [];
 
@@ -56,7 +56,7 @@ export function collect(assignment: Assignment | undefined, received: readonly R
     const of = sources.get(key);
     if (of !== undefined) return { code: 'duplicate', of };
     sources.set(key, source);
-    kept.push({ source, submission, name: comparableName(name), work: workKeyOf(assignment, submission) });
+    entries.push({ source, submission, name: comparableName(name), work: workKeyOf(assignment, submission) });
     return undefined;
   }
 
@@ -71,12 +71,12 @@ export function collect(assignment: Assignment | undefined, received: readonly R
     } else if (digestOf(read.value.assignment) === digest) list.push({ source, cause: { code: 'onlyAssignment' } });
     else rejected.push({ source, cause: { code: 'assignment', title: read.value.assignment.title } });
   }
-  const accepted = kept.map(({ source, submission, name, work }) => {
-    const copies = work === undefined ? [] : kept.filter((other) => other.work === work && other.name !== name);
+  const accepted = entries.map(({ source, submission, name, work }) => {
+    const copies = work === undefined ? [] : entries.filter((other) => other.work === work && other.name !== name);
     return {
       source,
       submission,
-      hasSharedName: kept.some((other) => other.name === name && other.submission !== submission),
+      hasSharedName: entries.some((other) => other.name === name && other.submission !== submission),
       identicalTo: [...new Set(copies.map((other) => other.submission.name))],
     };
   });

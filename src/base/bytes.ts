@@ -1,5 +1,4 @@
 /** Byte strings for keys and values, with UTF-8, hex and base64 conversions. */
-import { assert } from './assert.ts';
 
 /**
  * Bytes as a string with one character (U+0000 … U+00FF) per byte. `<` compares in byte order, slices are cheap, and posting them
@@ -138,11 +137,6 @@ export function base64Decode(text: string): Bytes | undefined {
     for (let k = 0; k < size; k++) out.add((word >> (16 - 8 * k)) & 0xff);
   }
   return out.text();
-}
-
-/** Asserts that a string holds only bytes. Use it on external input. */
-export function assertBytes(bytes: string): asserts bytes is Bytes {
-  for (let i = 0; i < bytes.length; i++) assert(bytes.charCodeAt(i) <= 0xff, 'bytes have one character per byte', { at: i });
 }
 
 function isAscii(text: string): boolean {

@@ -2,7 +2,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  assertBytes,
   base64Decode,
   base64Encode,
   byText,
@@ -146,9 +145,4 @@ it('reads and writes texts that are longer than a block', () => {
     expect(base64Encode(bytes)).toBe(Buffer.from(text).toString('base64'));
     expect(base64Decode(base64Encode(bytes))).toBe(bytes);
   }
-});
-
-it('assertBytes accepts only byte strings', () => {
-  expect(() => assertBytes('\x00\xff')).not.toThrow();
-  expect(() => assertBytes('a\u0100')).toThrow('bytes have one character per byte {"at":1}');
 });

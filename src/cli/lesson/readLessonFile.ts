@@ -285,6 +285,6 @@ function readMinutes(node: YamlNode): number {
 }
 
 function readBoth(node: YamlNode): BilingualText {
-  const saying = readNarration(node);
-  return typeof saying === 'string' ? { en: saying, zh: saying } : saying;
+  const localized = readNarration(node);
+  return typeof localized === 'string' ? { en: localized, zh: localized } : localized;
 }

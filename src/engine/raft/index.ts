@@ -41,7 +41,6 @@ export { RaftPanic } from './panic.ts';
 export { describeProgress, type Progress } from './progress.ts';
 export { jointVoteResult, quorumIndex, voteResult } from './quorum.ts';
 export {
-  BOOTSTRAP_ERROR_TEXT,
   type BootstrapError,
   bootstrap,
   campaign,

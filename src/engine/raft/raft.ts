@@ -94,12 +94,6 @@ export interface Peer {
 
 export type BootstrapError = 'noPeers' | 'nonemptyStorage';
 
-/** etcd's error texts. */
-export const BOOTSTRAP_ERROR_TEXT: Readonly<Record<BootstrapError, string>> = {
-  noPeers: 'must provide at least one peer to Bootstrap',
-  nonemptyStorage: "can't bootstrap a nonempty Storage",
-};
-
 /**
  * Bootstraps a cluster: the log starts with a committed conf change for each peer, at term 1. The driver later receives and applies
  * them again. etcd-io/raft:bootstrap.go.

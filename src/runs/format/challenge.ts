@@ -16,8 +16,8 @@ export type ChallengeFields = Omit<RunChallenge, 'setup'>;
 export const BOTH: Shape<BilingualText> = {
   ...LOCALIZED_TEXT,
   read(json) {
-    const saying = LOCALIZED_TEXT.read(json);
-    return typeof saying === 'string' ? { en: saying, zh: saying } : saying;
+    const localized = LOCALIZED_TEXT.read(json);
+    return typeof localized === 'string' ? { en: localized, zh: localized } : localized;
   },
   write: (both) => LOCALIZED_TEXT.write(both.en === both.zh ? both.en : both),
 };

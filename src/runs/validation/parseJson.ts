@@ -17,21 +17,21 @@ const MAX_DEPTH = 100;
 
 /** @param most maximum number of values */
 export function parseJson(text: string, most: number): Result<Json, JsonError> {
-  const parser: Parser = { text, most, at: 0, depth: 0, problem: undefined, way: [], reached: 0, found: 0 };
+  const parser: Parser = { text, most, at: 0, depth: 0, problem: undefined, path: [], reached: 0, found: 0 };
   const json = parseAll(parser);
   return json === undefined ? fail(parser.problem ?? { code: 'text', at: parser.at }) : ok(json);
 }
 
 /** Offset of the value at a path, or of its nearest existing ancestor. The text must be valid for {@link parseJson}. */
-export function findInJson(text: string, way: readonly (string | number)[]): number {
-  const parser: Parser = { text, most: Number.POSITIVE_INFINITY, at: 0, depth: 0, problem: undefined, way, reached: 0, found: 0 };
+export function findInJson(text: string, path: readonly (string | number)[]): number {
+  const parser: Parser = { text, most: Number.POSITIVE_INFINITY, at: 0, depth: 0, problem: undefined, path, reached: 0, found: 0 };
   parseAll(parser);
   return parser.found;
 }
 
 interface Parser {
   readonly text: string;
-  readonly way: readonly (string | number)[];
+  readonly path: readonly (string | number)[];
   /** Number of values that may still follow. */
   most: number;
   at: number;
@@ -114,8 +114,8 @@ function parseItems(parser: Parser, end: string, parseItem: () => boolean): bool
 
 /** Parses a child value, and records its offset if it is on the requested path. */
 function parseChild(parser: Parser, key: string | number, at: number): Json | undefined {
-  const { way, depth, reached } = parser;
-  if (reached !== depth - 1 || way[reached] !== key) return parseValue(parser);
+  const { path, depth, reached } = parser;
+  if (reached !== depth - 1 || path[reached] !== key) return parseValue(parser);
   parser.reached++;
   parser.found = at;
   return parseValue(parser);

@@ -193,10 +193,10 @@ export function commandsOf(
     }),
     // Bypasses `beforeCommand`, so that the recorded variables remain the subshell's.
     defineCommand(INTERNAL_COMMANDS.left, async (_args, context) => {
-      const said = { ...exitWith(statusIn(context)), stdoutKind: 'text' as const };
+      const statusResult = { ...exitWith(statusIn(context)), stdoutKind: 'text' as const };
       for (const action of host.session.allTraps.takeInner(context.env.get(SHELL) ?? ''))
-        said.stdout += await runAction(action, host.sources(), context);
-      return said;
+        statusResult.stdout += await runAction(action, host.sources(), context);
+      return statusResult;
     }),
     own(FAILED, async ([status = '', line = ''], context) => {
       const { allTraps, traps, sharesErrorTrap } = host.session;

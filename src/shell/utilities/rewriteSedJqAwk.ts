@@ -210,18 +210,18 @@ const ROUND = 2_147_483_647;
 
 /** Replaces `rand()` and `srand()` with a reproducible generator, and `systime()` with virtual time. */
 function repeatChance(program: string, clock: Clock): string {
-  let usesChance = false;
+  let usesRandom = false;
   const seconds = () => String(Math.floor(clock.now() / 1_000_000));
   const adapted = program.replace(
     /"(?:[^"\\]|\\.)*"|(?<![\w$])(s?rand|systime)\s*\((\s*\))?/g,
     (found, name: string | undefined, end: string | undefined) => {
       if (name === undefined) return found;
       if (name === 'systime') return `(${seconds()}${end ?? ''}`;
-      usesChance = true;
+      usesRandom = true;
       return `__${name}(${name === 'srand' && end !== undefined ? seconds() : ''}${end ?? ''}`;
     },
   );
-  if (!usesChance) return adapted;
+  if (!usesRandom) return adapted;
   return `${adapted}
 function __rand() { if (!__at) __at = ${1 + below(clock.random(), ROUND - 1)}; __at = __at * 16807 % ${ROUND}; return __at / ${ROUND} }
 function __srand(seed, before) { before = __seed + 0; __seed = seed; __at = 1 + (seed * 48271 % ${ROUND - 1} + ${ROUND - 1}) % ${ROUND - 1}; return before }`;

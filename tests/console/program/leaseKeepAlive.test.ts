@@ -22,7 +22,7 @@ function drive(endpoints: readonly string[], answers: readonly Answer[], until: 
   const keeper = createLeaseKeeper({ endpoints, token: undefined }, LEASE, 9 * SECOND, 0);
   const asked: string[] = [];
   const calls: number[] = [];
-  const heard: KeeperEvent['type'][] = [];
+  const received: KeeperEvent['type'][] = [];
   const left = [...answers];
   let time = 0;
   while (time < until) {
@@ -38,7 +38,7 @@ function drive(endpoints: readonly string[], answers: readonly Answer[], until: 
       } else if (effect.type === 'receive') {
         const next = left[0];
         const wake = effect.until ?? Number.POSITIVE_INFINITY;
-        if (Math.min(next?.at ?? wake, wake) >= until) return { asked, heard };
+        if (Math.min(next?.at ?? wake, wake) >= until) return { asked, received };
         if (next !== undefined && next.at < wake) {
           left.shift();
           time = next.at;
@@ -55,14 +55,14 @@ function drive(endpoints: readonly string[], answers: readonly Answer[], until: 
       }
       step = steps.next(reply);
     }
-    heard.push(step.value.type);
+    received.push(step.value.type);
   }
-  return { asked, heard };
+  return { asked, received };
 }
 
 test('an unanswered keep-alive is repeated twice a second, and each response is reported', () => {
   const answers = [1, 2, 3].map((asked) => ({ at: 1.2 * SECOND + asked, asked }));
-  expect(drive(['a'], answers, 9 * SECOND)).toEqual({ asked: ['0 a', '5 a', '10 a'], heard: ['kept', 'kept', 'kept'] });
+  expect(drive(['a'], answers, 9 * SECOND)).toEqual({ asked: ['0 a', '5 a', '10 a'], received: ['kept', 'kept', 'kept'] });
 });
 
 test('after an error, the next endpoint is tried half a second later and earlier responses are ignored', () => {
@@ -71,20 +71,20 @@ test('after an error, the next endpoint is tried half a second later and earlier
     { at: 0.8 * SECOND, asked: 2 },
     { at: 1.3 * SECOND, asked: 3 },
   ] as const;
-  expect(drive(['a', 'b'], answers, 9 * SECOND)).toEqual({ asked: ['0 a', '5 a', '12 b'], heard: ['kept'] });
+  expect(drive(['a', 'b'], answers, 9 * SECOND)).toEqual({ asked: ['0 a', '5 a', '12 b'], received: ['kept'] });
 });
 
 test('a canceled keep-alive is reported to the program', () => {
-  expect(drive(['a'], [{ at: 1, asked: 1, error: 'canceled' }], SECOND / 4).heard).toEqual(['answer']);
+  expect(drive(['a'], [{ at: 1, asked: 1, error: 'canceled' }], SECOND / 4).received).toEqual(['answer']);
 });
 
 test('an expired lease is reported once, even with several requests in flight', () => {
   const answers = [1, 2, 3].map((asked) => ({ at: 1.2 * SECOND + asked, asked, ttl: 0 }));
-  expect(drive(['a'], answers, 9 * SECOND).heard).toEqual(['expired']);
+  expect(drive(['a'], answers, 9 * SECOND).received).toEqual(['expired']);
 });
 
 test('the lease is abandoned if no response ever arrives', () => {
-  const { asked, heard } = drive(['a'], [], 20 * SECOND);
-  expect(heard).toEqual(['expired']);
+  const { asked, received } = drive(['a'], [], 20 * SECOND);
+  expect(received).toEqual(['expired']);
   expect(asked).toHaveLength(20);
 });

@@ -68,12 +68,12 @@ test('every member logs a compaction once, and not again after a restart', () =>
   call(cluster, 1, compact(2));
   advanceTime(cluster, 200_000);
   const reported = ['compact tree index', 'finished scheduled compaction', 'storing new hash'];
-  const said = (ordinal: number) => linesOf(cluster, ordinal, ...reported).map(({ message }) => message);
-  for (const ordinal of [1, 2, 3]) expect(said(ordinal)).toEqual(reported);
+  const messagesOf = (ordinal: number) => linesOf(cluster, ordinal, ...reported).map(({ message }) => message);
+  for (const ordinal of [1, 2, 3]) expect(messagesOf(ordinal)).toEqual(reported);
   stop(cluster, 3);
   start(cluster, 3);
   advanceTime(cluster, 2_000_000);
-  expect(said(3)).toEqual(reported);
+  expect(messagesOf(3)).toEqual(reported);
   expect(memberOf(cluster, 3).kv.finishedCompactRevision).toBe(2);
 });
 
@@ -214,8 +214,8 @@ test('TestCtlV3SnapshotCorrupt: a snapshot is streamed in chunks, contains the w
   }
   // The length field follows the 21-byte magic string.
   for (const cut of [file.slice(0, -1), file.slice(0, 21), `${file}\0`]) {
-    const said = cut.length > 25 ? size : 57;
-    expect(decodeSnapshotFile(cut)).toEqual({ ok: false, error: { code: 'size', at: 21, said, size: cut.length } });
+    const declared = cut.length > 25 ? size : 57;
+    expect(decodeSnapshotFile(cut)).toEqual({ ok: false, error: { code: 'size', at: 21, declared, size: cut.length } });
   }
   expect(encodeSnapshotFile(captureState(memberOf(cluster, 1)))).toBe(file);
 });

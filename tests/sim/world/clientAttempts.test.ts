@@ -115,8 +115,8 @@ test('a client backs off exponentially from an unreachable address, as gRPC does
   const since = cluster.rows.length;
   ask(cluster, watch('k'), [dead], { timeout: undefined });
   pass(cluster, 600 * SECOND);
-  const knocks = cluster.rows.slice(since).filter(({ kind }) => kind === ROW_KIND.call);
-  const waits = knocks.slice(1).map(({ time }, i) => (time - (knocks[i]?.time ?? 0)) / SECOND);
+  const callRows = cluster.rows.slice(since).filter(({ kind }) => kind === ROW_KIND.call);
+  const waits = callRows.slice(1).map(({ time }, i) => (time - (callRows[i]?.time ?? 0)) / SECOND);
   expect(waits.length).toBeGreaterThan(12);
   for (const [i, wait] of waits.entries()) {
     const middle = Math.min(120, 1.6 ** i);

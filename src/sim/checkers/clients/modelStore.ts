@@ -77,12 +77,12 @@ export function addVersion(store: ModelStore, version: KeyValue): void {
 
 /** Undoes all revisions after `revision`. */
 export function rollBack(store: ModelStore, revision: number): void {
-  for (let undone = revisionOf(store); undone > revision; undone--) {
-    for (const { key } of chunkAt(store.revisions, undone)?.changes ?? []) {
+  for (let reverted = revisionOf(store); reverted > revision; reverted--) {
+    for (const { key } of chunkAt(store.revisions, reverted)?.changes ?? []) {
       const versions = store.versions.get(key) ?? [];
       reindex(store, versions.pop(), versions.at(-1));
     }
-    chunkTruncate(store.revisions, undone);
+    chunkTruncate(store.revisions, reverted);
   }
 }
 
