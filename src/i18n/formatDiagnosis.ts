@@ -5,42 +5,49 @@ import type { Messages } from './en/messages.ts';
 /** Present tense, for a fault that still lasts. */
 export function formatCurrentDiagnosis(
   { diagnoses }: Messages,
-  trouble: Extract<Diagnosis, { readonly is: 'quorum' | 'link' | 'stopped' | 'fsync' | 'messages' }>,
+  diagnosis: Extract<Diagnosis, { readonly is: 'quorum' | 'link' | 'stopped' | 'fsync' | 'messages' }>,
 ): string {
-  return formatDiagnosis({ ...diagnoses, trouble: { ...diagnoses.trouble, ...diagnoses.now } }, trouble) ?? '';
+  return formatDiagnosis({ ...diagnoses, past: { ...diagnoses.past, ...diagnoses.now } }, diagnosis) ?? '';
 }
 
 /** Past tense, for the scrollback. Returns undefined if the cause is unknown or already over. */
 export function formatDiagnosis(
-  { trouble: texts, gap }: Pick<Messages['diagnoses'], 'trouble' | 'gap'>,
-  trouble: Diagnosis | undefined,
+  { past: texts, sentenceSeparator }: Pick<Messages['diagnoses'], 'past' | 'sentenceSeparator'>,
+  diagnosis: Diagnosis | undefined,
 ): string | undefined {
-  switch (trouble?.is) {
+  switch (diagnosis?.is) {
     case 'nowhere':
-      return /^https:/.test(trouble.address) ? texts.https(trouble.address) : texts.nowhere(trouble.address, trouble.members);
+      return /^https:/.test(diagnosis.address)
+        ? texts.https(diagnosis.address)
+        : texts.unknownEndpoint(diagnosis.address, diagnosis.members);
     case 'isolatedClient':
-      return texts.isolatedClient(trouble.client);
+      return texts.isolatedClient(diagnosis.client);
     case 'removed':
-      return texts.removed(trouble.name, trouble.ask);
+      return texts.removed(diagnosis.name, diagnosis.ask);
     case 'stopped':
-      return texts[trouble.isPaused ? 'paused' : 'stopped'](trouble.name, trouble.ask);
+      return texts[diagnosis.isPaused ? 'paused' : 'stopped'](diagnosis.name, diagnosis.ask);
     case 'fsync':
-      return texts.fsync(trouble.blocked, trouble.ask);
+      return texts.fsync(diagnosis.blocked, diagnosis.ask);
     case 'link':
-      return texts[trouble.lost === 'to' ? 'linkTo' : 'linkFrom'](trouble.name, trouble.leader, trouble.ask, trouble.isSplit);
+      return texts[diagnosis.lost === 'to' ? 'linkTo' : 'linkFrom'](
+        diagnosis.name,
+        diagnosis.leader,
+        diagnosis.ask,
+        diagnosis.isSplit,
+      );
     case 'quorum': {
-      const { name, reached, isHeard, voters, needed, stopped, paused = [], cut, ask, isSplit } = trouble;
+      const { name, reached, isHeard, voters, needed, stopped, paused = [], cut, ask, isSplit } = diagnosis;
       return [
-        texts[isHeard ? 'answers' : 'quorum'](name, reached, voters, needed),
+        texts[isHeard ? 'tooFewResponses' : 'quorum'](name, reached, voters, needed),
         texts.remedy({ stopped: stopped.filter((one) => !paused.includes(one)), paused, cut }, ask, needed - reached, isSplit),
       ]
         .filter((part) => part !== '')
-        .join(gap);
+        .join(sentenceSeparator);
     }
     case 'messages':
-      return texts.blocked(trouble.name, trouble.message, trouble.isHeld);
+      return texts.blocked(diagnosis.name, diagnosis.message, diagnosis.isHeld);
     case 'election':
-      return texts.election(trouble.name);
+      return texts.election(diagnosis.name);
     case 'over':
     case undefined:
       return undefined;

@@ -63,7 +63,7 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'placeholder':
       return hints.placeholder(hint.names);
     case 'plainHttp':
-      return hints.trouble.https(hint.address);
+      return hints.past.https(hint.address);
     case 'noFolder':
       return hints.noFolder(hint.folder);
     case 'online':
@@ -75,7 +75,7 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'lookalike':
       return hints.lookalike[lookalikeKind(hint.found, hint.meant)](hint.found, hint.meant);
     case 'powerShell':
-      return hint.meant === undefined ? hints.powerShell(hint.found) : hints.powerShellGoesOn(hint.found, hint.meant);
+      return hint.meant === undefined ? hints.powerShell(hint.found) : hints.powerShellContinuation(hint.found, hint.meant);
     case 'dropped':
       return hints.dropped(hint.words.join(' '), hint.instead);
     case 'txnCompare':
@@ -99,7 +99,7 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'unhealthy': {
       const { unhealthy } = hints;
       const apart = hint.apart === undefined ? '' : unhealthy.apart(hint.apart.stopped, hint.apart.cut);
-      return [unhealthy[hint.request], apart === '' ? unhealthy.wait : apart].join(hints.gap);
+      return [unhealthy[hint.request], apart === '' ? unhealthy.wait : apart].join(hints.sentenceSeparator);
     }
     case 'compacted':
       return hints.compacted;
@@ -112,7 +112,7 @@ export function formatHint(messages: Messages, hint: Hint): string {
       const trouble = formatDiagnosis(hints, hint.trouble);
       const outcome = INDETERMINATE_ERRORS.has(hint.error) ? formatOutcome(hints, hint.outcome ?? 'open', hint.open) : '';
       const text = trouble ?? formatRequestError(hints, hint);
-      return outcome === '' ? text : text + hints.gap + outcome;
+      return outcome === '' ? text : text + hints.sentenceSeparator + outcome;
     }
   }
 }
@@ -129,9 +129,9 @@ function formatDeadline(hints: Hints, hint: Extract<Hint, { readonly code: 'dead
   const seconds = (timeout ?? 0) / 1_000_000;
   const isShort = trouble?.is === 'over' && timeout !== undefined && seconds < SHORT_TIMEOUT_SECONDS;
   const why = isShort
-    ? hints.trouble.short(trouble.name, String(seconds))
+    ? hints.past.timeoutTooShort(trouble.name, String(seconds))
     : trouble?.is === 'over'
-      ? hints.trouble.over(trouble.name)
+      ? hints.past.recovered(trouble.name)
       : formatDiagnosis(hints, trouble);
   // The request never reached a member, so nothing was written or read.
   const isUnreached = trouble?.is === 'nowhere' || trouble?.is === 'stopped' || trouble?.is === 'removed';
@@ -143,11 +143,15 @@ function formatDeadline(hints: Hints, hint: Extract<Hint, { readonly code: 'dead
         : undefined;
   return [why ?? hints.deadline(memberNames(endpoints), String(seconds)), tail]
     .filter((part) => part !== undefined && part !== '')
-    .join(hints.gap);
+    .join(hints.sentenceSeparator);
 }
 
 /** Describes a write's outcome at the time of the error and, once known, whether it was later committed or lost. */
-function formatOutcome({ outcome: text, since, gap }: Hints, outcome: WriteOutcome, open: OpenWrite | undefined): string {
+function formatOutcome(
+  { outcome: text, since, sentenceSeparator: gap }: Hints,
+  outcome: WriteOutcome,
+  open: OpenWrite | undefined,
+): string {
   const became = open?.became;
   if (became === undefined) return text[outcome];
   return text[outcome] + gap + (became > 0 ? since.committed(became) : since.lost);
@@ -166,7 +170,7 @@ const INDETERMINATE_ERRORS: ReadonlySet<string> = new Set([
 const SHORT_TIMEOUT_SECONDS = 1;
 
 function formatNothingFound(hints: Hints, hint: Extract<Hint, { readonly code: 'nothingFound' }>): string {
-  const { nothingFound: text, gap } = hints;
+  const { nothingFound: text, sentenceSeparator: gap } = hints;
   const { range, revision, isFiltered, isOwnStore, isThereNow } = hint;
   if (isFiltered) return text.filtered;
   const why = (): string => {

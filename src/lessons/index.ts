@@ -3,7 +3,7 @@ import type { SavedRun } from '../runs/index.ts';
 import type { UnsafeSwitch } from '../sim/index.ts';
 import heads from './compiled/heads.json';
 import { PATHS, type PathId } from './course.ts';
-import type { Catalog, Drill, LabRun, Lesson, LessonHead } from './types.ts';
+import type { Catalog, Drill, LabRun, Lesson, LessonSummary } from './types.ts';
 
 export { forbiddenKind } from './challenges/actionKinds.ts';
 export { challengeOf, runWithChallenge } from './challenges/challenge.ts';
@@ -17,7 +17,7 @@ export { compileGoal } from './conditions/goal.ts';
 export { compileCondition, type Scope, type Signature } from './conditions/typeCheck.ts';
 export { CHAPTERS, PATH_IDS, PATHS, type PathId } from './course.ts';
 export type { CompiledDrill, CompiledLesson } from './load.ts';
-export type { BilingualText, Catalog, Challenge, Drill, DrillHead, Lesson, LessonHead, SceneHead } from './types.ts';
+export type { BilingualText, Catalog, Challenge, Drill, DrillSummary, Lesson, LessonSummary, SceneSummary } from './types.ts';
 
 export const CATALOG: Catalog = heads;
 
@@ -30,12 +30,12 @@ export function lessonNumber(id: string): number {
 }
 
 /** @param path undefined: the whole course */
-export function lessonsOf(path: PathId | undefined): readonly LessonHead[] {
+export function lessonsOf(path: PathId | undefined): readonly LessonSummary[] {
   return path === undefined ? LESSONS : PATHS[path].lessons.flatMap((id) => LESSONS.filter((lesson) => lesson.id === id));
 }
 
 /** The next lesson on the path, or in the whole course for a lesson that is not on it. Undefined after the last. */
-export function lessonAfter(id: string, path?: PathId): LessonHead | undefined {
+export function lessonAfter(id: string, path?: PathId): LessonSummary | undefined {
   const lessons = lessonsOf(path !== undefined && PATHS[path].lessons.includes(id) ? path : undefined);
   return lessons[1 + lessons.findIndex((lesson) => lesson.id === id)];
 }

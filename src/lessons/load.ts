@@ -2,10 +2,10 @@
 import { assert } from '../base/index.ts';
 import { type Json, readRun, type SavedRun } from '../runs/index.ts';
 import type { UnsafeSwitch } from '../sim/index.ts';
-import type { BilingualText, Challenge, Drill, LabRun, Lesson, LessonHead } from './types.ts';
+import type { BilingualText, Challenge, Drill, LabRun, Lesson, LessonSummary } from './types.ts';
 
 /** A lesson in `compiled/`, with its runs in the run file format. */
-export interface CompiledLesson extends LessonHead {
+export interface CompiledLesson extends LessonSummary {
   readonly look?: BilingualText;
   readonly scenes: readonly Json[];
   readonly challenge: CompiledChallenge;

@@ -5,7 +5,7 @@ import type { Challenge } from './challenges/challenge.ts';
 export type { BilingualText, Challenge };
 
 /** A lesson's menu entry. */
-export interface LessonHead {
+export interface LessonSummary {
   /** For example `L01`. */
   readonly id: string;
   /** Counted from 1. */
@@ -15,7 +15,7 @@ export interface LessonHead {
   readonly title: BilingualText;
 }
 
-export interface Lesson extends LessonHead {
+export interface Lesson extends LessonSummary {
   /** A hint about where to look, shown from the start. It must not give an answer away. */
   readonly look?: BilingualText;
   /** Played in order. Each is a separate run with marks, played from its `place` to its `end`. */
@@ -24,13 +24,13 @@ export interface Lesson extends LessonHead {
 }
 
 /** The menu entry of an incident drill: a broken cluster to diagnose and repair. */
-export interface DrillHead {
+export interface DrillSummary {
   readonly id: string;
   readonly minutes: number;
   readonly title: BilingualText;
 }
 
-export interface Drill extends DrillHead {
+export interface Drill extends DrillSummary {
   /** The incident report. */
   readonly story: BilingualText;
   readonly challenge: Challenge;
@@ -43,7 +43,7 @@ export interface LabRun {
 }
 
 /** The menu entry of a scene: a prepared cluster state. */
-export interface SceneHead {
+export interface SceneSummary {
   /** For example `twoLeaders`. */
   readonly id: string;
   readonly title: BilingualText;
@@ -53,7 +53,7 @@ export interface SceneHead {
 
 /** Everything that is built in, in menu order. */
 export interface Catalog {
-  readonly lessons: readonly LessonHead[];
-  readonly drills: readonly DrillHead[];
-  readonly scenes: readonly SceneHead[];
+  readonly lessons: readonly LessonSummary[];
+  readonly drills: readonly DrillSummary[];
+  readonly scenes: readonly SceneSummary[];
 }

@@ -7,10 +7,10 @@ import { hasRecentRefusal } from './frame/recentVoteRefusals.ts';
 import { quorumStatusOf } from './quorumStatus/index.ts';
 
 /**
- * 'decide': slow motion while a decision is in progress; 'calm': all members hear a leader; 'wait': real time, waiting for
+ * 'decide': slow motion while a decision is in progress; 'idle': all members hear a leader; 'wait': real time, waiting for
  * timeouts or showing a workload.
  */
-export type SpeedMode = 'decide' | 'calm' | 'wait';
+export type SpeedMode = 'decide' | 'idle' | 'wait';
 
 /**
  * Virtual seconds per real second. Within limits, a message or an fsync takes half a real second, and a heartbeat interval and an
@@ -20,7 +20,7 @@ export function autoSpeedOf(mode: SpeedMode, { slowestStep, heartbeat, electionT
   const decide = clamp(slowestStep / 500_000, 1 / 250, 1 / 2);
   if (mode === 'decide') return decide;
   // Never below real time while waiting, because the clients' timeouts do not shrink with the cluster's.
-  return mode === 'calm' ? clamp(heartbeat / 1_000_000, decide, 1) : clamp(electionTimeout / 1_000_000, 1, 10);
+  return mode === 'idle' ? clamp(heartbeat / 1_000_000, decide, 1) : clamp(electionTimeout / 1_000_000, 1, 10);
 }
 
 function clamp(value: number, min: number, max: number): number {
@@ -33,7 +33,7 @@ const MAX_WATCHED_SYNC = 20_000;
 export function speedModeOf(frame: Frame): SpeedMode {
   if (frame.faults.workload !== undefined) return isDecidingUnderLoad(frame) ? 'decide' : 'wait';
   if (isDeciding(frame)) return 'decide';
-  return frame.members.every((member) => hearsLeader(frame, member)) && hasNoPendingCall(frame) ? 'calm' : 'wait';
+  return frame.members.every((member) => hearsLeader(frame, member)) && hasNoPendingCall(frame) ? 'idle' : 'wait';
 }
 
 /** Whether its leader's heartbeats can reach it. A member that is not running counts as true. */
@@ -61,7 +61,7 @@ export interface StepLimit {
  * the heartbeats and their arrival.
  */
 export function stepLimitOf(frame: Frame): StepLimit {
-  const isIdle = hasNoPendingCall(frame) && (speedModeOf(frame) === 'calm' || quorumStatusOf(frame).type === 'calm');
+  const isIdle = hasNoPendingCall(frame) && (speedModeOf(frame) === 'idle' || quorumStatusOf(frame).type === 'idle');
   if (!isIdle) return { stop: 'decision', until: Number.POSITIVE_INFINITY };
   const heartbeats = frame.flights.filter(
     (flight) => flight.kind === 'heartbeat' && flight.lostAt === undefined && flight.course === undefined,

@@ -17,7 +17,7 @@ import {
   explainTransfer,
 } from './explain/members.ts';
 import { withMessageFaults } from './explain/messageFaults.ts';
-import { quorumSilence } from './explain/quorumSilence.ts';
+import { timeSinceQuorumContact } from './explain/quorumContact.ts';
 import { withUnsafeSwitches } from './explain/unsafeRuns.ts';
 import { explainFailedCampaign, mainVoteRejection } from './explain/voteRejections.ts';
 import { alarmAt } from './frame/alarms.ts';
@@ -48,7 +48,11 @@ export function explain(current: Frame): Explanation {
   const old = current.members.find(({ former, role }) => former !== undefined && role === 'leader');
   const forced = current.members[(current.newCluster?.member ?? 0) - 1];
   if (old !== undefined && forced !== undefined)
-    return { said: { type: 'splitBrain' }, note: undefined, why: { type: 'splitBrain', old: old.name, forced: forced.name } };
+    return {
+      leaderStatus: { type: 'splitBrain' },
+      activity: undefined,
+      why: { type: 'splitBrain', old: old.name, forced: forced.name },
+    };
   const frame = withBlockedHealth(withPausedHealth(withFormerStopped(current)));
   return withUnsafeSwitches(frame, withMessageFaults(frame, withDiskReason(frame, explainLeadership(frame))));
 }
@@ -60,7 +64,7 @@ function explainLeadership(frame: Frame): Explanation {
   if (leader === undefined) return explainNoLeader(frame);
   if (older !== undefined) return explainTwoLeaders(frame, leader, older, leaders.length);
   if (!reachesQuorum(frame, leader)) return explainCutOff(frame, leader);
-  return { said: { type: 'leads', leader: leader.name, term: leader.term }, ...explainActivity(frame, leader) };
+  return { leaderStatus: { type: 'leads', leader: leader.name, term: leader.term }, ...explainActivity(frame, leader) };
 }
 
 function explainNoLeader(frame: Frame): Explanation {
@@ -68,33 +72,33 @@ function explainNoLeader(frame: Frame): Explanation {
   if (!running.some((member) => canLead(frame, member))) {
     const reached = Math.max(0, ...running.map((member) => votersReached(frame, member)));
     const why: Rationale = { type: 'tooFew', reached, members: votersOf(frame).length, needed: frame.quorum };
-    return { said: { type: 'noQuorum' }, note: waitingActivity(frame), why };
+    return { leaderStatus: { type: 'noQuorum' }, activity: waitingActivity(frame), why };
   }
   const former = frame.members[frame.lastLeader - 1];
   const isFirstTerm = frame.members.every((member) => member.term === 0);
-  const said: LeaderStatus =
+  const leaderStatus: LeaderStatus =
     isFirstTerm && former === undefined
-      ? { type: 'nobodyYet' }
+      ? { type: 'noLeaderYet' }
       : {
-          type: 'nobody',
+          type: 'noLeader',
           stopped: former?.health === 'up' || former?.health === 'blocked' ? undefined : former?.name,
           isPaused: former?.health === 'paused',
         };
   const election = explainElection(frame);
-  if (election !== undefined) return { said, ...election };
+  if (election !== undefined) return { leaderStatus, ...election };
   const rejected = frame.members.find((member) => member.health === 'up' && member.refusals.some(({ isAnswered }) => isAnswered));
   const refused = rejected === undefined ? undefined : mainVoteRejection(frame, rejected);
   if (rejected !== undefined && refused !== undefined) {
-    return { said, note: { type: 'notElected', candidate: rejected.name }, why: { type: 'refused', refused } };
+    return { leaderStatus, activity: { type: 'notElected', candidate: rejected.name }, why: { type: 'refused', refused } };
   }
   const first = firstTimer(frame);
-  const why: Rationale = first === undefined ? { type: 'goesOn' } : { type: 'firstTimer', member: first.name };
-  return { said, note: { type: 'timersRun' }, why };
+  const why: Rationale = first === undefined ? { type: 'operational' } : { type: 'firstTimer', member: first.name };
+  return { leaderStatus, activity: { type: 'awaitingTimeout' }, why };
 }
 
 function explainTwoLeaders(frame: Frame, current: MemberFrame, old: MemberFrame, leaders: number): Explanation {
-  const able = reachesQuorum(frame, current) && ruleAgainstQuorum(frame, current, 'MsgApp') === undefined;
-  const said: LeaderStatus = { type: 'twoLeaders', leaders, current: current.name, able };
+  const canCommit = reachesQuorum(frame, current) && ruleAgainstQuorum(frame, current, 'MsgApp') === undefined;
+  const leaderStatus: LeaderStatus = { type: 'twoLeaders', leaders, current: current.name, canCommit };
   // The old leader learns the new term from the current leader's messages, or from any other member's response. With PreVote and
   // CheckQuorum both off, a member does not respond to a leader of an earlier term.
   const responds = frame.timing.preVote || frame.timing.checkQuorum;
@@ -102,32 +106,32 @@ function explainTwoLeaders(frame: Frame, current: MemberFrame, old: MemberFrame,
     ? current
     : frame.members.find((member) => responds && member.term > old.term && reaches(frame, old, member));
   if (from !== undefined) {
-    return { said, note: undefined, why: { type: 'learns', old: old.name, from: from.name, term: from.term } };
+    return { leaderStatus, activity: undefined, why: { type: 'learnsNewTerm', old: old.name, from: from.name, term: from.term } };
   }
-  const silence = quorumSilence(frame, old);
+  const silence = timeSinceQuorumContact(frame, old);
   const soon = frame.timing.checkQuorum && silence >= STEP_DOWN_WARNING * timingOf(frame, old.ordinal).electionTimeout;
-  return { said, note: undefined, why: { type: 'resigns', old: old.name, silence, soon, current: current.name } };
+  return { leaderStatus, activity: undefined, why: { type: 'stepsDown', old: old.name, silence, soon, current: current.name } };
 }
 
 function explainCutOff(frame: Frame, leader: MemberFrame): Explanation {
-  const said: LeaderStatus = { type: 'cutOffLeader', leader: leader.name, term: leader.term };
+  const leaderStatus: LeaderStatus = { type: 'cutOffLeader', leader: leader.name, term: leader.term };
   const election = explainElection(frame);
-  if (election !== undefined) return { said, ...election };
-  const silence = quorumSilence(frame, leader);
+  if (election !== undefined) return { leaderStatus, ...election };
+  const silence = timeSinceQuorumContact(frame, leader);
   const reached = votersReached(frame, leader);
   const isHeard = isHeardByQuorum(frame, leader);
-  const why: Rationale = { type: 'silent', leader: leader.name, isHeard, reached, needed: frame.quorum, silence };
-  return { said, note: waitingActivity(frame), why };
+  const why: Rationale = { type: 'hearsNoQuorum', leader: leader.name, isHeard, reached, needed: frame.quorum, silence };
+  return { leaderStatus, activity: waitingActivity(frame), why };
 }
 
 /** Takes precedence over a write in progress, which will be rejected anyway. */
 function explainAlarm(frame: Frame, leader: MemberFrame): Finding | undefined {
   const alarm = alarmAt(frame, leader);
-  return alarm === undefined ? undefined : { note: { type: 'alarm', alarm }, why: { type: 'alarm', alarm } };
+  return alarm === undefined ? undefined : { activity: { type: 'alarm', alarm }, why: { type: 'alarm', alarm } };
 }
 
 /** The most relevant activity under a leader that can commit. */
-function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, 'note' | 'why'> {
+function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, 'activity' | 'why'> {
   const election = explainElection(frame);
   // A candidate that cannot reach a quorum campaigns forever, so client requests take precedence over it.
   const mayWin = frame.members.some((member) => isCampaigning(member) && reachesQuorum(frame, member));
@@ -149,6 +153,6 @@ function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, '
     explainBlocked(frame) ??
     explainFaults(frame, leader) ??
     lag ??
-    explainMachineFault(frame, leader) ?? { note: undefined, why: explainTolerance(frame, leader) }
+    explainMachineFault(frame, leader) ?? { activity: undefined, why: explainTolerance(frame, leader) }
   );
 }

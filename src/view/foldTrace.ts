@@ -93,12 +93,13 @@ function foldLink(fold: Fold, row: Row): void {
   fold.cut[linkIndex(a, b)] = LinkRow.isCut(row);
   fold.topology++;
   const isWhole = isLinked(fold.cut, a, b);
-  if (wasLinked && !isWhole) fold.partedAt[pair] = time;
+  if (wasLinked && !isWhole) fold.linkCutAt[pair] = time;
   else if (!wasLinked && isWhole) {
-    const partedAt = fold.partedAt[pair] ?? 0;
+    const linkCutAt = fold.linkCutAt[pair] ?? 0;
     // The connection was lost if the cut outlasted the transport's timeout, or if either process has restarted since.
-    const wasDisconnected = time - partedAt >= PEER_TIMEOUT || [a, b].some((one) => (fold.members[one - 1]?.since ?? 0) > partedAt);
-    if (wasDisconnected) fold.rejoinedAt[pair] = time;
+    const wasDisconnected =
+      time - linkCutAt >= PEER_TIMEOUT || [a, b].some((one) => (fold.members[one - 1]?.since ?? 0) > linkCutAt);
+    if (wasDisconnected) fold.linkRestoredAt[pair] = time;
   }
 }
 

@@ -69,7 +69,7 @@ export type { MessageActionName } from './frame/faultTypes.ts';
 export { type ActionDescription, type ActiveFault, NO_FAULTS } from './frame/faultTypes.ts';
 export { progressOf } from './frame/flightProgress.ts';
 export type * from './frame/frame.ts';
-export { type IslandPower, islandOf, islandPower } from './frame/islands.ts';
+export { type IslandAbility, islandAbility, islandOf } from './frame/islands.ts';
 export { type CutState, cutPairs, cutState, isCut, isLinked, isWalled } from './frame/links.ts';
 export type { Crown, LogCell, LogGrid, LogGroup, LogRow, LogWindow, TermRun } from './frame/logGrid.ts';
 export {

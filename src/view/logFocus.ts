@@ -33,9 +33,9 @@ export function relevantRange(frame: Frame, exampleCalls = 0, marked?: MemberFra
 }
 
 function unsettledRange(frame: Frame, exampleCalls: number): IndexRange {
-  const last = Math.max(newestIndex(frame), frame.flag + 1);
-  const unsettled = Math.min(frame.flag, agreedUpTo(frame)) + 1;
-  for (let index = Math.max(1, frame.flag - LOOKBACK); index < unsettled; index++) {
+  const last = Math.max(newestIndex(frame), frame.highestCommitIndex + 1);
+  const unsettled = Math.min(frame.highestCommitIndex, agreedUpTo(frame)) + 1;
+  for (let index = Math.max(1, frame.highestCommitIndex - LOOKBACK); index < unsettled; index++) {
     const text = entryText(frame.texts, committedTerm(frame, index), index);
     if (text !== undefined && (text.call > 0 ? text.call > exampleCalls : CLIENT_KINDS.includes(text.kind)))
       return { first: index, last };
@@ -85,7 +85,10 @@ function headlineRange(frame: Frame, columns: number): IndexRange {
   if (range.first === 1 && range.last >= newest) return range;
   const index = headlineIndex(frame);
   if (index === undefined || (index >= range.first && index <= range.last)) return range;
-  return logWindow(frame, { columns, last: Math.min(index + Math.floor(columns / 2), Math.max(newest, frame.flag + 1)) });
+  return logWindow(frame, {
+    columns,
+    last: Math.min(index + Math.floor(columns / 2), Math.max(newest, frame.highestCommitIndex + 1)),
+  });
 }
 
 /** The last index up to which all members hold the same entries. */

@@ -151,7 +151,7 @@ export function followedKey(frame: Frame): string | undefined {
     if (text.call > 0 || text.key !== presetPut(text.term, index).key) return text.key;
   }
   // In an unsafe run the only put may have been lost, which is worth seeing.
-  return (frame.unsafe.length > 0 ? frame.lastPutKey : undefined) ?? [...frame.begun.values.keys()].at(-1);
+  return (frame.unsafe.length > 0 ? frame.lastPutKey : undefined) ?? [...frame.initialStore.values.keys()].at(-1);
 }
 
 export interface AppliedValue {
@@ -174,12 +174,12 @@ export function appliedValue(frame: Frame, member: MemberFrame, key: string): Ap
 }
 
 /** A key's last change up to an applied index. Applied entries never change (Raft §5.4.3). */
-function valueAtIndex({ changes, begun }: Frame, { former }: MemberFrame, appliedIndex: number, key: string): AppliedValue {
+function valueAtIndex({ changes, initialStore }: Frame, { former }: MemberFrame, appliedIndex: number, key: string): AppliedValue {
   const ofKey = (former?.changes ?? changes).get(key) ?? [];
   const last = ofKey[firstWhere(ofKey.length, (i) => (ofKey[i]?.index ?? 0) > appliedIndex) - 1];
   if (last !== undefined) return { value: last.value, index: last.index };
   // A member that joined later lacks the initial store until it has caught up.
-  return { value: appliedIndex >= begun.index ? begun.values.get(key) : undefined, index: 0 };
+  return { value: appliedIndex >= initialStore.index ? initialStore.values.get(key) : undefined, index: 0 };
 }
 
 /** The remaining fraction of the election timer at `time`, 1 … 0; undefined if no timer is running. Raft §5.2. */

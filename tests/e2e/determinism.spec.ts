@@ -196,8 +196,8 @@ test('a member that throws stops alone, and the page reports it and continues', 
   });
   await page.getByRole('button', { name: 'Start n3' }).click();
   await advanceUntil(page, (run) => {
-    const { members, flag } = run.frame();
-    return members.every((member) => member.health === 'up' && member.appliedIndex === flag);
+    const { members, highestCommitIndex } = run.frame();
+    return members.every((member) => member.health === 'up' && member.appliedIndex === highestCommitIndex);
   });
   await expect.poll(() => memberWorkers(page)).toBe(5);
 

@@ -103,7 +103,7 @@ test('a missing chunk of a query or of a dialog’s worker is reported in place,
   const expectReported = async (within: Locator) => {
     const alert = within.getByRole('alert').filter({ hasText: ENGLISH.panels.missing }).first();
     await expect(alert.getByRole('button', { name: ENGLISH.chrome.reload })).toBeVisible();
-    await expect(within.getByText(ENGLISH.panels.asking)).toHaveCount(0);
+    await expect(within.getByText(ENGLISH.panels.loading)).toHaveCount(0);
   };
   site.missing = ['whyChunk', 'eventLogChunk', 'searchWorker', 'exhibitWorker', 'graderWorker'];
   await advanceUntilAnswered(page);

@@ -146,10 +146,13 @@ export async function advanceUntilAnswered(page: Page, within = 10 * SECOND): Pr
 
 /** For {@link advanceUntil}: there is no partition, and all running members have committed and applied the same log. */
 export function allAgree(run: Run): boolean {
-  const { islands, members, flag } = run.frame();
+  const { islands, members, highestCommitIndex } = run.frame();
   return (
     islands.length === 1 &&
-    members.every((member) => member.health !== 'up' || (member.appliedIndex === flag && member.log.end === flag + 1))
+    members.every(
+      (member) =>
+        member.health !== 'up' || (member.appliedIndex === highestCommitIndex && member.log.end === highestCommitIndex + 1),
+    )
   );
 }
 

@@ -78,7 +78,7 @@ test('six questions, by pointer and by keyboard', async ({ page }) => {
   });
 
   await advanceUntil(page, allAgree);
-  const last = await inPage(page, (run) => run.frame().flag);
+  const last = await inPage(page, (run) => run.frame().highestCommitIndex);
   await typeLine(page, 'put size large');
   await advanceUntil(page, (run) => run.frame().flights.some(({ kind, count }) => kind === 'append' && count === 1), {
     stride: 2_000,

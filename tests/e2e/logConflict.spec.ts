@@ -31,7 +31,7 @@ test('the explanation of a conflict fits, also in presentation mode', async ({ p
 
 async function expectFit(page: Page): Promise<void> {
   const needed = page.locator('[data-region="needed"]');
-  await expect(needed).toHaveAttribute('data-needed', 'twice');
+  await expect(needed).toHaveAttribute('data-needed', 'logConflict');
   await expect(needed.locator('li')).toHaveCount(2);
   expect(await needed.evaluate((region) => region.scrollHeight - region.clientHeight)).toBeLessThanOrEqual(0);
   // The legend drops whole lines to make space, and keeps the line that explains the fills.

@@ -31,8 +31,8 @@ test('a lost quorum is recovered with --force-new-cluster, and an old member joi
   await expect(notice).toContainText('the member has been permanently removed from the cluster');
   await notice.getByRole('button', { name: 'Add n2 again' }).click();
   await advanceUntil(page, (run) => {
-    const { members, flag } = run.frame();
-    return members[1]?.health === 'up' && members[1].appliedIndex === flag;
+    const { members, highestCommitIndex } = run.frame();
+    return members[1]?.health === 'up' && members[1].appliedIndex === highestCommitIndex;
   });
   await expect(memberState(page, 2)).toHaveAttribute('data-membership', 'voter');
   await expect(memberState(page, 2)).toHaveAttribute('data-value', 'green');

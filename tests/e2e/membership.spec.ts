@@ -85,7 +85,7 @@ test(
     await expect.poll(() => memberWorkers(page)).toBe(6);
     // A learner does not change the quorum.
     expect(await inPage(page, (run) => run.frame().quorum)).toBe(3);
-    await advanceUntil(page, (run) => run.frame().members[5]?.appliedIndex === run.frame().flag);
+    await advanceUntil(page, (run) => run.frame().members[5]?.appliedIndex === run.frame().highestCommitIndex);
     await advanceUntilAnswered(page);
     expect(await lastPrinted(page)).toContain('ETCD_INITIAL_CLUSTER_STATE="existing"');
 
@@ -166,9 +166,9 @@ test('by etcdctl: a learner whose entries are compacted gets a snapshot', MEMBER
   await expect(memberState(page, 4)).toHaveAttribute('data-catching', 'snapshot');
   await expect(row(page, 4)).toHaveAttribute('data-catching', 'snapshot');
   await expect(page.locator('[data-badge="snapshot"]')).toBeVisible();
-  await expect(page.locator('[data-needed]')).toHaveAttribute('data-needed', 'catching');
+  await expect(page.locator('[data-needed]')).toHaveAttribute('data-needed', 'catchUp');
 
-  await advanceUntil(page, (run) => run.frame().members[3]?.appliedIndex === run.frame().flag);
+  await advanceUntil(page, (run) => run.frame().members[3]?.appliedIndex === run.frame().highestCommitIndex);
   await expect(memberState(page, 4)).not.toHaveAttribute('data-catching', /./);
   // It never had the entries before the snapshot.
   expect(Number(await memberState(page, 4).getAttribute('data-first'))).toBeGreaterThan(1);

@@ -79,7 +79,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WOR
     expect(await runLine(page, 'put color amber')).toEqual(['OK']);
     await advanceUntil(
       page,
-      (run, members) => members.every((member) => run.frame().members[member - 1]?.appliedIndex === run.frame().flag),
+      (run, members) => members.every((member) => run.frame().members[member - 1]?.appliedIndex === run.frame().highestCommitIndex),
       {
         given: others,
       },

@@ -99,18 +99,18 @@ it('predicts when each member accepts a membership change', { tags: 'long' }, ()
     for (const member of [1, 2, 3]) {
       const asked = frame.members[member - 1];
       if (asked === undefined || asked.health !== 'up') continue;
-      for (const wish of [{ type: 'add' }, { type: 'remove', member: 5 }] as const) {
-        const opens = memberAcceptsReconfigAt(frame, asked, wish) ?? Number.POSITIVE_INFINITY;
+      for (const need of [{ type: 'add' }, { type: 'remove', member: 5 }] as const) {
+        const opens = memberAcceptsReconfigAt(frame, asked, need) ?? Number.POSITIVE_INFINITY;
         if (Math.abs(opens - frame.time) < 100 * MILLISECOND) continue;
         // An isolated member has not noticed yet; it is not asked.
         const isCutOff = (at > 15 && at < 17 && member === 2) || (at > 24 && at < 31);
         if (isCutOff) continue;
-        const answer = isRefused(run, member, wish);
+        const answer = isRefused(run, member, need);
         answers.push(`${answer}`);
-        expect({ at, member, wish: wish.type, refused: opens > frame.time }).toEqual({
+        expect({ at, member, need: need.type, refused: opens > frame.time }).toEqual({
           at,
           member,
-          wish: wish.type,
+          need: need.type,
           refused: answer,
         });
       }
@@ -120,7 +120,7 @@ it('predicts when each member accepts a membership change', { tags: 'long' }, ()
 });
 
 /** Whether etcd finds the cluster unhealthy. Asked in a copy, so that the run is unaffected. */
-function isRefused(run: InlineRun, member: number, wish: RequestNeed): boolean {
+function isRefused(run: InlineRun, member: number, need: RequestNeed): boolean {
   const copy = cloneInlineRun(run);
   const fifth = run.kernel.membership.members.find(({ name }) => name === 'n5' || name === 'm5');
   if (fifth === undefined) throw new Error('there are five');
@@ -130,7 +130,7 @@ function isRefused(run: InlineRun, member: number, wish: RequestNeed): boolean {
     call: 1,
     endpoints: [member],
     request:
-      wish.type === 'add'
+      need.type === 'add'
         ? { type: 'memberAdd', peerUrls: ['http://n6:2380'], isLearner: true }
         : { type: 'memberRemove', id: fifth.id },
     timeout: SECOND,

@@ -61,18 +61,18 @@ describe('a lone candidate is ignored', () => {
 test('a timer with a pending timeout action expires first', () => {
   const members = [1, 2, 3].map((ordinal) => memberOf(ordinal, '1', 1, { leader: 0, timerAt: 900_000 + ordinal }));
   const frame = frameOf(members, { time: 500_000 });
-  const said = (shown: Frame) => [explain(shown).why, quorumStatusOf(shown)];
-  expect(said(frame)).toMatchObject([
+  const summaryOf = (shown: Frame) => [explain(shown).why, quorumStatusOf(shown)];
+  expect(summaryOf(frame)).toMatchObject([
     { type: 'firstTimer', member: 'n1' },
-    { type: 'silence', first: 'n1' },
+    { type: 'noLeader', first: 'n1' },
   ]);
   const due = withTimersDue(frame, [
     { type: 'crash', member: 1 },
     { type: 'electionTimeout', members: [3] },
   ]);
-  expect(said(due)).toMatchObject([
+  expect(summaryOf(due)).toMatchObject([
     { type: 'firstTimer', member: 'n3' },
-    { type: 'silence', first: 'n3' },
+    { type: 'noLeader', first: 'n3' },
   ]);
   expect(withTimersDue(frame, [])).toBe(frame);
 });

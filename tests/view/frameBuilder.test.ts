@@ -127,19 +127,19 @@ describe('the frame at a playhead', () => {
     expect(fromScratch(recording, 11.5 * SECOND).walls).toEqual([]);
   });
 
-  it('never moves the commit flag backwards', () => {
+  it('never moves the highest commit index backwards', () => {
     const frameBuilder = createFrameBuilder(recording, NAMES);
-    let flag = 0;
+    let highestCommitIndex = 0;
     for (let time = 0; time <= END; time += SECOND / 10) {
       const frame = project(frameBuilder, time);
-      expect(frame.flag).toBeGreaterThanOrEqual(flag);
-      flag = frame.flag;
+      expect(frame.highestCommitIndex).toBeGreaterThanOrEqual(highestCommitIndex);
+      highestCommitIndex = frame.highestCommitIndex;
       for (const member of frame.members) {
         expect(member.appliedIndex).toBeLessThanOrEqual(member.commitIndex);
         expect(member.durableIndex).toBeLessThan(member.log.end);
       }
     }
-    expect(flag).toBeGreaterThan(20);
+    expect(highestCommitIndex).toBeGreaterThan(20);
   });
 
   it('has every flight between its sending and its end', { tags: 'long' }, () => {

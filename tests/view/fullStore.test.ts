@@ -9,7 +9,7 @@ import { type Action, actInline, createInlineRun, freshScenario, MILLISECOND, SE
 import { diagnoseHint } from '../../src/ui/core/stores/diagnoseHint.ts';
 import { explain, type Frame } from '../../src/view/index.ts';
 import { askAt, observe, putAt } from './observedRun.ts';
-import { isSo } from './oracle.ts';
+import { isTrue } from './oracle.ts';
 import { pageSentences } from './pageSentences.tsx';
 
 const FULL = 'NOSPACE alarm: puts are rejected.';
@@ -25,8 +25,8 @@ function openRun() {
     const until = run.kernel.now + duration;
     for (;;) {
       const { frame, truth } = advance(Math.min(until, run.kernel.now + 7 * MILLISECOND));
-      const said = pageSentences(frame, ['statement']).map(([, sentence]) => sentence);
-      for (const sentence of said) expect([sentence, isSo(truth, sentence)]).toEqual([sentence, true]);
+      const texts = pageSentences(frame, ['statement']).map(([, sentence]) => sentence);
+      for (const sentence of texts) expect([sentence, isTrue(truth, sentence)]).toEqual([sentence, true]);
       if (run.kernel.now >= until) return frame;
     }
   };

@@ -21,7 +21,7 @@ interface Condition {
   readonly wallClockError: number;
 }
 
-export interface Being extends Condition {
+export interface MemberState extends Condition {
   readonly ordinal: number;
   readonly isUp: boolean;
   readonly role: 'leader' | 'candidate' | 'pre-candidate' | 'follower';
@@ -48,7 +48,7 @@ export interface Being extends Condition {
   /** The votes that it received in its last campaign. */
   readonly granted: readonly number[];
   /** When its election timer expires, µs; 0 = never. */
-  readonly patience: number;
+  readonly electionDeadline: number;
   /** Its connections by ordinal, with their start time, µs. */
   readonly connected: ReadonlyMap<number, number>;
 }
@@ -56,7 +56,7 @@ export interface Being extends Condition {
 export interface Truth {
   /** µs */
   readonly now: number;
-  readonly beings: readonly Being[];
+  readonly memberStates: readonly MemberState[];
   readonly voters: readonly number[];
   readonly outgoing: readonly number[];
   readonly learners: readonly number[];
@@ -70,7 +70,7 @@ export interface Truth {
   readonly hasLostTicks: boolean;
   /** The Raft messages in flight. */
   readonly messages: readonly InFlight[];
-  readonly life: Life;
+  readonly runHistory: RunHistory;
   /** The running members, for rules that read their stores and leases. */
   readonly hosts: InlineRun['hosts'];
 }
@@ -83,16 +83,16 @@ export interface InFlight {
 }
 
 /** State accumulated over the run. */
-export interface Life {
+export interface RunHistory {
   /** Term of each entry that any member ever knew to be committed, by index. */
-  readonly decided: Map<number, number>;
+  readonly committedTerms: Map<number, number>;
   /** The terms of the uncommitted entries that each member last held, because a commit may compact them at once. */
   readonly held: Map<string, number>;
   /** The latest configuration that any member has applied, even one that has stopped since, and its applied index. */
   config: Pick<Truth, 'voters' | 'outgoing' | 'learners'>;
   configIndex: number;
   /** The clients' requests, by call. */
-  readonly calls: Map<number, Asked>;
+  readonly calls: Map<number, RecordedCall>;
   /** Each member's vote by term, because a stopped member cannot be queried. */
   readonly votes: Map<number, Map<number, number>>;
   /** The members whose process has run, by ordinal. */
@@ -108,12 +108,12 @@ export interface Life {
   /** Every MsgAppResp with a rejection that was seen in flight, in order. */
   readonly rejections: Map<Message, InFlight>;
   /** For each sentence that said something would never happen: a check whether it has. */
-  readonly denied: Map<string, (life: Life) => boolean>;
+  readonly neverClaims: Map<string, (runHistory: RunHistory) => boolean>;
 }
 
-export function newLife(): Life {
+export function createRunHistory(): RunHistory {
   return {
-    decided: new Map(),
+    committedTerms: new Map(),
     held: new Map(),
     config: { voters: [], outgoing: [], learners: [] },
     configIndex: 0,
@@ -125,16 +125,16 @@ export function newLife(): Life {
     won: new Map(),
     leases: new Map(),
     rejections: new Map(),
-    denied: new Map(),
+    neverClaims: new Map(),
   };
 }
 
 /** Earlier sentences that have turned out false. */
-export function broken({ life }: Truth): readonly string[] {
-  return [...life.denied].filter(([, hasHappened]) => hasHappened(life)).map(([sentence]) => sentence);
+export function broken({ runHistory }: Truth): readonly string[] {
+  return [...runHistory.neverClaims].filter(([, hasHappened]) => hasHappened(runHistory)).map(([sentence]) => sentence);
 }
 
-export interface Asked {
+export interface RecordedCall {
   readonly words: string;
   readonly client: number;
   readonly request: Extract<Action, { type: 'call' }>['request'];
@@ -171,10 +171,10 @@ function conditionOf({ kernel, hosts }: InlineRun, ordinal: number): Condition {
   };
 }
 
-export function truthOf(run: InlineRun, life: Life): Truth {
+export function truthOf(run: InlineRun, runHistory: RunHistory): Truth {
   const { kernel, hosts } = run;
   const placeOf = (id: string) => kernel.places.get(id as never) ?? 0; // a member's id, or the zero id
-  const beings = kernel.members.map(({ ordinal, disk }): Being => {
+  const memberStates = kernel.members.map(({ ordinal, disk }): MemberState => {
     const host = hosts.get(ordinal);
     const raft = host?.member.raft;
     if (host === undefined || raft === undefined) {
@@ -203,7 +203,7 @@ export function truthOf(run: InlineRun, life: Life): Truth {
         isFull: false,
         matches: new Map(),
         granted: [],
-        patience: 0,
+        electionDeadline: 0,
         connected: new Map(),
       } as const;
       return {
@@ -237,7 +237,7 @@ export function truthOf(run: InlineRun, life: Life): Truth {
       termAt: (index) => raftTermAt(raft, index) ?? 0,
       onDisk: Math.min(raftLastIndex(raft), raft.log.unstable.offset - 1),
       granted: [...raft.tracker.votes].filter(([, isGranted]) => isGranted).map(([id]) => placeOf(id)),
-      patience:
+      electionDeadline:
         raft.role === 'StateLeader'
           ? 0
           : host.nextTick +
@@ -247,30 +247,30 @@ export function truthOf(run: InlineRun, life: Life): Truth {
       matches: new Map(raft.tracker.progress.map(({ id, matchIndex }) => [placeOf(id), matchIndex])),
     };
   });
-  const severed = new Set(kernel.network.links.filter(({ causes }) => causes.length > 0).map(({ from, to }) => `${from}>${to}`));
+  const cutLinks = new Set(kernel.network.links.filter(({ causes }) => causes.length > 0).map(({ from, to }) => `${from}>${to}`));
   const drawn = new Set(
     kernel.journal.flatMap(({ action }) => (action.type === 'cut' && action.wall !== undefined ? [action.cause] : [])),
   );
   const newest = [...hosts.values()].sort((a, b) => b.member.appliedIndex - a.member.appliedIndex)[0];
-  if (newest !== undefined && newest.member.appliedIndex >= life.configIndex) {
+  if (newest !== undefined && newest.member.appliedIndex >= runHistory.configIndex) {
     const { config } = newest.member.raft.tracker;
-    life.configIndex = newest.member.appliedIndex;
+    runHistory.configIndex = newest.member.appliedIndex;
     const [voters, outgoing, learners] = [config.voters, config.votersOutgoing, config.learners].map((ids) => ids.map(placeOf));
-    life.config = { voters: voters ?? [], outgoing: outgoing ?? [], learners: learners ?? [] };
+    runHistory.config = { voters: voters ?? [], outgoing: outgoing ?? [], learners: learners ?? [] };
   }
   return {
     now: kernel.now,
-    beings,
-    ...life.config,
+    memberStates,
+    ...runHistory.config,
     rules: kernel.messageFaults.rules,
     isolatedClients: new Set([...kernel.clients].flatMap(([number, { client }]) => (client.isIsolated ? [number] : []))),
     hasLostTicks: kernel.machines !== undefined || kernel.journal.some(({ action }) => action.type === 'pause'),
     messages: kernel.members.flatMap(({ ordinal: to, inbox }) =>
       inbox.flatMap(({ from, input }) => (input.type === 'message' ? { from, to, message: input.message } : [])),
     ),
-    life,
+    runHistory,
     hosts,
-    isCut: (from, to) => severed.has(`${from}>${to}`),
+    isCut: (from, to) => cutLinks.has(`${from}>${to}`),
     isWalled: (a, b) =>
       kernel.network.links.some(
         ({ from, to, causes }) =>
@@ -279,15 +279,15 @@ export function truthOf(run: InlineRun, life: Life): Truth {
   };
 }
 
-export function being({ beings }: Truth, ordinal: number): Being {
-  const one = beings[ordinal - 1];
+export function stateOf({ memberStates }: Truth, ordinal: number): MemberState {
+  const one = memberStates[ordinal - 1];
   if (one === undefined) throw new Error(`there is no n${ordinal}`);
   return one;
 }
 
 /** Both run and hear each other. */
-export function meet(truth: Truth, a: number, b: number): boolean {
-  return being(truth, a).isActive && being(truth, b).isActive && (a === b || !(truth.isCut(a, b) || truth.isCut(b, a)));
+export function areConnected(truth: Truth, a: number, b: number): boolean {
+  return stateOf(truth, a).isActive && stateOf(truth, b).isActive && (a === b || !(truth.isCut(a, b) || truth.isCut(b, a)));
 }
 
 export function isMajority({ voters, outgoing }: Truth, of: readonly number[]): boolean {
@@ -297,50 +297,51 @@ export function isMajority({ voters, outgoing }: Truth, of: readonly number[]): 
 }
 
 /** All members that it reaches, including itself. */
-export function company(truth: Truth, member: number): readonly number[] {
-  return truth.beings.map(({ ordinal }) => ordinal).filter((other) => meet(truth, member, other));
+export function reachableFrom(truth: Truth, member: number): readonly number[] {
+  return truth.memberStates.map(({ ordinal }) => ordinal).filter((other) => areConnected(truth, member, other));
 }
 
 export function allVoters({ voters, outgoing }: Truth): readonly number[] {
   return [...new Set([...voters, ...outgoing])].sort((a, b) => a - b);
 }
 
-export function leaders({ beings }: Truth): readonly Being[] {
-  return beings.filter(({ isActive, role }) => isActive && role === 'leader').sort((a, b) => b.term - a.term);
+export function leaders({ memberStates }: Truth): readonly MemberState[] {
+  return memberStates.filter(({ isActive, role }) => isActive && role === 'leader').sort((a, b) => b.term - a.term);
 }
 
 /** Whether the cluster survives these failures: the latest leader keeps a majority, or another member can be elected. */
-export function goesOnWithout(truth: Truth, lost: readonly number[]): boolean {
+export function survivesLossOf(truth: Truth, lost: readonly number[]): boolean {
   const [leader] = leaders(truth);
-  return truth.beings.some((candidate) => {
+  return truth.memberStates.some((candidate) => {
     const { ordinal } = candidate;
     if (lost.includes(ordinal) || !candidate.isActive) return false;
-    const left = company(truth, ordinal).filter((other) => !lost.includes(other));
+    const left = reachableFrom(truth, ordinal).filter((other) => !lost.includes(other));
     if (ordinal === leader?.ordinal) return isMajority(truth, left);
     if (!allVoters(truth).includes(ordinal)) return false;
     return isMajority(
       truth,
-      left.filter((voter) => !isNewer(being(truth, voter), candidate)),
+      left.filter((voter) => !isNewer(stateOf(truth, voter), candidate)),
     );
   });
 }
 
 /** Of two logs: the one would refuse the other its vote. */
-export function isNewer(one: Being, other: Being): boolean {
+export function isNewer(one: MemberState, other: MemberState): boolean {
   const [a, b] = [one.termAt(one.last), other.termAt(other.last)];
   return a > b || (a === b && one.last > other.last);
 }
 
 /** The voters, running or not, whose log would get the votes of a majority. Raft §5.4.1. */
-export function electable(truth: Truth): readonly Being[] {
+export function electable(truth: Truth): readonly MemberState[] {
   const voters = allVoters(truth);
-  const supporters = (candidate: Being) => voters.filter((voter) => !isNewer(being(truth, voter), candidate));
-  return voters.map((voter) => being(truth, voter)).filter((candidate) => isMajority(truth, supporters(candidate)));
+  const supporters = (candidate: MemberState) => voters.filter((voter) => !isNewer(stateOf(truth, voter), candidate));
+  return voters.map((voter) => stateOf(truth, voter)).filter((candidate) => isMajority(truth, supporters(candidate)));
 }
 
 /** The number of leading entries that a member shares with the leader. A compacted entry is the committed one. */
-export function sharedEntries({ life }: Truth, one: Being, leader: Being): number {
-  const termIn = ({ first, termAt }: Being, index: number) => (index < first ? life.decided.get(index) : termAt(index));
+export function sharedEntries({ runHistory }: Truth, one: MemberState, leader: MemberState): number {
+  const termIn = ({ first, termAt }: MemberState, index: number) =>
+    index < first ? runHistory.committedTerms.get(index) : termAt(index);
   let shared = 0;
   while (shared < Math.min(one.last, leader.last) && termIn(one, shared + 1) === termIn(leader, shared + 1)) shared++;
   return shared;
@@ -348,41 +349,41 @@ export function sharedEntries({ life }: Truth, one: Being, leader: Being): numbe
 
 /** How many running voters may fail, whichever they are; -1 = the cluster is already unavailable. */
 export function mayFail(truth: Truth): number {
-  const running = allVoters(truth).filter((voter) => being(truth, voter).isActive);
-  const lastOf = ({ ordinal, last, termAt, role, term }: Being) =>
+  const running = allVoters(truth).filter((voter) => stateOf(truth, voter).isActive);
+  const lastOf = ({ ordinal, last, termAt, role, term }: MemberState) =>
     `${ordinal} ${last} ${termAt(last)} ${role === 'leader' ? term : ''}`;
   const situation = JSON.stringify([
-    running.map((voter) => [lastOf(being(truth, voter)), company(truth, voter)]),
+    running.map((voter) => [lastOf(stateOf(truth, voter)), reachableFrom(truth, voter)]),
     truth.voters,
     truth.outgoing,
   ]);
-  const known = KNOWN.get(situation);
+  const known = TOLERANCE_CACHE.get(situation);
   if (known !== undefined) return known;
   const fewest = [...Array(1 << running.length).keys()]
     .map((bits) => running.filter((_, i) => (bits >> i) & 1))
-    .filter((lost) => !goesOnWithout(truth, lost))
+    .filter((lost) => !survivesLossOf(truth, lost))
     .reduce((least, lost) => Math.min(least, lost.length), Number.POSITIVE_INFINITY);
-  KNOWN.set(situation, fewest - 1);
+  TOLERANCE_CACHE.set(situation, fewest - 1);
   return fewest - 1;
 }
 
 /** Cached by situation, because thousands of moments are alike. */
-const KNOWN = new Map<string, number>();
+const TOLERANCE_CACHE = new Map<string, number>();
 
 /** Records what the members know to be committed, the leader's leases, and the rejections in flight. */
-export function remember({ beings, life, hosts, messages }: Truth): void {
+export function remember({ memberStates, runHistory, hosts, messages }: Truth): void {
   for (const sent of messages)
-    if (sent.message.type === 'MsgAppResp' && sent.message.reject) life.rejections.set(sent.message, sent);
+    if (sent.message.type === 'MsgAppResp' && sent.message.reject) runHistory.rejections.set(sent.message, sent);
   for (const { leases, lessor } of [...hosts.values()].map(({ member }) => member)) {
     for (const [id, endsAt] of lessor.endsAt)
-      life.leases.set(formatHex(id), { keys: [...(leases.byId.get(id)?.keys ?? [])], endsAt });
+      runHistory.leases.set(formatHex(id), { keys: [...(leases.byId.get(id)?.keys ?? [])], endsAt });
   }
-  for (const { ordinal, isUp, term, vote, committed, last, termAt } of beings) {
-    if (vote !== 0) life.votes.set(term, (life.votes.get(term) ?? new Map()).set(ordinal, vote));
-    const termOf = (index: number) => termAt(index) || (life.held.get(`${ordinal}/${index}`) ?? 0);
-    for (let index = committed; isUp && index > 0 && !life.decided.has(index) && termOf(index) > 0; index--) {
-      life.decided.set(index, termOf(index));
+  for (const { ordinal, isUp, term, vote, committed, last, termAt } of memberStates) {
+    if (vote !== 0) runHistory.votes.set(term, (runHistory.votes.get(term) ?? new Map()).set(ordinal, vote));
+    const termOf = (index: number) => termAt(index) || (runHistory.held.get(`${ordinal}/${index}`) ?? 0);
+    for (let index = committed; isUp && index > 0 && !runHistory.committedTerms.has(index) && termOf(index) > 0; index--) {
+      runHistory.committedTerms.set(index, termOf(index));
     }
-    for (let index = committed + 1; isUp && index <= last; index++) life.held.set(`${ordinal}/${index}`, termAt(index));
+    for (let index = committed + 1; isUp && index <= last; index++) runHistory.held.set(`${ordinal}/${index}`, termAt(index));
   }
 }

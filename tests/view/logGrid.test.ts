@@ -51,7 +51,7 @@ describe('columns', () => {
   it('never lose the commit line to a long uncommitted tail, and count what is beyond', () => {
     const frame = frameOf([memberOf(1, '1 '.repeat(40), 10, leader), memberOf(2, '1 1', 2), memberOf(3, '1 1', 2)]);
     const grid = logGrid(frame, { columns: 4, last: undefined });
-    expect([grid.first, grid.last, grid.flag, grid.beyond]).toEqual([9, 12, 10, 28]);
+    expect([grid.first, grid.last, grid.highestCommitIndex, grid.beyond]).toEqual([9, 12, 10, 28]);
   });
 
   it('scroll back as far as the first entry and no further', () => {

@@ -50,7 +50,7 @@ test('a blocked leader is named in the headline, the quorum card, the hint and t
   expect(JSON.stringify(why)).toContain('"type":"slowDisk","member":1');
   const later = at(8000);
   expect(textOf(later)).toMatch(/^n2 leads term \d\. n1 is blocked in fsync\./);
-  expect(speedModeOf(later)).toBe('calm');
+  expect(speedModeOf(later)).toBe('idle');
 });
 
 test('blocked followers are not reported as down or cut off, and a restart ends the block', () => {

@@ -43,8 +43,8 @@ it('counts only voters: a learner that has the entry does not count', () => {
   const fact = quorumStatusOf(frame);
   expect(fact).toMatchObject({ type: 'commit', needed: 2, have: 1, learners: [{ member: 4, state: 'counted' }], joint: [] });
   // The learner's failure is irrelevant; one of the three voters may fail.
-  const calm = { ...frame, members: frame.members.map((member) => ({ ...member, log: memberOf(1, '1 1', 2).log })) };
-  expect(quorumStatusOf(calm)).toMatchObject({ type: 'calm', members: 3, learners: 1, agree: 3, spare: 1 });
+  const idle = { ...frame, members: frame.members.map((member) => ({ ...member, log: memberOf(1, '1 1', 2).log })) };
+  expect(quorumStatusOf(idle)).toMatchObject({ type: 'idle', members: 3, learners: 1, agree: 3, tolerated: 1 });
   expect(fact.type === 'commit' && fact.voters.map((voter) => voter.member)).toEqual([1, 2, 3]);
 });
 
@@ -71,7 +71,7 @@ it('checks both halves of a joint configuration, and names the one that lacks mo
   });
   const quiet = { ...frame, members: frame.members.map((member) => ({ ...member, log: memberOf(1, '1 1', 2).log })) };
   expect(quorumStatusOf(quiet)).toMatchObject({ type: 'joint' });
-  expect(explain(quiet)).toMatchObject({ note: { type: 'joint' }, why: { old: 2, new: 2 } });
+  expect(explain(quiet)).toMatchObject({ activity: { type: 'joint' }, why: { old: 2, new: 2 } });
 });
 
 it('marks compacted entries, with the snapshot at their end, and does not treat them as a conflict', () => {
@@ -84,9 +84,9 @@ it('marks compacted entries, with the snapshot at their end, and does not treat 
   expect(row?.cells.map((cell) => cell.compacted)).toEqual(['yes', 'yes', 'yes', 'last', 'no', 'no']);
   expect(row?.cells.map((cell) => cell.fill)).toEqual([undefined, undefined, undefined, undefined, 'applied', 'applied']);
   expect(catchUp(frame, late)).toBe('snapshot');
-  expect(quorumStatusOf(frame).type).not.toBe('twice');
+  expect(quorumStatusOf(frame).type).not.toBe('logConflict');
   expect(explain(frame)).toMatchObject({
-    note: { type: 'catchesUp', member: 'n2' },
+    activity: { type: 'catchesUp', member: 'n2' },
     why: { type: 'snapshot', compacted: 4, index: undefined },
   });
 });
@@ -111,9 +111,9 @@ it('labels members in menus as on the stage: one that never ran is not stopped, 
     memberOf(6, '1', 1, { isVoter: false, health: 'stopped' }),
     memberOf(7, '2', 1, { role: 'leader' }),
   ]);
-  const said = frame.members.map((member) => {
+  const texts = frame.members.map((member) => {
     const standing = { ...member, crown: crownOf(frame, member), state: memberState(member) };
     return roleName(ENGLISH, standing);
   });
-  expect(said).toEqual(['stale leader', 'follower', 'down', 'learner', 'not started', 'removed', 'leader']);
+  expect(texts).toEqual(['stale leader', 'follower', 'down', 'learner', 'not started', 'removed', 'leader']);
 });

@@ -30,7 +30,7 @@ import {
   createFrameBuilder,
   createRecording,
   explain,
-  islandPower,
+  islandAbility,
   project,
   record,
   sequenceEvents,
@@ -75,12 +75,12 @@ it.each<[string, Fault[], string]>([
   const cluster = ledByN1();
   act(cluster, { type: 'cut', cause: 'hand', links: ALL.filter((link) => link.includes(3)) });
   for (const fault of faults) act(cluster, fault);
-  const before = viewOf(cluster).frame.flag;
+  const before = viewOf(cluster).frame.highestCommitIndex;
   ask(cluster, put('a', '1'), [1]);
   pass(cluster, 300 * MILLISECOND);
   const { frame } = viewOf(cluster);
-  expect(frame.islands.map((island) => islandPower(frame, island))).toEqual([power, 'none']);
-  expect(frame.flag > before).toBe(power === 'commit');
+  expect(frame.islands.map((island) => islandAbility(frame, island))).toEqual([power, 'none']);
+  expect(frame.highestCommitIndex > before).toBe(power === 'commit');
 });
 
 it('"Why?" opens the member whose stalled disk prevents an election', () => {

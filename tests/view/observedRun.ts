@@ -17,7 +17,7 @@ import {
 import { createEventQueue } from '../../src/sim/kernel/eventQueue.ts';
 import { createFrameBuilder, createRecording, type Frame, project, record } from '../../src/view/index.ts';
 import { freshRunSetup } from '../../src/workers/shared/runSetup.ts';
-import { type Asked, newLife, remember, type Truth, truthOf } from './groundTruth.ts';
+import { createRunHistory, type RecordedCall, remember, type Truth, truthOf } from './groundTruth.ts';
 
 export interface Moment {
   /** The page's view. */
@@ -35,15 +35,15 @@ export function observe(run: InlineRun, members: number): (until: number) => Mom
     recording,
     Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`),
   );
-  const life = newLife();
+  const runHistory = createRunHistory();
   return (until) => {
     const released = advanceInline(run, until);
     record(recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);
     const frame = project(frameBuilder, run.kernel.now - 1);
     for (const { action } of released.actions) {
       if (action.type === 'call')
-        life.calls.set(action.call, {
-          words: wordsOf(action.request),
+        runHistory.calls.set(action.call, {
+          words: commandOf(action.request),
           client: action.client,
           request: action.request,
           at: action.endpoints[0] ?? 0,
@@ -53,56 +53,56 @@ export function observe(run: InlineRun, members: number): (until: number) => Mom
         });
     }
     for (const { call, term, index } of released.entries) {
-      const asked = life.calls.get(call);
-      if (asked !== undefined) life.calls.set(call, { ...asked, entry: { term, index } });
+      const asked = runHistory.calls.get(call);
+      if (asked !== undefined) runHistory.calls.set(call, { ...asked, entry: { term, index } });
     }
     for (const item of released.notifications) {
-      const call = life.calls.get(item.call);
-      if (item.type === 'failed' && call !== undefined) life.calls.set(item.call, { ...call, result: 'error' });
+      const call = runHistory.calls.get(item.call);
+      if (item.type === 'failed' && call !== undefined) runHistory.calls.set(item.call, { ...call, result: 'error' });
       if (item.type !== 'end' || call === undefined) continue;
-      life.calls.set(item.call, { ...call, endedAt: item.time, result: resultOf(item.outcome) ?? call.result });
+      runHistory.calls.set(item.call, { ...call, endedAt: item.time, result: resultOf(item.outcome) ?? call.result });
     }
     for (const { event } of [...run.kernel.clients.values()].flatMap(({ inbox }) => createEventQueue(inbox.heap).heap)) {
-      const call = life.calls.get(event.call);
-      if (call !== undefined) life.calls.set(event.call, { ...call, result: resultOf(event) ?? call.result });
+      const call = runHistory.calls.get(event.call);
+      if (call !== undefined) runHistory.calls.set(event.call, { ...call, result: resultOf(event) ?? call.result });
     }
     for (const row of released.rows) {
-      if (row.kind === ROW_KIND.boot) life.ran.add(row.a);
+      if (row.kind === ROW_KIND.boot) runHistory.ran.add(row.a);
       if (row.kind === ROW_KIND.send && (row.p === MESSAGE_CODE.vote || row.p === MESSAGE_CODE.preVote))
-        life.asked.set(row.a, row.time);
-      if (row.kind !== ROW_KIND.role || row.r !== row.a || life.won.has(row.term)) continue;
-      life.led.set(row.term, row.time);
-      life.won.set(row.term, row.a);
+        runHistory.asked.set(row.a, row.time);
+      if (row.kind !== ROW_KIND.role || row.r !== row.a || runHistory.won.has(row.term)) continue;
+      runHistory.led.set(row.term, row.time);
+      runHistory.won.set(row.term, row.a);
     }
-    const truth = truthOf(run, life);
+    const truth = truthOf(run, runHistory);
     remember(truth);
     return { frame, truth, hasEvents: released.rows.length > 0 };
   };
 }
 
 /** The result in a response that is in flight, or in the outcome of a call. */
-function resultOf({ type, response }: { readonly type: string; readonly response?: object }): Asked['result'] {
+function resultOf({ type, response }: { readonly type: string; readonly response?: object }): RecordedCall['result'] {
   if (response === undefined) return type === 'refuse' || type === 'error' ? 'error' : undefined;
   return 'succeeded' in response && response.succeeded === false ? 'compareFailed' : 'ok';
 }
 
 /** A user action and its time. */
-export type Deed = readonly [at: number, ...actions: Action[]];
+export type TimedActions = readonly [at: number, ...actions: Action[]];
 
 /** Between events only timers change the page, so one sample in this many is enough there. */
 const IDLE_STRIDES = 10;
 
 /** The page's default five-member run with user actions, sampled at intervals. Times are virtual ms. */
-export function actAndLook(
+export function observeActions(
   {
     seed,
-    deeds,
+    timedActions,
     until,
     stride = 3,
     options,
   }: {
     readonly seed: number;
-    readonly deeds: readonly Deed[];
+    readonly timedActions: readonly TimedActions[];
     readonly until: number;
     readonly stride?: number;
     readonly options?: ServerOptions;
@@ -112,7 +112,7 @@ export function actAndLook(
   const { scenario, journal, openAt } = freshRunSetup(5, seed);
   const run = createInlineRun({ ...scenario, ...(options && { options }) }, { journal });
   const advance = observe(run, 5);
-  const waiting = [...deeds];
+  const waiting = [...timedActions];
   advance(openAt);
   let idle = 0;
   for (let at = openAt; at < until * MILLISECOND; at += stride * MILLISECOND) {
@@ -150,11 +150,11 @@ export function askAt(member: number, call: number, request: Extract<Action, { t
     request,
     timeout: 5 * SECOND,
     requireLeader: false,
-    text: wordsOf(request),
+    text: commandOf(request),
   };
 }
 
-function wordsOf(request: Extract<Action, { type: 'call' }>['request']): string {
+function commandOf(request: Extract<Action, { type: 'call' }>['request']): string {
   if (request.type === 'put') return `put ${request.key} ${request.value}`;
   if (request.type === 'txn' || request.type === 'compaction') return request.type;
   return request.type === 'range' ? `get ${request.key}` : 'a call';

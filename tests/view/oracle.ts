@@ -1,12 +1,23 @@
 /** The oracle: decides for each sentence that the page can show whether it is true. An unknown sentence is rejected. */
 
-import { allVoters, being, company, goesOnWithout, isMajority, leaders, mayFail, meet, type Truth } from './groundTruth.ts';
-import { ABOUT_FAULTS, canReplicate } from './oracleFaultRules.ts';
 import {
+  allVoters,
+  areConnected,
+  isMajority,
+  leaders,
+  mayFail,
+  reachableFrom,
+  stateOf,
+  survivesLossOf,
+  type Truth,
+} from './groundTruth.ts';
+import { canReplicate, FAULT_RULES } from './oracleFaultRules.ts';
+import {
+  activeVoters,
+  allMembers,
   best,
   canCommit,
-  deny,
-  everybody,
+  claimNever,
   I,
   isAll,
   isPending,
@@ -15,27 +26,26 @@ import {
   member,
   members,
   N,
-  nobodyCan,
+  noneCanCommit,
   pending,
   type Rule,
-  ranked,
   rule,
   tolerates,
   top,
   V,
 } from './oracleHelpers.ts';
-import { ABOUT_LOGS } from './oracleLogRules.ts';
-import { ABOUT_MEMBERS } from './oracleMemberRules.ts';
-import { ABOUT_REPAIR } from './oracleRepairRules.ts';
-import { ABOUT_WORK } from './oracleRequestRules.ts';
-import { ABOUT_STORE } from './oracleStoreRules.ts';
+import { LOG_RULES } from './oracleLogRules.ts';
+import { MEMBER_RULES } from './oracleMemberRules.ts';
+import { REPAIR_RULES } from './oracleRepairRules.ts';
+import { REQUEST_RULES } from './oracleRequestRules.ts';
+import { STORE_RULES } from './oracleStoreRules.ts';
 
 /** Its messages arrive at a majority. */
 const isHeard = (truth: Truth, name: string) => {
   const { ordinal } = member(truth, name);
   return isMajority(
     truth,
-    ranked(truth).filter((one) => one === ordinal || !truth.isCut(ordinal, one)),
+    activeVoters(truth).filter((one) => one === ordinal || !truth.isCut(ordinal, one)),
   );
 };
 
@@ -57,7 +67,7 @@ const LEADING: readonly Rule[] = [
   }),
   rule('(?:No leader yet|No leader|Election timers are running)\\.?', (truth) => leaders(truth).length === 0),
   rule(`Leader ${N} is down\\.`, (truth, name) => leaders(truth).length === 0 && !member(truth, name).isUp),
-  rule('No quorum|No quorum, so no leader\\.|Nothing new can be committed\\.', nobodyCan),
+  rule('No quorum|No quorum, so no leader\\.|Nothing new can be committed\\.', noneCanCommit),
   rule(
     `A quorum is ${I} of ${I}, but (?:at most ${I} are connected|(no voter is running)|no voter reaches another)\\.`,
     (truth, needed, all, most, noneRuns) =>
@@ -71,25 +81,25 @@ const LEADING: readonly Rule[] = [
   }),
   rule(
     `Any ${I} of ${V} may fail\\.`,
-    (truth, spare, all) =>
-      tolerates(truth, spare) &&
+    (truth, tolerated, all) =>
+      tolerates(truth, tolerated) &&
       isAll(truth, all) &&
-      everybody(truth).every((one) => being(truth, one).isUp && !truth.isCut(top(truth)?.ordinal ?? 0, one)),
+      allMembers(truth).every((one) => stateOf(truth, one).isUp && !truth.isCut(top(truth)?.ordinal ?? 0, one)),
   ),
   rule(
     `A quorum is ${I} of ${V}(?:, and ${I} are running)?: (?:any ${I} (?:more )?may fail|it is lost if ${L} fails|one more failure stops all commits)\\.`,
-    (truth, needed, all, running, spare, vital) => {
+    (truth, needed, all, running, tolerated, critical) => {
       if (Number(needed) !== majority(truth) || !isAll(truth, all)) return false;
-      if (running !== undefined && Number(running) !== ranked(truth).length) return false;
-      if (spare !== undefined) return tolerates(truth, spare);
-      return (vital === undefined ? ranked(truth) : members(vital)).every((one) => !goesOnWithout(truth, [one]));
+      if (running !== undefined && Number(running) !== activeVoters(truth).length) return false;
+      if (tolerated !== undefined) return tolerates(truth, tolerated);
+      return (critical === undefined ? activeVoters(truth) : members(critical)).every((one) => !survivesLossOf(truth, [one]));
     },
   ),
   rule('No fault tolerance\\.', (truth) => mayFail(truth) <= 0),
-  rule(`The quorum is lost if ${L} fails\\.`, (truth, vital) => members(vital).every((one) => !goesOnWithout(truth, [one]))),
+  rule(`The quorum is lost if ${L} fails\\.`, (truth, critical) => members(critical).every((one) => !survivesLossOf(truth, [one]))),
   rule(
     `Any ${I} (member|voter)s? may fail\\.`,
-    (truth, spare, noun) => tolerates(truth, spare) && (noun === 'voter') === truth.learners.length > 0,
+    (truth, tolerated, noun) => tolerates(truth, tolerated) && (noun === 'voter') === truth.learners.length > 0,
   ),
   rule('The rest would still form a quorum\\.', (truth) => mayFail(truth) > 0),
   rule(`${N} is a quorum by itself\\.`, (truth, name) => isMajority(truth, [member(truth, name).ordinal])),
@@ -98,7 +108,7 @@ const LEADING: readonly Rule[] = [
     `(A majority hears )?${N}(?:, but responses are lost: it has| reaches) ${I} of the ${I} voters it needs(?: and has not heard from a majority for [\\d.]+ s)?\\.`,
     (truth, heard, name, reached, needed) => {
       if ((heard !== undefined) !== isHeard(truth, name)) return false;
-      const met = company(truth, member(truth, name).ordinal).filter((one) => allVoters(truth).includes(one));
+      const met = reachableFrom(truth, member(truth, name).ordinal).filter((one) => allVoters(truth).includes(one));
       return Number(reached) === met.length && Number(needed) === majority(truth);
     },
   ),
@@ -108,7 +118,7 @@ const LEADING: readonly Rule[] = [
   ),
   rule('Too few responses reach it\\.', (truth) => {
     const leader = top(truth)?.ordinal ?? 0;
-    const heard = ranked(truth).filter((voter) => !truth.isCut(voter, leader));
+    const heard = activeVoters(truth).filter((voter) => !truth.isCut(voter, leader));
     return leader > 0 && !isMajority(truth, heard);
   }),
   rule(`A majority elected ${N}\\.`, (truth, name) => top(truth)?.ordinal === member(truth, name).ordinal),
@@ -130,24 +140,24 @@ const LEADING: readonly Rule[] = [
   rule('Joint consensus\\.?|Both majorities must agree\\.', (truth) => truth.outgoing.length > 0),
 ];
 
-const newestTerm = (truth: Truth) => Math.max(...ranked(truth).map((voter) => being(truth, voter).term));
+const newestTerm = (truth: Truth) => Math.max(...activeVoters(truth).map((voter) => stateOf(truth, voter).term));
 /** The members that voted for themselves in that term. */
-const standsFor = (truth: Truth, term: number) =>
-  allVoters(truth).filter((voter) => truth.life.votes.get(term)?.get(voter) === voter);
+const candidatesIn = (truth: Truth, term: number) =>
+  allVoters(truth).filter((voter) => truth.runHistory.votes.get(term)?.get(voter) === voter);
 const votesFor = (truth: Truth, candidate: number) =>
-  allVoters(truth).filter((voter) => truth.life.votes.get(newestTerm(truth))?.get(voter) === candidate).length;
+  allVoters(truth).filter((voter) => truth.runHistory.votes.get(newestTerm(truth))?.get(voter) === candidate).length;
 
 /** Sentences about campaigns, votes and refusals. */
 const ELECTIONS: readonly Rule[] = [
   rule(`${L} (?:is|are) in PreVote for term ${I}\\.`, (truth, some, term) =>
-    members(some).every((one) => being(truth, one).role === 'pre-candidate' && being(truth, one).term + 1 === Number(term)),
+    members(some).every((one) => stateOf(truth, one).role === 'pre-candidate' && stateOf(truth, one).term + 1 === Number(term)),
   ),
   rule(
     `${N} is a candidate in term ${I}\\.`,
     (truth, name, term) => member(truth, name).role === 'candidate' && member(truth, name).term === Number(term),
   ),
   rule(`${L} are candidates in term ${I}\\.`, (truth, some, term) =>
-    members(some).every((one) => being(truth, one).role === 'candidate' && being(truth, one).term === Number(term)),
+    members(some).every((one) => stateOf(truth, one).role === 'candidate' && stateOf(truth, one).term === Number(term)),
   ),
   rule(`${N} rejected ${N}: its last log term is ${I}, ${N}’s only ${I}\\.`, (truth, _voter, asked, term, name, own) => {
     const candidate = member(truth, name);
@@ -175,85 +185,89 @@ const ELECTIONS: readonly Rule[] = [
   ),
   rule(
     `${L} (?:rejected|ignored) ${N}: (?:it|they) had heard from leader ${N} within the last ([\\d.]+) s\\.`,
-    ({ life, hasLostTicks }, some, whom, leader, ago) =>
-      life.asked.has(Number(whom.slice(1))) &&
+    ({ runHistory, hasLostTicks }, some, whom, leader, ago) =>
+      runHistory.asked.has(Number(whom.slice(1))) &&
       !members(some).some((one) => [leader, whom].includes(`n${one}`)) &&
       (Number(ago) <= 1 || hasLostTicks),
   ),
   rule(
     `${L} (?:rejected|ignored) ${N}: (?:it|they) still followed ${N}, because a member blocked in fsync does not tick\\.`,
-    ({ life, hasLostTicks }, some, whom, leader) =>
-      hasLostTicks && life.asked.has(Number(whom.slice(1))) && !members(some).some((one) => [leader, whom].includes(`n${one}`)),
+    ({ runHistory, hasLostTicks }, some, whom, leader) =>
+      hasLostTicks &&
+      runHistory.asked.has(Number(whom.slice(1))) &&
+      !members(some).some((one) => [leader, whom].includes(`n${one}`)),
   ),
   rule(
     `${N} cannot win term ${I}\\.`,
     (truth, name, term) =>
       member(truth, name).role === 'candidate' &&
-      deny(truth, `${name} cannot win term ${term}`, ({ won }) => won.get(Number(term)) === Number(name.slice(1))),
+      claimNever(truth, `${name} cannot win term ${term}`, ({ won }) => won.get(Number(term)) === Number(name.slice(1))),
   ),
   rule(`(?:Split vote in|No candidate can win) term ${I}\\.?`, (truth, term) =>
-    deny(truth, `term ${term} has no winner`, ({ won }) => won.has(Number(term))),
+    claimNever(truth, `term ${term} has no winner`, ({ won }) => won.has(Number(term))),
   ),
   rule(`${N} cannot get enough pre-votes\\.`, (truth, name) => member(truth, name).role === 'pre-candidate'),
   rule(`${L} (?:is|are) also in PreVote\\.`, (truth, some) =>
-    members(some).every((one) => being(truth, one).role === 'pre-candidate'),
+    members(some).every((one) => stateOf(truth, one).role === 'pre-candidate'),
   ),
   rule(`${L} (?:is also a candidate|are also candidates)\\.`, (truth, some) =>
-    members(some).every((one) => being(truth, one).role === 'candidate'),
+    members(some).every((one) => stateOf(truth, one).role === 'candidate'),
   ),
-  rule(`Candidates tied in term ${I}`, (truth, term) => standsFor(truth, Number(term)).length > 1),
+  rule(`Candidates tied in term ${I}`, (truth, term) => candidatesIn(truth, Number(term)).length > 1),
   rule('No candidate is ahead\\.', (truth) => {
-    const votes = standsFor(truth, newestTerm(truth)).map((one) => votesFor(truth, one));
+    const votes = candidatesIn(truth, newestTerm(truth)).map((one) => votesFor(truth, one));
     return leaders(truth).every(({ term }) => term < newestTerm(truth)) && new Set(votes).size === 1;
   }),
   rule(
     `${L} voted for themselves, but a leader needs ${I}\\.`,
     (truth, some, needed) =>
-      Number(needed) === majority(truth) && members(some).join() === standsFor(truth, newestTerm(truth)).join(),
+      Number(needed) === majority(truth) && members(some).join() === candidatesIn(truth, newestTerm(truth)).join(),
   ),
   rule(`Votes: (.*), but a leader needs ${I}\\.`, (truth, tally, needed) => {
     const given = [...tally.matchAll(/n(\d) has (\w+)/g)].map(([, one, votes]) => [Number(one), Number(votes ?? '')]);
     return (
       Number(needed) === majority(truth) &&
       given.every(([one = 0, votes]) => votesFor(truth, one) === votes) &&
-      given.length === standsFor(truth, newestTerm(truth)).length
+      given.length === candidatesIn(truth, newestTerm(truth)).length
     );
   }),
   rule(
     `A leader needs ${I} votes, and no candidate has more than ${I}\\.`,
     (truth, needed, most) =>
       Number(needed) === majority(truth) &&
-      Math.max(...standsFor(truth, newestTerm(truth)).map((one) => votesFor(truth, one))) === Number(most),
+      Math.max(...candidatesIn(truth, newestTerm(truth)).map((one) => votesFor(truth, one))) === Number(most),
   ),
 ];
 
 /** Sentences that name faults. */
 const FAULTS: readonly Rule[] = [
   rule(`${L} (?:is|are) down\\.`, (truth, some) =>
-    members(some).every((one) => !being(truth, one).isUp && truth.life.ran.has(one)),
+    members(some).every((one) => !stateOf(truth, one).isUp && truth.runHistory.ran.has(one)),
   ),
-  rule(`${L} (?:has|have) not started yet\\.`, (truth, some) => members(some).every((one) => !truth.life.ran.has(one))),
+  rule(`${L} (?:has|have) not started yet\\.`, (truth, some) => members(some).every((one) => !truth.runHistory.ran.has(one))),
   rule(`It cannot reach ${L}\\.`, (truth, some) => members(some).every((one) => truth.isCut(top(truth)?.ordinal ?? 0, one))),
   rule(`${L} cannot reach it\\.`, (truth, some) => members(some).every((one) => truth.isCut(one, top(truth)?.ordinal ?? 0))),
-  rule(`It cannot reach ${L}, and ${L} cannot reach it\\.`, (truth, deaf, mute) => {
+  rule(`It cannot reach ${L}, and ${L} cannot reach it\\.`, (truth, notHearing, notHeard) => {
     const leader = top(truth)?.ordinal ?? 0;
-    return members(deaf).every((one) => truth.isCut(leader, one)) && members(mute).every((one) => truth.isCut(one, leader));
+    return (
+      members(notHearing).every((one) => truth.isCut(leader, one)) && members(notHeard).every((one) => truth.isCut(one, leader))
+    );
   }),
   rule(`${N} is not running, so it cannot respond\\.`, (truth, name) => !member(truth, name).isUp),
   rule(
     `${N} cannot complete the request: its link to ${N} is cut\\.`,
-    (truth, from, to) => isPending(truth, from) && !meet(truth, member(truth, from).ordinal, member(truth, to).ordinal),
+    (truth, from, to) => isPending(truth, from) && !areConnected(truth, member(truth, from).ordinal, member(truth, to).ordinal),
   ),
   rule(
     `${N} is not the leader, so it forwards the request to ${N}\\.`,
-    (truth, from, to) => isPending(truth, from) && meet(truth, member(truth, from).ordinal, member(truth, to).ordinal),
+    (truth, from, to) => isPending(truth, from) && areConnected(truth, member(truth, from).ordinal, member(truth, to).ordinal),
   ),
   rule(`${N} forwarded the request, but it was lost\\.`, (truth, name) => {
     const [newest] = pending(truth, name).slice(-1);
     if (newest === undefined) return false;
-    return deny(truth, `call ${newest} is lost on its way`, ({ calls }) => calls.get(newest)?.entry !== undefined);
+    return claimNever(truth, `call ${newest} is lost on its way`, ({ calls }) => calls.get(newest)?.entry !== undefined);
   }),
-  rule('It is not sent again\\.', (truth) => truth.beings.some(({ ordinal }) => isPending(truth, `n${ordinal}`))),
+  rule('It is not sent again\\.', (truth) => truth.memberStates.some(({ ordinal }) => isPending(truth, `n${ordinal}`))),
   rule(
     `${N} knows no leader, so the request waits there\\.`,
     (truth, name) => isPending(truth, name) && member(truth, name).leader === 0,
@@ -262,9 +276,9 @@ const FAULTS: readonly Rule[] = [
 
 /** The cut links between displayed members. */
 const cutLinks = (truth: Truth) => {
-  const present = truth.beings
+  const present = truth.memberStates
     .map(({ ordinal }) => ordinal)
-    .filter((one) => everybody(truth).includes(one) || being(truth, one).isUp);
+    .filter((one) => allMembers(truth).includes(one) || stateOf(truth, one).isUp);
   return present.flatMap((a) => present.filter((b) => b > a && (truth.isCut(a, b) || truth.isCut(b, a)))).length;
 };
 
@@ -277,9 +291,9 @@ const HINTS: readonly Rule[] = [
   ),
   rule(
     `Start ${L}\\.`,
-    (truth, some) => members(some).every((one) => !being(truth, one).isUp) && ranked(truth).length === majority(truth) - 1,
+    (truth, some) => members(some).every((one) => !stateOf(truth, one).isUp) && activeVoters(truth).length === majority(truth) - 1,
   ),
-  rule(`Start ${I} more\\.`, (truth, more) => ranked(truth).length === majority(truth) - Number(more)),
+  rule(`Start ${I} more\\.`, (truth, more) => activeVoters(truth).length === majority(truth) - Number(more)),
   rule(
     `${N} (?:is not running: |was not running\\. To recover from this, )start it(?:, or connect to ${N})?\\.`,
     (truth, name, ask) => !member(truth, name).isUp && answers(truth, ask),
@@ -296,9 +310,9 @@ const HINTS: readonly Rule[] = [
     `${N} (?:reache[sd]|(?:can|could) (send), but (?:gets|got) responses from) ${I} of ${I} voters, including itself; quorum is ${I}\\.(?: (?:To recover from this, )?([Rr]estore ${I} of|[Ss]tart|[Hh]eal the link to|[Hh]eal the partition).*?(?:connect to ${N})?\\.)?`,
     (truth, name, heard, reached, all, quorum, how, several, ask) => {
       if ((heard !== undefined) !== isHeard(truth, name)) return false;
-      const met = company(truth, member(truth, name).ordinal).filter((one) => allVoters(truth).includes(one));
+      const met = reachableFrom(truth, member(truth, name).ordinal).filter((one) => allVoters(truth).includes(one));
       const missing = Number(quorum) - met.length;
-      const apart = allVoters(truth).filter((one) => being(truth, one).isUp && !met.includes(one));
+      const apart = allVoters(truth).filter((one) => stateOf(truth, one).isUp && !met.includes(one));
       const isEnough =
         how?.endsWith('the partition') === true
           ? apart.length >= missing && apart.some((one) => truth.isWalled(one, member(truth, name).ordinal))
@@ -315,12 +329,14 @@ const HINTS: readonly Rule[] = [
   ),
   rule(`By then, ${N} had a leader and a quorum again\\.`, (truth, name) => {
     const leader = top(truth);
-    return leader !== undefined && canCommit(truth, leader.ordinal) && meet(truth, member(truth, name).ordinal, leader.ordinal);
+    return (
+      leader !== undefined && canCommit(truth, leader.ordinal) && areConnected(truth, member(truth, name).ordinal, leader.ordinal)
+    );
   }),
   rule('Retry\\.', () => true),
   rule(
     `${N} had been removed from the cluster\\.(?: To recover from this, connect to ${N}\\.)?`,
-    (truth, name, ask) => !everybody(truth).includes(member(truth, name).ordinal) && answers(truth, ask),
+    (truth, name, ask) => !allMembers(truth).includes(member(truth, name).ordinal) && answers(truth, ask),
   ),
 ];
 
@@ -333,7 +349,7 @@ function answers(truth: Truth, name: string | undefined): boolean {
   const { ordinal } = member(truth, name);
   const leader = top(truth);
   return leader !== undefined && canCommit(truth, leader.ordinal)
-    ? meet(truth, ordinal, leader.ordinal)
+    ? areConnected(truth, ordinal, leader.ordinal)
     : canCommit(truth, ordinal);
 }
 
@@ -342,23 +358,23 @@ export const RULES: readonly Rule[] = [
   ...ELECTIONS,
   ...FAULTS,
   ...HINTS,
-  ...ABOUT_WORK,
-  ...ABOUT_LOGS,
-  ...ABOUT_MEMBERS,
-  ...ABOUT_STORE,
-  ...ABOUT_REPAIR,
-  ...ABOUT_FAULTS,
+  ...REQUEST_RULES,
+  ...LOG_RULES,
+  ...MEMBER_RULES,
+  ...STORE_RULES,
+  ...REPAIR_RULES,
+  ...FAULT_RULES,
 ];
 
 /** undefined for an unknown sentence. */
-export function isSo(truth: Truth, sentence: string): boolean | undefined {
-  if (!FOUND.has(sentence)) FOUND.set(sentence, ruleFor(sentence));
-  const found = FOUND.get(sentence);
+export function isTrue(truth: Truth, sentence: string): boolean | undefined {
+  if (!RULE_CACHE.has(sentence)) RULE_CACHE.set(sentence, ruleFor(sentence));
+  const found = RULE_CACHE.get(sentence);
   return found?.holds(truth, ...found.words);
 }
 
 /** Caches each sentence's rule and captures, because most sentences recur. */
-const FOUND = new Map<string, { readonly holds: Rule[1]; readonly words: readonly string[] } | undefined>();
+const RULE_CACHE = new Map<string, { readonly holds: Rule[1]; readonly words: readonly string[] } | undefined>();
 
 function ruleFor(sentence: string) {
   for (const [text, holds] of RULES) {

@@ -1,7 +1,7 @@
 /** The oracle's rules for the headline under message, disk and clock faults, pauses, graceful shutdowns and isolated clients. */
 import { durationText } from '../../src/base/index.ts';
 import type { MessageRule } from '../../src/sim/index.ts';
-import { allVoters, type Being, being, isMajority, leaders, meet, type Truth } from './groundTruth.ts';
+import { allVoters, areConnected, isMajority, leaders, type MemberState, stateOf, type Truth } from './groundTruth.ts';
 import { I, L, member, members, N, type Rule, rule, top } from './oracleHelpers.ts';
 
 const DURATION = '([\\d.]+\u00a0m?s)';
@@ -17,7 +17,7 @@ const isBlocked = ({ rules }: Truth, message: string, from: number, to: number) 
 /** A majority gets the leader's entries, and the leader gets their acks. */
 export function canReplicate(truth: Truth, leader: number): boolean {
   const acks = (one: number) =>
-    meet(truth, leader, one) && !isBlocked(truth, 'MsgApp', leader, one) && !isBlocked(truth, 'MsgAppResp', one, leader);
+    areConnected(truth, leader, one) && !isBlocked(truth, 'MsgApp', leader, one) && !isBlocked(truth, 'MsgAppResp', one, leader);
   return isMajority(truth, allVoters(truth).filter(acks));
 }
 
@@ -53,12 +53,12 @@ const NETWORK: readonly Rule[] = [
   }),
 ];
 
-const takes = ({ syncTime }: Being, words: string) => syncTime !== undefined && durationText(syncTime) === words;
+const hasSyncTime = ({ syncTime }: MemberState, words: string) => syncTime !== undefined && durationText(syncTime) === words;
 const isStalled = (truth: Truth, name: string) => member(truth, name).syncTime === Number.POSITIVE_INFINITY;
 const isVoter = (truth: Truth, name: string) => allVoters(truth).includes(member(truth, name).ordinal);
 
 const DISKS: readonly Rule[] = [
-  rule(`${L} (?:is|are) blocked in fsync\\.`, (truth, some) => members(some).every((one) => being(truth, one).isInSync)),
+  rule(`${L} (?:is|are) blocked in fsync\\.`, (truth, some) => members(some).every((one) => stateOf(truth, one).isInSync)),
   rule(
     `Leader ${N} is blocked in fsync\\.|${N} sends no heartbeats and applies nothing until its write is on disk\\.`,
     (truth, name, also) => {
@@ -69,19 +69,21 @@ const DISKS: readonly Rule[] = [
   rule(`${L} waits? for (?:fsync|an fsync of ${DURATION}|(a stalled) fsync)\\.`, (truth, some, time, stalled) =>
     members(some).every(
       (one) =>
-        being(truth, one).isInSync &&
-        (time === undefined || takes(being(truth, one), time)) &&
+        stateOf(truth, one).isInSync &&
+        (time === undefined || hasSyncTime(stateOf(truth, one), time)) &&
         (stalled === undefined || isStalled(truth, `n${one}`)),
     ),
   ),
-  rule('Until it returns, etcd sends no Raft messages and applies nothing\\.', ({ beings }) => beings.some((one) => one.isInSync)),
+  rule('Until it returns, etcd sends no Raft messages and applies nothing\\.', ({ memberStates }) =>
+    memberStates.some((one) => one.isInSync),
+  ),
   rule(
     `${N}’s disk is (stalled|slow)\\.`,
     (truth, name, state) => member(truth, name).syncTime !== undefined && isStalled(truth, name) === (state === 'stalled'),
   ),
   rule(
     `Each fsync takes ${DURATION}, and ${N} counts towards a commit only afterwards\\.`,
-    (truth, time, name) => takes(member(truth, name), time) && isVoter(truth, name),
+    (truth, time, name) => hasSyncTime(member(truth, name), time) && isVoter(truth, name),
   ),
   rule(
     `${N} works normally until its next write, whose fsync will not return\\.`,
@@ -114,7 +116,7 @@ const CLOCKS: readonly Rule[] = [
     (truth, name, from, to) =>
       durationText(scaled(truth, name, 1000)) === from && durationText(2 * scaled(truth, name, 1000)) === to,
   ),
-  rule('Log timestamps are wrong\\.', ({ beings }) => beings.some(({ wallClockError }) => wallClockError !== 0)),
+  rule('Log timestamps are wrong\\.', ({ memberStates }) => memberStates.some(({ wallClockError }) => wallClockError !== 0)),
   rule(
     'Raft’s safety does not depend on clocks\\.|Timers and leases use the monotonic clock, so they are unaffected\\.',
     () => true,
@@ -122,25 +124,27 @@ const CLOCKS: readonly Rule[] = [
 ];
 
 /** The clients of the open calls that have no log entry. */
-const waitingClients = ({ life }: Truth) =>
-  [...life.calls.values()].filter(({ endedAt, entry }) => endedAt === undefined && entry === undefined).map(({ client }) => client);
+const waitingClients = ({ runHistory }: Truth) =>
+  [...runHistory.calls.values()]
+    .filter(({ endedAt, entry }) => endedAt === undefined && entry === undefined)
+    .map(({ client }) => client);
 
 const PROCESSES: readonly Rule[] = [
   rule('The client is (?:(cut off) from all members|waiting to reconnect)\\.', (truth, cut) =>
     waitingClients(truth).some((client) => truth.isolatedClients.has(client) === (cut !== undefined)),
   ),
   rule(`${L} (?:is|are) paused(?:, so it cannot respond)?\\.`, (truth, some) =>
-    members(some).every((one) => being(truth, one).isPaused),
+    members(some).every((one) => stateOf(truth, one).isPaused),
   ),
   rule(`Leader ${N} is paused\\.`, (truth, name) => member(truth, name).isPaused && member(truth, name).role === 'leader'),
   rule(`${N} is shutting down\\.`, (truth, name) => member(truth, name).isShuttingDown),
   rule(
     'After SIGTERM it refuses new clients, waits for open requests and watches, (transfers leadership )?and exits\\.',
     (truth, transfers) =>
-      truth.beings.some(
+      truth.memberStates.some(
         (one) => one.isShuttingDown && (one === top(truth) && allVoters(truth).length > 1) === (transfers !== undefined),
       ),
   ),
 ];
 
-export const ABOUT_FAULTS: readonly Rule[] = [...NETWORK, ...DISKS, ...CLOCKS, ...PROCESSES];
+export const FAULT_RULES: readonly Rule[] = [...NETWORK, ...DISKS, ...CLOCKS, ...PROCESSES];

@@ -1,20 +1,20 @@
 /** The oracle's rules for text that compares logs: conflicts, the fate of conflicting entries, catching up and snapshots. */
-import { allVoters, type Being, being, electable, meet, sharedEntries, type Truth } from './groundTruth.ts';
-import { canCommit, deny, everybody, I, isCommitted, L, member, members, N, type Rule, rule, top } from './oracleHelpers.ts';
+import { allVoters, areConnected, electable, type MemberState, sharedEntries, stateOf, type Truth } from './groundTruth.ts';
+import { allMembers, canCommit, claimNever, I, isCommitted, L, member, members, N, type Rule, rule, top } from './oracleHelpers.ts';
 
 /** The number of entries that a member shares with the latest leader; -1 if that leader does not reach it. */
-function shared(truth: Truth, one: Being): number {
+function shared(truth: Truth, one: MemberState): number {
   const leader = top(truth);
-  return leader !== undefined && meet(truth, leader.ordinal, one.ordinal) ? sharedEntries(truth, one, leader) : -1;
+  return leader !== undefined && areConnected(truth, leader.ordinal, one.ordinal) ? sharedEntries(truth, one, leader) : -1;
 }
 
 /** The first index at which a member and the leader hold different entries; 0 = none. */
-function conflictIndex(truth: Truth, one: Being): number {
+function conflictIndex(truth: Truth, one: MemberState): number {
   const index = shared(truth, one) + 1;
   return index <= Math.min(one.last, top(truth)?.last ?? 0) ? index : 0;
 }
 
-const isBehind = (truth: Truth, one: Being) => shared(truth, one) >= 0 && shared(truth, one) < (top(truth)?.committed ?? 0);
+const isBehind = (truth: Truth, one: MemberState) => shared(truth, one) >= 0 && shared(truth, one) < (top(truth)?.committed ?? 0);
 const needsSnapshot = (truth: Truth, name: string) =>
   isBehind(truth, member(truth, name)) && shared(truth, member(truth, name)) + 1 < (top(truth)?.first ?? 0);
 const isCompactedTo = (truth: Truth, name: string, index: string) => member(truth, name).first - 1 === Number(index);
@@ -39,7 +39,7 @@ const CATCHING_UP: readonly Rule[] = [
   ),
   rule(
     `${I} more members? (?:is|are) behind\\.`,
-    (truth, more) => everybody(truth).filter((one) => isBehind(truth, being(truth, one))).length === Number(more) + 1,
+    (truth, more) => allMembers(truth).filter((one) => isBehind(truth, stateOf(truth, one))).length === Number(more) + 1,
   ),
   rule(`${N} needs a snapshot\\.`, needsSnapshot),
   rule(`${N} sends ${N} a snapshot at index ${I}\\.`, sendsSnapshot),
@@ -55,16 +55,16 @@ const CATCHING_UP: readonly Rule[] = [
 ];
 
 /** The members that have the entry, in their log or in their snapshot. */
-function holds(truth: Truth, one: Being, index: number, term: number): boolean {
+function holds(truth: Truth, one: MemberState, index: number, term: number): boolean {
   return index < one.first ? isCommitted(truth, index, term) : one.termAt(index) === term;
 }
 
 const CONFLICTS: readonly Rule[] = [
-  rule(`Log conflict on ${L}\\.`, (truth, some) => members(some).every((one) => conflictIndex(truth, being(truth, one)) > 0)),
+  rule(`Log conflict on ${L}\\.`, (truth, some) => members(some).every((one) => conflictIndex(truth, stateOf(truth, one)) > 0)),
   rule(`${N} overwrites uncommitted entries: (.*)\\.`, (truth, leader, ranges) => {
     const claims = ranges
       .split(', on ')
-      .flatMap((range) => members(range).map((one) => [being(truth, one), Number(range.split(' ').at(-1))] as const));
+      .flatMap((range) => members(range).map((one) => [stateOf(truth, one), Number(range.split(' ').at(-1))] as const));
     return (
       top(truth) === member(truth, leader) &&
       claims.every(([one, index]) => conflictIndex(truth, one) === index && !isCommitted(truth, index, one.termAt(index)))
@@ -74,12 +74,12 @@ const CONFLICTS: readonly Rule[] = [
     `At ${I}: .*, term ${I}: committed\\.(?: It will overwrite the entry on ${L}.*)?`,
     (truth, index, term, some) =>
       isCommitted(truth, Number(index), Number(term)) &&
-      members(some ?? '').every((one) => ![0, Number(term)].includes(being(truth, one).termAt(Number(index)))),
+      members(some ?? '').every((one) => ![0, Number(term)].includes(stateOf(truth, one).termAt(Number(index)))),
   ),
   rule(`At ${I}: .*, term ${I}: on ${I} disks?\\. (.*)`, (truth, at, of, disks, fate) => {
     const [index, term] = [Number(at), Number(of)];
     const onDisk = allVoters(truth).filter(
-      (one) => being(truth, one).onDisk >= index && holds(truth, being(truth, one), index, term),
+      (one) => stateOf(truth, one).onDisk >= index && holds(truth, stateOf(truth, one), index, term),
     );
     return onDisk.length === Number(disks) && isFate(truth, index, term, fate);
   }),
@@ -87,22 +87,23 @@ const CONFLICTS: readonly Rule[] = [
 
 /** Checks the sentence about an entry that is not committed. */
 function isFate(truth: Truth, index: number, term: number, fate: string): boolean {
-  const decided = truth.life.decided.get(index);
-  if (/committed entry will overwrite it|^It will be overwritten when/.test(fate)) return decided !== undefined && decided !== term;
-  if (decided !== undefined) return false;
-  const has = (one: Being) => holds(truth, one, index, term);
+  const committedTerms = truth.runHistory.committedTerms.get(index);
+  if (/committed entry will overwrite it|^It will be overwritten when/.test(fate))
+    return committedTerms !== undefined && committedTerms !== term;
+  if (committedTerms !== undefined) return false;
+  const has = (one: MemberState) => holds(truth, one, index, term);
   const leader = top(truth);
   const isLed = leader !== undefined && canCommit(truth, leader.ordinal);
   // A crash can undo an unsynced write and a message in flight can still add an entry, so the logs alone settle nothing then.
   const isSettled =
-    truth.beings.every(({ onDisk, last }) => onDisk === last) &&
+    truth.memberStates.every(({ onDisk, last }) => onDisk === last) &&
     !truth.messages.some(({ message }) => message.type === 'MsgApp') &&
     (leader === undefined || has(leader) || leader.term < term);
   const canLose = !isSettled || !electable(truth).every(has);
   const canWin = !isSettled || electable(truth).some(has);
   if (/^Every member that can be elected has it/.test(fate)) {
-    const isReplaced = (life: Truth['life']) => (life.decided.get(index) ?? term) !== term;
-    return electable(truth).every(has) && deny(truth, `entry ${index} of term ${term} is kept`, isReplaced);
+    const isReplaced = (runHistory: Truth['runHistory']) => (runHistory.committedTerms.get(index) ?? term) !== term;
+    return electable(truth).every(has) && claimNever(truth, `entry ${index} of term ${term} is kept`, isReplaced);
   }
   if (/^No member that has it can be elected/.test(fate)) return !electable(truth).some(has);
   if (/^The next leader may keep it/.test(fate)) return canWin && canLose;
@@ -112,4 +113,4 @@ function isFate(truth: Truth, index: number, term: number, fate: string): boolea
     : /’s entry will overwrite it/.test(fate) && !has(leader);
 }
 
-export const ABOUT_LOGS: readonly Rule[] = [...CATCHING_UP, ...CONFLICTS];
+export const LOG_RULES: readonly Rule[] = [...CATCHING_UP, ...CONFLICTS];

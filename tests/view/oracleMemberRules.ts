@@ -1,15 +1,15 @@
 /** The oracle's rules for text about one member: its label, its accessibility tree entry, its menu and its log row. */
 
-import { allVoters, type Being, being, company, isNewer, leaders, meet, type Truth } from './groundTruth.ts';
+import { allVoters, areConnected, isNewer, leaders, type MemberState, reachableFrom, stateOf, type Truth } from './groundTruth.ts';
 import { canCommit, I, majority, member, members, N, type Rule, rule, top } from './oracleHelpers.ts';
 
-const standing = (truth: Truth, { ordinal }: Being) =>
+const standing = (truth: Truth, { ordinal }: MemberState) =>
   allVoters(truth).includes(ordinal) ? undefined : truth.learners.includes(ordinal) ? 'learner' : 'removed';
 
 /** The leader reaches it, and it lacks committed entries. */
-function catchesUp(truth: Truth, { ordinal, last }: Being): boolean {
+function catchesUp(truth: Truth, { ordinal, last }: MemberState): boolean {
   const leader = top(truth);
-  if (leader === undefined || ordinal === leader.ordinal || !meet(truth, ordinal, leader.ordinal)) return false;
+  if (leader === undefined || ordinal === leader.ordinal || !areConnected(truth, ordinal, leader.ordinal)) return false;
   return Math.min(last, leader.matches.get(ordinal) ?? 0) < leader.committed;
 }
 
@@ -32,16 +32,18 @@ const TREE: readonly Rule[] = [
     (truth, name, state, last) =>
       !member(truth, name).isUp &&
       member(truth, name).last === Number(last) &&
-      truth.life.ran.has(member(truth, name).ordinal) === (state !== 'not started'),
+      truth.runHistory.ran.has(member(truth, name).ordinal) === (state !== 'not started'),
   ),
   rule(`Link ${N}–${N}, cut`, (truth, a, b) => isLost(truth, a, b) && isLost(truth, b, a)),
   rule(`Link ${N}–${N}: ${N} cannot reach ${N}`, (truth, _a, _b, from, to) => isLost(truth, from, to) && !isLost(truth, to, from)),
   rule(
     `Group \\w: ((?:n\\d(?:, )?)+); ${I} voters?, quorum is ${I}, (can commit|can elect a leader|cannot commit)`,
     (truth, some, reached, needed, can) => {
-      const votes = members(some).map((one) => company(truth, one).filter((other) => allVoters(truth).includes(other)).length);
+      const votes = members(some).map(
+        (one) => reachableFrom(truth, one).filter((other) => allVoters(truth).includes(other)).length,
+      );
       const isAble = members(some).some(
-        (one) => (allVoters(truth).includes(one) || being(truth, one).role === 'leader') && canCommit(truth, one),
+        (one) => (allVoters(truth).includes(one) || stateOf(truth, one).role === 'leader') && canCommit(truth, one),
       );
       const most = Math.min(Math.max(...votes), majority(truth));
       const leader = top(truth)?.ordinal ?? 0;
@@ -57,12 +59,12 @@ const TREE: readonly Rule[] = [
 
 const isLost = (truth: Truth, from: string, to: string) => truth.isCut(member(truth, from).ordinal, member(truth, to).ordinal);
 
-function hasValue(one: Being, said: string): boolean {
-  const [key = '', value] = said.split(' is ');
+function hasValue(one: MemberState, wording: string): boolean {
+  const [key = '', value] = wording.split(' is ');
   return one.valueOf(key.replace(' not set', '')) === value;
 }
 
-const isStanding = ({ isUp, role }: Being) => isUp && (role === 'candidate' || role === 'pre-candidate');
+const isCampaigning = ({ isUp, role }: MemberState) => isUp && (role === 'candidate' || role === 'pre-candidate');
 
 /** The label next to a member. */
 const WORDS: readonly Rule[] = [
@@ -81,12 +83,13 @@ const WORDS: readonly Rule[] = [
     const { role, granted } = member(truth, other);
     const { leader, term } = member(truth, name);
     // A member that follows a leader elected since then is done with that vote.
-    if (leader !== 0 && (truth.life.led.get(term) ?? 0) > (truth.life.asked.get(member(truth, other).ordinal) ?? 0)) return false;
+    if (leader !== 0 && (truth.runHistory.led.get(term) ?? 0) > (truth.runHistory.asked.get(member(truth, other).ordinal) ?? 0))
+      return false;
     // So is one that has since voted for another candidate, or heard of a newer term.
-    const isOver = truth.beings.some(
+    const isOver = truth.memberStates.some(
       (one) =>
         one.ordinal !== member(truth, other).ordinal &&
-        isStanding(one) &&
+        isCampaigning(one) &&
         (one.granted.includes(member(truth, name).ordinal) ||
           // A member that has adopted a candidate's term has heard from it.
           (one.role === 'candidate' && one.term > member(truth, other).term && member(truth, name).term === one.term)),
@@ -97,14 +100,14 @@ const WORDS: readonly Rule[] = [
 ];
 
 /** A member accepts a membership change once this many voters, including itself, have been connected to it for five seconds. */
-function takesChange(truth: Truth, { ordinal, connected }: Being, verb: string, changed: number, at: number): boolean {
+function acceptsChange(truth: Truth, { ordinal, connected }: MemberState, verb: string, changed: number, at: number): boolean {
   const { voters, now } = truth;
   // A new connection takes a round trip. If a process ended behind a cut, only its own side knows of the new connection.
   const since = (voter: number) => {
-    const [here, there] = [connected.get(voter), being(truth, voter).connected.get(ordinal)];
-    const isComing = meet(truth, ordinal, voter);
+    const [here, there] = [connected.get(voter), stateOf(truth, voter).connected.get(ordinal)];
+    const isComing = areConnected(truth, ordinal, voter);
     // A connection to a process that has ended, even one that has restarted behind a cut, is about to be dropped.
-    if (!being(truth, voter).isUp || (!isComing && there === undefined)) return at;
+    if (!stateOf(truth, voter).isUp || (!isComing && there === undefined)) return at;
     return here === undefined ? (isComing ? now : at) : isComing ? Math.max(here, there ?? now) : here;
   };
   const staying = verb.startsWith('Replace') ? voters.filter((voter) => voter !== changed) : voters;
@@ -120,11 +123,11 @@ const MENU: readonly Rule[] = [
     `${N}, (Add|Remove|Replace).*: Available from (\\d+):([\\d.]+), 5 s after the members connected`,
     (truth, name, verb, minutes, seconds) => {
       const at = (60 * Number(minutes) + Number(seconds)) * 1e6;
-      const takes = (time: number) =>
-        company(truth, top(truth)?.ordinal ?? 1).some((one) =>
-          takesChange(truth, being(truth, one), verb, member(truth, name).ordinal, time),
+      const hasSyncTime = (time: number) =>
+        reachableFrom(truth, top(truth)?.ordinal ?? 1).some((one) =>
+          acceptsChange(truth, stateOf(truth, one), verb, member(truth, name).ordinal, time),
         );
-      return at > truth.now && !takes(truth.now - 50_000) && takes(at + 50_000);
+      return at > truth.now && !hasSyncTime(truth.now - 50_000) && hasSyncTime(at + 50_000);
     },
   ),
   rule(`${N}, Pause n\\d: Freezes the process \\(kill -STOP\\)`, (truth, name) => member(truth, name).isUp),
@@ -136,25 +139,25 @@ const MENU: readonly Rule[] = [
   rule(`${N}, .*: ${N} is not running`, (truth, _name, other) => !member(truth, other).isUp),
   rule(
     `${N}, .*: ${N} cannot reach ${N}`,
-    (truth, _name, from, to) => !meet(truth, member(truth, from).ordinal, member(truth, to).ordinal),
+    (truth, _name, from, to) => !areConnected(truth, member(truth, from).ordinal, member(truth, to).ordinal),
   ),
   rule(`${N}, .*: ${N} is still catching up`, (truth, _name, late) => {
     const leader = top(truth);
     return leader !== undefined && (leader.matches.get(member(truth, late).ordinal) ?? 0) < 0.9 * leader.last;
   }),
-  rule(`${N}, (?:Replace|Add a learner|Add a voter).*: The limit is nine members`, ({ beings }) => beings.length === 9),
+  rule(`${N}, (?:Replace|Add a learner|Add a voter).*: The limit is nine members`, ({ memberStates }) => memberStates.length === 9),
   rule(`${N}, .*: It is the only voter`, (truth) => allVoters(truth).length === 1),
   rule(`${N}, Trigger election timeout: Members that get ${N}’s heartbeats will ignore it`, (truth, name, leader) => {
     const [one, heard] = [member(truth, name), member(truth, leader)];
-    const others = allVoters(truth).filter((other) => other !== one.ordinal && meet(truth, one.ordinal, other));
-    return others.every((other) => being(truth, other).leader === heard.ordinal && !truth.isCut(heard.ordinal, other));
+    const others = allVoters(truth).filter((other) => other !== one.ordinal && areConnected(truth, one.ordinal, other));
+    return others.every((other) => stateOf(truth, other).leader === heard.ordinal && !truth.isCut(heard.ordinal, other));
   }),
   rule(
     `${N}, Force a split vote …: Each votes for itself, so none gets ${I} votes\\.`,
     (truth, _name, needed) => majority(truth) === Number(needed),
   ),
   rule(`${N}, Force a split vote …: ${N}’s log is more up-to-date, so it may win\\.`, (truth, _name, newest) =>
-    truth.beings.some((other) => other.isUp && isNewer(member(truth, newest), other)),
+    truth.memberStates.some((other) => other.isUp && isNewer(member(truth, newest), other)),
   ),
 ];
 
@@ -162,13 +165,13 @@ const MENU: readonly Rule[] = [
 const CELLS: readonly Rule[] = [
   rule(
     `.+ · term ${I} · index ${I} · (in memory|persisted|committed|applied) on ${N}(?:, not yet persisted)?(?: · revision \\d+| · no key changed)?(?: · will be overwritten by the committed entry of term ${I})?`,
-    ({ beings, life }, term, at, fill, name, by) => {
+    ({ memberStates, runHistory }, term, at, fill, name, by) => {
       const index = Number(at);
-      const one = beings[Number(name.slice(1)) - 1];
+      const one = memberStates[Number(name.slice(1)) - 1];
       if (one === undefined || one.termAt(index) !== Number(term)) return false;
-      const decided = life.decided.get(index);
-      const isReplaced = decided !== undefined && decided !== Number(term);
-      if (isReplaced ? decided !== Number(by) : by !== undefined) return false;
+      const committedTerms = runHistory.committedTerms.get(index);
+      const isReplaced = committedTerms !== undefined && committedTerms !== Number(term);
+      if (isReplaced ? committedTerms !== Number(by) : by !== undefined) return false;
       if (fill === 'applied') return one.applied >= index;
       if (fill === 'committed') return one.committed >= index && one.applied < index;
       return one.committed < index && (fill === 'persisted') === one.onDisk >= index;
@@ -181,4 +184,4 @@ const CELLS: readonly Rule[] = [
   ),
 ];
 
-export const ABOUT_MEMBERS: readonly Rule[] = [...TREE, ...WORDS, ...MENU, ...CELLS];
+export const MEMBER_RULES: readonly Rule[] = [...TREE, ...WORDS, ...MENU, ...CELLS];

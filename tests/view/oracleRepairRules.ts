@@ -11,13 +11,13 @@ function progressOf(truth: Truth, leader: string, follower: string) {
 }
 
 const rejectionsOf = (truth: Truth, leader: string, follower: string) =>
-  [...truth.life.rejections.values()]
+  [...truth.runHistory.rejections.values()]
     .filter(
       ({ from, to, message }) => `n${from}` === follower && `n${to}` === leader && message.term === member(truth, leader).term,
     )
     .map(({ message }) => message);
 
-export const ABOUT_REPAIR: readonly Rule[] = [
+export const REPAIR_RULES: readonly Rule[] = [
   rule(
     `At ${N}: ${N} rejected prevLogIndex ${I}: it has (?:no such entry|term ${I} there, n\\d has ${I})\\. Its hint is its last entry that could match: index ${I}, term ${I}\\.`,
     (truth, leader, follower, index, own, term, hint, hintTerm) => {

@@ -1,9 +1,10 @@
 /** The oracle's rules for text about entries, votes in flight and client requests. */
 
-import { allVoters, being, leaders, meet, type Truth } from './groundTruth.ts';
+import { allVoters, areConnected, leaders, stateOf, type Truth } from './groundTruth.ts';
 import {
+  activeVoters,
   canCommit,
-  deny,
+  claimNever,
   halves,
   I,
   isAll,
@@ -14,7 +15,6 @@ import {
   members,
   N,
   type Rule,
-  ranked,
   rule,
   top,
   V,
@@ -42,12 +42,13 @@ function nextCommit(truth: Truth): number {
 
 const holdersOf = (truth: Truth, index: number) =>
   allVoters(truth).filter(
-    (voter) => being(truth, voter).onDisk >= index && being(truth, voter).termAt(index) === top(truth)?.termAt(index),
+    (voter) => stateOf(truth, voter).onDisk >= index && stateOf(truth, voter).termAt(index) === top(truth)?.termAt(index),
   );
 
 /** A client sent this member the request that became the entry. */
 const wasAsked = (truth: Truth, name: string, index: number) =>
-  member(truth, name).isUp && [...truth.life.calls.values()].some(({ at, entry }) => `n${at}` === name && entry?.index === index);
+  member(truth, name).isUp &&
+  [...truth.runHistory.calls.values()].some(({ at, entry }) => `n${at}` === name && entry?.index === index);
 
 /** It does not know that the entry is committed, and the leader's messages cannot reach it. */
 const isUnaware = (truth: Truth, name: string, index: string) => {
@@ -64,7 +65,7 @@ const ENTRIES: readonly Rule[] = [
   rule(
     `A majority has persisted entry ${I}(?:, so ${N} can respond( once it has applied it)?)?\\.`,
     (truth, index, name, later) =>
-      truth.life.decided.has(Number(index)) &&
+      truth.runHistory.committedTerms.has(Number(index)) &&
       (name === undefined ||
         (wasAsked(truth, name, Number(index)) &&
           (later === undefined) === (top(truth) === member(truth, name)) &&
@@ -76,19 +77,19 @@ const ENTRIES: readonly Rule[] = [
   ),
   rule(
     `Entry ${I} is committed, but ${N} does not know it yet\\.`,
-    (truth, index, name) => truth.life.decided.has(Number(index)) && member(truth, name).committed < Number(index),
+    (truth, index, name) => truth.runHistory.committedTerms.has(Number(index)) && member(truth, name).committed < Number(index),
   ),
   rule('The commit index reaches the followers next\\.', (truth) => {
     const leader = top(truth);
-    return truth.beings.some(
-      (one) => one.isUp && one.committed < (leader?.committed ?? 0) && meet(truth, one.ordinal, leader?.ordinal ?? 0),
+    return truth.memberStates.some(
+      (one) => one.isUp && one.committed < (leader?.committed ?? 0) && areConnected(truth, one.ordinal, leader?.ordinal ?? 0),
     );
   }),
-  rule(`Entry ${I} is committed`, ({ life }, index) => life.decided.has(Number(index))),
+  rule(`Entry ${I} is committed`, ({ runHistory }, index) => runHistory.committedTerms.has(Number(index))),
   rule(
     `Entry ${I} applied on ${I} of ${V}`,
     (truth, index, some, all) =>
-      isAll(truth, all) && allVoters(truth).filter((one) => being(truth, one).applied >= Number(index)).length === Number(some),
+      isAll(truth, all) && allVoters(truth).filter((one) => stateOf(truth, one).applied >= Number(index)).length === Number(some),
   ),
   rule(
     `Entry ${I} needs ${I} of ${V}`,
@@ -117,7 +118,7 @@ const ENTRIES: readonly Rule[] = [
     members(some).every((one) => truth.messages.some(({ from, message }) => from === one && message.type === 'MsgAppResp')),
   ),
   rule(`${L} (?:is|are) writing it to disk: an acked entry must survive a crash\\.`, (truth, some) =>
-    members(some).every((one) => being(truth, one).onDisk < nextCommit(truth) && nextCommit(truth) <= being(truth, one).last),
+    members(some).every((one) => stateOf(truth, one).onDisk < nextCommit(truth) && nextCommit(truth) <= stateOf(truth, one).last),
   ),
   rule(`${N} has sent AppendEntries to ${L}\\.`, (truth, name, some) =>
     members(some).every((one) =>
@@ -159,7 +160,7 @@ const VOTES: readonly Rule[] = [
       member(truth, name ?? titled).role === 'pre-candidate' && Number(needed ?? also) === majority(truth),
   ),
   rule(`Pre-votes so far: ${I}\\.`, (truth, have) =>
-    truth.beings.some(({ role, granted }) => role === 'pre-candidate' && granted.length === Number(have)),
+    truth.memberStates.some(({ role, granted }) => role === 'pre-candidate' && granted.length === Number(have)),
   ),
   rule(`With ${I} more (?:pre-)?votes?, ${N} becomes (?:leader|a candidate)\\.`, (truth, more, name) => {
     const granted = member(truth, name).granted.filter((one) => allVoters(truth).includes(one));
@@ -170,30 +171,31 @@ const VOTES: readonly Rule[] = [
     (truth, name, needed, term) => member(truth, name).term === Number(term) && Number(needed) === majority(truth),
   ),
   rule(`It asks who would vote for it in term ${I}, without raising its term\\.`, (truth, next) =>
-    truth.beings.some(({ role, term }) => role === 'pre-candidate' && term + 1 === Number(next)),
+    truth.memberStates.some(({ role, term }) => role === 'pre-candidate' && term + 1 === Number(next)),
   ),
   rule(`${L} (?:has|have) not seen this term yet\\.`, (truth, some) => {
-    const newest = Math.max(...truth.beings.map(({ role, term }) => (role === 'candidate' ? term : 0)));
-    return members(some).every((one) => being(truth, one).term < newest);
+    const newest = Math.max(...truth.memberStates.map(({ role, term }) => (role === 'candidate' ? term : 0)));
+    return members(some).every((one) => stateOf(truth, one).term < newest);
   }),
   rule(
     `${N} was not elected\\.`,
     (truth, name) => member(truth, name).role === 'follower' && allVoters(truth).includes(member(truth, name).ordinal),
   ),
   rule(`${N} times out first\\.`, (truth, name) => {
-    const alone = ranked(truth).filter((voter) => {
-      const leader = truth.beings[being(truth, voter).leader - 1];
+    const alone = activeVoters(truth).filter((voter) => {
+      const leader = truth.memberStates[stateOf(truth, voter).leader - 1];
       return leader?.role !== 'leader' || !leader.isUp || truth.isCut(leader.ordinal, voter);
     });
     return (
-      member(truth, name).patience <= Math.min(...alone.map((voter) => being(truth, voter).patience || Number.POSITIVE_INFINITY))
+      member(truth, name).electionDeadline <=
+      Math.min(...alone.map((voter) => stateOf(truth, voter).electionDeadline || Number.POSITIVE_INFINITY))
     );
   }),
 ];
 
 const REQUEST = '(put \\w+ \\w+|get \\w+|txn|a call|A request)';
-const isOpen = ({ life }: Truth, words: string, name?: string) =>
-  [...life.calls.values()].some(
+const isOpen = ({ runHistory }: Truth, words: string, name?: string) =>
+  [...runHistory.calls.values()].some(
     (call) =>
       call.words === words.replace('A request', 'a call') &&
       call.endedAt === undefined &&
@@ -201,8 +203,8 @@ const isOpen = ({ life }: Truth, words: string, name?: string) =>
   );
 
 /** The calls of one kind that are open or have just ended. The result of a txn or compaction is reported for longer. */
-export const recent = ({ life, now }: Truth, work: string) =>
-  [...life.calls.values()].filter(
+export const recent = ({ runHistory, now }: Truth, work: string) =>
+  [...runHistory.calls.values()].filter(
     ({ words, endedAt }) =>
       words.startsWith(work === 'read' ? 'get' : work) &&
       (endedAt ?? now) >= now - (work === 'txn' || work === 'compaction' ? 402_000 : 2_000),
@@ -215,33 +217,36 @@ const CALLS: readonly Rule[] = [
     'A (put|read|delete|txn|compaction) (?:is in flight|is being replicated|waits for ReadIndex|is committed|is waiting)\\.',
     (truth, work) => recent(truth, work).length > 0,
   ),
-  rule('A (put|read|delete|txn|compaction) (succeeded|returned an error)\\.', (truth, work, said) =>
-    recent(truth, work).some(({ result }) => result === (said === 'succeeded' ? 'ok' : 'error')),
+  rule('A (put|read|delete|txn|compaction) (succeeded|returned an error)\\.', (truth, work, wording) =>
+    recent(truth, work).some(({ result }) => result === (wording === 'succeeded' ? 'ok' : 'error')),
   ),
   rule('A txn’s compare failed\\.', (truth) => recent(truth, 'txn').some(({ result }) => result === 'compareFailed')),
   rule(`Entry ${I} is committed, but a compare was false, so the failure branch ran\\.`, (truth, index) =>
     recent(truth, 'txn').some(({ result, entry }) => result === 'compareFailed' && entry?.index === Number(index)),
   ),
-  ...Object.entries(RESULTS).map(([said, result]) =>
-    rule(`Call ${I}: ${N} return(?:s|ed) ${said}`, ({ life }, call) => life.calls.get(Number(call))?.result === result),
+  ...Object.entries(RESULTS).map(([wording, result]) =>
+    rule(
+      `Call ${I}: ${N} return(?:s|ed) ${wording}`,
+      ({ runHistory }, call) => runHistory.calls.get(Number(call))?.result === result,
+    ),
   ),
   rule(`${REQUEST}(?: is waiting| is lost| waits for ReadIndex|, at (?:n\\d)?: waiting)`, (truth, words) => isOpen(truth, words)),
   rule(`${REQUEST} waits until ${N} is part of a quorum(?: or the client times out)?\\.`, isOpen),
   rule(`${REQUEST}, at n\\d: (?:completed|failed|timed out)`, () => true),
   rule('(put .*): (The write is lost|The write was committed|The outcome of the write was unknown).*\\.', (truth, words, fate) => {
-    const entries = [...truth.life.calls.values()].filter((call) => call.words === words).map(({ entry }) => entry);
+    const entries = [...truth.runHistory.calls.values()].filter((call) => call.words === words).map(({ entry }) => entry);
     const happened = entries.some((entry) => entry !== undefined && isCommitted(truth, entry.index, entry.term));
     if (fate === 'The write was committed') return happened;
     if (fate === 'The write is lost')
-      return deny(truth, `${words} is lost`, ({ decided }) =>
-        entries.some((entry) => entry !== undefined && decided.get(entry.index) === entry.term),
+      return claimNever(truth, `${words} is lost`, ({ committedTerms }) =>
+        entries.some((entry) => entry !== undefined && committedTerms.get(entry.index) === entry.term),
       );
     // An entry is open only while nothing has decided it.
-    return entries.every((entry) => entry === undefined || !truth.life.decided.has(entry.index));
+    return entries.every((entry) => entry === undefined || !truth.runHistory.committedTerms.has(entry.index));
   }),
   rule('The write may still be committed or lost\\.', (truth) =>
-    [...truth.life.calls.values()].some(
-      ({ endedAt, entry }) => endedAt === undefined && (entry === undefined || !truth.life.decided.has(entry.index)),
+    [...truth.runHistory.calls.values()].some(
+      ({ endedAt, entry }) => endedAt === undefined && (entry === undefined || !truth.runHistory.committedTerms.has(entry.index)),
     ),
   ),
   rule(
@@ -249,21 +254,25 @@ const CALLS: readonly Rule[] = [
     (truth, index, term, named) => index === named && isCommitted(truth, Number(index), Number(term)),
   ),
   rule(`Entry ${I} of term ${I}: It was later lost and will never commit\\.`, (truth, index, term) =>
-    deny(truth, `entry ${index} of term ${term} is lost`, ({ decided }) => decided.get(Number(index)) === Number(term)),
+    claimNever(
+      truth,
+      `entry ${index} of term ${term} is lost`,
+      ({ committedTerms }) => committedTerms.get(Number(index)) === Number(term),
+    ),
   ),
   rule('Its entry can no longer be committed\\.', () => true),
-  rule(`Its entry ${I} was overwritten\\.`, ({ life }, index) => life.decided.has(Number(index))),
+  rule(`Its entry ${I} was overwritten\\.`, ({ runHistory }, index) => runHistory.committedTerms.has(Number(index))),
   rule(
     `A committed entry of term ${I} replaced this one of term ${I}\\.`,
-    ({ life }, by, term) => term !== by && [...life.decided.values()].includes(Number(by)),
+    ({ runHistory }, by, term) => term !== by && [...runHistory.committedTerms.values()].includes(Number(by)),
   ),
   rule(`${N} cannot (?:commit it|respond)\\.`, (truth, name) => {
     const leader = leaders(truth).find((one) => one === top(truth) && canCommit(truth, one.ordinal));
-    return leader === undefined || !meet(truth, member(truth, name).ordinal, leader.ordinal);
+    return leader === undefined || !areConnected(truth, member(truth, name).ordinal, leader.ordinal);
   }),
   rule(
     `A quorum is ${I}, with ${I} running\\.`,
-    (truth, needed, running) => Number(needed) === majority(truth) && ranked(truth).length === Number(running),
+    (truth, needed, running) => Number(needed) === majority(truth) && activeVoters(truth).length === Number(running),
   ),
 ];
 
@@ -294,7 +303,7 @@ const MESSAGES: readonly Rule[] = [
     (truth, others) => Number(others) === majority(truth) - 1,
   ),
   rule(`The client has sent the request to ${N}\\.`, (truth, name) =>
-    [...truth.life.calls.values()].some(({ at, endedAt }) => `n${at}` === name && endedAt === undefined),
+    [...truth.runHistory.calls.values()].some(({ at, endedAt }) => `n${at}` === name && endedAt === undefined),
   ),
   rule(`${I} (?:messages? in flight|earlier requests?)`, () => true),
 ];
@@ -328,4 +337,4 @@ const GENERAL: readonly Rule[] = [
   'The client only sees a timeout.',
 ].map((text) => rule(text.replace(/[.()]/g, '\\$&'), () => true));
 
-export const ABOUT_WORK: readonly Rule[] = [...ENTRIES, ...VOTES, ...CALLS, ...MESSAGES, ...GENERAL];
+export const REQUEST_RULES: readonly Rule[] = [...ENTRIES, ...VOTES, ...CALLS, ...MESSAGES, ...GENERAL];

@@ -10,7 +10,8 @@ import { recent } from './oracleRequestRules.ts';
 const leaderOf = (truth: Truth) => truth.hosts.get(top(truth)?.ordinal ?? 0)?.member;
 const txnAt = (truth: Truth, index: string) => recent(truth, 'txn').find(({ entry }) => entry?.index === Number(index));
 const holdsLease = (truth: Truth, id: string) => [...(leaderOf(truth)?.leases.byId.keys() ?? [])].map(formatHex).includes(id);
-const hasExpired = ({ life, now }: Truth, id: string) => (life.leases.get(id)?.endsAt ?? Number.POSITIVE_INFINITY) <= now;
+const hasExpired = ({ runHistory, now }: Truth, id: string) =>
+  (runHistory.leases.get(id)?.endsAt ?? Number.POSITIVE_INFINITY) <= now;
 
 /** The id of the lease that the leader's entry revokes. */
 function revokedBy(truth: Truth, index: string): string | undefined {
@@ -23,7 +24,8 @@ function revokedBy(truth: Truth, index: string): string | undefined {
 /** The keys that an entry puts and deletes, by its request. The runs delete only single keys that exist. */
 function changedBy(truth: Truth, index: string): Readonly<Record<'put' | 'deleted', readonly string[]>> {
   const txn = txnAt(truth, index);
-  if (txn?.request.type !== 'txn') return { put: [], deleted: truth.life.leases.get(revokedBy(truth, index) ?? '')?.keys ?? ['?'] };
+  if (txn?.request.type !== 'txn')
+    return { put: [], deleted: truth.runHistory.leases.get(revokedBy(truth, index) ?? '')?.keys ?? ['?'] };
   const branch = txn.result === 'ok' ? txn.request.success : txn.request.failure;
   return {
     put: branch.flatMap((op) => (op.type === 'put' ? op.key : [])),
@@ -38,7 +40,7 @@ function names(words: string | undefined, keys: readonly string[]): boolean {
   return [...named].every((key) => keys.includes(key)) && named.size + Number(more) === keys.length;
 }
 
-export const ABOUT_STORE: readonly Rule[] = [
+export const STORE_RULES: readonly Rule[] = [
   rule(`No compare in entry ${I} was false, so the success branch ran\\.`, (truth, index) => txnAt(truth, index)?.result === 'ok'),
   rule(
     `Entry ${I}: It (?:changed no key|(?:put keys? (.*?))?(?:(?:, and )?deleted keys? (.*))?)\\.`,
@@ -47,7 +49,7 @@ export const ABOUT_STORE: readonly Rule[] = [
       return names(put, changed.put) && names(deleted, changed.deleted);
     },
   ),
-  rule('A lease expired\\.', (truth) => [...truth.life.leases.keys()].some((id) => hasExpired(truth, id))),
+  rule('A lease expired\\.', (truth) => [...truth.runHistory.leases.keys()].some((id) => hasExpired(truth, id))),
   rule(
     `Entry ${I} (will revoke|revoked) lease (\\w+)\\.`,
     (truth, index, verb, id) =>

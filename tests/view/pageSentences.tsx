@@ -47,18 +47,18 @@ const PLACES = {
   repair: (frame: Frame) =>
     frame.members.flatMap(({ ordinal, name, progress }) =>
       progress.flatMap((peer, at) => {
-        const said = peer?.repair && describeRepair(progressMessages(ENGLISH), frame, ordinal, at + 1);
-        return said === undefined ? [] : `At ${name}: ${said}`;
+        const wording = peer?.repair && describeRepair(progressMessages(ENGLISH), frame, ordinal, at + 1);
+        return wording === undefined ? [] : `At ${name}: ${wording}`;
       }),
     ),
   needed(frame: Frame) {
     const fact = quorumStatusOf(frame);
     const key = JSON.stringify(fact);
-    const said = NEEDED.get(key) ?? neededIn(renderToStaticMarkup(<Needed fact={fact} />));
-    NEEDED.set(key, said);
-    return said;
+    const wording = QUORUM_CARD_TEXTS.get(key) ?? quorumCardTextsIn(renderToStaticMarkup(<QuorumCard fact={fact} />));
+    QUORUM_CARD_TEXTS.set(key, wording);
+    return wording;
   },
-  stage: (frame: Frame) => textsIn(renderToStaticMarkup(<StageInWords frame={frame} />), /<li[ >].*?<\/li>/g),
+  stage: (frame: Frame) => textsIn(renderToStaticMarkup(<StageTexts frame={frame} />), /<li[ >].*?<\/li>/g),
   call: (frame: Frame) =>
     frame.calls.flatMap((call) =>
       call.answer === undefined ? [] : `Call ${call.id}: ${describeCallState(frame, call, ENGLISH.stage, false)}`,
@@ -86,9 +86,9 @@ export function pageSentences(frame: Frame, places: readonly Place[] = ALL): rea
 }
 
 /** Caches the sentences of each status, because most last for many moments and rendering dominates the test's time. */
-const NEEDED = new Map<string, readonly string[]>();
+const QUORUM_CARD_TEXTS = new Map<string, readonly string[]>();
 
-function Needed({ fact }: { readonly fact: ReturnType<typeof quorumStatusOf> }) {
+function QuorumCard({ fact }: { readonly fact: ReturnType<typeof quorumStatusOf> }) {
   return (
     <AppProvider app={app}>
       <FactCard fact={fact} messages={ENGLISH.quorum} />
@@ -96,7 +96,7 @@ function Needed({ fact }: { readonly fact: ReturnType<typeof quorumStatusOf> }) 
   );
 }
 
-function StageInWords({ frame }: { readonly frame: Frame }) {
+function StageTexts({ frame }: { readonly frame: Frame }) {
   const key = followedKey(frame) ?? '';
   const word = (of: Parameters<typeof roleLabel>[0]) => roleLabel(of, ENGLISH.stage);
   const members = frame.members
@@ -126,15 +126,17 @@ function menuOf(frame: Frame, member: MemberFrame): readonly string[] {
     .flat()
     .flatMap(({ text, note, disabledReason, choice }) => {
       const offered = choice?.offer(choice.members.map(({ ordinal }) => ordinal)).note;
-      return [note, disabledReason, offered].flatMap((said) => (said === undefined ? [] : `${member.name}, ${text}: ${said}`));
+      return [note, disabledReason, offered].flatMap((wording) =>
+        wording === undefined ? [] : `${member.name}, ${text}: ${wording}`,
+      );
     });
 }
 
 /** The hint for a write whose client times out now. */
 function outcomeOf(frame: Frame, call: CallFrame): readonly string[] {
   const refused = { code: 'refused', error: 'timeout' } as const;
-  const said = formatHint(ENGLISH, diagnoseHint({ ...frame, calls: [call] }, refused, undefined, call.client));
-  return sentencesOf(said)
+  const wording = formatHint(ENGLISH, diagnoseHint({ ...frame, calls: [call] }, refused, undefined, call.client));
+  return sentencesOf(wording)
     .filter((sentence) => /^The write|^The outcome/.test(sentence))
     .map((sentence) => `${formatCallFrame(call)}: ${sentence}`);
 }
@@ -155,7 +157,7 @@ function hintsAt(frame: Frame, name: string): readonly string[] {
 }
 
 /** In a log conflict, each entry's text stays in one piece, prefixed with the index. */
-function neededIn(markup: string): readonly string[] {
+function quorumCardTextsIn(markup: string): readonly string[] {
   const texts = textsIn(markup, /<(?:p|h2)[ >].*?<\/(?:p|h2)>/g);
   const [, index] = /^Log conflict at index (\d+)$/.exec(texts[0] ?? '') ?? [];
   return index === undefined ? texts.flatMap(sentencesOf) : texts.slice(1).map((text) => `At ${index}: ${text}`);

@@ -30,7 +30,7 @@ test('a voter’s row on the quorum card', () => {
 
 test('the hint after a timeout', async () => {
   const hints = ({ diagnoses }: typeof ENGLISH) =>
-    [diagnoseMember(pausing(2), 2), diagnoseMember(pausing(2, 3), 1)].map((trouble) => formatDiagnosis(diagnoses, trouble));
+    [diagnoseMember(pausing(2), 2), diagnoseMember(pausing(2, 3), 1)].map((diagnosis) => formatDiagnosis(diagnoses, diagnosis));
   expect(hints(ENGLISH)).toEqual([expect.stringMatching(/^n2 was paused\..*resume it/), expect.stringMatching(/resume n2 or n3/)]);
   expect(hints(await loadMessages('zh'))).toEqual([expect.stringMatching(/n2 已暂停/), expect.stringMatching(/恢复运行 n2 或 n3/)]);
 });

@@ -60,7 +60,7 @@ describe('the next commit', () => {
     expect(fact.voters.map((voter) => `${voter.name} ${voter.state}`)).toEqual([
       'n1 ownDisk',
       'n5 counted',
-      'n4 landsNext',
+      'n4 ackNext',
       'n2 ackSent',
       'n3 inMemory',
     ]);
@@ -92,7 +92,7 @@ describe('the next commit', () => {
   it('is the first entry of the own term: older ones go with it (Raft §5.4.2)', () => {
     const old = '1 1 1 1 2';
     const frame = frameOf([leaderOf(3, old, 2, [4, 4]), memberOf(2, '1 1 1 1', 2), memberOf(3, '1 1 1 1', 2)]);
-    expect(quorumStatusOf(frame)).toMatchObject({ type: 'commit', entry: { index: 5, term: 2 }, carries: 2, have: 1 });
+    expect(quorumStatusOf(frame)).toMatchObject({ type: 'commit', entry: { index: 5, term: 2 }, olderEntries: 2, have: 1 });
   });
 });
 
@@ -109,7 +109,7 @@ describe('votes', () => {
     const frame = frameOf(split({}), { flights: [flight('voteGranted', 3, 2, 0, 800), flight('vote', 2, 5, 0, 900)] });
     const fact = quorumStatusOf(frame);
     if (fact.type !== 'votes') throw new Error(`votes are needed, not ${fact.type}`);
-    expect([fact.candidate, fact.term, fact.rehearsal, fact.have, fact.needed, fact.possible]).toEqual([
+    expect([fact.candidate, fact.term, fact.isPreVote, fact.have, fact.needed, fact.possible]).toEqual([
       'n2',
       2,
       false,
@@ -151,7 +151,7 @@ describe('votes', () => {
 
   it('of a PreVote name the next term', () => {
     const frame = frameOf(split({ role: 'preCandidate', term: 1 }));
-    expect(quorumStatusOf(frame)).toMatchObject({ type: 'votes', rehearsal: true, term: 2 });
+    expect(quorumStatusOf(frame)).toMatchObject({ type: 'votes', isPreVote: true, term: 2 });
   });
 
   it('without a quorum beside the candidate decide nothing', () => {
@@ -187,9 +187,9 @@ describe('conflicting entries at one index', () => {
 
   it('are distinguished by fate, and take precedence over a waiting call', () => {
     const fact = quorumStatusOf(frame);
-    if (fact.type !== 'twice') throw new Error(`two entries stand at 2, not ${fact.type}`);
+    if (fact.type !== 'logConflict') throw new Error(`two entries stand at 2, not ${fact.type}`);
     expect(fact.index).toBe(2);
-    expect(fact.claims.map((claim) => [claim.entry.term, claim.onDisk, claim.fate, claim.island, claim.fill])).toEqual([
+    expect(fact.entries.map((claim) => [claim.entry.term, claim.onDisk, claim.fate, claim.island, claim.fill])).toEqual([
       [3, 2, 'replaced', 'A', 'disk'],
       [4, 3, 'committed', '', 'applied'],
     ]);
@@ -198,7 +198,7 @@ describe('conflicting entries at one index', () => {
   it('on the disk of a stopped member have the lowest priority', () => {
     const members = frame.members.map((member) => (member.ordinal < 3 ? { ...member, health: 'stopped' as const } : member));
     const later = { ...frame, members, islands: [islandOf('A', [3, 4, 5], 5, 4)], cut: [], calls: [] };
-    expect(quorumStatusOf(later)).toMatchObject({ type: 'twice', index: 2 });
+    expect(quorumStatusOf(later)).toMatchObject({ type: 'logConflict', index: 2 });
   });
 });
 
@@ -213,7 +213,7 @@ describe('otherwise', () => {
     });
     expect(quorumStatusOf(frame)).toMatchObject({
       type: 'stuck',
-      trouble: { is: 'link', name: 'n1', leader: 'n2', ask: 'n3' },
+      diagnosis: { is: 'link', name: 'n1', leader: 'n2', ask: 'n3' },
       committed: 0,
     });
   });
@@ -225,9 +225,9 @@ describe('otherwise', () => {
         calls: [call(1, { index: 2, term: 2 })],
       });
     expect(quorumStatusOf(cutOff(1))).toMatchObject({ type: 'stuck', committed: 2 });
-    expect(explain(cutOff(1)).why).toMatchObject({ type: 'onMajority', asked: 'n1', isDeaf: true });
-    expect(quorumStatusOf(cutOff(2))).toMatchObject({ type: 'calm' });
-    expect(explain(cutOff(2)).why).toMatchObject({ type: 'onMajority', asked: 'n1', isDeaf: false });
+    expect(explain(cutOff(1)).why).toMatchObject({ type: 'onMajority', asked: 'n1', cannotHearLeader: true });
+    expect(quorumStatusOf(cutOff(2))).toMatchObject({ type: 'idle' });
+    expect(explain(cutOff(2)).why).toMatchObject({ type: 'onMajority', asked: 'n1', cannotHearLeader: false });
   });
 
   it('a call is overwritten once its entry is replaced everywhere, but not while a running member still holds it', () => {
@@ -235,7 +235,7 @@ describe('otherwise', () => {
     const replaced = [memberOf(1, '1 2', 2), leaderOf2(), memberOf(3, '1 2', 2)];
     expect(quorumStatusOf(frameOf(replaced, { calls: [doomed] }))).toMatchObject({ type: 'overwritten', index: 2, term: 1, by: 2 });
     const held = [memberOf(1, '1 1', 1), leaderOf2(), memberOf(3, '1 2', 2)];
-    expect(quorumStatusOf(frameOf(held, { calls: [doomed] }))).toMatchObject({ type: 'twice', index: 2 });
+    expect(quorumStatusOf(frameOf(held, { calls: [doomed] }))).toMatchObject({ type: 'logConflict', index: 2 });
     expect(replacedBy(frameOf(held), doomed)).toBe(0);
   });
 
@@ -247,8 +247,8 @@ describe('otherwise', () => {
     expect(needs([ask])).toMatchObject({ type: 'read', phase: 'asks', leader: 'n1', member: 'n2', others: 1 });
     expect(needs([flight('heartbeat', 1, 3, 0, 900, { carriesRead: true })])).toMatchObject({ type: 'read', phase: 'confirms' });
     expect(needs([flight('readIndexAnswer', 1, 2, 0, 900)])).toMatchObject({ type: 'read', phase: 'answers' });
-    expect(needs([{ ...ask, lostAt: 500 }])).toMatchObject({ type: 'calm' });
-    expect(needs([])).toMatchObject({ type: 'calm' });
+    expect(needs([{ ...ask, lostAt: 500 }])).toMatchObject({ type: 'idle' });
+    expect(needs([])).toMatchObject({ type: 'idle' });
   });
 
   it('the first timer decides when there is no leader', () => {
@@ -257,25 +257,25 @@ describe('otherwise', () => {
       memberOf(2, '1', 1, { timerAt: 700 }),
       memberOf(3, '1', 1, { timerAt: 800 }),
     ]);
-    expect(quorumStatusOf(frame)).toMatchObject({ type: 'silence', first: 'n2' });
+    expect(quorumStatusOf(frame)).toMatchObject({ type: 'noLeader', first: 'n2' });
   });
 
   it('a leader that is heard but hears no one: no timer expires before it steps down', () => {
     const frame = quietFrame(3, 1, { cut: cutLinks([2, 1], [3, 1]) });
-    expect(quorumStatusOf(frame)).toEqual({ type: 'deaf', leader: 'n1', checkQuorum: true });
+    expect(quorumStatusOf(frame)).toEqual({ type: 'hearsNoQuorum', leader: 'n1', checkQuorum: true });
   });
 
-  it('a lagging member catches up, then all learn of the commit, then the cluster is calm', () => {
+  it('a lagging member catches up, then all learn of the commit, then the cluster is idle', () => {
     const members = [leaderOf(3, '1 1 1', 3, [1, 3]), memberOf(2, '1', 1), memberOf(3, '1 1 1', 3)];
-    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'catching', member: 'n2', has: 1, target: 3 });
+    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'catchUp', member: 'n2', has: 1, target: 3 });
     // Entries that have arrived count, even if the leader does not know yet.
     members[1] = memberOf(2, '1 1', 1);
-    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'catching', member: 'n2', has: 2, target: 3 });
+    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'catchUp', member: 'n2', has: 2, target: 3 });
     members[0] = leaderOf(3, '1 1 1', 3, [3, 3]);
     members[1] = memberOf(2, '1 1 1', 2);
-    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'spread', entry: { index: 3 } });
+    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'commitPropagation', entry: { index: 3 } });
     members[1] = memberOf(2, '1 1 1', 3);
-    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'calm', leader: 'n1', spare: 1, index: 3 });
+    expect(quorumStatusOf(frameOf(members))).toMatchObject({ type: 'idle', leader: 'n1', tolerated: 1, index: 3 });
   });
 });
 

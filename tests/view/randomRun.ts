@@ -23,7 +23,7 @@ import {
   type Scenario,
   SECOND,
 } from '../../src/sim/index.ts';
-import { leaders, meet, type Truth } from './groundTruth.ts';
+import { areConnected, leaders, type Truth } from './groundTruth.ts';
 import { type Moment, observe } from './observedRun.ts';
 
 /** The line that draws a partition. */
@@ -37,7 +37,7 @@ const IDLE_STRIDES = 40;
  *
  * @param kinds further faults, drawn as for Chaos
  */
-export function liveAndLook(seed: number, seconds: number, kinds: readonly ChaosKind[], look: (moment: Moment) => void): void {
+export function observeRandomRun(seed: number, seconds: number, kinds: readonly ChaosKind[], look: (moment: Moment) => void): void {
   const members = 3 + 2 * (seed % 3);
   const prng = createPrng(seed, 'lived');
   const run = createInlineRun({
@@ -49,7 +49,7 @@ export function liveAndLook(seed: number, seconds: number, kinds: readonly Chaos
   });
   const advance = observe(run, members);
   const calls = { next: 1 };
-  let nextAct = below(prng, 3 * SECOND);
+  let nextActionAt = below(prng, 3 * SECOND);
   const targets = { members: ordinalsUpTo(members), clients: [1, 2, 3] };
   const faults = [...drawChaos({ seed, ...targets, kinds, start: SECOND, end: seconds * SECOND }).actions];
   for (let step = 0; run.kernel.now < seconds * SECOND; step++) {
@@ -57,9 +57,9 @@ export function liveAndLook(seed: number, seconds: number, kinds: readonly Chaos
       actInline(run, faults[0].action);
       faults.shift();
     }
-    if (run.kernel.now >= nextAct) {
-      for (const action of drawActs(run, prng, calls)) actInline(run, action);
-      nextAct = run.kernel.now + below(prng, 700 * MILLISECOND);
+    if (run.kernel.now >= nextActionAt) {
+      for (const action of drawActions(run, prng, calls)) actInline(run, action);
+      nextActionAt = run.kernel.now + below(prng, 700 * MILLISECOND);
     }
     const moment = advance(run.kernel.now + 1 + below(prng, 10 * MILLISECOND));
     const isBusy = moment.frame.flights.some(({ kind, lostAt }) => lostAt === undefined && !kind.startsWith('heartbeat'));
@@ -71,7 +71,8 @@ export function liveAndLook(seed: number, seconds: number, kinds: readonly Chaos
 function isSnapshotDue(truth: Truth): boolean {
   const [leader] = leaders(truth);
   return (
-    leader !== undefined && truth.beings.some((one) => one.last + 1 < leader.first && meet(truth, leader.ordinal, one.ordinal))
+    leader !== undefined &&
+    truth.memberStates.some((one) => one.last + 1 < leader.first && areConnected(truth, leader.ordinal, one.ordinal))
   );
 }
 
@@ -94,7 +95,7 @@ function drawLogs(prng: Prng, members: number): NonNullable<Scenario['logs']> {
   return Object.fromEntries(logs.map((terms, i) => [i + 1, { terms, term: lastTerm, vote: 0, commit: 2 }]));
 }
 
-function drawActs(run: InlineRun, prng: Prng, calls: { next: number }): readonly Action[] {
+function drawActions(run: InlineRun, prng: Prng, calls: { next: number }): readonly Action[] {
   const { kernel, hosts } = run;
   const places = kernel.members.map(({ ordinal }) => ordinal);
   const membership = kernel.membership.members;

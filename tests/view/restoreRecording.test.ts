@@ -37,7 +37,7 @@ function begin() {
 }
 
 /** A frame's content without its change counters. */
-function said(frame: Frame): unknown {
+function summaryOf(frame: Frame): unknown {
   return { ...frame, committed: frame.committed.end, members: frame.members.map((member) => ({ ...member, log: member.log.end })) };
 }
 
@@ -58,7 +58,7 @@ test('a view checkpoint replaces all rows before it', () => {
           const { now } = run.kernel;
           restoreRecording(later.frameBuilder, later.timeline, picture, plan.journal.slice(0, run.kernel.done), now);
           expect(updateTimeline(later.timeline, later.recording)).toEqual(updateTimeline(whole.timeline, whole.recording));
-          expect(said(project(later.frameBuilder, now))).toEqual(said(project(whole.frameBuilder, now)));
+          expect(summaryOf(project(later.frameBuilder, now))).toEqual(summaryOf(project(whole.frameBuilder, now)));
         }
         const released = advanceInline(run, run.kernel.now + STRIDE);
         updateViewCheckpoint(grown, released, context);
@@ -69,7 +69,7 @@ test('a view checkpoint replaces all rows before it', () => {
       const end = run.kernel.now;
       const moments = [end, end - 2 * SECOND, stop * STRIDE, end - SECOND];
       for (const at of moments.filter((at) => at >= stop * STRIDE)) {
-        expect(said(project(later.frameBuilder, at))).toEqual(said(project(whole.frameBuilder, at)));
+        expect(summaryOf(project(later.frameBuilder, at))).toEqual(summaryOf(project(whole.frameBuilder, at)));
       }
       expect(updateTimeline(later.timeline, later.recording)).toEqual(updateTimeline(whole.timeline, whole.recording));
       const missing = createBackfill(5);
@@ -77,7 +77,7 @@ test('a view checkpoint replaces all rows before it', () => {
       finishBackfill(later.frameBuilder, missing);
       expect(later.frameBuilder.keyframes.length).toBeGreaterThan(stop > 0 ? 1 : 0);
       for (const at of [0, end / 2, end / 3, end, stop * STRIDE]) {
-        expect(said(project(later.frameBuilder, at))).toEqual(said(project(whole.frameBuilder, at)));
+        expect(summaryOf(project(later.frameBuilder, at))).toEqual(summaryOf(project(whole.frameBuilder, at)));
       }
     }),
     { numRuns: 6, seed: 14 },

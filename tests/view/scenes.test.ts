@@ -6,8 +6,8 @@
  */
 import { expect, it } from 'vitest';
 import { broken } from './groundTruth.ts';
-import { actAndLook, askAt, type Deed, putAt } from './observedRun.ts';
-import { isSo } from './oracle.ts';
+import { askAt, observeActions, putAt, type TimedActions } from './observedRun.ts';
+import { isTrue } from './oracle.ts';
 import { pageSentences } from './pageSentences.tsx';
 
 /** Partitions n2 and n3 from the others. */
@@ -19,26 +19,26 @@ const WALL = {
 } as const;
 
 /** All sentences shown, in order, without consecutive repeats. */
-function play(seed: number, until: number, ...deeds: readonly Deed[]): readonly string[] {
-  return playSlowly(3, seed, until, ...deeds);
+function play(seed: number, until: number, ...timedActions: readonly TimedActions[]): readonly string[] {
+  return playSlowly(3, seed, until, ...timedActions);
 }
 
 /** @param stride virtual ms between two samples */
-function playSlowly(stride: number, seed: number, until: number, ...deeds: readonly Deed[]): readonly string[] {
+function playSlowly(stride: number, seed: number, until: number, ...timedActions: readonly TimedActions[]): readonly string[] {
   const story: string[] = [];
-  const complaints = new Set<string>();
+  const failures = new Set<string>();
   let before: readonly string[] = [];
-  actAndLook({ seed, until, deeds, stride }, ({ frame, truth }) => {
-    const said = pageSentences(frame);
-    const now = said.map(([place, sentence]) => `${place}: ${sentence}`);
+  observeActions({ seed, until, timedActions, stride }, ({ frame, truth }) => {
+    const texts = pageSentences(frame);
+    const now = texts.map(([place, sentence]) => `${place}: ${sentence}`);
     story.push(...now.filter((sentence) => !before.includes(sentence)));
     before = now;
-    for (const [place, sentence] of said) {
-      if (isSo(truth, sentence) !== true) complaints.add(`${frame.time} µs, ${place}: ${sentence}`);
+    for (const [place, sentence] of texts) {
+      if (isTrue(truth, sentence) !== true) failures.add(`${frame.time} µs, ${place}: ${sentence}`);
     }
-    for (const sentence of broken(truth)) complaints.add(`${frame.time} µs, said before and false now: ${sentence}`);
+    for (const sentence of broken(truth)) failures.add(`${frame.time} µs, said before and false now: ${sentence}`);
   });
-  expect([...complaints].slice(0, 20)).toEqual([]);
+  expect([...failures].slice(0, 20)).toEqual([]);
   return story;
 }
 
@@ -107,12 +107,15 @@ it('a put: missing disk writes and missing acknowledgements are counted separate
 it('a retried call has waited since its first attempt', () => {
   const sent = new Set<number>();
   const clocks = new Set<number>();
-  actAndLook({ seed: 11, until: 8_000, deeds: [[4_300, { type: 'crash', member: 1 }, putAt(1, 4, 'k', 'v')]] }, ({ frame }) => {
-    const call = frame.calls.find(({ id }) => id === 4);
-    if (call === undefined) return;
-    sent.add(call.sentAt);
-    clocks.add(call.deadline - call.begunAt);
-  });
+  observeActions(
+    { seed: 11, until: 8_000, timedActions: [[4_300, { type: 'crash', member: 1 }, putAt(1, 4, 'k', 'v')]] },
+    ({ frame }) => {
+      const call = frame.calls.find(({ id }) => id === 4);
+      if (call === undefined) return;
+      sent.add(call.sentAt);
+      clocks.add(call.deadline - call.begunAt);
+    },
+  );
   expect(sent.size).toBeGreaterThan(1);
   expect([...clocks]).toEqual([5_000_000]);
 });

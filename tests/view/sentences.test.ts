@@ -10,9 +10,9 @@ import type { Frame, MemberFrame } from '../../src/view/index.ts';
 import { scaled } from '../scale.ts';
 import { broken } from './groundTruth.ts';
 import type { Moment } from './observedRun.ts';
-import { isSo } from './oracle.ts';
+import { isTrue } from './oracle.ts';
 import { type Place, pageSentences } from './pageSentences.tsx';
-import { liveAndLook } from './randomRun.ts';
+import { observeRandomRun } from './randomRun.ts';
 
 /** Rendering the stage, its menus, the log and the hints dominates the time, so most moments check only these regions. */
 const CHEAP: readonly Place[] = ['statement', 'needed', 'call', 'refusal', 'repair'];
@@ -125,36 +125,37 @@ const MISTAKES: readonly (readonly [what: string, place: Place, plant: (frame: F
 
 it('every sentence on the page is true, and each kind of corrupted frame is caught', { timeout: scaled(120_000) }, () => {
   /** The first complaint about each form of sentence. */
-  const complaints = new Map<string, string>();
+  const failures = new Map<string, string>();
   const seen = new Set<string>();
   const uncaught = new Set(MISTAKES);
   let moments = 0;
   const check = (seed: number, { frame, truth }: Moment, places: readonly Place[] | undefined) => {
-    const complain = (problem: string, sentence: string) => {
+    const fail = (problem: string, sentence: string) => {
       const form = `${problem} ${sentence.replace(/\d+/g, '')}`;
-      if (!complaints.has(form)) complaints.set(form, `seed ${seed}, ${frame.time} µs, ${problem}: ${sentence}`);
+      if (!failures.has(form)) failures.set(form, `seed ${seed}, ${frame.time} µs, ${problem}: ${sentence}`);
     };
     for (const [place, sentence] of pageSentences(frame, places)) {
       seen.add(sentence);
-      const holds = isSo(truth, sentence);
-      if (holds !== true) complain(`${place}, ${holds === false ? 'false' : 'no rule'}`, sentence);
+      const holds = isTrue(truth, sentence);
+      if (holds !== true) fail(`${place}, ${holds === false ? 'false' : 'no rule'}`, sentence);
     }
-    for (const sentence of broken(truth)) complain('said before and false now', sentence);
+    for (const sentence of broken(truth)) fail('said before and false now', sentence);
   };
   for (let seed = 3; seed < 3 + scaled(8); seed++) {
-    liveAndLook(seed, 12, [], (moment) => {
+    observeRandomRun(seed, 12, [], (moment) => {
       const places = moments++ % 8 === 0 ? undefined : CHEAP;
       check(seed, moment, places);
       for (const mistake of uncaught) {
         const [, place, plant, caught] = mistake;
-        const said = places?.includes(place) === false ? [] : pageSentences(plant(moment.frame), [place]);
-        if (said.some(([, sentence]) => caught.test(sentence) && isSo(moment.truth, sentence) === false)) uncaught.delete(mistake);
+        const texts = places?.includes(place) === false ? [] : pageSentences(plant(moment.frame), [place]);
+        if (texts.some(([, sentence]) => caught.test(sentence) && isTrue(moment.truth, sentence) === false))
+          uncaught.delete(mistake);
       }
     });
   }
   for (const [seeds, kinds] of FAULTY_RUNS)
-    for (const seed of seeds) liveAndLook(seed, 12, kinds, (moment) => check(seed, moment, ['statement']));
-  expect([...complaints.values()]).toEqual([]);
+    for (const seed of seeds) observeRandomRun(seed, 12, kinds, (moment) => check(seed, moment, ['statement']));
+  expect([...failures.values()]).toEqual([]);
   expect(REACHED.filter((pattern) => ![...seen].some((sentence) => pattern.test(sentence)))).toEqual([]);
   expect([...uncaught].map(([what]) => what)).toEqual([]);
   expect(moments).toBeGreaterThan(1_500);

@@ -48,12 +48,12 @@ it('of a put at a follower: forwarded, appended, persisted by the leader, then b
       recording,
       Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`),
     );
-    const goOn = (until: number, stop?: 'decision' | 'heartbeat') => {
+    const advance = (until: number, stop?: 'decision' | 'heartbeat') => {
       const released = advanceInline(run, until, stop);
       record(recording, { ...released, rows: packRows(released.rows) }, run.kernel.now);
       return project(frameBuilder, run.kernel.now);
     };
-    let frame = goOn(6 * SECOND);
+    let frame = advance(6 * SECOND);
     const leader = leaderInline(run);
     const [asked, request] = [leader === 1 ? 2 : 1, PUT];
     const call = { type: 'call', client: 1, call: 1, endpoints: [asked], request } as const;
@@ -62,7 +62,7 @@ it('of a put at a follower: forwarded, appended, persisted by the leader, then b
     const steps: string[] = [];
     for (let step = 0; step < 24; step++) {
       const { stop, until } = step === 0 ? { stop: 'decision' as const, until: Number.POSITIVE_INFINITY } : stepLimitOf(frame);
-      frame = goOn(Math.min(until + 1, run.kernel.now + 10 * SECOND), stop);
+      frame = advance(Math.min(until + 1, run.kernel.now + 10 * SECOND), stop);
       expect(look(frame), `seed ${seed}, step ${step}`).not.toBe(seen.at(-1));
       seen.push(look(frame));
       const at = frame.members[leader - 1];

@@ -8,25 +8,25 @@ import { toId64 } from '../../src/base/index.ts';
 import { defaultDelete, defaultPut } from '../../src/console/program/defaultRequests.ts';
 import type { ServerOptions } from '../../src/engine/server/index.ts';
 import { expiredLeases, type Frame } from '../../src/view/index.ts';
-import { actAndLook, askAt, type Deed } from './observedRun.ts';
-import { isSo } from './oracle.ts';
+import { askAt, observeActions, type TimedActions } from './observedRun.ts';
+import { isTrue } from './oracle.ts';
 import { pageSentences } from './pageSentences.tsx';
 
 const LEASE = toId64(0xabcn);
 const NO_LEASE = toId64(0n);
 
 /** The distinct headlines after the page's example put, each with its first and last time in ms, and the last frame. */
-function play(until: number, deeds: readonly Deed[], options: ServerOptions = {}) {
+function play(until: number, timedActions: readonly TimedActions[], options: ServerOptions = {}) {
   const headlines = new Map<string, readonly [number, number]>();
   const frames: Frame[] = [];
-  actAndLook({ seed: 7, until, deeds, options, stride: 4 }, ({ frame, truth }) => {
+  observeActions({ seed: 7, until, timedActions, options, stride: 4 }, ({ frame, truth }) => {
     const sentences = pageSentences(frame, ['statement']).map(([, sentence]) => sentence);
-    expect(sentences.filter((sentence) => isSo(truth, sentence) !== true)).toEqual([]);
+    expect(sentences.filter((sentence) => isTrue(truth, sentence) !== true)).toEqual([]);
     const headline = sentences.slice(1).join(' ');
     headlines.set(headline, [headlines.get(headline)?.[0] ?? frame.time / 1000, frame.time / 1000]);
     frames[0] = frame;
   });
-  return { headlines, said: [...headlines.keys()], frame: frames[0] as Frame }; // there is at least one sample
+  return { headlines, texts: [...headlines.keys()], frame: frames[0] as Frame }; // there is at least one sample
 }
 
 it('names a txn’s branch and its keys, for long enough to be read', () => {
@@ -37,7 +37,7 @@ it('names a txn’s branch and its keys, for long enough to be read', () => {
       success: [defaultPut('a', '1', NO_LEASE), defaultPut('b', '2', NO_LEASE), defaultDelete('color')],
       failure: [defaultDelete('b')],
     }) as const;
-  const { headlines, said } = play(5_600, [
+  const { headlines, texts } = play(5_600, [
     [4_300, askAt(1, 4, txn(0))],
     [5_000, askAt(2, 5, txn(0))],
   ]);
@@ -46,19 +46,19 @@ it('names a txn’s branch and its keys, for long enough to be read', () => {
       'A txn succeeded. No compare in entry 16 was false, so the success branch ran. Entry 16: It put keys a and b, and deleted key color.',
     ) ?? [];
   expect(to - from).toBeGreaterThan(300);
-  expect(said).toContain(
+  expect(texts).toContain(
     'A txn’s compare failed. Entry 17 is committed, but a compare was false, so the failure branch ran. Entry 17: It deleted key b.',
   );
 });
 
 it('follows an expiry from its proposal to the deleted keys, but not a client’s revocation', () => {
   const other = toId64(0xdefn);
-  const { said, frame } = play(8_200, [
+  const { texts, frame } = play(8_200, [
     [4_300, askAt(1, 4, { type: 'leaseGrant', id: LEASE, ttl: 2 }), askAt(1, 5, { type: 'leaseGrant', id: other, ttl: 2 })],
     [4_500, ...['x', 'y', 'z'].map((key, i) => askAt(1, 6 + i, defaultPut(key, 'v', LEASE)))],
     [4_700, askAt(1, 9, { type: 'leaseRevoke', id: other })],
   ]);
-  expect(said.filter((headline) => headline.includes('lease'))).toEqual([
+  expect(texts.filter((headline) => headline.includes('lease'))).toEqual([
     'A lease expired. Entry 22 will revoke lease abc. Its keys stay until that entry is applied.',
     'A lease expired. Entry 22 revoked lease abc. Entry 22: It deleted key x and 2 more.',
   ]);
@@ -68,22 +68,22 @@ it('follows an expiry from its proposal to the deleted keys, but not a client’
 
 it('follows a compaction from its request, and reports its effect only if it succeeds', () => {
   const compact = (call: number, revision: number) => askAt(1, call, { type: 'compaction', revision, physical: false });
-  const { said } = play(5_600, [
+  const { texts } = play(5_600, [
     [4_300, compact(4, 3)],
     [5_000, compact(5, 99)],
   ]);
-  expect(said.join()).toContain('A compaction is in flight.');
-  expect(said.filter((headline) => headline.includes('Revisions before'))).toEqual([
+  expect(texts.join()).toContain('A compaction is in flight.');
+  expect(texts.filter((headline) => headline.includes('Revisions before'))).toEqual([
     'A compaction succeeded. Revisions before 3 can no longer be read or watched. Current values are unaffected.',
   ]);
 });
 
 it('reports an automatic compaction, and the scenario’s own heartbeat interval', () => {
-  const { said } = play(6_500, [], {
+  const { texts } = play(6_500, [], {
     heartbeatInterval: 50_000,
     electionTimeout: 500_000,
     autoCompaction: { mode: 'periodic', period: 1_000_000 },
   });
-  expect(said.join()).toMatch(/Automatic compaction ran\. Revisions before 4 /);
-  expect(said.join()).toContain('a heartbeat every 50\u00a0ms');
+  expect(texts.join()).toMatch(/Automatic compaction ran\. Revisions before 4 /);
+  expect(texts.join()).toContain('a heartbeat every 50\u00a0ms');
 });

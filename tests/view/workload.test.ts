@@ -64,7 +64,7 @@ it('keeps real time, one headline and one kind of card while the workload is ser
   for (let time = 3.1 * SECOND; time < 5 * SECOND; time += 7 * MILLISECOND) {
     const frame = project(frames, time);
     const status = quorumStatusOf(frame);
-    seen.add(JSON.stringify([speedModeOf(frame), explain(frame), status.type === 'calm' && status.agree, frame.calls]));
+    seen.add(JSON.stringify([speedModeOf(frame), explain(frame), status.type === 'idle' && status.agree, frame.calls]));
   }
   expect([...seen]).toHaveLength(1);
   expect(speedModeOf(frames.frame)).toBe('wait');
@@ -73,7 +73,7 @@ it('keeps real time, one headline and one kind of card while the workload is ser
 it('follows the user’s own request, and shows the workload’s entries once they are late', () => {
   const frame = project(frames, 5 * SECOND + 15 * MILLISECOND);
   expect(speedModeOf(frame)).toBe('decide');
-  expect(explain(frame).note).toMatchObject({ work: 'put' });
+  expect(explain(frame).activity).toMatchObject({ work: 'put' });
   expect(quorumStatusOf(project(frames, 6.6 * SECOND)).type).toBe('commit');
   expect(speedModeOf(frames.frame)).toBe('wait');
 });

@@ -70,7 +70,7 @@ export class ScenePlayer {
   private constructor(scenario: Scenario) {
     this.run = createInlineRun(scenario);
     this.#projector = createFrameBuilder(createRecording(scenario.members, scenario), NAMES);
-    this.#projector.recording.begun = initialStoreOf(scenario);
+    this.#projector.recording.initialStore = initialStoreOf(scenario);
     this.#monitor = createMonitor(this.run);
     this.#callers = createCallers({
       live: () => this.run.kernel.now,

@@ -7,7 +7,7 @@ const RESULTS = { ok: 'succeeds', error: 'returns an error', timeout: 'times out
 
 export const compare = {
   title: 'Side by side',
-  present: 'Current run',
+  currentRun: 'Current run',
   close: 'Close',
   opening: 'Replaying both runs to the same time',
   failed: 'One of the runs cannot be replayed.',

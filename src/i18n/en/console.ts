@@ -15,7 +15,7 @@ export const console = {
   second: 'Open a second console',
   panes: { left: 'Left console', right: 'Right console' },
   add: 'New session',
-  news: 'new output',
+  newOutput: 'new output',
   close: (name: string) => `Close ${name}`,
   endpoint: (member: string) => `Connected to ${member}: change endpoint`,
   endpoints: 'Endpoint of this session',
@@ -37,23 +37,23 @@ export const console = {
   go: 'Go code',
   goTitle: 'Show as Go code',
   open: 'Open the console',
-  fold: 'Collapse the console',
+  collapse: 'Collapse the console',
   done: 'Done',
   earlier: 'Show earlier lines',
   past: 'A command entered here starts a new branch.',
   backToLive: 'Back to live',
   /** Shown while playback is paused: the pending command and those queued after it. */
-  standsWith: ([line = '', next, ...more]: readonly string[]) =>
+  pendingCommands: ([line = '', next, ...more]: readonly string[]) =>
     `On play: ${line}${next === undefined ? '' : `, then ${next}`}${more.length === 0 ? '' : ` and ${more.length} more`}`,
   /** Shown beside the button that cancels the command. */
   pausedPlaceholder: 'This client is paused. Resume it in its menu.',
   runningShort: (line: string) => `running: ${line}`,
   running: (line: string) => `${line} is running. Ctrl-C stops it.`,
   secret: 'Password (input is hidden).',
-  reads: 'Reading standard input. Ctrl-D ends the input.',
-  goesOn: 'The command continues on this line.',
+  readingInput: 'Reading standard input. Ctrl-D ends the input.',
+  continuation: 'The command continues on this line.',
   openQuote: (quote: string) => `Type the closing ${quote} to end the string.`,
-  dropLabel: 'Discard the command (Ctrl-C)',
+  discardLabel: 'Discard the command (Ctrl-C)',
   /** @param menu the menu's name @param shown the label on its button */
   slow: (menu: string, shown: string) =>
     `Playback is slowed down to show each step. To speed it up, use the “${menu}” menu beside the clock (now “${shown}”).`,
@@ -64,7 +64,7 @@ export const console = {
   endInputLabel: 'End the input (Ctrl-D)',
   overwritten: 'overwritten, still waiting',
   /** Another entry was committed at its index, but the member that holds it does not know yet. */
-  doomed: 'can no longer commit',
+  cannotBeCommitted: 'can no longer commit',
   waiting: 'waiting',
   inspect: 'Inspect',
   why: 'Why?',
@@ -73,7 +73,7 @@ export const console = {
   dots: (have: number, needed: number) =>
     have >= needed ? `on a quorum: ${have} persisted, ${needed} needed` : `persisted on ${have} of the ${needed} members needed`,
   queued: (lines: number) => (lines === 1 ? '1 line queued' : `${lines} lines queued`),
-  offers: (count: number) => `${count} completions`,
+  completions: (count: number) => `${count} completions`,
   more: (count: number) => `and ${count} more`,
   keys: 'Keys',
   up: 'Previous command',
@@ -84,5 +84,5 @@ export const console = {
   removed: (member: string) => `${member} was removed from the cluster.`,
   /** On a phone, directly after the member's name. */
   removedShort: 'removed',
-  askInstead: (member: string) => `Connect to ${member}`,
+  connectTo: (member: string) => `Connect to ${member}`,
 };

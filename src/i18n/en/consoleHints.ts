@@ -65,7 +65,7 @@ export const consoleHints = {
   },
   powerShell: (found: string) =>
     `${found} is PowerShell syntax, and this console is bash. Write a loop as for i in 1 2 3; do …; done and a variable as name="value".`,
-  powerShellGoesOn: (found: string, meant: string) =>
+  powerShellContinuation: (found: string, meant: string) =>
     `A trailing ${found} is the line continuation of ${found === '^' ? 'cmd' : 'PowerShell'}. Use ${meant} instead.`,
   dropped: (words: string, instead: string | undefined) =>
     `etcdctl ignored ${words}.${instead === undefined ? '' : ` Try: ${instead}`}`,

@@ -37,10 +37,10 @@ function remedies({ stopped, paused, cut }: UnreachedVoters, missing: number, is
 
 export const diagnoses = {
   /** Separator between two sentences. */
-  gap: ' ',
+  sentenceSeparator: ' ',
   /** Why a member did not respond. `ask` names a member that would. */
-  trouble: {
-    nowhere: (address: string, members: readonly string[]) =>
+  past: {
+    unknownEndpoint: (address: string, members: readonly string[]) =>
       `No member listens on ${address}. The endpoints are ${members.join(', ')}.`,
     isolatedClient: (client: number) => `This client was cut off from all members. “fault rejoin client ${client}” reconnects it.`,
     https: (address: string) => `The members do not use TLS: use ${address.replaceAll('https://', 'http://')}`,
@@ -56,19 +56,19 @@ export const diagnoses = {
     quorum: (name: string, reached: number, voters: number, needed: number) =>
       `${name} reached ${reached} of ${voters} voters, including itself; quorum is ${needed}.`,
     /** Used instead of `quorum` if the member's own messages did reach a quorum. */
-    answers: (name: string, answering: number, voters: number, needed: number) =>
+    tooFewResponses: (name: string, answering: number, voters: number, needed: number) =>
       `${name} could send, but got responses from ${answering} of ${voters} voters, including itself; quorum is ${needed}.`,
-    /** Follows `quorum` or `answers`. */
+    /** Follows `quorum` or `tooFewResponses`. */
     remedy: (voters: UnreachedVoters, ask: string | undefined, missing: number, isSplit: boolean) =>
       advice(remedies(voters, missing, isSplit), ask).trim(),
     blocked: (name: string, message: string, isHeld: boolean) =>
       `The network ${isHeld ? 'held' : 'dropped'} ${message || 'all'} messages on links that ${name} depended on.${advice(['heal those links'], undefined)}`,
     election: (name: string) => `No leader could commit at that point, but ${name} could reach a quorum. Retry.`,
-    over: (name: string) => `By then, ${name} had a leader and a quorum again. Retry.`,
-    short: (name: string, seconds: string) =>
+    recovered: (name: string) => `By then, ${name} had a leader and a quorum again. Retry.`,
+    timeoutTooShort: (name: string, seconds: string) =>
       `${name} had a leader and a quorum, but ${seconds} s is too short: try --command-timeout=5s.`,
   },
-  /** Present-tense variants of `trouble`, for a fault that still lasts. */
+  /** Present-tense variants of `past`, for a fault that still lasts. */
   now: {
     stopped: (name: string, ask: string | undefined) => `${name} is not running: start it${orAsk(ask)}.`,
     paused: (name: string, ask: string | undefined) => `${name} is paused: resume it${orAsk(ask)}.`,
@@ -80,7 +80,7 @@ export const diagnoses = {
       `${name} receives no messages from the leader, ${leader}: ${healing(isSplit)}${orAsk(ask)}.`,
     quorum: (name: string, reached: number, voters: number, needed: number) =>
       `${name} reaches ${reached} of ${voters} voters, including itself; quorum is ${needed}.`,
-    answers: (name: string, answering: number, voters: number, needed: number) =>
+    tooFewResponses: (name: string, answering: number, voters: number, needed: number) =>
       `${name} can send, but gets responses from ${answering} of ${voters} voters, including itself; quorum is ${needed}.`,
     remedy: (voters: UnreachedVoters, ask: string | undefined, missing: number, isSplit: boolean) => {
       const text = [...remedies(voters, missing, isSplit), ...(ask === undefined ? [] : [`connect to ${ask}`])].join(', or ');

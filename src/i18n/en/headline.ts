@@ -16,10 +16,10 @@ import { messageActions } from './messageActions.ts';
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
 export const headline = {
-  statement: ({ said: status, note }: Explanation) =>
-    note === undefined ? describeLeader(status) : `${describeLeader(status)} ${describeActivity(note)}`,
+  statement: ({ leaderStatus: status, activity }: Explanation) =>
+    activity === undefined ? describeLeader(status) : `${describeLeader(status)} ${describeActivity(activity)}`,
   /** The first half of the headline only: the leader status. */
-  said: describeLeader,
+  leaderStatus: describeLeader,
   why,
   /** Why a vote was rejected. Also shown beside the event. */
   refused,
@@ -32,7 +32,7 @@ function describeLeader(status: LeaderStatus): string {
       return `${status.leader} leads term ${status.term}.`;
     case 'twoLeaders': {
       const [many, none] = status.leaders === 2 ? ['Two', 'neither'] : ['Several', 'none'];
-      return `${many} leaders, but ${status.able ? `only ${status.current}` : none} can commit.`;
+      return `${many} leaders, but ${status.canCommit ? `only ${status.current}` : none} can commit.`;
     }
     case 'splitBrain':
       return 'Split brain: two clusters with the same id.';
@@ -42,9 +42,9 @@ function describeLeader(status: LeaderStatus): string {
       return `${status.leader} still leads term ${status.term}, but cannot commit.`;
     case 'blockedLeader':
       return `Leader ${status.leader} is blocked in fsync.`;
-    case 'nobodyYet':
+    case 'noLeaderYet':
       return 'No leader yet.';
-    case 'nobody':
+    case 'noLeader':
       return status.stopped === undefined ? 'No leader.' : `Leader ${status.stopped} is ${status.isPaused ? 'paused' : 'down'}.`;
     case 'noQuorum':
       return 'No quorum, so no leader.';
@@ -53,102 +53,102 @@ function describeLeader(status: LeaderStatus): string {
   }
 }
 
-function describeActivity(note: ClusterActivity): string {
-  switch (note.type) {
-    case 'rehearses':
-      return `${listWithVerb(note.candidates, 'is', 'are')} in PreVote for term ${note.term}.`;
+function describeActivity(activity: ClusterActivity): string {
+  switch (activity.type) {
+    case 'preVote':
+      return `${listWithVerb(activity.candidates, 'is', 'are')} in PreVote for term ${activity.term}.`;
     case 'campaigns':
-      return `${note.candidate} is a candidate in term ${note.term}.`;
-    case 'rivals':
-      return `${list(note.candidates)} are candidates in term ${note.term}.`;
-    case 'nobodyWon':
-      return `Split vote in term ${note.term}.`;
+      return `${activity.candidate} is a candidate in term ${activity.term}.`;
+    case 'severalCandidates':
+      return `${list(activity.candidates)} are candidates in term ${activity.term}.`;
+    case 'noWinner':
+      return `Split vote in term ${activity.term}.`;
     case 'notElected':
-      return `${note.candidate} was not elected.`;
-    case 'timersRun':
+      return `${activity.candidate} was not elected.`;
+    case 'awaitingTimeout':
       return 'Election timers are running.';
     case 'firstEntry':
       return 'Its no-op entry is being replicated.';
     case 'asked':
-      return `A ${note.work} is in flight.`;
-    case 'copied':
-      return `A ${note.work} is being replicated.`;
-    case 'checked':
+      return `A ${activity.operation} is in flight.`;
+    case 'replicating':
+      return `A ${activity.operation} is being replicated.`;
+    case 'confirmingRead':
       return 'A read waits for ReadIndex.';
     case 'committed':
-      return `A ${note.work} is committed.`;
+      return `A ${activity.operation} is committed.`;
     case 'answered':
-      if (note.result === 'compareFailed') return 'A txn’s compare failed.';
-      return `A ${note.work} ${note.result === 'ok' ? 'succeeded' : 'returned an error'}.`;
+      if (activity.result === 'compareFailed') return 'A txn’s compare failed.';
+      return `A ${activity.operation} ${activity.result === 'ok' ? 'succeeded' : 'returned an error'}.`;
     case 'waits':
-      return `A ${note.work} is waiting.`;
+      return `A ${activity.operation} is waiting.`;
     case 'leaseExpired':
       return 'A lease expired.';
     case 'autoCompacted':
       return 'Automatic compaction ran.';
     case 'replaces':
-      return `Log conflict on ${list(note.members)}.`;
+      return `Log conflict on ${list(activity.members)}.`;
     case 'catchesUp':
-      return `${note.isLearner ? 'Learner ' : ''}${note.member} is catching up.`;
-    case 'handsOver':
-      return `It transfers leadership to ${note.to}.`;
+      return `${activity.isLearner ? 'Learner ' : ''}${activity.member} is catching up.`;
+    case 'transfer':
+      return `It transfers leadership to ${activity.to}.`;
     case 'alarm':
-      return note.alarm === 'nospace' ? 'NOSPACE alarm: puts are rejected.' : 'CORRUPT alarm: writes are rejected.';
+      return activity.alarm === 'nospace' ? 'NOSPACE alarm: puts are rejected.' : 'CORRUPT alarm: writes are rejected.';
     case 'joint':
       return 'Joint consensus.';
     case 'stopped':
-      return `${listWithVerb(note.members, 'is', 'are')} down.`;
+      return `${listWithVerb(activity.members, 'is', 'are')} down.`;
     case 'paused':
-      return `${listWithVerb(note.members, 'is', 'are')} paused.`;
+      return `${listWithVerb(activity.members, 'is', 'are')} paused.`;
     case 'blocked':
-      return `${listWithVerb(note.members, 'is', 'are')} blocked in fsync.`;
+      return `${listWithVerb(activity.members, 'is', 'are')} blocked in fsync.`;
     case 'disk':
-      return `${note.member}’s disk is ${note.isStalled ? 'stalled' : 'slow'}.`;
+      return `${activity.member}’s disk is ${activity.isStalled ? 'stalled' : 'slow'}.`;
     case 'clockRate':
-      return `${note.member}’s clock runs ${note.isFast ? 'fast' : 'slow'}.`;
+      return `${activity.member}’s clock runs ${activity.isFast ? 'fast' : 'slow'}.`;
     case 'wallClock':
-      return `${note.member}’s clock is ${durationText(Math.abs(note.error))} ${note.error > 0 ? 'ahead' : 'behind'}.`;
+      return `${activity.member}’s clock is ${durationText(Math.abs(activity.error))} ${activity.error > 0 ? 'ahead' : 'behind'}.`;
     case 'shuttingDown':
-      return `${note.member} is shutting down.`;
+      return `${activity.member} is shutting down.`;
     case 'joining':
-      return `${listWithVerb(note.members, 'has', 'have')} not started yet.`;
+      return `${listWithVerb(activity.members, 'has', 'have')} not started yet.`;
     case 'threw':
-      return `${list(note.members)} threw an error.`;
+      return `${list(activity.members)} threw an error.`;
     case 'cutOff': {
-      const outgoing = note.deaf.length === 0 ? [] : [`It cannot reach ${list(note.deaf)}`];
-      const incoming = note.mute.length === 0 ? [] : [`${list(note.mute)} cannot reach it`];
+      const outgoing = activity.notHearing.length === 0 ? [] : [`It cannot reach ${list(activity.notHearing)}`];
+      const incoming = activity.notHeard.length === 0 ? [] : [`${list(activity.notHeard)} cannot reach it`];
       return `${[...outgoing, ...incoming].join(', and ')}.`;
     }
     case 'unreliable':
       return 'The network is unreliable.';
     case 'fallsBehind':
-      return `${note.member} is behind.`;
+      return `${activity.member} is behind.`;
     case 'linksCut':
-      return note.count === 1 ? '1 link is cut.' : `${note.count} links are cut.`;
+      return activity.count === 1 ? '1 link is cut.' : `${activity.count} links are cut.`;
     default:
-      return unreachable(note);
+      return unreachable(activity);
   }
 }
 
 function why(reason: Rationale): string {
   switch (reason.type) {
-    case 'calm':
-      return `It sends a heartbeat every ${reason.heartbeat / 1000}\u00a0ms. Any ${reason.spare} of ${voters(reason)} may fail.`;
+    case 'idle':
+      return `It sends a heartbeat every ${reason.heartbeat / 1000}\u00a0ms. Any ${reason.tolerated} of ${voters(reason)} may fail.`;
     case 'noHeartbeats':
     case 'waitsForSync':
     case 'disk':
     case 'clockRate':
     case 'wallClock':
       return machineReason(reason);
-    case 'alone':
+    case 'singleMember':
       return 'With a single voter, an entry is committed once it is on that voter’s disk.';
-    case 'spare':
-      return spare(reason);
+    case 'faultTolerance':
+      return describeTolerance(reason);
     case 'tooFew':
       return `A quorum is ${reason.needed} of ${reason.members}, but ${connected(reason.reached)}. Nothing new can be committed.`;
     case 'firstTimer':
       return `A follower that gets no heartbeat starts an election. ${reason.member} times out first.`;
-    case 'rehearsal':
+    case 'preVote':
       return `${reason.candidate} raises its term only if ${reason.needed} would vote for it. Pre-votes so far: ${reason.granted}.`;
     case 'votes':
       return votes(reason);
@@ -160,11 +160,11 @@ function why(reason: Rationale): string {
       return `Committing this empty entry commits all earlier ones. ${acks(reason)}`;
     case 'sent':
       return `The client has sent the request to ${reason.member}.`;
-    case 'passedOn':
+    case 'forwarded':
       return `${reason.member} is not the leader, so it forwards the request to ${reason.leader}.`;
-    case 'cannotPass':
+    case 'cannotForward':
       return `${reason.member} cannot complete the request: its link to ${reason.leader} is cut.`;
-    case 'lostOnWay':
+    case 'forwardLost':
       return `${reason.member} forwarded the request, but it was lost. It is not sent again.`;
     case 'notConnected':
       return reason.isCutOff ? 'The client is cut off from all members.' : 'The client is waiting to reconnect.';
@@ -188,14 +188,14 @@ function why(reason: Rationale): string {
         : `Entry ${reason.index} revoked lease ${reason.lease}. ${describeChanges(reason.changes)}`;
     case 'compacted':
       return `Revisions before ${reason.revision} can no longer be read or watched. Current values are unaffected.`;
-    case 'resigns': {
+    case 'stepsDown': {
       if (reason.silence === 0) return `${reason.old} does not know that a majority elected ${reason.current}.`;
       const silent = `${reason.old} has not heard from a majority for ${seconds(reason.silence)}`;
       return `${silent}${reason.soon ? ' and is about to step down' : ''}. A majority elected ${reason.current}.`;
     }
-    case 'learns':
+    case 'learnsNewTerm':
       return `${reason.old} steps down when the next message from ${reason.from} brings term ${reason.term}.`;
-    case 'silent': {
+    case 'hearsNoQuorum': {
       const of = `${reason.reached} of the ${reason.needed} voters it needs`;
       const reach = reason.isHeard
         ? `A majority hears ${reason.leader}, but responses are lost: it has ${of}`
@@ -216,7 +216,7 @@ function why(reason: Rationale): string {
         ? `${compacted}, so ${reason.member} needs a snapshot.`
         : `${compacted}, so it sends ${reason.member} a snapshot at index ${reason.index}.`;
     }
-    case 'handsOver':
+    case 'transfer':
       return `${reason.to} has the whole log, so it starts the election for term ${reason.term + 1} without waiting for its timer.`;
     case 'joint':
       return `Until the change completes, every decision needs ${reason.old} of the old voters and ${reason.new} of the new.`;
@@ -237,7 +237,7 @@ function why(reason: Rationale): string {
       return describeBreach(reason.breach)[1];
     case 'unsafe':
       return `The usual rule does not apply here: ${reason.name} is on.`;
-    case 'goesOn':
+    case 'operational':
       return 'The other members keep running.';
     default:
       return unreachable(reason);
@@ -271,10 +271,10 @@ function connected(reached: number): string {
   return reached === 1 ? 'no voter reaches another' : `at most ${reached} are connected`;
 }
 
-function onMajority({ index, asked, follows, isDeaf, spreads }: Reason<'onMajority'>): string {
+function onMajority({ index, asked, follows, cannotHearLeader, isPropagating }: Reason<'onMajority'>): string {
   const mayRespond = `, so ${asked} can respond${follows ? ' once it has applied it' : ''}`;
-  const then = asked === undefined ? '' : isDeaf ? `, but ${asked} is cut off and does not know it yet` : mayRespond;
-  return `A majority has persisted entry ${index}${then}.${spreads ? ' The commit index reaches the followers next.' : ''}`;
+  const then = asked === undefined ? '' : cannotHearLeader ? `, but ${asked} is cut off and does not know it yet` : mayRespond;
+  return `A majority has persisted entry ${index}${then}.${isPropagating ? ' The commit index reaches the followers next.' : ''}`;
 }
 
 function refused(reason: VoteRejection): string {
@@ -307,17 +307,17 @@ function voters({ members, learners }: { readonly members: number; readonly lear
   return `${members} ${learners === 0 ? 'members' : 'voters'}`;
 }
 
-function spare(reason: Reason<'spare'>): string {
+function describeTolerance(reason: Reason<'faultTolerance'>): string {
   const { running, needed } = reason;
   const quorum = `A quorum is ${needed} of ${voters(reason)}`;
-  if (reason.spare > 0) {
+  if (reason.tolerated > 0) {
     return running === reason.members
-      ? `${quorum}: any ${reason.spare} may fail.`
-      : `${quorum}, and ${running} are running: any ${reason.spare} more may fail.`;
+      ? `${quorum}: any ${reason.tolerated} may fail.`
+      : `${quorum}, and ${running} are running: any ${reason.tolerated} more may fail.`;
   }
   return running === needed
     ? `${quorum}, and ${running} are running: one more failure stops all commits.`
-    : `${quorum}: it is lost if ${list(reason.vital, 'or')} fails.`;
+    : `${quorum}: it is lost if ${list(reason.critical, 'or')} fails.`;
 }
 
 function votes({ candidate, needed, granted, coming, unaware }: Reason<'votes'>): string {

@@ -9,10 +9,10 @@ export const help = {
   slow: (latency: string, speed: string) =>
     `Playback is slowed down on purpose. A message takes about ${latency} ms, too short to see, so requests and elections play at ${speed} speed, and idle periods faster.`,
   example: 'The keys name and color are example data written by the page.',
-  see: 'Legend',
+  legend: 'Legend',
   colour: 'Colour and number show the term. Members learn of a new term from messages.',
   red: 'Red marks an injected fault.',
-  act: 'Controls',
+  controls: 'Controls',
   link: 'Click a link to cut it, and again to heal it.',
   wall: 'Drag across the background to partition the network. Drag the partition’s label to move it, or click the label to heal it.',
   member: 'Click a member to open its menu.',
@@ -40,7 +40,7 @@ export const help = {
     leave: 'cancel the current action, or go back to live',
     help: 'open this help',
   },
-  words: 'Glossary',
+  glossary: 'Glossary',
   close: 'Close',
 };
 

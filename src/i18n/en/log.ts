@@ -20,7 +20,7 @@ export const log = {
   /** Second line of a cell that has no key; at most 7 characters. */
   short: { noop: 'no-op', txn: 'txn', lease: 'lease', conf: 'config', compact: 'compact', other: '' },
   /** Cell labels for etcd's internal entries, by entry kind. */
-  own: { memberAttributes: 'attrs', clusterVersion: 'version' },
+  internalEntries: { memberAttributes: 'attrs', clusterVersion: 'version' },
   roles: {
     leader: 'leader',
     stale: 'stale leader',
@@ -42,7 +42,7 @@ export const log = {
     memberAttributes: (name: string) => `member attributes: ${name}’s name and client URLs`,
     clusterVersion: (version: string) => `cluster version ${version}`,
   },
-  place: (term: number, index: number) => `term ${term} · index ${index}`,
+  position: (term: number, index: number) => `term ${term} · index ${index}`,
   fill: {
     memory: (name: string) => `in memory on ${name}, not yet persisted`,
     disk: (name: string) => `persisted on ${name}`,
@@ -56,7 +56,7 @@ export const log = {
   absent: (name: string, index: number) => `${name} has no entry ${index} yet`,
   compacted: (name: string, index: number, to: number) =>
     `${name} has compacted its log up to index ${to}: entry ${index} is covered by a snapshot`,
-  standing: { learner: 'learner', joining: 'not started', removed: 'removed' },
+  membership: { learner: 'learner', joining: 'not started', removed: 'removed' },
   catchingUp: 'catching up',
 
   legend: {

@@ -12,7 +12,7 @@ export const quorum = {
   disk: {
     ownDisk: 'on disk',
     counted: 'acked',
-    landsNext: 'next ack',
+    ackNext: 'next ack',
     ackSent: 'ack sent',
     onDisk: 'on disk',
     ackLost: 'ack lost',
@@ -37,7 +37,7 @@ export const quorum = {
     ignored: 'ignored',
     ...OFFLINE,
   },
-  knows: { applied: 'applied', committed: 'committed', behind: 'not yet', ...OFFLINE },
+  propagation: { applied: 'applied', committed: 'committed', behind: 'not yet', ...OFFLINE },
 
   /** `hasLearners`: some members do not vote. */
   commit: (index: number, needed: number, voters: number, hasLearners: boolean) =>
@@ -49,7 +49,7 @@ export const quorum = {
     const then = asked === '' ? '' : asked === leader ? ' and responds' : `, and ${asked} responds once it has applied it too`;
     return `With ${from}’s ack, ${leader} commits and applies entry ${index}${then}.`;
   },
-  onlyLanded: (leader: string, onDisk: number, index: number) =>
+  onlyReceivedAcks: (leader: string, onDisk: number, index: number) =>
     `Entry ${index} is on ${plural(onDisk, 'disk')}, but ${leader} counts only the acks it has received.`,
   ownDisk: (leader: string) => `${leader} has yet to persist it.`,
   ownDiskWhy: 'A leader may send an entry while it writes it, but counts itself only once the entry is on disk.',
@@ -61,14 +61,14 @@ export const quorum = {
     `${leader} has sent AppendEntries to ${list(names)}. A follower persists an entry before it acks.`,
   writingWhy: (names: readonly string[]) =>
     `${listWithVerb(names, 'is', 'are')} writing it to disk: an acked entry must survive a crash.`,
-  flyingWhy: (names: readonly string[]) =>
+  acksInFlightWhy: (names: readonly string[]) =>
     `${list(names)} persisted it, and the ${names.length === 1 ? 'ack is' : 'acks are'} in flight.`,
   stoppedOnLinkWhy: (leader: string, names: readonly string[]) =>
     `A network fault keeps ${leader}’s AppendEntries from reaching ${list(names)}.`,
   waitingWhy: (leader: string) => `${leader} retries until the followers ack.`,
   tooFew: 'Too few members are reachable.',
   tooFewWhy: (leader: string, needed: number) => `${leader} needs ${plural(needed, 'ack')}, its own included.`,
-  carries: (from: number, to: number, term: number) =>
+  commitsOlderEntries: (from: number, to: number, term: number) =>
     `Entry ${to + 1} also commits ${entries(from, to)}: only entries of the current term, ${term}, commit by counting replicas.`,
 
   /** `needed` is undefined during joint consensus. */
@@ -86,25 +86,25 @@ export const quorum = {
   tooFewPreVotes: (name: string) => `${name} cannot get enough pre-votes.`,
   asksAgain: 'It tries again after its next election timeout.',
   cannotWinWhy: 'The missing votes are cast or unreachable. The next election timeout starts another election.',
-  rivals: (names: readonly string[]) => `${listWithVerb(names, 'is also a candidate', 'are also candidates')}.`,
-  alsoAsk: (names: readonly string[]) => `${listWithVerb(names, 'is', 'are')} also in PreVote.`,
+  otherCandidates: (names: readonly string[]) => `${listWithVerb(names, 'is also a candidate', 'are also candidates')}.`,
+  otherPreCandidates: (names: readonly string[]) => `${listWithVerb(names, 'is', 'are')} also in PreVote.`,
 
   /** `isOver`: no candidate can win any more. */
-  tie: (term: number, isOver: boolean) => `${isOver ? 'Split vote' : 'Candidates tied'} in term ${term}`,
-  tieBold: 'No candidate is ahead.',
-  tieOver: (term: number) => `No candidate can win term ${term}.`,
-  tieWhy: (needed: number, best: number) =>
+  splitVote: (term: number, isOver: boolean) => `${isOver ? 'Split vote' : 'Candidates tied'} in term ${term}`,
+  splitVoteBold: 'No candidate is ahead.',
+  splitVoteOver: (term: number) => `No candidate can win term ${term}.`,
+  splitVoteWhy: (needed: number, best: number) =>
     `A leader needs ${needed} votes, and no candidate has more than ${best}. A member votes once per term.`,
   votedFor: { itself: 'own vote', other: (name: string) => `for ${name}`, none: 'no vote', ...OFFLINE },
 
-  silence: 'No leader',
+  noLeader: 'No leader',
   /** A leader still exists but has no quorum. */
-  silenceStale: (leader: string) => `Leader ${leader} has no quorum`,
+  staleLeader: (leader: string) => `Leader ${leader} has no quorum`,
   timesOutFirst: (name: string) => `${name} times out first.`,
-  silenceWhy: 'Election timeouts are randomized, so that one member usually starts its election before the others.',
+  noLeaderWhy: 'Election timeouts are randomized, so that one member usually starts its election before the others.',
 
-  deafBold: 'Too few responses reach it.',
-  deafWhy: (checkQuorum: boolean) =>
+  hearsNoQuorumBold: 'Too few responses reach it.',
+  hearsNoQuorumWhy: (checkQuorum: boolean) =>
     `Its followers still get heartbeats, so they start no election. ${checkQuorum ? 'It steps down after an election timeout without a quorum (CheckQuorum).' : 'CheckQuorum is off, so it does not step down.'}`,
 
   fsync: (members: readonly string[]) => `${listWithVerb(members, 'is', 'are')} blocked in fsync`,
@@ -121,7 +121,7 @@ export const quorum = {
 
   noQuorum: 'No quorum',
   nothingCommits: 'Nothing new can be committed.',
-  revive: { start: 'Start', resume: 'Resume', either: 'Start or resume' },
+  restartVerbs: { start: 'Start', resume: 'Resume', either: 'Start or resume' },
   stoppedWhy: (needed: number, have: number, stopped: readonly string[], verb: string) =>
     `A quorum is ${needed}, with ${have} running. ${verb} ${needed - have === 1 ? list(stopped, 'or') : `${needed - have} more`}.`,
   splitWhy: (needed: number, have: number) => `A quorum is ${needed}, with at most ${have} connected. Heal the cut links.`,
@@ -129,24 +129,24 @@ export const quorum = {
     `${call} waits until ${asked} is part of a quorum${ends ? ' or the client times out' : ''}.`,
 
   conflict: (index: number) => `Log conflict at index ${index}`,
-  claim: (what: string, term: number) => `${what}, term ${term}:`,
-  claimCommitted: 'committed.',
-  claimDisks: (disks: number) => `on ${plural(disks, 'disk')}.`,
+  conflictEntry: (what: string, term: number) => `${what}, term ${term}:`,
+  conflictCommitted: 'committed.',
+  conflictDisks: (disks: number) => `on ${plural(disks, 'disk')}.`,
   fateIsland: (island: string) => `Group ${island} has no quorum; the committed entry will overwrite it.`,
   fateNext: 'The committed entry will overwrite it.',
   fateOpen: 'The next leader may keep it or overwrite it.',
   fateLost: 'No member that has it can be elected: too many logs are more up to date.',
   fateLeads: (leader: string) => `Leader ${leader} has it and will commit it, unless it loses leadership first.`,
   fateSafe: 'Every member that can be elected has it.',
-  fateYields: (leader: string) => `Leader ${leader}’s entry will overwrite it.`,
-  fateSleeping: (names: readonly string[]) => `It will be overwritten when ${listWithVerb(names, 'restarts', 'restart')}.`,
+  fateOverwrittenByLeader: (leader: string) => `Leader ${leader}’s entry will overwrite it.`,
+  fateStopped: (names: readonly string[]) => `It will be overwritten when ${listWithVerb(names, 'restarts', 'restart')}.`,
   winsSplit: (names: readonly string[]) => `It will overwrite the entry on ${list(names)} once a leader gets through.`,
   winsNext: (names: readonly string[]) => `It will overwrite the entry on ${list(names)}.`,
-  winsSleeping: (names: readonly string[]) => `It will overwrite the entry on ${list(names)} after a restart.`,
+  winsStopped: (names: readonly string[]) => `It will overwrite the entry on ${list(names)} after a restart.`,
 
   stuck: (call: string) => `${call} is waiting`,
   stuckBold: (name: string) => `${name} cannot commit it.`,
-  doomed: 'Its entry can no longer be committed.',
+  cannotBeCommitted: 'Its entry can no longer be committed.',
   stuckUnaware: (index: number, name: string) => `Entry ${index} is committed, but ${name} does not know it yet.`,
   stuckRead: (name: string) => `${name} cannot respond.`,
 
@@ -163,10 +163,10 @@ export const quorum = {
   readAnswers: (member: string, leader: string) => `${member} reads once it has applied the index from ${leader}.`,
   readAnswersWhy: 'The read is linearizable: it sees every write that completed before it began.',
 
-  catching: (name: string) => `${name} is catching up`,
-  catchingNote: (has: number, target: number) => `index ${has} of ${target}`,
-  catchingBold: (name: string, from: number, to: number) => `${name} lacks committed ${entries(from, to)}.`,
-  catchingWhy: 'AppendEntries names the preceding entry, and a follower accepts it only if that entry matches.',
+  catchUp: (name: string) => `${name} is catching up`,
+  catchUpNote: (has: number, target: number) => `index ${has} of ${target}`,
+  catchUpBold: (name: string, from: number, to: number) => `${name} lacks committed ${entries(from, to)}.`,
+  catchUpWhy: 'AppendEntries names the preceding entry, and a follower accepts it only if that entry matches.',
   snapshotBold: (leader: string, name: string, index: number | undefined) =>
     index === undefined ? `${name} needs a snapshot.` : `${leader} sends ${name} a snapshot at index ${index}.`,
   snapshotWhy: (leader: string, compacted: number) =>
@@ -174,7 +174,7 @@ export const quorum = {
   learnerWhy: 'A learner receives the log, but does not count towards the quorum.',
   probingBold: (leader: string) => `${leader} probes for the last matching entry.`,
   probingWhy: 'A follower rejects AppendEntries if it lacks the preceding entry, and hints where to try next.',
-  alsoLate: (others: number) => `${plural(others, 'more member')} ${others === 1 ? 'is' : 'are'} behind.`,
+  othersBehind: (others: number) => `${plural(others, 'more member')} ${others === 1 ? 'is' : 'are'} behind.`,
 
   transfer: (name: string) => `Leadership transfer to ${name}`,
   transferBold: (leader: string, to: string) => `${leader} tells ${to} to start an election now (MsgTimeoutNow).`,
@@ -186,21 +186,21 @@ export const quorum = {
   side: { old: 'old', new: 'new' },
   learner: 'learner',
 
-  spread: (index: number) => `Entry ${index} is committed`,
-  spreadBold: 'Each member applies it once it knows.',
-  spreadWhy: (leader: string) => `${leader} sends the commit index with its next message.`,
+  commitPropagation: (index: number) => `Entry ${index} is committed`,
+  commitPropagationBold: 'Each member applies it once it knows.',
+  commitPropagationWhy: (leader: string) => `${leader} sends the commit index with its next message.`,
 
-  calm: (index: number, applied: number, voters: number, hasLearners: boolean) =>
+  idle: (index: number, applied: number, voters: number, hasLearners: boolean) =>
     `Entry ${index} applied on ${applied} of ${plural(voters, hasLearners ? 'voter' : 'member')}`,
   unreliable: 'The network is unreliable.',
   unreliableWhy: 'How many members may fail depends on which messages get through.',
-  calmEmpty: 'Nothing is committed yet',
-  calmSpare: (spare: number, hasLearners: boolean) =>
-    spare === 0 ? 'No fault tolerance.' : `Any ${plural(spare, hasLearners ? 'voter' : 'member')} may fail.`,
-  calmWhy: (leader: string, members: number) =>
+  idleEmpty: 'Nothing is committed yet',
+  faultTolerance: (tolerated: number, hasLearners: boolean) =>
+    tolerated === 0 ? 'No fault tolerance.' : `Any ${plural(tolerated, hasLearners ? 'voter' : 'member')} may fail.`,
+  faultToleranceWhy: (leader: string, members: number) =>
     members === 1 ? `${leader} is a quorum by itself.` : 'The rest would still form a quorum.',
-  /** `vital` lists the members without which there is no quorum. */
-  calmNoneWhy: (vital: readonly string[]) => `The quorum is lost if ${list(vital, 'or')} fails.`,
+  /** `critical` lists the members without which there is no quorum. */
+  noFaultToleranceWhy: (critical: readonly string[]) => `The quorum is lost if ${list(critical, 'or')} fails.`,
 
   breach: 'Safety is lost',
   breachBold: 'A commit is no longer final.',

@@ -4,31 +4,31 @@ import { lazyGroup } from './lazyGroup.ts';
 export const share = {
   opening: 'Replaying the run to its saved position',
   openingAt: (at: string, goal: string) => `${at} of ${goal}`,
-  giveUp: 'Cancel',
+  cancel: 'Cancel',
   sendLead: (clock: string) =>
     `The link opens a copy of this cluster at ${clock}. The whole run is encoded in the link; nothing is uploaded.`,
   sendWhole: (clock: string) =>
     `The link plays this run from the start to ${clock}. The whole run is encoded in the link; nothing is uploaded.`,
   sendChallenge: 'The link opens this challenge at its start. Everything is encoded in the link; nothing is uploaded.',
   withAttempt: 'Include my attempt',
-  whole: 'Play from the start',
-  oneFuture: 'Only the current branch is shared.',
+  playFromStart: 'Play from the start',
+  activeBranchOnly: 'Only the current branch is shared.',
   code: 'QR code of the link',
   dense: 'The link is long, so the QR code is dense: scan it from close up.',
-  uncoded: 'The link is too long for a QR code.',
+  tooLongForQrCode: 'The link is too long for a QR code.',
   link: 'Link',
   copy: 'Copy link',
   copied: 'Copied',
   save: 'Save as a file',
   unsaved: 'The file was not saved, because etcdscope could not open it again.',
-  picture: 'Export image',
+  exportImage: 'Export image',
   tooLong: 'This run is too long for a link. Send it as a file, which opens when dropped on this page.',
   local: 'This page is served from localhost, so the link works only on this machine. To share with others, send the file.',
   network: (host: string) => `The link opens on any device in your network that can reach ${host}, while etcdscope runs here.`,
   networkAddress: 'Network address',
   published: (host: string) => `This page is served from localhost, so the link points to the public site at ${host}.`,
   /** @param clock the time up to which the replay is known to match, or '' if none */
-  departs: (clock: string) =>
+  diverges: (clock: string) =>
     `${clock === '' ? 'This run differs' : `After ${clock} this run differs`} from the saved one, because etcdscope has changed since.`,
   close: 'Close',
   refusedLink: 'This link cannot be opened',

@@ -38,7 +38,7 @@ export const snapshotRestore = {
   begins: (text: string) => text,
   database: 'This is a real etcd database. etcdscope restores only files written by its own snapshot save.',
   empty: 'The file is empty.',
-  cutShort: 'The file is truncated.',
+  truncated: 'The file is truncated.',
   tooLong: 'Data was appended to the file after it was saved.',
   sizes: (from: number, to: number, said: number, size: number) =>
     `Expected size (bytes ${from} – ${to}): ${said.toLocaleString('en')} bytes.\nActual size: ${size.toLocaleString('en')} bytes.`,
@@ -55,6 +55,6 @@ export const snapshotRestore = {
   changed: 'The file was modified after it was saved: its hash does not match.',
   hashes: (at: number, said: string, is: string) =>
     `SHA-256 of bytes 1 – ${at.toLocaleString('en')}:\n${is}\nBytes ${(at + 1).toLocaleString('en')} – ${(at + 32).toLocaleString('en')} contain:\n${said}`,
-  strange: 'The hash matches, but the snapshot’s contents are invalid. First error:',
+  invalidContents: 'The hash matches, but the snapshot’s contents are invalid. First error:',
   unreadable: 'The browser could not read the file:',
 };

@@ -105,9 +105,9 @@ export const stage = {
   cutOneWay: (from: string, to: string) => `Cut only ${from} → ${to}`,
   heal: 'Heal',
   slow: (ms: number) => `Set latency to ${ms} ms`,
-  quicken: 'Reset latency',
+  resetLatency: 'Reset latency',
   /** Label of a slow link. */
-  takes: (ms: number) => `${ms} ms`,
+  latency: (ms: number) => `${ms} ms`,
   onLinks: (count: number, total: number) => `${count === total ? 'all' : count} links:`,
 
   stop: (name: string) => `Crash ${name}`,
@@ -150,13 +150,13 @@ export const stage = {
   clientsPaused: (numbers: string) => `client ${numbers} paused`,
   clientsIsolated: (numbers: string) => `client ${numbers} cut off`,
   notBefore: (clock: string) => `Available from ${clock}, 5 s after the members connected`,
-  memberVerbs: (name: string) => `Actions for ${name}`,
+  memberActions: (name: string) => `Actions for ${name}`,
 
   split: (sides: string) => `partition ${sides}`,
   wall: 'partition',
   removeWall: (sides: string) => `Heal partition ${sides}`,
   /** Label of one side of a partition. `elect`: it has a quorum but no leader yet. */
-  power: { commit: 'can commit', elect: 'can elect', none: 'cannot commit' },
+  groupAbility: { commit: 'can commit', elect: 'can elect', none: 'cannot commit' },
   island: (label: string, names: string, reached: number, needed: number, power: 'commit' | 'elect' | 'none') =>
     `Group ${label}: ${names}; ${reached} ${reached === 1 ? 'voter' : 'voters'}, quorum is ${needed}, ${{ commit: 'can commit', elect: 'can elect a leader', none: 'cannot commit' }[power]}`,
 
@@ -170,8 +170,8 @@ export const stage = {
   compareFailedAt: (name: string, isUp: boolean) => `${name} ${isUp ? 'returns' : 'returned'} FAILURE`,
   refusedBy: (name: string, isUp: boolean) => `${name} ${isUp ? 'returns' : 'returned'} an error`,
 
-  chipCut: 'click to cut',
-  chipSplit: 'drag to partition',
+  cutHint: 'click to cut',
+  partitionHint: 'drag to partition',
   past: 'Viewing history. An action here starts a new branch.',
 
   flight: {
@@ -199,5 +199,5 @@ export const stage = {
   lost: 'dropped',
   effects: { held: 'held', delayed: 'delayed', duplicated: 'duplicate' },
   clickToInspect: 'Click to inspect',
-  flightWay: (from: string, to: string, term: number) => `${from} → ${to}, term ${term}`,
+  flightRoute: (from: string, to: string, term: number) => `${from} → ${to}, term ${term}`,
 };

@@ -8,7 +8,7 @@ export const tutorial = {
   searchHint: 'lease, watch, 任期 …',
   visited: (visited: number, all: number) => `${visited} of ${all} visited`,
   isVisited: 'visited',
-  goOn: (row: number) => `Continue at topic ${row}`,
+  continueAt: (row: number) => `Continue at topic ${row}`,
   nothing: 'No matching topics.',
   close: 'Close',
   /** Names the target that a row opens. */
@@ -24,7 +24,7 @@ export const tutorial = {
   reopen: 'Open',
   back: 'Back to the topic',
   list: 'All topics',
-  before: 'Previous topic',
+  previous: 'Previous topic',
   next: 'Next topic',
   leave: 'Leave the tutorial',
 };

@@ -6,7 +6,7 @@ const RESULTS = { ok: '成功', error: '返回错误', timeout: '超时', cancel
 
 export const compare: typeof english = {
   title: '并排对比',
-  present: '当前运行',
+  currentRun: '当前运行',
   close: '关闭',
   opening: '正在把两边重放到同一时刻',
   failed: '其中一条运行记录无法重放。',

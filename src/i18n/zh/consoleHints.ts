@@ -58,7 +58,8 @@ export const consoleHints: typeof english = {
   },
   powerShell: (found) =>
     `${found} 是 PowerShell 的写法，而这里是 bash：循环写作 for i in 1 2 3; do …; done，变量写作 name="value"。`,
-  powerShellGoesOn: (found, meant) => `行尾的 ${found} 是 ${found === '^' ? 'cmd' : 'PowerShell'} 的续行符。这里请用 ${meant}`,
+  powerShellContinuation: (found, meant) =>
+    `行尾的 ${found} 是 ${found === '^' ? 'cmd' : 'PowerShell'} 的续行符。这里请用 ${meant}`,
   dropped: (words, instead) => `etcdctl 忽略了 ${words}。${instead === undefined ? '' : `也许想输入：${instead}`}`,
   txnCompare: (instead) => `比较条件的 key 和值要用双引号，=、!=、>、< 两边要有空格：${instead}`,
   txnEmptyLine: (before) => `txn 的三段都要以空行结束，这一行之前缺少空行：${before}`,

@@ -26,9 +26,9 @@ function remedies({ stopped, paused, cut }: UnreachedVoters, missing: number, is
 }
 
 export const diagnoses: typeof english = {
-  gap: '',
-  trouble: {
-    nowhere: (address, members) => `没有节点监听 ${address}，可用的地址有 ${members.join('、')}。`,
+  sentenceSeparator: '',
+  past: {
+    unknownEndpoint: (address, members) => `没有节点监听 ${address}，可用的地址有 ${members.join('、')}。`,
     isolatedClient: (client) => `当时此客户端已断网，连不上任何节点。输入“fault rejoin client ${client}”可恢复。`,
     https: (address) => `节点未启用 TLS，请改用 ${address.replaceAll('https://', 'http://')}`,
     removed: (name, ask) => `当时 ${name} 已从集群中移除${could([], ask)}。`,
@@ -39,7 +39,7 @@ export const diagnoses: typeof english = {
     linkFrom: (name, leader, ask, isSplit) => `当时 ${name} 收不到 Leader ${leader} 的消息${could([healing(isSplit)], ask)}。`,
     quorum: (name, reached, voters, needed) =>
       `当时 ${name} 只能连通 ${voters} 个投票节点中的 ${reached} 个（含自己），多数派需要 ${needed} 个。`,
-    answers: (name, answering, voters, needed) =>
+    tooFewResponses: (name, answering, voters, needed) =>
       `当时 ${name} 的消息能发出，但只能收到 ${voters} 个投票节点中 ${answering} 个（含自己）的响应，多数派需要 ${needed} 个。`,
     remedy: (voters, ask, missing, isSplit) => {
       const text = could(remedies(voters, missing, isSplit), ask);
@@ -48,8 +48,9 @@ export const diagnoses: typeof english = {
     blocked: (name, message, isHeld) =>
       `当时 ${name} 依赖的链路${isHeld ? '扣留' : '丢弃'}了${message === '' ? '所有' : ` ${message} `}消息${could(['修复这些链路'], undefined)}。`,
     election: (name) => `当时 ${name} 能连通多数派，但还没有可提交日志的 Leader，请重试。`,
-    over: (name) => `当时 ${name} 已重新连上 Leader 和多数派，请重试。`,
-    short: (name, seconds) => `${name} 与 Leader 和多数派的连接正常，只是 ${seconds} 秒的超时太短，请改用 --command-timeout=5s。`,
+    recovered: (name) => `当时 ${name} 已重新连上 Leader 和多数派，请重试。`,
+    timeoutTooShort: (name, seconds) =>
+      `${name} 与 Leader 和多数派的连接正常，只是 ${seconds} 秒的超时太短，请改用 --command-timeout=5s。`,
   },
   now: {
     stopped: (name, ask) => `${name} 未运行：请启动它${orAsk(ask)}。`,
@@ -59,7 +60,7 @@ export const diagnoses: typeof english = {
     linkFrom: (name, leader, ask, isSplit) => `${name} 收不到 Leader ${leader} 的消息：请${healing(isSplit)}${orAsk(ask)}。`,
     quorum: (name, reached, voters, needed) =>
       `${name} 只能连通 ${voters} 个投票节点中的 ${reached} 个（含自己），多数派需要 ${needed} 个。`,
-    answers: (name, answering, voters, needed) =>
+    tooFewResponses: (name, answering, voters, needed) =>
       `${name} 的消息能发出，但只能收到 ${voters} 个投票节点中 ${answering} 个（含自己）的响应，多数派需要 ${needed} 个。`,
     remedy: (voters, ask, missing, isSplit) => {
       const ways = [...remedies(voters, missing, isSplit), ...(ask === undefined ? [] : [`改连 ${ask}`])];

@@ -25,9 +25,9 @@ const OPERATIONS: Readonly<Record<ClientOperation, string>> = {
 };
 
 export const headline: typeof english = {
-  statement: ({ said: status, note }: Explanation) =>
-    note === undefined ? describeLeader(status) : `${describeLeader(status)}，${describeActivity(note)}`,
-  said: describeLeader,
+  statement: ({ leaderStatus: status, activity }: Explanation) =>
+    activity === undefined ? describeLeader(status) : `${describeLeader(status)}，${describeActivity(activity)}`,
+  leaderStatus: describeLeader,
   why,
   refused,
 };
@@ -37,7 +37,7 @@ function describeLeader(status: LeaderStatus): string {
     case 'leads':
       return `当前 Leader：${status.leader}（任期 ${status.term}）`;
     case 'twoLeaders':
-      return `同时有 ${status.leaders} 个 Leader，${status.able ? `只有 ${status.current} 能提交` : '都无法提交'}`;
+      return `同时有 ${status.leaders} 个 Leader，${status.canCommit ? `只有 ${status.current} 能提交` : '都无法提交'}`;
     case 'splitBrain':
       return '脑裂：两个集群使用同一个集群 ID';
     case 'breach':
@@ -46,9 +46,9 @@ function describeLeader(status: LeaderStatus): string {
       return `Leader ${status.leader}（任期 ${status.term}）无法提交`;
     case 'blockedLeader':
       return `Leader ${status.leader} 阻塞在 fsync 上`;
-    case 'nobodyYet':
+    case 'noLeaderYet':
       return '尚未选出 Leader';
-    case 'nobody':
+    case 'noLeader':
       return status.stopped === undefined ? '当前没有 Leader' : `Leader ${status.stopped} 已${status.isPaused ? '暂停' : '停止'}`;
     case 'noQuorum':
       return '凑不齐多数派，选不出 Leader';
@@ -57,102 +57,102 @@ function describeLeader(status: LeaderStatus): string {
   }
 }
 
-function describeActivity(note: ClusterActivity): string {
-  switch (note.type) {
-    case 'rehearses':
-      return `${list(note.candidates)} 发起 PreVote（任期 ${note.term}）`;
+function describeActivity(activity: ClusterActivity): string {
+  switch (activity.type) {
+    case 'preVote':
+      return `${list(activity.candidates)} 发起 PreVote（任期 ${activity.term}）`;
     case 'campaigns':
-      return `${note.candidate} 发起选举（任期 ${note.term}）`;
-    case 'rivals':
-      return `${list(note.candidates)} 同时竞选（任期 ${note.term}）`;
-    case 'nobodyWon':
-      return `任期 ${note.term} 选票被瓜分`;
+      return `${activity.candidate} 发起选举（任期 ${activity.term}）`;
+    case 'severalCandidates':
+      return `${list(activity.candidates)} 同时竞选（任期 ${activity.term}）`;
+    case 'noWinner':
+      return `任期 ${activity.term} 选票被瓜分`;
     case 'notElected':
-      return `${note.candidate} 竞选失败`;
-    case 'timersRun':
+      return `${activity.candidate} 竞选失败`;
+    case 'awaitingTimeout':
       return '等待选举超时';
     case 'firstEntry':
       return '正在复制 no-op 日志';
     case 'asked':
-      return `${OPERATIONS[note.work]}请求发送中`;
-    case 'copied':
-      return `正在复制一条${OPERATIONS[note.work]}${note.work === 'compaction' ? '请求' : ''}`;
-    case 'checked':
+      return `${OPERATIONS[activity.operation]}请求发送中`;
+    case 'replicating':
+      return `正在复制一条${OPERATIONS[activity.operation]}${activity.operation === 'compaction' ? '请求' : ''}`;
+    case 'confirmingRead':
       return '读请求在等 ReadIndex';
     case 'committed':
-      return `${OPERATIONS[note.work]}已提交`;
+      return `${OPERATIONS[activity.operation]}已提交`;
     case 'answered':
-      if (note.result === 'compareFailed') return '事务的比较条件不成立';
-      return `${OPERATIONS[note.work]}${note.result === 'ok' ? '成功' : '返回错误'}`;
+      if (activity.result === 'compareFailed') return '事务的比较条件不成立';
+      return `${OPERATIONS[activity.operation]}${activity.result === 'ok' ? '成功' : '返回错误'}`;
     case 'waits':
-      return `${OPERATIONS[note.work]}请求等待中`;
+      return `${OPERATIONS[activity.operation]}请求等待中`;
     case 'leaseExpired':
       return '有租约过期';
     case 'autoCompacted':
       return '已自动压缩历史';
     case 'replaces':
-      return `${list(note.members)} 有日志冲突`;
+      return `${list(activity.members)} 有日志冲突`;
     case 'catchesUp':
-      return `${note.isLearner ? 'Learner ' : ''}${note.member} 正在追日志`;
-    case 'handsOver':
-      return `正在把 Leader 转移给 ${note.to}`;
+      return `${activity.isLearner ? 'Learner ' : ''}${activity.member} 正在追日志`;
+    case 'transfer':
+      return `正在把 Leader 转移给 ${activity.to}`;
     case 'alarm':
-      return note.alarm === 'nospace' ? 'NOSPACE 告警，拒绝 put' : 'CORRUPT 告警，拒绝写入';
+      return activity.alarm === 'nospace' ? 'NOSPACE 告警，拒绝 put' : 'CORRUPT 告警，拒绝写入';
     case 'joint':
       return '处于联合共识阶段';
     case 'stopped':
-      return `${list(note.members)} 已停止`;
+      return `${list(activity.members)} 已停止`;
     case 'paused':
-      return `${list(note.members)} 已暂停`;
+      return `${list(activity.members)} 已暂停`;
     case 'blocked':
-      return `${list(note.members)} 阻塞在 fsync 上`;
+      return `${list(activity.members)} 阻塞在 fsync 上`;
     case 'disk':
-      return `${note.member} 磁盘${note.isStalled ? '卡住' : '变慢'}`;
+      return `${activity.member} 磁盘${activity.isStalled ? '卡住' : '变慢'}`;
     case 'clockRate':
-      return `${note.member} 时钟走得${note.isFast ? '快' : '慢'}`;
+      return `${activity.member} 时钟走得${activity.isFast ? '快' : '慢'}`;
     case 'wallClock':
-      return `${note.member} 系统时间${note.error > 0 ? '快' : '慢'}了 ${durationText(Math.abs(note.error))}`;
+      return `${activity.member} 系统时间${activity.error > 0 ? '快' : '慢'}了 ${durationText(Math.abs(activity.error))}`;
     case 'shuttingDown':
-      return `${note.member} 正在关闭`;
+      return `${activity.member} 正在关闭`;
     case 'joining':
-      return `${list(note.members)} 尚未启动`;
+      return `${list(activity.members)} 尚未启动`;
     case 'threw':
-      return `${list(note.members)} 异常退出`;
+      return `${list(activity.members)} 异常退出`;
     case 'cutOff': {
-      const outgoing = note.deaf.length === 0 ? [] : [`消息发不到 ${list(note.deaf)}`];
-      const incoming = note.mute.length === 0 ? [] : [`收不到 ${list(note.mute)} 的消息`];
+      const outgoing = activity.notHearing.length === 0 ? [] : [`消息发不到 ${list(activity.notHearing)}`];
+      const incoming = activity.notHeard.length === 0 ? [] : [`收不到 ${list(activity.notHeard)} 的消息`];
       return [...outgoing, ...incoming].join('，');
     }
     case 'unreliable':
       return '网络不可靠';
     case 'fallsBehind':
-      return `${note.member} 日志落后`;
+      return `${activity.member} 日志落后`;
     case 'linksCut':
-      return `${note.count} 条链路已断开`;
+      return `${activity.count} 条链路已断开`;
     default:
-      return unreachable(note);
+      return unreachable(activity);
   }
 }
 
 function why(reason: Rationale): string {
   switch (reason.type) {
-    case 'calm':
-      return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。${voters(reason)}可容忍任意 ${reason.spare} 个故障。`;
+    case 'idle':
+      return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。${voters(reason)}可容忍任意 ${reason.tolerated} 个故障。`;
     case 'noHeartbeats':
     case 'waitsForSync':
     case 'disk':
     case 'clockRate':
     case 'wallClock':
       return machineReason(reason);
-    case 'alone':
+    case 'singleMember':
       return '只有一个投票节点，日志在本机落盘即提交。';
-    case 'spare':
-      return spare(reason);
+    case 'faultTolerance':
+      return describeTolerance(reason);
     case 'tooFew':
       return `${reason.members} 个节点的多数派是 ${reason.needed} 个，但${connected(reason.reached)}，新的写入无法提交。`;
     case 'firstTimer':
       return `Follower 收不到心跳，超时后就会发起选举。${reason.member} 将最先超时。`;
-    case 'rehearsal':
+    case 'preVote':
       return `${reason.candidate} 拿到 ${reason.needed} 张预投票才会增加任期、正式竞选，目前 ${reason.granted} 张。`;
     case 'votes':
       return votes(reason);
@@ -164,11 +164,11 @@ function why(reason: Rationale): string {
       return `这条空日志提交时，之前的日志会一并提交。${acks(reason)}`;
     case 'sent':
       return `客户端已把请求发往 ${reason.member}。`;
-    case 'passedOn':
+    case 'forwarded':
       return `${reason.member} 不是 Leader，把请求转发给 ${reason.leader}。`;
-    case 'cannotPass':
+    case 'cannotForward':
       return `${reason.member} 与 ${reason.leader} 之间的链路已断开，请求无法完成。`;
-    case 'lostOnWay':
+    case 'forwardLost':
       return `${reason.member} 转发的请求在途中丢失，不会重发。`;
     case 'notConnected':
       return reason.isCutOff ? '客户端与所有节点的网络都已断开。' : '客户端正在等待重连。';
@@ -192,14 +192,14 @@ function why(reason: Rationale): string {
         : `日志 ${reason.index} 撤销了租约 ${reason.lease}，${describeChanges(reason.changes)}。`;
     case 'compacted':
       return `revision ${reason.revision} 之前的历史已无法读取或 watch，各 key 的当前值不受影响。`;
-    case 'resigns': {
+    case 'stepsDown': {
       if (reason.silence === 0) return `${reason.old} 还不知道多数派已选出 ${reason.current}。`;
       const silent = `${reason.old} 已有 ${seconds(reason.silence)}没收到多数派的响应`;
       return `${silent}${reason.soon ? '，即将退为 Follower' : ''}。多数派已选出 ${reason.current}。`;
     }
-    case 'learns':
+    case 'learnsNewTerm':
       return `${reason.old} 一收到 ${reason.from} 的消息就会发现任期 ${reason.term}，随即退为 Follower。`;
-    case 'silent': {
+    case 'hearsNoQuorum': {
       const count = `只有 ${reason.reached} 个（含自己），多数派需要 ${reason.needed} 个`;
       const reach = reason.isHeard
         ? `${reason.leader} 的消息发得出去，响应却回不来：双向连通的节点${count}`
@@ -220,7 +220,7 @@ function why(reason: Rationale): string {
         ? `${compacted}，${reason.member} 只能靠快照追上。`
         : `${compacted}，因此改向 ${reason.member} 发送快照（索引 ${reason.index}）。`;
     }
-    case 'handsOver':
+    case 'transfer':
       return `${reason.to} 的日志已追平，不等选举超时，直接发起任期 ${reason.term + 1} 的选举。`;
     case 'joint':
       return `成员变更完成前，选举和提交都需要旧配置的 ${reason.old} 个节点和新配置的 ${reason.new} 个节点同意。`;
@@ -241,7 +241,7 @@ function why(reason: Rationale): string {
       return describeBreach(reason.breach)[1];
     case 'unsafe':
       return `已打开 ${reason.name}，通常的规则在这里不适用。`;
-    case 'goesOn':
+    case 'operational':
       return '其余节点继续运行。';
     default:
       return unreachable(reason);
@@ -270,10 +270,10 @@ function connected(reached: number): string {
   return reached === 1 ? '最多只能凑到 1 个' : `最多只有 ${reached} 个连通`;
 }
 
-function onMajority({ index, asked, follows, isDeaf, spreads }: Reason<'onMajority'>): string {
+function onMajority({ index, asked, follows, cannotHearLeader, isPropagating }: Reason<'onMajority'>): string {
   const mayRespond = `，${asked} ${follows ? '应用后即可' : '可以'}响应客户端`;
-  const then = asked === undefined ? '' : isDeaf ? `，但 ${asked} 收不到 Leader 的消息，还不知道` : mayRespond;
-  return `日志 ${index} 已在多数派落盘${then}。${spreads ? 'commit index 随后同步给 Follower。' : ''}`;
+  const then = asked === undefined ? '' : cannotHearLeader ? `，但 ${asked} 收不到 Leader 的消息，还不知道` : mayRespond;
+  return `日志 ${index} 已在多数派落盘${then}。${isPropagating ? 'commit index 随后同步给 Follower。' : ''}`;
 }
 
 function refused(reason: VoteRejection): string {
@@ -307,17 +307,17 @@ function voters({ members, learners }: { readonly members: number; readonly lear
   return `${members} 个${learners === 0 ? '节点' : '投票节点'}`;
 }
 
-function spare(reason: Reason<'spare'>): string {
+function describeTolerance(reason: Reason<'faultTolerance'>): string {
   const { running, needed } = reason;
   const quorum = `${voters(reason)}的多数派是 ${needed} 个`;
-  if (reason.spare > 0) {
+  if (reason.tolerated > 0) {
     return running === reason.members
-      ? `${quorum}，可容忍任意 ${reason.spare} 个故障。`
-      : `${quorum}，目前 ${running} 个在运行，还能容忍 ${reason.spare} 个故障。`;
+      ? `${quorum}，可容忍任意 ${reason.tolerated} 个故障。`
+      : `${quorum}，目前 ${running} 个在运行，还能容忍 ${reason.tolerated} 个故障。`;
   }
   return running === needed
     ? `${quorum}，目前正好 ${running} 个在运行，再故障一个就无法提交。`
-    : `${quorum}，${reason.vital.join('、')} ${reason.vital.length > 1 ? '中任何一个' : '一旦'}故障就凑不齐。`;
+    : `${quorum}，${reason.critical.join('、')} ${reason.critical.length > 1 ? '中任何一个' : '一旦'}故障就凑不齐。`;
 }
 
 function votes({ candidate, needed, granted, coming, unaware }: Reason<'votes'>): string {

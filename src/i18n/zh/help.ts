@@ -8,10 +8,10 @@ export const help: typeof english = {
   slow: (latency, speed) =>
     `页面默认慢放。一条消息约 ${latency} ms 就能送达，肉眼看不清，所以处理请求和选举时以 ${speed} 倍速播放，空闲时再加快。`,
   example: 'name 和 color 这两个 key 是页面自动写入的示例数据。',
-  see: '图例',
+  legend: '图例',
   colour: '颜色和数字表示任期，节点通过消息得知新任期。',
   red: '红色表示注入的故障。',
-  act: '操作方法',
+  controls: '操作方法',
   link: '点击链路可切断，再次点击可修复。',
   wall: '在空白处拖出一条线可制造网络分区。拖动分区标签可调整位置，点击标签可修复。',
   member: '点击节点可打开操作菜单。',
@@ -38,6 +38,6 @@ export const help: typeof english = {
     leave: '取消当前操作，或回到最新',
     help: '打开帮助',
   },
-  words: '术语表',
+  glossary: '术语表',
   close: '关闭',
 };

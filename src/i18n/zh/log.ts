@@ -19,7 +19,7 @@ export const log: typeof english = {
   scrollValue: (from, to, newest) => `第 ${from} 到 ${to} 条，共 ${newest} 条`,
   latest: '最新',
   short: { noop: 'no-op', txn: '事务', lease: '租约', conf: '成员变更', compact: '压缩', other: '' },
-  own: { memberAttributes: '节点信息', clusterVersion: '集群版本' },
+  internalEntries: { memberAttributes: '节点信息', clusterVersion: '集群版本' },
   roles: {
     leader: 'Leader',
     stale: '旧 Leader',
@@ -41,7 +41,7 @@ export const log: typeof english = {
     memberAttributes: (name) => `节点信息：${name} 的名称和客户端地址`,
     clusterVersion: (version) => `集群版本为 ${version}`,
   },
-  place: (term, index) => `任期 ${term} · 索引 ${index}`,
+  position: (term, index) => `任期 ${term} · 索引 ${index}`,
   fill: {
     memory: (name) => `${name}：仅在内存中`,
     disk: (name) => `${name}：已落盘`,
@@ -54,7 +54,7 @@ export const log: typeof english = {
   replacedBy: (term) => `将被任期 ${term} 已提交的条目覆盖`,
   absent: (name, index) => `${name} 还没有条目 ${index}`,
   compacted: (name, index, to) => `${name} 的日志已压缩到索引 ${to}，条目 ${index} 已包含在快照中`,
-  standing: { learner: 'Learner', joining: '未启动', removed: '已移除' },
+  membership: { learner: 'Learner', joining: '未启动', removed: '已移除' },
   catchingUp: '追赶中',
 
   legend: {

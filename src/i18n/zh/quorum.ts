@@ -13,7 +13,7 @@ export const quorum: typeof english = {
   disk: {
     ownDisk: '已落盘',
     counted: '已确认',
-    landsNext: '即将确认',
+    ackNext: '即将确认',
     ackSent: '确认返回中',
     onDisk: '已落盘',
     ackLost: '确认丢失',
@@ -38,7 +38,7 @@ export const quorum: typeof english = {
     ignored: '已忽略',
     ...OFFLINE,
   },
-  knows: { applied: '已应用', committed: '已提交', behind: '待同步', ...OFFLINE },
+  propagation: { applied: '已应用', committed: '已提交', behind: '待同步', ...OFFLINE },
 
   commit: (index, needed, voters, hasLearners) => `日志 ${index} 需要 ${needed}/${voters} 个${nodes(hasLearners)}确认`,
   commitJoint: (index) => `日志 ${index} 需要新旧两个多数派`,
@@ -47,7 +47,7 @@ export const quorum: typeof english = {
     const then = asked === '' ? '' : asked === leader ? '，然后响应客户端' : `；${asked} 也应用后再响应客户端`;
     return `${from} 的确认一到，${leader} 就提交并应用日志 ${index}${then}。`;
   },
-  onlyLanded: (leader, onDisk, index) => `日志 ${index} 已在 ${onDisk} 个节点落盘，但 ${leader} 只统计已收到的确认。`,
+  onlyReceivedAcks: (leader, onDisk, index) => `日志 ${index} 已在 ${onDisk} 个节点落盘，但 ${leader} 只统计已收到的确认。`,
   ownDisk: (leader) => `${leader} 自己还没落盘。`,
   ownDiskWhy: 'Leader 可以边写盘边发送，但落盘之后才能把自己算进多数派。',
   ownDiskAlone: '只在内存里的日志，宕机就会丢失。',
@@ -55,12 +55,12 @@ export const quorum: typeof english = {
   moreAcks: (more) => `还差 ${more} 个确认。`,
   sentWhy: (leader, names) => `${leader} 已向 ${list(names)} 发出 AppendEntries。Follower 先落盘，再确认。`,
   writingWhy: (names) => `${list(names)} 正在落盘：确认过的日志，宕机后也不能丢。`,
-  flyingWhy: (names) => `${list(names)} 已落盘，确认正在返回。`,
+  acksInFlightWhy: (names) => `${list(names)} 已落盘，确认正在返回。`,
   stoppedOnLinkWhy: (leader, names) => `网络故障使 ${leader} 的 AppendEntries 无法送达 ${names.join('、')}。`,
   waitingWhy: (leader) => `${leader} 会不断重试，直到 Follower 确认。`,
   tooFew: '可达的节点不够。',
   tooFewWhy: (leader, needed) => `${leader} 需要 ${needed} 个节点确认（含自己）。`,
-  carries: (from, to, term) =>
+  commitsOlderEntries: (from, to, term) =>
     `日志 ${range(from, to)} 会随日志 ${to + 1} 一起提交：只有当前任期（${term}）的日志才能按副本数提交。`,
 
   election: (name, needed, term) => `${name} 竞选任期 ${term}，需要${needed === undefined ? '两个多数派' : ` ${needed} 票`}`,
@@ -73,22 +73,22 @@ export const quorum: typeof english = {
   tooFewPreVotes: (name) => `${name} 凑不够预投票。`,
   asksAgain: '下次选举超时后它会重试。',
   cannotWinWhy: '其余节点要么已经投票，要么不可达。下次选举超时后会重新选举。',
-  rivals: (names) => `${list(names)} 也在竞选。`,
-  alsoAsk: (names) => `${list(names)} 也发起了 PreVote。`,
+  otherCandidates: (names) => `${list(names)} 也在竞选。`,
+  otherPreCandidates: (names) => `${list(names)} 也发起了 PreVote。`,
 
-  tie: (term, isOver) => `任期 ${term}：${isOver ? '选票被瓜分' : '暂时平票'}`,
-  tieBold: '没有 Candidate 领先。',
-  tieOver: (term) => `任期 ${term} 选不出 Leader。`,
-  tieWhy: (needed, best) => `当选需要 ${needed} 票，目前最多的只有 ${best} 票。每个节点每个任期只投一票。`,
+  splitVote: (term, isOver) => `任期 ${term}：${isOver ? '选票被瓜分' : '暂时平票'}`,
+  splitVoteBold: '没有 Candidate 领先。',
+  splitVoteOver: (term) => `任期 ${term} 选不出 Leader。`,
+  splitVoteWhy: (needed, best) => `当选需要 ${needed} 票，目前最多的只有 ${best} 票。每个节点每个任期只投一票。`,
   votedFor: { itself: '投自己', other: (name) => `投 ${name}`, none: '未投票', ...OFFLINE },
 
-  silence: '当前没有 Leader',
-  silenceStale: (leader) => `Leader ${leader} 已失去多数派`,
+  noLeader: '当前没有 Leader',
+  staleLeader: (leader) => `Leader ${leader} 已失去多数派`,
   timesOutFirst: (name) => `${name} 将最先超时。`,
-  silenceWhy: '选举超时是随机的，所以通常只有一个节点先发起选举。',
+  noLeaderWhy: '选举超时是随机的，所以通常只有一个节点先发起选举。',
 
-  deafBold: '它收到的响应不够。',
-  deafWhy: (checkQuorum) =>
+  hearsNoQuorumBold: '它收到的响应不够。',
+  hearsNoQuorumWhy: (checkQuorum) =>
     `Follower 还能收到心跳，不会发起选举。${checkQuorum ? '一个选举超时内得不到多数派响应，Leader 就会主动退位（CheckQuorum）。' : 'CheckQuorum 已关闭，Leader 不会主动退位。'}`,
 
   fsync: (members) => `${members.join('、')} 阻塞在 fsync 上`,
@@ -105,31 +105,31 @@ export const quorum: typeof english = {
 
   noQuorum: '凑不齐多数派',
   nothingCommits: '新的写入无法提交。',
-  revive: { start: '启动', resume: '恢复运行', either: '启动或恢复运行' },
+  restartVerbs: { start: '启动', resume: '恢复运行', either: '启动或恢复运行' },
   stoppedWhy: (needed, have, stopped, verb) =>
     `多数派需要 ${needed} 个节点，目前 ${have} 个在运行。请${needed - have === 1 ? `${verb} ${stopped.join(' 或 ')}` : `再${verb} ${needed - have} 个`}。`,
   splitWhy: (needed, have) => `多数派需要 ${needed} 个节点，目前最多 ${have} 个连通。请恢复断开的链路。`,
   callWaits: (call, asked, ends) => `${call} 要等 ${asked} 连上多数派${ends ? '，否则会超时' : ''}。`,
 
   conflict: (index) => `索引 ${index} 处日志冲突`,
-  claim: (what, term) => `${what}（任期 ${term}）：`,
-  claimCommitted: '已提交。',
-  claimDisks: (disks) => `${disks} 个节点已落盘。`,
+  conflictEntry: (what, term) => `${what}（任期 ${term}）：`,
+  conflictCommitted: '已提交。',
+  conflictDisks: (disks) => `${disks} 个节点已落盘。`,
   fateIsland: (island) => `分区 ${island} 不是多数派，这一条会被已提交的日志覆盖。`,
   fateNext: '它会被已提交的日志覆盖。',
   fateOpen: '保留还是被覆盖，取决于下一任 Leader 是谁。',
   fateLost: '有这一条的节点都无法当选：比它们日志新的节点太多。',
   fateLeads: (leader) => `Leader ${leader} 有这一条，只要不换 Leader 就会提交。`,
   fateSafe: '可能当选的节点都有这一条。',
-  fateYields: (leader) => `它会被 Leader ${leader} 的日志覆盖。`,
-  fateSleeping: (names) => `${list(names)} 重启后，它就会被覆盖。`,
+  fateOverwrittenByLeader: (leader) => `它会被 Leader ${leader} 的日志覆盖。`,
+  fateStopped: (names) => `${list(names)} 重启后，它就会被覆盖。`,
   winsSplit: (names) => `${list(names)} 连上 Leader 后，冲突的日志会被它覆盖。`,
   winsNext: (names) => `它会覆盖 ${list(names)} 上冲突的日志。`,
-  winsSleeping: (names) => `${list(names)} 重启后，冲突的日志会被它覆盖。`,
+  winsStopped: (names) => `${list(names)} 重启后，冲突的日志会被它覆盖。`,
 
   stuck: (call) => `${call} 等待中`,
   stuckBold: (name) => `${name} 无法提交这次写入。`,
-  doomed: '对应的日志已不可能提交。',
+  cannotBeCommitted: '对应的日志已不可能提交。',
   stuckUnaware: (index, name) => `日志 ${index} 已提交，但 ${name} 还不知道。`,
   stuckRead: (name) => `${name} 无法响应。`,
 
@@ -145,17 +145,17 @@ export const quorum: typeof english = {
   readAnswers: (member, leader) => `${member} 应用到 ${leader} 返回的索引后再读。`,
   readAnswersWhy: '这就是线性一致读：读开始前已完成的写入，一定读得到。',
 
-  catching: (name) => `${name} 正在追日志`,
-  catchingNote: (has, target) => `索引 ${has} / ${target}`,
-  catchingBold: (name, from, to) => `${name} 还缺已提交的日志 ${range(from, to)}。`,
-  catchingWhy: 'AppendEntries 带有前一条日志的索引和任期，对得上 Follower 才接受。',
+  catchUp: (name) => `${name} 正在追日志`,
+  catchUpNote: (has, target) => `索引 ${has} / ${target}`,
+  catchUpBold: (name, from, to) => `${name} 还缺已提交的日志 ${range(from, to)}。`,
+  catchUpWhy: 'AppendEntries 带有前一条日志的索引和任期，对得上 Follower 才接受。',
   snapshotBold: (leader, name, index) =>
     index === undefined ? `${name} 需要快照。` : `${leader} 正在向 ${name} 发送快照（索引 ${index}）。`,
   snapshotWhy: (leader, compacted) => `${leader} 的日志已压缩到索引 ${compacted}。快照直接传输完整的数据，不再逐条补日志。`,
   learnerWhy: 'Learner 只同步日志，不计入多数派。',
   probingBold: (leader) => `${leader} 正在探测双方日志最后一致的位置。`,
   probingWhy: '前一条日志对不上，Follower 就拒绝 AppendEntries，并提示下次从哪里试。',
-  alsoLate: (others) => `另有 ${others} 个节点落后。`,
+  othersBehind: (others) => `另有 ${others} 个节点落后。`,
 
   transfer: (name) => `Leader 正在转移给 ${name}`,
   transferBold: (leader, to) => `${leader} 通知 ${to} 立即发起选举（MsgTimeoutNow）。`,
@@ -167,17 +167,18 @@ export const quorum: typeof english = {
   side: { old: '旧', new: '新' },
   learner: 'Learner',
 
-  spread: (index) => `日志 ${index} 已提交`,
-  spreadBold: '各节点得知后就会应用。',
-  spreadWhy: (leader) => `commit index 随 ${leader} 的后续消息同步给 Follower。`,
+  commitPropagation: (index) => `日志 ${index} 已提交`,
+  commitPropagationBold: '各节点得知后就会应用。',
+  commitPropagationWhy: (leader) => `commit index 随 ${leader} 的后续消息同步给 Follower。`,
 
-  calm: (index, applied, voters, hasLearners) => `${applied}/${voters} 个${nodes(hasLearners)}已应用到索引 ${index}`,
+  idle: (index, applied, voters, hasLearners) => `${applied}/${voters} 个${nodes(hasLearners)}已应用到索引 ${index}`,
   unreliable: '网络不可靠。',
   unreliableWhy: '还能容忍几个节点故障，取决于哪些消息能送达。',
-  calmEmpty: '还没有已提交的日志',
-  calmSpare: (spare, hasLearners) => (spare === 0 ? '没有容错余量。' : `可容忍任意 ${spare} 个${nodes(hasLearners)}故障。`),
-  calmWhy: (leader, members) => (members === 1 ? `${leader} 自己就是多数派。` : '剩下的节点仍能构成多数派。'),
-  calmNoneWhy: (vital) => `${list(vital)} ${vital.length > 1 ? '中任何一个' : '一旦'}故障，就凑不齐多数派。`,
+  idleEmpty: '还没有已提交的日志',
+  faultTolerance: (tolerated, hasLearners) =>
+    tolerated === 0 ? '没有容错余量。' : `可容忍任意 ${tolerated} 个${nodes(hasLearners)}故障。`,
+  faultToleranceWhy: (leader, members) => (members === 1 ? `${leader} 自己就是多数派。` : '剩下的节点仍能构成多数派。'),
+  noFaultToleranceWhy: (critical) => `${list(critical)} ${critical.length > 1 ? '中任何一个' : '一旦'}故障，就凑不齐多数派。`,
 
   breach: '安全性已被破坏',
   breachBold: '已提交的日志不再可靠。',

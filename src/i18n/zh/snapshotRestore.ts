@@ -33,7 +33,7 @@ export const snapshotRestore: typeof english = {
   begins: (text) => text,
   database: '这是真实 etcd 的数据库文件。etcdscope 只能恢复自己的 snapshot save 生成的文件。',
   empty: '文件为空。',
-  cutShort: '文件不完整，末尾被截断。',
+  truncated: '文件不完整，末尾被截断。',
   tooLong: '文件保存之后又被追加了内容。',
   sizes: (from, to, said, size) => `第 ${from} – ${to} 字节记录的大小：${said} 字节。\n实际大小：${size} 字节。`,
   large: (size, most) => `文件大小为 ${size} 字节，超过上限 ${most} 字节（每个节点都要保存一份完整副本）。`,
@@ -46,6 +46,6 @@ export const snapshotRestore: typeof english = {
   },
   changed: '哈希校验失败，文件保存后被修改过。',
   hashes: (at, said, is) => `第 1 – ${at} 字节的 SHA-256：\n${is}\n第 ${at + 1} – ${at + 32} 字节记录的哈希：\n${said}`,
-  strange: '哈希校验通过，但快照内容无效。第一处错误：',
+  invalidContents: '哈希校验通过，但快照内容无效。第一处错误：',
   unreadable: '浏览器无法读取这个文件：',
 };

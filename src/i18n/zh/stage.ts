@@ -93,8 +93,8 @@ export const stage: typeof english = {
   cutOneWay: (from, to) => `只切断 ${from} → ${to}`,
   heal: '修复',
   slow: (ms) => `延迟设为 ${ms} ms`,
-  quicken: '重置延迟',
-  takes: (ms) => `${ms} ms`,
+  resetLatency: '重置延迟',
+  latency: (ms) => `${ms} ms`,
   onLinks: (count, total) => (count === total ? '所有链路：' : `${count} 条链路：`),
 
   stop: (name) => `让 ${name} 宕机`,
@@ -133,12 +133,12 @@ export const stage: typeof english = {
   clientsPaused: (numbers) => `客户端 ${numbers} 已暂停`,
   clientsIsolated: (numbers) => `客户端 ${numbers} 已断网`,
   notBefore: (clock) => `${clock} 起可用（节点需连接满 5 秒）`,
-  memberVerbs: (name) => `${name} 的操作`,
+  memberActions: (name) => `${name} 的操作`,
 
   split: (sides) => `分区 ${sides}`,
   wall: '分区线',
   removeWall: (sides) => `修复分区 ${sides}`,
-  power: { commit: '能提交', elect: '能选举', none: '无法提交' },
+  groupAbility: { commit: '能提交', elect: '能选举', none: '无法提交' },
   island: (label, names, reached, needed, power) =>
     `分区 ${label}：${names}；需要 ${needed} 个投票节点，现有 ${reached} 个，${{ commit: '能提交', elect: '能选出 Leader', none: '无法提交' }[power]}`,
 
@@ -149,8 +149,8 @@ export const stage: typeof english = {
   compareFailedAt: (name) => `${name} 返回 FAILURE`,
   refusedBy: (name, isUp) => `${name} ${isUp ? '返回' : '已返回'}错误`,
 
-  chipCut: '点击切断',
-  chipSplit: '拖动制造分区',
+  cutHint: '点击切断',
+  partitionHint: '拖动制造分区',
   past: '正在回看历史，在此操作会新建分支。',
 
   flight: {
@@ -177,5 +177,5 @@ export const stage: typeof english = {
   lost: '已丢弃',
   effects: { held: '被扣留', delayed: '被延迟', duplicated: '重复消息' },
   clickToInspect: '点击查看详情',
-  flightWay: (from, to, term) => `${from} → ${to}，任期 ${term}`,
+  flightRoute: (from, to, term) => `${from} → ${to}，任期 ${term}`,
 };

@@ -8,7 +8,7 @@ export const tutorial: typeof english = {
   searchHint: '租约、watch、任期……',
   visited: (visited, all) => `已看 ${visited}/${all}`,
   isVisited: '已看',
-  goOn: (row) => `从第 ${row} 条继续`,
+  continueAt: (row) => `从第 ${row} 条继续`,
   nothing: '没有匹配的内容。',
   close: '关闭',
   lesson: (title) => `课程：${title}`,
@@ -23,7 +23,7 @@ export const tutorial: typeof english = {
   reopen: '打开',
   back: '回到本条',
   list: '教程目录',
-  before: '上一条',
+  previous: '上一条',
   next: '下一条',
   leave: '退出教程',
 };

@@ -47,7 +47,7 @@ export function* replayChallenge(challenge: Challenge, journal: readonly Journal
   const played = [...setup, ...journal.slice(setup.length, accepted)].map(({ at, action }, order) => ({ at, order, action }));
   const run = createInlineRun(scenario, { journal: played });
   const recording = createRecording(scenario.members, scenario);
-  recording.begun = initialStoreOf(scenario);
+  recording.initialStore = initialStoreOf(scenario);
   const judge = new Judge(challenge, recording);
   let live = start;
   let step = MAX_STEP;

@@ -32,50 +32,50 @@ const FUNCTIONS = {
   /** Number of running members that consider themselves leader. */
   leaders: ({ frame }: RunMoment) => running(frame).filter(({ role }) => role === 'leader').length,
   /** `stopped` for any member that is not running, including a paused one. */
-  role: (seen: RunMoment, n: Value) => (isUp(seen, n) ? (memberOf(seen, n)?.role ?? '') : 'stopped'),
-  term: (seen: RunMoment, n: Value) => memberOf(seen, n)?.term ?? 0,
+  role: (moment: RunMoment, n: Value) => (isUp(moment, n) ? (memberOf(moment, n)?.role ?? '') : 'stopped'),
+  term: (moment: RunMoment, n: Value) => memberOf(moment, n)?.term ?? 0,
   /** The member it voted for in its current term. */
-  vote: (seen: RunMoment, n: Value) => memberOf(seen, n)?.vote ?? 0,
-  commit: (seen: RunMoment, n: Value) => memberOf(seen, n)?.commitIndex ?? 0,
-  applied: (seen: RunMoment, n: Value) => memberOf(seen, n)?.appliedIndex ?? 0,
+  vote: (moment: RunMoment, n: Value) => memberOf(moment, n)?.vote ?? 0,
+  commit: (moment: RunMoment, n: Value) => memberOf(moment, n)?.commitIndex ?? 0,
+  applied: (moment: RunMoment, n: Value) => memberOf(moment, n)?.appliedIndex ?? 0,
   /** Index of the first entry that it has not compacted. */
-  first: (seen: RunMoment, n: Value) => memberOf(seen, n)?.firstIndex ?? 0,
+  first: (moment: RunMoment, n: Value) => memberOf(moment, n)?.firstIndex ?? 0,
   /** Index of its last entry. */
-  last: (seen: RunMoment, n: Value) => lastOf(memberOf(seen, n)),
-  termAt: (seen: RunMoment, n: Value, index: Value) => termAt(memberOf(seen, n), Number(index)),
+  last: (moment: RunMoment, n: Value) => lastOf(memberOf(moment, n)),
+  termAt: (moment: RunMoment, n: Value, index: Value) => termAt(memberOf(moment, n), Number(index)),
   /** The terms of all its entries, concatenated. */
-  terms: (seen: RunMoment, n: Value) => {
-    const member = memberOf(seen, n);
+  terms: (moment: RunMoment, n: Value) => {
+    const member = memberOf(moment, n);
     return Array.from({ length: lastOf(member) }, (_, i) => termAt(member, i + 1)).join('');
   },
   /** The leader's match index for a member. */
-  match: (seen: RunMoment, leader: Value, n: Value) => memberOf(seen, leader)?.progress[Number(n) - 1]?.match ?? 0,
+  match: (moment: RunMoment, leader: Value, n: Value) => memberOf(moment, leader)?.progress[Number(n) - 1]?.match ?? 0,
   /** Number of snapshots from leaders that it has installed. */
-  snaps: (seen: RunMoment, n: Value) => memberOf(seen, n)?.snapshotsInstalled ?? 0,
+  snaps: (moment: RunMoment, n: Value) => memberOf(moment, n)?.snapshotsInstalled ?? 0,
   /** Number of voters, running or not, in the latest configuration that any member has applied. */
   voters: ({ frame: { config } }: RunMoment) => config.voters.length + config.unplacedVoters,
   removals: ({ frame, journal }: RunMoment) => removalCount(frame, journal),
-  leases: (seen: RunMoment, n: Value) => leaseCount(seen.frame, memberOf(seen, n)?.appliedIndex ?? 0),
+  leases: (moment: RunMoment, n: Value) => leaseCount(moment.frame, memberOf(moment, n)?.appliedIndex ?? 0),
   sinceAlarm: ({ frame }: RunMoment) => timeSinceAlarm(frame),
   bumped: ({ frame, journal }: RunMoment) => restoreBump(frame, journal),
   quorum: ({ frame }: RunMoment) => frame.quorum,
-  isVoter: (seen: RunMoment, n: Value) => memberOf(seen, n)?.isVoter ?? false,
-  isLearner: (seen: RunMoment, n: Value) => memberOf(seen, n)?.isLearner ?? false,
+  isVoter: (moment: RunMoment, n: Value) => memberOf(moment, n)?.isVoter ?? false,
+  isLearner: (moment: RunMoment, n: Value) => memberOf(moment, n)?.isLearner ?? false,
   /** A key's value in a member's own store; '' if the key is absent. */
-  kv: (seen: RunMoment, n: Value, key: Value) => valueAt(seen, Number(n), String(key)) ?? '',
+  kv: (moment: RunMoment, n: Value, key: Value) => valueAt(moment, Number(n), String(key)) ?? '',
   /** Number of keys with this prefix in a member's own store. */
-  keys: (seen: RunMoment, n: Value, prefix: Value) =>
-    [...new Set([...seen.frame.begun.values.keys(), ...seen.frame.changes.keys()])].filter(
-      (key) => key.startsWith(String(prefix)) && valueAt(seen, Number(n), key) !== undefined,
+  keys: (moment: RunMoment, n: Value, prefix: Value) =>
+    [...new Set([...moment.frame.initialStore.values.keys(), ...moment.frame.changes.keys()])].filter(
+      (key) => key.startsWith(String(prefix)) && valueAt(moment, Number(n), key) !== undefined,
     ).length,
   /** The revision of a member's own store. */
-  rev: (seen: RunMoment, n: Value) => revisionAfter(seen.frame, memberOf(seen, n)?.appliedIndex ?? 0),
+  rev: (moment: RunMoment, n: Value) => revisionAfter(moment.frame, memberOf(moment, n)?.appliedIndex ?? 0),
   /** A key's version, create_revision and mod_revision in a member's own store; 0 if the key is absent. */
-  ver: (seen: RunMoment, n: Value, key: Value) => keyRevisions(seen.frame, memberOf(seen, n), String(key)).version,
-  create: (seen: RunMoment, n: Value, key: Value) => keyRevisions(seen.frame, memberOf(seen, n), String(key)).create,
-  mod: (seen: RunMoment, n: Value, key: Value) => keyRevisions(seen.frame, memberOf(seen, n), String(key)).mod,
+  ver: (moment: RunMoment, n: Value, key: Value) => keyRevisions(moment.frame, memberOf(moment, n), String(key)).version,
+  create: (moment: RunMoment, n: Value, key: Value) => keyRevisions(moment.frame, memberOf(moment, n), String(key)).create,
+  mod: (moment: RunMoment, n: Value, key: Value) => keyRevisions(moment.frame, memberOf(moment, n), String(key)).mod,
   /** The revision that a member's own store was last compacted at. */
-  compacted: (seen: RunMoment, n: Value) => compactedRevision(seen.frame, memberOf(seen, n)?.appliedIndex ?? 0),
+  compacted: (moment: RunMoment, n: Value) => compactedRevision(moment.frame, memberOf(moment, n)?.appliedIndex ?? 0),
   /** Whether a transaction that repeats an earlier one exactly has just been answered. */
   retried: ({ frame, journal }: RunMoment) => {
     const txns = journal.flatMap(({ action }) => (action.type === 'call' && action.request.type === 'txn' ? [action] : []));
@@ -114,10 +114,10 @@ const FUNCTIONS = {
     return Math.max(0, ...puts.map(({ begunAt, endedAt }) => endedAt - begunAt));
   },
   /** Number of distinct values that simultaneous serializable reads of one key have just returned. */
-  answers: (seen: RunMoment) =>
+  answers: (moment: RunMoment) =>
     Math.max(
       0,
-      ...serializableReads(seen).map((reads) => new Set(reads.map(({ member, key }) => valueAt(seen, member, key))).size),
+      ...serializableReads(moment).map((reads) => new Set(reads.map(({ member, key }) => valueAt(moment, member, key))).size),
     ),
 } as const;
 
@@ -165,17 +165,17 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
 };
 
 /** Binds the cluster functions to one moment of a run. */
-export function factsOf(moment: RunMoment): Vocabulary {
-  const seen = { ...moment, frame: withPausedHealth(moment.frame) };
-  const functions: Readonly<Record<string, (seen: RunMoment, ...args: readonly Value[]) => Value>> = FUNCTIONS;
+export function factsOf(given: RunMoment): Vocabulary {
+  const moment = { ...given, frame: withPausedHealth(given.frame) };
+  const functions: Readonly<Record<string, (moment: RunMoment, ...args: readonly Value[]) => Value>> = FUNCTIONS;
   return {
     call(name, args) {
       const fn = functions[name];
       assert(fn !== undefined, 'a condition is type-checked before it is evaluated', { name });
-      const reason = whyNoValue(seen, name, args);
-      return reason === undefined ? fn(seen, ...args) : { reason };
+      const reason = whyNoValue(moment, name, args);
+      return reason === undefined ? fn(moment, ...args) : { reason };
     },
-    running: running(seen.frame).map(({ ordinal }) => ordinal),
+    running: running(moment.frame).map(({ ordinal }) => ordinal),
   };
 }
 
@@ -184,16 +184,16 @@ const REVISIONS: readonly string[] = ['rev', 'ver', 'create', 'mod', 'compacted'
 /** The functions that read a member's volatile state. Its term, vote and log are on its disk, and can be read while it is stopped. */
 const VOLATILE: ReadonlySet<string> = new Set(['commit', 'applied', 'match', 'kv', 'keys', ...REVISIONS]);
 
-function whyNoValue(seen: RunMoment, name: string, args: readonly Value[]): string | undefined {
+function whyNoValue(moment: RunMoment, name: string, args: readonly Value[]): string | undefined {
   const signatures: Readonly<Record<string, Signature>> = CLUSTER_FUNCTIONS;
   for (const ordinal of args.filter((_, i) => signatures[name]?.parameters[i] === 'member')) {
     if (ordinal === 0) return `${name} was called with no member (0)`;
-    const member = memberOf(seen, ordinal);
+    const member = memberOf(moment, ordinal);
     if (member === undefined || !(member.hasStarted || isPresent(member))) return `n${ordinal} is not a member`;
   }
-  const member = VOLATILE.has(name) ? memberOf(seen, args[0] ?? 0) : undefined;
+  const member = VOLATILE.has(name) ? memberOf(moment, args[0] ?? 0) : undefined;
   if (member === undefined) return undefined;
-  if (seen.frame.begun.index > 0 && REVISIONS.includes(name)) return 'the cluster was restored from a snapshot';
+  if (moment.frame.initialStore.index > 0 && REVISIONS.includes(name)) return 'the cluster was restored from a snapshot';
   if (member.health !== 'up' && member.health !== 'paused') return `n${member.ordinal} is stopped`;
   return name === 'match' && member.role !== 'leader' ? `n${member.ordinal} is not a leader` : undefined;
 }
@@ -210,8 +210,8 @@ function memberOf({ frame }: RunMoment, ordinal: Value): MemberFrame | undefined
   return frame.members[Number(ordinal) - 1];
 }
 
-function isUp(seen: RunMoment, ordinal: Value): boolean {
-  return memberOf(seen, ordinal)?.health === 'up';
+function isUp(moment: RunMoment, ordinal: Value): boolean {
+  return memberOf(moment, ordinal)?.health === 'up';
 }
 
 function lastOf(member: MemberFrame | undefined): number {
@@ -222,9 +222,9 @@ function termAt(member: MemberFrame | undefined, index: number): number {
   return member === undefined ? 0 : logTerm(member.log, index);
 }
 
-function valueAt(seen: RunMoment, ordinal: number, key: string): string | undefined {
-  const member = memberOf(seen, ordinal);
-  return member && appliedValue(seen.frame, member, key).value;
+function valueAt(moment: RunMoment, ordinal: number, key: string): string | undefined {
+  const member = memberOf(moment, ordinal);
+  return member && appliedValue(moment.frame, member, key).value;
 }
 
 /** Serializable reads that have just been answered, grouped by key and start time. */

@@ -17,7 +17,7 @@ export function leaseCount(frame: Frame, appliedIndex: number): number {
 export function removalCount(frame: Frame, journal: readonly JournalEntry[]): number {
   return journal.filter(({ action }) => {
     const entry = action.type === 'call' && action.request.type === 'memberRemove' ? frame.entryOfCall.get(action.call) : undefined;
-    return entry !== undefined && entry.index <= frame.flag && entry.term === committedTerm(frame, entry.index);
+    return entry !== undefined && entry.index <= frame.highestCommitIndex && entry.term === committedTerm(frame, entry.index);
   }).length;
 }
 
@@ -28,7 +28,7 @@ export function timeSinceAlarm(frame: Frame): SimTime {
 }
 
 /** The `--bump-revision` of the latest restore; 0 unless the current cluster has begun at the backup's index. */
-export function restoreBump({ newCluster, begun }: Frame, journal: readonly JournalEntry[]): number {
+export function restoreBump({ newCluster, initialStore }: Frame, journal: readonly JournalEntry[]): number {
   const action = journal.findLast((entry) => entry.action.type === 'restore')?.action;
-  return action?.type === 'restore' && newCluster?.index === begun.index ? action.bumpRevision : 0;
+  return action?.type === 'restore' && newCluster?.index === initialStore.index ? action.bumpRevision : 0;
 }

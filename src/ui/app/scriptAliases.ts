@@ -1,5 +1,5 @@
-/** The names that scripts use for members of `Run` that the source calls differently. They are public API (`docs/scripting.md`). */
-import type { LineFilter } from '../../view/index.ts';
+/** The names that scripts use for members of `Run` and `Frame` that the source calls differently. They are public API (`docs/scripting.md`). */
+import type { Frame, LineFilter } from '../../view/index.ts';
 import type { Run } from '../../workers/index.ts';
 
 export type ScriptedRun = Run & ReturnType<typeof aliasesOf> & { again(): ScriptedRun };
@@ -10,10 +10,20 @@ export function withScriptAliases(run: Run): ScriptedRun {
   return Object.assign(run, aliasesOf(run), { again: () => withScriptAliases(run.recreate()) });
 }
 
+/** Changes the frame itself, because the page compares frames and members by identity. */
+function withFrameAliases(frame: Frame): Frame {
+  for (const member of frame.members) Object.assign(member, { passed: member.lastForwarded });
+  const { highestCommitIndex: flag, initialStore: begun, linkCutAt: partedAt, linkRestoredAt: rejoinedAt } = frame;
+  return Object.assign(frame, { flag, begun, partedAt, rejoinedAt });
+}
+
 function aliasesOf(run: Run) {
+  const { frame, publishedFrame } = run;
   return {
+    frame: () => withFrameAliases(frame()),
+    publishedFrame: () => withFrameAliases(publishedFrame()),
     isKept: run.isReopened,
-    told: run.publishedFrame,
+    told: () => run.publishedFrame(),
     beats: run.publishTicks,
     describe: run.setAnnotations,
     undone: run.pendingActions,

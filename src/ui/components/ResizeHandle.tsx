@@ -66,11 +66,11 @@ export function ResizeHandle({ region, side }: EdgeProps) {
       data-edge={region}
       data-arrows="own"
       aria-orientation={side === 'left' ? 'vertical' : 'horizontal'}
-      aria-label={messages.edge[region]}
+      aria-label={messages.splitters[region]}
       aria-valuenow={size}
       aria-valuemin={MIN_SIZE[region]}
       aria-valuemax={Math.max(size, Math.round(side === 'left' ? window.innerWidth / 2 : window.innerHeight - 300))}
-      title={messages.edgeTitle}
+      title={messages.splitterTitle}
       onPointerDown={(event) => {
         if (event.button !== 0) return;
         event.preventDefault(); // prevents text selection

@@ -6,15 +6,15 @@ import type { Selectable } from './stores/selection.ts';
 /** The request, entry or member that the headline describes. */
 export function headlineSubject(frame: Frame): Selectable | undefined {
   const explanation = explain(frame);
-  const { note, why } = explanation;
-  if (note !== undefined && 'work' in note) {
+  const { activity, why } = explanation;
+  if (activity !== undefined && 'work' in activity) {
     const requests = frame.calls.filter(({ kind }) => REQUEST_KINDS.includes(kind));
     const call = requests.findLast(({ state }) => state === 'open') ?? requests.at(-1);
     if (call !== undefined) return { type: 'call', call: call.id };
   }
   if (why.type === 'overwrites') {
     const status = quorumStatusOf(frame);
-    const claim = status.type === 'twice' ? status.claims.find(({ holders }) => !holders.includes(why.leader)) : undefined;
+    const claim = status.type === 'logConflict' ? status.entries.find(({ holders }) => !holders.includes(why.leader)) : undefined;
     if (claim !== undefined) return { type: 'entry', term: claim.entry.term, index: claim.entry.index };
   }
   const member =
@@ -26,12 +26,12 @@ export function headlineSubject(frame: Frame): Selectable | undefined {
 }
 
 /** The candidate, the stale leader, the member blocked in fsync or the crashed leader, if the headline names one. */
-function nameIn({ said, note, why }: Explanation): string | undefined {
-  if (note !== undefined && 'candidate' in note) return note.candidate;
-  if (note !== undefined && 'candidates' in note) return note.candidates[0];
-  if (why.type === 'resigns' || why.type === 'learns') return why.old;
+function nameIn({ leaderStatus, activity, why }: Explanation): string | undefined {
+  if (activity !== undefined && 'candidate' in activity) return activity.candidate;
+  if (activity !== undefined && 'candidates' in activity) return activity.candidates[0];
+  if (why.type === 'stepsDown' || why.type === 'learnsNewTerm') return why.old;
   if (why.type === 'waitsForSync') return why.members[0];
-  return said.type === 'nobody' ? said.stopped : undefined;
+  return leaderStatus.type === 'noLeader' ? leaderStatus.stopped : undefined;
 }
 
 const REQUEST_KINDS: readonly string[] = ['put', 'get', 'delete', 'txn'];
@@ -39,7 +39,7 @@ const REQUEST_KINDS: readonly string[] = ['put', 'get', 'delete', 'txn'];
 /** The vote request that a voter on the quorum card has decided or is to decide; the voter itself if there is none. */
 export async function voteSubject(history: RunHistory, frame: Frame, voter: number): Promise<Selectable> {
   const status = quorumStatusOf(frame);
-  const votedFor = status.type === 'tie' ? status.voters.find(({ member }) => member === voter)?.vote : undefined;
+  const votedFor = status.type === 'splitVote' ? status.voters.find(({ member }) => member === voter)?.vote : undefined;
   const candidate = memberNamed(frame, status.type === 'votes' ? status.candidate : votedFor);
   const events = candidate === undefined ? [] : await history.query('eventsSince', frame.time + 1, campaignStart(candidate));
   const request = events

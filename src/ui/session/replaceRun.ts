@@ -68,7 +68,7 @@ function makeCurrent(
 
 /** Replaces the run with a fresh cluster. */
 export function resetCluster(app: AppServices, members: number): void {
-  replaceRun(app, { run: app.runs.getState().start(members), toast: (messages) => messages.chrome.fresh(members) });
+  replaceRun(app, { run: app.runs.getState().start(members), toast: (messages) => messages.chrome.newCluster(members) });
 }
 
 /** Returns to the previous run and its activity, or to a fresh cluster. The run plays if it did before. */
@@ -83,7 +83,7 @@ export function returnToPreviousRun(app: AppServices, changes: Omit<Replacement,
 export function swapRuns(app: AppServices): void {
   if (app.runs.getState().before === undefined) return;
   returnToPreviousRun(app);
-  app.toasts.getState().show({ text: (messages) => messages.chrome.wentBack, undo: () => swapRuns(app), tone: 'done' });
+  app.toasts.getState().show({ text: (messages) => messages.chrome.returnedToPrevious, undo: () => swapRuns(app), tone: 'done' });
 }
 
 /** Closes a lesson or the tutorial while its run stays. */

@@ -10,51 +10,52 @@ import { explainEffect, explainInternalWrite } from './storeChanges.ts';
 
 export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding | undefined {
   const call = frame.calls.findLast((candidate) => operationOf(candidate) !== undefined && isInProgress(candidate, frame.time));
-  const work = call === undefined ? undefined : operationOf(call);
-  if (call === undefined || work === undefined) return undefined;
+  const operation = call === undefined ? undefined : operationOf(call);
+  if (call === undefined || operation === undefined) return undefined;
   const asked = frame.members[call.member - 1];
   const name = asked?.name ?? '';
   if (call.state === 'ok' || call.answer !== undefined) {
     const isCommitted = call.index > 0 && fateOf(frame, call.term, call.index) === 'committed';
     const why = isCommitted ? (explainEffect(frame, call) ?? onMajority(frame, leader, call)) : explainTolerance(frame, leader);
-    return { note: answered(call, work), why };
+    return { activity: answered(call, operation), why };
   }
-  if (frame.time < call.arrivesAt) return { note: { type: 'asked', work }, why: { type: 'sent', member: name } };
+  if (frame.time < call.arrivesAt) return { activity: { type: 'asked', operation }, why: { type: 'sent', member: name } };
   if (call.index > 0 && call.index <= leader.commitIndex && fateOf(frame, call.term, call.index) === 'committed') {
-    return { note: { type: 'committed', work }, why: onMajority(frame, leader, call) };
+    return { activity: { type: 'committed', operation }, why: onMajority(frame, leader, call) };
   }
   if (call.index > 0 && chunkAt(leader.log, call.index) === call.term) {
     // An entry of an earlier term commits with the leader's no-op, not by counting its own replicas. Raft §5.4.2.
     if (call.term < leader.term) return explainFirstEntry(frame, leader);
-    return { note: { type: 'copied', work }, why: { type: 'counting', ...acksOf(frame, leader, call.index) } };
+    return { activity: { type: 'replicating', operation }, why: { type: 'counting', ...acksOf(frame, leader, call.index) } };
   }
   // A process that has booted since the request arrived does not have it.
   if (asked === undefined || (call.index === 0 && asked.health === 'up' && asked.since > call.arrivesAt)) {
     const isCutOff = frame.faults.isolatedClients.includes(call.client);
-    return { note: { type: 'waits', work }, why: { type: 'notConnected', isCutOff } };
+    return { activity: { type: 'waits', operation }, why: { type: 'notConnected', isCutOff } };
   }
   if (asked.health !== 'up')
     return {
-      note: { type: 'waits', work },
+      activity: { type: 'waits', operation },
       why: { type: 'notRunning', member: name, ...(asked.health === 'paused' && { isPaused: true }) },
     };
   if (call.index > 0) {
     // A leader that has since been deposed appended the entry, and no member forwards the request again.
     return {
-      note: { type: 'waits', work },
+      activity: { type: 'waits', operation },
       why: { type: 'neverCommitted', leader: leader.name, index: call.index, term: call.term },
     };
   }
   const isLost = call.kind !== 'get' && forwardingStateOf(frame, asked, call) === 'lost';
   if (isLost && (asked.leader !== leader.ordinal || reaches(frame, asked, leader)))
-    return { note: { type: 'waits', work }, why: { type: 'lostOnWay', member: name } };
-  if (asked.leader === 0) return { note: { type: 'waits', work }, why: { type: 'knowsNoLeader', member: name } };
+    return { activity: { type: 'waits', operation }, why: { type: 'forwardLost', member: name } };
+  if (asked.leader === 0) return { activity: { type: 'waits', operation }, why: { type: 'knowsNoLeader', member: name } };
   if (!reaches(frame, asked, leader)) {
-    return { note: { type: 'waits', work }, why: { type: 'cannotPass', member: name, leader: leader.name } };
+    return { activity: { type: 'waits', operation }, why: { type: 'cannotForward', member: name, leader: leader.name } };
   }
-  if (work === 'read') return { note: { type: 'checked' }, why: { type: 'readChecks', leader: leader.name } };
-  if (asked !== leader) return { note: { type: 'asked', work }, why: { type: 'passedOn', member: name, leader: leader.name } };
-  return { note: { type: 'waits', work }, why: explainTolerance(frame, leader) };
+  if (operation === 'read') return { activity: { type: 'confirmingRead' }, why: { type: 'readChecks', leader: leader.name } };
+  if (asked !== leader)
+    return { activity: { type: 'asked', operation }, why: { type: 'forwarded', member: name, leader: leader.name } };
+  return { activity: { type: 'waits', operation }, why: explainTolerance(frame, leader) };
 }
 
 /** The latest write, for a moment after it has completed, if it was a txn, a compaction or a lease expiry. */
@@ -62,24 +63,24 @@ export function explainRecentWrite(frame: Frame, leader: MemberFrame): Finding |
   const call = frame.calls.findLast(({ index, state }) => index > 0 && state === 'ok');
   const internal = explainInternalWrite(frame, leader, call?.index ?? 0);
   if (internal !== undefined || call === undefined) return internal;
-  const [work, why] = [operationOf(call), explainEffect(frame, call)];
-  return work && why && { note: answered(call, work), why };
+  const [operation, why] = [operationOf(call), explainEffect(frame, call)];
+  return operation && why && { activity: answered(call, operation), why };
 }
 
-function answered({ answer }: CallFrame, work: ClientOperation): ClusterActivity {
+function answered({ answer }: CallFrame, operation: ClientOperation): ClusterActivity {
   return {
     type: 'answered',
-    work,
+    operation,
     result: answer?.ok === false ? 'error' : answer?.isCompareFailed === true ? 'compareFailed' : 'ok',
   };
 }
 
 function onMajority(frame: Frame, leader: MemberFrame, { index, member: ordinal }: CallFrame): Rationale {
   const asked = frame.members[ordinal - 1];
-  const spreads = frame.members.some((member) => member.commitIndex < index && reaches(frame, leader, member));
+  const isPropagating = frame.members.some((member) => member.commitIndex < index && reaches(frame, leader, member));
   const name = asked?.health === 'up' ? asked.name : undefined;
-  const isDeaf = asked !== undefined && asked.commitIndex < index && !hears(frame, asked, leader);
-  return { type: 'onMajority', asked: name, follows: asked !== leader, isDeaf, index, spreads };
+  const cannotHearLeader = asked !== undefined && asked.commitIndex < index && !hears(frame, asked, leader);
+  return { type: 'onMajority', asked: name, follows: asked !== leader, cannotHearLeader, index, isPropagating };
 }
 
 /** A leader commits no entry of an older term until one of its own term is committed. Raft §5.4.2. */
@@ -88,14 +89,14 @@ export function explainFirstEntry(frame: Frame, leader: MemberFrame): Finding | 
   if (last < 1 || leader.commitIndex >= last || chunkAt(leader.log, leader.commitIndex) === leader.term) return undefined;
   let noOp = last;
   while (chunkAt(leader.log, noOp - 1) === leader.term) noOp--;
-  return { note: { type: 'firstEntry' }, why: { type: 'firstEntry', ...acksOf(frame, leader, noOp) } };
+  return { activity: { type: 'firstEntry' }, why: { type: 'firstEntry', ...acksOf(frame, leader, noOp) } };
 }
 
 /** Describes the latest open call, for when no leader can serve it. */
 export function waitingActivity(frame: Frame): ClusterActivity | undefined {
   const call = frame.calls.findLast((candidate) => candidate.state === 'open' && operationOf(candidate) !== undefined);
-  const work = call === undefined ? undefined : operationOf(call);
-  return work === undefined ? undefined : { type: 'waits', work };
+  const operation = call === undefined ? undefined : operationOf(call);
+  return operation === undefined ? undefined : { type: 'waits', operation };
 }
 
 function operationOf(call: CallFrame): ClientOperation | undefined {

@@ -22,22 +22,24 @@ function explainSplit(frame: Frame): Finding | undefined {
   const { term, isOver } = split;
   const candidates = split.candidates.map(({ member, votes }) => ({ name: member.name, votes }));
   const why: Rationale = { type: 'splitVotes', candidates, needed: frame.quorum, isOver, next: split.next?.name };
-  if (isOver) return { note: { type: 'nobodyWon', term }, why };
+  if (isOver) return { activity: { type: 'noWinner', term }, why };
   // A member that voted for itself may have crashed or become a follower since.
   const names = split.candidates.filter(({ member }) => isCampaigning(member)).map(({ member }) => member.name);
-  const note: ClusterActivity =
-    names.length > 1 ? { type: 'rivals', candidates: names, term } : { type: 'campaigns', candidate: names.join(), term };
-  return { note, why };
+  const activity: ClusterActivity =
+    names.length > 1
+      ? { type: 'severalCandidates', candidates: names, term }
+      : { type: 'campaigns', candidate: names.join(), term };
+  return { activity, why };
 }
 
 function explainCampaign(frame: Frame, candidate: MemberFrame, rivals: readonly MemberFrame[]): Finding {
   const { term } = candidate;
-  const note: ClusterActivity =
+  const activity: ClusterActivity =
     rivals.length > 1
-      ? { type: 'rivals', candidates: rivals.map((rival) => rival.name), term }
+      ? { type: 'severalCandidates', candidates: rivals.map((rival) => rival.name), term }
       : { type: 'campaigns', candidate: candidate.name, term };
   const refused = canSucceed(frame, candidate) ? undefined : mainVoteRejection(frame, candidate);
-  if (refused !== undefined) return { note, why: { type: 'refused', refused } };
+  if (refused !== undefined) return { activity, why: { type: 'refused', refused } };
   const coming = frame.flights.filter(
     (flight) =>
       flight.kind === 'voteGranted' && flight.to === candidate.ordinal && flight.term === term && flight.lostAt === undefined,
@@ -56,14 +58,14 @@ function explainCampaign(frame: Frame, candidate: MemberFrame, rivals: readonly 
     ),
     unaware: unaware.map((member) => member.name),
   };
-  return { note, why };
+  return { activity, why };
 }
 
 function explainPreVote(frame: Frame, first: MemberFrame, rivals: readonly MemberFrame[]): Finding {
-  const note: ClusterActivity = { type: 'rehearses', candidates: rivals.map((member) => member.name), term: first.term + 1 };
+  const activity: ClusterActivity = { type: 'preVote', candidates: rivals.map((member) => member.name), term: first.term + 1 };
   const refused = canSucceed(frame, first) ? undefined : mainVoteRejection(frame, first);
-  if (refused !== undefined) return { note, why: { type: 'refused', refused } };
-  return { note, why: { type: 'rehearsal', candidate: first.name, granted: grantedTo(first), needed: frame.quorum } };
+  if (refused !== undefined) return { activity, why: { type: 'refused', refused } };
+  return { activity, why: { type: 'preVote', candidate: first.name, granted: grantedTo(first), needed: frame.quorum } };
 }
 
 function grantedTo(member: MemberFrame): number {

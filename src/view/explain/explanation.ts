@@ -54,8 +54,8 @@ export type VoteRejection =
 /** First part of the headline: who leads. */
 export type LeaderStatus =
   | { readonly type: 'leads'; readonly leader: string; readonly term: number }
-  /** Several members consider themselves leader. `able`: the one with the highest term can commit. */
-  | { readonly type: 'twoLeaders'; readonly leaders: number; readonly current: string; readonly able: boolean }
+  /** Several members consider themselves leader. `canCommit`: the one with the highest term can commit. */
+  | { readonly type: 'twoLeaders'; readonly leaders: number; readonly current: string; readonly canCommit: boolean }
   /** A cluster that `--force-new-cluster` was to replace has a leader too. */
   | { readonly type: 'splitBrain' }
   | { readonly type: 'breach'; readonly breach: SafetyBreach }
@@ -64,37 +64,37 @@ export type LeaderStatus =
   /** The leader waits for an fsync that outlasts an election timeout. */
   | { readonly type: 'blockedLeader'; readonly leader: string }
   /** No leader has been elected yet. */
-  | { readonly type: 'nobodyYet' }
+  | { readonly type: 'noLeaderYet' }
   /** No current leader. `stopped`: the previous leader, if it was stopped or paused. */
-  | { readonly type: 'nobody'; readonly stopped: string | undefined; readonly isPaused: boolean }
+  | { readonly type: 'noLeader'; readonly stopped: string | undefined; readonly isPaused: boolean }
   /** Too few voters are running or connected to elect a leader. */
   | { readonly type: 'noQuorum' };
 
 /** Second part of the headline: what is happening, or what is wrong. */
 export type ClusterActivity =
-  | { readonly type: 'rehearses'; readonly candidates: readonly string[]; readonly term: number }
+  | { readonly type: 'preVote'; readonly candidates: readonly string[]; readonly term: number }
   | { readonly type: 'campaigns'; readonly candidate: string; readonly term: number }
-  | { readonly type: 'rivals'; readonly candidates: readonly string[]; readonly term: number }
+  | { readonly type: 'severalCandidates'; readonly candidates: readonly string[]; readonly term: number }
   /** The votes of that term are cast, and no candidate has a majority. */
-  | { readonly type: 'nobodyWon'; readonly term: number }
+  | { readonly type: 'noWinner'; readonly term: number }
   /** The candidate was rejected. */
   | { readonly type: 'notElected'; readonly candidate: string }
-  | { readonly type: 'timersRun' }
+  | { readonly type: 'awaitingTimeout' }
   /** A new leader's no-op entry is being replicated. */
   | { readonly type: 'firstEntry' }
-  | { readonly type: 'asked'; readonly work: ClientOperation }
-  | { readonly type: 'copied'; readonly work: ClientOperation }
-  | { readonly type: 'checked' }
-  | { readonly type: 'committed'; readonly work: ClientOperation }
-  | { readonly type: 'answered'; readonly work: ClientOperation; readonly result: 'ok' | 'error' | 'compareFailed' }
-  | { readonly type: 'waits'; readonly work: ClientOperation }
+  | { readonly type: 'asked'; readonly operation: ClientOperation }
+  | { readonly type: 'replicating'; readonly operation: ClientOperation }
+  | { readonly type: 'confirmingRead' }
+  | { readonly type: 'committed'; readonly operation: ClientOperation }
+  | { readonly type: 'answered'; readonly operation: ClientOperation; readonly result: 'ok' | 'error' | 'compareFailed' }
+  | { readonly type: 'waits'; readonly operation: ClientOperation }
   | { readonly type: 'leaseExpired' }
   | { readonly type: 'autoCompacted' }
   | { readonly type: 'replaces'; readonly members: readonly string[] }
   /** A lagging member or a new learner is catching up. */
   | { readonly type: 'catchesUp'; readonly member: string; readonly isLearner: boolean }
   /** Leadership transfer. Thesis §3.10. */
-  | { readonly type: 'handsOver'; readonly to: string }
+  | { readonly type: 'transfer'; readonly to: string }
   /** An alarm blocks writes. */
   | { readonly type: 'alarm'; readonly alarm: Alarm }
   /** Joint consensus. Raft §6. */
@@ -114,21 +114,21 @@ export type ClusterActivity =
   /** They have been added to the cluster, but have never run. */
   | { readonly type: 'joining'; readonly members: readonly string[] }
   | { readonly type: 'threw'; readonly members: readonly string[] }
-  /** Links to or from the leader are cut: `deaf` cannot hear the leader, and the leader cannot hear `mute`. */
-  | { readonly type: 'cutOff'; readonly deaf: readonly string[]; readonly mute: readonly string[] }
+  /** Links to or from the leader are cut: `notHearing` cannot hear the leader, and the leader cannot hear `notHeard`. */
+  | { readonly type: 'cutOff'; readonly notHearing: readonly string[]; readonly notHeard: readonly string[] }
   | { readonly type: 'linksCut'; readonly count: number };
 
 /** The line below the headline, which gives the reason. */
 export type Rationale =
-  /** All members are running and hear the leader. Any `spare` of the `members` voters may fail; learners do not count. */
+  /** All members are running and hear the leader. Any `tolerated` of the `members` voters may fail; learners do not count. */
   | {
-      readonly type: 'calm';
+      readonly type: 'idle';
       readonly heartbeat: number;
       readonly members: number;
       readonly learners: number;
-      readonly spare: number;
+      readonly tolerated: number;
     }
-  | { readonly type: 'alone' }
+  | { readonly type: 'singleMember' }
   /** The leader is blocked in fsync. `first`: the follower whose election timer expires first. */
   | { readonly type: 'noHeartbeats'; readonly leader: string; readonly first: string | undefined }
   /** `syncTime`: Infinity for a stall; undefined if their disks differ. */
@@ -145,19 +145,19 @@ export type Rationale =
       readonly electionTimeout: number;
     }
   | { readonly type: 'wallClock' }
-  /** Fault tolerance while there is a fault. `vital`: if `spare` is 0, the members whose loss would prevent any leader. */
+  /** Fault tolerance while there is a fault. `critical`: if `tolerated` is 0, the members whose loss would prevent any leader. */
   | {
-      readonly type: 'spare';
+      readonly type: 'faultTolerance';
       readonly running: number;
       readonly members: number;
       readonly learners: number;
       readonly needed: number;
-      readonly spare: number;
-      readonly vital: readonly string[];
+      readonly tolerated: number;
+      readonly critical: readonly string[];
     }
   | { readonly type: 'tooFew'; readonly reached: number; readonly members: number; readonly needed: number }
   | { readonly type: 'firstTimer'; readonly member: string }
-  | { readonly type: 'rehearsal'; readonly candidate: string; readonly granted: number; readonly needed: number }
+  | { readonly type: 'preVote'; readonly candidate: string; readonly granted: number; readonly needed: number }
   /** `coming`: voters whose vote is in flight; `unaware`: running members that have not heard of the term. */
   | {
       readonly type: 'votes';
@@ -179,11 +179,11 @@ export type Rationale =
   | { readonly type: 'firstEntry'; readonly leader: string; readonly counted: number; readonly needed: number }
   | { readonly type: 'sent'; readonly member: string }
   /** A follower forwards the request to the leader. */
-  | { readonly type: 'passedOn'; readonly member: string; readonly leader: string }
+  | { readonly type: 'forwarded'; readonly member: string; readonly leader: string }
   /** The follower cannot forward it, because the link is cut. */
-  | { readonly type: 'cannotPass'; readonly member: string; readonly leader: string }
+  | { readonly type: 'cannotForward'; readonly member: string; readonly leader: string }
   /** The forwarded request never reached a leader. */
-  | { readonly type: 'lostOnWay'; readonly member: string }
+  | { readonly type: 'forwardLost'; readonly member: string }
   /** The member that was contacted is not running. */
   | { readonly type: 'notRunning'; readonly member: string; readonly isPaused?: true }
   /** No member has the request. */
@@ -193,30 +193,30 @@ export type Rationale =
   | { readonly type: 'counting'; readonly leader: string; readonly counted: number; readonly needed: number }
   | { readonly type: 'readChecks'; readonly leader: string }
   /**
-   * The entry is committed. `spreads`: some reachable member does not know yet. `asked`: the member that will respond; undefined if
-   * it has stopped. `follows`: it is a follower, and must apply the entry first. `isDeaf`: it has not learned of the commit and
+   * The entry is committed. `isPropagating`: some reachable member does not know yet. `asked`: the member that will respond; undefined if
+   * it has stopped. `follows`: it is a follower, and must apply the entry first. `cannotHearLeader`: it has not learned of the commit and
    * cannot hear the leader.
    */
   | {
       readonly type: 'onMajority';
       readonly asked: string | undefined;
       readonly follows: boolean;
-      readonly isDeaf: boolean;
+      readonly cannotHearLeader: boolean;
       readonly index: number;
-      readonly spreads: boolean;
+      readonly isPropagating: boolean;
     }
   | {
-      readonly type: 'resigns';
+      readonly type: 'stepsDown';
       readonly old: string;
       readonly silence: number;
       readonly soon: boolean;
       readonly current: string;
     }
   /** The old leader can hear a member of the newer term, and will step down at the next message. Raft §5.1. */
-  | { readonly type: 'learns'; readonly old: string; readonly from: string; readonly term: number }
+  | { readonly type: 'learnsNewTerm'; readonly old: string; readonly from: string; readonly term: number }
   /** `isHeard`: the leader's messages reach a majority, but the responses are lost. */
   | {
-      readonly type: 'silent';
+      readonly type: 'hearsNoQuorum';
       readonly leader: string;
       readonly isHeard: boolean;
       readonly reached: number;
@@ -246,7 +246,7 @@ export type Rationale =
       readonly compacted: number;
       readonly index: number | undefined;
     }
-  | { readonly type: 'handsOver'; readonly leader: string; readonly to: string; readonly term: number }
+  | { readonly type: 'transfer'; readonly leader: string; readonly to: string; readonly term: number }
   /** Majorities of both the old and the new voters are needed. */
   | { readonly type: 'joint'; readonly old: number; readonly new: number }
   /** Explains what still works during the alarm, and how to clear it. */
@@ -270,16 +270,16 @@ export type Rationale =
   | { readonly type: 'unsafe'; readonly name: UnsafeSwitch }
   /** It has received SIGTERM. */
   | { readonly type: 'shuttingDown'; readonly isLeader: boolean }
-  | { readonly type: 'goesOn' };
+  | { readonly type: 'operational' };
 
 export interface Explanation {
-  readonly said: LeaderStatus;
-  readonly note: ClusterActivity | undefined;
+  readonly leaderStatus: LeaderStatus;
+  readonly activity: ClusterActivity | undefined;
   readonly why: Rationale;
 }
 
 /** An activity with its reason. */
 export interface Finding {
-  readonly note: ClusterActivity;
+  readonly activity: ClusterActivity;
   readonly why: Rationale;
 }

@@ -8,12 +8,12 @@ import type { Rationale } from './explanation.ts';
 
 export function explainTolerance(frame: Frame, leader: MemberFrame): Rationale {
   const voters = votersOf(frame);
-  if (voters.length === 1) return { type: 'alone' };
-  const { running, spare, vital } = toleranceOf(frame);
+  if (voters.length === 1) return { type: 'singleMember' };
+  const { running, tolerated, critical } = toleranceOf(frame);
   const learners = frame.members.filter((member) => member.isLearner);
   const followers = [...voters, ...learners].filter((member) => member !== leader);
-  const counts = { members: voters.length, learners: learners.length, spare };
-  return spare > 0 && running === voters.length && followers.every((member) => hears(frame, member, leader))
-    ? { type: 'calm', heartbeat: timingOf(frame, leader.ordinal).heartbeat, ...counts }
-    : { type: 'spare', ...counts, running, needed: frame.quorum, vital };
+  const counts = { members: voters.length, learners: learners.length, tolerated };
+  return tolerated > 0 && running === voters.length && followers.every((member) => hears(frame, member, leader))
+    ? { type: 'idle', heartbeat: timingOf(frame, leader.ordinal).heartbeat, ...counts }
+    : { type: 'faultTolerance', ...counts, running, needed: frame.quorum, critical };
 }

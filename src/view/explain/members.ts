@@ -35,7 +35,7 @@ export function explainLogConflict(frame: Frame, leader: MemberFrame): Finding |
     members: found.filter((one) => one.index === index).map(({ name }) => name),
   }));
   return {
-    note: { type: 'replaces', members: found.map(({ name }) => name) },
+    activity: { type: 'replaces', members: found.map(({ name }) => name) },
     why: { type: 'overwrites', leader: leader.name, conflicts },
   };
 }
@@ -45,20 +45,20 @@ export function explainTransfer(frame: Frame, leader: MemberFrame): Finding | un
   const transfer = transferOf(frame);
   const to = transfer?.from === leader.ordinal ? frame.members[transfer.to - 1]?.name : undefined;
   if (to === undefined) return undefined;
-  return { note: { type: 'handsOver', to }, why: { type: 'handsOver', leader: leader.name, to, term: leader.term } };
+  return { activity: { type: 'transfer', to }, why: { type: 'transfer', leader: leader.name, to, term: leader.term } };
 }
 
 export function explainShutdown(frame: Frame, leader: MemberFrame): Finding | undefined {
   const member = frame.members.find(({ health, ending }) => health === 'up' && ending === 'shuttingDown');
   if (member === undefined) return undefined;
   const isLeader = member === leader && votersOf(frame).length > 1;
-  return { note: { type: 'shuttingDown', member: member.name }, why: { type: 'shuttingDown', isLeader } };
+  return { activity: { type: 'shuttingDown', member: member.name }, why: { type: 'shuttingDown', isLeader } };
 }
 
 export function explainJoint(frame: Frame): Finding | undefined {
   const [old, incoming] = quorumHalves(frame);
   if (old === undefined || incoming === undefined) return undefined;
-  return { note: { type: 'joint' }, why: { type: 'joint', old: old.needed, new: incoming.needed } };
+  return { activity: { type: 'joint' }, why: { type: 'joint', old: old.needed, new: incoming.needed } };
 }
 
 export function explainFaults(frame: Frame, leader: MemberFrame): Finding | undefined {
@@ -66,18 +66,19 @@ export function explainFaults(frame: Frame, leader: MemberFrame): Finding | unde
   const named = (some: readonly MemberFrame[]) => some.map((member) => member.name);
   const why = explainTolerance(frame, leader);
   const threw = members.filter((member) => member.health === 'threw');
-  if (threw.length > 0) return { note: { type: 'threw', members: named(threw) }, why: { type: 'goesOn' } };
+  if (threw.length > 0) return { activity: { type: 'threw', members: named(threw) }, why: { type: 'operational' } };
   const paused = members.filter((member) => member.health === 'paused');
-  if (paused.length > 0) return { note: { type: 'paused', members: named(paused) }, why };
+  if (paused.length > 0) return { activity: { type: 'paused', members: named(paused) }, why };
   const idle = members.filter((member) => member.health === 'stopped');
   const stopped = idle.filter((member) => idleState(member) === 'stopped');
-  if (stopped.length > 0) return { note: { type: 'stopped', members: named(stopped) }, why };
-  if (idle.length > 0) return { note: { type: 'joining', members: named(idle) }, why };
-  const deaf = members.filter((member) => member !== leader && !hears(frame, member, leader));
-  const mute = members.filter((member) => member !== leader && !deaf.includes(member) && !hears(frame, leader, member));
-  if (deaf.length + mute.length > 0) return { note: { type: 'cutOff', deaf: named(deaf), mute: named(mute) }, why };
+  if (stopped.length > 0) return { activity: { type: 'stopped', members: named(stopped) }, why };
+  if (idle.length > 0) return { activity: { type: 'joining', members: named(idle) }, why };
+  const notHearing = members.filter((member) => member !== leader && !hears(frame, member, leader));
+  const notHeard = members.filter((member) => member !== leader && !notHearing.includes(member) && !hears(frame, leader, member));
+  if (notHearing.length + notHeard.length > 0)
+    return { activity: { type: 'cutOff', notHearing: named(notHearing), notHeard: named(notHeard) }, why };
   const count = cutPairs(frame);
-  return count === 0 ? undefined : { note: { type: 'linksCut', count }, why };
+  return count === 0 ? undefined : { activity: { type: 'linksCut', count }, why };
 }
 
 /** Of the reachable members that lack committed entries, describes the one that is furthest behind. */
@@ -93,7 +94,7 @@ export function explainLag(frame: Frame, leader: MemberFrame): Finding | undefin
     catchUp(frame, lagging) === 'snapshot'
       ? { type: 'snapshot', ...names, compacted: leader.firstIndex - 1, index: snapshotInFlight(frame, leader, lagging) }
       : { type: 'lags', ...names, has: has(lagging), last: logEnd(leader.log) };
-  return { note: { type: 'catchesUp', member: lagging.name, isLearner: lagging.isLearner }, why };
+  return { activity: { type: 'catchesUp', member: lagging.name, isLearner: lagging.isLearner }, why };
 }
 
 /** The first index that the leader's AppendEntries will overwrite on a member; undefined if there is none. */

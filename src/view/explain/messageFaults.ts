@@ -16,26 +16,26 @@ export function withMessageFaults(frame: Frame, explanation: Explanation): Expla
   const { rules } = frame.faults;
   const newest = rules.at(-1);
   if (newest === undefined) return explanation;
-  const { said, note, why } = explanation;
+  const { leaderStatus, activity, why } = explanation;
   const blocking = ruleBehind(frame, explanation);
   if (blocking !== undefined) {
-    const stalled = note?.type === 'catchesUp' ? ({ type: 'fallsBehind', member: note.member } as const) : note;
-    return { said, note: stalled, why: rationaleOf(frame, blocking, 0, true) };
+    const stalled = activity?.type === 'catchesUp' ? ({ type: 'fallsBehind', member: activity.member } as const) : activity;
+    return { leaderStatus, activity: stalled, why: rationaleOf(frame, blocking, 0, true) };
   }
   // The usual statement of fault tolerance assumes that every open link delivers.
-  if (why.type !== 'calm' && why.type !== 'spare') return explanation;
-  return { said, note: note ?? { type: 'unreliable' }, why: rationaleOf(frame, newest, rules.length - 1, false) };
+  if (why.type !== 'idle' && why.type !== 'faultTolerance') return explanation;
+  return { leaderStatus, activity: activity ?? { type: 'unreliable' }, why: rationaleOf(frame, newest, rules.length - 1, false) };
 }
 
-function ruleBehind(frame: Frame, { said, note, why }: Explanation): MessageRule | undefined {
+function ruleBehind(frame: Frame, { leaderStatus, activity, why }: Explanation): MessageRule | undefined {
   const { rules } = frame.faults;
   const named = (name: string | undefined) => frame.members.find((member) => member.name === name);
   const leader = topLeader(frame);
-  if (why.type === 'rehearsal' || why.type === 'votes') {
+  if (why.type === 'preVote' || why.type === 'votes') {
     const candidate = named(why.candidate);
     return candidate && ruleAgainstElection(frame, candidate);
   }
-  if (said.type === 'nobody' || said.type === 'nobodyYet') return ruleAgainstAnyElection(frame);
+  if (leaderStatus.type === 'noLeader' || leaderStatus.type === 'noLeaderYet') return ruleAgainstAnyElection(frame);
   if (leader === undefined) return undefined;
   const asked = frame.members[(frame.calls.findLast(({ state, kind }) => state === 'open' && kind !== 'watch')?.member ?? 0) - 1];
   switch (why.type) {
@@ -44,17 +44,17 @@ function ruleBehind(frame: Frame, { said, note, why }: Explanation): MessageRule
       return ruleAgainstQuorum(frame, leader, 'MsgApp');
     case 'readChecks':
       return asked && ruleAgainstCall(frame, asked, leader, true);
-    case 'passedOn':
+    case 'forwarded':
       return asked && blockingRule(rules, 'MsgProp', asked.ordinal, leader.ordinal);
     case 'onMajority':
-      return note?.type === 'committed' && asked !== undefined && asked.commitIndex < why.index
+      return activity?.type === 'committed' && asked !== undefined && asked.commitIndex < why.index
         ? blockingRule(rules, 'MsgApp', leader.ordinal, asked.ordinal)
         : undefined;
     case 'lags':
       return blockingRule(rules, 'MsgApp', leader.ordinal, named(why.member)?.ordinal ?? 0);
     case 'snapshot':
       return blockingRule(rules, 'MsgSnap', leader.ordinal, named(why.member)?.ordinal ?? 0);
-    case 'handsOver':
+    case 'transfer':
       return blockingRule(rules, 'MsgTimeoutNow', leader.ordinal, named(why.to)?.ordinal ?? 0);
     default:
       return undefined;

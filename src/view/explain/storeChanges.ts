@@ -27,14 +27,14 @@ export function explainInternalWrite(frame: Frame, leader: MemberFrame, after: n
   const end = logEnd(leader.log);
   const last = entryText(frame.texts, logTerm(leader.log, end), end);
   const recent = frame.internalWrites.findLast(({ at }) => frame.time - at < LINGER_TIME)?.entry;
-  const entry = last !== undefined && end > frame.flag && isLeaseExpiry(last) ? last : recent;
+  const entry = last !== undefined && end > frame.highestCommitIndex && isLeaseExpiry(last) ? last : recent;
   if (entry === undefined || entry.index <= after) return undefined;
   const { kind, key, index } = entry;
   const isApplied = index <= leader.appliedIndex;
   if (kind === 'compact')
-    return isApplied ? { note: { type: 'autoCompacted' }, why: { type: 'compacted', revision: Number(key) } } : undefined;
+    return isApplied ? { activity: { type: 'autoCompacted' }, why: { type: 'compacted', revision: Number(key) } } : undefined;
   const changes = isApplied ? keyChanges(frame, index) : undefined;
-  return { note: { type: 'leaseExpired' }, why: { type: 'revoked', lease: key, index, changes } };
+  return { activity: { type: 'leaseExpired' }, why: { type: 'revoked', lease: key, index, changes } };
 }
 
 function keyChanges(frame: Frame, index: number): KeyChanges {

@@ -6,9 +6,9 @@ import type { Explanation, Rationale } from './explanation.ts';
 
 /** The reasons that a switch makes untrue. */
 const INVALID_REASONS: Partial<Record<UnsafeSwitch, readonly Rationale['type'][]>> = {
-  'count-only-own-vote': ['rehearsal', 'votes', 'splitVotes', 'resigns', 'tooFew'],
-  'half-is-quorum': ['counting', 'onMajority', 'readChecks', 'resigns', 'silent'],
-  'no-joint-consensus': ['resigns'],
+  'count-only-own-vote': ['preVote', 'votes', 'splitVotes', 'stepsDown', 'tooFew'],
+  'half-is-quorum': ['counting', 'onMajority', 'readChecks', 'stepsDown', 'hearsNoQuorum'],
+  'no-joint-consensus': ['stepsDown'],
   'no-fsync': ['counting', 'onMajority'],
   'skip-prev-log-check': ['overwrites'],
   'answer-before-commit': ['readChecks'],
@@ -19,10 +19,10 @@ const INVALID_REASONS: Partial<Record<UnsafeSwitch, readonly Rationale['type'][]
 };
 
 export function withUnsafeSwitches(frame: Frame, explanation: Explanation): Explanation {
-  const { said, why } = explanation;
+  const { leaderStatus, why } = explanation;
   const breach = safetyBreachOf(frame);
-  if (breach !== undefined && ('leaders' in breach || said.type === 'leads' || said.type === 'twoLeaders'))
-    return { said: { type: 'breach', breach }, note: undefined, why: { type: 'breach', breach } };
+  if (breach !== undefined && ('leaders' in breach || leaderStatus.type === 'leads' || leaderStatus.type === 'twoLeaders'))
+    return { leaderStatus: { type: 'breach', breach }, activity: undefined, why: { type: 'breach', breach } };
   const name = frame.unsafe.find((each) => INVALID_REASONS[each]?.includes(why.type));
   return name === undefined ? explanation : { ...explanation, why: { type: 'unsafe', name } };
 }

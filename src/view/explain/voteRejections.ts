@@ -44,7 +44,8 @@ export function explainFailedCampaign(frame: Frame, leader: MemberFrame): Findin
     const isCurrent = member.refusals.some(({ at }) => at >= leader.changedAt);
     const refused =
       isCurrent && member.health === 'up' && member.role === 'follower' ? mainVoteRejection(frame, member) : undefined;
-    if (refused !== undefined) return { note: { type: 'notElected', candidate: member.name }, why: { type: 'refused', refused } };
+    if (refused !== undefined)
+      return { activity: { type: 'notElected', candidate: member.name }, why: { type: 'refused', refused } };
   }
   return undefined;
 }

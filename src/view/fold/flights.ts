@@ -11,7 +11,7 @@ export function foldSend(fold: Fold, row: Row): void {
   const flight = flightOf(row);
   const from = fold.members[row.a - 1];
   if (flight.kind === 'forward' && from !== undefined) {
-    from.passed = { id: flight.id, to: flight.to, sentAt: flight.sentAt, arrivesAt: flight.arrivesAt };
+    from.lastForwarded = { id: flight.id, to: flight.to, sentAt: flight.sentAt, arrivesAt: flight.arrivesAt };
     from.version++;
   }
   fold.flights.set(flight.id, flight);

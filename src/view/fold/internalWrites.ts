@@ -6,9 +6,9 @@ import type { Fold, FoldContext } from './state.ts';
 
 const MAX_INTERNAL_WRITES = 8;
 
-/** Reads the entries that a commit row is the first to commit. Call it before `fold.flag` is raised. */
+/** Reads the entries that a commit row is the first to commit. Call it before `fold.highestCommitIndex` is raised. */
 export function foldInternalWrites(fold: Fold, row: Row, context: FoldContext): void {
-  for (let index = fold.flag + 1; index <= row.index; index++) {
+  for (let index = fold.highestCommitIndex + 1; index <= row.index; index++) {
     const entry = entryText(context.texts, logTerm(fold.committed, index), index);
     if (entry?.call === 0 && (entry.kind === 'compact' || isLeaseExpiry(entry)))
       fold.internalWrites = [...fold.internalWrites, { entry, at: row.time }].slice(-MAX_INTERNAL_WRITES);

@@ -41,7 +41,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: Fo
       member.refusals = [];
       member.log = emptyLog();
       member.commitIndex = BootRow.commitIndex(row);
-      if (isCurrent) fold.flag = Math.max(fold.flag, member.commitIndex);
+      if (isCurrent) fold.highestCommitIndex = Math.max(fold.highestCommitIndex, member.commitIndex);
       member.appliedIndex = 0;
       member.durableIndex = 0;
       member.firstIndex = 1;
@@ -88,7 +88,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: Fo
       if (!isCurrent) break;
       extendCommitted(fold.committed, member.log, row.index);
       foldInternalWrites(fold, row, context);
-      fold.flag = Math.max(fold.flag, row.index);
+      fold.highestCommitIndex = Math.max(fold.highestCommitIndex, row.index);
       break;
     case ROW_KIND.apply:
       member.appliedIndex = row.index;
@@ -135,9 +135,9 @@ function wipeMember(member: FoldedMember): void {
 /** From here on, the configuration, the committed log and the last leader are those of the new cluster. */
 function beginNewCluster(fold: Fold, row: Row): void {
   const { a: member, index } = row;
-  fold.newCluster = { generation: BootRow.generation(row), member, index, lost: Math.max(0, fold.flag - index) };
+  fold.newCluster = { generation: BootRow.generation(row), member, index, lost: Math.max(0, fold.highestCommitIndex - index) };
   chunkTruncate(fold.committed, Math.min(fold.committed.end, index + 1));
-  fold.flag = index;
+  fold.highestCommitIndex = index;
   fold.config = { ...fold.config, index: 0 };
   fold.led = { term: 0, member: 0 };
   fold.internalWrites = fold.internalWrites.filter(({ entry }) => entry.index <= index);

@@ -38,7 +38,7 @@ export interface FoldedMember {
   refusals: readonly Refusal[];
   progress: (PeerProgress | undefined)[];
   heardAt: number[];
-  passed: Pick<Flight, 'id' | 'to' | 'sentAt' | 'arrivesAt'> | undefined;
+  lastForwarded: Pick<Flight, 'id' | 'to' | 'sentAt' | 'arrivesAt'> | undefined;
   changedAt: number;
   since: number;
   /** The time of its last start action; undefined after a crash. */
@@ -63,13 +63,13 @@ export interface Fold {
   newCluster: NewCluster | undefined;
   /** These three are as in `Frame`. */
   readonly cut: boolean[];
-  readonly partedAt: number[];
-  readonly rejoinedAt: number[];
+  readonly linkCutAt: number[];
+  readonly linkRestoredAt: number[];
   walls: readonly WallFrame[];
   faults: ActiveFaults;
   readonly flights: Map<number, Flight>;
   readonly calls: Map<number, CallFrame>;
-  flag: number;
+  highestCommitIndex: number;
   /** As in `Frame`; append-only within a generation. */
   readonly committed: Chunks<number>;
   internalWrites: readonly InternalWrite[];
@@ -121,7 +121,7 @@ export function createFold(members: number): Fold {
       refusals: [],
       progress: [],
       heardAt: [],
-      passed: undefined,
+      lastForwarded: undefined,
       changedAt: 0,
       since: 0,
       startedAt: i < members ? 0 : undefined,
@@ -132,13 +132,13 @@ export function createFold(members: number): Fold {
       version: 0,
     })),
     cut: linkTable(() => false),
-    partedAt: linkTable(() => 0),
-    rejoinedAt: linkTable(() => 0),
+    linkCutAt: linkTable(() => 0),
+    linkRestoredAt: linkTable(() => 0),
     walls: [],
     faults: NO_FAULTS,
     flights: new Map(),
     calls: new Map(),
-    flag: 0,
+    highestCommitIndex: 0,
     committed: emptyLog(),
     internalWrites: [],
     led: { term: 0, member: 0 },
@@ -159,8 +159,8 @@ export function cloneFold(fold: Fold): Fold {
       heardAt: member.heardAt.slice(),
     })),
     cut: fold.cut.slice(),
-    partedAt: fold.partedAt.slice(),
-    rejoinedAt: fold.rejoinedAt.slice(),
+    linkCutAt: fold.linkCutAt.slice(),
+    linkRestoredAt: fold.linkRestoredAt.slice(),
     flights: new Map(fold.flights),
     calls: new Map(fold.calls),
     committed: cloneChunks(fold.committed),

@@ -31,7 +31,7 @@ export interface Recording extends Generations {
   readonly timing: RaftTiming;
   readonly unsafe: readonly UnsafeSwitch[];
   /** The members' initial store; set before the first row. */
-  begun: InitialStore;
+  initialStore: InitialStore;
   readonly batches: RowBatch[];
   /** starts[i] = rows before batch i. */
   readonly starts: number[];
@@ -63,7 +63,7 @@ export function createRecording(members: number, scenario: Scenario = freshScena
       preVote,
     },
     unsafe: scenario.unsafe ?? [],
-    begun: { index: 0, values: new Map() },
+    initialStore: { index: 0, values: new Map() },
     batches: [],
     starts: [],
     first: 0,

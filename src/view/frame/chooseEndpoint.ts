@@ -61,10 +61,10 @@ function hasSlowLink(frame: Frame): boolean {
  * Whether a process recently started or stopped behind a cut that its peer had not noticed yet. The peer may then still count the old
  * connection, which the frame does not record.
  */
-function hasUnnoticedRestart({ members, partedAt, time }: Frame): boolean {
+function hasUnnoticedRestart({ members, linkCutAt, time }: Frame): boolean {
   return members.some(({ ordinal, since }) =>
     members.some((peer) => {
-      const cutAt = peer.ordinal === ordinal ? 0 : (partedAt[pairIndex(ordinal, peer.ordinal)] ?? 0);
+      const cutAt = peer.ordinal === ordinal ? 0 : (linkCutAt[pairIndex(ordinal, peer.ordinal)] ?? 0);
       return cutAt > 0 && since >= cutAt && since < cutAt + PEER_TIMEOUT && time < cutAt + PEER_TIMEOUT + MIN_CONNECTED_TIME;
     }),
   );
@@ -96,9 +96,9 @@ export function memberAcceptsReconfigAt(frame: Frame, asked: MemberFrame, need: 
 function connectedSince(frame: Frame, one: MemberFrame, other: MemberFrame | undefined): number | undefined {
   if (other === undefined || one.health !== 'up' || other.health !== 'up') return undefined;
   const pair = pairIndex(one.ordinal, other.ordinal);
-  const since = Math.max(one.since, other.since, frame.rejoinedAt[pair] ?? 0);
+  const since = Math.max(one.since, other.since, frame.linkRestoredAt[pair] ?? 0);
   if (isLinked(frame.cut, one.ordinal, other.ordinal)) return since;
   // The link is cut, but the members only notice after a timeout.
-  const partedAt = frame.partedAt[pair] ?? 0;
-  return since <= partedAt && frame.time - partedAt < PEER_TIMEOUT ? since : undefined;
+  const linkCutAt = frame.linkCutAt[pair] ?? 0;
+  return since <= linkCutAt && frame.time - linkCutAt < PEER_TIMEOUT ? since : undefined;
 }

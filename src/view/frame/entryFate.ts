@@ -18,7 +18,7 @@ export type EntryFate =
   /** The leader that can commit has it. */
   | 'leads'
   /** The leader that can commit does not have it, and will overwrite it on every member that it reaches. */
-  | 'yields'
+  | 'overwrittenByLeader'
   /** No leader can commit now, no member that holds it can be elected (Raft §5.4.1), and it is not in flight to another member. */
   | 'lost'
   /** The next leader decides. */
@@ -35,7 +35,8 @@ export function fateOf(frame: Frame, term: number, index: number): EntryFate {
   if (committed !== 0) return committed === term ? 'committed' : 'replaced';
   const leader = leaderWithQuorum(frame);
   // A leader that a later one has deposed decides nothing, even if it has not heard of that yet.
-  if (leader !== undefined && leader.term >= frame.lastLedTerm) return logTerm(leader.log, index) === term ? 'leads' : 'yields';
+  if (leader !== undefined && leader.term >= frame.lastLedTerm)
+    return logTerm(leader.log, index) === term ? 'leads' : 'overwrittenByLeader';
   const isHeld = frame.members.some((member) => logTerm(member.log, index) === term && canStillWin(frame, member));
   return isHeld || frame.flights.some((flight) => mayCarry(flight, term, index)) ? 'open' : 'lost';
 }
@@ -78,16 +79,22 @@ export function isDoomed(frame: Frame, { term, index }: Pick<CallFrame, 'term' |
  * The state of a write that no leader has received: not forwarded yet ('ahead'), in flight, or lost, after which it is never
  * resent. Valid only for the latest request that the member received.
  */
-export function forwardingStateOf(frame: Frame, { passed }: MemberFrame, { arrivesAt }: CallFrame): 'ahead' | 'flies' | 'lost' {
-  if (passed === undefined || passed.sentAt < arrivesAt) return 'ahead';
-  const flight = frame.flights.find(({ id }) => id === passed.id);
+export function forwardingStateOf(
+  frame: Frame,
+  { lastForwarded }: MemberFrame,
+  { arrivesAt }: CallFrame,
+): 'ahead' | 'inFlight' | 'lost' {
+  if (lastForwarded === undefined || lastForwarded.sentAt < arrivesAt) return 'ahead';
+  const flight = frame.flights.find(({ id }) => id === lastForwarded.id);
   const isLost =
-    flight === undefined ? frame.time > passed.arrivesAt && !mayStillPassOn(frame, passed.to) : flight.lostAt !== undefined;
-  return isLost ? 'lost' : 'flies';
+    flight === undefined
+      ? frame.time > lastForwarded.arrivesAt && !mayStillForward(frame, lastForwarded.to)
+      : flight.lostAt !== undefined;
+  return isLost ? 'lost' : 'inFlight';
 }
 
 /** Whether a member that was sent a proposal may still have it queued, or has forwarded it because it no longer leads. */
-function mayStillPassOn(frame: Frame, ordinal: number): boolean {
+function mayStillForward(frame: Frame, ordinal: number): boolean {
   const member = frame.members[ordinal - 1];
   if (frame.faults.paused.includes(ordinal) || (member !== undefined && isInFaultySync(frame, member))) return true;
   return frame.flights.some(({ kind, from, lostAt }) => kind === 'forward' && from === ordinal && lostAt === undefined);

@@ -115,7 +115,7 @@ export interface MemberFrame {
   /** Leaders: when it last heard each peer, by ordinal - 1; 0 = not in this term. */
   readonly heardAt: readonly number[];
   /** The latest message in which it forwarded a client request to the leader; undefined = none yet. */
-  readonly passed: Pick<Flight, 'id' | 'to' | 'sentAt' | 'arrivesAt'> | undefined;
+  readonly lastForwarded: Pick<Flight, 'id' | 'to' | 'sentAt' | 'arrivesAt'> | undefined;
   /** Last instant at which its role, term or leader changed. */
   readonly changedAt: number;
   /** When it last booted or stopped. */
@@ -311,8 +311,8 @@ export interface Frame {
   /** A link table, true where messages are lost. Query it with `links.ts`. */
   readonly cut: readonly boolean[];
   /** By pair of members: when their link was last cut, and when it was last restored after their connection was lost; 0 = never. */
-  readonly partedAt: readonly number[];
-  readonly rejoinedAt: readonly number[];
+  readonly linkCutAt: readonly number[];
+  readonly linkRestoredAt: readonly number[];
   readonly walls: readonly WallFrame[];
   readonly faults: ActiveFaults;
   /** Oldest first. */
@@ -320,7 +320,7 @@ export interface Frame {
   /** Open and just ended calls, oldest first. */
   readonly calls: readonly CallFrame[];
   /** The highest commit index that any member ever knew, up to the playhead. */
-  readonly flag: number;
+  readonly highestCommitIndex: number;
   /** Term of each committed entry, by index. Read with `committedTerm`. */
   readonly committed: Chunks<number>;
   /** The leader of `lastLedTerm`, even if its process has ended since; 0 = it stepped down, or there has been no leader. */
@@ -357,5 +357,5 @@ export interface Frame {
   /** The latest log entry of each call. Grows; shared by all frames. */
   readonly entryOfCall: ReadonlyMap<number, EntryText>;
   /** The members' initial store: empty, unless they were restored from a snapshot. */
-  readonly begun: InitialStore;
+  readonly initialStore: InitialStore;
 }

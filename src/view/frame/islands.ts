@@ -33,10 +33,10 @@ export function islandOf({ islands }: Pick<Frame, 'islands'>, member: number): I
 }
 
 /** Whether an island can commit under its leader, can elect a leader first, or can do neither. */
-export type IslandPower = 'commit' | 'elect' | 'none';
+export type IslandAbility = 'commit' | 'elect' | 'none';
 
 /** Unlike `hasQuorum`, which follows from the links alone, this also considers pauses, blocked disks and message faults. */
-export function islandPower(current: Frame, island: Island): IslandPower {
+export function islandAbility(current: Frame, island: Island): IslandAbility {
   const frame = withBlockedHealth(withPausedHealth(current));
   const able = frame.members.filter((member) => island.members.includes(member.ordinal) && canLead(frame, member));
   // If half is a quorum, two islands can each have a leader that commits.

@@ -45,7 +45,7 @@ export interface LogRow {
   readonly role: Role;
   readonly term: number;
   readonly crown: Crown;
-  readonly standing: MembershipStatus;
+  readonly membership: MembershipStatus;
   readonly catchingUp: 'snapshot' | 'log' | undefined;
   /** One per column, ascending. */
   readonly cells: readonly LogCell[];
@@ -74,7 +74,7 @@ export interface LogGrid {
   /** Highest index of any member. */
   readonly newest: number;
   /** The highest commit index that any member has known. */
-  readonly flag: number;
+  readonly highestCommitIndex: number;
   /** Number of entries after the last column. */
   readonly beyond: number;
   /** One group per island; a single group while the cluster is not partitioned. */
@@ -121,8 +121,8 @@ export function newestIndex(frame: Frame): number {
  */
 export function logWindow(frame: Frame, window: LogWindow): { readonly first: number; readonly last: number } {
   const columns = Math.max(1, window.columns);
-  const end = Math.max(newestIndex(frame), frame.flag + 1, columns);
-  const defaultLast = Math.min(end, Math.max(columns, frame.flag + Math.max(1, columns - 2)));
+  const end = Math.max(newestIndex(frame), frame.highestCommitIndex + 1, columns);
+  const defaultLast = Math.min(end, Math.max(columns, frame.highestCommitIndex + Math.max(1, columns - 2)));
   // A leader's nextIndex may point at the index after the newest entry.
   const last =
     window.last === undefined ? defaultLast : Math.max(columns, Math.min(Math.max(end, newestIndex(frame) + 1), window.last));
@@ -143,7 +143,7 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
     role: member.role,
     term: member.term,
     crown: crownOf(frame, member),
-    standing: membershipStatusOf(member),
+    membership: membershipStatusOf(member),
     catchingUp: catchUp(frame, member),
     cells: committed.map((termIfCommitted, at) => cellAt(frame, member, first + at, termIfCommitted)),
   });
@@ -152,7 +152,7 @@ export function logGrid(frame: Frame, window: LogWindow): LogGrid {
     first,
     last,
     newest,
-    flag: frame.flag,
+    highestCommitIndex: frame.highestCommitIndex,
     beyond: Math.max(0, newest - last),
     groups: groupMembers(frame).map((group) => ({ ...group, rows: group.members.map(row) })),
   };

@@ -60,9 +60,9 @@ export interface Tolerance {
   /** Number of running voters. */
   readonly running: number;
   /** Any this many of them may fail and one of the rest can still lead; -1 = none can lead even now. */
-  readonly spare: number;
-  /** If `spare` is 0, the names of the members whose loss would prevent any leader. */
-  readonly vital: readonly string[];
+  readonly tolerated: number;
+  /** If `tolerated` is 0, the names of the members whose loss would prevent any leader. */
+  readonly critical: readonly string[];
 }
 
 export function toleranceOf(topology: Topology): Tolerance {
@@ -84,10 +84,10 @@ export function toleranceOf(topology: Topology): Tolerance {
         ),
     );
   const ordinals = voters.map((member) => member.ordinal);
-  let spare = -1;
-  while (spare < voters.length && subsets(ordinals, spare + 1).every(survives)) spare++;
-  const vital = spare === 0 ? voters.filter((member) => !survives([member.ordinal])).map((member) => member.name) : [];
-  return { running: voters.length, spare, vital };
+  let tolerated = -1;
+  while (tolerated < voters.length && subsets(ordinals, tolerated + 1).every(survives)) tolerated++;
+  const critical = tolerated === 0 ? voters.filter((member) => !survives([member.ordinal])).map((member) => member.name) : [];
+  return { running: voters.length, tolerated, critical };
 }
 
 /**

@@ -32,21 +32,21 @@ export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
 export function blockedCallStatus(frame: Frame): QuorumStatusData | undefined {
   for (const call of frame.calls) {
     if (call.state !== 'open' || call.answer !== undefined || call.kind === 'watch' || frame.time < call.arrivesAt) continue;
-    const trouble = diagnoseMember(frame, call.member, undefined, call.kind === 'get' ? 'read' : 'write');
+    const diagnosis = diagnoseMember(frame, call.member, undefined, call.kind === 'get' ? 'read' : 'write');
     if (
-      trouble?.is !== 'quorum' &&
-      trouble?.is !== 'link' &&
-      trouble?.is !== 'stopped' &&
-      trouble?.is !== 'fsync' &&
-      trouble?.is !== 'messages'
+      diagnosis?.is !== 'quorum' &&
+      diagnosis?.is !== 'link' &&
+      diagnosis?.is !== 'stopped' &&
+      diagnosis?.is !== 'fsync' &&
+      diagnosis?.is !== 'messages'
     )
       continue;
     const isCommitted = call.index > 0 && fateOf(frame, call.term, call.index) === 'committed';
     // A member that knows of the commit responds after applying it, regardless of its links.
     const knows = isCommitted && (frame.members[call.member - 1]?.commitIndex ?? 0) >= call.index;
-    if (knows && trouble.is !== 'fsync') continue;
+    if (knows && diagnosis.is !== 'fsync') continue;
     const committed = isCommitted && !knows ? call.index : 0;
-    return { type: 'stuck', call: stuckCall(call), trouble, isDoomed: isDoomed(frame, call), committed };
+    return { type: 'stuck', call: stuckCall(call), diagnosis, isDoomed: isDoomed(frame, call), committed };
   }
   return undefined;
 }
@@ -76,7 +76,7 @@ export function stuckCall({ id, kind, key, value, deadline }: CallFrame): StuckC
 export function leaderlessStatus(frame: Frame): QuorumStatusData | undefined {
   const first = firstTimer(frame);
   if (first === undefined || leaderWithQuorum(frame) !== undefined) return undefined;
-  return { type: 'silence', first: first.name, needed: frame.quorum, stale: topLeader(frame)?.name ?? '' };
+  return { type: 'noLeader', first: first.name, needed: frame.quorum, stale: topLeader(frame)?.name ?? '' };
 }
 
 /** The followers hear the leader and wait, but it does not hear a quorum of them. */
@@ -84,5 +84,5 @@ export function oneWayLeaderStatus(frame: Frame): QuorumStatusData | undefined {
   const leader = topLeader(frame);
   return leader === undefined || leaderWithQuorum(frame) !== undefined
     ? undefined
-    : { type: 'deaf', leader: leader.name, checkQuorum: frame.timing.checkQuorum };
+    : { type: 'hearsNoQuorum', leader: leader.name, checkQuorum: frame.timing.checkQuorum };
 }

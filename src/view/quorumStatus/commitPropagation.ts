@@ -5,10 +5,10 @@ import { logTerm } from '../frame/lookup.ts';
 import { absenceOf, isPresent, votersOf } from '../frame/membership.ts';
 import { reaches, toleranceOf } from '../frame/reachability.ts';
 import { isRoutineTraffic } from '../frame/workload.ts';
-import type { QuorumStatusData, SpreadState } from './types.ts';
+import type { PropagationState, QuorumStatusData } from './types.ts';
 import { nameEntry, sortVoters } from './voterLists.ts';
 
-const SPREAD_ORDER: readonly SpreadState[] = [
+const PROPAGATION_ORDER: readonly PropagationState[] = [
   'applied',
   'committed',
   'behind',
@@ -25,22 +25,22 @@ export function propagationStatus(frame: Frame, leader: MemberFrame): QuorumStat
   const voters = frame.members.filter(isPresent).map((member) => ({
     member: member.ordinal,
     name: member.name,
-    state: spreadState(frame, leader, member, index),
+    state: propagationState(frame, leader, member, index),
   }));
   const lagging = voters.filter(({ state }) => state === 'behind' || state === 'committed');
   const nextApplied = (member: number) => (frame.members[member - 1]?.appliedIndex ?? 0) + 1;
   if (lagging.every(({ member }) => isRoutineTraffic(frame, leader, nextApplied(member), index))) return undefined;
   return {
-    type: 'spread',
+    type: 'commitPropagation',
     leader: leader.name,
     term: leader.term,
     entry: nameEntry(frame, logTerm(leader.log, index), index),
-    voters: sortVoters(voters, SPREAD_ORDER),
+    voters: sortVoters(voters, PROPAGATION_ORDER),
     needed: frame.quorum,
   };
 }
 
-function spreadState(frame: Frame, leader: MemberFrame, member: MemberFrame, index: number): SpreadState {
+function propagationState(frame: Frame, leader: MemberFrame, member: MemberFrame, index: number): PropagationState {
   if (member.health !== 'up') return absenceOf(member);
   if (member.appliedIndex >= index) return 'applied';
   if (member.commitIndex >= index) return 'committed';
@@ -49,22 +49,22 @@ function spreadState(frame: Frame, leader: MemberFrame, member: MemberFrame, ind
 
 export function healthyStatus(frame: Frame, leader: MemberFrame): QuorumStatusData {
   const voters = votersOf(frame);
-  const { spare, vital } = toleranceOf(frame);
+  const { tolerated, critical } = toleranceOf(frame);
   // The newest entries of a workload are still spreading. Naming the last that has spread keeps the count of members steady.
   const spreading = voters.filter(
     (member) => reaches(frame, leader, member) && isRoutineTraffic(frame, leader, member.appliedIndex + 1, leader.commitIndex),
   );
   const index = Math.min(leader.commitIndex, ...spreading.map((member) => member.appliedIndex));
   return {
-    type: 'calm',
+    type: 'idle',
     leader: leader.name,
     term: leader.term,
     index,
     agree: voters.filter((member) => member.health !== 'stopped' && member.appliedIndex >= index).length,
     members: voters.length,
     learners: frame.members.filter((member) => member.isLearner).length,
-    spare: Math.max(0, spare),
-    vital,
+    tolerated: Math.max(0, tolerated),
+    critical,
     isUnreliable: frame.faults.rules.length > 0,
   };
 }

@@ -46,14 +46,14 @@ export function electionStatus(frame: Frame): QuorumStatusData | undefined {
     type: 'votes',
     candidate: candidate.name,
     term: isPreVote ? candidate.term + 1 : candidate.term,
-    rehearsal: isPreVote,
+    isPreVote: isPreVote,
     needed,
     have,
     voters,
     joint: halves.length > 1 ? halves : [],
     possible,
     refused: possible ? undefined : mainVoteRejection(frame, candidate),
-    rivals: campaigning
+    otherCandidates: campaigning
       .filter((member) => member !== candidate && member.role === candidate.role && member.term === candidate.term)
       .map((member) => member.name),
   };
@@ -65,7 +65,7 @@ export function splitVoteStatus(frame: Frame): QuorumStatusData | undefined {
   if (split === undefined) return undefined;
   const { term, isOver, candidates } = split;
   return {
-    type: 'tie',
+    type: 'splitVote',
     term,
     isOver,
     needed: frame.quorum,

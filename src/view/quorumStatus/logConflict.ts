@@ -15,7 +15,7 @@ export function logConflictStatus(frame: Frame, running: boolean): QuorumStatusD
   const index = contestedIndex(frame, running);
   if (index === 0) return undefined;
   const leader = leaderWithQuorum(frame);
-  const claims: ConflictingEntry[] = [];
+  const entries: ConflictingEntry[] = [];
   const terms = new Set<number>();
   for (const member of frame.members.filter(isPresent)) {
     const term = fillAt(member, index) === undefined ? 0 : logTerm(member.log, index);
@@ -25,19 +25,19 @@ export function logConflictStatus(frame: Frame, running: boolean): QuorumStatusD
     const holders = frame.members.filter(
       (member) => isPresent(member) && fillAt(member, index) !== undefined && logTerm(member.log, index) === term,
     );
-    claims.push({
+    entries.push({
       entry: nameEntry(frame, term, index),
       fill: bestFill(holders, index),
       holders: holders.map((member) => member.name),
       onDisk: holders.filter((member) => member.isVoter && member.durableIndex >= index).length,
       fate: fateOf(frame, term, index),
       isSafe: isOnEveryElectable(frame, term, index),
-      asleep: holders.every((member) => member.health !== 'up'),
-      apart: leader === undefined || !holders.some((member) => reaches(frame, leader, member)),
+      areHoldersStopped: holders.every((member) => member.health !== 'up'),
+      areHoldersUnreachable: leader === undefined || !holders.some((member) => reaches(frame, leader, member)),
       island: minorityIsland(frame, holders),
     });
   }
-  return { type: 'twice', index, needed: frame.quorum, claims, leader: leader?.name ?? '' };
+  return { type: 'logConflict', index, needed: frame.quorum, entries, leader: leader?.name ?? '' };
 }
 
 /** The label of the island that contains all running holders, if that island has no quorum. */

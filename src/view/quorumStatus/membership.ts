@@ -19,7 +19,7 @@ export function catchUpStatus(frame: Frame, leader: MemberFrame): QuorumStatusDa
   const progress = slowest === undefined ? undefined : leader.progress[slowest.ordinal - 1];
   if (slowest === undefined || progress === undefined) return undefined;
   return {
-    type: 'catching',
+    type: 'catchUp',
     leader: leader.name,
     member: slowest.name,
     has: has(slowest),

@@ -12,7 +12,7 @@ import { halvesOf, nameEntry } from './voterLists.ts';
 const DISK_ORDER: readonly DiskState[] = [
   'ownDisk',
   'counted',
-  'landsNext',
+  'ackNext',
   'ackSent',
   'onDisk',
   'ackHeld',
@@ -47,7 +47,7 @@ export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatu
       .map((state, at) => (state === 'ackSent' && frame.members[at]?.isVoter === true ? at + 1 : 0))
       .filter((member) => member > 0),
   );
-  if (nextAck !== 0) states[nextAck - 1] = 'landsNext';
+  if (nextAck !== 0) states[nextAck - 1] = 'ackNext';
   const stateOf = (member: MemberFrame) => states[member.ordinal - 1] as DiskState; // one state per member
   const halves = halvesOf(frame, stateOf, countsForQuorum, DISK_ORDER);
   const { needed, have, voters } = limitingHalf(halves);
@@ -65,7 +65,7 @@ export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatu
       .map((member) => ({ member: member.ordinal, name: member.name, state: stateOf(member) })),
     joint: halves.length > 1 ? halves : [],
     behind: end - index,
-    carries: index - leader.commitIndex - 1,
+    olderEntries: index - leader.commitIndex - 1,
     asked: respondingMember(frame, logTerm(leader.log, index), index),
     possible: canDecide(
       frame,

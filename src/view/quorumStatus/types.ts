@@ -13,7 +13,7 @@ export type DiskState =
   /** Its acknowledgement has reached the leader; counts towards the quorum. */
   | 'counted'
   /** Its acknowledgement is the next to arrive. */
-  | 'landsNext'
+  | 'ackNext'
   | 'ackSent'
   /** On its disk, with no acknowledgement in flight. */
   | 'onDisk'
@@ -37,7 +37,7 @@ export type DiskState =
   | 'joining';
 
 /** How far a commit has propagated to one member. */
-export type SpreadState = 'applied' | 'committed' | 'behind' | 'unreachable' | 'blocked' | 'paused' | 'stopped' | 'joining';
+export type PropagationState = 'applied' | 'committed' | 'behind' | 'unreachable' | 'blocked' | 'paused' | 'stopped' | 'joining';
 
 /** Whether a leader reaches a voter. */
 export type ReachState = 'reached' | 'unreachable' | 'blocked' | 'paused' | 'stopped' | 'joining';
@@ -79,9 +79,9 @@ export interface ConflictingEntry {
   /** No member without it can be elected, so every possible leader keeps it. Raft §5.4.1. */
   readonly isSafe: boolean;
   /** All of its holders are stopped. */
-  readonly asleep: boolean;
+  readonly areHoldersStopped: boolean;
   /** The leader that can commit reaches none of them. */
-  readonly apart: boolean;
+  readonly areHoldersUnreachable: boolean;
   /** The island that contains all of its running holders, if that island has no quorum; '' otherwise. */
   readonly island: string;
 }
@@ -103,7 +103,7 @@ export type QuorumStatusData =
       /** Number of entries after it in the leader's log. */
       readonly behind: number;
       /** Number of older-term entries that can only commit together with this one. Raft §5.4.2. */
-      readonly carries: number;
+      readonly olderEntries: number;
       /** The member that will respond to the client after applying it; '' = no client is waiting, or the member has stopped. */
       readonly asked: string;
       /** A quorum can still be reached by this leader. */
@@ -114,7 +114,7 @@ export type QuorumStatusData =
       readonly candidate: string;
       readonly term: number;
       /** PreVote: no term changes yet. Thesis §9.6. */
-      readonly rehearsal: boolean;
+      readonly isPreVote: boolean;
       readonly needed: number;
       readonly have: number;
       readonly voters: readonly Voter<BallotState>[];
@@ -124,11 +124,11 @@ export type QuorumStatusData =
       /** The main reason for refusals, if the candidate cannot win. */
       readonly refused: VoteRejection | undefined;
       /** Names of the other current candidates. */
-      readonly rivals: readonly string[];
+      readonly otherCandidates: readonly string[];
     }
   /** A split vote: no candidate is ahead, or (`isOver`) none can win. `next`: whose timer expires first; '' = unknown. */
   | {
-      readonly type: 'tie';
+      readonly type: 'splitVote';
       readonly term: number;
       readonly isOver: boolean;
       readonly needed: number;
@@ -141,9 +141,9 @@ export type QuorumStatusData =
       readonly next: string;
     }
   /** No leader and no candidate yet; `first` will time out first. `stale`: a leader without a quorum; '' = none. */
-  | { readonly type: 'silence'; readonly first: string; readonly needed: number; readonly stale: string }
+  | { readonly type: 'noLeader'; readonly first: string; readonly needed: number; readonly stale: string }
   /** The followers hear this leader, so their timers do not expire, but it does not hear a quorum. Thesis §6.2. */
-  | { readonly type: 'deaf'; readonly leader: string; readonly checkQuorum: boolean }
+  | { readonly type: 'hearsNoQuorum'; readonly leader: string; readonly checkQuorum: boolean }
   /** No set of members can commit anything. */
   | {
       readonly type: 'noQuorum';
@@ -161,10 +161,10 @@ export type QuorumStatusData =
       readonly asked: string;
     }
   | {
-      readonly type: 'twice';
+      readonly type: 'logConflict';
       readonly index: number;
       readonly needed: number;
-      readonly claims: readonly ConflictingEntry[];
+      readonly entries: readonly ConflictingEntry[];
       /** The leader that can commit; '' = there is none. */
       readonly leader: string;
     }
@@ -172,7 +172,7 @@ export type QuorumStatusData =
       readonly type: 'stuck';
       readonly call: StuckCall;
       /** The diagnosis of the member that the call was sent to. */
-      readonly trouble: Extract<MemberDiagnosis, { readonly is: 'quorum' | 'link' | 'stopped' | 'fsync' | 'messages' }>;
+      readonly diagnosis: Extract<MemberDiagnosis, { readonly is: 'quorum' | 'link' | 'stopped' | 'fsync' | 'messages' }>;
       /** Its entry can no longer be committed. */
       readonly isDoomed: boolean;
       /** Index of its entry if that is already committed without the member knowing; 0 otherwise. */
@@ -196,7 +196,7 @@ export type QuorumStatusData =
   /** An open call's entry has been overwritten by a committed one, so the call will get no response. Raft §5.3. */
   | { readonly type: 'overwritten'; readonly call: StuckCall; readonly index: number; readonly term: number; readonly by: number }
   | {
-      readonly type: 'catching';
+      readonly type: 'catchUp';
       readonly leader: string;
       readonly member: string;
       /** Its log matches the leader's up to this index, though the leader may not know yet. */
@@ -215,15 +215,15 @@ export type QuorumStatusData =
   /** Joint consensus: both majorities must agree. Raft §6. */
   | { readonly type: 'joint'; readonly term: number; readonly joint: readonly Half<ReachState>[] }
   | {
-      readonly type: 'spread';
+      readonly type: 'commitPropagation';
       readonly leader: string;
       readonly term: number;
       readonly entry: EntryName;
-      readonly voters: readonly Voter<SpreadState>[];
+      readonly voters: readonly Voter<PropagationState>[];
       readonly needed: number;
     }
   | {
-      readonly type: 'calm';
+      readonly type: 'idle';
       readonly leader: string;
       readonly term: number;
       readonly index: number;
@@ -232,10 +232,10 @@ export type QuorumStatusData =
       readonly members: number;
       readonly learners: number;
       /** Any this many voters may fail and another can still lead. */
-      readonly spare: number;
-      /** If `spare` is 0, the members whose loss would prevent any leader. */
-      readonly vital: readonly string[];
-      /** Message faults are active, so `spare` may be too high. */
+      readonly tolerated: number;
+      /** If `tolerated` is 0, the members whose loss would prevent any leader. */
+      readonly critical: readonly string[];
+      /** Message faults are active, so `tolerated` may be too high. */
       readonly isUnreliable: boolean;
     }
   /** Safety is lost in an unsafe run, so a quorum's decision can be overturned. */

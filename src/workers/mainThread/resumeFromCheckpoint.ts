@@ -70,7 +70,7 @@ export async function resumeFromCheckpoint(
   const executed = journal.slice(0, from.done);
   const read = async () => readCheckpoint(from).page();
   const [initialStore, page] = await Promise.all([bus.start({ ...setup, journal: journal.slice(from.done) }, from), read()]);
-  frameBuilder.recording.begun = initialStore;
+  frameBuilder.recording.initialStore = initialStore;
   restoreRecording(frameBuilder, history, page.picture, executed, from.at);
   historian.startFrom(from);
 

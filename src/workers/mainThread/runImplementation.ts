@@ -117,7 +117,7 @@ export function openPageRun(
   }
 
   function setInitialStore(store: InitialStore): void {
-    recording.begun = store;
+    recording.initialStore = store;
   }
 
   /** Resumes from the setup's checkpoint. Returns false if there is none or it does not match; rejects if it is unreadable. */

@@ -72,7 +72,7 @@ test('a forced new cluster counts the entries that it lost, and earlier frames k
   ]);
   const frameAt = framesOf(played);
   expect(recoveryOf(frameAt())).toMatchObject({ member: 1, problem: 'former', step: 'add', forced: { name: 'n3', lost: 1 } });
-  expect(explain(frameAt()).said).toMatchObject({ type: 'leads', leader: 'n3' });
+  expect(explain(frameAt()).leaderStatus).toMatchObject({ type: 'leads', leader: 'n3' });
   expect([...frameAt().changes.keys()]).toEqual(['a', 'b']);
   expect([...frameAt(5 * SECOND).changes.keys()]).toEqual(['a', 'lost']);
 });

@@ -13,7 +13,7 @@ test('texts without the exit reason do not say that a member crashed', async () 
   for (const { log, quorum, chrome, panels, headline } of [ENGLISH, await loadMessages('zh')]) {
     const texts = [
       log.roles.stopped,
-      quorum.knows.stopped,
+      quorum.propagation.stopped,
       chrome.roles.stopped,
       panels.stopped('n3'),
       headline.statement(explanation),

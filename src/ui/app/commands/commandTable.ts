@@ -94,7 +94,7 @@ const learn: CommandGroup = ({ app, language, messages }) => [
     run: async () => (await import('../../learn/assignments/grading/openGrading.ts')).openGrading(app),
   },
   !isPhone(app) &&
-    !isInAssignment(app) && { id: 'class', text: messages.chrome.inClass, run: () => app.overlay.getState().open('startClass') },
+    !isInAssignment(app) && { id: 'class', text: messages.chrome.classMode, run: () => app.overlay.getState().open('startClass') },
   ...section(
     commandMessages(messages).scenes,
     SCENES.map((scene) => ({
@@ -118,10 +118,10 @@ const runs: CommandGroup = ({ app, messages }) => {
   const presentName = names.get(tree?.present ?? 0) ?? '';
   return [
     { id: 'save', text: text.save, run: () => open('savedRuns') },
-    { id: 'library', text: persistence.library, run: () => open('savedRuns') },
-    { id: 'open', text: persistence.choose, run: () => openFile(app) },
-    { id: 'image', text: persistence.picture, run: () => open('imageExport') },
-    !isInAssignment(app) && { id: 'mark', text: persistence.mark, keys: 'M', run: app.actions.editAnnotation },
+    { id: 'library', text: persistence.savedRuns, run: () => open('savedRuns') },
+    { id: 'open', text: persistence.openRun, run: () => openFile(app) },
+    { id: 'image', text: persistence.exportImage, run: () => open('imageExport') },
+    !isInAssignment(app) && { id: 'mark', text: persistence.addAnnotation, keys: 'M', run: app.actions.editAnnotation },
     !isInAssignment(app) && {
       id: 'goal',
       text: run.state().about.challenge === undefined ? text.setGoal : text.editGoal,
@@ -167,7 +167,13 @@ const view: CommandGroup = (context) => {
   const { theme, hall, language, setTheme, setPresentationMode, setLanguage } = app.settings.getState();
   const { showsProgress, setShowsProgress } = app.workbench.getState();
   return [
-    !isPhone(app) && { id: 'hall', text: chrome.hall, chosen: hall, isToggle: true, run: () => setPresentationMode(!hall) },
+    !isPhone(app) && {
+      id: 'hall',
+      text: chrome.presentationMode,
+      chosen: hall,
+      isToggle: true,
+      run: () => setPresentationMode(!hall),
+    },
     {
       id: 'progress',
       text: messages.log.progress,
@@ -236,7 +242,7 @@ const speed: CommandGroup = ({ app, messages: { chrome } }) => {
 
 /** Buttons of the top bar, which a phone has in its More menu. */
 const page: CommandGroup = ({ app, messages }) => [
-  { id: 'send', text: messages.persistence.send, run: () => app.overlay.getState().open('share') },
+  { id: 'send', text: messages.persistence.share, run: () => app.overlay.getState().open('share') },
   { id: 'help', text: messages.chrome.help, run: () => app.overlay.getState().open('help') },
 ];
 

@@ -36,7 +36,7 @@ const playback: CommandGroup = ({ app, messages }) => {
     !atLive && { id: 'live', text: chrome.backToLive, keys: 'L', run: () => run.backToLive() },
     !atLive && {
       id: 'branch',
-      text: messages.persistence.goOn,
+      text: messages.persistence.branchHere,
       run: async () => (await app.branches.getState().loadManager())?.startBranch(),
     },
     { id: 'undo', text: chrome.undo, keys: 'Ctrl Z', run: app.actions.undo },
@@ -89,7 +89,7 @@ function groupsOf(messages: Messages): Readonly<Record<string, readonly [name: s
     cluster: [topbar.cluster, MENUS.cluster],
     panels: [groups.panels, panels],
     playback: [groups.playback, playback],
-    speed: [chrome.pace, MENUS.speed],
+    speed: [chrome.speedMenu, MENUS.speed],
     members: [groups.members, memberCommands],
     lessons: [groups.lessons, lessons],
     exhibits: [groups.exhibits, exhibits],

@@ -20,7 +20,7 @@ export async function registerServiceWorker(app: AppServices): Promise<void> {
     app.toasts.getState().show({
       text: (messages) => messages.persistence.newVersion,
       undo: activate,
-      button: (messages) => messages.persistence.takeVersion,
+      button: (messages) => messages.persistence.update,
       tone: 'done',
     });
   };

@@ -73,7 +73,7 @@ export function createAppActions({ runs, toasts, pageState, settings, scheduler,
         button: (messages) => messages.chrome.reload,
         tone: 'refused',
       }),
-    reportStorageUnavailable: () => dispatcher.showError((messages) => messages.persistence.unkept),
+    reportStorageUnavailable: () => dispatcher.showError((messages) => messages.persistence.storageUnavailable),
     undo() {
       if (!undoStack.undo()) dispatcher.showError((messages) => messages.chrome.nothingToUndo);
     },

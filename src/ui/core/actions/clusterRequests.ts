@@ -132,7 +132,7 @@ export function createClusterRequests({
         if (run() !== at) return;
         const members = outcome.ok && outcome.response.type === 'memberList' ? outcome.response.members : [];
         const found = members.find(({ peerUrls }) => peerUrls.includes(`http://${name(member)}:2380`));
-        if (found === undefined) showError((messages) => messages.chrome.noAnswer);
+        if (found === undefined) showError((messages) => messages.chrome.noResponse);
         else then(found.id, endpoints);
       },
     );

@@ -192,7 +192,7 @@ function wallActions({ run, inject, showError }: Injector): WallActions {
     moveWall(id, plan) {
       const removal = removalOf(id);
       // Cut before healing, so that no message slips through on links that both walls cross.
-      if (removal !== undefined) inject([newWall(plan), removal], 'messages', { text: ({ chrome }) => chrome.movedWall });
+      if (removal !== undefined) inject([newWall(plan), removal], 'messages', { text: ({ chrome }) => chrome.partitionMoved });
     },
   };
 }

@@ -5,7 +5,7 @@ const VALUES = ['green', 'blue', 'amber', 'violet', 'red'];
 
 /** The value that follows the key's newest one in {@link VALUES}. */
 export function nextPutValue(run: RunPlayback, key: string): string {
-  let newest = { index: 0, value: run.frame().begun.values.get(key) ?? '' };
+  let newest = { index: 0, value: run.frame().initialStore.values.get(key) ?? '' };
   for (const text of run.frame().texts.values()) {
     if (text.kind === 'put' && text.key === key && text.index > newest.index) newest = text;
   }

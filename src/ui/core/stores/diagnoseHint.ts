@@ -81,7 +81,7 @@ function outcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
     const asked = frame.members[call.member - 1];
     const forwarding = asked === undefined ? 'ahead' : forwardingStateOf(frame, asked, call);
     // A paused leader reads the forwarded proposal as soon as it resumes.
-    if (forwarding === 'flies' || (forwarding === 'lost' && isPaused(frame, asked?.leader ?? 0))) return 'open';
+    if (forwarding === 'inFlight' || (forwarding === 'lost' && isPaused(frame, asked?.leader ?? 0))) return 'open';
     // A member that is in an fsync forwards the proposal afterwards.
     if (asked !== undefined && isInFaultySync(frame, asked)) return 'open';
     // A member that never received it wrote nothing; a proposal that waits for a leader is dropped when its client gives up.
@@ -122,7 +122,7 @@ function ordinalsOf({ members }: Frame, endpoints: readonly string[], own: strin
   return endpoints.map((endpoint) => memberAt(endpoint, names, own));
 }
 
-function keyExists({ changes, begun }: Frame, key: string): boolean {
+function keyExists({ changes, initialStore }: Frame, key: string): boolean {
   const last = changes.get(key)?.at(-1);
-  return last === undefined ? begun.values.has(key) : last.value !== undefined;
+  return last === undefined ? initialStore.values.has(key) : last.value !== undefined;
 }

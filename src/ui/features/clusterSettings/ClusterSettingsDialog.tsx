@@ -65,7 +65,7 @@ export function ClusterSettingsDialog() {
       info: { isEdited: changedSettings(scenario, plain).length > 0 },
       toast: (messages) =>
         clusterSettingsMessages(messages).started(
-          messages.chrome.fresh(scenario.members),
+          messages.chrome.newCluster(scenario.members),
           describeSettings(messages, scenario, plain),
         ),
     });

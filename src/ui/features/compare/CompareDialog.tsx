@@ -108,7 +108,7 @@ function PlaybackControls({ opened: { playback, first } }: { readonly opened: Co
   const differing = differencesAtPlayhead(left, right);
   return (
     <>
-      <fieldset className={controls.group} aria-label={allMessages.chrome.transport}>
+      <fieldset className={controls.group} aria-label={allMessages.chrome.playback}>
         <button
           type="button"
           className={controls.button}

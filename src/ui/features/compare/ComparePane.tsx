@@ -43,7 +43,7 @@ function PaneContent({ name }: { readonly name: string }) {
   const phone = useMedia(PHONE);
   const sentence = useFrame((frame) => messages.headline.statement(explain(frame)));
   const unsafe = switchesOf(useRun().scenario);
-  const committed = useFrame((frame) => frame.flag);
+  const committed = useFrame((frame) => frame.highestCommitIndex);
   return (
     <section className={styles.half} aria-label={name} data-half>
       <header className={styles.head}>

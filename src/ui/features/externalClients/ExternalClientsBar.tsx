@@ -48,8 +48,8 @@ function StatusText({ bridge: { ports, isVisited, pace, waiting, budgetLevel, is
   if (budgetLevel === 'none') return messages.full;
   if (budgetLevel === 'low') return messages.nearlyFull;
   if (waiting > 0) return atLive ? messages.waits(waiting) : messages.waitsForLive(waiting);
-  if (!isVisited) return messages.nobody;
-  return pace === undefined ? messages.connected : pace === 'auto' ? messages.watched : messages.fixed;
+  if (!isVisited) return messages.noClients;
+  return pace === undefined ? messages.connected : pace === 'auto' ? messages.connectedSlowMotion : messages.connectedFixedSpeed;
 }
 
 function RestartButton() {
@@ -60,10 +60,10 @@ function RestartButton() {
       type="button"
       className={`${controls.button} ${styles.watch}`}
       data-kind="primary"
-      title={messages.goOnNote}
+      title={messages.continueNote}
       onClick={() => void restartFromSnapshot(services)}
     >
-      {messages.goOn}
+      {messages.continueInNewCluster}
     </button>
   );
 }
@@ -76,10 +76,10 @@ function SlowPlaybackToggle({ bridge: { pace, setSlowMotion } }: { readonly brid
     <button
       type="button"
       className={`${controls.button} ${styles.watch}`}
-      title={isWatched ? undefined : messages.watchNote}
+      title={isWatched ? undefined : messages.slowMotionNote}
       onClick={() => setSlowMotion(!isWatched)}
     >
-      {isWatched ? messages.keepUp : messages.watch}
+      {isWatched ? messages.backToRealTime : messages.slowMotion}
     </button>
   );
 }

@@ -24,7 +24,7 @@ export async function restartFromSnapshot(app: AppServices): Promise<void> {
   replaceRun(app, {
     run: start(run.scenario.members, { snapshot, options: { bumpRevision: 0, markCompacted: false } }),
     activity: tutorialOrFree(activity),
-    toast: (messages) => externalClientsBarMessages(messages).wentOn,
+    toast: (messages) => externalClientsBarMessages(messages).continued,
   });
 }
 

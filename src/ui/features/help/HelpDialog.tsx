@@ -56,13 +56,13 @@ export function HelpDialog() {
         </HelpItem>
         <HelpItem mark={<HelpIcon name="put" tone="ink" />}>{help.example}</HelpItem>
       </ul>
-      <h3 className={styles.heading}>{help.see}</h3>
+      <h3 className={styles.heading}>{help.legend}</h3>
       <ul className={styles.columns}>
         <HelpItem mark={<TermColoursIcon />}>{help.colour}</HelpItem>
         <HelpItem mark={<HelpIcon name="cut" />}>{help.red}</HelpItem>
       </ul>
       <LegendSections />
-      <h3 className={styles.heading}>{help.act}</h3>
+      <h3 className={styles.heading}>{help.controls}</h3>
       <ul className={styles.columns}>
         <HelpItem mark={<HelpIcon name="cut" />}>{help.link}</HelpItem>
         <HelpItem mark={<HelpIcon name="split" />}>{help.wall}</HelpItem>
@@ -84,7 +84,7 @@ export function HelpDialog() {
         ))}
       </dl>
       <details className={styles.words}>
-        <summary className={styles.heading}>{help.words}</summary>
+        <summary className={styles.heading}>{help.glossary}</summary>
         <GlossaryList />
       </details>
     </Dialog>

@@ -217,7 +217,7 @@ function LinkSample({ cut = 'none', leads = false, walled = false, latencyMs, is
         <LinkLine cut={cut} walled={walled} length={LINK_LENGTH} offered={false} />
         {latencyMs !== undefined && (
           <text className={linkStyles.slowness} x={LINK_LENGTH / 2} y={-5} fontSize={12}>
-            {stage.takes(latencyMs)}
+            {stage.latency(latencyMs)}
           </text>
         )}
       </g>

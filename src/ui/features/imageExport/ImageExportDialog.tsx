@@ -26,7 +26,7 @@ const WIDTHS = [1920, 2560, 3840] as const;
 export function ImageExportDialog() {
   const allMessages = useMessages();
   const messages = imageExportMessages(allMessages);
-  const title = allMessages.persistence.picture;
+  const title = allMessages.persistence.exportImage;
   const { overlay } = useApp();
   const run = useRun();
   // Frozen, because playback may continue while the dialog is open.

@@ -23,7 +23,7 @@ export function ReplayProgress() {
     const [sessions, { activity }] = [app.sessions(run), app.runs.getState()];
     returnToPreviousRun(app, { isFinal: true });
     const undo = () => replaceRun(app, { run: run.recreate(), activity, sessions });
-    app.toasts.getState().show({ text: ({ persistence }) => persistence.gaveUp, undo, tone: 'done' });
+    app.toasts.getState().show({ text: ({ persistence }) => persistence.openCancelled, undo, tone: 'done' });
   }
   const [live, setLive] = useState<number>();
   useEffect(() => {
@@ -42,7 +42,7 @@ export function ReplayProgress() {
       <p>
         <span className={styles.clock}>{messages.openingAt(formatClock(live), formatClock(run.openAt))}</span>
         <button type="button" className={controls.button} onClick={pendingBranch?.cancel ?? cancelOpening}>
-          {messages.giveUp}
+          {messages.cancel}
         </button>
       </p>
     </div>

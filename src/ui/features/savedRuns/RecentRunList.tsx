@@ -34,7 +34,8 @@ export function RecentRunList({ library }: { readonly library: SavedRuns }) {
                   <UnsafeLabel names={run.unsafe} />
                   {run.lastCommand !== '' && <code className={styles.command}>{run.lastCommand}</code>}
                   <span className={styles.details}>
-                    {formatDate(run.leftAt, language)} · <span>{messages.lasts(formatClock(run.length).replace(/\..*/, ''))}</span>
+                    {formatDate(run.leftAt, language)} ·{' '}
+                    <span>{messages.duration(formatClock(run.length).replace(/\..*/, ''))}</span>
                   </span>
                 </span>
               </button>

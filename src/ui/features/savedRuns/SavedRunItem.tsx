@@ -44,7 +44,7 @@ export function SavedRunItem({ note, library }: SavedRunProps) {
     { id: 'export', text: messages.export, chosen: undefined, choose: () => void library.export(note) },
     { id: 'delete', text: messages.delete, chosen: undefined, choose: () => void library.delete(note) },
   ];
-  const length = messages.lasts(formatClock(note.length).replace(/\..*/, ''));
+  const length = messages.duration(formatClock(note.length).replace(/\..*/, ''));
   return (
     <li className={styles.run} data-saved={note.id}>
       {isRenaming ? (

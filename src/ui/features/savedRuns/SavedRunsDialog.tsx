@@ -16,7 +16,7 @@ import { type SavedRuns as Saved, type SavedRunsError, useSavedRuns } from './us
 
 export function SavedRunsDialog() {
   const app = useApp();
-  const title = useMessages().persistence.library;
+  const title = useMessages().persistence.savedRuns;
   const messages = savedRunsMessages(useMessages());
   const library = useSavedRuns(app);
   const { summaries, add, close } = library;
@@ -31,7 +31,7 @@ export function SavedRunsDialog() {
         {summaries !== undefined && <SaveForm library={library} />}
         {library.error !== undefined && <ErrorMessage failure={library.error} />}
         <p className={styles.note} role="status" hidden={library.partialExport === undefined}>
-          {library.partialExport !== undefined && messages.oneFuture(library.partialExport || messages.unnamed)}
+          {library.partialExport !== undefined && messages.activeBranchOnly(library.partialExport || messages.unnamed)}
         </p>
         {hasRuns && (hasUnsavedWork || library.mayEvict) && (
           <p className={styles.eviction}>
@@ -121,7 +121,7 @@ function SaveForm({ library }: { readonly library: Saved }) {
           {messages.export}
         </button>
       )}
-      {!canSave && <p className={styles.note}>{messages.unkept}</p>}
+      {!canSave && <p className={styles.note}>{messages.storageUnavailable}</p>}
     </form>
   );
 }

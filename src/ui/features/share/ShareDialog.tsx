@@ -27,7 +27,7 @@ const DIGEST_TIMEOUT_MS = { link: 700, file: 5_000 };
 export function ShareDialog() {
   const allMessages = useMessages();
   const messages = useShareMessages();
-  const title = allMessages.persistence.send;
+  const title = allMessages.persistence.share;
   const { actions, overlay, sessions } = useApp();
   const run = useRun();
   // Captured when the dialog opens, because playback may continue.
@@ -77,10 +77,11 @@ export function ShareDialog() {
             )}
             {start === undefined && (
               <label>
-                <input type="checkbox" checked={isWhole} onChange={(event) => setWhole(event.target.checked)} /> {messages.whole}
+                <input type="checkbox" checked={isWhole} onChange={(event) => setWhole(event.target.checked)} />{' '}
+                {messages.playFromStart}
               </label>
             )}
-            {hasBranches && start === undefined && <p>{messages.oneFuture}</p>}
+            {hasBranches && start === undefined && <p>{messages.activeBranchOnly}</p>}
             {networkUrl === undefined ? (
               isLocalHost(window.location.hostname) && <LocalhostNotice />
             ) : (
@@ -89,7 +90,7 @@ export function ShareDialog() {
             {link !== 'tooLong' && <LinkField link={link} />}
             <SaveFileButton moment={start ?? (isWhole ? fromStart : whole)} />
             <button type="button" className={controls.button} onClick={() => overlay.getState().open('imageExport')}>
-              {messages.picture}
+              {messages.exportImage}
             </button>
           </div>
         </div>
@@ -175,7 +176,7 @@ function NetworkChoice({ urls, chosen, onChoose }: NetworkChoiceProps) {
 
 function LinkQrCode({ link }: { readonly link: string }) {
   const messages = useShareMessages();
-  if (link.length > MAX_QR_LENGTH) return <p className={styles.note}>{messages.uncoded}</p>;
+  if (link.length > MAX_QR_LENGTH) return <p className={styles.note}>{messages.tooLongForQrCode}</p>;
   return (
     <figure className={styles.figure}>
       <QrCode text={link} label={messages.code} />

@@ -234,7 +234,7 @@ export function formatSnapshotError(
     }
     case 'size': {
       const { at, declared: labels, size } = refusal;
-      return { why: size < labels ? texts.cutShort : texts.tooLong, where: texts.sizes(at + 1, at + 4, labels, size) };
+      return { why: size < labels ? texts.truncated : texts.tooLong, where: texts.sizes(at + 1, at + 4, labels, size) };
     }
     case 'hash': {
       const { at, declared: labels, is } = refusal;
@@ -245,7 +245,7 @@ export function formatSnapshotError(
     case 'edited':
       return { why: texts.edited(texts.editedAs[refusal.as]), where: '' };
     case 'state':
-      return { why: texts.strange, where: refusal.path };
+      return { why: texts.invalidContents, where: refusal.path };
     case 'unreadable':
       return { why: texts.unreadable, where: refusal.message };
   }

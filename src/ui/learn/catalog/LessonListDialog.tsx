@@ -1,7 +1,7 @@
 /** The dialog that lists the course by chapter, or one path through it, with the user's progress. */
 import { Fragment, useState } from 'react';
 import { helpMessages, labMessages, lessonMessages } from '../../../i18n/index.ts';
-import { CHAPTERS, DRILLS, type LessonHead, lessonNumber, lessonsOf, PATHS } from '../../../lessons/index.ts';
+import { CHAPTERS, DRILLS, type LessonSummary, lessonNumber, lessonsOf, PATHS } from '../../../lessons/index.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
@@ -30,7 +30,7 @@ export function LessonListDialog() {
   const drills = path === undefined || PATHS[path].hasDrills ? DRILLS : [];
   const switches = path === undefined ? [] : PATHS[path].switches;
 
-  const lessonRow = ({ id, title, minutes }: LessonHead) => {
+  const lessonRow = ({ id, title, minutes }: LessonSummary) => {
     const { step = 0, isDone = false, isMet = false } = progress[id] ?? {};
     const isBegun = !isDone && step > 0;
     const start = (from: number) => {
@@ -44,7 +44,12 @@ export function LessonListDialog() {
         pageUrl={pageUrl}
         number={lessonNumber(id)}
         title={title[language]}
-        notes={[messages.minutes(minutes), isDone && messages.isDone, isMet && messages.isMet, isBegun && messages.isBegun]}
+        notes={[
+          messages.minutes(minutes),
+          isDone && messages.isDone,
+          isMet && messages.challengeSolved,
+          isBegun && messages.inProgress,
+        ]}
         isNext={id === open[0]?.id}
         onOpen={() => start(isBegun ? step : 0)}
         onRestart={isBegun ? () => start(0) : undefined}
@@ -120,7 +125,7 @@ export function LessonListDialog() {
             data-action="class"
             onClick={() => app.overlay.getState().open('startClass')}
           >
-            {messages.inClass}
+            {messages.classMode}
           </button>
         )}
       </div>
@@ -160,7 +165,7 @@ function Row({ link: { kind, id }, pageUrl, number, title, notes, isNext, onOpen
       </span>
       {onRestart && (
         <button type="button" className={styles.restart} data-again={id} onClick={onRestart}>
-          {messages.again}
+          {messages.startOver}
         </button>
       )}
     </li>

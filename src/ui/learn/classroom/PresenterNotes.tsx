@@ -39,14 +39,14 @@ function Page({ projector: { state, hasEnded, press } }: { readonly projector: P
   if (hasEnded || state === undefined)
     return (
       <main className={styles.empty}>
-        <p role="status">{hasEnded ? messages.over : messages.waiting}</p>
+        <p role="status">{hasEnded ? messages.ended : messages.waiting}</p>
       </main>
     );
   return (
     <main className={styles.page} data-answered={state.isAnswered}>
       <header className={styles.head}>
         <h1>{messages.notes}</h1>
-        <span className={styles.position}>{state.total > 0 && messages.past(state.position, state.total)}</span>
+        <span className={styles.position}>{state.total > 0 && messages.position(state.position, state.total)}</span>
         <TimeLeft projectorState={state} press={press} />
       </header>
       <section className={styles.current} aria-live="polite">
@@ -69,11 +69,11 @@ interface PartProps {
 function CurrentAnnotations({ projectorState, press }: PartProps) {
   const messages = classroomMessages(useMessages());
   const { current, isPlaying, next, language, isAway, nextLesson } = projectorState;
-  if (isAway) return <p className={styles.quiet}>{messages.isAway}</p>;
-  if (nextLesson !== undefined) return <p className={styles.quiet}>{messages.lessonOver}</p>;
+  if (isAway) return <p className={styles.quiet}>{messages.leftLesson}</p>;
+  if (nextLesson !== undefined) return <p className={styles.quiet}>{messages.lessonComplete}</p>;
   if (current.length === 0) {
-    const playing = next === undefined ? messages.goesOn : messages.playing;
-    return <p className={styles.quiet}>{isPlaying ? playing : messages.silent}</p>;
+    const playing = next === undefined ? messages.playingFreely : messages.playing;
+    return <p className={styles.quiet}>{isPlaying ? playing : messages.noNote}</p>;
   }
   return current.map((mark, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: two annotations may have the same text
@@ -109,7 +109,7 @@ function Question({ question, projectorState, press }: PartProps & { readonly qu
       <p className={styles.state}>{isAnswered ? messages.shown : messages.hidden}</p>
       <div className={styles.votes}>
         {/* The second round appears once the first has been entered. */}
-        {messages.hands.slice(0, rounds.length + 1).map((label, round) => (
+        {messages.voteLabels.slice(0, rounds.length + 1).map((label, round) => (
           <VoteCountField
             key={`${question.at} ${label}`}
             label={label}
@@ -166,8 +166,12 @@ function Buttons({ projectorState, press }: PartProps) {
   );
   return (
     <footer className={styles.foot}>
-      {button('back', projectorState.isAway ? messages.comeBack : messages.back, projectorState.isAway ? 'primary' : undefined)}
-      {button('next', messages.on[projectorState.forwardAction], isQuestionOpen || projectorState.isAway ? undefined : 'primary')}
+      {button('back', projectorState.isAway ? messages.backToLesson : messages.back, projectorState.isAway ? 'primary' : undefined)}
+      {button(
+        'next',
+        messages.advance[projectorState.forwardAction],
+        isQuestionOpen || projectorState.isAway ? undefined : 'primary',
+      )}
       {button('reveal', messages.reveal, isQuestionOpen ? 'primary' : undefined)}
       <span className={styles.keys}>{messages.keys}</span>
       {button('end', messages.end, 'quiet')}

@@ -53,7 +53,7 @@ function Overlays({ controller }: { readonly controller: ClassroomController }) 
       {!hasNotes && (
         <RegionOverlay region="prompt">
           <div className={styles.alone}>
-            <span role="status">{messages.alone}</span>
+            <span role="status">{messages.notesClosed}</span>
             <button
               type="button"
               className={controls.button}
@@ -61,13 +61,13 @@ function Overlays({ controller }: { readonly controller: ClassroomController }) 
               onClick={() => controller.execute({ type: projectorState?.isAway ? 'back' : isQuestionOpen ? 'reveal' : 'next' })}
             >
               {projectorState?.isAway
-                ? messages.comeBack
+                ? messages.backToLesson
                 : isQuestionOpen
                   ? messages.reveal
-                  : messages.on[projectorState?.forwardAction ?? 'next']}
+                  : messages.advance[projectorState?.forwardAction ?? 'next']}
             </button>
             <button type="button" className={controls.button} onClick={() => openNotes(loadClass()?.name ?? '')}>
-              {messages.again}
+              {messages.reopen}
             </button>
             <button type="button" className={controls.button} onClick={() => controller.execute({ type: 'end' })}>
               {messages.end}
@@ -84,11 +84,11 @@ function Overlays({ controller }: { readonly controller: ClassroomController }) 
 function VoteEntry({ controller, question }: { readonly controller: ClassroomController; readonly question: Question }) {
   const messages = classroomMessages(useMessages());
   const counted = useStore(controller.store, ({ projectorState }) => projectorState?.rounds.length ?? 0);
-  const round = Math.min(counted, messages.hands.length - 1);
+  const round = Math.min(counted, messages.voteLabels.length - 1);
   return (
     <VoteCountField
       key={`${question.at} ${round}`}
-      label={messages.hands[round] ?? ''}
+      label={messages.voteLabels[round] ?? ''}
       answers={question.answers.length}
       votes={undefined}
       onCount={(votes) => controller.execute({ type: 'votes', round, votes })}

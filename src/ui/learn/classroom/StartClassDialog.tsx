@@ -36,18 +36,18 @@ export function StartClassDialog() {
       <DialogHeader id="class-title" title={messages.title} close={messages.close} onClose={close} />
       <div className={styles.content}>
         <p>{messages.lead}</p>
-        <p className={styles.note}>{hasMarks ? messages.wall : messages.marks}</p>
+        <p className={styles.note}>{hasMarks ? messages.projectorNote : messages.annotationsNote}</p>
         <label className={styles.minutes}>
           {messages.minutes}
           <input type="number" min={1} max={MAX_MINUTES} value={minutes} onChange={({ target }) => setMinutes(target.value)} />
         </label>
         {blocked === undefined ? (
           <button type="button" className={controls.button} data-kind="primary" onClick={begin}>
-            {messages.begin}
+            {messages.openNotes}
           </button>
         ) : (
           <p role="alert">
-            {messages.blocked}{' '}
+            {messages.popupBlocked}{' '}
             <a href={blocked} target="_blank" rel="noreferrer" onClick={close}>
               {messages.notes}
             </a>

@@ -27,8 +27,8 @@ export function TimeLeft({ projectorState, press }: TimeLeftProps) {
   return (
     <div className={styles.time}>
       <time>{time}</time>
-      <b data-over={left < 0} title={messages.gone(gone)}>
-        {messages.left(left)}
+      <b data-over={left < 0} title={messages.elapsed(gone)}>
+        {messages.remaining(left)}
       </b>
       <label>
         {messages.of}{' '}

@@ -36,14 +36,14 @@ export function VoteCountField({ label, answers, votes, onCount }: VoteCountFiel
         inputMode="numeric"
         autoComplete="off"
         value={text}
-        placeholder={messages.handsHint}
+        placeholder={messages.votesHint}
         aria-invalid={error !== undefined}
         onChange={({ target }) => setText(target.value)}
       />
       <button type="submit" className={controls.button}>
-        {messages.count}
+        {messages.record}
       </button>
-      {error !== undefined && <span role="alert">{messages.flaws[error]}</span>}
+      {error !== undefined && <span role="alert">{messages.voteErrors[error]}</span>}
     </form>
   );
 }

@@ -1,6 +1,6 @@
 /** Computes the current and the next annotation for the presenter notes, from a run or a lesson. */
 import type { Language } from '../../../i18n/index.ts';
-import type { LessonHead } from '../../../lessons/index.ts';
+import type { LessonSummary } from '../../../lessons/index.ts';
 import type { Mark, MarkText } from '../../../workers/index.ts';
 import { annotationsAt } from '../../core/run/annotationNavigation.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
@@ -32,7 +32,7 @@ export function positionInRun(
 
 /** In a lesson, a question and its explanation are separate steps. */
 export function positionInLesson(
-  { lesson, steps, at, where }: Pick<LessonState, 'steps' | 'at' | 'where'> & { readonly lesson: Pick<LessonHead, 'id'> },
+  { lesson, steps, at, where }: Pick<LessonState, 'steps' | 'at' | 'where'> & { readonly lesson: Pick<LessonSummary, 'id'> },
   isPlaying: boolean,
 ): PresentationPosition {
   const step = steps[at];

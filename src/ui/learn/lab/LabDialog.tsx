@@ -44,7 +44,7 @@ export function LabDialog() {
     const members = selected.includes('half-is-quorum') && current.members % 2 === 1 ? 4 : current.members;
     const run = openExampleRun(withSwitches({ ...defaultScenario(current.seed), members }, selected));
     close();
-    replaceRun(app, { run, toast: (messages) => messages.chrome.fresh(members) });
+    replaceRun(app, { run, toast: (messages) => messages.chrome.newCluster(members) });
   }
 
   return (

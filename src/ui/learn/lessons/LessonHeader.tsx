@@ -47,7 +47,7 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
         <p className={styles.expected}>{where === 'between' && <Expected current={current} />}</p>
         {where === 'away' || where === 'challenge' ? (
           <button type="button" className={controls.button} data-action="comeBack" onClick={player.returnToLesson}>
-            {messages.comeBack}
+            {messages.backToLesson}
           </button>
         ) : (
           <NavigationButtons current={current} />
@@ -65,7 +65,7 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
           <Icon name="close" />
         </button>
       </div>
-      {where === 'away' && <p className={styles.note}>{messages.away}</p>}
+      {where === 'away' && <p className={styles.note}>{messages.experimenting}</p>}
       <p className="visually-hidden" aria-live="polite">
         {stepText}
       </p>
@@ -112,10 +112,10 @@ function NavigationButtons({ current }: { readonly current: LessonState }) {
           data-kind="quiet"
           data-action="through"
           aria-pressed={isAutoplay}
-          title={messages.throughTitle}
+          title={messages.autoplayTitle}
           onClick={() => player.setAutoplay(!isAutoplay)}
         >
-          {isAutoplay ? messages.stop : messages.through}
+          {isAutoplay ? messages.stop : messages.autoplay}
         </button>
       )}
       <button

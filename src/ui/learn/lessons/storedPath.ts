@@ -1,7 +1,7 @@
 /** Persists the chosen path through the course in localStorage. */
 
 import { lessonMessages } from '../../../i18n/index.ts';
-import { type LessonHead, lessonAfter, PATH_IDS, type PathId } from '../../../lessons/index.ts';
+import { type LessonSummary, lessonAfter, PATH_IDS, type PathId } from '../../../lessons/index.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import type { Continuation } from '../challenge/challengeSession.ts';
 
@@ -28,7 +28,7 @@ export function chosenPath(): PathId | undefined {
   return choice === 'all' ? undefined : choice;
 }
 
-export function nextOnPath(id: string): LessonHead | undefined {
+export function nextOnPath(id: string): LessonSummary | undefined {
   return lessonAfter(id, chosenPath());
 }
 

@@ -79,7 +79,7 @@ export function TutorialBar({ number, isOpening }: { readonly number: number; re
         </span>
       )}
       <span className={styles.actions}>
-        {navButton(number - 1, messages.before, <Arrow isBack />)}
+        {navButton(number - 1, messages.previous, <Arrow isBack />)}
         {navButton(number + 1, messages.next, <Arrow />)}
         <button
           type="button"

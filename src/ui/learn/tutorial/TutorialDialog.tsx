@@ -69,7 +69,7 @@ export function TutorialDialog() {
           <span>{messages.visited(visited.length, ROWS.length)}</span>
           {last > 0 && last < ROWS.length && (
             <button type="button" className={controls.button} data-kind="primary" onClick={() => open(last + 1)}>
-              {messages.goOn(last + 1)}
+              {messages.continueAt(last + 1)}
             </button>
           )}
         </form>

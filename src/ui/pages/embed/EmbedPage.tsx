@@ -78,7 +78,7 @@ function OpenInAppButton() {
   return (
     <button type="button" className={controls.button} data-kind="quiet" data-action="whole" disabled={isLoading} onClick={open}>
       <Icon name="send" />
-      {messages.persistence.whole}
+      {messages.persistence.openInApp}
     </button>
   );
 }

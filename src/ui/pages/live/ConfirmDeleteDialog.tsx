@@ -9,7 +9,7 @@ import styles from './LivePage.module.css';
 import type { LiveClusterProps } from './liveCluster.ts';
 
 export function ConfirmDeleteDialog({ live }: LiveClusterProps) {
-  const messages = liveMessages(useMessages()).sure;
+  const messages = liveMessages(useMessages()).confirmDelete;
   const id = useId();
   const question = useStore(live.state, (known) => known.confirmation);
   if (question === undefined) return undefined;

@@ -38,7 +38,7 @@ export function LeasesTab({ live }: LiveClusterProps) {
         {listing.leases.map(({ id, ttl, grantedTtl, keys }) => (
           <li key={id} data-lease={id}>
             <b>{id.replace(/^0+/, '')}</b>
-            <span>{ttl < 0 ? messages.over : messages.left(ttl, grantedTtl)}</span>
+            <span>{ttl < 0 ? messages.expired : messages.left(ttl, grantedTtl)}</span>
             <meter min={0} max={grantedTtl} value={Math.max(0, ttl)} aria-hidden="true" />
             <p>
               {messages.keys(keys.length)} {keys.map(formatValue).join(', ')}

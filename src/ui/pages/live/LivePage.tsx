@@ -96,7 +96,7 @@ function NoCluster({ isConnecting }: { readonly isConnecting: boolean }) {
   const messages = liveMessages(useMessages());
   return (
     <main className={styles.noCluster} role="status">
-      <p>{isConnecting ? messages.reaching : messages.none}</p>
+      <p>{isConnecting ? messages.connecting : messages.none}</p>
       {!isConnecting && <code>npx etcdscope live --endpoints HOST:PORT</code>}
     </main>
   );
@@ -131,7 +131,7 @@ function ClusterView({ live }: LiveClusterProps) {
     <main className={styles.parts} data-part={part}>
       {isDisconnected && (
         <p className={styles.disconnected} role="alert">
-          {messages.away}
+          {messages.serverUnreachable}
         </p>
       )}
       <div className={styles.left}>

@@ -13,14 +13,14 @@ export function MemberCards({ live }: LiveClusterProps) {
   const members = useStore(live.state, ({ cluster }) => cluster?.members);
   return (
     <section className={styles.members} aria-label={messages.parts.members}>
-      {members === undefined ? <p className={styles.secondary}>{messages.reaching}</p> : null}
-      {members?.length === 0 && <p className={styles.secondary}>{messages.silent}</p>}
+      {members === undefined ? <p className={styles.secondary}>{messages.connecting}</p> : null}
+      {members?.length === 0 && <p className={styles.secondary}>{messages.noResponse}</p>}
       <ul>
         {members?.map((member) => (
           <MemberCard key={member.id} member={member} />
         ))}
       </ul>
-      <p className={styles.secondary}>{messages.unseen}</p>
+      <p className={styles.secondary}>{messages.notVisible}</p>
     </section>
   );
 }
@@ -40,7 +40,7 @@ function MemberCard({ member }: { readonly member: MemberStatus }) {
     state: leads ? 'leader' : 'follower',
   } as const;
   const facts = [
-    [messages.health, status && (errorText === '' ? messages.good : messages.troubled)],
+    [messages.health, status && (errorText === '' ? messages.healthy : messages.unhealthy)],
     [messages.version, status?.version],
     [messages.term, status?.raftTerm],
     [messages.index, status?.raftIndex],

@@ -120,7 +120,7 @@ export function WatchesTab({ live, watches }: WatchesProps) {
             </button>
           </header>
           {watching.state === 'over' && <p className={styles.error}>{watching.reason}</p>}
-          {watching.items.length === 0 && watching.state === 'open' && <p className={styles.secondary}>{messages.quiet}</p>}
+          {watching.items.length === 0 && watching.state === 'open' && <p className={styles.secondary}>{messages.noEvents}</p>}
           <div role="log" aria-label={text}>
             <ol>
               {watching.items.map((item, at) => (
@@ -143,7 +143,7 @@ function WatchItem({ item }: { readonly item: WatchChange | WatchGap }) {
     return (
       <li className={styles.gap} data-missed={missed}>
         {to === undefined ? messages.lost(formatTime(from)) : messages.missed(formatTime(from), formatTime(to), missed)}
-        {compacted > 0 && ` ${messages.gone(compacted)}`}
+        {compacted > 0 && ` ${messages.eventsCompacted(compacted)}`}
       </li>
     );
   }

@@ -97,7 +97,7 @@ export function createLiveCluster(initialMessages: Messages): LiveCluster {
   };
 }
 
-function describeDeletion({ sure }: ReturnType<typeof liveMessages>, removal: DeleteRequest): string {
+function describeDeletion({ confirmDelete: sure }: ReturnType<typeof liveMessages>, removal: DeleteRequest): string {
   if (removal.type === 'leaseRevoke') return sure.lease(removal.id.replace(/^0+/, ''));
   const { key, rangeEnd } = removal;
   const name = formatValue(key);

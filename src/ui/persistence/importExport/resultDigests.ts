@@ -66,5 +66,5 @@ export async function warnIfReplayDiffers({ runs, toasts }: AppServices, run: Ru
   const time = await lastMatchingTime(run, reached).catch(() => undefined);
   if (time === undefined || runs.getState().run !== run) return;
   const clock = time === 0 ? '' : formatClock(time);
-  toasts.getState().show({ text: (messages) => shareMessages(messages).departs(clock), undo: undefined, tone: 'done' });
+  toasts.getState().show({ text: (messages) => shareMessages(messages).diverges(clock), undo: undefined, tone: 'done' });
 }

@@ -56,7 +56,7 @@ export function ConsoleToolbar({ open, isSplit, onToggleSplit, onToggleOpen }: C
         type="button"
         className={styles.icon}
         data-turn={!open || undefined}
-        aria-label={open ? messages.fold : messages.open}
+        aria-label={open ? messages.collapse : messages.open}
         aria-expanded={open}
         onClick={onToggleOpen}
       >

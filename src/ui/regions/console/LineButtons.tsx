@@ -38,7 +38,7 @@ export function LineButtons({ tab, store, open, atLive, instead, onDone }: LineB
         {messages.backToLive}
       </button>
     );
-  if (tab.begun !== '') return button(messages.stop, () => shell?.interrupt(), messages.dropLabel);
+  if (tab.begun !== '') return button(messages.stop, () => shell?.interrupt(), messages.discardLabel);
   if (tab.session.running !== undefined)
     return (
       <>
@@ -47,7 +47,7 @@ export function LineButtons({ tab, store, open, atLive, instead, onDone }: LineB
       </>
     );
   if (instead !== undefined)
-    return button(messages.askInstead(instead.name), () => store.getState().setMember(tab.client, instead.member));
+    return button(messages.connectTo(instead.name), () => store.getState().setMember(tab.client, instead.member));
   return open ? undefined : (
     <span className={styles.keyHint} aria-hidden="true">
       <kbd>/</kbd> {messages.toType}

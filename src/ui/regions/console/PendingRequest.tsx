@@ -57,7 +57,7 @@ export function PendingRequest({ client, ownOnly = false }: PendingRequestProps)
       onPointerLeave={() => selection.getState().hover(undefined)}
     >
       {!ownOnly && <span className={styles.command}>{wait.text}</span>}
-      <span>{wait.isLost ? messages.overwritten : wait.isDoomed ? messages.doomed : messages.waiting}</span>
+      <span>{wait.isLost ? messages.overwritten : wait.isDoomed ? messages.cannotBeCommitted : messages.waiting}</span>
       {wait.needed > 0 && (
         <QuorumDots small have={wait.have} needed={wait.needed} term={wait.term} label={messages.dots(wait.have, wait.needed)} />
       )}

@@ -55,7 +55,7 @@ export function SessionTabs({ store, tabs, active, summaries, panel, canClose, o
               <ClientFaults client={tab.client} />
               {atLive && tab.session.nextLine > tab.seen && (
                 <span className={styles.unread}>
-                  <span className="visually-hidden">{messages.news}</span>
+                  <span className="visually-hidden">{messages.newOutput}</span>
                 </span>
               )}
             </button>

@@ -24,7 +24,7 @@ export function SlowPlaybackNotice({ session }: { readonly session: SessionState
   }, [isSlowScript]);
   return isLong ? (
     <p className={styles.slow} role="status">
-      {messages.console.slow(messages.chrome.pace, isAuto ? messages.chrome.auto : messages.chrome.fixed)}
+      {messages.console.slow(messages.chrome.speedMenu, isAuto ? messages.chrome.auto : messages.chrome.fixed)}
     </p>
   ) : undefined;
 }

@@ -16,19 +16,19 @@ export function placeholderOf(
   if (time === 'past') return console.past;
   if (begun !== '') {
     const quote = unclosedQuoteIn(begun);
-    return quote === undefined ? console.goesOn : console.openQuote(quote);
+    return quote === undefined ? console.continuation : console.openQuote(quote);
   }
   const { running, queue } = session;
   if (running === undefined)
     return session.lines.length === 0 ? console.example(followedKey) : layout === 'line' ? 'etcdctl …' : '';
   if (wantsSecret(session)) return console.secret;
-  if (wantsInput(session)) return console.reads;
+  if (wantsInput(session)) return console.readingInput;
   const line = plainLine(running.line);
   const isStream = running.waiting?.for === 'stream';
   if (time === 'paused' && !isStream) {
     // Omits queued input for a command, which is not a command itself and may be a password.
     const next = queue.filter((entry) => entry.is !== 'input').map(({ text }) => plainLine(text));
-    return console.standsWith([line, ...next]);
+    return console.pendingCommands([line, ...next]);
   }
   if (queue.length > 0) return console.queued(queue.length);
   return (layout === 'desktop' ? console.running : console.runningShort)(line);

@@ -23,7 +23,7 @@ export function ActionBar() {
     <div
       className={styles.actionBar}
       role="toolbar"
-      aria-label={messages.chrome.verbs}
+      aria-label={messages.chrome.quickActions}
       data-past={!atLive}
       data-crowded={items.some(undoesFault)}
     >
@@ -41,7 +41,7 @@ export function ActionBar() {
             data-tone={item.type === 'put' || undoesFault(item) ? 'ink' : 'fault'}
             aria-pressed={item.type === 'cut' || item.type === 'split' ? isActiveTool : undefined}
             aria-disabled={isDisabled}
-            title={isDisabled ? messages.chrome.nobodyLeads : titleOf(messages, item)}
+            title={isDisabled ? messages.chrome.noLeader : titleOf(messages, item)}
             onClick={() => {
               if (!isDisabled) press(item, app.actions, app.stageTool.getState());
             }}
@@ -66,7 +66,7 @@ function BranchButton() {
       type="button"
       className={styles.branchButton}
       data-action="goOn"
-      title={messages.goOnTitle}
+      title={messages.branchHereTitle}
       onClick={() =>
         void branches
           .getState()
@@ -74,7 +74,7 @@ function BranchButton() {
           .then((manager) => manager?.startBranch())
       }
     >
-      {messages.goOn}
+      {messages.branchHere}
     </button>
   );
 }
@@ -145,7 +145,7 @@ export function labelOf({ chrome }: Messages, item: ActionBarItem): string {
     case 'cut':
       return chrome.cutLink;
     case 'split':
-      return chrome.splitVerb;
+      return chrome.partition;
     case 'put':
       return chrome.putKey;
   }
@@ -162,7 +162,7 @@ function shortLabelOf({ chrome }: Messages, item: ActionBarItem): string {
     case 'cut':
       return chrome.cutShort;
     case 'split':
-      return chrome.splitVerb;
+      return chrome.partition;
     case 'put':
       return chrome.putShort;
   }

@@ -29,7 +29,7 @@ export function FailureAlerts() {
       )}
       {differs && (
         <p className={styles.failure} data-failure="proof">
-          {messages.chrome.differs}
+          {messages.chrome.replayMismatch}
         </p>
       )}
       {thrown.map(({ member, message, stack }) => (
@@ -51,9 +51,9 @@ function RunFailure({ failure }: { readonly failure: string }) {
   const hasPreviousRun = useRuns((runs) => runs.before !== undefined);
   return (
     <div className={styles.failure} data-failure="run" data-missing={isPartMissing}>
-      <h2 className={styles.statement}>{isPartMissing ? chrome.partMissing : chrome.runFailed}</h2>
+      <h2 className={styles.statement}>{isPartMissing ? chrome.loadFailed : chrome.runFailed}</h2>
       <p>
-        {isPartMissing ? chrome.partMissingWhy : chrome.runFailedWhy} {run.live() > 0 && chrome.pastStays}
+        {isPartMissing ? chrome.loadFailedWhy : chrome.runFailedWhy} {run.live() > 0 && chrome.canStillReview}
       </p>
       <div className={styles.recovery}>
         {isPartMissing ? (
@@ -72,7 +72,7 @@ function RunFailure({ failure }: { readonly failure: string }) {
         )}
         {hasPreviousRun && (
           <button type="button" className={controls.button} onClick={() => swapRuns(app)}>
-            {chrome.wentBack}
+            {chrome.returnedToPrevious}
           </button>
         )}
       </div>

@@ -73,8 +73,8 @@ export function Headline() {
   if (phase === 'starting' && !isDrawn) {
     return (
       <header className={styles.headline} data-region="statement" data-headline="starting">
-        <h2 className={styles.statement}>{run.isReopened ? messages.chrome.returning : messages.chrome.starting}</h2>
-        <p className={styles.why}>{run.isReopened ? messages.chrome.returningWhy : messages.chrome.startingWhy}</p>
+        <h2 className={styles.statement}>{run.isReopened ? messages.chrome.restoring : messages.chrome.starting}</h2>
+        <p className={styles.why}>{run.isReopened ? messages.chrome.restoringWhy : messages.chrome.startingWhy}</p>
         <div className={styles.actionBarSlot} />
         {/* Preloads the chunk, so that a caption at the opening playhead appears without delay. */}
         {hasAnnotations && (
@@ -92,9 +92,9 @@ export function Headline() {
       </header>
     );
   }
-  const { said: headlineFact, note } = explanation;
+  const { leaderStatus, activity } = explanation;
   // A change of leadership fades in. Activity changes at once, because the stage already animates its cause.
-  const key = JSON.stringify(headlineFact);
+  const key = JSON.stringify(leaderStatus);
   first.current ??= key; // the first headline is not animated
   const actionBar = phase !== 'failed' && <ActionBar />;
   const page = mode === 'none' ? sentence : why;
@@ -123,8 +123,8 @@ export function Headline() {
     <header
       className={styles.headline}
       data-region="statement"
-      data-headline={headlineFact.type}
-      data-note={note?.type}
+      data-headline={leaderStatus.type}
+      data-activity={activity?.type}
       data-why={explanation.why.type}
     >
       <ActivityHeader />
@@ -139,7 +139,7 @@ export function Headline() {
       {/* In a challenge, the steps to recover would give the solution away. */}
       {hasLostData && !hasChallenge && phase !== 'failed' && <LazyRecoveryNotice />}
       <p className="visually-hidden" aria-live="polite">
-        {messages.headline.said(headlineFact)}
+        {messages.headline.leaderStatus(leaderStatus)}
       </p>
     </header>
   );

@@ -111,13 +111,13 @@ function CellContent({ cell, ...size }: CellSize & { readonly cell: CellLook }) 
 }
 
 function cellText(messages: Messages, { kind, key, value }: CellLook, { detail, chars }: CellSize): string {
-  if (kind === 'other') return isInternal(key) ? messages.log.own[key] : messages.log.short.other;
+  if (kind === 'other') return isInternal(key) ? messages.log.internalEntries[key] : messages.log.short.other;
   if (kind === 'put' && (detail === 'value' || fitsWhole(key, value, chars))) return keyAndValue(key, value, chars);
   return kind === 'put' || kind === 'delete' ? keyTail(key, chars) : messages.log.short[kind];
 }
 
 /** Whether `key` names one of etcd's internal entries, which no client requested. */
-function isInternal(key: string): key is keyof Messages['log']['own'] {
+function isInternal(key: string): key is keyof Messages['log']['internalEntries'] {
   return key === 'memberAttributes' || key === 'clusterVersion';
 }
 
@@ -158,7 +158,7 @@ export function describeFill(
 export function describeCell(messages: Messages, name: string, cell: Cell): string {
   if (cell.compacted !== 'no') return messages.log.compacted(name, cell.index, cell.snapshot);
   if (cell.fill === undefined) return messages.log.absent(name, cell.index);
-  const parts = [describeEntry(messages, cell), messages.log.place(cell.term, cell.index), describeFill(messages, name, cell)];
+  const parts = [describeEntry(messages, cell), messages.log.position(cell.term, cell.index), describeFill(messages, name, cell)];
   if (cell.replacedBy !== 0) parts.push(messages.log.replacedBy(cell.replacedBy));
   return parts.join(' · ');
 }

@@ -20,7 +20,7 @@ export function MemberRow({ row, layout, walled, phone, tabbable, highlighted, s
       data-member-row={row.member}
       data-health={row.health}
       data-role={row.role}
-      data-membership={row.standing}
+      data-membership={row.membership}
       data-catching={row.catchingUp}
       data-walled={walled || undefined}
       data-related={isMemberHighlighted || undefined}
@@ -42,8 +42,8 @@ export function MemberRow({ row, layout, walled, phone, tabbable, highlighted, s
           <b>{row.name}</b>
           <CrownIcon crown={row.crown} term={row.term} />
           {row.crown !== 'none' && <span className="visually-hidden">{messages.log.crown[row.crown]}</span>}
-          {row.standing === 'learner' && row.health === 'up' && <LearnerIcon />}
-          {row.standing !== 'voter' && <span className="visually-hidden">{messages.log.standing[row.standing]}</span>}
+          {row.membership === 'learner' && row.health === 'up' && <LearnerIcon />}
+          {row.membership !== 'voter' && <span className="visually-hidden">{messages.log.membership[row.membership]}</span>}
           {phone && <small className={styles.role}>{roleOf(row, messages.log)}</small>}
         </button>
         {markers}
@@ -79,7 +79,7 @@ interface MemberRowProps {
 }
 
 function roleOf(row: LogRow, messages: ReturnType<typeof useMessages>['log']): string {
-  if (row.standing !== 'voter') return messages.standing[row.standing];
+  if (row.membership !== 'voter') return messages.membership[row.membership];
   return row.catchingUp === undefined ? messages.roles[roleKey(row)] : messages.catchingUp;
 }
 

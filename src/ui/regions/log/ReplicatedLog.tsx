@@ -81,7 +81,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
   const scrollable = range === undefined && end > columns;
   const isCompact = !showsKeys(layout);
   const zoomLabel = isCompact ? messages.log.zoomIn : messages.log.zoomOut;
-  const commitColumns = Math.max(0, Math.min(columns, grid.flag - grid.first + 1));
+  const commitColumns = Math.max(0, Math.min(columns, grid.highestCommitIndex - grid.first + 1));
   const commitX = boundaryAfter(commitColumns, layout);
   const hasRoomForBeyond = (columns - commitColumns) * layout.pitch > BEYOND_LABEL * layout.font;
   const tabbable = activeCell(active, rows, grid);
@@ -182,7 +182,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
       data-region="log"
       data-first={grid.first}
       data-last={grid.last}
-      data-flag={grid.flag}
+      data-flag={grid.highestCommitIndex}
       data-phone={phone || undefined}
       data-compact={isCompact || undefined}
       data-progress={showsProgress || undefined}
@@ -197,7 +197,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
             first={grid.first}
             last={grid.last}
             end={end}
-            flag={grid.flag}
+            flag={grid.highestCommitIndex}
             onScroll={scrollTo}
             onFollow={last === undefined ? undefined : () => setLast(undefined)}
           />
@@ -287,10 +287,10 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
           ))}
         </table>
         <CommitLine
-          index={grid.flag}
+          index={grid.highestCommitIndex}
           x={commitX}
-          side={grid.flag > grid.last ? 'after' : grid.flag < grid.first - 1 ? 'before' : 'at'}
-          isLabelRight={commitX < (COMMIT_LABEL + 0.6 * String(grid.flag).length) * layout.font}
+          side={grid.highestCommitIndex > grid.last ? 'after' : grid.highestCommitIndex < grid.first - 1 ? 'before' : 'at'}
+          isLabelRight={commitX < (COMMIT_LABEL + 0.6 * String(grid.highestCommitIndex).length) * layout.font}
         />
         {grid.beyond > 0 && hasRoomForBeyond && <span className={styles.beyond}>{messages.log.beyond(grid.beyond)}</span>}
       </div>
@@ -317,7 +317,7 @@ function Axis({ grid, layout, end }: { readonly grid: LogGrid; readonly layout: 
             aria-colindex={index}
             aria-label={messages.log.index(index)}
             className={styles.index}
-            data-next={(index === grid.flag + 1 && index < end) || undefined}
+            data-next={(index === grid.highestCommitIndex + 1 && index < end) || undefined}
           >
             {index % labelStep(index, layout) === 0 && index}
           </th>

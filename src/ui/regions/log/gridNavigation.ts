@@ -12,7 +12,7 @@ export function activeCell(active: CellPosition | undefined, rows: readonly LogR
   const first = rows[0];
   if (first === undefined) return undefined;
   const member = active !== undefined && rows.some((row) => row.member === active.member) ? active.member : first.member;
-  const index = Math.max(grid.first, Math.min(grid.last, active?.index ?? grid.flag));
+  const index = Math.max(grid.first, Math.min(grid.last, active?.index ?? grid.highestCommitIndex));
   return { member, index };
 }
 

@@ -25,7 +25,7 @@ const TABS: readonly { readonly tab: PhoneTab; readonly icon?: string }[] = [
 export function PhoneTransport() {
   const messages = useMessages();
   return (
-    <section className={styles.transport} data-region="transport" aria-label={messages.chrome.transport}>
+    <section className={styles.transport} data-region="transport" aria-label={messages.chrome.playback}>
       <PlaybackButtons />
       <SpeedMenu withClock />
       <span className={styles.space} />

@@ -47,14 +47,15 @@ export function describeCommit(fact: Fact<'commit'>, messages: QuorumMessages): 
   const missing = needed - have;
   const withState = (...states: readonly DiskState[]) =>
     voters.filter((voter) => states.includes(voter.state)).map((voter) => voter.name);
-  const carried = fact.carries === 0 ? '' : ` ${messages.carries(index - fact.carries, index - 1, fact.term)}`;
+  const carried =
+    fact.olderEntries === 0 ? '' : ` ${messages.commitsOlderEntries(index - fact.olderEntries, index - 1, fact.term)}`;
   if (!fact.possible) return { bold: messages.tooFew, why: messages.tooFewWhy(leader, needed) + carried };
-  const [nextToSync] = withState('landsNext');
-  const onDisk = withState('ownDisk', 'counted', 'landsNext', 'ackSent', 'onDisk', 'ackHeld', 'ackLost').length;
+  const [nextToSync] = withState('ackNext');
+  const onDisk = withState('ownDisk', 'counted', 'ackNext', 'ackSent', 'onDisk', 'ackHeld', 'ackLost').length;
   // During joint consensus the next ack may complete only one of the two majorities.
   const isLastMissing = missing === 1 && fact.joint.filter((half) => half.have < half.needed).length < 2;
   if (isLastMissing && nextToSync !== undefined) {
-    const only = onDisk > have + 1 ? `${messages.onlyLanded(leader, onDisk, index)} ` : '';
+    const only = onDisk > have + 1 ? `${messages.onlyReceivedAcks(leader, onDisk, index)} ` : '';
     return { bold: messages.nextAck, why: only + messages.nextAckWhy(leader, nextToSync, index, fact.asked) + carried };
   }
   const leaderWrites = voters.some((voter) => voter.name === leader && voter.state === 'inMemory');
@@ -66,12 +67,12 @@ export function describeCommit(fact: Fact<'commit'>, messages: QuorumMessages): 
   // Persisted and acknowledged are counted separately: a copy counts only once the leader has received the acknowledgement.
   const bold = messages.moreDisks(needed - onDisk, onDisk);
   const writing = withState('inMemory').filter((name) => name !== leader);
-  const flying = withState('landsNext', 'ackSent');
+  const flying = withState('ackNext', 'ackSent');
   const sent = withState('appendSent');
   if (onDisk >= needed) {
-    return { bold: messages.moreAcks(missing), why: messages.onlyLanded(leader, onDisk, index) + carried };
+    return { bold: messages.moreAcks(missing), why: messages.onlyReceivedAcks(leader, onDisk, index) + carried };
   }
-  if (flying.length > 0) return { bold, why: messages.flyingWhy(flying) + carried };
+  if (flying.length > 0) return { bold, why: messages.acksInFlightWhy(flying) + carried };
   if (writing.length > 0) return { bold, why: messages.writingWhy(writing) + carried };
   if (sent.length > 0) return { bold, why: messages.sentWhy(leader, sent) + carried };
   const stopped = withState('appendHeld', 'appendDropped');
@@ -82,7 +83,7 @@ export function describeCommit(fact: Fact<'commit'>, messages: QuorumMessages): 
 const DISK_STYLES = {
   ownDisk: 'full',
   counted: 'full',
-  landsNext: 'tint',
+  ackNext: 'tint',
   ackSent: 'tint',
   onDisk: 'tint',
   ackHeld: 'tint',

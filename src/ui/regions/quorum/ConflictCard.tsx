@@ -7,12 +7,12 @@ import styles from './ConflictCard.module.css';
 import type { FactProps, QuorumMessages } from './cardProps.ts';
 import { CardText, QuorumCard } from './QuorumCard.tsx';
 
-export function ConflictCard({ fact, messages }: FactProps<'twice'>) {
-  const losers = fact.claims.filter((claim) => claim.fate === 'replaced');
+export function ConflictCard({ fact, messages }: FactProps<'logConflict'>) {
+  const losers = fact.entries.filter((claim) => claim.fate === 'replaced');
   return (
     <QuorumCard title={messages.conflict(fact.index)}>
       <ul className={styles.claims}>
-        {fact.claims.map((claim) => (
+        {fact.entries.map((claim) => (
           <ConflictRow
             key={claim.entry.term}
             claim={claim}
@@ -47,7 +47,7 @@ function ConflictRow({ claim, losers, needed, leader, messages }: ConflictRowPro
         label={messages.dots(onDisk, needed)}
       />
       <CardText
-        bold={`${messages.claim(entryName, entry.term)} ${fate === 'committed' ? messages.claimCommitted : messages.claimDisks(onDisk)}`}
+        bold={`${messages.conflictEntry(entryName, entry.term)} ${fate === 'committed' ? messages.conflictCommitted : messages.conflictDisks(onDisk)}`}
       >
         {describeFate(claim, losers, leader, messages)}
       </CardText>
@@ -76,16 +76,16 @@ function describeFate(
       return messages.fateLost;
     case 'leads':
       return claim.isSafe ? messages.fateSafe : messages.fateLeads(leader);
-    case 'yields':
-      return messages.fateYields(leader);
+    case 'overwrittenByLeader':
+      return messages.fateOverwrittenByLeader(leader);
     case 'replaced':
-      if (claim.asleep) return messages.fateSleeping(claim.holders);
-      return claim.apart && claim.island !== '' ? messages.fateIsland(claim.island) : messages.fateNext;
+      if (claim.areHoldersStopped) return messages.fateStopped(claim.holders);
+      return claim.areHoldersUnreachable && claim.island !== '' ? messages.fateIsland(claim.island) : messages.fateNext;
     case 'committed': {
       const holders = losers.flatMap((loser) => loser.holders);
       if (holders.length === 0) return '';
-      if (losers.every((loser) => loser.asleep)) return messages.winsSleeping(holders);
-      return losers.every((loser) => loser.apart) ? messages.winsSplit(holders) : messages.winsNext(holders);
+      if (losers.every((loser) => loser.areHoldersStopped)) return messages.winsStopped(holders);
+      return losers.every((loser) => loser.areHoldersUnreachable) ? messages.winsSplit(holders) : messages.winsNext(holders);
     }
   }
 }

@@ -7,33 +7,33 @@ import { CardText, QuorumCard } from './QuorumCard.tsx';
 import { VotersBar } from './VotersBar.tsx';
 
 export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
-  const { candidate, term, rehearsal, needed, have, possible, rivals } = fact;
+  const { candidate, term, isPreVote, needed, have, possible, otherCandidates } = fact;
   const single = fact.joint.length > 0 ? undefined : needed;
   const more = needed - have;
   const bold = !possible
-    ? rehearsal
+    ? isPreVote
       ? messages.tooFewPreVotes(candidate)
       : messages.cannotWin(candidate, term)
     : single === undefined
       ? messages.jointBold
-      : rehearsal
+      : isPreVote
         ? messages.morePreVotes(more, candidate)
         : messages.moreVotes(more, candidate);
   const { headline: all, diagnoses } = useMessages();
-  const { gap } = diagnoses;
+  const { sentenceSeparator: gap } = diagnoses;
   const why =
     fact.refused !== undefined
-      ? [all.refused(fact.refused), ...(rehearsal ? [messages.asksAgain] : [])].join(gap)
+      ? [all.refused(fact.refused), ...(isPreVote ? [messages.asksAgain] : [])].join(gap)
       : !possible
-        ? rehearsal
+        ? isPreVote
           ? messages.asksAgain
           : messages.cannotWinWhy
-        : rehearsal
+        : isPreVote
           ? messages.preVoteWhy(term)
           : messages.votesWhy;
   return (
     <QuorumCard
-      title={rehearsal ? messages.preVote(candidate, single) : messages.election(candidate, single, term)}
+      title={isPreVote ? messages.preVote(candidate, single) : messages.election(candidate, single, term)}
       dots={<QuorumDots have={have} needed={needed} term={term} label={messages.dots(have, needed)} />}
     >
       {fact.joint.length > 0 ? (
@@ -41,7 +41,7 @@ export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
           halves={fact.joint}
           term={term}
           messages={messages}
-          hollow={rehearsal}
+          hollow={isPreVote}
           isElection
           appearanceOf={ballotAppearance}
         />
@@ -50,25 +50,26 @@ export function ElectionCard({ fact, messages }: FactProps<'votes'>) {
           term={term}
           needed={needed}
           mark={messages.mark(needed)}
-          hollow={rehearsal}
+          hollow={isPreVote}
           isElection
           voters={fact.voters.map((voter) => ({ ...voter, ...ballotAppearance(voter.state, messages) }))}
         />
       )}
       <CardText bold={bold}>
         {why}
-        {rivals.length > 0 && ` ${rehearsal ? messages.alsoAsk(rivals) : messages.rivals(rivals)}`}
+        {otherCandidates.length > 0 &&
+          ` ${isPreVote ? messages.otherPreCandidates(otherCandidates) : messages.otherCandidates(otherCandidates)}`}
       </CardText>
     </QuorumCard>
   );
 }
 
 /** Several candidates in one term: shows whom each member has voted for. */
-export function SplitVoteCard({ fact, messages }: FactProps<'tie'>) {
+export function SplitVoteCard({ fact, messages }: FactProps<'splitVote'>) {
   const { term, isOver, needed, best, next } = fact;
   return (
     <QuorumCard
-      title={messages.tie(term, isOver)}
+      title={messages.splitVote(term, isOver)}
       dots={<QuorumDots have={best} needed={needed} term={term} label={messages.dots(best, needed)} />}
     >
       <VotersBar
@@ -80,8 +81,8 @@ export function SplitVoteCard({ fact, messages }: FactProps<'tie'>) {
           look: SPLIT_VOTE_STYLES[voter.state],
         }))}
       />
-      <CardText bold={isOver ? messages.tieOver(term) : messages.tieBold}>
-        {messages.tieWhy(needed, best)}
+      <CardText bold={isOver ? messages.splitVoteOver(term) : messages.splitVoteBold}>
+        {messages.splitVoteWhy(needed, best)}
         {isOver && next !== '' && ` ${messages.timesOutFirst(next)}`}
       </CardText>
     </QuorumCard>

@@ -36,24 +36,24 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
       return <CommitCard fact={fact} messages={messages} />;
     case 'votes':
       return <ElectionCard fact={fact} messages={messages} />;
-    case 'tie':
+    case 'splitVote':
       return <SplitVoteCard fact={fact} messages={messages} />;
-    case 'twice':
+    case 'logConflict':
       return <ConflictCard fact={fact} messages={messages} />;
-    case 'spread':
+    case 'commitPropagation':
       return <CommitPropagationCard fact={fact} messages={messages} />;
-    case 'catching':
+    case 'catchUp':
       return <CatchUpCard fact={fact} messages={messages} />;
-    case 'silence':
+    case 'noLeader':
       return (
-        <QuorumCard title={fact.stale === '' ? messages.silence : messages.silenceStale(fact.stale)}>
-          <CardText bold={messages.timesOutFirst(fact.first)}>{messages.silenceWhy}</CardText>
+        <QuorumCard title={fact.stale === '' ? messages.noLeader : messages.staleLeader(fact.stale)}>
+          <CardText bold={messages.timesOutFirst(fact.first)}>{messages.noLeaderWhy}</CardText>
         </QuorumCard>
       );
-    case 'deaf':
+    case 'hearsNoQuorum':
       return (
-        <QuorumCard title={messages.silenceStale(fact.leader)}>
-          <CardText bold={messages.deafBold}>{messages.deafWhy(fact.checkQuorum)}</CardText>
+        <QuorumCard title={messages.staleLeader(fact.leader)}>
+          <CardText bold={messages.hearsNoQuorumBold}>{messages.hearsNoQuorumWhy(fact.checkQuorum)}</CardText>
         </QuorumCard>
       );
     case 'fsync':
@@ -87,7 +87,7 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
           <CardText bold={messages.jointBold}>{messages.jointWhy}</CardText>
         </QuorumCard>
       );
-    case 'calm':
+    case 'idle':
       return <IdleCard fact={fact} messages={messages} />;
     case 'breach':
       return (
@@ -123,10 +123,10 @@ const SPREAD_STYLES = {
   joining: 'off',
 } as const;
 
-function CommitPropagationCard({ fact, messages }: FactProps<'spread'>) {
+function CommitPropagationCard({ fact, messages }: FactProps<'commitPropagation'>) {
   return (
     <QuorumCard
-      title={messages.spread(fact.entry.index)}
+      title={messages.commitPropagation(fact.entry.index)}
       dots={
         <QuorumDots
           have={fact.needed}
@@ -138,29 +138,33 @@ function CommitPropagationCard({ fact, messages }: FactProps<'spread'>) {
     >
       <VotersBar
         term={fact.entry.term}
-        voters={fact.voters.map((voter) => ({ ...voter, label: messages.knows[voter.state], look: SPREAD_STYLES[voter.state] }))}
+        voters={fact.voters.map((voter) => ({
+          ...voter,
+          label: messages.propagation[voter.state],
+          look: SPREAD_STYLES[voter.state],
+        }))}
       />
-      <CardText bold={messages.spreadBold}>{messages.spreadWhy(fact.leader)}</CardText>
+      <CardText bold={messages.commitPropagationBold}>{messages.commitPropagationWhy(fact.leader)}</CardText>
     </QuorumCard>
   );
 }
 
-function CatchUpCard({ fact, messages }: FactProps<'catching'>) {
+function CatchUpCard({ fact, messages }: FactProps<'catchUp'>) {
   const { leader, member, has, target, snapshot, compacted } = fact;
   const [bold, why] = {
     probe: [messages.probingBold(leader), messages.probingWhy],
-    replicate: [messages.catchingBold(member, has + 1, target), messages.catchingWhy],
+    replicate: [messages.catchUpBold(member, has + 1, target), messages.catchUpWhy],
     snapshot: [messages.snapshotBold(leader, member, snapshot), messages.snapshotWhy(leader, compacted)],
   }[fact.state];
   return (
-    <QuorumCard title={messages.catching(fact.member)} note={messages.catchingNote(has, target)}>
+    <QuorumCard title={messages.catchUp(fact.member)} note={messages.catchUpNote(has, target)}>
       {fact.state !== 'snapshot' && (
-        <progress className={styles.progress} value={has} max={target} aria-label={messages.catching(fact.member)} />
+        <progress className={styles.progress} value={has} max={target} aria-label={messages.catchUp(fact.member)} />
       )}
       <CardText bold={bold ?? ''}>
         {why}
         {fact.isLearner && ` ${messages.learnerWhy}`}
-        {fact.others > 0 && ` ${messages.alsoLate(fact.others)}`}
+        {fact.others > 0 && ` ${messages.othersBehind(fact.others)}`}
       </CardText>
     </QuorumCard>
   );
@@ -183,7 +187,7 @@ function ReadIndexCard({ fact, messages }: FactProps<'read'>) {
 
 function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
   const { needed, have, stopped, paused, split, call, asked } = fact;
-  const actionLabel = messages.revive[paused === 0 ? 'start' : paused === stopped.length ? 'resume' : 'either'];
+  const actionLabel = messages.restartVerbs[paused === 0 ? 'start' : paused === stopped.length ? 'resume' : 'either'];
   const why = split ? messages.splitWhy(needed, have) : messages.stoppedWhy(needed, have, stopped, actionLabel);
   return (
     <QuorumCard
@@ -202,36 +206,36 @@ function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
   const all = useMessages();
   const { kind } = fact.call;
   const writes = kind === 'put' || kind === 'delete' || kind === 'txn';
-  const { trouble, committed } = fact;
+  const { diagnosis, committed } = fact;
   const { diagnoses } = all;
-  const consequence = fact.isDoomed ? messages.doomed : diagnoses.now.afterWrite;
+  const consequence = fact.isDoomed ? messages.cannotBeCommitted : diagnoses.now.afterWrite;
   const open = writes ? [consequence] : kind === 'get' ? [diagnoses.afterRead] : [];
-  const after = trouble.is === 'stopped' || trouble.is === 'fsync' || committed > 0 ? [] : open;
-  const bold = writes && trouble.is !== 'fsync' ? messages.stuckBold(trouble.name) : messages.stuckRead(trouble.name);
+  const after = diagnosis.is === 'stopped' || diagnosis.is === 'fsync' || committed > 0 ? [] : open;
+  const bold = writes && diagnosis.is !== 'fsync' ? messages.stuckBold(diagnosis.name) : messages.stuckRead(diagnosis.name);
   return (
     <QuorumCard
       title={messages.stuck(describeCall(fact.call, messages))}
       dots={
-        trouble.is === 'quorum' && (
+        diagnosis.is === 'quorum' && (
           <QuorumDots
-            have={trouble.reached}
-            needed={trouble.needed}
+            have={diagnosis.reached}
+            needed={diagnosis.needed}
             term={0}
-            label={messages.dots(trouble.reached, trouble.needed)}
+            label={messages.dots(diagnosis.reached, diagnosis.needed)}
           />
         )
       }
     >
-      <CardText bold={committed > 0 ? messages.stuckUnaware(committed, trouble.name) : bold}>
-        {[formatCurrentDiagnosis(all, trouble), ...after].join(diagnoses.gap)}
+      <CardText bold={committed > 0 ? messages.stuckUnaware(committed, diagnosis.name) : bold}>
+        {[formatCurrentDiagnosis(all, diagnosis), ...after].join(diagnoses.sentenceSeparator)}
       </CardText>
     </QuorumCard>
   );
 }
 
-function IdleCard({ fact, messages }: FactProps<'calm'>) {
-  const { leader, index, agree, members, learners, spare, vital } = fact;
-  const title = index === 0 ? messages.calmEmpty : messages.calm(index, agree, members, learners > 0);
+function IdleCard({ fact, messages }: FactProps<'idle'>) {
+  const { leader, index, agree, members, learners, tolerated, critical } = fact;
+  const title = index === 0 ? messages.idleEmpty : messages.idle(index, agree, members, learners > 0);
   if (fact.isUnreliable)
     return (
       <QuorumCard title={title}>
@@ -240,8 +244,8 @@ function IdleCard({ fact, messages }: FactProps<'calm'>) {
     );
   return (
     <QuorumCard title={title}>
-      <CardText bold={messages.calmSpare(spare, learners > 0)}>
-        {spare === 0 && members > 1 ? messages.calmNoneWhy(vital) : messages.calmWhy(leader, members)}
+      <CardText bold={messages.faultTolerance(tolerated, learners > 0)}>
+        {tolerated === 0 && members > 1 ? messages.noFaultToleranceWhy(critical) : messages.faultToleranceWhy(leader, members)}
       </CardText>
     </QuorumCard>
   );

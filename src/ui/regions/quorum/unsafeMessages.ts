@@ -6,12 +6,12 @@ import type { QuorumMessages } from './cardProps.ts';
 const READS = ['readConfirmsWhy', 'readAnswersWhy'] as const;
 
 const INVALID_SENTENCES: Partial<Record<UnsafeSwitch, readonly (keyof QuorumMessages)[]>> = {
-  'count-only-own-vote': ['votesWhy', 'preVoteWhy', 'cannotWinWhy', 'tieWhy', 'fateLost', 'fateSafe'],
+  'count-only-own-vote': ['votesWhy', 'preVoteWhy', 'cannotWinWhy', 'splitVoteWhy', 'fateLost', 'fateSafe'],
   'skip-up-to-date-check': ['votesWhy', 'fateLost', 'fateSafe'],
-  'forget-vote': ['votesWhy', 'tieWhy'],
-  'commit-old-term-entries': ['carries'],
-  'no-fsync': ['sentWhy', 'writingWhy', 'flyingWhy', 'fateSafe'],
-  'skip-prev-log-check': ['catchingWhy', 'probingWhy', 'fateNext', 'fateYields', 'winsNext'],
+  'forget-vote': ['votesWhy', 'splitVoteWhy'],
+  'commit-old-term-entries': ['commitsOlderEntries'],
+  'no-fsync': ['sentWhy', 'writingWhy', 'acksInFlightWhy', 'fateSafe'],
+  'skip-prev-log-check': ['catchUpWhy', 'probingWhy', 'fateNext', 'fateOverwrittenByLeader', 'winsNext'],
   'answer-before-commit': ['nextAckWhy', 'overwrittenWhy', 'readAnswersWhy'],
   'applied-index-without-data': ['readAnswersWhy'],
   'local-read': READS,

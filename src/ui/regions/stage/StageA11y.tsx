@@ -7,7 +7,7 @@ import {
   type Frame,
   formatCallFrame,
   idleState,
-  islandPower,
+  islandAbility,
   isPaused,
   isPresent,
   linkDelayOf,
@@ -79,7 +79,7 @@ export function StageA11y({ frame, past, followedKey }: StageA11yProps) {
                 island.members.map(name).join(', '),
                 Math.min(island.reached, island.needed),
                 island.needed,
-                islandPower(frame, island),
+                islandAbility(frame, island),
               )}
             </li>
           ))}

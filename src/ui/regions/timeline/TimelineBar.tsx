@@ -239,8 +239,8 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
           data-kind="quiet"
           data-icon="only"
           data-action="mark"
-          aria-label={messages.persistence.mark}
-          title={`${messages.persistence.mark} (M)`}
+          aria-label={messages.persistence.addAnnotation}
+          title={`${messages.persistence.addAnnotation} (M)`}
           onClick={() => {
             actions.editAnnotation();
             scheduler.wake();

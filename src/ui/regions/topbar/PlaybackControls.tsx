@@ -17,7 +17,7 @@ export function PlaybackButtons() {
   const { runs, scheduler } = useApp();
   const playing = useRunState((state) => state.playing);
   const atLive = useRunState((state) => state.atLive);
-  const playLabel = playing ? messages.chrome.pause : atLive ? messages.chrome.play : messages.chrome.showAgain;
+  const playLabel = playing ? messages.chrome.pause : atLive ? messages.chrome.play : messages.chrome.replay;
   /** Lets an open lesson handle the button in its own steps. */
   const isHandledByLesson = (control: PlaybackControl) => navigateActivity(runs.getState().activity, control);
   const press = (act: (event: MouseEvent) => void) => (event: MouseEvent) => {
@@ -25,7 +25,7 @@ export function PlaybackButtons() {
     scheduler.wake();
   };
   return (
-    <fieldset className={controls.group} aria-label={messages.chrome.transport}>
+    <fieldset className={controls.group} aria-label={messages.chrome.playback}>
       <button
         type="button"
         className={controls.button}
@@ -89,7 +89,7 @@ export function SpeedMenu({ withClock = false }: { readonly withClock?: boolean 
     <CommandMenu
       menu="speed"
       name="pace"
-      label={messages.chrome.pace}
+      label={messages.chrome.speedMenu}
       kind={withClock ? 'quiet' : 'plain'}
       button={
         <span className={styles.speedSlot}>
@@ -116,7 +116,7 @@ export function LiveIndicator() {
   return (
     <div className={styles.live} data-live={atLive}>
       {atLive ? (
-        <span className={styles.now} data-runs={playing} title={playing ? undefined : messages.chrome.stands}>
+        <span className={styles.now} data-runs={playing} title={playing ? undefined : messages.chrome.pausedAtLatest}>
           <i className={styles.dot} />
           {messages.chrome.live}
         </span>

@@ -131,7 +131,7 @@ function ToolButtons() {
         <span className={styles.ornament}>
           <Icon name="send" />
         </span>
-        {persistence.send}
+        {persistence.share}
       </button>
       <CommandMenu menu="view" name="view" label={topbar.view} button={<MenuLabel text={topbar.view} />} align="end" />
       <LanguageButton />

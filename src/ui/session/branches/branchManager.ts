@@ -94,7 +94,7 @@ export function createBranchManager(app: AppServices): BranchManager {
       if (runs.getState().before !== before) return false;
       const now = { run: runs.getState().run, tree: family.tree };
       makeCurrent(before, family, tree);
-      announce((messages) => messages.persistence.backInFuture, family, now.run, now.tree);
+      announce((messages) => messages.persistence.returnedToBranch, family, now.run, now.tree);
       return true;
     });
   }
@@ -188,7 +188,7 @@ export function createBranchManager(app: AppServices): BranchManager {
   function compareWith(run: SavedRun, name: string): void {
     const examples = { exampleCalls: 0, planned: [] };
     void compare(
-      (messages) => compareMessages(messages).present,
+      (messages) => compareMessages(messages).currentRun,
       () => ({ name: () => name, run, examples }),
     );
   }

@@ -10,7 +10,7 @@ export async function compareRestored({ runs, overlay }: AppServices, violation:
   const { scenario } = run;
   // CheckQuorum is a setting that no invariant depends on, so it stays as it is.
   const { pair } = await sameActionsPair(run, withSwitches(scenario, scenario.checkQuorum ? [] : ['no-check-quorum']), [
-    (messages) => compareMessages(messages).present,
+    (messages) => compareMessages(messages).currentRun,
     (messages) => invariantMessages(messages).restored,
   ]);
   overlay.getState().open('compare', { pair, violation });

@@ -37,9 +37,9 @@ export async function offerClosedTab(app: AppServices, db: AutosaveDb, manager: 
       db.amend(place, { savedAt: 0 }).catch(() => undefined);
     };
     app.toasts.getState().show({
-      text: (messages) => messages.persistence.left,
+      text: (messages) => messages.persistence.previousRunAvailable,
       undo: accept,
-      button: (messages) => messages.persistence.takeLeft,
+      button: (messages) => messages.persistence.resumePrevious,
       tone: 'done',
     });
     return;

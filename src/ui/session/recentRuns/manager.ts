@@ -137,7 +137,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
       const request = requestCount + 1;
       if (await restore((all) => all.find((each) => each.key === key)))
         actions.announceReplacement(
-          (messages) => messages.persistence.returned,
+          (messages) => messages.persistence.runRestored,
           () => undoReplacement(app),
         );
       else if (request === requestCount) {

@@ -72,7 +72,7 @@ test('without CheckQuorum an isolated leader stays, and the headline does not sa
     in: 'leaders',
     outcomes: [{ leaders: 1 }, { leaders: 2 }],
   });
-  expect(explain(play({ 'check-quorum': 'false' }, action).frame).why).toMatchObject({ type: 'resigns', soon: false });
+  expect(explain(play({ 'check-quorum': 'false' }, action).frame).why).toMatchObject({ type: 'stepsDown', soon: false });
 });
 
 test.each<[Partial<SettingValues>, string]>([
@@ -94,7 +94,7 @@ test('the requests of a workload count towards its outcome', () => {
 test('the automatic speed follows the settings', () => {
   const speeds = (settings: Partial<SettingValues>) => {
     const { timing } = play(settings).frame;
-    return (['decide', 'calm', 'wait'] as const).map((mode) => autoSpeedOf(mode, timing));
+    return (['decide', 'idle', 'wait'] as const).map((mode) => autoSpeedOf(mode, timing));
   };
   expect(speeds({})).toEqual([1 / 50, 1 / 10, 1]);
   expect(speeds({ network: 'two-sites', 'heartbeat-interval': '500', 'election-timeout': '5000' })).toEqual([0.08, 0.5, 5]);

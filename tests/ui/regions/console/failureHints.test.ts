@@ -177,7 +177,7 @@ it('a write whose leader crashed is not lost while a message still carries it', 
 it('a write forwarded to a paused leader is not lost, since the leader reads it on resuming', () => {
   const [first, ...others] = quietFrame(3, 2).members;
   if (first === undefined) throw new Error('there are three members');
-  const members = [{ ...first, passed: { id: 9, to: 2, sentAt: 0, arrivesAt: 10_000 } }, ...others];
+  const members = [{ ...first, lastForwarded: { id: 9, to: 2, sentAt: 0, arrivesAt: 10_000 } }, ...others];
   const frame = frameOf(members, { calls: [callOf(1)], time: 300_000 });
   const hintText = (paused: number) =>
     format(

@@ -11,9 +11,9 @@ const SCENES: readonly Scene[] = ['booting', 'open', 'election', 'partition', 's
 
 describe('explain', () => {
   it('names the leader and what a put still needs', () => {
-    const { said, note, why } = explain(createSceneRun('open').frame());
-    expect(said).toEqual({ type: 'leads', leader: 'n1', term: 2 });
-    expect(note).toEqual({ type: 'copied', work: 'put' });
+    const { leaderStatus, activity, why } = explain(createSceneRun('open').frame());
+    expect(leaderStatus).toEqual({ type: 'leads', leader: 'n1', term: 2 });
+    expect(activity).toEqual({ type: 'replicating', operation: 'put' });
     expect(why).toEqual({ type: 'counting', leader: 'n1', counted: 1, needed: 3 });
   });
 
@@ -23,16 +23,16 @@ describe('explain', () => {
     const notes: string[] = [];
     for (let time = 3.0002; time < 3.06; time += 0.0002) {
       run.seek(Math.round(time * 1_000_000));
-      const type = explain(run.frame()).note?.type ?? 'calm';
+      const type = explain(run.frame()).activity?.type ?? 'idle';
       if (notes.at(-1) !== type) notes.push(type);
     }
-    expect(notes).toEqual(['asked', 'copied', 'answered', 'calm']);
+    expect(notes).toEqual(['asked', 'replicating', 'answered', 'idle']);
   });
 
   it('names the candidate and the votes in flight', () => {
-    const { said, note, why } = explain(createSceneRun('election').frame());
-    expect(said).toEqual({ type: 'nobody', stopped: 'n1', isPaused: false });
-    expect(note).toEqual({ type: 'campaigns', candidate: 'n4', term: 3 });
+    const { leaderStatus, activity, why } = explain(createSceneRun('election').frame());
+    expect(leaderStatus).toEqual({ type: 'noLeader', stopped: 'n1', isPaused: false });
+    expect(activity).toEqual({ type: 'campaigns', candidate: 'n4', term: 3 });
     expect(why).toEqual({ type: 'votes', candidate: 'n4', granted: 1, needed: 3, coming: ['n2', 'n3', 'n5'], unaware: [] });
   });
 
@@ -42,32 +42,32 @@ describe('explain', () => {
     const notes: string[] = [];
     for (let time = 2.06; time < 3.4; time += 0.001) {
       run.seek(Math.round(time * 1_000_000));
-      const type = explain(run.frame()).note?.type ?? 'calm';
+      const type = explain(run.frame()).activity?.type ?? 'idle';
       if (notes.at(-1) !== type) notes.push(type);
     }
-    expect(notes).toEqual(['timersRun', 'rehearses', 'campaigns', 'firstEntry', 'stopped']);
+    expect(notes).toEqual(['awaitingTimeout', 'preVote', 'campaigns', 'firstEntry', 'stopped']);
   });
 
   it('distinguishes two leaders, and reports how long the stale one has had no contact', () => {
-    const { said, note, why } = explain(createSceneRun('partition').frame());
-    expect(said).toEqual({ type: 'twoLeaders', leaders: 2, current: 'n4', able: true });
-    expect(note).toBeUndefined();
-    expect(why).toEqual({ type: 'resigns', old: 'n1', silence: 1_300_000, soon: true, current: 'n4' });
+    const { leaderStatus, activity, why } = explain(createSceneRun('partition').frame());
+    expect(leaderStatus).toEqual({ type: 'twoLeaders', leaders: 2, current: 'n4', canCommit: true });
+    expect(activity).toBeUndefined();
+    expect(why).toEqual({ type: 'stepsDown', old: 'n1', silence: 1_300_000, soon: true, current: 'n4' });
   });
 
   it('reports that a healed link ends the older term', () => {
     const run = createSceneRun('healed');
     run.seek(3_551_000);
-    expect(explain(run.frame()).why).toEqual({ type: 'learns', old: 'n1', from: 'n4', term: 3 });
+    expect(explain(run.frame()).why).toEqual({ type: 'learnsNewTerm', old: 'n1', from: 'n4', term: 3 });
   });
 
   it('reports a leader without a quorum before another is elected', () => {
     const run = createSceneRun('partition');
     run.seek(2_500_000);
-    const { said, note, why } = explain(run.frame());
-    expect(said).toEqual({ type: 'cutOffLeader', leader: 'n1', term: 2 });
-    expect(note).toEqual({ type: 'waits', work: 'put' });
-    expect(why).toMatchObject({ type: 'silent', leader: 'n1', reached: 2, needed: 3 });
+    const { leaderStatus, activity, why } = explain(run.frame());
+    expect(leaderStatus).toEqual({ type: 'cutOffLeader', leader: 'n1', term: 2 });
+    expect(activity).toEqual({ type: 'waits', operation: 'put' });
+    expect(why).toMatchObject({ type: 'hearsNoQuorum', leader: 'n1', reached: 2, needed: 3 });
   });
 
   it('reports the entries that are overwritten after a heal', { tags: 'long' }, () => {
@@ -82,29 +82,33 @@ describe('explain', () => {
   });
 
   it('says that no quorum is left', () => {
-    const { said, why } = explain(createSceneRun('noquorum').frame());
-    expect(said).toEqual({ type: 'noQuorum' });
+    const { leaderStatus, why } = explain(createSceneRun('noquorum').frame());
+    expect(leaderStatus).toEqual({ type: 'noQuorum' });
     expect(why).toEqual({ type: 'tooFew', reached: 2, members: 5, needed: 3 });
   });
 
   it('counts how many more members may fail', () => {
     const run = createSceneRun('stopped');
     run.seek(2_800_000);
-    const { note, why } = explain(run.frame());
-    expect(note).toEqual({ type: 'stopped', members: ['n5'] });
-    expect(why).toMatchObject({ type: 'spare', running: 4, members: 5, needed: 3, spare: 1 });
+    const { activity, why } = explain(run.frame());
+    expect(activity).toEqual({ type: 'stopped', members: ['n5'] });
+    expect(why).toMatchObject({ type: 'faultTolerance', running: 4, members: 5, needed: 3, tolerated: 1 });
   });
 
   it('reports a member that threw', () => {
     const run = createSceneRun('stopped');
     run.seek(2_800_000);
     const members = run.frame().members.map((member) => (member.ordinal === 5 ? { ...member, health: 'threw' as const } : member));
-    expect(explain({ ...run.frame(), members }).note).toEqual({ type: 'threw', members: ['n5'] });
+    expect(explain({ ...run.frame(), members }).activity).toEqual({ type: 'threw', members: ['n5'] });
   });
 
   it('reports no leader before the first election', () => {
     const run = createSceneRun('booting');
-    expect(explain(run.frame())).toMatchObject({ said: { type: 'nobodyYet' }, note: { type: 'timersRun' }, why: { member: 'n1' } });
+    expect(explain(run.frame())).toMatchObject({
+      leaderStatus: { type: 'noLeaderYet' },
+      activity: { type: 'awaitingTimeout' },
+      why: { member: 'n1' },
+    });
   });
 });
 

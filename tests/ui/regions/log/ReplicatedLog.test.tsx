@@ -43,14 +43,14 @@ const cell = (member: number, index: number) => {
 };
 
 it('labels each cell with its member, its entry and the state of that entry', { tags: 'long' }, () => {
-  const { flag } = app.runs.getState().run.frame();
+  const { highestCommitIndex } = app.runs.getState().run.frame();
   expect(page.querySelector('[role="grid"]')).not.toBeNull();
-  expect(page.textContent).toContain(`committed to ${flag}`);
-  expect({ ...cell(1, flag).dataset }).toMatchObject({ term: '2', fill: 'disk', kind: 'put', replaced: '3' });
-  expect({ ...cell(4, flag).dataset }).toMatchObject({ term: '3', fill: 'applied', kind: 'noop' });
-  expect(cell(4, flag).dataset.replaced).toBeUndefined();
-  expect(cell(1, flag).getAttribute('aria-label')).toBe(
-    `put color = red · term 2 · index ${flag} · persisted on n1 · will be overwritten by the committed entry of term 3`,
+  expect(page.textContent).toContain(`committed to ${highestCommitIndex}`);
+  expect({ ...cell(1, highestCommitIndex).dataset }).toMatchObject({ term: '2', fill: 'disk', kind: 'put', replaced: '3' });
+  expect({ ...cell(4, highestCommitIndex).dataset }).toMatchObject({ term: '3', fill: 'applied', kind: 'noop' });
+  expect(cell(4, highestCommitIndex).dataset.replaced).toBeUndefined();
+  expect(cell(1, highestCommitIndex).getAttribute('aria-label')).toBe(
+    `put color = red · term 2 · index ${highestCommitIndex} · persisted on n1 · will be overwritten by the committed entry of term 3`,
   );
   expect([...page.querySelectorAll('tbody')].map((group) => group.dataset.quorum)).toEqual(['false', 'true']);
 });
@@ -58,49 +58,49 @@ it('labels each cell with its member, its entry and the state of that entry', { 
 it('moves the focus by arrow keys, also between islands, and highlights the same entry in every row', {
   tags: 'long',
 }, async () => {
-  const { flag } = app.runs.getState().run.frame();
+  const { highestCommitIndex } = app.runs.getState().run.frame();
   const press = (key: string) =>
     act(async () => document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true })));
-  await act(async () => cell(1, flag).focus());
+  await act(async () => cell(1, highestCommitIndex).focus());
   await press('ArrowDown');
-  expect(document.activeElement).toBe(cell(2, flag));
+  expect(document.activeElement).toBe(cell(2, highestCommitIndex));
   await press('ArrowDown');
-  expect(document.activeElement).toBe(cell(3, flag));
+  expect(document.activeElement).toBe(cell(3, highestCommitIndex));
   await press('ArrowRight');
-  expect(document.activeElement).toBe(cell(3, flag + 1));
-  expect([...page.querySelectorAll('[role="grid"] td[tabindex="0"]')]).toEqual([cell(3, flag + 1)]);
+  expect(document.activeElement).toBe(cell(3, highestCommitIndex + 1));
+  expect([...page.querySelectorAll('[role="grid"] td[tabindex="0"]')]).toEqual([cell(3, highestCommitIndex + 1)]);
   await press('ArrowLeft');
   await press('Enter');
-  expect(app.selection.getState().selected).toEqual({ type: 'entry', term: 3, index: flag });
+  expect(app.selection.getState().selected).toEqual({ type: 'entry', term: 3, index: highestCommitIndex });
   expect(
     [...page.querySelectorAll<HTMLElement>('td[aria-selected="true"]')].map((highlighted) => highlighted.dataset.member),
   ).toEqual(['3', '4', '5']);
 });
 
 it('scrolls to the first entry on Home', { tags: 'long' }, async () => {
-  const { flag } = app.runs.getState().run.frame();
-  await act(async () => cell(5, flag).focus());
+  const { highestCommitIndex } = app.runs.getState().run.frame();
+  await act(async () => cell(5, highestCommitIndex).focus());
   await act(async () => document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Home', bubbles: true })));
   expect(document.activeElement).toBe(cell(5, 1));
   expect(page.querySelector('section')?.dataset.first).toBe('1');
 });
 
 it('zooms between cells with keys and compact cells', { tags: 'long' }, async () => {
-  const { flag } = app.runs.getState().run.frame();
+  const { highestCommitIndex } = app.runs.getState().run.frame();
   const zoom = () => act(async () => page.querySelector<HTMLElement>('button[aria-label^="Zoom"]')?.click());
-  expect(cell(1, flag).textContent).toContain('color');
+  expect(cell(1, highestCommitIndex).textContent).toContain('color');
   await zoom();
-  expect(cell(1, flag).textContent).toBe('2');
+  expect(cell(1, highestCommitIndex).textContent).toBe('2');
   expect(page.querySelectorAll('td[data-member="1"]')).toHaveLength(16);
   await zoom();
-  expect(cell(1, flag).textContent).toContain('color');
+  expect(cell(1, highestCommitIndex).textContent).toContain('color');
 });
 
 it('marks nextIndex and matchIndex on demand, and says which of two leaders keeps them', { tags: 'long' }, async () => {
   const click = (selector: string) => act(async () => page.querySelector<HTMLElement>(selector)?.click());
   const headerOf = (member: number) => page.querySelector(`[data-member-row="${member}"] th`)?.textContent;
   const caption = () => page.querySelector('[data-region="progress"]')?.textContent;
-  const { flag } = app.runs.getState().run.frame();
+  const { highestCommitIndex } = app.runs.getState().run.frame();
   expect(headerOf(5)).not.toContain('nextIndex');
   await click('[aria-label="nextIndex and matchIndex"]');
   // Waits for the lazy chunk.
@@ -109,9 +109,11 @@ it('marks nextIndex and matchIndex on demand, and says which of two leaders keep
     await vi.dynamicImportSettled();
   });
   // The entry after the commit index is in flight.
-  expect(headerOf(5)).toContain(`At leader n4: nextIndex ${flag + 2}, matchIndex ${flag}, state replicate`);
+  expect(headerOf(5)).toContain(
+    `At leader n4: nextIndex ${highestCommitIndex + 2}, matchIndex ${highestCommitIndex}, state replicate`,
+  );
   expect(caption()).toContain('at n4, term 3');
   await click('[data-action="otherLeader"]');
   expect(caption()).toContain('at n1, term 2');
-  expect(headerOf(5)).toContain(`At leader n1: nextIndex ${flag + 1}, matchIndex ${flag - 1}`);
+  expect(headerOf(5)).toContain(`At leader n1: nextIndex ${highestCommitIndex + 1}, matchIndex ${highestCommitIndex - 1}`);
 });

@@ -52,7 +52,7 @@ it('gives the same highlight for a command, its entry and its revision', () => {
   expect(highlightFor(applied, { type: 'revision', revision: 7 })).toEqual(together);
   // An uncommitted entry has no revision, a watch has no entry, and a restored store has revisions without entries.
   const behind = members.map((member) => ({ ...member, commitIndex: Math.min(3, member.commitIndex) }));
-  const before = { ...applied, flag: 3, committed: committedOf(behind), members: behind };
+  const before = { ...applied, highestCommitIndex: 3, committed: committedOf(behind), members: behind };
   expect(highlightFor(before, { type: 'entry', term: 2, index: 4 })).toEqual({ ...together, revisions: [] });
   const nothing = { entries: [], calls: [], revisions: [], keys: [], member: 0 };
   expect(highlightFor(applied, { type: 'call', call: 9 })).toEqual({ ...nothing, calls: [9] });

@@ -62,13 +62,13 @@ function flightItem(run: Run, matches: (flight: Flight) => boolean): Selectable 
 
 it('shows a message by both sets of names, and its handling only once the playhead has reached it', async () => {
   const { run, select, shows, cells, click, text } = await open('open');
-  const { flag, time } = run.frame();
+  const { highestCommitIndex, time } = run.frame();
   select(flightItem(run, ({ kind, to }) => kind === 'append' && to === 2));
   await shows('AppendEntries (MsgApp)');
-  expect(cells('[data-field="index"]')).toEqual(['prevLogIndex', 'index', `${flag} the entry before the new ones`]);
+  expect(cells('[data-field="index"]')).toEqual(['prevLogIndex', 'index', `${highestCommitIndex} the entry before the new ones`]);
   await click('Go to its arrival');
-  await shows(`n2 accepts it: its entry ${flag} has term 2`);
-  expect(text()).toContain(`Last index${flag} → ${flag + 1}`);
+  await shows(`n2 accepts it: its entry ${highestCommitIndex} has term 2`);
+  expect(text()).toContain(`Last index${highestCommitIndex} → ${highestCommitIndex + 1}`);
   await run.advanceTo(time + 100_000);
   await click('AppendEntries response to n1');
   await shows('AppendEntries response (MsgAppResp)');
@@ -81,11 +81,11 @@ it('shows a message by both sets of names, and its handling only once the playhe
 
 it('shows a stale leader’s progress, and the action behind a cut link and a partition', async () => {
   const { run, select, shows, cells, click } = await open('partition');
-  const { flag } = run.frame();
+  const { highestCommitIndex } = run.frame();
   select({ type: 'member', member: 1 });
   await shows('Replication to each follower');
-  expect(cells('[data-peer="2"]')).toEqual(['n2', `${flag + 1}`, `${flag}`, 'replicate', '0']);
-  expect(cells('[data-peer="3"]')).toEqual(['n3', `${flag + 1}`, `${flag - 1}`, 'replicate', '1']);
+  expect(cells('[data-peer="2"]')).toEqual(['n2', `${highestCommitIndex + 1}`, `${highestCommitIndex}`, 'replicate', '0']);
+  expect(cells('[data-peer="3"]')).toEqual(['n3', `${highestCommitIndex + 1}`, `${highestCommitIndex - 1}`, 'replicate', '1']);
   select({ type: 'link', a: 1, b: 3 });
   await shows('Why is this link cut?');
   await click('Partition of');

@@ -109,6 +109,6 @@ it.each(UNSAFE_SWITCHES)('%s: the sentences are complete, and the headline does 
       expect([...sentences, messages.headline.statement(explanation)].join()).not.toMatch(/undefined|NaN|n0/);
     }
     if (violation.rule === 'electionSafety' || violation.rule === 'leaderCompleteness')
-      expect([explanation.said.type, quorumStatusOf(run.frame()).type]).toEqual(['breach', 'breach']);
+      expect([explanation.leaderStatus.type, quorumStatusOf(run.frame()).type]).toEqual(['breach', 'breach']);
   }
 });

@@ -16,7 +16,7 @@ function cardText(have: number, states: readonly DiskState[], more: Partial<Extr
     learners: [],
     joint: [],
     behind: 0,
-    carries: 0,
+    olderEntries: 0,
     asked: 'n1',
     possible: true,
     ...more,
@@ -26,13 +26,13 @@ function cardText(have: number, states: readonly DiskState[], more: Partial<Extr
 }
 
 it('names the deciding step, and never counts a copy whose acknowledgement has not arrived', () => {
-  expect(cardText(2, ['ownDisk', 'counted', 'landsNext', 'ackSent', 'ackSent'])).toBe(
+  expect(cardText(2, ['ownDisk', 'counted', 'ackNext', 'ackSent', 'ackSent'])).toBe(
     'The next ack commits it. Entry 11 is on 5 disks, but n1 counts only the acks it has received. With n3’s ack, n1 commits and applies entry 11 and responds.',
   );
-  expect(cardText(2, ['ownDisk', 'counted', 'landsNext', 'inMemory', 'inMemory'], { asked: 'n5' })).toContain(
+  expect(cardText(2, ['ownDisk', 'counted', 'ackNext', 'inMemory', 'inMemory'], { asked: 'n5' })).toContain(
     'applies entry 11, and n5 responds once it has applied it too.',
   );
-  expect(cardText(1, ['ownDisk', 'landsNext', 'ackSent', 'inMemory', 'stopped'])).toBe(
+  expect(cardText(1, ['ownDisk', 'ackNext', 'ackSent', 'inMemory', 'stopped'])).toBe(
     'It needs 2 more acks. Entry 11 is on 3 disks, but n1 counts only the acks it has received.',
   );
   expect(cardText(2, ['inMemory', 'counted', 'counted', 'stopped', 'stopped'])).toMatch(/^n1 has yet to persist it\./);
@@ -45,7 +45,7 @@ it('names the deciding step, and never counts a copy whose acknowledgement has n
 });
 
 it('says that older entries commit together with an entry of the current term', () => {
-  expect(cardText(1, ['ownDisk', 'appendSent', 'appendSent', 'stopped', 'stopped'], { carries: 2 })).toContain(
+  expect(cardText(1, ['ownDisk', 'appendSent', 'appendSent', 'stopped', 'stopped'], { olderEntries: 2 })).toContain(
     'Entry 11 also commits entries 9 to 10: only entries of the current term, 2, commit by counting replicas.',
   );
 });

@@ -134,7 +134,7 @@ describe('the followed key', () => {
 });
 
 test('values of an initial store hold until they are changed', () => {
-  const begun = {
+  const initialStore = {
     index: 3,
     values: new Map([
       ['color', 'red'],
@@ -143,7 +143,7 @@ test('values of an initial store hold until they are changed', () => {
   };
   const texts = entries([2, 4, 'noop', '', ''], [2, 5, 'put', 'color', 'green']);
   const one = memberOf(1, '1 1 1 2 2', 3, { firstIndex: 4 });
-  const frame = quietFrame(1, 1, { members: [one], texts, begun, changes: changesOf([5, 'color', 'green']) });
+  const frame = quietFrame(1, 1, { members: [one], texts, initialStore, changes: changesOf([5, 'color', 'green']) });
   const at = (appliedIndex: number, key: string) => appliedValue(frame, { ...one, appliedIndex }, key).value;
   expect([at(3, 'color'), at(4, 'color'), at(5, 'color'), at(5, 'name'), at(5, 'other')]).toEqual([
     'red',
@@ -155,7 +155,7 @@ test('values of an initial store hold until they are changed', () => {
   // A joining member has none of the store until it has caught up.
   expect([at(0, 'color'), at(3, 'color')]).toEqual([undefined, 'red']);
   expect(followedKey(frame)).toBe('color');
-  expect(followedKey(quietFrame(1, 1, { texts: new Map(), begun }))).toBe('name');
+  expect(followedKey(quietFrame(1, 1, { texts: new Map(), initialStore }))).toBe('name');
 });
 
 test('an election timer runs down, and is absent where none is running', () => {

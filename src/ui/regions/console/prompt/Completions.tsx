@@ -33,7 +33,7 @@ interface CompletionsProps {
 export function Completions({ completion: { candidates, labels }, max, onPick }: CompletionsProps) {
   const messages = useMessages().console;
   return (
-    <div className={styles.candidates} role="status" aria-label={messages.offers(candidates.length)}>
+    <div className={styles.candidates} role="status" aria-label={messages.completions(candidates.length)}>
       {candidates.slice(0, max).map((candidate) => (
         <button key={candidate} type="button" tabIndex={-1} className={styles.candidate} onClick={() => onPick(candidate)}>
           {candidate}

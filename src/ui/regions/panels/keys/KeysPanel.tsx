@@ -119,7 +119,7 @@ function Body({ member, prefix, store, leases }: BodyProps) {
         why={messages.keys.emptyWhy}
         act={
           <button type="button" className={controls.button} onClick={() => actions.putNext()}>
-            {messages.keys.emptyAct}
+            {messages.keys.emptyAction}
           </button>
         }
       />

@@ -82,7 +82,7 @@ export function RevisionRuler({ scale, revision, oldest, newest, at, onRevision,
       </span>
       {(isNewest || at > SPACE_BEFORE) && (
         <span className={styles.handleText} data-side="before" style={{ left: KEY_COLUMN + at }}>
-          {isNewest ? messages.drag : messages.asItWas}
+          {isNewest ? messages.drag : messages.storeAtRevision}
         </span>
       )}
       {!isNewest && width - at > SPACE_AFTER && (

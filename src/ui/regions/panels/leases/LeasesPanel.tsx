@@ -45,7 +45,7 @@ export function LeasesPanel() {
             why={messages.leases.emptyWhy}
             act={
               <button type="button" className={controls.button} onClick={() => actions.runCommand('lease grant 60')}>
-                {messages.leases.emptyAct}
+                {messages.leases.emptyAction}
               </button>
             }
           />
@@ -74,7 +74,7 @@ function Lease({ lease, clockOf }: { readonly lease: PastLease; readonly clockOf
     if (clock.type === 'running') {
       const seconds = String(clock.seconds);
       // An extended lease may exceed its granted TTL, and "11 of 10 s" would look like a bug.
-      if (lease.isExtended) return [messages.leftAnew(seconds), messages.leftAnewWhy(clockOf)];
+      if (lease.isExtended) return [messages.leftAfterReset(seconds), messages.leftAfterResetWhy(clockOf)];
       return [messages.left(seconds, String(lease.ttl)), messages.leftWhy(clockOf)];
     }
     return clock.type === 'paused' ? [messages.paused, messages.pausedWhy] : [messages.expired, messages.expiredWhy];

@@ -40,7 +40,7 @@ export function MemberSelect({ member }: { readonly member: number }) {
   return (
     <Menu
       name="panelMember"
-      label={messages.panels.whose}
+      label={messages.panels.memberPicker}
       button={
         <span className={styles.shown} data-member={member}>
           <RoleGlyph summary={shown} />

@@ -9,5 +9,5 @@ export function QueryPending({ needsChunk = false }: { readonly needsChunk?: boo
   const hasFailed = useRunState((state) => state.phase === 'failed');
   const isPartMissing = useRunState((state) => state.isPartMissing);
   if (isPartMissing && (hasFailed || needsChunk)) return <ChunkError />;
-  return hasFailed ? chrome.runFailed : panels.asking;
+  return hasFailed ? chrome.runFailed : panels.loading;
 }

@@ -61,7 +61,7 @@ export function WatchesPanel() {
             why={t.emptyWhy}
             act={
               <button type="button" className={controls.button} onClick={() => actions.runCommand(`watch ${followed}`)}>
-                {t.emptyAct(followed)}
+                {t.emptyAction(followed)}
               </button>
             }
           />
@@ -143,7 +143,7 @@ function OpenWatchItem({ watch, name, isReceiving, highlighted, events }: OpenWa
           <b>{title}</b> <span className={shared.why}>{why}</span>
         </p>
         <p className={shared.why}>{[t.from(watch.startRevision), ...describeOptions(messages, watch)].join(' · ')}</p>
-        {isReceiving && <p className={styles.receiving}>{t.under}</p>}
+        {isReceiving && <p className={styles.receiving}>{t.eventInFlight}</p>}
       </div>
       {at > 1 && <RevisionButton revision={at} term={term} selected={selected} />}
       {events}

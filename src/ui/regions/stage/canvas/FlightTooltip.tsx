@@ -119,7 +119,7 @@ export function FlightTooltip({ tip, frame, layout }: FlightTooltipProps) {
       {(anchor) => (
         <popups.Tooltip anchor={anchor} side="top" look="label" onEscape={close}>
           <b>{describeFlight(hit.flight, messages.flight)}</b>
-          <span>{messages.flightWay(name(from), name(to), term)}</span>
+          <span>{messages.flightRoute(name(from), name(to), term)}</span>
           {refused !== undefined && <span>{headline.refused(refused)}</span>}
           {badge !== undefined && <span>{messages.effects[badge]}</span>}
           {at.fate === 'dead' && <span>{messages.lost}</span>}

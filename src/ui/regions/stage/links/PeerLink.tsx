@@ -133,7 +133,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
           y={round(latencyAt.y + 4 * layout.scale)}
           fontSize={12 * layout.scale}
         >
-          {stage.takes(view.slowness / 1_000)}
+          {stage.latency(view.slowness / 1_000)}
         </text>
       )}
     </g>

@@ -21,7 +21,7 @@ export function SharedLinkLabel({
   total,
   layout: { members, scale },
 }: SharedLinkLabelProps): ReactNode {
-  const { takes, onLinks } = useMessages().stage;
+  const { latency: takes, onLinks } = useMessages().stage;
   const labels = latency === undefined ? [...rules] : [...rules, [takes(latency.time / 1_000), latency.links] as const];
   const lines = [...new Set(labels.map(([, links]) => links))].flatMap((count) => [
     onLinks(count, total),

@@ -22,7 +22,7 @@ export function useFirstRunHint(at: StageHint | undefined): StageHint | undefine
 export function FirstRunHint({ hintId, at }: { readonly hintId: StageHint | undefined; readonly at: Point }) {
   const messages = useMessages().stage;
   const { tokens } = useApp();
-  const text = { cut: messages.chipCut, split: messages.chipSplit };
+  const text = { cut: messages.cutHint, split: messages.partitionHint };
   return (
     <AnimatePresence>
       {hintId !== undefined && (

@@ -42,7 +42,7 @@ function MemberMenu({ ordinal, layout, followedKey, onClose }: MemberMenuProps) 
   const onDone = () => onClose(isKeyboardFocus());
   return (
     <MenuPopover
-      label={messages.memberVerbs(member.name)}
+      label={messages.memberActions(member.name)}
       groups={memberMenuItems(member, {
         frame: run.frame(),
         messages,

@@ -212,7 +212,7 @@ export function linkMenuItems(a: number, b: number, context: MenuContext): reado
       add(`cut-${from}-${to}`, messages.cutOneWay(name(from), name(to)), 'cut', () => actions.cutLink(from, to, true));
   }
   if (cut !== 'none') add('heal', messages.heal, 'heal', () => actions.healLink(a, b));
-  if (linkDelayOf(frame, a, b) !== undefined) add('quicken', messages.quicken, 'timer', () => actions.restoreLinkSpeed(a, b));
+  if (linkDelayOf(frame, a, b) !== undefined) add('quicken', messages.resetLatency, 'timer', () => actions.restoreLinkSpeed(a, b));
   else if (cut !== 'both') add('slow', messages.slow(SLOW_LATENCY / 1_000), 'slow', () => actions.slowLink(a, b));
   return cut === 'both' ? [list] : [list, messageFaultItems(a, b, context)];
 }

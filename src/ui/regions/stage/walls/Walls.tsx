@@ -1,6 +1,6 @@
 /** Draws partitions: the shading and labels of islands, and walls with their remove buttons. */
 import { AnimatePresence, m } from 'framer-motion';
-import type { IslandPower, WallFrame } from '../../../../view/index.ts';
+import type { IslandAbility, WallFrame } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { termHue } from '../../../core/theme/termHue.ts';
 import type { StageLayout } from '../geometry/layout.ts';
@@ -17,7 +17,7 @@ export interface IslandView extends IslandArea {
   /** Number of voters in the island that can decide together. */
   readonly reached: number;
   readonly hasQuorum: boolean;
-  readonly power: IslandPower;
+  readonly power: IslandAbility;
   /** The highest term in the island, which gives its dots their hue. */
   readonly term: number;
   readonly caption: { readonly format: IslandLabelFormat; readonly rect: Rect };
@@ -72,7 +72,7 @@ export function IslandLabels({ islands }: { readonly islands: readonly IslandVie
           ))}
         </span>
       )}{' '}
-      {(format.form === 'line' || format.form === 'stacked') && <b className={styles.capability}>{messages.power[power]}</b>}
+      {(format.form === 'line' || format.form === 'stacked') && <b className={styles.capability}>{messages.groupAbility[power]}</b>}
     </div>
   ));
 }

@@ -1,7 +1,7 @@
 /** Derives the view models of islands and walls from the frame, memoized because placing their labels is expensive. */
 import { useMemo } from 'react';
 import type { Messages } from '../../../../i18n/index.ts';
-import { type Frame, islandPower } from '../../../../view/index.ts';
+import { type Frame, islandAbility } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
 import { useFrame } from '../../../core/hooks.ts';
 import { placeWalls } from '../geometry/flightPosition.ts';
@@ -26,7 +26,7 @@ export interface PartitionViews {
 export function usePartitionViews(layout: StageLayout): PartitionViews {
   const messages = useMessages().stage;
   const frame = useFrame((current) => current, isSamePartitioning);
-  const cannotCommit = frame.islands.filter((island) => islandPower(frame, island) === 'none').map(({ label }) => label);
+  const cannotCommit = frame.islands.filter((island) => islandAbility(frame, island) === 'none').map(({ label }) => label);
   const islandsKey = frame.islands
     .map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, cannotCommit.includes(label), ...members].join())
     .join(' ');
@@ -36,7 +36,7 @@ export function usePartitionViews(layout: StageLayout): PartitionViews {
     const islands = placed.islands.map((before): IslandView => {
       const island = frame.islands.find(({ label }) => label === before.label) ?? before;
       const terms = island.members.map((ordinal) => frame.members[ordinal - 1]?.term ?? 0);
-      return { ...before, reached: island.reached, power: islandPower(frame, island), term: Math.max(0, ...terms) };
+      return { ...before, reached: island.reached, power: islandAbility(frame, island), term: Math.max(0, ...terms) };
     });
     return { ...placed, islands };
   }, [placed, frame]);
@@ -55,7 +55,7 @@ function isSamePartitioning(a: Frame, b: Frame): boolean {
 export function placePartition(
   frame: Pick<Frame, 'islands' | 'walls'>,
   layout: StageLayout,
-  messages: Pick<Messages['stage'], 'wall' | 'split' | 'power'>,
+  messages: Pick<Messages['stage'], 'wall' | 'split' | 'groupAbility'>,
   cannotCommit: readonly string[] = [],
 ) {
   const groups = frame.islands.length < 2 ? [] : frame.islands;
@@ -69,7 +69,7 @@ export function placePartition(
   });
   const lines = walls.map((wall) => wall.segment);
   const withAreas = groups.map((island) => ({ ...island, ...islandArea(island, groups, lines, layout) }));
-  const { commit, elect, none } = messages.power;
+  const { commit, elect, none } = messages.groupAbility;
   const islands = withAreas
     .toSorted((a, b) => a.members.length - b.members.length)
     .map((island) => {

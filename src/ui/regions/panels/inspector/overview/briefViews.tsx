@@ -6,7 +6,7 @@ import {
   entriesValue,
   entryOfRevision,
   isCut,
-  islandPower,
+  islandAbility,
   isWalled,
   type LinkFault,
   linkFaultsAt,
@@ -86,7 +86,7 @@ export function WallView({ wall: id }: { readonly wall: number }) {
               island.members.map(nameOf).join(', '),
               island.reached,
               island.needed,
-              islandPower(frame, island),
+              islandAbility(frame, island),
             )}
           </p>
         ))}

@@ -113,7 +113,7 @@ function EntryLink({
       <InspectLink item={{ type: 'entry', term, index }}>
         <span className="visually-hidden">{texts.entry(index, term)} </span>
         <span className={styles.entry} data-hue={termHue(term)} aria-hidden="true">
-          {messages.log.place(term, index)}
+          {messages.log.position(term, index)}
         </span>
         {showsCommand && <span className={styles.command}>{command}</span>}
       </InspectLink>

@@ -22,7 +22,7 @@ export function RequestView({ call }: { readonly call: number }) {
   const run = useRun();
   /** When the call ended, once that is known. Later, only its entry's fate can change the report. */
   const endedAt = useRef(Number.POSITIVE_INFINITY);
-  const key = useFrame(({ time, flag }) => `${Math.min(time, endedAt.current)} ${flag}`);
+  const key = useFrame(({ time, highestCommitIndex }) => `${Math.min(time, endedAt.current)} ${highestCommitIndex}`);
   const result = useHistoryQuery(key, async (history, time) => {
     const report = await history.query('request', time, call);
     const isSettled =

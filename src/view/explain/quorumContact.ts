@@ -3,7 +3,7 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { canDecide, votersOf } from '../frame/membership.ts';
 
 /** Time since the latest response of the voter that completes a majority, µs, rounded down to 100 ms, or to 10 ms if the election timeout is below 500 ms. */
-export function quorumSilence(frame: Frame, leader: MemberFrame): number {
+export function timeSinceQuorumContact(frame: Frame, leader: MemberFrame): number {
   const heardAt = (ordinal: number) => (ordinal === leader.ordinal ? frame.time : leader.heardAt[ordinal - 1] || leader.changedAt);
   const ordinals = votersOf(frame).map(({ ordinal }) => ordinal);
   ordinals.sort((a, b) => heardAt(b) - heardAt(a));
