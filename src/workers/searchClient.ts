@@ -13,7 +13,7 @@ import { parallelWorkerCount, startWorker } from './startWorker.ts';
 
 export { runOfCounterexample } from '../runs/index.ts';
 
-export interface SearchListener {
+interface SearchListener {
   onState(state: SearchState): void;
   onFailure(failure: WorkerFailure): void;
 }

@@ -2,7 +2,7 @@
 import { runParamOf } from '../persistence/importExport/runLink.ts';
 import { previousTabName } from '../persistence/tabName.ts';
 
-export interface InitialRunSource {
+interface InitialRunSource {
   /** The value of `#run=`. */
   readonly link: string | undefined;
   /** The name under which this tab's run is stored. */

@@ -19,7 +19,7 @@ import { archiveClosedTabs, offerClosedTab } from '../session/recentRuns/closedT
 import { loadRecentManager } from '../session/recentRuns/loadManager.ts';
 import { historyOf, recentKey } from '../session/recentRuns/records.ts';
 
-export interface RestoredTab {
+interface RestoredTab {
   /** The run that this tab had before the reload. */
   readonly storedRun: OpenedRun | undefined;
   /** Gives {@link RestoredTab.storedRun} its consoles, branches and recent runs, and starts autosave. */

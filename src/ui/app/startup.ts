@@ -11,7 +11,7 @@ import { CONTENT_PARAMS } from './urlParams.ts';
 /**
  * Mounts the page with its first run. @param begin mounts the page around a run @param start starts the fallback, a fresh cluster
  */
-export type StartPage = (begin: (first: Run) => AppServices, start: () => Run) => void;
+type StartPage = (begin: (first: Run) => AppServices, start: () => Run) => void;
 
 /** @param resumes whether the page continues its tab's stored run @returns undefined: start a fresh cluster at once */
 export function loadInitialRun(location: Location, resumes: boolean): Promise<StartPage> | undefined {

@@ -2,7 +2,7 @@
 import type { ContentLink } from '../core/stores/overlay.ts';
 import { type EmbedOptions, parseEmbedParams } from '../pages/embed/embedParams.ts';
 
-export interface UrlParams {
+interface UrlParams {
   /** `?seed=N` repeats a run. */
   readonly seed: number | undefined;
   /** `?quota=BYTES` sets the backend quota of each member, in every cluster of the page. */

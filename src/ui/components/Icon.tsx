@@ -34,7 +34,7 @@ const ACTIONS = {
   start: 'M9 2.5V8.5M5.2 4.8A6 6 0 1 0 12.8 4.8',
 } as const;
 
-export type IconName = keyof typeof LINES | keyof typeof SOLID;
+type IconName = keyof typeof LINES | keyof typeof SOLID;
 export type ActionBarIconName = keyof typeof ACTIONS;
 
 export function Icon({ name }: { readonly name: IconName }) {

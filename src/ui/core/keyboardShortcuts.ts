@@ -73,7 +73,7 @@ function onKeyUp(): void {
 }
 
 /** The relevant part of a keyboard event; a plain object in tests. */
-export type ShortcutEvent = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'target'> & {
+type ShortcutEvent = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'target'> & {
   readonly code?: string;
 };
 

@@ -51,7 +51,7 @@ export function useHistoryQuery<T>(key: string, query: (run: RunHistory, time: n
   return result;
 }
 
-export interface QueryThrottle {
+interface QueryThrottle {
   /** Runs the query now, or as soon as the throttle allows. */
   request(): void;
   /** Stops querying and discards a pending result. */

@@ -10,7 +10,7 @@ export interface Progress {
 }
 
 /** By the id of the lesson or drill. */
-export type ProgressByLesson = Readonly<Record<string, Progress>>;
+type ProgressByLesson = Readonly<Record<string, Progress>>;
 
 /** Invalid records are ignored. */
 export function readProgress(): ProgressByLesson {

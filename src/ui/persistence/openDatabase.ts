@@ -5,7 +5,7 @@ import { DATABASES } from './storage.ts';
 type Database = keyof typeof DATABASES;
 
 /** `blocked`: a tab with an earlier release holds a database open. `outdated`: a later release has upgraded one. */
-export type VersionConflict = 'blocked' | 'outdated';
+type VersionConflict = 'blocked' | 'outdated';
 
 /** How long another tab has to close its connection before the upgrade counts as blocked. */
 const UPGRADE_TIMEOUT_MS = 3_000;

@@ -2,7 +2,7 @@
 import { type Assignment, digestOf, readDocuments, writeDocumentFile } from '../../assignments/index.ts';
 import { WEB_STORAGE } from './storage.ts';
 
-export interface StoredAssignment {
+interface StoredAssignment {
   readonly digest: string;
   readonly title: string;
   /** Made in this browser, and not only opened. */

@@ -4,7 +4,7 @@
  */
 import type { StorageItem } from './storage.ts';
 
-export interface UnloadBuffer<T> {
+interface UnloadBuffer<T> {
   /** Replaces the contents. The buffer is left empty if `changes` is undefined or does not fit. */
   stash(changes: T | undefined): void;
   /** Returns the contents and empties the buffer. */

@@ -22,25 +22,11 @@ import {
   storeAt,
   watchesAt,
 } from '../../sim/index.ts';
-import {
-  entryReport,
-  type LineFilter,
-  type PastLeases,
-  type PastLines,
-  type PastStore,
-  type PastVersion,
-  type PastWatch,
-  type PastWatches,
-  passesFilter,
-  requestReport,
-  type WhyAnswer,
-  type WhySubject,
-} from '../../view/index.ts';
+import { entryReport, type LineFilter, type PastLeases, type PastLines, type PastStore, type PastVersion, type PastWatch, type PastWatches, passesFilter, requestReport, type WhyAnswer, type WhySubject, type MessageDetails, messageDetails } from '../../view/index.ts';
 import { locksOf, watchEventsOf } from './coordinationQueries.ts';
 import type { DigestTracker } from './digestTracker.ts';
-import { EVENT_QUERIES } from './eventQueries.ts';
+import { EVENT_QUERIES, loadEventLog } from './eventQueries.ts';
 import type { InvariantTracker } from './invariantTracker.ts';
-import { queryMessage } from './messageQuery.ts';
 
 /** Limit on the keys in a response; the user finds others by prefix. */
 const MAX_KEYS = 400;
@@ -209,10 +195,10 @@ export function runQuery(context: QueryContext, name: string, time: SimTime, arg
 }
 
 /** The names that existed at a past moment, each list sorted; ids are formatted as etcdctl prints them. */
-export type PastNames = Omit<CompletionData, 'endpoints' | 'peerUrls'>;
+type PastNames = Omit<CompletionData, 'endpoints' | 'peerUrls'>;
 
 /** A member's store at a past moment. */
-export interface PastMember {
+interface PastMember {
   readonly isUp: boolean;
   readonly revision: number;
   /** In byte order of the key; keys and values are decoded as UTF-8. */
@@ -256,4 +242,16 @@ function rangeKind(key: Bytes, rangeEnd: Bytes): PastWatch['range'] {
   const last = key.length - 1;
   const isPrefix = key !== '' && rangeEnd === key.slice(0, last) + String.fromCharCode(key.charCodeAt(last) + 1);
   return isPrefix ? 'prefix' : 'range';
+}
+
+/** Undefined if the run has no such message, as when it was selected in another branch. */
+async function queryMessage(
+  context: Parameters<typeof loadEventLog>[0],
+  time: SimTime,
+  id: number,
+  sentAt: SimTime,
+): Promise<MessageDetails | undefined> {
+  const flight = (await loadEventLog(context)).flightOf(id, sentAt);
+  const { places } = context.history.run.kernel;
+  return flight?.message.at === sentAt ? messageDetails(flight, time, (member) => places.get(member) ?? 0) : undefined;
 }

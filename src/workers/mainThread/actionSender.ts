@@ -14,7 +14,7 @@ interface Dependencies {
   readonly afterOpening: (act: () => void) => void;
 }
 
-export interface ActionSender {
+interface ActionSender {
   /** Returns false, and does nothing, while the playhead is in the past, after the run has failed or reached a limit, or if the guard refuses. */
   perform(actions: readonly Action[]): boolean;
   setGuard(guard: ActionGuard): void;

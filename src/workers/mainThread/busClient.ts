@@ -4,7 +4,6 @@ import { type Action, type InitialStore, MAX_RUN_ROWS, type SimTime, type StopAt
 import type { AdvanceRequest, Batch, BusControl, BusStartState, WorkerFailure, WorkerInit } from '../shared/protocol.ts';
 import type { RunSetup } from '../shared/runSetup.ts';
 import { failureOf, failureOfEvent } from '../shared/workerFailure.ts';
-import { withdrawExamplesOnFirstAction } from './withdrawExampleCalls.ts';
 
 export interface BusClient {
   /** See {@link BusControl.start}. */
@@ -101,5 +100,14 @@ export function createBusClient(worker: Worker, examples: number, { onBatch, onF
       bus[releaseProxy]();
       worker.terminate(); // and with it the members' workers, which it started
     },
+  };
+}
+
+/** @param examples calls up to this number are examples; those that have not started by the first action are withdrawn */
+function withdrawExamplesOnFirstAction(bus: Remote<BusControl>, examples: number): (action: Action) => Promise<unknown> {
+  let withdrawn: Promise<void> | undefined;
+  return (action) => {
+    withdrawn ??= bus.withdrawCalls(examples);
+    return Promise.all([withdrawn, bus.act(action)]);
   };
 }

@@ -39,7 +39,7 @@ export interface PagePart {
 }
 
 /** The historian's part: the state that it tracks besides the members. */
-export interface HistoryPart {
+interface HistoryPart {
   readonly watchCalls: History['watchCalls'];
   readonly endedWatches: readonly EndedWatch[];
 }

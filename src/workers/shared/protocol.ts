@@ -64,7 +64,7 @@ export interface Batch {
   readonly isAtRowBudget?: boolean;
 }
 
-export interface BusOptions {
+interface BusOptions {
   readonly pacing: Pacing;
   /** The row budget. */
   readonly maxRows: number;

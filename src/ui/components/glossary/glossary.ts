@@ -10,13 +10,13 @@ export interface GlossaryTerm {
   readonly definition: string;
 }
 
-export interface GlossarySection {
+interface GlossarySection {
   readonly title: string;
   readonly terms: readonly GlossaryTerm[];
 }
 
 /** A segment of a text: a glossary term, or plain text if `term` is undefined. */
-export type TextSegment = { readonly text: string; readonly term: GlossaryTerm | undefined };
+type TextSegment = { readonly text: string; readonly term: GlossaryTerm | undefined };
 
 /** The sections in file order, except the last, which is for contributors. */
 export function glossarySections(language: Language): readonly GlossarySection[] {

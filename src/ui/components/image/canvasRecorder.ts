@@ -47,7 +47,7 @@ const INITIAL_STATE: Omit<DrawingState, 'into'> = {
 const FONT = /^(?:(normal|bold|[1-9]00) )?([\d.]+)px (.*)$/;
 
 /** Parses a canvas font string such as `600 12px Inter, sans-serif`. */
-export function parseFont(css: string): Font {
+function parseFont(css: string): Font {
   const [, weight = '400', size = '10', family = 'sans-serif'] = FONT.exec(css) ?? [];
   return { weight, size: Number(size), family, spacing: 0 };
 }

@@ -54,7 +54,7 @@ export interface TextItem extends Transformed, Painted {
 }
 
 /** A group of items clipped to the path `d`. */
-export interface ClipItem extends Transformed {
+interface ClipItem extends Transformed {
   readonly type: 'clipped';
   readonly d: string;
   readonly parts: readonly DisplayItem[];

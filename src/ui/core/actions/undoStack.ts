@@ -2,7 +2,7 @@
 import type { Action, Run } from '../../../workers/index.ts';
 import type { RunStore } from '../stores/runs.ts';
 
-export interface UndoEntry {
+interface UndoEntry {
   /** The run that was acted on, or that was replaced. The entry applies while that run is the current or the previous one. */
   readonly run: Run;
   readonly isReplacement: boolean;

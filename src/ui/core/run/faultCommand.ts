@@ -1,11 +1,10 @@
 /** Carries out `fault LINE` in a run. The grammar is lazy-loaded. */
 import type { FaultResult } from '../../../console/index.ts';
 import { formatAction, type Language, type Messages } from '../../../i18n/index.ts';
-import { describeFault } from '../../../view/index.ts';
-import { loadRunFormat, type Run } from '../../../workers/index.ts';
-import { faultContextOf } from './faultContext.ts';
+import { describeFault, type Frame, isCut, isPresent, presentOrdinals, topLeader } from '../../../view/index.ts';
+import { loadRunFormat, type Run, type FaultContext } from '../../../workers/index.ts';
 
-export interface FaultPrompt {
+interface FaultPrompt {
   readonly messages: Messages;
   readonly language: Language;
   readonly hasClient: (client: number) => boolean;
@@ -29,5 +28,19 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
     // A command that waited for the pause of its own client would be paused too, and block the line that resumes it.
     const awaited = faults.filter(({ type }) => type !== 'pauseClient');
     return { output: output + done.join(''), exit, isPending: () => awaited.some((fault) => run.pendingActions().includes(fault)) };
+  };
+}
+
+/** The cluster state that fault lines and refusals refer to on the page. */
+function faultContextOf(frame: Frame): FaultContext {
+  return {
+    dialect: 'serve',
+    members: presentOrdinals(frame),
+    removed: frame.members.filter((member) => member.hasStarted && !isPresent(member)).map(({ ordinal }) => ordinal),
+    leader: topLeader(frame)?.ordinal ?? 0,
+    isRunning: (member) => frame.members[member - 1]?.health === 'up',
+    isCut: (from, to) => isCut(frame, from, to),
+    rules: frame.faults.rules,
+    isSlowed: (from, to) => `${from}>${to}` in frame.faults.latencies,
   };
 }

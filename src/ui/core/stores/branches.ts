@@ -64,7 +64,7 @@ export interface BranchManager {
 }
 
 /** A branch that becomes current once it has replayed to its opening time. */
-export interface PendingBranch {
+interface PendingBranch {
   readonly run: Run;
   readonly cancel: () => void;
 }

@@ -15,7 +15,7 @@ export interface ConsoleRegistry {
   setMessages(messages: Messages, language: Language): void;
 }
 
-export interface ConsoleRegistryOptions {
+interface ConsoleRegistryOptions {
   readonly followKey: (key: string) => void;
   readonly wake: () => void;
   /** Whether the screen is wide enough for two panes. */

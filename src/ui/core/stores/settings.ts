@@ -15,7 +15,7 @@ export type DockView = (typeof DOCK_VIEWS)[number];
 export const RESIZABLE_REGIONS = ['column', 'panels', 'console'] as const;
 export type ResizableRegion = (typeof RESIZABLE_REGIONS)[number];
 /** px, for the regions that the user has resized. */
-export type RegionSizes = Readonly<Partial<Record<ResizableRegion, number>>>;
+type RegionSizes = Readonly<Partial<Record<ResizableRegion, number>>>;
 
 export interface Settings {
   readonly theme: ThemeChoice;

@@ -3,7 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { WallLine } from '../../../workers/index.ts';
 
 /** 'cut' waits for a link. 'split' waits for a line, or for a second press of the button, which takes the suggested wall. */
-export type StageToolMode = 'none' | 'cut' | 'split';
+type StageToolMode = 'none' | 'cut' | 'split';
 
 /** A wall that has not been built yet. */
 export interface WallPlan {

@@ -13,11 +13,12 @@ import { formatClock } from '../../core/format/formatTime.ts';
 import { useLanguage, useRun, useWorkbench } from '../../core/hooks.ts';
 import { downloadBlob } from '../../core/stores/downloadFile.ts';
 import { IMAGE_LAYOUTS, type ImageLayout } from './ExportLayout.tsx';
-import { freezeRun } from './freezeRun.ts';
 import styles from './ImageExportDialog.module.css';
 import { defaultRange, lastExportable, MAX_INDEXES, parseRange } from './logRange.ts';
 import { type ImageTheme, OffscreenFrame } from './OffscreenFrame.tsx';
 import { RangeFields, type RangeText } from './RangeFields.tsx';
+import type {Run} from '../../../workers/index.ts';
+import {timelineUntil} from './timelineExcerpt.ts';
 
 const THEMES: readonly ImageTheme[] = ['light', 'dark', 'black'];
 /** Image widths in px: for a projector, a high-resolution screen, and print. */
@@ -205,4 +206,26 @@ function ExportButtons({ picture, isStale, outputWidth, name }: ExportButtonsPro
       </button>
     </footer>
   );
+}
+
+/** Freezes a run at its playhead, so that an image can be rendered again in another theme while the real run continues. */
+function freezeRun(run: Run): Run {
+  const [frame, playhead, live] = [run.frame(), run.playhead(), run.live()];
+  const state = { ...run.state(), playing: false };
+  // Cloned because the run mutates its timeline in place.
+  const timeline = structuredClone(timelineUntil(run.timeline(), playhead));
+  return {
+    ...run,
+    state: () => state,
+    subscribe: () => () => undefined,
+    playhead: () => playhead,
+    live: () => live,
+    frame: () => frame,
+    publishedFrame: () => frame,
+    timeline: () => timeline,
+    animate: () => false,
+    play: () => undefined,
+    pause: () => undefined,
+    dispose: () => undefined,
+  };
 }

@@ -4,7 +4,7 @@ import { minPitch } from '../../regions/log/layout.ts';
 import { ROW_LABEL } from '../../regions/log/useLogLayout.ts';
 
 /** The image layouts that contain the log. */
-export type LayoutWithLog = 'whole' | 'log';
+type LayoutWithLog = 'whole' | 'log';
 
 /** The most indexes in one image. At the largest image size their terms can still be read. */
 export const MAX_INDEXES = 120;

@@ -27,7 +27,7 @@ export interface AssignmentDraft {
   readonly language: Language | 'both';
 }
 
-export interface OwnChallenge {
+interface OwnChallenge {
   /** The task, for the list. */
   readonly text: Challenge['text'];
   /** An assignment file with only this challenge. */

@@ -26,7 +26,7 @@ export interface Progress {
   readonly items: readonly ItemProgress[];
 }
 
-export type ItemStatus = 'open' | 'begun' | 'done';
+type ItemStatus = 'open' | 'begun' | 'done';
 
 export function noProgress({ items }: Assignment): Progress {
   return { name: '', items: items.map((item) => ({ answers: questionsOf(item).map(() => undefined) })) };

@@ -59,7 +59,7 @@ export interface ChallengeState {
   readonly hint: number;
 }
 
-export interface ChallengeSession {
+interface ChallengeSession {
   readonly store: StoreApi<ChallengeState>;
   /** Replaces the previous owner. Returns a function that removes this one. */
   attach(challenge: Challenge, owner: ChallengeOwner): () => void;

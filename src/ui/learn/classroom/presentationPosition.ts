@@ -8,7 +8,7 @@ import type { LessonState } from '../lessons/lessonState.ts';
 import { nextOnPath } from '../lessons/storedPath.ts';
 import type { ProjectorState } from './channelProtocol.ts';
 
-export type PresentationPosition = Pick<
+type PresentationPosition = Pick<
   ProjectorState,
   'current' | 'isPlaying' | 'forwardAction' | 'next' | 'nextLesson' | 'position' | 'total' | 'isAnswered'
 >;

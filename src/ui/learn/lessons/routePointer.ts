@@ -8,7 +8,7 @@ const BAR = 10.5;
 /** px at the right edge that are always free of obstacles. */
 const GUTTER = 8;
 
-export interface PointerGeometry {
+interface PointerGeometry {
   /** The text. */
   readonly from: Rect;
   /** The target. */

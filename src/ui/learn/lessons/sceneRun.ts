@@ -3,7 +3,7 @@ import { deepEqual } from '../../../base/index.ts';
 import type { ExampleCalls, JournalEntry, Mark, Run, SavedRun } from '../../../workers/index.ts';
 
 /** A scene up to some time. Its later journal entries are scheduled, and run when playback reaches them. */
-export interface OpenedScene {
+interface OpenedScene {
   readonly run: SavedRun;
   readonly examples: ExampleCalls;
 }
@@ -26,7 +26,7 @@ export function sceneUpTo(scene: SavedRun, at: number): OpenedScene {
 export type ComparableRun = Pick<Run, 'scenario' | 'journal' | 'planned' | 'pendingActions' | 'state'>;
 
 /** Whether a run is this scene or a branch of it. */
-export function isOfScene(run: Pick<ComparableRun, 'scenario'>, scene: SavedRun): boolean {
+function isOfScene(run: Pick<ComparableRun, 'scenario'>, scene: SavedRun): boolean {
   return deepEqual(run.scenario, scene.scenario);
 }
 

@@ -10,7 +10,7 @@ const CATCH_UP_MS = 1_200;
 export const MAX_STEP_WAIT_MS = SPEED_UP_AFTER_MS + CATCH_UP_MS;
 
 /** @param waited ms @param left virtual µs to the next step @returns virtual seconds per second; undefined: keep the speed */
-export function catchUpSpeed(waited: number, left: number): number | undefined {
+function catchUpSpeed(waited: number, left: number): number | undefined {
   return waited < SPEED_UP_AFTER_MS || left <= 0 ? undefined : left / 1_000 / CATCH_UP_MS;
 }
 

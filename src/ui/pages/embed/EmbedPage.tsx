@@ -18,7 +18,8 @@ import { Clock, PlaybackButtons } from '../../regions/topbar/PlaybackControls.ts
 import styles from './EmbedPage.module.css';
 import type { EmbedOptions, EmbedPart } from './embedParams.ts';
 import { useEmbedBehaviour } from './useEmbedBehaviour.ts';
-import { ViolationNotice } from './ViolationNotice.tsx';
+import {useLatestViolation} from '../../core/useLatestViolation.ts';
+import {useViolationTexts} from '../../regions/panels/invariants/useViolationTexts.ts';
 
 const PARTS: Readonly<Record<EmbedPart, () => ReactNode>> = {
   statement: Headline,
@@ -80,5 +81,17 @@ function OpenInAppButton() {
       <Icon name="send" />
       {messages.persistence.openInApp}
     </button>
+  );
+}
+
+/** The latest violation as one paragraph. An embed has no invariants panel to say why playback has stopped. */
+function ViolationNotice() {
+  const violation = useLatestViolation()?.violation;
+  const { title, fact } = useViolationTexts();
+  if (violation === undefined) return undefined;
+  return (
+    <p className={styles.violation} data-violation={violation.rule}>
+      <b>{title(violation)}</b> {violation.facts?.map(fact).join(' ')}
+    </p>
   );
 }

@@ -19,7 +19,7 @@ interface PanelWatch {
   readonly watching: WatchState;
 }
 
-export interface PanelWatches {
+interface PanelWatches {
   readonly all: readonly PanelWatch[];
   add(key: Bytes, isPrefix: boolean): void;
   end(number: number): void;

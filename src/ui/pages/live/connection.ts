@@ -5,13 +5,13 @@ import type { ConsoleTarget } from '../../../console/index.ts';
 import { loadLocalServer } from '../../../workers/index.ts';
 
 /** The cluster description sent by the local server (`src/cli/live.ts`). */
-export interface ClusterInfo {
+interface ClusterInfo {
   readonly endpoints: readonly string[];
   /** The authenticated etcd user. Absent if there is no login. */
   readonly user?: string;
 }
 
-export interface ConnectionState {
+interface ConnectionState {
   /** `none`: this page was served without a cluster. */
   readonly state: 'connecting' | 'connected' | 'disconnected' | 'none';
   /** The last description received. */

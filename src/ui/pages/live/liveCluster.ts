@@ -11,14 +11,14 @@ import { formatValue } from './formatValue.ts';
 import { type DeleteRequest, type WritePolicy, withWriteGuard } from './writeGuard.ts';
 
 /** A bulk delete that awaits the user's confirmation. */
-export interface DeleteConfirmation {
+interface DeleteConfirmation {
   readonly count: number;
   /** Translated description of the keys to delete. */
   readonly range: string;
   answer(isConfirmed: boolean): void;
 }
 
-export interface LiveState {
+interface LiveState {
   readonly cluster: ClusterStatus | undefined;
   /** Incremented after every poll. */
   readonly pollCount: number;

@@ -5,7 +5,7 @@ import type { KeptLine, KeptTab } from '../../../workers/index.ts';
 import { type ConsoleTab, linesReadByCommands, memberAtLine } from '../../core/stores/consoles.ts';
 
 /** Limits for the lines of all consoles together. */
-export interface LineBudget {
+interface LineBudget {
   readonly lines: number;
   readonly characters: number;
   /** Maximum characters per line. */

@@ -5,11 +5,12 @@ import { type ConsoleStore, type ConsoleTab, unreadError } from '../../core/stor
 import styles from './ConsolePane.module.css';
 import type { MemberSummary } from './endpoint/RoleGlyph.tsx';
 import { addressesOf } from './endpoint/useMemberSummaries.ts';
-import { useRemovedEndpoint } from './endpoint/useRemovedEndpoint.ts';
 import { InputLine } from './InputLine.tsx';
 import { LineButtons } from './LineButtons.tsx';
 import { placeholderOf } from './placeholder.ts';
 import type { CompletionList } from './prompt/Completions.tsx';
+import {deepEqual} from '../../../base/index.ts';
+import {diagnoseMember, membershipStatusOf} from '../../../view/index.ts';
 
 interface CommandLineProps {
   readonly inputRef: React.RefObject<HTMLInputElement | null>;
@@ -104,4 +105,20 @@ export function CommandLine({
       />
     </div>
   );
+}
+
+/** `ask` is the ordinal of a member to use instead; 0 = none. */
+interface RemovedEndpoint {
+  readonly ask: number;
+}
+
+/** Undefined while the member belongs to the cluster. */
+function useRemovedEndpoint(member: number): RemovedEndpoint | undefined {
+  return useFrame((frame) => {
+    const endpoint = frame.members[member - 1];
+    if (endpoint === undefined || membershipStatusOf(endpoint) !== 'removed') return undefined;
+    const diagnosis = diagnoseMember(frame, member);
+    const name = diagnosis?.is === 'removed' ? diagnosis.ask : undefined;
+    return { ask: 1 + frame.members.findIndex((other) => other.name === name) };
+  }, deepEqual);
 }

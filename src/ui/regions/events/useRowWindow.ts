@@ -7,7 +7,7 @@ import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 /** The window is three blocks long and moves by whole blocks. A block is higher than any list. */
 const BLOCK_SIZE = 60;
 
-export interface RowWindow {
+interface RowWindow {
   /** Positions of the first row and one past the last. The list's children must be exactly these rows. */
   readonly start: number;
   readonly end: number;

@@ -1,15 +1,15 @@
-/** The popup of the Faults button: the faults that are active at the playhead, each with its undo, and `POPUP_SECTIONS`. */
+/** The popup of the Faults button: the faults that are active at the playhead, each with its undo, the workload and chaos. */
 import { useRef } from 'react';
-import { faultListMessages, formatAction, workloadMessages } from '../../../i18n/index.ts';
+import { faultListMessages, formatAction, workloadMessages, chaosMessages } from '../../../i18n/index.ts';
 import { type ActiveFault, activeFaultsOf } from '../../../view/index.ts';
 import controls from '../../components/controls.module.css';
 import { Popover } from '../../components/popups/Popover.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
 import styles from './FaultsPopup.module.css';
-import { POPUP_SECTIONS } from './popupSections.ts';
+import {ChaosControls} from './chaos/ChaosControls.tsx';
 
-export interface FaultsPopupProps {
+interface FaultsPopupProps {
   readonly anchor: HTMLElement;
   readonly onClose: () => void;
 }
@@ -19,11 +19,13 @@ export function FaultsPopup({ anchor, onClose }: FaultsPopupProps) {
     <Popover anchor={anchor} side="bottom" label={useMessages().chrome.faults} onClose={onClose}>
       <div className={styles.popup} data-popup="faults">
         <ActiveFaults />
-        {POPUP_SECTIONS.map(({ id, Section }) => (
-          <div key={id} className={styles.section} data-section={id}>
-            <Section close={onClose} />
-          </div>
-        ))}
+        <div className={styles.section} data-section="workload">
+<WorkloadSection close={onClose} />
+</div>
+{/* Not first: the popup focuses its first control, and a text field would open a phone's keyboard. */}
+<div className={styles.section} data-section="chaos">
+<ChaosSection close={onClose} />
+</div>
       </div>
     </Popover>
   );
@@ -98,4 +100,29 @@ function isWorkload({ description }: ActiveFault): boolean {
 
 function keyOf(value: object): string {
   return JSON.stringify(value);
+}
+
+/** The section of the Faults popup that leads to the workload's dialog. */
+function WorkloadSection({ close }: { readonly close: () => void }) {
+  const { command, commandNote } = workloadMessages(useMessages());
+  const { overlay } = useApp();
+  function open(): void {
+    close();
+    overlay.getState().open('workload');
+  }
+  return (
+    <button type="button" className={controls.button} data-kind="plain" title={commandNote} onClick={open}>
+      {command}
+    </button>
+  );
+}
+
+/** The Chaos section of the Faults popup. */
+function ChaosSection({ close }: { readonly close: () => void }) {
+  return (
+    <>
+      <h2>{chaosMessages(useMessages()).title}</h2>
+      <ChaosControls close={close} />
+    </>
+  );
 }

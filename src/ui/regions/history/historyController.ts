@@ -29,7 +29,7 @@ export interface ShownHistory extends Pick<HistoryInput, 'hasEarlier' | 'hasLate
   readonly isOnlyConflict: boolean;
 }
 
-export interface HistoryController extends GestureTarget<HistoryOperation> {
+interface HistoryController extends GestureTarget<HistoryOperation> {
   paint(canvas: HTMLCanvasElement, size: Size, shown: ShownHistory, texts: HistoryTexts): void;
   /** The time around which operations should be loaded; undefined while the view follows the playhead. */
   centre(): number | undefined;

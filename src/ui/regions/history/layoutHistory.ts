@@ -19,7 +19,7 @@ export interface HistoryInput
   readonly texts: HistoryTexts;
 }
 
-export interface PlacedBar {
+interface PlacedBar {
   readonly bar: HistoryBar;
   readonly box: Box;
 }

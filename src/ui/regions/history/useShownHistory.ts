@@ -9,7 +9,7 @@ import type { ShownHistory } from './historyController.ts';
 /** The most operations that are loaded at a time. It bounds the cost of a query and a layout, however long the run is. */
 const PAGE_SIZE = 200;
 
-export interface HistoryState {
+interface HistoryState {
   /** Undefined until the first result. */
   readonly shown: ShownHistory | undefined;
   /** Undefined while the playhead is before the violation. */

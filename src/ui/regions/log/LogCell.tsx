@@ -18,7 +18,7 @@ interface CellSize {
   readonly chars: number;
 }
 
-export interface LogCellProps extends CellSize {
+interface LogCellProps extends CellSize {
   readonly cell: Cell;
   readonly member: number;
   readonly name: string;

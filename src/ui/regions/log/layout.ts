@@ -31,7 +31,7 @@ const MAX_SCALE = 1.4;
 /** Detail level of a log cell: its term; also its kind; also its key; or also its value and the word "term". */
 export type CellDetail = 'term' | 'kind' | 'key' | 'value';
 
-export interface LogBox {
+interface LogBox {
   /** Width of a row, px. */
   readonly width: number;
   /** The smallest text size, px. */

@@ -6,7 +6,7 @@ import { createMeasure, fontsOf, paintDiagram, paletteOf } from './paint.ts';
 export type Size = Pick<DiagramInput, 'width' | 'height'>;
 type Style = Pick<DiagramInput, 'fontSize' | 'palette' | 'measure'>;
 
-export interface DiagramCanvas {
+interface DiagramCanvas {
   /** Whether the inputs, the theme, the fonts or the pixel ratio differ from those of the previous call. */
   hasChanged(inputs: readonly unknown[]): boolean;
   /** The same object until the size, the theme or the fonts change. */

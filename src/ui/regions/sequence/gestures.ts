@@ -24,7 +24,7 @@ export interface GestureTarget<Item> {
   seek(time: number): void;
 }
 
-export interface GestureListeners<Item> {
+interface GestureListeners<Item> {
   /** An item was clicked or tapped. It is selected already. */
   onClick(): void;
   onHover(item: Item | undefined): void;

@@ -12,7 +12,7 @@ const GAP = 4;
 /** Keeps the line of a healthy cluster low, µs. */
 const MIN_LATENCY_SCALE = 100_000;
 
-export interface ChartView {
+interface ChartView {
   /** The visible seconds. */
   readonly samples: readonly WorkloadSample[];
   readonly plot: Plot;

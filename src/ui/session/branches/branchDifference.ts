@@ -16,7 +16,7 @@ export function differenceOf(
 }
 
 /** The first nameable action at or after `from`. */
-export function firstActionFrom(entries: readonly JournalEntry[], from: number): ActionSummary | undefined {
+function firstActionFrom(entries: readonly JournalEntry[], from: number): ActionSummary | undefined {
   for (const { at, action } of entries) {
     const done = at < from ? undefined : describeAction(action);
     if (done !== undefined) return { ...done, at };

@@ -36,7 +36,7 @@ export interface ClientBridgeState {
   readonly isLost: boolean;
 }
 
-export interface ClientBridge {
+interface ClientBridge {
   /** Switches to another run and disconnects the clients of the previous one. */
   serve(run: Run): void;
   /** Call when the result of `isOpen` may have changed. */
@@ -47,7 +47,7 @@ export interface ClientBridge {
   close(): void;
 }
 
-export interface ClientBridgeOptions {
+interface ClientBridgeOptions {
   /** The members' ports before the page was reloaded; empty = any free ports. */
   readonly ports: readonly number[];
   /** The `pace` of the state before the page was reloaded. */

@@ -7,7 +7,7 @@ import type { AppServices } from '../../../core/appContext.tsx';
 import { loadAssignment } from '../../../persistence/storedAssignments.ts';
 import { createGradingSession, type GradingSession } from './gradingSession.ts';
 
-export interface GradingInput {
+interface GradingInput {
   /** The assignment to grade against. By default, the one that most submissions are for. */
   readonly assignment?: Assignment;
   /** A link, or its fragment. */

@@ -2,7 +2,7 @@
 import { activeFaultsOf, CHAOS_KINDS, drawChaos, type Frame, presentOrdinals } from '../../../../view/index.ts';
 import type { Fault, Run } from '../../../../workers/index.ts';
 
-export interface ChaosSettings {
+interface ChaosSettings {
   readonly seed: number;
   /** Virtual seconds. */
   readonly duration: number;

@@ -8,7 +8,7 @@ import { PHONE, useMedia } from '../../../core/hooks.ts';
 import type { PanelId } from '../../../core/stores/panels.ts';
 import styles from './Panel.module.css';
 
-export interface PanelProps {
+interface PanelProps {
   readonly panel: PanelId;
   /** Controls beside the title, such as the member selector. */
   readonly tools?: ReactNode;

@@ -14,7 +14,7 @@ const CORRECTION_RATE = 0.15;
 /** An error above this many ms of real time is corrected in one jump. */
 const JUMP_THRESHOLD_MS = 50;
 
-export interface PlayheadInterpolator {
+interface PlayheadInterpolator {
   /** Records a playhead update from the main thread. @param moves whether playback is running */
   update(time: number, nowMs: number, moves: boolean): void;
   /** The virtual time to draw now. */

@@ -18,7 +18,7 @@ export interface FlightPosition {
 }
 
 /** A wall with its position on this stage. */
-export interface PlacedWall {
+interface PlacedWall {
   readonly id: number;
   readonly segment: Segment;
   readonly since: number;

@@ -85,7 +85,7 @@ export function crossedLinks(layout: StageLayout, line: Segment): readonly (read
 }
 
 /** A suggested wall. */
-export interface DefaultWall {
+interface DefaultWall {
   readonly line: WallLine;
   /** Both directions of every link it crosses. */
   readonly links: readonly (readonly [number, number])[];

@@ -11,7 +11,7 @@ import { islandArea, separatedIslands } from './islandLayout.ts';
 import { islandLabel, wallLabel } from './partitionLabels.ts';
 import type { IslandView, WallView } from './Walls.tsx';
 
-export interface PartitionViews {
+interface PartitionViews {
   readonly islands: readonly IslandView[];
   readonly walls: readonly WallView[];
   /** Rectangles of the island and wall labels, which other text must avoid. */

@@ -19,7 +19,7 @@ const STEPS: Readonly<Record<string, Point>> = {
   ArrowDown: { x: 0, y: KEY_STEP },
 };
 
-export interface WallDrag {
+interface WallDrag {
   readonly draft: Segment | undefined;
   start(event: PointerEvent): void;
   move(event: PointerEvent): void;

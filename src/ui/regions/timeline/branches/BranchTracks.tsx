@@ -13,7 +13,7 @@ import styles from './BranchTracks.module.css';
 import { layoutTracks, type TrackRow } from './trackLayout.ts';
 
 /** The timeline's scale, in px from its left edge. */
-export interface TrackScale {
+interface TrackScale {
   /** Bounds of the visible range. */
   readonly left: number;
   readonly right: number;

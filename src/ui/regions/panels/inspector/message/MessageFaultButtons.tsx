@@ -1,14 +1,14 @@
 /** Drops, delays or duplicates the inspected message. For one that has already arrived, this starts a branch at a time when it was in flight. */
-import { canDuplicate, type MessageDetails, singleMessageFault } from '../../../../../view/index.ts';
+import { canDuplicate, type MessageDetails, singleMessageFault, timeOnLink } from '../../../../../view/index.ts';
 import type { Fault } from '../../../../../workers/index.ts';
 import controls from '../../../../components/controls.module.css';
 import { SLOW_LATENCY } from '../../../../core/actions/faultActions.ts';
-import { useApp } from '../../../../core/appContext.tsx';
+import { useApp, type AppServices } from '../../../../core/appContext.tsx';
 import { useRunState } from '../../../../core/hooks.ts';
 import { Note } from '../parts/parts.tsx';
 import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
-import { injectInFlight } from './injectInFlight.ts';
 import styles from './MessageFaultButtons.module.css';
+import {isReadOnly} from '../../../../core/stores/activity.ts';
 
 export function MessageFaultButtons({ message }: { readonly message: MessageDetails }) {
   const texts = useInspectorTexts().message.faults;
@@ -50,4 +50,27 @@ export function MessageFaultButtons({ message }: { readonly message: MessageDeta
       {fate.type === 'received' && <Note>{texts.rewinds}</Note>}
     </div>
   );
+}
+
+/** Injects a fault at a time when its message is in flight, even if the playhead has moved since the user saw it. */
+async function injectInFlight(app: AppServices, message: MessageDetails, fault: Fault): Promise<void> {
+  const { run } = app.runs.getState();
+  const wasPlaying = run.state().playing;
+  // An advance that is under way could carry the run past the message's arrival.
+  run.pause();
+  await run.whenIdle();
+  if (app.runs.getState().run !== run) return;
+  const time = timeOnLink(run.frame(), message);
+  if (time !== run.playhead()) run.seek(time);
+  if (run.state().atLive && !isReadOnly(app.runs.getState().activity)) {
+    if (wasPlaying) run.play();
+    app.actions.inject(fault);
+    return;
+  }
+  const manager = await app.branches.getState().loadManager();
+  manager?.startBranch(() => {
+    app.actions.inject(fault);
+    // A new run clears the selection, but the message has the same id in the branch.
+    app.selection.getState().select({ type: 'flight', flight: message.flight, sentAt: message.sentAt });
+  });
 }
