@@ -71,7 +71,7 @@ export type { ExhibitResults, ExhibitTask } from './exhibits/exhibitWorker.ts';
 export type { ClientBridgeState } from './mainThread/externalClients/clientBridge.ts';
 export { prestartBus } from './mainThread/prestartBus.ts';
 export type { EditedAs, SnapshotReadError, SnapshotSummary } from './mainThread/readSnapshot.ts';
-export type { Pace, Run, RunActions, RunCheckpoints, RunHistory, RunPlayback, RunState } from './mainThread/runInterface.ts';
+export type { Run, RunActions, RunCheckpoints, RunHistory, RunPlayback, RunState, Speed } from './mainThread/runInterface.ts';
 export { openExampleRun, openPlannedRun, openRestoredRun, openRun, openSavedRun, type RunPlan } from './openRun.ts';
 export { PREBUILT_BATCH } from './prebuilt/prebuiltBatch.ts';
 export type { Checkpoint } from './shared/checkpoint.ts';

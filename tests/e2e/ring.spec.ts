@@ -36,7 +36,7 @@ async function partition(page: Page, group: readonly number[]): Promise<void> {
 async function inEachWindow(page: Page, check: (window: string, size: typeof SHORT) => Promise<void>): Promise<void> {
   for (const size of [SHORT, LAPTOP, DESKTOP, PHONE, PROJECTOR]) {
     await page.setViewportSize(size);
-    if (size === PROJECTOR) await chooseMenuItem(page, 'view', 'hall');
+    if (size === PROJECTOR) await chooseMenuItem(page, 'view', 'presentationMode');
     await check(`${size.width}×${size.height}`, size);
   }
 }
@@ -83,7 +83,7 @@ test('partitioned members stay a ring with each region open', async ({ page }) =
         await openPanel(page, 'keys');
         if (await page.locator('[data-view="timeline"]').isVisible()) await pressShortcut(page, 't');
       });
-      await chooseMenuItem(page, 'view', 'hall');
+      await chooseMenuItem(page, 'view', 'presentationMode');
       await page.setViewportSize(SHORT);
     });
   }

@@ -36,7 +36,7 @@ export function ActivityBanners() {
 /** A challenge belongs to the run, so a file or a link can have one in any activity. */
 export function ActivityHeader() {
   const views = useActivity(({ type }) => type === 'lesson') ? loadedLessonViews() : undefined;
-  const hasChallenge = useRunState(({ about }) => about.challenge !== undefined);
+  const hasChallenge = useRunState(({ annotations }) => annotations.challenge !== undefined);
   return (
     <>
       {views && <views.LessonHeader />}

@@ -11,7 +11,7 @@ import { AppProvider, type AppServices, MessagesProvider, useApp } from '../core
 import {
   hasVisibleFrame,
   PHONE,
-  useGeneration,
+  useClusterKey,
   useLanguage,
   useMedia,
   usePageState,
@@ -94,7 +94,7 @@ function Layout({ first }: { readonly first: Messages }) {
   const phone = useMedia(PHONE);
   const [embed] = useState(() => readUrlParams(window.location.search).embed);
   // Used as a key, so that a new cluster remounts the layout and resets all component state.
-  const generation = useGeneration();
+  const clusterKey = useClusterKey();
   return (
     <MessagesProvider messages={messages}>
       <LazyMotion features={loadMotion} strict>
@@ -102,9 +102,9 @@ function Layout({ first }: { readonly first: Messages }) {
           <UnsafeBanner hasLab={embed === undefined} />
           <WelcomeBar />
           {embed !== undefined ? (
-            <EmbedPage key={generation} embed={embed} />
+            <EmbedPage key={clusterKey} embed={embed} />
           ) : (
-            <HasInspector value>{phone ? <Phone key={generation} /> : <Desktop key={generation} />}</HasInspector>
+            <HasInspector value>{phone ? <Phone key={clusterKey} /> : <Desktop key={clusterKey} />}</HasInspector>
           )}
           <ViolationAlert />
           <ActivityBanners />
@@ -150,7 +150,7 @@ function useTallColumn(): boolean {
   const isBelowLog = usePanels(
     (panels) => panels.maxShown === 1 && shownPanels(panels).some((panel) => panel === 'inspector' || panel === 'invariants'),
   );
-  const hasRoom = useMedia(useSettings((settings) => settings.hall) ? '(min-width: 1270px)' : '(min-width: 1000px)');
+  const hasRoom = useMedia(useSettings((settings) => settings.isPresentationMode) ? '(min-width: 1270px)' : '(min-width: 1000px)');
   return isBelowLog && hasRoom;
 }
 
@@ -218,16 +218,16 @@ function useStarting(): boolean {
 
 function useAppliedTheme(): void {
   const theme = useSettings((settings) => settings.theme);
-  const hall = useSettings((settings) => settings.hall);
+  const isPresentationMode = useSettings((settings) => settings.isPresentationMode);
   const phone = useMedia(PHONE);
   const prefersDark = useMedia(DARK);
   const { tokens, scheduler } = useApp();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the applied theme also depends on `phone` and `prefersDark`
   useEffect(() => {
-    applyTheme(document.documentElement, { theme, hall }, tokens);
+    applyTheme(document.documentElement, { theme, isPresentationMode }, tokens);
     applyFontWidth(document.documentElement, tokens);
     scheduler.invalidate();
-  }, [theme, hall, phone, prefersDark, tokens, scheduler]);
+  }, [theme, isPresentationMode, phone, prefersDark, tokens, scheduler]);
   useEffect(() => {
     // Size tokens depend on the window's width and height.
     const refresh = () => {

@@ -1,13 +1,13 @@
 /** Opens the invariants panel when playback stops at a violation, and tells screen readers. */
 import { useEffect, useRef } from 'react';
 import { type AppServices, useApp, useMessages } from '../core/appContext.tsx';
-import { useGeneration, useRunState } from '../core/hooks.ts';
+import { useClusterKey, useRunState } from '../core/hooks.ts';
 import { useLatestViolation } from '../core/useLatestViolation.ts';
 
 export function ViolationAlert() {
   const texts = useMessages().panels.invariants;
   const app = useApp();
-  const generation = useGeneration();
+  const clusterKey = useClusterKey();
   const latest = useLatestViolation();
   const stoppedAt = useRunState((state) => state.stoppedAt);
   const isViolated = useRunState((state) => state.phase === 'ready') && latest?.isRisk === false;
@@ -17,10 +17,10 @@ export function ViolationAlert() {
   }, [app, stoppedAt]);
   // A run may open after its violation, and then has no stop.
   useEffect(() => {
-    if (!isViolated || shownIn.current === generation) return;
-    shownIn.current = generation;
+    if (!isViolated || shownIn.current === clusterKey) return;
+    shownIn.current = clusterKey;
     showInvariants(app);
-  }, [app, isViolated, generation]);
+  }, [app, isViolated, clusterKey]);
   const isStopped = latest !== undefined && latest.violation.time === stoppedAt;
   return (
     <p className="visually-hidden" aria-live="assertive" data-violation-alert>

@@ -1,8 +1,8 @@
 /** The names that scripts use for members of `Run` and `Frame` that the source calls differently. They are public API (`docs/scripting.md`). */
 import type { Frame, LineFilter } from '../../view/index.ts';
-import type { Run } from '../../workers/index.ts';
+import type { Run, RunState } from '../../workers/index.ts';
 
-export type ScriptedRun = Run & ReturnType<typeof aliasesOf> & { again(): ScriptedRun };
+export type ScriptedRun = ReturnType<typeof aliasesOf> & Run & { again(): ScriptedRun };
 
 /** Adds the aliases to the run itself. The page keys its stores by a run's identity, so a wrapper would count as another run. */
 export function withScriptAliases(run: Run): ScriptedRun {
@@ -18,10 +18,13 @@ function withFrameAliases(frame: Frame): Frame {
 }
 
 function aliasesOf(run: Run) {
-  const { frame, publishedFrame } = run;
+  const { frame, publishedFrame, state } = run;
   return {
     frame: () => withFrameAliases(frame()),
     publishedFrame: () => withFrameAliases(publishedFrame()),
+    state: () => withStateAliases(state()),
+    setPace: run.setSpeed,
+    prove: run.verifyReplay,
     isKept: run.isReopened,
     told: () => run.publishedFrame(),
     beats: run.publishTicks,
@@ -36,4 +39,9 @@ function aliasesOf(run: Run) {
     digestsAt: (time: number) => run.query('digests', time),
     meaningAt: (time: number) => run.query('resultDigest', time),
   };
+}
+
+/** Adds the aliases to the state itself, which must stay the same object until it changes. */
+function withStateAliases(state: RunState) {
+  return Object.assign(state, { pace: state.speed, proof: state.replayCheck, about: state.annotations });
 }

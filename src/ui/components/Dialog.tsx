@@ -5,8 +5,8 @@ import styles from './Dialog.module.css';
 interface DialogProps {
   /** Id of the dialog's heading. */
   readonly labelledBy: string;
-  /** 'room': as wide as its content. */
-  readonly size: 'text' | 'page' | 'room';
+  /** 'content': as wide as its content. */
+  readonly size: 'text' | 'page' | 'content';
   readonly onClose: () => void;
   readonly children: ReactNode;
 }

@@ -72,8 +72,8 @@ export function createAppServices(root: HTMLElement, settings: SettingsStore, fi
   const panels = createPanels();
   const sequence = createSequenceStore();
   // Selection, tool and editor refer to the cluster that was replaced.
-  runs.subscribe(({ generation }, before) => {
-    if (generation === before.generation) return;
+  runs.subscribe(({ clusterKey }, before) => {
+    if (clusterKey === before.clusterKey) return;
     selection.getState().clear();
     sequence.getState().setRange(undefined, 'activity');
     sequence.getState().setListFilter({ member: 0, text: '' });

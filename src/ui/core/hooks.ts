@@ -49,8 +49,8 @@ export function hasVisibleFrame(run: Run): boolean {
 }
 
 /** Changes when the cluster is replaced, but not when the user switches branches. */
-export function useGeneration(): number {
-  return useRuns((runs) => runs.generation);
+export function useClusterKey(): number {
+  return useRuns((runs) => runs.clusterKey);
 }
 
 /** Selects from the run's discrete state: playing, speed, pending actions, … */
@@ -128,7 +128,7 @@ export function useWorkbench<T>(select: (workbench: Workbench) => T, equal?: Equ
  *
  * @param rate how often it is called during playback
  */
-export function usePainter(painter: Painter, rate: PaintRate = 'words'): void {
+export function usePainter(painter: Painter, rate: PaintRate = 'publish'): void {
   const { scheduler } = useApp();
   const newest = useRef(painter);
   useEffect(() => {
@@ -163,7 +163,7 @@ export function useFrameValue<T extends number | string | undefined>(select: (fr
   const snapshot = () => select(run.frame());
   // React must know of the value. Otherwise it may discard a render that read a new one, and skip the effects that depend on it.
   return useSyncExternalStore(
-    useCallback((listener: () => void) => scheduler.register(listener, 'words'), [scheduler]),
+    useCallback((listener: () => void) => scheduler.register(listener, 'publish'), [scheduler]),
     snapshot,
     snapshot,
   );

@@ -15,7 +15,7 @@ export interface StepProps {
   /** The normal headline. */
   readonly page: string;
   /** The action bar. */
-  readonly verbs: ReactNode;
+  readonly actionBar: ReactNode;
 }
 
 export interface Slots {

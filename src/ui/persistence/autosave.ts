@@ -55,7 +55,7 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean):
 
   function poll(): void {
     const run = runToSave();
-    const { phase, playing, about } = run.state();
+    const { phase, playing, annotations } = run.state();
     const context = contextOf(run);
     const { sessions, history } = context;
     if (!playing || performance.now() - writtenAt > TIME_INTERVAL_MS) time = [run.live(), run.playhead()];
@@ -63,7 +63,7 @@ export function autosave(app: AppServices, db: AutosaveDb, isRestored: boolean):
       run,
       phase,
       playing,
-      about,
+      annotations,
       run.journal().length,
       run.pendingActions(),
       sessions,

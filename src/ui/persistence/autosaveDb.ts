@@ -154,7 +154,7 @@ export async function openAutosaveDb(takeName: () => Promise<string>): Promise<A
       undone: run.pendingActions(),
       examples: { exampleCalls, planned: [] },
       hasActed: run.hasActed(),
-      about: run.state().about,
+      about: run.state().annotations,
       history,
       meant: sampled?.run === run ? sampled.meant : undefined,
       sessions: sessions && {

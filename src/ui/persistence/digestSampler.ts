@@ -22,13 +22,13 @@ export function createDigestSampler(onSampled: (run: Run, stored: StoredDigests)
   let seen: readonly unknown[] = [];
   let cooldownUntil = performance.now() + SAMPLE_INTERVAL_MS;
   return (run) => {
-    const { about } = run.state();
-    const now = [run, run.live(), about];
+    const { annotations } = run.state();
+    const now = [run, run.live(), annotations];
     if (performance.now() < cooldownUntil || now.every((each, i) => each === seen[i])) return;
     seen = now;
     const startMs = performance.now();
     cooldownUntil = Number.POSITIVE_INFINITY;
-    void computeDigests(run, { end: run.live(), marks: about.marks }, TIMEOUT_MS).then((digests) => {
+    void computeDigests(run, { end: run.live(), marks: annotations.marks }, TIMEOUT_MS).then((digests) => {
       if (digests.length > 0) onSampled(run, { engine: ENGINE_ID, digests });
       cooldownUntil = performance.now() + Math.max(SAMPLE_INTERVAL_MS, COOLDOWN_FACTOR * (performance.now() - startMs));
     });

@@ -7,7 +7,7 @@ const RULES = ['text', 'goal', 'always', 'impossibleAfter', 'allowed', 'limit'] 
 
 /** Whether the run's challenge has the same scenario, start time and rules. */
 export function holdsChallenge(run: Run, challenge: Challenge): boolean {
-  const held = run.state().about.challenge;
+  const held = run.state().annotations.challenge;
   if (held?.at !== challenge.run.end) return false;
   return RULES.every((name) => deepEqual(held[name], challenge[name])) && deepEqual(run.scenario, challenge.run.scenario);
 }
@@ -17,7 +17,7 @@ export function holdsChallenge(run: Run, challenge: Challenge): boolean {
  * challenge, or is a branch that begins before its start.
  */
 export function heldChallenge(run: Run): Challenge | undefined {
-  const challenge = challengeOf({ ...run.state().about, scenario: run.scenario });
+  const challenge = challengeOf({ ...run.state().annotations, scenario: run.scenario });
   if (challenge === undefined) return undefined;
   const { journal: setup, end } = challenge.run;
   const before = run.journal().filter(({ at }) => at < end);

@@ -51,7 +51,7 @@ function makeCurrent(
   activity: Activity,
   { isSameCluster, isFinal = false }: { readonly isSameCluster: boolean; readonly isFinal?: boolean | undefined },
 ): void {
-  const { run: replaced, before, generation } = runs.getState();
+  const { run: replaced, before, clusterKey } = runs.getState();
   const wasPlaying = replaced.state().playing;
   replaced.pause();
   runs.setRuns({
@@ -59,7 +59,7 @@ function makeCurrent(
     activity,
     before: isFinal ? undefined : replaced,
     wasPlaying,
-    generation: generation + (isSameCluster ? 0 : 1),
+    clusterKey: clusterKey + (isSameCluster ? 0 : 1),
   });
   if (isFinal) replaced.dispose();
   if (before !== run) before?.dispose();

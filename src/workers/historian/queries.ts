@@ -22,7 +22,22 @@ import {
   storeAt,
   watchesAt,
 } from '../../sim/index.ts';
-import { entryReport, type LineFilter, type PastLeases, type PastLines, type PastStore, type PastVersion, type PastWatch, type PastWatches, passesFilter, requestReport, type WhyAnswer, type WhySubject, type MessageDetails, messageDetails } from '../../view/index.ts';
+import {
+  entryReport,
+  type LineFilter,
+  type MessageDetails,
+  messageDetails,
+  type PastLeases,
+  type PastLines,
+  type PastStore,
+  type PastVersion,
+  type PastWatch,
+  type PastWatches,
+  passesFilter,
+  requestReport,
+  type WhyAnswer,
+  type WhySubject,
+} from '../../view/index.ts';
 import { locksOf, watchEventsOf } from './coordinationQueries.ts';
 import type { DigestTracker } from './digestTracker.ts';
 import { EVENT_QUERIES, loadEventLog } from './eventQueries.ts';

@@ -43,7 +43,7 @@ interface Connection {
 
 interface Listener {
   /** Called with the result of comparing the bus's trace digest with the historian's. */
-  onCompared(proof: Exclude<RunState['proof'], 'pending'>): void;
+  onCompared(replayCheck: Exclude<RunState['replayCheck'], 'pending'>): void;
   /** Called after each replay, with the monitor's lists that it has changed. */
   onChecked(update: MonitorUpdate): void;
   onFailure(failure: WorkerFailure): void;
@@ -118,11 +118,11 @@ export function createHistorianClient(
     const { hash, update } = await unlessFailed(control.replay(replayed, goal.now));
     replayedUntil = goal.now;
     if (isDisposed) return;
-    reportProof(hash === goal.hash);
+    reportReplayCheck(hash === goal.hash);
     onChecked(update);
   }
 
-  function reportProof(isSame: boolean): void {
+  function reportReplayCheck(isSame: boolean): void {
     wasSame = isSame;
     if (!isSame) onCompared('differs');
     else if (isVerified) onCompared('same');
@@ -157,7 +157,7 @@ export function createHistorianClient(
       if (!isDisposed) onChecked(update);
       if (until === from?.at) {
         isVerified = true;
-        reportProof(wasSame && hash === from.hash);
+        reportReplayCheck(wasSame && hash === from.hash);
         markBackfilled();
       }
       return rows;

@@ -1,6 +1,6 @@
 /** The playback clock: decides how far virtual time advances in one animation frame. Playback speed exists only here. */
 import { autoSpeedOf, earliestDeadline, type Frame, speedModeOf } from '../../view/index.ts';
-import type { Pace } from './runInterface.ts';
+import type { Speed } from './runInterface.ts';
 
 /** Upper limit on a frame's duration, for a tab that was hidden or a slow machine; ms. */
 const MAX_FRAME_MS = 100;
@@ -10,7 +10,7 @@ const EASE_MS = 350;
 const SNAP_RATIO = 0.97;
 
 export interface Clock {
-  pace: Pace;
+  speed: Speed;
   /** Current speed, in virtual seconds per real second. */
   factor: number;
   /** The slowest automatic speed for the run's settings. */
@@ -26,7 +26,7 @@ const INITIAL_SPEED = 1 / 50;
 
 /** A stopped clock that starts at the slowest automatic speed. */
 export function createClock(): Clock {
-  return { pace: 'auto', factor: INITIAL_SPEED, slowest: INITIAL_SPEED, lastFrame: undefined, remainder: 0 };
+  return { speed: 'auto', factor: INITIAL_SPEED, slowest: INITIAL_SPEED, lastFrame: undefined, remainder: 0 };
 }
 
 /** Virtual µs to advance in this frame. Also adapts the automatic speed to the cluster's activity. */
@@ -44,14 +44,14 @@ export function frameBudget(clock: Clock, nowMs: number, frame: Frame): number {
 
 /** Limits an advance at automatic speed, so that it never skips the instant at which an election timer expires. */
 export function clampToDeadline(clock: Clock, from: number, to: number, frame: Frame): number {
-  if (clock.pace !== 'auto') return to;
+  if (clock.speed !== 'auto') return to;
   const deadline = earliestDeadline(frame);
   return deadline >= from ? Math.min(to, deadline + 1) : to;
 }
 
 /** Drops the automatic speed to its slowest gear immediately, because something worth watching is about to happen. */
 export function brake(clock: Clock): void {
-  if (clock.pace === 'auto') clock.factor = Math.min(clock.factor, clock.slowest);
+  if (clock.speed === 'auto') clock.factor = Math.min(clock.factor, clock.slowest);
 }
 
 /** The speed rounded for display, such as 1/12 or 1.5. It changes in steps even while the clock eases smoothly. */
@@ -67,8 +67,8 @@ export function resetFrameTiming(clock: Clock): void {
 
 function setFactor(clock: Clock, frame: Frame, elapsed: number): void {
   clock.slowest = autoSpeedOf('decide', frame.timing);
-  if (clock.pace !== 'auto') {
-    clock.factor = clock.pace;
+  if (clock.speed !== 'auto') {
+    clock.factor = clock.speed;
     return;
   }
   const target = autoSpeedOf(speedModeOf(frame), frame.timing);

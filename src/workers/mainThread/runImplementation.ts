@@ -77,7 +77,7 @@ export function openPageRun(
     },
   });
   const historian = createHistorianClient(setup, () => startWorker('historian'), {
-    onCompared: (proof) => update({ proof }),
+    onCompared: (replayCheck) => update({ replayCheck }),
     onChecked: trace.applyFindings,
     onPartMissing: () => update({ isPartMissing: true }),
     onFailure: fail,
@@ -101,7 +101,7 @@ export function openPageRun(
     // Reset the playhead, which the user may have moved while the run was opening.
     if (setup.place !== undefined) seekTo(setup.openAt);
     update({ phase: 'ready' });
-    for (const action of setup.undone ?? []) perform(action);
+    for (const action of setup.pendingActions ?? []) perform(action);
     if (setup.place !== undefined && setup.place.at < setup.openAt) seekTo(setup.place.at);
     pauseAtMark(-1);
     settleIdle();
@@ -276,20 +276,20 @@ export function openPageRun(
     },
     stepBack() {
       pause();
-      const { atLive, about } = state();
+      const { atLive, annotations } = state();
       const before = trace.playhead() - (atLive ? 1 : 0);
-      seekTo(Math.max(previousAnnotationTime(about.marks, before), previousStepTime(history.timeline, recording, before)));
+      seekTo(Math.max(previousAnnotationTime(annotations.marks, before), previousStepTime(history.timeline, recording, before)));
     },
     seek(time) {
       pause();
       seekTo(Math.round(time));
     },
-    setAnnotations: (about) => update({ about }),
+    setAnnotations: (annotations) => update({ annotations }),
     backToLive: () => seekTo(recording.live),
-    setPace(pace) {
-      clock.pace = pace;
-      if (pace !== 'auto') clock.factor = pace;
-      update({ pace, factor: displayFactor(clock) });
+    setSpeed(speed) {
+      clock.speed = speed;
+      if (speed !== 'auto') clock.factor = speed;
+      update({ speed, factor: displayFactor(clock) });
     },
     act: perform,
     actAll,
@@ -331,7 +331,7 @@ export function openPageRun(
     planned: () => plannedEntries(setup, recording.live, actions.hasActed()),
     hasActed: actions.hasActed,
     traceHash: () => traceHash,
-    async prove() {
+    async verifyReplay() {
       await historian.whenBackfilled();
       await historian.sync();
     },

@@ -8,7 +8,7 @@ import type { RunCheckpoints } from './run/checkpointsInterface.ts';
 import type { RunHistory } from './run/historyInterface.ts';
 import type { RunPlayback } from './run/playbackInterface.ts';
 
-export type { Pace, RunState } from './run/playbackInterface.ts';
+export type { RunState, Speed } from './run/playbackInterface.ts';
 export type { RunActions, RunCheckpoints, RunHistory, RunPlayback };
 
 export interface Run extends RunPlayback, RunActions, RunHistory, RunCheckpoints {

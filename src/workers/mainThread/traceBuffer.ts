@@ -59,14 +59,14 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       isPartMissing: false,
       playing: setup.place?.isPlaying ?? true,
       atLive: true,
-      pace: 'auto',
+      speed: 'auto',
       factor: displayFactor(clock),
       waiting: [],
       thrown: [],
       violations: [],
       panics: [],
-      proof: 'pending',
-      about: setup.about ?? { title: '', marks: [] },
+      replayCheck: 'pending',
+      annotations: setup.annotations ?? { title: '', marks: [] },
       revision: 0,
     },
     () => ({ frame: frameBuilder.frame, revision: frameBuilderRevision(frameBuilder) }),
@@ -134,7 +134,7 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
     movePlayhead,
     seekTo,
     pause,
-    nextStop: (time) => Math.min(nextAnnotationTime(state().about.marks, time), ...pendingViolations(time)),
+    nextStop: (time) => Math.min(nextAnnotationTime(state().annotations.marks, time), ...pendingViolations(time)),
     applyFindings(update) {
       const known = violationTimes(state().violations);
       publisher.update(update);
@@ -143,8 +143,9 @@ export function createTraceBuffer(setup: RunSetup, names: readonly string[], clo
       stopAtViolation(pendingViolations(openedAt).find((time) => !known.includes(time)));
     },
     pauseAtMark(before) {
-      const { phase, playing, about } = state();
-      if (phase === 'ready' && playing && playhead > before && nextAnnotationTime(about.marks, playhead - 1) === playhead) pause();
+      const { phase, playing, annotations } = state();
+      if (phase === 'ready' && playing && playhead > before && nextAnnotationTime(annotations.marks, playhead - 1) === playhead)
+        pause();
       if (phase === 'ready' && before >= 0) stopAtViolation(pendingViolations(before)[0]);
     },
     hasMoved() {

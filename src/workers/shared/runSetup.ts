@@ -33,11 +33,11 @@ export interface RunSetup {
   /** The row budget. Omitted: `MAX_RUN_ROWS`. */
   readonly maxRows?: number | undefined;
   /** Title and annotations of a saved run. */
-  readonly about?: RunAnnotations;
+  readonly annotations?: RunAnnotations;
   /** Playback position of a saved run. Omitted: at its end, playing. */
   readonly place?: Place;
   /** Actions that were pending when the run was saved. */
-  readonly undone?: readonly Action[];
+  readonly pendingActions?: readonly Action[];
   /** Calls whose console commands will be resumed. */
   readonly resumed?: readonly number[];
   /** A checkpoint of the same run to resume from. If it does not match, the run is replayed from the start. */
@@ -154,10 +154,10 @@ export function savedRunSetup(
     nextCall: 1 + calls.reduce((last, call) => Math.max(last, call), exampleCalls),
     exampleCalls,
     pacing: 'horizons',
-    about: { title, marks, ...(challenge && { challenge }) },
+    annotations: { title, marks, ...(challenge && { challenge }) },
     place,
     from,
-    undone: journal.filter(({ at }) => at >= end).map(({ action }) => action),
+    pendingActions: journal.filter(({ at }) => at >= end).map(({ action }) => action),
     resumed: consoles.tabs.flatMap(({ running }) => running?.calls ?? []),
   };
 }

@@ -131,7 +131,7 @@ describe('paint rates', () => {
     let painted: string[] = [];
     scheduler.register(() => undefined, 'frame');
     scheduler.register(() => painted.push('second'), 'second');
-    scheduler.register(() => painted.push('words'), 'words');
+    scheduler.register(() => painted.push('publish'), 'publish');
     run.play();
     frames.run(1);
     let ticks = run.publishTicks();
@@ -145,12 +145,12 @@ describe('paint rates', () => {
     expect(turns.filter(({ painted }) => painted.includes('second'))).toHaveLength(30);
     expect(turns.filter(({ isBeat: isTick }) => isTick).length).toBeGreaterThan(5);
     for (const [at, { isBeat: isTick }] of turns.slice(0, -1).entries())
-      expect(turns[at + 1]?.painted.includes('words')).toBe(isTick);
+      expect(turns[at + 1]?.painted.includes('publish')).toBe(isTick);
     for (const requestPaint of [() => scheduler.invalidate(), () => scheduler.invalidate(), () => run.pause()]) {
       painted = [];
       requestPaint();
       frames.run(1);
-      expect(painted).toEqual(['second', 'words']);
+      expect(painted).toEqual(['second', 'publish']);
     }
   });
 });
@@ -165,7 +165,7 @@ describe('settings', () => {
     first.resize('console', 300);
     first.resize('console', undefined);
     const again = createSettings(WEB_STORAGE.settings).getState();
-    expect([again.theme, again.hall, again.visits, again.sizes]).toEqual(['black', true, 2, { column: 500 }]);
+    expect([again.theme, again.isPresentationMode, again.visits, again.sizes]).toEqual(['black', true, 2, { column: 500 }]);
   });
 
   it('ignore invalid stored fields', () => {
@@ -175,7 +175,7 @@ describe('settings', () => {
     };
     expect(createSettings(nonsense).getState()).toMatchObject({
       theme: 'system',
-      hall: false,
+      isPresentationMode: false,
       visits: 1,
       chipsDone: ['cut'],
       sizes: { console: 400 },
@@ -379,9 +379,9 @@ describe('replacing the cluster', () => {
     const first = now().run;
     first.play();
     swapRuns(app); // there is no previous run
-    expect(now().generation).toBe(1);
+    expect(now().clusterKey).toBe(1);
     resetCluster(app, 3);
-    expect(now()).toMatchObject({ generation: 2, before: first });
+    expect(now()).toMatchObject({ clusterKey: 2, before: first });
     expect(first.state().playing).toBe(false);
     swapRuns(app);
     expect(now().run).toBe(first);

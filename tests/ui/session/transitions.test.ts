@@ -93,7 +93,7 @@ describe.each([
     await until(() => expect(app.recent.getState().previous?.title).toBe('mine'));
     await (await loadRecentManager(app))?.open(app.recent.getState().previous?.key ?? '');
     const { run, activity } = app.runs.getState();
-    expect([run.state().about.title, activity.type]).toEqual(['mine', 'free']);
+    expect([run.state().annotations.title, activity.type]).toEqual(['mine', 'free']);
     await leaveAssignment(app);
   });
 });

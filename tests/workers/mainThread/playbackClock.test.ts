@@ -59,14 +59,14 @@ describe('the clock', () => {
 
   it('counts no time twice when a frame’s timestamp is earlier than the last call', () => {
     const clock = createClock();
-    clock.pace = 1;
+    clock.speed = 1;
     const budgets = [100, 112, 108, 116].map((ms) => frameBudget(clock, ms, idle));
     expect(budgets).toEqual([0, 12_000, 0, 4_000]);
   });
 
   it('loses no microsecond to rounding', () => {
     const clock = createClock();
-    clock.pace = 1 / 1000;
+    clock.speed = 1 / 1000;
     frameBudget(clock, 0, idle);
     let total = 0;
     for (let frame = 1; frame <= 600; frame++) total += frameBudget(clock, frame * 16.7, idle);
@@ -75,7 +75,7 @@ describe('the clock', () => {
 
   it('counts a frame after a hidden tab as 100 ms, and one after a pause as nothing', () => {
     const clock = createClock();
-    clock.pace = 1;
+    clock.speed = 1;
     frameBudget(clock, 0, idle);
     expect(frameBudget(clock, 60_000, idle)).toBe(100_000);
     resetFrameTiming(clock);
@@ -86,7 +86,7 @@ describe('the clock', () => {
     const clock = createClock();
     expect(clampToDeadline(clock, 4_990_000, 5_100_000, waiting)).toBe(5_000_001);
     expect(clampToDeadline(clock, 5_000_001, 5_100_000, waiting)).toBe(5_100_000);
-    clock.pace = 2;
+    clock.speed = 2;
     expect(clampToDeadline(clock, 4_990_000, 5_100_000, waiting)).toBe(5_100_000); // a manual speed is not clamped
   });
 
@@ -95,7 +95,7 @@ describe('the clock', () => {
     clock.factor = 1;
     brake(clock);
     expect(clock.factor).toBe(1 / 50);
-    clock.pace = 1;
+    clock.speed = 1;
     clock.factor = 1;
     brake(clock);
     expect(clock.factor).toBe(1);

@@ -40,23 +40,23 @@ test.each([
   ['of three hours', journalOf(CRASH), 3 * HOUR],
 ])('a run %s opens, and its replay agrees', async (_, journal, openAt) => {
   const run = await open(1, { journal, openAt });
-  await run.prove();
-  expect([run.live(), run.state().phase, run.state().proof, run.state().limit]).toEqual([openAt, 'ready', 'same', undefined]);
+  await run.verifyReplay();
+  expect([run.live(), run.state().phase, run.state().replayCheck, run.state().limit]).toEqual([openAt, 'ready', 'same', undefined]);
 });
 
 test('a run that stays paused at its opening time is checked', async () => {
   const run = await open(1, { journal: [], openAt: SECOND });
   run.pause();
   for (const nowMs of [0, 800]) run.animate(nowMs);
-  await expect.poll(() => run.state().proof, { timeout: 30_000 }).toBe('same');
+  await expect.poll(() => run.state().replayCheck, { timeout: 30_000 }).toBe('same');
 });
 
 test('a run ends at 24 hours', async () => {
   const run = await open(1, { journal: journalOf(CRASH), openAt: MAX_RUN_TIME - 1_000 });
   await run.advanceTo(MAX_RUN_TIME + SECOND);
-  await run.prove();
+  await run.verifyReplay();
   expect(run.live()).toBe(MAX_RUN_TIME);
-  expect(run.state()).toMatchObject({ phase: 'ready', proof: 'same', playing: false, limit: { type: 'time' } });
+  expect(run.state()).toMatchObject({ phase: 'ready', replayCheck: 'same', playing: false, limit: { type: 'time' } });
 });
 
 test.each([
@@ -66,14 +66,14 @@ test.each([
 ])('%s pauses at the budget, and reopens whole', async (_, members, journal) => {
   const maxRows = 2_000;
   const played = await open(members, { journal, openAt: SECOND, maxRows });
-  played.setPace(10);
+  played.setSpeed(10);
   for (let nowMs = 0; played.state().playing; nowMs += 16) {
     played.animate(nowMs);
     await played.whenIdle();
   }
   const end = played.live();
-  await played.prove();
-  expect(played.state()).toMatchObject({ phase: 'ready', proof: 'same', atLive: true, limit: { type: 'rows', maxRows } });
+  await played.verifyReplay();
+  expect(played.state()).toMatchObject({ phase: 'ready', replayCheck: 'same', atLive: true, limit: { type: 'rows', maxRows } });
 
   played.play();
   played.animate(performance.now());

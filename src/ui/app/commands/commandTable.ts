@@ -124,7 +124,7 @@ const runs: CommandGroup = ({ app, messages }) => {
     !isInAssignment(app) && { id: 'mark', text: persistence.addAnnotation, keys: 'M', run: app.actions.editAnnotation },
     !isInAssignment(app) && {
       id: 'goal',
-      text: run.state().about.challenge === undefined ? text.setGoal : text.editGoal,
+      text: run.state().annotations.challenge === undefined ? text.setGoal : text.editGoal,
       run: () => open('goal'),
     },
     ...section(text.compare, [
@@ -164,15 +164,15 @@ const runs: CommandGroup = ({ app, messages }) => {
 const view: CommandGroup = (context) => {
   const { app, messages } = context;
   const { chrome } = messages;
-  const { theme, hall, language, setTheme, setPresentationMode, setLanguage } = app.settings.getState();
+  const { theme, isPresentationMode, language, setTheme, setPresentationMode, setLanguage } = app.settings.getState();
   const { showsProgress, setShowsProgress } = app.workbench.getState();
   return [
     !isPhone(app) && {
-      id: 'hall',
+      id: 'presentationMode',
       text: chrome.presentationMode,
-      chosen: hall,
+      chosen: isPresentationMode,
       isToggle: true,
-      run: () => setPresentationMode(!hall),
+      run: () => setPresentationMode(!isPresentationMode),
     },
     {
       id: 'progress',
@@ -232,11 +232,11 @@ const layout: CommandGroup = ({ app, messages }) => {
 
 const speed: CommandGroup = ({ app, messages: { chrome } }) => {
   const { run } = app.runs.getState();
-  return SPEEDS.map((pace) => ({
-    id: pace === 'auto' ? pace : formatSpeed(pace),
-    text: pace === 'auto' ? chrome.autoLong : chrome.speed(formatSpeed(pace)),
-    chosen: pace === run.state().pace,
-    run: () => run.setPace(pace),
+  return SPEEDS.map((choice) => ({
+    id: choice === 'auto' ? choice : formatSpeed(choice),
+    text: choice === 'auto' ? chrome.autoLong : chrome.speed(formatSpeed(choice)),
+    chosen: choice === run.state().speed,
+    run: () => run.setSpeed(choice),
   }));
 };
 

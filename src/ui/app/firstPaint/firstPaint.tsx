@@ -68,7 +68,7 @@ function predictCluster(): InitialCluster {
 function draw(root: HTMLElement, { members, isDefaultRun }: InitialCluster): void {
   const { theme = 'system', hall = false, sizes = {}, dockView, visits = 0 } = parseSettings(WEB_STORAGE.settings.read());
   const tokens = createTokens(root);
-  applyTheme(root, { theme, hall }, tokens);
+  applyTheme(root, { theme, isPresentationMode: hall }, tokens);
   applyRegionSizes(root, sizes);
 
   const placeholder = document.createElement('div');

@@ -88,7 +88,7 @@ export function createCanvasRecorder(measure?: Pick<CanvasRenderingContext2D, 'f
     // Browsers put the middle of the em square about a third of an em above the baseline.
     const base = state.textBaseline === 'middle' ? font.size * 0.36 : 0;
     state.into.push({
-      type: 'words',
+      type: 'text',
       text,
       x,
       y: y + base,

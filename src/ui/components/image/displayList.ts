@@ -44,7 +44,7 @@ export interface ShapeItem extends Transformed, Painted {
 }
 
 export interface TextItem extends Transformed, Painted {
-  readonly type: 'words';
+  readonly type: 'text';
   readonly text: string;
   /** The point on the baseline that `anchor` refers to. */
   readonly x: number;

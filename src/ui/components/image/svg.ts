@@ -28,7 +28,7 @@ export function toSvg(
     switch (part.type) {
       case 'shape':
         return `<path${transform} d="${part.d}"${paintAttributes(part)}/>`;
-      case 'words': {
+      case 'text': {
         const anchor = part.anchor === 'start' ? '' : ` text-anchor="${part.anchor}"`;
         const position = ` x="${formatPx(part.x)}" y="${formatPx(part.y)}"`;
         return `<text${transform}${position}${anchor}${fontAttributes(part.font)}${paintAttributes(part)}>${escapeText(part.text)}</text>`;

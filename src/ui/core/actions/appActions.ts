@@ -102,17 +102,17 @@ function annotationActions(
       if (runs.getState().isInAssignment) return;
       run().pause();
       pageState.getState().setTab('stage');
-      pageState.getState().setEditedAnnotation(annotationsAt(run().state().about.marks, run().playhead()).at(-1) ?? 'new');
+      pageState.getState().setEditedAnnotation(annotationsAt(run().state().annotations.marks, run().playhead()).at(-1) ?? 'new');
     },
     setAnnotations(text, marks) {
       const at = run();
-      const { about } = at.state();
+      const { annotations } = at.state();
       const undo = () => {
-        at.setAnnotations({ ...at.state().about, marks: about.marks });
+        at.setAnnotations({ ...at.state().annotations, marks: annotations.marks });
         showToast((messages) => messages.chrome.undone(text(messages)), undefined);
         return true;
       };
-      at.setAnnotations({ ...about, marks });
+      at.setAnnotations({ ...annotations, marks });
       showToast(text, undoStack.add({ run: at, isReplacement: false, actions: [], undo }));
     },
   };

@@ -25,11 +25,11 @@ export interface Scheduler {
 }
 
 /**
- * During playback: every frame, every second frame, or ('words') at the rate at which the run publishes to React. Painters that
+ * During playback: every frame, every second frame, or ('publish') at the rate at which the run publishes to React. Painters that
  * write to the DOM use the last, because layout costs more than all canvas drawing. If no painter needs every frame, the loop
  * sleeps between frames; a worker still draws the messages in flight in all of them.
  */
-export type PaintRate = 'frame' | 'second' | 'words';
+export type PaintRate = 'frame' | 'second' | 'publish';
 
 /** Workers answer steps and seeks asynchronously, so the loop keeps running this long before it goes idle. */
 const LINGER_MS = 800;
@@ -93,7 +93,7 @@ export function createScheduler(frames: FrameSource = BROWSER_FRAMES): Scheduler
       dirty = false;
       invalid = false;
       isSecond = maySleep() || !isSecond;
-      const isDue = { frame: true, second: isSecond, words: lastTick !== written };
+      const isDue = { frame: true, second: isSecond, publish: lastTick !== written };
       written = all ? run.publishTicks() : lastTick;
       lastTick = run.publishTicks();
       for (const [paint, rate] of painters) if (all || isDue[rate]) paint(run, nowMs);

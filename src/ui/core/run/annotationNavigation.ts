@@ -9,7 +9,7 @@ export function annotationsAt(marks: readonly Mark[], playhead: number): readonl
 
 /** Goes to the next or the previous annotation. @returns false if there is none */
 export function goToAnnotation(run: RunPlayback, isBack: boolean): boolean {
-  const { marks } = run.state().about;
+  const { marks } = run.state().annotations;
   const playhead = run.playhead();
   const mark = isBack ? marks.findLast(({ at }) => at < playhead - 1) : marks.find(({ at }) => at > playhead);
   if (mark !== undefined) seekOrPlayTo(run, mark.at);

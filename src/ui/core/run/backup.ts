@@ -3,5 +3,5 @@ import type { Bytes } from '../../../base/index.ts';
 import type { Run } from '../../../workers/index.ts';
 
 export function backupOf(run: Run): Bytes | undefined {
-  return run.state().about.challenge && run.scenario.snapshot;
+  return run.state().annotations.challenge && run.scenario.snapshot;
 }

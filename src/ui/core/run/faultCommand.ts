@@ -2,7 +2,7 @@
 import type { FaultResult } from '../../../console/index.ts';
 import { formatAction, type Language, type Messages } from '../../../i18n/index.ts';
 import { describeFault, type Frame, isCut, isPresent, presentOrdinals, topLeader } from '../../../view/index.ts';
-import { loadRunFormat, type Run, type FaultContext } from '../../../workers/index.ts';
+import { type FaultContext, loadRunFormat, type Run } from '../../../workers/index.ts';
 
 interface FaultPrompt {
   readonly messages: Messages;

@@ -81,7 +81,7 @@ export function createRecent(runs: RunStore, sessionsOf: (run: Run) => Sessions 
 
   function track(run: Run, given?: Partial<RunInfo>): Tracked {
     const info = { id: randomId(), isEdited: false, ...given };
-    const { marks, challenge } = run.state().about;
+    const { marks, challenge } = run.state().annotations;
     const entry = { info, marks, challenge, commandCount: countCommands(run) };
     tracked.set(run, entry);
     return entry;
@@ -89,7 +89,7 @@ export function createRecent(runs: RunStore, sessionsOf: (run: Run) => Sessions 
 
   function infoOf(run: Run): RunInfo {
     const entry = tracked.get(run) ?? track(run);
-    const { marks, challenge } = run.state().about;
+    const { marks, challenge } = run.state().annotations;
     const hasChanged = marks !== entry.marks || challenge !== entry.challenge || countCommands(run) > entry.commandCount;
     if (!entry.info.isEdited && (hasChanged || run.hasActed() || run.pendingActions().length > 0))
       entry.info = { ...entry.info, isEdited: true };
@@ -97,10 +97,10 @@ export function createRecent(runs: RunStore, sessionsOf: (run: Run) => Sessions 
   }
 
   track(runs.getState().run);
-  runs.subscribe(({ run, generation }, old) => {
+  runs.subscribe(({ run, clusterKey }, old) => {
     if (run === old.run) return;
-    // Within one generation the new run is a branch of the old one.
-    if (generation === old.generation) for (const each of [old.run, run]) track(each, { ...infoOf(old.run), isEdited: true });
+    // With the same `clusterKey`, the new run is a branch of the old one.
+    if (clusterKey === old.clusterKey) for (const each of [old.run, run]) track(each, { ...infoOf(old.run), isEdited: true });
     else infoOf(run);
   });
   return createStore<Recent>()(() => ({

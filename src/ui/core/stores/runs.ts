@@ -26,7 +26,7 @@ export interface Runs {
   /** Whether the previous run was playing when it was replaced. */
   readonly wasPlaying: boolean;
   /** Counts replacements of the cluster, from 1. Switching branches does not count. */
-  readonly generation: number;
+  readonly clusterKey: number;
   readonly start: StartRun;
   /** The activity that a run has, or had when it was replaced. */
   activityOf(run: Run): Activity;
@@ -61,7 +61,7 @@ export function createRuns(first: Run, start: StartRun): RunStore {
     isInAssignment: false,
     before: undefined,
     wasPlaying: false,
-    generation: 1,
+    clusterKey: 1,
     start,
     activityOf: (run) => activities.get(run) ?? FREE,
     setActivity: (activity) => set({ activity }),

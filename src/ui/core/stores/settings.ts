@@ -20,17 +20,17 @@ type RegionSizes = Readonly<Partial<Record<ResizableRegion, number>>>;
 export interface Settings {
   readonly theme: ThemeChoice;
   /** Presentation mode: everything is large enough to read from the back row. */
-  readonly hall: boolean;
+  readonly isPresentationMode: boolean;
   readonly language: Language;
   /** This visit's number, counting from 1. */
   readonly visits: number;
   /** The hints whose action the user has performed. */
-  readonly chipsDone: readonly FirstRunHintId[];
+  readonly completedHints: readonly FirstRunHintId[];
   readonly sizes: RegionSizes;
   /** The view that the user left open in the dock. Whether the console is open is stored with the run. */
   readonly dockView: DockView | undefined;
   setTheme(theme: ThemeChoice): void;
-  setPresentationMode(hall: boolean): void;
+  setPresentationMode(isPresentationMode: boolean): void;
   setLanguage(language: Language): void;
   /** Hides a hint permanently. */
   completeHint(hint: FirstRunHintId): void;
@@ -70,26 +70,34 @@ export function createSettings(
   const stored = { language, ...parseSettings(storage?.read()), ...fixed };
   const store = createStore<Settings>()((set, get) => ({
     theme: stored.theme ?? 'system',
-    hall: stored.hall ?? false,
+    isPresentationMode: stored.hall ?? false,
     language: stored.language,
     visits: (stored.visits ?? 0) + 1,
-    chipsDone: stored.chipsDone ?? [],
+    completedHints: stored.chipsDone ?? [],
     sizes: stored.sizes ?? {},
     dockView: stored.dockView,
     setDockView: (dockView) => set({ dockView }),
     setTheme: (theme) => set({ theme }),
-    setPresentationMode: (hall) => set({ hall }),
+    setPresentationMode: (isPresentationMode) => set({ isPresentationMode }),
     setLanguage: (language) => set({ language }),
     completeHint: (hint) => {
-      if (!get().chipsDone.includes(hint)) set({ chipsDone: [...get().chipsDone, hint] });
+      if (!get().completedHints.includes(hint)) set({ completedHints: [...get().completedHints, hint] });
     },
     resize: (region, size) => {
       const { [region]: _, ...others } = get().sizes;
       set({ sizes: size === undefined ? others : { ...others, [region]: size } });
     },
   }));
-  const save = ({ theme, hall, language, visits, chipsDone, sizes, dockView }: Settings) =>
-    storage?.write({ theme, hall, language, visits, chipsDone, sizes, ...(dockView && { dockView }) });
+  const save = ({ theme, isPresentationMode, language, visits, completedHints, sizes, dockView }: Settings) =>
+    storage?.write({
+      theme,
+      hall: isPresentationMode,
+      language,
+      visits,
+      chipsDone: completedHints,
+      sizes,
+      ...(dockView && { dockView }),
+    });
   save(store.getState());
   store.subscribe(save);
   return store;

@@ -5,11 +5,15 @@ import type { Tokens } from './cssTokens.ts';
 import { DARK, PHONE } from './mediaQueries.ts';
 
 /** Applies the theme and presentation mode, and clears the token cache. */
-export function applyTheme(root: HTMLElement, { theme, hall }: Pick<Settings, 'theme' | 'hall'>, tokens: Tokens): void {
+export function applyTheme(
+  root: HTMLElement,
+  { theme, isPresentationMode }: Pick<Settings, 'theme' | 'isPresentationMode'>,
+  tokens: Tokens,
+): void {
   const resolved = theme === 'system' ? (matchMedia(DARK).matches ? 'dark' : 'light') : theme;
   root.dataset.theme = resolved === 'black' ? 'dark' : resolved;
   root.dataset.stage = resolved === 'black' ? 'black' : 'paper';
-  root.dataset.mode = hall && !matchMedia(PHONE).matches ? 'projector' : 'desktop';
+  root.dataset.mode = isPresentationMode && !matchMedia(PHONE).matches ? 'projector' : 'desktop';
   tokens.refresh();
 }
 

@@ -84,7 +84,7 @@ export function ClusterSettingsDialog() {
   }
 
   return (
-    <Dialog labelledBy="cluster-settings-title" size="room" onClose={close}>
+    <Dialog labelledBy="cluster-settings-title" size="content" onClose={close}>
       <form
         ref={form}
         className={styles.form}

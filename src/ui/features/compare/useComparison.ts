@@ -60,7 +60,7 @@ export function useComparison(
         running = next;
         await whenStarted(next);
         if (violation !== undefined && !isCancelled) {
-          await next.prove();
+          await next.verifyReplay();
           // If the historian fails, so does the run, which is reported below.
           if (runs.length === 2) restored = await restoredOutcome(next, violation).catch(() => []);
         }

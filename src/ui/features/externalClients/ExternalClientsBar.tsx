@@ -40,7 +40,7 @@ export function ExternalClientsBar() {
   );
 }
 
-function StatusText({ bridge: { ports, isVisited, pace, waiting, budgetLevel, isLost } }: { readonly bridge: PortBridge }) {
+function StatusText({ bridge: { ports, isVisited, speed, waiting, budgetLevel, isLost } }: { readonly bridge: PortBridge }) {
   const messages = externalClientsBarMessages(useMessages());
   const atLive = useRunState((state) => state.atLive && !state.playing);
   if (isLost) return messages.lost(`etcdscope --port ${window.location.port}`);
@@ -49,7 +49,7 @@ function StatusText({ bridge: { ports, isVisited, pace, waiting, budgetLevel, is
   if (budgetLevel === 'low') return messages.nearlyFull;
   if (waiting > 0) return atLive ? messages.waits(waiting) : messages.waitsForLive(waiting);
   if (!isVisited) return messages.noClients;
-  return pace === undefined ? messages.connected : pace === 'auto' ? messages.connectedSlowMotion : messages.connectedFixedSpeed;
+  return speed === undefined ? messages.connected : speed === 'auto' ? messages.connectedSlowMotion : messages.connectedFixedSpeed;
 }
 
 function RestartButton() {
@@ -69,9 +69,9 @@ function RestartButton() {
 }
 
 /** Toggles slow playback, because requests are too fast to see at the speed that clients need. */
-function SlowPlaybackToggle({ bridge: { pace, setSlowMotion } }: { readonly bridge: PortBridge }) {
+function SlowPlaybackToggle({ bridge: { speed, setSlowMotion } }: { readonly bridge: PortBridge }) {
   const messages = externalClientsBarMessages(useMessages());
-  const isWatched = pace === 'auto';
+  const isWatched = speed === 'auto';
   return (
     <button
       type="button"

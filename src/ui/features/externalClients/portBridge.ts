@@ -16,12 +16,12 @@ export async function openPortBridge({ runs, overlay, pageState, scheduler, toas
     return;
   }
   const watch = (isWatched: boolean) => outside.watch(isWatched);
-  const pace = loadPortSpeed();
+  const speed = loadPortSpeed();
   pageState.setState({
     portBridge: {
       ports: [],
       isVisited: false,
-      pace,
+      speed,
       waiting: 0,
       budgetLevel: 'normal',
       isLost: false,
@@ -32,12 +32,12 @@ export async function openPortBridge({ runs, overlay, pageState, scheduler, toas
   overlay.getState().open('externalClientsBar');
   const outside = openClientBridge(channel, runs.getState().run, {
     ports: loadPorts() ?? [],
-    pace,
+    speed,
     isOpen: (run) => run.state().atLive && !isReadOnly(runs.getState().activity),
     wake: scheduler.wake,
     onChange(state) {
       if (state.isLost) unsubscribe();
-      if (state.ports.length > 0) persistPorts(state.ports, state.pace);
+      if (state.ports.length > 0) persistPorts(state.ports, state.speed);
       pageState.setState({ portBridge: { ...state, setSlowMotion: watch, close } });
     },
   });

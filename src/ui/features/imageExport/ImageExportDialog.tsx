@@ -1,6 +1,7 @@
 /** The image export dialog: previews the current state as an image for a slide, then saves it as PNG or SVG, or copies it. */
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { imageExportMessages } from '../../../i18n/index.ts';
+import type { Run } from '../../../workers/index.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
@@ -17,8 +18,7 @@ import styles from './ImageExportDialog.module.css';
 import { defaultRange, lastExportable, MAX_INDEXES, parseRange } from './logRange.ts';
 import { type ImageTheme, OffscreenFrame } from './OffscreenFrame.tsx';
 import { RangeFields, type RangeText } from './RangeFields.tsx';
-import type {Run} from '../../../workers/index.ts';
-import {timelineUntil} from './timelineExcerpt.ts';
+import { timelineUntil } from './timelineExcerpt.ts';
 
 const THEMES: readonly ImageTheme[] = ['light', 'dark', 'black'];
 /** Image widths in px: for a projector, a high-resolution screen, and print. */

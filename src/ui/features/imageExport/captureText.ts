@@ -48,7 +48,7 @@ export function captureSvgText(element: SVGTextElement, opacity: number): readon
     const style = getComputedStyle(parent);
     const isMiddle = style.textAnchor === 'middle';
     const item: TextItem = {
-      type: 'words',
+      type: 'text',
       text,
       x: isMiddle ? (from.x + to.x) / 2 : from.x,
       y: from.y,
@@ -103,7 +103,7 @@ function haloOf({ textShadow }: CSSStyleDeclaration, opacity: number): Stroke | 
 
 function lineOf(text: string, box: DOMRect, ascent: number, descent: number, font: Font, fill: Colour): TextItem {
   const y = box.top + (box.height - ascent - descent) / 2 + ascent;
-  return { type: 'words', text, x: box.left, y, anchor: 'start', matrix: IDENTITY, font, fill, stroke: undefined };
+  return { type: 'text', text, x: box.left, y, anchor: 'start', matrix: IDENTITY, font, fill, stroke: undefined };
 }
 
 /** A flag, or a character with its accents, skin tone and joined emoji. `Intl.Segmenter` would need Firefox 125. */

@@ -11,12 +11,18 @@ const HEIGHT = 56;
 /** The centre and the radii of the ring. */
 const RING = { x: WIDTH / 2, y: 32, radiusX: 27, radiusY: 18 };
 
-/** @param members the cluster size, used if there is no `sketch` */
-export function ClusterThumbnail({ sketch, members }: { readonly sketch: ThumbnailData | undefined; readonly members: number }) {
-  const count = sketch?.members.length ?? members;
+/** @param members the cluster size, used if there is no `thumbnail` */
+export function ClusterThumbnail({
+  thumbnail,
+  members,
+}: {
+  readonly thumbnail: ThumbnailData | undefined;
+  readonly members: number;
+}) {
+  const count = thumbnail?.members.length ?? members;
   const radius = count > 5 ? 4.5 : 6;
   const positions = ringPoints(count).map(({ x, y }) => [RING.x + x * RING.radiusX, RING.y + y * RING.radiusY] as const);
-  const isCut = (a: number, b: number) => sketch?.cut.some(([from, to]) => from === a && to === b) === true;
+  const isCut = (a: number, b: number) => thumbnail?.cut.some(([from, to]) => from === a && to === b) === true;
   const links = positions.flatMap(([x1, y1], a) =>
     positions.slice(a + 1).flatMap(([x2, y2], i) => (isCut(a, a + 1 + i) ? [] : `M${x1} ${y1}L${x2} ${y2}`)),
   );
@@ -24,7 +30,7 @@ export function ClusterThumbnail({ sketch, members }: { readonly sketch: Thumbna
     <svg className={styles.thumbnail} viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
       <path className={styles.link} d={links.join('')} />
       {positions.map(([x, y], i) => {
-        const { term = 0, is = 'follower' } = sketch?.members[i] ?? {};
+        const { term = 0, is = 'follower' } = thumbnail?.members[i] ?? {};
         return (
           <g key={`${x} ${y}`} className={styles.member} transform={`translate(${x} ${y})`} data-role={is} data-hue={termHue(term)}>
             <circle r={radius} />

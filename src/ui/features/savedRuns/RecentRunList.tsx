@@ -28,7 +28,7 @@ export function RecentRunList({ library }: { readonly library: SavedRuns }) {
           return (
             <li key={run.key} className={styles.run}>
               <button type="button" className={styles.open} onClick={() => void library.openRecent(run)}>
-                <ClusterThumbnail sketch={run.sketch} members={run.members} />
+                <ClusterThumbnail thumbnail={run.sketch} members={run.members} />
                 <span className={styles.text}>
                   <span className={styles.name}>{name}</span>
                   <UnsafeLabel names={run.unsafe} />

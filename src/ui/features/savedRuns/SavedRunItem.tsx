@@ -58,7 +58,7 @@ export function SavedRunItem({ note, library }: SavedRunProps) {
         />
       ) : (
         <button ref={opener} type="button" className={styles.open} onClick={() => void library.open(note)}>
-          <ClusterThumbnail sketch={note.sketch} members={note.members} />
+          <ClusterThumbnail thumbnail={note.sketch} members={note.members} />
           <span className={styles.text}>
             <span className={styles.name}>{name}</span>
             <UnsafeLabel names={note.unsafe} />
@@ -97,7 +97,7 @@ function Rename({ note, onDone }: RenameProps) {
   };
   return (
     <div className={styles.open}>
-      <ClusterThumbnail sketch={note.sketch} members={note.members} />
+      <ClusterThumbnail thumbnail={note.sketch} members={note.members} />
       <input
         ref={field}
         className={styles.field}

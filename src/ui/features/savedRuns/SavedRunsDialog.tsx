@@ -79,7 +79,8 @@ function SaveForm({ library }: { readonly library: Saved }) {
   const [name, setName] = useState(() => {
     const { members } = run.scenario;
     return (
-      run.state().about.title || messages.suggested(all.chrome.scene(members), formatClock(run.playhead()).replace(/\..*/, ''))
+      run.state().annotations.title ||
+      messages.suggested(all.chrome.scene(members), formatClock(run.playhead()).replace(/\..*/, ''))
     );
   });
   const field = useRef<HTMLInputElement>(null);

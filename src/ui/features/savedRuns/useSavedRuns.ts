@@ -115,11 +115,11 @@ export function useSavedRuns(app: AppServices): SavedRuns {
   async function encodeCurrent(typed: string) {
     const { run } = runs.getState();
     const whole = { ...exportWholeRun(run, sessions(run), messages), title: normalizeName(typed) };
-    const sketch = thumbnailDataOf(run.frame());
+    const thumbnail = thumbnailDataOf(run.frame());
     const kept = await addResultDigests(run, whole, DIGEST_TIMEOUT_MS);
     const file = await encodeRunFile(kept);
     if (!file.ok) setFailure({ is: 'refused', refusal: file.error });
-    return file.ok ? { kept, sketch, file: file.value } : undefined;
+    return file.ok ? { kept, sketch: thumbnail, file: file.value } : undefined;
   }
 
   /** @returns undefined: another tab has deleted it */
@@ -148,11 +148,11 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     if (file === undefined) return;
     const { readRunFile } = await loadRunFormat();
     const read = readRunFile(file);
-    const about = { title: note.name, end: note.length, scenario: { members: note.members } };
+    const summary = { title: note.name, end: note.length, scenario: { members: note.members } };
     // Export the stored bytes, unless the run was renamed. An unreadable file is exported unchanged.
     const renamed =
       read.ok && read.value.run.title !== note.name ? await encodeRunFile({ ...read.value.run, title: note.name }) : read;
-    download(fileNameOf(about), renamed.ok && typeof renamed.value === 'string' ? renamed.value : file);
+    download(fileNameOf(summary), renamed.ok && typeof renamed.value === 'string' ? renamed.value : file);
     setInPart((await readTree(savedKey(note.id))) && note.name);
   }
 
@@ -191,13 +191,20 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     error: failure,
     partialExport: inPart,
     save: orChunkError(async (typed) => {
-      const { kept, sketch, file } = (await encodeCurrent(typed)) ?? {};
+      const { kept, sketch: thumbnail, file } = (await encodeCurrent(typed)) ?? {};
       if (kept === undefined || file === undefined) return;
       const { title: name, end: length } = kept;
       const { run } = runs.getState();
-      run.setAnnotations({ ...run.state().about, title: name });
+      run.setAnnotations({ ...run.state().annotations, title: name });
       const saved = await write(
-        { name, savedAt: Date.now(), length, members: sketch?.members.length ?? 0, unsafe: switchesOf(run.scenario), sketch },
+        {
+          name,
+          savedAt: Date.now(),
+          length,
+          members: thumbnail?.members.length ?? 0,
+          unsafe: switchesOf(run.scenario),
+          sketch: thumbnail,
+        },
         file,
       );
       const { tree, loadManager } = branches.getState();
@@ -243,7 +250,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
     exportAll: orChunkError(async () => {
       const saved = known.filter(({ id }) => !deleted.has(id));
       const downloads = [...saved.map((note) => () => exportSaved(note)), ...recent.map((run) => () => exportRecent(run))];
-      if (isCurrentEdited) downloads.unshift(() => exportCurrent(current.state().about.title));
+      if (isCurrentEdited) downloads.unshift(() => exportCurrent(current.state().annotations.title));
       for (const start of downloads) {
         await start();
         await new Promise((resolve) => setTimeout(resolve, DOWNLOAD_INTERVAL_MS));

@@ -62,7 +62,7 @@ export function ShareDialog() {
     );
   }, [run, moment, actions, overlay, networkUrls, networkUrl]);
   return (
-    <Dialog labelledBy="send-title" size="room" onClose={close}>
+    <Dialog labelledBy="send-title" size="content" onClose={close}>
       <DialogHeader id="send-title" title={title} close={messages.close} onClose={close} />
       {link !== undefined && (
         <div className={styles.content}>

@@ -80,11 +80,11 @@ export function OwnChallenges({ draft: { challenges }, onChange }: SectionProps)
   const texts = assignmentMessages(useMessages());
   const language = useLanguage();
   const { scenario } = useRun();
-  const about = useRunState((state) => state.about);
+  const annotations = useRunState((state) => state.annotations);
   const current = useMemo(() => {
-    const challenge = challengeOf({ ...about, scenario });
-    return challenge && ownChallengeOf(challenge, about.title);
-  }, [about, scenario]);
+    const challenge = challengeOf({ ...annotations, scenario });
+    return challenge && ownChallengeOf(challenge, annotations.title);
+  }, [annotations, scenario]);
   // A challenge that is unchecked stays listed, so that it can be checked again.
   const [listed] = useState(challenges);
   const all = [...new Map([...listed, ...challenges, ...(current ? [current] : [])].map((each) => [each.file, each])).values()];

@@ -32,7 +32,7 @@ export function LessonListDialog() {
 
   const lessonRow = ({ id, title, minutes }: LessonSummary) => {
     const { step = 0, isDone = false, isMet = false } = progress[id] ?? {};
-    const isBegun = !isDone && step > 0;
+    const isStarted = !isDone && step > 0;
     const start = (from: number) => {
       close();
       void openLesson(app, id, { step: from });
@@ -48,11 +48,11 @@ export function LessonListDialog() {
           messages.minutes(minutes),
           isDone && messages.isDone,
           isMet && messages.challengeSolved,
-          isBegun && messages.inProgress,
+          isStarted && messages.inProgress,
         ]}
         isNext={id === open[0]?.id}
-        onOpen={() => start(isBegun ? step : 0)}
-        onRestart={isBegun ? () => start(0) : undefined}
+        onOpen={() => start(isStarted ? step : 0)}
+        onRestart={isStarted ? () => start(0) : undefined}
       />
     );
   };

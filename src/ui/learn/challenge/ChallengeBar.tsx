@@ -106,8 +106,8 @@ export function ChallengeBar() {
 /** Removes the challenge from the run, with Undo. The cluster stays. */
 function leave({ runs, toasts }: AppServices): void {
   const { run } = runs.getState();
-  const { challenge } = run.state().about;
-  const set = (next: typeof challenge) => run.setAnnotations({ ...run.state().about, challenge: next });
+  const { challenge } = run.state().annotations;
+  const set = (next: typeof challenge) => run.setAnnotations({ ...run.state().annotations, challenge: next });
   set(undefined);
   toasts.getState().show({ text: (messages) => challengeMessages(messages).left, undo: () => set(challenge), tone: 'done' });
 }

@@ -1,5 +1,5 @@
 /**
- * Judges the current run while it holds a challenge (`RunState.about.challenge`). Each run, and so each branch, is an attempt of its
+ * Judges the current run while it holds a challenge (`RunState.annotations.challenge`). Each run, and so each branch, is an attempt of its
  * own. The judge reads the recorded trace, so neither the speed nor the playhead affects the verdict. Until there is one,
  * the run refuses the actions that the challenge forbids.
  */
@@ -98,12 +98,12 @@ function createChallengeSession(app: AppServices): ChallengeSession {
   let attached: { readonly challenge: Challenge; readonly owner: ChallengeOwner } | undefined;
 
   function judgedOf(run: Run): Judged | undefined {
-    const { about } = run.state();
-    const held = about.challenge;
+    const { annotations } = run.state();
+    const held = annotations.challenge;
     const known = judged.get(run);
     if (known?.held === held) return known;
     const own = attached && holdsChallenge(run, attached.challenge) ? attached : undefined;
-    const challenge = own?.challenge ?? challengeOf({ ...about, scenario: run.scenario });
+    const challenge = own?.challenge ?? challengeOf({ ...annotations, scenario: run.scenario });
     if (held === undefined || challenge === undefined) return undefined;
     const fresh = { held, challenge, owner: own?.owner, judge: new Judge(challenge, run.recording()) };
     judged.set(run, fresh);
@@ -155,7 +155,7 @@ function createChallengeSession(app: AppServices): ChallengeSession {
     update();
   }
 
-  scheduler.register(update, 'words');
+  scheduler.register(update, 'publish');
   runs.subscribe(update);
   update();
 

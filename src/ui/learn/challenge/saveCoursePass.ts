@@ -14,7 +14,7 @@ export async function saveCoursePass(run: Run): Promise<void> {
     ...LESSONS.map((head) => ({ ...head, load: loadLesson, isDone: false })),
   ];
   // Each is a chunk of its own. The title finds the right one first, unless the user has changed it.
-  const { title } = run.state().about;
+  const { title } = run.state().annotations;
   const named = all.filter((each) => title.includes(each.title.en) || title.includes(each.title.zh));
   for (const { id, load, isDone } of new Set([...named, ...all])) {
     const loaded = await load(id).catch(() => undefined);

@@ -22,7 +22,7 @@ export function StartClassDialog() {
   const app = useApp();
   const [minutes, setMinutes] = useState(String(DEFAULT_MINUTES));
   const [blocked, setBlocked] = useState<string>();
-  const hasMarks = useRunState((state) => state.about.marks.length > 0);
+  const hasMarks = useRunState((state) => state.annotations.marks.length > 0);
   const close = () => app.overlay.getState().close('startClass');
   const begin = () => {
     savePathChoice(readPathChoice() ?? 'class');

@@ -58,12 +58,12 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
 
   function publish(): void {
     const run = currentRun();
-    const { about, playing } = run.state();
+    const { annotations, playing } = run.state();
     findPlayer();
     const lesson = lessonState();
     const moment =
       lesson === undefined
-        ? positionInRun(about.marks, run.playhead(), playing, pageState.getState().answered)
+        ? positionInRun(annotations.marks, run.playhead(), playing, pageState.getState().answered)
         : positionInLesson(lesson, playing);
     const question = moment.current.find((mark) => mark.type === 'question');
     const rounds = question === undefined ? [] : (now.votes[questionKey(question)] ?? []);
@@ -173,7 +173,7 @@ export function createClassroomController(app: AppServices, stored: StoredClass)
   channel.addEventListener('message', ({ data }: MessageEvent<PresenterCommand>) => press(data));
   send({ type: 'hello' });
   const stops = [
-    scheduler.register(publish, 'words'),
+    scheduler.register(publish, 'publish'),
     settings.subscribe(publish),
     pageState.subscribe(publish),
     runs.subscribe(publish),
@@ -197,12 +197,12 @@ export function beginClass(
   minutes: number,
 ): string {
   const before = loadClass();
-  const { hall, setPresentationMode } = settings.getState();
+  const { isPresentationMode, setPresentationMode } = settings.getState();
   const stored: StoredClass = before ?? {
     name: crypto.getRandomValues(new Uint32Array(2)).join('-'),
     begunAt: Date.now(),
     minutes,
-    wasLarge: hall,
+    wasLarge: isPresentationMode,
     votes: {},
   };
   saveClass({ ...stored, minutes });

@@ -14,7 +14,7 @@ import { PresenterNotes } from './PresenterNotes.tsx';
 export function mountPresenterNotes(element: HTMLElement, name: string): void {
   const page = document.documentElement;
   const { theme = 'system', language = 'en' } = parseSettings(WEB_STORAGE.settings.read());
-  applyTheme(page, { theme, hall: false }, createTokens(page));
+  applyTheme(page, { theme, isPresentationMode: false }, createTokens(page));
   applyLanguage(page, language);
   void loadFontFaces(WEB_FONTS).then((faces) => faces.forEach((face) => void document.fonts.add(face)));
   createRoot(element).render(<PresenterNotes name={name} />);

@@ -37,12 +37,12 @@ export function positionInLesson(
 ): PresentationPosition {
   const step = steps[at];
   const current = where === 'step' && step !== undefined && step.type !== 'end' ? [step.mark] : [];
-  const next = steps.slice(at + 1).find((each) => each.type === 'say' || each.type === 'ask');
+  const next = steps.slice(at + 1).find((each) => each.type === 'caption' || each.type === 'ask');
   return {
     current,
     isPlaying,
     forwardAction: isPlaying ? 'skip' : 'next',
-    next: next?.type === 'say' || next?.type === 'ask' ? next.mark : undefined,
+    next: next?.type === 'caption' || next?.type === 'ask' ? next.mark : undefined,
     nextLesson: where === 'step' && step?.type === 'end' ? (nextOnPath(lesson.id)?.title ?? 'none') : undefined,
     position: at + 1,
     total: steps.length,

@@ -11,7 +11,7 @@ import styles from './StepContent.module.css';
 import { StepHeading } from './StepHeading.tsx';
 import { useLessonState } from './useLessonPlayer.ts';
 
-export function StepContent({ page, verbs }: StepProps) {
+export function StepContent({ page, actionBar }: StepProps) {
   const language = useLanguage();
   const current = useLessonState();
   const step = current?.steps[current.at];
@@ -19,12 +19,12 @@ export function StepContent({ page, verbs }: StepProps) {
   // The first step says where to look.
   const look = current.at === 0 && current.lesson.look !== undefined ? localize(language, current.lesson.look) : undefined;
   switch (step.type) {
-    case 'say':
+    case 'caption':
       return (
         <div className={said.current} data-marked="caption">
           <StepHeading of={step.mark.of}>{localize(language, step.mark.text)}</StepHeading>
           <p className={styles.page}>{look ?? page}</p>
-          {verbs}
+          {actionBar}
         </div>
       );
     case 'ask':
@@ -41,7 +41,7 @@ export function StepContent({ page, verbs }: StepProps) {
         <div className={said.current} data-marked="question">
           <StepHeading>{localize(language, step.mark.text)}</StepHeading>
           <AnswerExplanation key={current.at} current={current} question={step.mark} />
-          {verbs}
+          {actionBar}
         </div>
       );
     case 'end':

@@ -2,7 +2,7 @@
 import { useRef } from 'react';
 import type { Mark } from '../../../workers/index.ts';
 import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
-import said from '../../regions/annotations/Annotations.module.css';
+import texts from '../../regions/annotations/Annotations.module.css';
 import { InlineMarkup, stripMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { PointerLine } from './PointerLine.tsx';
 import styles from './StepContent.module.css';
@@ -17,8 +17,8 @@ export function StepHeading({ children: text, of }: TextProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   const size = { '--letters': Math.max(1, estimateTextWidth(stripMarkup(text))) } as React.CSSProperties; // a custom property
   return (
-    <div className={said.messages}>
-      <h2 ref={heading} className={`${said.text} ${styles.text}`} style={size}>
+    <div className={texts.messages}>
+      <h2 ref={heading} className={`${texts.text} ${styles.text}`} style={size}>
         <InlineMarkup>{text}</InlineMarkup>
       </h2>
       {of !== undefined && <PointerLine text={heading} topic={of} />}

@@ -49,7 +49,7 @@ export interface LessonPlayer {
   /** Plays a question's result without an answer. */
   skipQuestion(): void;
   /** Turns automatic advancing on or off. */
-  setAutoplay(isThrough: boolean): void;
+  setAutoplay(isAutoplay: boolean): void;
   /** Returns from a branch or a challenge to the last step. */
   returnToLesson(): void;
   startChallenge(): Promise<void>;
@@ -120,9 +120,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     unsubscribe = currentRun().subscribe(syncStep);
   }
 
-  runs.subscribe(({ run, activity, generation }, before) => {
+  runs.subscribe(({ run, activity, clusterKey }, before) => {
     // A lesson that is still starting must not replace what the user has opened since.
-    if (generation !== before.generation && !isReplacing) requestCount++;
+    if (clusterKey !== before.clusterKey && !isReplacing) requestCount++;
     if (activity.type !== 'lesson') return before.activity.type === 'lesson' && close();
     if (lessonState() === undefined && ended !== undefined) return enter(ended);
     const now = lessonState();
@@ -230,9 +230,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     // An assignment's lesson is unknown once that is no longer open.
     const isKnown = [...LESSONS, ...assignedLessons.map(({ lesson }) => lesson)].some((each) => each.id === id);
     if (!isKnown || hasLink) return saveLessonPosition(undefined);
-    const { generation } = runs.getState();
+    const { clusterKey } = runs.getState();
     const now = await load(id, step === 'challenge' ? Number.POSITIVE_INFINITY : step, chosen);
-    if (now === undefined || generation !== runs.getState().generation) return;
+    if (now === undefined || clusterKey !== runs.getState().clusterKey) return;
     const scene = sceneOf(now);
     const isScene = step !== 'challenge' && scene !== undefined && isUnmodifiedScene(currentRun(), scene);
     const hasLessonRun = originOf(runs.getState().activity) === 'exercise';
@@ -250,7 +250,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     if (where === 'challenge' && lesson.challenge !== undefined) {
       // A run that an earlier release has saved does not hold its challenge.
       const run = currentRun();
-      run.setAnnotations({ challenge: runWithChallenge(lesson.challenge).challenge, ...run.state().about });
+      run.setAnnotations({ challenge: runWithChallenge(lesson.challenge).challenge, ...run.state().annotations });
       attachChallenge(lesson);
     }
     subscribeToRun();
@@ -300,8 +300,8 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const now = lessonState();
     if (now === undefined) return;
     const { tree } = branches.getState();
-    const isKept = now.where === 'away' && tree?.branches.some(({ id }) => id === LESSON_BRANCH) === true;
-    if (isKept && tree.present !== LESSON_BRANCH)
+    const hasLessonBranch = now.where === 'away' && tree?.branches.some(({ id }) => id === LESSON_BRANCH) === true;
+    if (hasLessonBranch && tree.present !== LESSON_BRANCH)
       void branches
         .getState()
         .loadManager()
@@ -380,9 +380,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
       change({ chosen: committedAnswers(now.assigned, now.steps) });
       next();
     },
-    setAutoplay(isThrough) {
-      change({ isAutoplay: isThrough });
-      if (!isThrough) currentRun().pause();
+    setAutoplay(isAutoplay) {
+      change({ isAutoplay });
+      if (!isAutoplay) currentRun().pause();
     },
     returnToLesson,
     startChallenge,

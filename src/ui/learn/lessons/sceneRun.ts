@@ -36,7 +36,7 @@ export function isUnmodifiedScene(run: ComparableRun, scene: SavedRun): boolean 
   return (
     isOfScene(run, scene) &&
     run.pendingActions().length === 0 &&
-    run.state().about.marks.length === scene.marks.length &&
+    run.state().annotations.marks.length === scene.marks.length &&
     deepEqual(done.map(withoutOrder), scene.journal.map(withoutOrder))
   );
 }
@@ -50,5 +50,5 @@ export type Question = Extract<Mark, { readonly type: 'question' }>;
 
 /** Finds the run's own copy of a question, which is a different object after a reload, and may be from an earlier release. */
 export function questionIn(run: Pick<Run, 'state'>, question: Question): Question | undefined {
-  return run.state().about.marks.find((mark): mark is Question => mark.type === 'question' && mark.at === question.at);
+  return run.state().annotations.marks.find((mark): mark is Question => mark.type === 'question' && mark.at === question.at);
 }

@@ -19,18 +19,18 @@ export function speedUpLongWaits(scheduler: Scheduler, goalOf: (run: Run) => num
   let since: number | undefined;
   let spedUp: Run | undefined;
   scheduler.register((run, nowMs) => {
-    const { playing, pace } = run.state();
+    const { playing, speed } = run.state();
     const goal = playing ? goalOf(run) : undefined;
     if (goal === undefined || (spedUp !== undefined && spedUp !== run)) {
       since = undefined;
-      spedUp?.setPace('auto');
+      spedUp?.setSpeed('auto');
       spedUp = undefined;
       return;
     }
     since ??= nowMs;
-    const faster = spedUp === undefined && pace === 'auto' ? catchUpSpeed(nowMs - since, goal - run.playhead()) : undefined;
+    const faster = spedUp === undefined && speed === 'auto' ? catchUpSpeed(nowMs - since, goal - run.playhead()) : undefined;
     if (faster === undefined) return;
     spedUp = run;
-    run.setPace(faster);
+    run.setSpeed(faster);
   });
 }

@@ -15,7 +15,7 @@ export function stepPlainText(
   if (step === undefined) return '';
   const translate = (text: Parameters<typeof localize>[1]) => localize(language, text);
   switch (step.type) {
-    case 'say':
+    case 'caption':
       return translate(step.mark.text);
     case 'ask':
       return [translate(step.mark.text), ...step.mark.answers.map(({ text }, i) => `${answerLetter(i)}: ${translate(text)}.`)].join(

@@ -6,7 +6,7 @@ import type { Mark, SavedRun, ShownView } from '../../../workers/index.ts';
 type Question = Extract<Mark, { readonly type: 'question' }>;
 
 export type Step =
-  | { readonly type: 'say'; readonly scene: number; readonly at: number; readonly mark: Mark }
+  | { readonly type: 'caption'; readonly scene: number; readonly at: number; readonly mark: Mark }
   | { readonly type: 'ask'; readonly scene: number; readonly at: number; readonly mark: Question }
   /** Explains the question in `mark` after its result has been played. */
   | { readonly type: 'explain'; readonly scene: number; readonly at: number; readonly mark: Question }
@@ -18,7 +18,7 @@ export function stepsOf({ scenes }: Pick<Lesson, 'scenes'>): readonly Step[] {
   const steps = scenes.flatMap(({ marks }, scene) =>
     marks.flatMap((mark, i): readonly Step[] => {
       const { at } = mark;
-      if (mark.type === 'caption') return [{ type: 'say', scene, at, mark }];
+      if (mark.type === 'caption') return [{ type: 'caption', scene, at, mark }];
       return [
         { type: 'ask', scene, at, mark },
         { type: 'explain', scene, at: marks[i + 1]?.at ?? at, mark },

@@ -78,7 +78,7 @@ export function endTutorial({ pageState, runs }: AppServices): void {
 /** The positions of the lesson's captions and questions that contain the target's words. */
 export async function matchingSteps({ id, step: words }: LessonTarget): Promise<readonly number[]> {
   return stepsOf(await loadLesson(id)).flatMap((step, at) =>
-    (step.type === 'say' || step.type === 'ask') && localize('en', step.mark.text).includes(words) ? [at] : [],
+    (step.type === 'caption' || step.type === 'ask') && localize('en', step.mark.text).includes(words) ? [at] : [],
   );
 }
 
@@ -107,7 +107,7 @@ function hideView(state: TutorialState): void {
 
 function showRow(app: AppServices, { show, isRealTime }: Exercise): void {
   stateOf(app).hideView = show && showView(app, show);
-  if (isRealTime === true) app.runs.getState().run.setPace(1);
+  if (isRealTime === true) app.runs.getState().run.setSpeed(1);
 }
 
 async function openTarget(app: AppServices, row: number, target: RowTarget, title: string, isWanted: () => boolean): Promise<void> {

@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
-import { useGeneration, usePageState } from '../../core/hooks.ts';
+import { useClusterKey, usePageState } from '../../core/hooks.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import styles from './WelcomeBar.module.css';
 
@@ -12,7 +12,7 @@ export function WelcomeBar() {
   const app = useApp();
   const isOpen = usePageState((page) => page.isWelcomeOpen);
   // A user who has opened another run has found a start.
-  const isFirstRun = useGeneration() === 1;
+  const isFirstRun = useClusterKey() === 1;
   useEffect(() => {
     if (!isFirstRun) app.pageState.setState({ isWelcomeOpen: false });
   }, [app, isFirstRun]);

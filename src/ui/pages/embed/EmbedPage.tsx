@@ -5,12 +5,14 @@ import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { hasVisibleFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { useLatestViolation } from '../../core/useLatestViolation.ts';
 import { buildShareLink } from '../../features/share/shareLink.ts';
 import { exportToPlayhead } from '../../persistence/importExport/exportRun.ts';
 import { canonicalUrl, runLinkUrl } from '../../persistence/importExport/runLink.ts';
 import { ConsolePane } from '../../regions/console/ConsolePane.tsx';
 import { Headline } from '../../regions/headline/Headline.tsx';
 import { ReplicatedLog } from '../../regions/log/ReplicatedLog.tsx';
+import { useViolationTexts } from '../../regions/panels/invariants/useViolationTexts.ts';
 import { QuorumStatus } from '../../regions/quorum/QuorumStatus.tsx';
 import { Stage } from '../../regions/stage/Stage.tsx';
 import { TimelineBar } from '../../regions/timeline/TimelineBar.tsx';
@@ -18,8 +20,6 @@ import { Clock, PlaybackButtons } from '../../regions/topbar/PlaybackControls.ts
 import styles from './EmbedPage.module.css';
 import type { EmbedOptions, EmbedPart } from './embedParams.ts';
 import { useEmbedBehaviour } from './useEmbedBehaviour.ts';
-import {useLatestViolation} from '../../core/useLatestViolation.ts';
-import {useViolationTexts} from '../../regions/panels/invariants/useViolationTexts.ts';
 
 const PARTS: Readonly<Record<EmbedPart, () => ReactNode>> = {
   statement: Headline,

@@ -16,7 +16,7 @@ export function mountLivePage(root: Root): void {
   const { theme = 'system', language = navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en' } = parseSettings(
     WEB_STORAGE.settings.read(),
   );
-  applyTheme(page, { theme, hall: false }, createTokens(page));
+  applyTheme(page, { theme, isPresentationMode: false }, createTokens(page));
   void loadFontFaces(WEB_FONTS).then((fonts) => fonts.forEach((font) => void document.fonts.add(font)));
   const live = createLiveCluster(ENGLISH);
   const show = (messages: typeof ENGLISH) => root.render(<LivePage live={live} language={language} first={messages} />);

@@ -41,14 +41,14 @@ export function exportSerializedRun(stored: SerializedRun, messages: Messages): 
 type RunData = Pick<SerializedRun, 'scenario' | 'journal' | 'undone' | 'live' | 'isPlaying' | 'about'>;
 
 function dataOf(run: Run): RunData {
-  const { playing, about } = run.state();
+  const { playing, annotations } = run.state();
   return {
     scenario: run.scenario,
     journal: run.journal(),
     undone: run.pendingActions(),
     live: run.live(),
     isPlaying: playing,
-    about,
+    about: annotations,
   };
 }
 

@@ -25,7 +25,7 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
   const language = useLanguage();
   const { actions, pageState } = useApp();
   const run = useRun();
-  const marks = useRunState((state) => state.about.marks);
+  const marks = useRunState((state) => state.annotations.marks);
   const [draft, setDraft] = useState(() => draftOf(mark, language));
   const [inBoth, setInBoth] = useState(() => isBilingual(draft));
   const [error, setError] = useState<DraftError>();

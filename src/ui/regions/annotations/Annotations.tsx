@@ -23,12 +23,12 @@ interface AnnotationsProps {
   /** The page's own headline. */
   readonly page: string;
   /** The action bar. */
-  readonly verbs: ReactNode;
+  readonly actionBar: ReactNode;
   /** The regular headline, shown when there is no annotation. */
   readonly fallback: ReactNode;
 }
 
-export function Annotations({ marks, page, verbs }: AnnotationsProps) {
+export function Annotations({ marks, page, actionBar }: AnnotationsProps) {
   const writing = usePageState((state) => state.editedAnnotation);
   const app = useApp();
   const hasPanels = useHasInspector();
@@ -53,7 +53,7 @@ export function Annotations({ marks, page, verbs }: AnnotationsProps) {
         {hasPanels && question === undefined && <ContinueButton after={marks[0]?.at ?? 0} />}
         <EditButton />
       </div>
-      {question === undefined ? verbs : <AnswerButtons question={question} />}
+      {question === undefined ? actionBar : <AnswerButtons question={question} />}
     </div>
   );
 }
@@ -74,7 +74,7 @@ function ContinueButton({ after }: { readonly after: number }) {
   const messages = annotationMessages(useMessages());
   const { scheduler } = useApp();
   const run = useRun();
-  const hasNext = useRunState(({ about }) => about.marks.some(({ at }) => at > after));
+  const hasNext = useRunState(({ annotations }) => annotations.marks.some(({ at }) => at > after));
   const isInLesson = useActivity(({ type }) => type === 'lesson');
   if (!hasNext || isInLesson || switchesOf(run.scenario).length === 0) return undefined;
   return (

@@ -18,6 +18,6 @@ export function useCurrentAnnotations(): readonly Mark[] {
 }
 
 function annotationsAtPlayhead(run: RunPlayback): readonly Mark[] {
-  const { about, playing, phase } = run.state();
-  return playing || phase === 'starting' ? [] : annotationsAt(about.marks, run.playhead());
+  const { annotations, playing, phase } = run.state();
+  return playing || phase === 'starting' ? [] : annotationsAt(annotations.marks, run.playhead());
 }

@@ -1,4 +1,7 @@
 /** A pane's bottom row: the prompt sign, the input and the buttons beside it. */
+
+import { deepEqual } from '../../../base/index.ts';
+import { diagnoseMember, membershipStatusOf } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, usePageState, useRun, useRunState } from '../../core/hooks.ts';
 import { type ConsoleStore, type ConsoleTab, unreadError } from '../../core/stores/consoles.ts';
@@ -9,8 +12,6 @@ import { InputLine } from './InputLine.tsx';
 import { LineButtons } from './LineButtons.tsx';
 import { placeholderOf } from './placeholder.ts';
 import type { CompletionList } from './prompt/Completions.tsx';
-import {deepEqual} from '../../../base/index.ts';
-import {diagnoseMember, membershipStatusOf} from '../../../view/index.ts';
 
 interface CommandLineProps {
   readonly inputRef: React.RefObject<HTMLInputElement | null>;

@@ -10,8 +10,8 @@ const NOTICE_DELAY_MS = 5000;
 
 export function SlowPlaybackNotice({ session }: { readonly session: SessionState }) {
   const messages = useMessages();
-  const isSlow = useRunState(({ pace, playing, atLive }) => playing && atLive && (pace === 'auto' || pace < 1));
-  const isAuto = useRunState(({ pace }) => pace === 'auto');
+  const isSlow = useRunState(({ speed, playing, atLive }) => playing && atLive && (speed === 'auto' || speed < 1));
+  const isAuto = useRunState(({ speed }) => speed === 'auto');
   const isSlowScript = isSlow && isScript(session);
   const [isLong, setLong] = useState(false);
   useEffect(() => {

@@ -1,13 +1,13 @@
 /** The popup of the Faults button: the faults that are active at the playhead, each with its undo, the workload and chaos. */
 import { useRef } from 'react';
-import { faultListMessages, formatAction, workloadMessages, chaosMessages } from '../../../i18n/index.ts';
+import { chaosMessages, faultListMessages, formatAction, workloadMessages } from '../../../i18n/index.ts';
 import { type ActiveFault, activeFaultsOf } from '../../../view/index.ts';
 import controls from '../../components/controls.module.css';
 import { Popover } from '../../components/popups/Popover.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
+import { ChaosControls } from './chaos/ChaosControls.tsx';
 import styles from './FaultsPopup.module.css';
-import {ChaosControls} from './chaos/ChaosControls.tsx';
 
 interface FaultsPopupProps {
   readonly anchor: HTMLElement;
@@ -20,12 +20,12 @@ export function FaultsPopup({ anchor, onClose }: FaultsPopupProps) {
       <div className={styles.popup} data-popup="faults">
         <ActiveFaults />
         <div className={styles.section} data-section="workload">
-<WorkloadSection close={onClose} />
-</div>
-{/* Not first: the popup focuses its first control, and a text field would open a phone's keyboard. */}
-<div className={styles.section} data-section="chaos">
-<ChaosSection close={onClose} />
-</div>
+          <WorkloadSection close={onClose} />
+        </div>
+        {/* Not first: the popup focuses its first control, and a text field would open a phone's keyboard. */}
+        <div className={styles.section} data-section="chaos">
+          <ChaosSection close={onClose} />
+        </div>
       </div>
     </Popover>
   );

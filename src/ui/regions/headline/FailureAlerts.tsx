@@ -14,7 +14,7 @@ export function FailureAlerts() {
   const messages = useMessages();
   const thrown = useRunState((state) => state.thrown);
   const failure = useRunState((state) => state.failure);
-  const differs = useRunState((state) => state.proof === 'differs');
+  const differs = useRunState((state) => state.replayCheck === 'differs');
   const limit = useRunState((state) => (state.atLive ? state.limit : undefined));
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);
   if (thrown.length === 0 && failure === '' && !differs && limit === undefined) return undefined;
@@ -28,7 +28,7 @@ export function FailureAlerts() {
         </div>
       )}
       {differs && (
-        <p className={styles.failure} data-failure="proof">
+        <p className={styles.failure} data-failure="replayCheck">
           {messages.chrome.replayMismatch}
         </p>
       )}

@@ -58,8 +58,8 @@ export function Headline() {
   const why =
     mode === 'none' ? messages.headline.why(explanation.why) : (phone ? messages.chrome.modesByTouch : messages.chrome.modes)[mode];
   const isDrawn = useRunState(() => hasVisibleFrame(run));
-  const hasAnnotations = useRunState(({ about }) => about.marks.length > 0);
-  const hasChallenge = useRunState(({ about }) => about.challenge !== undefined);
+  const hasAnnotations = useRunState(({ annotations }) => annotations.marks.length > 0);
+  const hasChallenge = useRunState(({ annotations }) => annotations.challenge !== undefined);
   const hasLostData = useFrame(
     ({ newCluster, members }) => newCluster !== undefined || members.some(({ isWiped, ending }) => isWiped || ending === 'panic'),
   );
@@ -79,7 +79,7 @@ export function Headline() {
         {/* Preloads the chunk, so that a caption at the opening playhead appears without delay. */}
         {hasAnnotations && (
           <div hidden>
-            <LazyCaption marks={[]} page="" verbs={undefined} fallback={undefined} />
+            <LazyCaption marks={[]} page="" actionBar={undefined} fallback={undefined} />
           </div>
         )}
       </header>
@@ -131,9 +131,9 @@ export function Headline() {
       {showsDefault ? (
         fallback
       ) : lessonAt !== 'step' || isWriting ? (
-        <LazyCaption marks={currentAnnotations} page={page} verbs={actionBar} fallback={fallback} />
+        <LazyCaption marks={currentAnnotations} page={page} actionBar={actionBar} fallback={fallback} />
       ) : (
-        <LessonStep page={page} verbs={actionBar} />
+        <LessonStep page={page} actionBar={actionBar} />
       )}
       <FailureAlerts />
       {/* In a challenge, the steps to recover would give the solution away. */}

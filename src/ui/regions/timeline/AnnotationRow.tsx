@@ -37,7 +37,7 @@ export function AnnotationRow({ onPlot, asPins }: AnnotationRowProps) {
   const language = useLanguage();
   const { actions, pageState, scheduler } = useApp();
   const run = useRun();
-  const marks = useRunState((state) => state.about.marks);
+  const marks = useRunState((state) => state.annotations.marks);
   const currentAnnotations = useCurrentAnnotations();
   const row = useRef<HTMLElement>(null);
   const plot = useRef<Plot>(undefined);

@@ -69,7 +69,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
   // A lesson presents its annotations step by step, so the timeline must not reveal them.
   const isInLesson = useActivity(({ type }) => type === 'lesson');
   const isInAssignment = useRuns((runs) => runs.isInAssignment);
-  const marks = useRunState((state) => state.about.marks);
+  const marks = useRunState((state) => state.annotations.marks);
   const hasAnnotations = marks.length > 0 && !isInLesson && !hidesAnnotations;
   const placeAnnotations = useRef<(plot: Plot) => void>(undefined);
   const names = useFrame((frame) => frame.members.map((member) => member.name), shallow);

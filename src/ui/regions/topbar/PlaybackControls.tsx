@@ -82,20 +82,20 @@ export function Clock() {
 export function SpeedMenu({ withClock = false }: { readonly withClock?: boolean }) {
   const messages = useMessages();
   const run = useRun();
-  const pace = useRunState((state) => state.pace);
+  const speed = useRunState((state) => state.speed);
   const factor = useRef<HTMLSpanElement>(null);
   usePainter((shown) => writeText(factor.current, formatSpeed(shown.state().factor)));
   return (
     <CommandMenu
       menu="speed"
-      name="pace"
+      name="speed"
       label={messages.chrome.speedMenu}
       kind={withClock ? 'quiet' : 'plain'}
       button={
         <span className={styles.speedSlot}>
           {withClock && <Clock />}
-          <span className={styles.speed} data-pace={pace === 'auto' ? 'auto' : 'fixed'}>
-            <b>{pace === 'auto' ? messages.chrome.auto : messages.chrome.fixed}</b>
+          <span className={styles.speed} data-pace={speed === 'auto' ? 'auto' : 'fixed'}>
+            <b>{speed === 'auto' ? messages.chrome.auto : messages.chrome.fixed}</b>
             <span className={styles.factor} ref={factor} data-factor>
               {formatSpeed(run.state().factor)}
             </span>

@@ -34,15 +34,15 @@ export function forkBranch(tree: BranchTree, forkAt: number): BranchTree {
 export function removeBranch(tree: BranchTree, id: number): BranchTree {
   const gone = branchOf(tree, id);
   if (gone === undefined || id === tree.present) return tree;
-  const left = tree.branches.filter((branch) => branch.from === id);
-  const heir = left.reduce<Branch | undefined>(
+  const children = tree.branches.filter((branch) => branch.from === id);
+  const successor = children.reduce<Branch | undefined>(
     (last, branch) => (last !== undefined && last.forkAt >= branch.forkAt ? last : branch),
     undefined,
   );
   const branches = tree.branches.flatMap((branch): readonly Branch[] => {
     if (branch === gone) return [];
-    if (branch === heir) return [{ ...branch, from: gone.from, forkAt: gone.forkAt }];
-    return branch.from === id ? [{ ...branch, from: heir?.id }] : [branch];
+    if (branch === successor) return [{ ...branch, from: gone.from, forkAt: gone.forkAt }];
+    return branch.from === id ? [{ ...branch, from: successor?.id }] : [branch];
   });
   return { ...tree, branches };
 }

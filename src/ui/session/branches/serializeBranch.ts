@@ -14,7 +14,7 @@ export function serializeBranch(run: Run, sessions: Sessions | undefined): Seria
     isPlaying: run.state().playing,
     undone: run.pendingActions(),
     examples: { exampleCalls: run.exampleCalls, planned: run.planned() },
-    about: run.state().about,
+    about: run.state().annotations,
     sessions: sessions && { tabs: sessions.tabs, active: sessions.active, open: sessions.open, panes: sessions.panes },
   };
 }
@@ -45,7 +45,7 @@ export function serializeToPlayhead(run: Run, sessions: Sessions | undefined): S
     isPlaying: false,
     undone: [],
     examples: { exampleCalls: run.exampleCalls, planned: [] },
-    about: { ...run.state().about, marks },
+    about: { ...run.state().annotations, marks },
     sessions: sessions && { ...sessions, tabs: sessions.tabs.map((tab) => tabAt(tab, end, calls)) },
   };
 }

@@ -13,9 +13,9 @@ export async function archiveClosedTabs(db: AutosaveDb, manager: RecentManager):
   // Pruning comes first, so that it only deletes runs that an earlier visit has archived.
   await db.prune();
   for (const place of await db.closed()) {
-    const shelved = place.isArchived ? undefined : await db.read(place.tab);
-    if (shelved === undefined) continue;
-    await manager.recordClosed({ tab: place.tab, savedAt: place.savedAt, run: shelved });
+    const stored = place.isArchived ? undefined : await db.read(place.tab);
+    if (stored === undefined) continue;
+    await manager.recordClosed({ tab: place.tab, savedAt: place.savedAt, run: stored });
     await db.amend(place, { isArchived: true });
   }
   // Listing migrates the `before the lesson` records, which would count as orphans.

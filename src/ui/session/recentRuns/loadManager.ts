@@ -12,8 +12,8 @@ export const loadRecentManager = lazyService(async (app) => {
 export function recordReplacedRuns(app: AppServices): void {
   const queue: Parameters<RecentManager['record']>[] = [];
   app.recent.setState({ loadManager: () => loadRecentManager(app) });
-  app.runs.subscribe(({ activity, generation }, old) => {
-    if (generation === old.generation) return;
+  app.runs.subscribe(({ activity, clusterKey }, old) => {
+    if (clusterKey === old.clusterKey) return;
     queue.push([old.run, old.activity, activity]);
     void loadRecentManager(app).then((manager) => {
       if (manager !== undefined) for (const each of queue.splice(0)) manager.record(...each);

@@ -64,8 +64,8 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
   /** Extends the toast that announced the replacement, which keeps its Undo. */
   function reportDropped(): void {
     const shown = toasts.getState().current;
-    const say = (messages: Messages) => savedRunsMessages(messages).dropped(shown?.text(messages) ?? '', RECENT_LIMIT);
-    toasts.getState().show({ undo: undefined, tone: 'done', ...shown, text: say });
+    const message = (messages: Messages) => savedRunsMessages(messages).dropped(shown?.text(messages) ?? '', RECENT_LIMIT);
+    toasts.getState().show({ undo: undefined, tone: 'done', ...shown, text: message });
   }
 
   function record(replaced: Run, activity: Activity, next: Activity): void {
@@ -75,8 +75,8 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     if (kind !== undefined && serialized !== undefined) {
       const key = recentKey(tab, info.id);
       newestAt = Math.max(newestAt + 1, Date.now());
-      const sketch = hasReplayed(replaced) ? thumbnailDataOf(replaced.frame()) : undefined;
-      writeRecent({ key, id: info.id, kind, leftAt: newestAt, sketch, sceneTask: sceneTaskOf(activity) }, serialized);
+      const thumbnail = hasReplayed(replaced) ? thumbnailDataOf(replaced.frame()) : undefined;
+      writeRecent({ key, id: info.id, kind, leftAt: newestAt, sketch: thumbnail, sceneTask: sceneTaskOf(activity) }, serialized);
       recent.setState(({ keys }) => ({ keys: [...keys.filter((other) => other !== key), key] }));
     }
     scheduleRefresh();
@@ -98,10 +98,10 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     const request = ++requestCount;
     const summary = choose(await listRecent());
     const serialized = summary && (await readTree(summary.key));
-    const shelved = serialized?.left.get(serialized.tree.present);
+    const stored = serialized?.left.get(serialized.tree.present);
     const isOwn = summary?.key === recentKey(tab, summary?.id ?? '');
     const openTabs = summary === undefined || isOwn ? [] : [...(await tabsInUse())];
-    if (request !== requestCount || summary === undefined || serialized === undefined || shelved === undefined) return false;
+    if (request !== requestCount || summary === undefined || serialized === undefined || stored === undefined) return false;
     const { id, key, kind, sceneTask } = summary;
     closeExercise(app);
     const info = { id: isOwn ? id : randomId(), isEdited: kind !== 'untouched' };
@@ -119,7 +119,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     if (isOwn && before !== undefined && infoOf(before).id === id && before.state().phase !== 'failed') {
       returnToPreviousRun(app, { activity, info });
     } else {
-      const opened = reopenRun(shelved);
+      const opened = reopenRun(stored);
       branchManager.attach(opened.run, serialized);
       replaceRun(app, { ...opened, activity, info });
     }

@@ -13,7 +13,7 @@ import {
   type TabUpdate,
 } from '../../../channel/index.ts';
 import { isPaused } from '../../../view/index.ts';
-import type { Pace, Run } from '../runInterface.ts';
+import type { Run, Speed } from '../runInterface.ts';
 import { type ClientProxy, createClientProxy } from './clientProxy.ts';
 import { createRealTimeDriver } from './realTimeDriver.ts';
 import { type BudgetLevel, trackRequestBudget } from './requestBudget.ts';
@@ -27,7 +27,7 @@ export interface ClientBridgeState {
   /** Whether any client is connected. The number of programs is unknown: etcdctl alone opens two connections to each member. */
   readonly isVisited: boolean;
   /** The speed that the user chose for external clients (`auto` to watch their requests); undefined = real time. */
-  readonly pace: Pace | undefined;
+  readonly speed: Speed | undefined;
   /** Number of requests that are waiting for playback to resume. */
   readonly waiting: number;
   /** How much of the run's request budget is left. At `none`, requests wait until the page shows another run. */
@@ -50,8 +50,8 @@ interface ClientBridge {
 interface ClientBridgeOptions {
   /** The members' ports before the page was reloaded; empty = any free ports. */
   readonly ports: readonly number[];
-  /** The `pace` of the state before the page was reloaded. */
-  readonly pace: Pace | undefined;
+  /** The `speed` of the state before the page was reloaded. */
+  readonly speed: Speed | undefined;
   /** Whether the run accepts actions now, which it does not while the playhead is in the past. */
   readonly isOpen: (run: Run) => boolean;
   /** Restarts the page's animation loop. */
@@ -62,14 +62,14 @@ interface ClientBridgeOptions {
 export function openClientBridge(
   channel: Channel,
   first: Run,
-  { ports: previousPorts, pace, isOpen, wake, onChange }: ClientBridgeOptions,
+  { ports: previousPorts, speed, isOpen, wake, onChange }: ClientBridgeOptions,
 ): ClientBridge {
   const proxies = new Map<number, ClientProxy>();
-  let state: ClientBridgeState = { ports: [], isVisited: false, pace, waiting: 0, budgetLevel: 'normal', isLost: false };
+  let state: ClientBridgeState = { ports: [], isVisited: false, speed, waiting: 0, budgetLevel: 'normal', isLost: false };
   let run = first;
   let budget = trackRequestBudget(run.journal);
   let cluster = memberStatesOf(run);
-  let time = createRealTimeDriver(run, wake, pace);
+  let time = createRealTimeDriver(run, wake, speed);
   /** Open calls whose clients have disconnected; undefined until they have been looked up. */
   let orphanedCalls: number[] | undefined;
   let unsubscribe = run.subscribe(refresh);
@@ -131,7 +131,7 @@ export function openClientBridge(
     const isBlocked = !run.state().playing || !isOpen(run) || left === 'none';
     const pending = [...proxies.values()].reduce((sum, proxy) => sum + proxy.pendingCount(), 0);
     time.setActivity(proxies.size > 0, pending > 0);
-    update({ isVisited: proxies.size > 0, pace: time.chosen(), waiting: isBlocked ? pending : 0, budgetLevel: left });
+    update({ isVisited: proxies.size > 0, speed: time.chosen(), waiting: isBlocked ? pending : 0, budgetLevel: left });
   }
 
   function refresh(): void {

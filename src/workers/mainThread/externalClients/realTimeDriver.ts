@@ -3,7 +3,7 @@
  * the wall clock.
  */
 
-import type { Pace, Run } from '../runInterface.ts';
+import type { Run, Speed } from '../runInterface.ts';
 import { createSpeedOverride, type SpeedOverride } from './speedOverride.ts';
 
 /** Real time continues this long after the last disconnect, so that consecutive commands count as one session; ms. */
@@ -21,8 +21,8 @@ interface RealTimeDriver extends Pick<SpeedOverride, 'watch' | 'chosen'> {
  * @param wake restarts the page's animation loop
  * @param before the speed that the user had chosen for external clients
  */
-export function createRealTimeDriver(run: Run, wake: () => void, before: Pace | undefined): RealTimeDriver {
-  const pace = createSpeedOverride(run, before);
+export function createRealTimeDriver(run: Run, wake: () => void, before: Speed | undefined): RealTimeDriver {
+  const speed = createSpeedOverride(run, before);
   let lingerTimer: ReturnType<typeof setTimeout> | undefined;
   let ticker: Worker | undefined;
   let ticks = 0;
@@ -41,7 +41,7 @@ export function createRealTimeDriver(run: Run, wake: () => void, before: Pace | 
     lingerTimer = undefined;
     ticker?.terminate();
     ticker = undefined;
-    pace.end();
+    speed.end();
   }
 
   return {
@@ -56,14 +56,14 @@ export function createRealTimeDriver(run: Run, wake: () => void, before: Pace | 
       if (ticker === undefined) {
         ticker = new Worker(new URL('../../ticker/ticker.ts', import.meta.url), { type: 'module' });
         ticker.onmessage = tick;
-        pace.begin();
+        speed.begin();
       }
       wake();
     },
     end,
-    chosen: pace.chosen,
+    chosen: speed.chosen,
     watch(isWatched) {
-      pace.watch(isWatched);
+      speed.watch(isWatched);
       wake();
     },
   };

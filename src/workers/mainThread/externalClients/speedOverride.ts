@@ -2,7 +2,7 @@
  * Switches playback to real time while an external client is connected, because its timeouts run on the wall clock. A speed that
  * the user chose is kept. So is *Auto* if it was chosen with a client connected, in order to watch the requests.
  */
-import type { Pace, RunState } from '../runInterface.ts';
+import type { RunState, Speed } from '../runInterface.ts';
 
 export interface SpeedOverride {
   /** Call when the first client connects. */
@@ -12,35 +12,35 @@ export interface SpeedOverride {
   /** Turns automatic speed on or off, for watching requests in flight. */
   watch(isWatched: boolean): void;
   /** The speed that the user chose for external clients; undefined if none. */
-  chosen(): Pace | undefined;
+  chosen(): Speed | undefined;
 }
 
 interface SpeedControl {
-  state(): Pick<RunState, 'pace'>;
-  setPace(pace: Pace): void;
+  state(): Pick<RunState, 'speed'>;
+  setSpeed(speed: Speed): void;
 }
 
 /** @param before the user's choice before the page was reloaded */
-export function createSpeedOverride(run: SpeedControl, before: Pace | undefined): SpeedOverride {
+export function createSpeedOverride(run: SpeedControl, before: Speed | undefined): SpeedOverride {
   let isWatched = before === 'auto';
   let hasClients = false;
   /** The current speed of 1 was set here, not by the user. */
   let isOverridden = false;
-  if (typeof before === 'number') run.setPace(before);
+  if (typeof before === 'number') run.setSpeed(before);
 
   function applyRealTime(): void {
-    if (!hasClients || isWatched || run.state().pace !== 'auto') return;
+    if (!hasClients || isWatched || run.state().speed !== 'auto') return;
     isOverridden = true;
-    run.setPace(1);
+    run.setSpeed(1);
   }
 
   /** Detects a speed that the user has chosen since the last call. */
   function detectUserChoice(): void {
-    const { pace } = run.state();
-    if (isOverridden && pace !== 1) {
+    const { speed } = run.state();
+    if (isOverridden && speed !== 1) {
       isOverridden = false;
-      isWatched = pace === 'auto';
-    } else if (pace !== 'auto') isWatched = false;
+      isWatched = speed === 'auto';
+    } else if (speed !== 'auto') isWatched = false;
   }
 
   return {
@@ -53,21 +53,21 @@ export function createSpeedOverride(run: SpeedControl, before: Pace | undefined)
       detectUserChoice();
       hasClients = false;
       const wasOverridden = isOverridden;
-      // Cleared before `setPace` notifies subscribers, because they call back into this object.
+      // Cleared before `setSpeed` notifies subscribers, because they call back into this object.
       isOverridden = false;
-      if (wasOverridden) run.setPace('auto');
+      if (wasOverridden) run.setSpeed('auto');
     },
     watch(next) {
       isOverridden = false;
       isWatched = next;
-      if (next) run.setPace('auto');
+      if (next) run.setSpeed('auto');
       else applyRealTime();
     },
     chosen() {
       detectUserChoice();
-      const { pace } = run.state();
+      const { speed } = run.state();
       if (isOverridden) return undefined;
-      return pace !== 'auto' || isWatched ? pace : undefined;
+      return speed !== 'auto' || isWatched ? speed : undefined;
     },
   };
 }

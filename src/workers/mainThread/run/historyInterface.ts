@@ -13,6 +13,6 @@ export interface RunHistory {
   digests(): Promise<readonly string[]>;
   /** Digest of the whole trace up to live: equal for every driver of the same scenario and journal. */
   traceHash(): string;
-  /** Has the historian replay up to live and compares the digests; the result is in `RunState.proof`. */
-  prove(): Promise<void>;
+  /** Has the historian replay up to live and compares the digests; the result is in `RunState.replayCheck`. */
+  verifyReplay(): Promise<void>;
 }

@@ -4,7 +4,7 @@ import type { Frame, Timeline } from '../../../view/index.ts';
 import type { RunAnnotations } from '../../shared/runSetup.ts';
 
 /** Playback speed: 'auto' adapts to the cluster's activity; a number is virtual seconds per real second (1/1000 … 10). */
-export type Pace = 'auto' | number;
+export type Speed = 'auto' | number;
 
 /** The row budget, or the longest duration of a run. */
 export type RunLimit = { readonly type: 'rows'; readonly maxRows: number } | { readonly type: 'time' };
@@ -21,7 +21,7 @@ export interface RunState {
   readonly playing: boolean;
   /** The playhead is at the latest instant. Actions are only possible then. */
   readonly atLive: boolean;
-  readonly pace: Pace;
+  readonly speed: Speed;
   /** Virtual seconds per real second right now. */
   readonly factor: number;
   /** Actions that were accepted while paused and run on play or step. */
@@ -40,9 +40,9 @@ export interface RunState {
   /** The latest panics of members up to live, with their messages. They arrive like `violations`. */
   readonly panics: readonly MemberPanic[];
   /** Whether the historian's replay from seed and journal produced the same trace. */
-  readonly proof: 'pending' | 'same' | 'differs';
+  readonly replayCheck: 'pending' | 'same' | 'differs';
   /** Title and annotations. Playback pauses at each annotation. */
-  readonly about: RunAnnotations;
+  readonly annotations: RunAnnotations;
   /** Set while a run resumed from a checkpoint is being backfilled: nothing before `until` can be shown yet. */
   readonly missing?: { readonly until: number; readonly percent: number } | undefined;
   /** Counts discrete changes of the frame at the playhead (role, term, commit, links, calls, …): a cheap dependency. */
@@ -84,9 +84,9 @@ export interface RunPlayback {
   /** Shows any moment between 0 and live; pauses. */
   seek(time: number): void;
   backToLive(): void;
-  setPace(pace: Pace): void;
+  setSpeed(speed: Speed): void;
   /** Sets the title and annotations, without affecting the simulation. */
-  setAnnotations(about: RunAnnotations): void;
+  setAnnotations(annotations: RunAnnotations): void;
 
   /** Resolves when no request to the bus is outstanding; for tests. */
   whenIdle(): Promise<void>;

@@ -52,7 +52,7 @@ describe('the command table', { tags: 'long' }, () => {
       'cut n1 n4': 'links/cut-n1-n4',
       dark: 'view/dark',
       深色主题: 'view/dark',
-      projector: 'view/hall',
+      projector: 'view/presentationMode',
       中文: 'view/zh',
       share: 'page/send',
       tutorial: 'learn/tutorial',

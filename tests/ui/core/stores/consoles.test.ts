@@ -120,18 +120,18 @@ describe('sessions', () => {
   });
 
   it('track output that arrived while they were in the background', () => {
-    const news = () => store.getState().tabs.map((tab) => tab.session.nextLine > tab.seen);
-    expect(news()).toEqual([false, false]);
+    const hasUnseenOutput = () => store.getState().tabs.map((tab) => tab.session.nextLine > tab.seen);
+    expect(hasUnseenOutput()).toEqual([false, false]);
     store.getState().submit(1, 'put color red');
     store.getState().activate(2);
-    expect(news()).toEqual([false, false]);
+    expect(hasUnseenOutput()).toEqual([false, false]);
     held[0]?.answer(true);
-    expect(news()).toEqual([true, false]);
+    expect(hasUnseenOutput()).toEqual([true, false]);
     store.getState().activate(1);
-    expect(news()).toEqual([false, false]);
+    expect(hasUnseenOutput()).toEqual([false, false]);
     store.getState().submit(2, 'get name');
     store.getState().close(1);
-    expect(news()).toEqual([false]);
+    expect(hasUnseenOutput()).toEqual([false]);
   });
 
   it('run several lines one after the other', () => {

@@ -20,7 +20,7 @@ import { flightOf, quietFrame } from '../../../view/buildFrame.ts';
 const INK = { hex: '#1b2126', alpha: 1 };
 const FACE = { family: '"Inter Variable", Inter, "Noto Sans CJK SC"', size: 12, weight: '600', spacing: 0 };
 const textItem = (text: string): DisplayItem => ({
-  type: 'words',
+  type: 'text',
   text,
   x: 1,
   y: 2,
@@ -60,7 +60,7 @@ describe('the recording canvas', () => {
   it('records each message at its position, in the colour of its term, with its number as text', () => {
     const parts = drawn(['append']);
     const { from, to } = linkSegment(layout, 1, 3);
-    const messages = parts.filter((part) => part.type === 'words');
+    const messages = parts.filter((part) => part.type === 'text');
     expect(messages.map(({ text, fill }) => [text, fill?.hex])).toEqual([['7', '#ffffff']]);
     const [, , , , x, y] = messages[0]?.matrix ?? IDENTITY;
     expect(x / 2).toBeCloseTo((from.x + to.x) / 2);
@@ -77,8 +77,7 @@ describe('the recording canvas', () => {
     for (const kind of kinds) {
       const parts = drawn([kind], 9_000);
       expect(parts.length, kind).toBeGreaterThan(1);
-      for (const part of parts)
-        if (part.type !== 'words') expect(part.d, kind).toMatch(/^M-?[\d.]+ -?[\d.]+([MLHVQCAZ]|[-\d. ])+$/);
+      for (const part of parts) if (part.type !== 'text') expect(part.d, kind).toMatch(/^M-?[\d.]+ -?[\d.]+([MLHVQCAZ]|[-\d. ])+$/);
     }
   });
 });

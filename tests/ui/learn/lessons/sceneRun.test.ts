@@ -17,7 +17,7 @@ function known({ scenario, marks, journal }: SavedRun, planned: readonly Journal
     journal: () => journal,
     planned: () => planned,
     pendingActions: () => [],
-    state: () => ({ about: { title: '', marks } }) as unknown as RunState, // no other field is read
+    state: () => ({ annotations: { title: '', marks } }) as unknown as RunState, // no other field is read
   };
 }
 

@@ -26,15 +26,15 @@ function scene(seed: number, marks: SavedRun['marks']): SavedRun {
 }
 
 const STEPS = stepsOf({ scenes: [scene(1, [caption(10), question(10, 3), caption(30), caption(30)]), scene(2, [question(5, 2)])] });
-const told = (step: Step | undefined) => step && `${step.type} ${step.scene} ${step.at}`;
+const summary = (step: Step | undefined) => step && `${step.type} ${step.scene} ${step.at}`;
 
 test('a question is explained after its result has played', () => {
-  expect(STEPS.map(told)).toEqual([
-    'say 0 10',
+  expect(STEPS.map(summary)).toEqual([
+    'caption 0 10',
     'ask 0 10',
     'explain 0 30',
-    'say 0 30',
-    'say 0 30',
+    'caption 0 30',
+    'caption 0 30',
     // Nothing happens after the last annotation.
     'ask 1 5',
     'explain 1 5',

@@ -54,7 +54,7 @@ async function expectOpened(app: AppServices, number: number, isPhone: boolean):
     bar: { number: tutorialRowOf(activity), opening: app.pageState.getState().openingRow },
     afterReload: loadTutorialRow(app.recent.getState().infoOf(run).id),
     toast: app.toasts.getState().current?.text(ENGLISH),
-    isRealTime: run.state().pace === 1,
+    isRealTime: run.state().speed === 1,
     hasMarkedLine: app.panels.getState().highlightedLine !== undefined,
     hasOldKey: app.pageState.getState().followedKey === 'old',
   };

@@ -19,7 +19,7 @@ it('shows no annotation until the run reaches its opening time, then shows it sy
   const listeners = new Set<() => void>();
   const answers = [{ text: 'yes', isRight: true, why: '' }];
   const marks = [{ type: 'question' as const, at: fake.playhead(), text: 'really?', answers }];
-  let state: RunState = { ...fake.state(), phase: 'starting', about: { title: '', marks } };
+  let state: RunState = { ...fake.state(), phase: 'starting', annotations: { title: '', marks } };
   const run: Run = {
     ...fake,
     state: () => state,

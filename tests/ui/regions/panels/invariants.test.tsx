@@ -25,13 +25,13 @@ async function open(name: UnsafeSwitch, { openAt = 0, isRestored = false } = {})
   const { scenario, journal, end } = (await loadLabRun(name)).run;
   const run = openInlineRun(isRestored ? withSwitches(scenario, []) : scenario, journal, openAt || end);
   onTestFinished(run.dispose);
-  await run.prove();
+  await run.verifyReplay();
   return run;
 }
 
 /** Plays at the highest speed until playback stops, or reaches live. */
 function playUntilStopped(run: Run): void {
-  run.setPace(10);
+  run.setSpeed(10);
   run.play();
   for (let nowMs = 0; run.state().playing && !run.state().atLive; nowMs += 100) run.passTime(nowMs);
 }
@@ -75,7 +75,7 @@ it('returns to a violation that is reported late, shows its facts, and links the
 
   await act(async () => {
     await run.advanceTo((await loadLabRun('count-only-own-vote')).run.end);
-    await run.prove();
+    await run.verifyReplay();
   });
   const [violation] = run.state().violations;
   expect(run.playhead()).toBe(violation?.time);

@@ -71,9 +71,9 @@ test('applying deltas of added, changed and removed messages reproduces the mess
   let picture = applyCanvasDelta({ flights: [], calls: [], walls: [], cut: [], members: [], rings: [] }, {});
   const sent: unknown[] = [];
   for (const [i, frame] of frames.entries()) {
-    const news = canvasDelta(frames[i - 1], frame) ?? {};
-    sent.push(news.flights);
-    picture = applyCanvasDelta(picture, news);
+    const delta = canvasDelta(frames[i - 1], frame) ?? {};
+    sent.push(delta.flights);
+    picture = applyCanvasDelta(picture, delta);
     expect(picture.flights).toEqual(frame.flights);
   }
   expect(sent[3]).toEqual({ changed: [lost, d], gone: [] });

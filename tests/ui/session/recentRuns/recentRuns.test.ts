@@ -30,10 +30,10 @@ async function openPage() {
   const run = () => app.runs.getState().run;
   return {
     app,
-    futures: manager,
+    manager,
     run,
     work(title: string) {
-      run().setAnnotations({ ...run().state().about, title });
+      run().setAnnotations({ ...run().state().annotations, title });
       run().act({ type: 'crash', member: 1 });
     },
     async replace(activity: Activity = FREE) {
@@ -120,7 +120,7 @@ describe('a replaced run', { tags: 'long' }, () => {
     await replace();
     work('new');
     await leave();
-    expect(run().state().about.title).toBe('new');
+    expect(run().state().annotations.title).toBe('new');
   });
 });
 
@@ -138,7 +138,7 @@ describe('work in a scene or a tutorial row', { tags: 'long' }, () => {
     await replace(EXERCISE);
     expect(previousTitle(app)).toBe(backLabel);
     await (await loadRecentManager(app))?.returnFromExercises();
-    expect(run().state().about.title).toBe('homework');
+    expect(run().state().annotations.title).toBe('homework');
   });
 
   it('is the way back from a lesson if the user has no other run', async () => {
@@ -155,7 +155,7 @@ describe('records of release 7237d82', { tags: 'long' }, () => {
     ['own', true],
     ['untouched', false],
   ])('a run stored before a lesson becomes an %s recent run of its tab', async (kind, isEdited) => {
-    const { futures: manager, run, work } = await openPage();
+    const { manager, run, work } = await openPage();
     if (isEdited) work('old');
     const kept = manager.snapshot(run());
     const stored = kept?.left.get(1);
@@ -168,7 +168,7 @@ describe('records of release 7237d82', { tags: 'long' }, () => {
   });
 
   it('pending branch writes survive an unload, in the old format and in the new one', async () => {
-    const { futures: manager, run } = await openPage();
+    const { manager, run } = await openPage();
     const kept = manager.snapshot(run());
     const throughJson = (buffered: unknown) => parseWrites(JSON.parse(JSON.stringify(buffered)));
     const pending = new Map(throughJson({ tab: 't', tree: kept?.tree, left: [...(kept?.left ?? [])] })).set('deleted', undefined);

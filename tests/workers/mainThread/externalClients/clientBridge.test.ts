@@ -28,13 +28,13 @@ function runWith(requests: number) {
   };
   const run = {
     scenario: freshScenario(1, 1),
-    state: () => ({ phase: 'ready', playing: true, atLive: true, pace: 1 }),
+    state: () => ({ phase: 'ready', playing: true, atLive: true, speed: 1 }),
     frame: () => ({ members: [{ health: 'up', ordinal: 1 }], calls: [], faults: NO_FAULTS }),
     journal: () => journal,
     subscribe: () => () => undefined,
     target: () => target as unknown as ConsoleTarget,
     pause: paused,
-    setPace: () => undefined,
+    setSpeed: () => undefined,
   } as unknown as Run; // no other members are read
   return { run, asked, paused };
 }
@@ -52,7 +52,7 @@ it('makes clients wait when the request budget is used up', async () => {
   let state: ClientBridgeState | undefined;
   const outside = openClientBridge(page, full.run, {
     ports: [],
-    pace: 1,
+    speed: 1,
     isOpen: () => true,
     wake: () => undefined,
     onChange: (now) => {

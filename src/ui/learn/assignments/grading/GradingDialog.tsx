@@ -38,7 +38,7 @@ export function GradingDialog() {
   }
 
   return (
-    <Dialog labelledBy="grading-title" size="room" onClose={close}>
+    <Dialog labelledBy="grading-title" size="content" onClose={close}>
       <div className={styles.content} data-region="grading">
         <DialogHeader id="grading-title" title={texts.title} close={texts.close} onClose={close} />
         <p className={content.lead}>{texts.lead}</p>

@@ -34,7 +34,7 @@ export function GoalDialog() {
   const [isMoved, setMoved] = useState(false);
   const start = isMoved || earlier === undefined ? playhead : earlier;
   const [draft, setDraft] = useState(() => {
-    const { challenge } = run.state().about;
+    const { challenge } = run.state().annotations;
     return drafts.get(run) ?? (challenge === undefined ? newDraft(start) : draftOf(challenge));
   });
   const problems = problemsOf(draft, start);

@@ -33,7 +33,7 @@ export function InvariantsPanel() {
     report: await history.query('invariants', time),
   }));
   const answer = useIsChecked() ? queried : undefined;
-  const differs = useRunState((state) => state.proof === 'differs');
+  const differs = useRunState((state) => state.replayCheck === 'differs');
   const latest = useLatestViolation();
   // Several invariants can fail at one instant, so the time alone does not say which one was picked.
   const [picked, pick] = useState<FirstViolation>();

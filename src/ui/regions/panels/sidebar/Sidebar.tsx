@@ -16,7 +16,7 @@ import styles from './Sidebar.module.css';
 export function Sidebar() {
   const { panels: store } = useApp();
   // Presentation mode enlarges everything, so its breakpoint is larger too.
-  const isWide = useMedia(useSettings((settings) => settings.hall) ? '(min-width: 2400px)' : '(min-width: 1600px)');
+  const isWide = useMedia(useSettings((settings) => settings.isPresentationMode) ? '(min-width: 2400px)' : '(min-width: 1600px)');
   useLayoutEffect(() => store.getState().setWide(isWide), [store, isWide]);
   const shown = usePanels(shownPanels, shallow);
   const rows = useFrame((frame) => frame.members.length);

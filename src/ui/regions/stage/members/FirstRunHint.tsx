@@ -13,7 +13,9 @@ type StageHint = Exclude<FirstRunHintId, 'type'>;
 /** The hint to show for the hovered element or the active tool. Undefined once it is retired, below the welcome banner, and on touch screens. */
 export function useFirstRunHint(at: StageHint | undefined): StageHint | undefined {
   const isPointer = useMedia('(hover: hover)');
-  const isNew = useSettings(({ visits, chipsDone }) => visits <= MAX_VISITS && at !== undefined && !chipsDone.includes(at));
+  const isNew = useSettings(
+    ({ visits, completedHints }) => visits <= MAX_VISITS && at !== undefined && !completedHints.includes(at),
+  );
   const isWelcomeOpen = usePageState((page) => page.isWelcomeOpen);
   return isPointer && isNew && !isWelcomeOpen ? at : undefined;
 }

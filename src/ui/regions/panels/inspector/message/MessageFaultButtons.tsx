@@ -3,7 +3,7 @@ import { canDuplicate, type MessageDetails, singleMessageFault, timeOnLink } fro
 import type { Fault } from '../../../../../workers/index.ts';
 import controls from '../../../../components/controls.module.css';
 import { SLOW_LATENCY } from '../../../../core/actions/faultActions.ts';
-import { useApp, type AppServices } from '../../../../core/appContext.tsx';
+import { type AppServices, useApp } from '../../../../core/appContext.tsx';
 import { useRunState } from '../../../../core/hooks.ts';
 import { Note } from '../parts/parts.tsx';
 import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
