@@ -2,6 +2,7 @@
  * The lesson player by pointer, by keyboard with a reload, on a phone, and through the accessibility tree. The lessons' content is
  * tested without a browser.
  */
+
 import { expect, type Locator, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { advanceBy, inPage, openUnseeded, pauseWhenReady, ready, SECOND } from './helpers.ts';
@@ -9,13 +10,12 @@ import {
   actionButton,
   backToLessonButton,
   leaveLessonButton,
-  linkField,
   menuButton,
   menuItem,
   openLesson,
   openLessonList,
   openPanel,
-  openShare,
+  shareLink,
 } from './navigation.ts';
 import { SLOWEST, slowDownPlayback } from './realTime.ts';
 
@@ -137,14 +137,16 @@ test('a lesson by keyboard only, with a reload in the middle', async ({ page }) 
   await expect(question).toBeVisible();
   expect(await inPage(page, (run) => run.playhead())).toBeLessThan(at);
 
-  // A seed or a link in this tab opens that run, with a button that returns to the lesson.
+  // A seed or a link in this tab opens that run, without the lesson's header. A toast offers to return to the lesson.
   await page.goto('./?seed=3');
   await pauseWhenReady(page);
   const back = backToLessonButton(page);
   await expect(back).toBeVisible();
   expect(await inPage(page, (run) => run.scenario.seed)).toBe(3);
-  await openShare(page);
-  const link = await linkField(page).inputValue();
+  await expect(page.locator('[data-lesson]')).toHaveCount(0);
+  const link = await shareLink(page);
+  await back.click();
+  await expect(page.locator('[data-lesson]')).toBeVisible();
   await page.goto('about:blank');
   await page.goto(link.replace('?seed=3', ''));
   await expect(back).toBeVisible();

@@ -32,7 +32,7 @@ const resumes = givenSeed === undefined && embed === undefined;
 if (givenSeed !== undefined) selectSeededKeys();
 /** Copied, because a link is removed from the URL when it is opened. */
 const { search, hash } = window.location;
-const hasLink = runParamOf(hash) !== undefined || contentLink !== undefined;
+const hasLink = runParamOf(hash) !== undefined;
 const seed = givenSeed ?? DEFAULT_RUN.seed;
 const element = document.getElementById('root');
 // If `public/begin.js` has written a message there, the browser cannot run the app.
@@ -62,6 +62,7 @@ else if (canStart) {
     if (embed === undefined && contentLink !== undefined)
       assignmentsOpened?.then(() => openLinkedContent(app, contentLink)).catch(app.actions.reportChunkError);
     if (loadClass() !== undefined) app.overlay.getState().open('projector');
+    if (embed === undefined && contentLink !== undefined) WEB_STORAGE.lessonPosition.write(undefined);
     if (embed === undefined && WEB_STORAGE.lessonPosition.read() !== undefined)
       void Promise.all([loadLessonPlayer(app), assignmentsOpened]).then(([player]) => player?.resume(hasLink));
     if (resumes ? loading === undefined : embed === undefined)

@@ -3,6 +3,7 @@
  * earlier steps are in its past. That run is read-only: a user's action starts a branch, from which the user can return to the
  * lesson.
  */
+
 import { LESSONS, loadLesson, runWithChallenge } from '../../../lessons/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -22,7 +23,13 @@ import { isUnmodifiedScene, type Question, questionIn, sceneUpTo } from './scene
 import { speedUpLongWaits } from './speedUp.ts';
 import { stepAfter, stepAt, stepBefore } from './steps.ts';
 import { nextLessonAfter } from './storedPath.ts';
-import { type LessonPosition, loadLessonPosition, saveLessonPosition, saveLessonState } from './storedPosition.ts';
+import {
+  type LessonPosition,
+  loadLessonPosition,
+  offerReturnToLesson,
+  saveLessonPosition,
+  saveLessonState,
+} from './storedPosition.ts';
 
 /** The root branch of a scene's run is the lesson itself. */
 const LESSON_BRANCH = 1;
@@ -40,7 +47,7 @@ export interface LessonPlayer {
   open(id?: string, start?: LessonStart): Promise<void>;
   /** Sets the lessons of the open assignment. */
   setAssigned(lessons: readonly AssignedLesson[]): void;
-  /** Resumes the tab's lesson after a reload, unless the page has opened a link. */
+  /** Resumes the tab's lesson after a reload. If the page has opened another run, only offers to return to it. */
   resume(hasLink: boolean): Promise<void>;
   next(): void;
   back(): void;
@@ -229,16 +236,18 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const { id, step, chosen, isAway } = position;
     // An assignment's lesson is unknown once that is no longer open.
     const isKnown = [...LESSONS, ...assignedLessons.map(({ lesson }) => lesson)].some((each) => each.id === id);
-    if (!isKnown || hasLink) return saveLessonPosition(undefined);
+    if (!isKnown) return saveLessonPosition(undefined);
     const { clusterKey } = runs.getState();
     const now = await load(id, step === 'challenge' ? Number.POSITIVE_INFINITY : step, chosen);
     if (now === undefined || clusterKey !== runs.getState().clusterKey) return;
     const scene = sceneOf(now);
     const isScene = step !== 'challenge' && scene !== undefined && isUnmodifiedScene(currentRun(), scene);
     const hasLessonRun = originOf(runs.getState().activity) === 'exercise';
-    if (isScene) enter({ ...now, where: 'between' });
+    const offer = () => offerReturnToLesson(app, () => void openScene(now, now.at));
+    if (hasLink) offer();
+    else if (isScene) enter({ ...now, where: 'between' });
     else if (hasLessonRun && (isAway || step === 'challenge')) enter({ ...now, where: isAway ? 'away' : 'challenge' });
-    else if (isAway) saveLessonPosition(undefined);
+    else if (isAway) offer();
     else await openScene(now, now.at);
   }
 

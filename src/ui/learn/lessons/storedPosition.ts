@@ -1,5 +1,7 @@
 /** Persists the tab's position in a lesson in sessionStorage, so that a reload resumes there. */
 
+import { lessonMessages } from '../../../i18n/index.ts';
+import type { AppServices } from '../../core/appContext.tsx';
 import { saveProgress } from '../../persistence/courseProgress.ts';
 import { WEB_STORAGE } from '../../persistence/storage.ts';
 import type { LessonState } from './lessonState.ts';
@@ -40,4 +42,16 @@ export function saveLessonState({ lesson, assigned, steps, at, chosen, where }: 
   const isDone = steps[at]?.type === 'end';
   if (assigned === undefined) saveProgress(lesson.id, { step: at, isDone });
   else assigned.onStep(at, isDone);
+}
+
+/** Forgets the position, and adds a button to the toast about the run that has opened in place of the lesson. */
+export function offerReturnToLesson({ toasts }: AppServices, reopen: () => void): void {
+  saveLessonPosition(undefined);
+  const { current, show } = toasts.getState();
+  show({
+    text: current?.text ?? ((messages) => messages.persistence.opened('', [])),
+    undo: reopen,
+    button: (messages) => lessonMessages(messages).backToLesson,
+    tone: 'done',
+  });
 }
