@@ -177,7 +177,7 @@ describe('settings', () => {
       theme: 'system',
       isPresentationMode: false,
       visits: 1,
-      chipsDone: ['cut'],
+      completedHints: ['cut'],
       sizes: { console: 400 },
     });
   });
