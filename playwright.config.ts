@@ -27,8 +27,8 @@ const FRESH_CONTEXT_SPECS = /(embed|offline|tabCrash)\.spec\.ts$/;
 /** The tag of tests/e2e/fixtures.ts. */
 const MEMBER_WORKERS = /@member-workers/;
 
-/** The variables are set by the global set-up, before the workers read this file. */
-const servedAt = (url: string | undefined) => (url === undefined ? {} : { baseURL: url });
+/** Set by the global set-up, before the workers read this file. */
+const baseURL = process.env.ETCDSCOPE_URL;
 
 export default defineConfig({
   testDir: 'tests/e2e',
@@ -45,8 +45,7 @@ export default defineConfig({
   expect: { timeout: 45_000 },
   reporter: 'list',
   use: {
-    // The members run in the bus worker. In their own workers, each of them would load and compile the engine for every run.
-    ...servedAt(process.env.ETCDSCOPE_INLINE_URL),
+    ...(baseURL === undefined ? {} : { baseURL }),
     browserName: 'chromium',
     launchOptions,
     locale: 'en-GB',
@@ -65,11 +64,12 @@ export default defineConfig({
   // Each worker of each project starts a browser with an empty cache, so the small projects get one worker each, and come first.
   projects: [
     {
-      // The page as users get it: a worker for each member, and optimized code, which must give the same results.
+      // The page as users get it: visible, with a worker for each member, and optimized code, which must give the same results.
       name: 'member workers',
       grep: MEMBER_WORKERS,
+      testIgnore: FRESH_CONTEXT_SPECS,
       workers: 1,
-      use: { ...servedAt(process.env.ETCDSCOPE_URL), launchOptions: { ...launchOptions, args: [...CHROMIUM_ARGS] } },
+      use: { launchOptions: { ...launchOptions, args: [...CHROMIUM_ARGS] } },
     },
     { name: 'fresh context', testMatch: FRESH_CONTEXT_SPECS, workers: 1, use: { reuseContext: false } },
     {

@@ -68,6 +68,7 @@ export {
 } from '../sim/index.ts';
 export { type ExhibitClient, startExhibitClient } from './exhibitClient.ts';
 export type { ExhibitResults, ExhibitTask } from './exhibits/exhibitWorker.ts';
+export { keepMembersInline } from './mainThread/busClient.ts';
 export type { ClientBridgeState } from './mainThread/externalClients/clientBridge.ts';
 export { prestartBus } from './mainThread/prestartBus.ts';
 export type { EditedAs, SnapshotReadError, SnapshotSummary } from './mainThread/readSnapshot.ts';

@@ -3,8 +3,8 @@
 import { expect, type Page } from '@playwright/test';
 import type { Bytes, Id64 } from '../../src/base/index.ts';
 import { CHAOS_KINDS, drawChaos, type JournalEntry, type Pacing, type Scenario } from '../../src/sim/index.ts';
-import { MEMBER_WORKERS, test } from './fixtures.ts';
-import { advanceBy, advanceUntil, inPage, memberState, memberWorkers, openPage, SECOND } from './helpers.ts';
+import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
+import { advanceBy, advanceUntil, inPage, memberState, openPage, SECOND } from './helpers.ts';
 import { actionButton } from './navigation.ts';
 import { randomJournal, unevenScenario } from './randomJournal.ts';
 import { replayInNode } from './replayInNode.ts';
@@ -55,7 +55,10 @@ test(
       ['horizons', 'oneByOne', MINUTE],
     ] as const) {
       const played = journal.filter(({ at }) => at < until);
-      await openPlan(page, { scenario, journal: played, openAt: until, pacing });
+      // Up to `openAt` the members run inline, so the run opens before its first action.
+      await openPlan(page, { scenario, journal: played, openAt: SECOND, pacing });
+      await expectMemberWorkers(page, 5);
+      await inPage(page, (run, end) => run.advanceTo(end), until);
       const { at, plan, proof, hash, digests } = await liveOf(page);
       expect({ at, journal: plan.journal, proof }).toEqual({ at: until, journal: played, proof: 'same' });
       expect(replayInNode(plan, until, inNode)).toEqual({ hash, digests });
@@ -68,6 +71,7 @@ test(
 test('chaos injects the faults of its seed, and the workers agree with Node on every kind', MEMBER_WORKERS, async ({ page }) => {
   const [seed, duration] = [4330, 18];
   await openPage(page);
+  await expectMemberWorkers(page, 5);
   const start = await inPage(page, (run) => run.live());
   const popup = page.locator('[data-popup="faults"]');
   await page.locator('[data-action="faults"]').click();
@@ -95,6 +99,7 @@ test('chaos injects the faults of its seed, and the workers agree with Node on e
 
 test('actions during playback replay identically from the journal', MEMBER_WORKERS, async ({ page }) => {
   await openPage(page);
+  await expectMemberWorkers(page, 5);
   // The actions do not wait for the run, so each arrives in the middle of other work.
   await inPage(page, async (run) => {
     run.play();
@@ -157,7 +162,7 @@ test('actions during playback replay identically from the journal', MEMBER_WORKE
 test('a member that throws stops alone, and the page reports it and continues', MEMBER_WORKERS, async ({ page }) => {
   await openPage(page);
   await advanceBy(page, 200_000);
-  await expect.poll(() => memberWorkers(page)).toBe(5);
+  await expectMemberWorkers(page, 5);
   // No console sends a null lease; it stands in for a bug in the engine.
   await inPage(page, (run) =>
     run.act({
@@ -185,7 +190,7 @@ test('a member that throws stops alone, and the page reports it and continues', 
   await expect(alert).toContainText('n3 stopped with an internal error');
   await alert.locator('summary').click();
   await expect(alert.locator('pre')).toContainText('at ');
-  await expect.poll(() => memberWorkers(page)).toBe(4);
+  await expectMemberWorkers(page, 4);
   expect(await inPage(page, (run) => run.state().phase)).toBe('ready');
 
   // The others keep committing, and the member restarts from its disk.
@@ -199,7 +204,7 @@ test('a member that throws stops alone, and the page reports it and continues', 
     const { members, highestCommitIndex } = run.frame();
     return members.every((member) => member.health === 'up' && member.appliedIndex === highestCommitIndex);
   });
-  await expect.poll(() => memberWorkers(page)).toBe(5);
+  await expectMemberWorkers(page, 5);
 
   const live = await liveOf(page);
   expect(replayInNode(live.plan, live.at)).toEqual({ hash: live.hash, digests: live.digests });

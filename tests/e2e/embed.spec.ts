@@ -2,8 +2,11 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Frame, type Page, test } from '@playwright/test';
+import { chooseInlineMembers } from './fixtures.ts';
 
 let host: Server;
+
+test.beforeEach(({ context }) => chooseInlineMembers(context));
 
 test.afterEach(() => {
   host.close();

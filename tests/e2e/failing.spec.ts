@@ -10,7 +10,7 @@ import { type Assignment, challengeItem, digestOf, encodeDocumentLink } from '..
 import { ENGLISH } from '../../src/i18n/index.ts';
 import { readLesson } from '../../src/lessons/load.ts';
 import { expectAccessible } from './axe.ts';
-import { test } from './fixtures.ts';
+import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntilAnswered,
@@ -168,7 +168,7 @@ test('a new cluster that cannot start keeps the previous one, and a failed run k
   site.close();
 });
 
-test('members whose chunk cannot be loaded run in the bus worker, also after a restart', async ({ page }) => {
+test('members whose chunk cannot be loaded run in the bus worker, also after a restart', MEMBER_WORKERS, async ({ page }) => {
   const site = await openSite();
   site.missing = ['member'];
   const refused = page.waitForResponse((response) => response.url().includes('/assets/member-'));
@@ -182,6 +182,7 @@ test('members whose chunk cannot be loaded run in the bus worker, also after a r
   await advanceBy(page, SECOND);
   expect(await inPage(page, (run) => run.frame().members.map(({ health }) => health))).toEqual(Array(5).fill('up'));
   expect((await inPage(page, (run) => run.digests())).every((digest) => digest !== '')).toBe(true);
+  await expectMemberWorkers(page, 0);
   await expect(failure(page)).toHaveCount(0);
   site.close();
 });
@@ -252,7 +253,7 @@ test('without JavaScript, the page shows a message in both languages', async ({ 
   await page.close();
 });
 
-test('the page works where a site requires Trusted Types', async ({ page }) => {
+test('the page works where a site requires Trusted Types', MEMBER_WORKERS, async ({ page }) => {
   const site = await openSite({ 'Content-Security-Policy': "require-trusted-types-for 'script'; trusted-types default" });
   const refused: string[] = [];
   page.on('console', (message) => {
@@ -261,6 +262,7 @@ test('the page works where a site requires Trusted Types', async ({ page }) => {
   page.on('pageerror', (error) => refused.push(error.message));
   await page.goto(site.url);
   await pauseWhenReady(page);
+  await expectMemberWorkers(page, 5);
   await advanceUntilAnswered(page);
   // Loads the shell's lazy chunks. A worker from another origin must then be rejected.
   await prompt(page).focus();
@@ -272,7 +274,7 @@ test('the page works where a site requires Trusted Types', async ({ page }) => {
   expect(
     await page.evaluate(() => {
       try {
-        new Worker('https://elsewhere.invalid/x.js');
+        new Worker(`http://localhost:${location.port}/x.js`); // the same server, under another origin
         return 'it started';
       } catch (error) {
         return (error as Error).name;

@@ -1,13 +1,18 @@
 // The first visit's banner, and links that name a lesson or scene.
 import { expect } from '@playwright/test';
-import { test } from './fixtures.ts';
+import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import { inPage, pauseWhenReady, storedKeys } from './helpers.ts';
 
-test('a first visit offers a start, and links open a scene or lesson that a reload continues', async ({ page }) => {
+test('a first visit offers a start, and links open a scene or lesson that a reload continues', MEMBER_WORKERS, async ({ page }) => {
   const welcome = page.getByRole('region', { name: 'Welcome' });
   const task = page.getByRole('region', { name: 'Scene task' });
   const isCrashed = () => inPage(page, (run) => run.journal().some(({ action }) => action.type === 'crash' && action.member === 4));
   await page.goto('./');
+  await expect(welcome).toBeVisible();
+  await expectMemberWorkers(page, 5);
+  // The run plays by itself, in the workers.
+  const started = await inPage(page, (run) => run.live());
+  await expect.poll(() => inPage(page, (run) => run.live())).toBeGreaterThan(started);
   await welcome.getByRole('button', { name: 'Explore' }).click();
   await expect(welcome).toBeHidden();
 

@@ -1,10 +1,10 @@
 /**
- * The `test` of most specs. Each test starts with empty storage, and its pages are transparent: Chromium lays them out and hit-tests
- * them as usual, but does not rasterize and composite them, which without a GPU is a quarter of the work. With `--headed` they are
- * visible. The bundled fonts apply however late they load, and toasts do not time out. Specs about the first paint or about frames
- * of another origin use Playwright's own `test`.
+ * The `test` of most specs. Each test starts with empty storage, the bundled fonts apply however late they load, and toasts do not time
+ * out. Unless a test is tagged {@link MEMBER_WORKERS}, two things make it cheaper. Its members run in the bus worker. And its pages are
+ * transparent (except with `--headed`): Chromium lays them out and hit-tests them as usual, but does not rasterize and composite them,
+ * which without a GPU is a quarter of the work. Specs about the first paint or about frames of another origin use Playwright's own `test`.
  */
-import { test as base, type Page } from '@playwright/test';
+import { type BrowserContext, test as base, expect, type Page, type TestInfo } from '@playwright/test';
 import { ignoreFontDeadlines, keepToasts } from './realTime.ts';
 
 declare global {
@@ -14,18 +14,45 @@ declare global {
   }
 }
 
-/** Tags a test that needs each member in a worker of its own. In the others the members run in the bus worker (playwright.config.ts). */
+/** Tags a test of the page as users get it: visible, with a worker for each member. It must call {@link expectMemberWorkers}. */
 export const MEMBER_WORKERS = { tag: '@member-workers' };
 
+const testsThatCountedWorkers = new WeakSet<TestInfo>();
+
 export const test = base.extend({
-  page: async ({ page, context, headless, baseURL }, use) => {
+  page: async ({ page, context, headless, baseURL }, use, testInfo) => {
     // When Playwright resets a reused context, it does not wait until the databases are deleted.
     await deleteDatabases(page, String(baseURL));
     await Promise.all([ignoreFontDeadlines(context), keepToasts(context)]);
-    if (headless) await context.addInitScript(makeTransparent);
+    const hasMemberWorkers = testInfo.tags.includes(MEMBER_WORKERS.tag);
+    if (!hasMemberWorkers) await chooseInlineMembers(context);
+    if (!hasMemberWorkers && headless) await context.addInitScript(makeTransparent);
     await use(page);
+    if (hasMemberWorkers && testInfo.status === 'passed')
+      expect(testsThatCountedWorkers.has(testInfo), 'the test calls expectMemberWorkers').toBe(true);
   },
 });
+
+/** Sets the option of docs/scripting.md in every page and frame, so that no member has to load and compile its own engine. */
+export async function chooseInlineMembers(context: BrowserContext): Promise<void> {
+  await context.addInitScript(() => {
+    try {
+      localStorage.setItem('etcdscope.members', 'inline');
+    } catch {
+      // A blank page has no storage.
+    }
+  });
+}
+
+/** Waits until there are this many member workers. They start a second after a run has opened; until then, its members run inline. */
+export async function expectMemberWorkers(page: Page, count: number): Promise<void> {
+  testsThatCountedWorkers.add(test.info());
+  const countWorkers = async () => {
+    const names = await Promise.all(page.workers().map((worker) => worker.evaluate(() => self.name).catch(() => '')));
+    return names.filter((name) => name.startsWith('member:')).length;
+  };
+  await expect.poll(countWorkers, { message: 'member workers', intervals: [100] }).toBe(count);
+}
 
 async function deleteDatabases(page: Page, url: string): Promise<void> {
   const devtools = await page.context().newCDPSession(page);

@@ -302,9 +302,3 @@ export async function blockStoreWrites(page: Page, database: string, store: stri
     [database, store] as const,
   );
 }
-
-/** Counts the member workers. Each running member has one after the first second. */
-export async function memberWorkers(page: Page): Promise<number> {
-  const names = await Promise.all(page.workers().map((worker) => worker.evaluate(() => self.name).catch(() => '')));
-  return names.filter((name) => name.startsWith('member:')).length;
-}

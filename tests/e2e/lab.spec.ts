@@ -1,6 +1,6 @@
 /** The lab: a prepared run loses an acknowledged write without fsync, and is marked as unsafe. */
 import { expect } from '@playwright/test';
-import { MEMBER_WORKERS, test } from './fixtures.ts';
+import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import { inPage, memberState, openPage, pauseWhenReady } from './helpers.ts';
 import { chooseClusterSize, chooseMenuItem, shareLink } from './navigation.ts';
 
@@ -13,6 +13,7 @@ test('loses an acknowledged write without fsync', MEMBER_WORKERS, async ({ page 
   await expect(banner).toBeVisible();
   await expect(page).toHaveTitle(/^Unsafe: no-fsync/);
   await pauseWhenReady(page);
+  await expectMemberWorkers(page, 3);
   // Before any seek, because a new violation moves a playhead that has passed it.
   await expect.poll(() => inPage(page, (run) => run.state().violations.map(({ rule }) => rule))).toContain('lostWrite');
 

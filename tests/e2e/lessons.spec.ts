@@ -4,7 +4,7 @@
  */
 
 import { expect, type Locator, type Page } from '@playwright/test';
-import { test } from './fixtures.ts';
+import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import { advanceBy, inPage, openUnseeded, pauseWhenReady, ready, SECOND } from './helpers.ts';
 import {
   actionButton,
@@ -42,7 +42,7 @@ async function advanceUntilShown(page: Page, text: string): Promise<void> {
   await expect.poll(isShown, { intervals: [20] }).toBe(true);
 }
 
-test('a lesson by pointer: answer, playback, explanation, a detour on a branch, and the challenge', async ({ page }) => {
+test('a lesson by pointer: answer, playback, explanation, a detour on a branch, and the challenge', MEMBER_WORKERS, async ({ page }) => {
   await slowDownPlayback(page);
   await openUnseeded(page);
   await openLesson(page, /The leader crashes/);
@@ -51,6 +51,7 @@ test('a lesson by pointer: answer, playback, explanation, a detour on a branch, 
   // The explanation would give the answer away, and the question cannot be skipped.
   await expect(page.locator('[data-region="needed"] > *').first()).toBeHidden();
   await expect(next(page)).toBeDisabled();
+  await expectMemberWorkers(page, 4); // the leader has crashed
   const before = await inPage(page, (run) => run.live());
   await answers(page)
     .getByRole('button', { name: /one missed heartbeat/ })

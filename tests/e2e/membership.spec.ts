@@ -1,6 +1,6 @@
 // Membership changes through the member menus and through etcdctl, as shown on the stage and in the log.
 import { expect, type Page } from '@playwright/test';
-import { MEMBER_WORKERS, test } from './fixtures.ts';
+import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -9,7 +9,6 @@ import {
   inPage,
   leaderOf,
   memberState,
-  memberWorkers,
   openPage,
   pause,
   prompt,
@@ -69,7 +68,7 @@ test(
     await page.keyboard.press('Escape');
     await prompt(page).focus();
     await closeConsole(page);
-    await expect.poll(() => memberWorkers(page)).toBe(5);
+    await expectMemberWorkers(page, 5);
 
     await pressInMenu(page, leader, 'Add a learner');
     // Until its process starts, the timeline and the console's menu both show it as not started.
@@ -82,7 +81,7 @@ test(
     await expect(memberState(page, 6)).toHaveAttribute('data-membership', 'learner');
     await expect(stageMember(page, 6)).toHaveAttribute('data-membership', 'learner');
     await expect(row(page, 6)).toHaveAttribute('data-membership', 'learner');
-    await expect.poll(() => memberWorkers(page)).toBe(6);
+    await expectMemberWorkers(page, 6);
     // A learner does not change the quorum.
     expect(await inPage(page, (run) => run.frame().quorum)).toBe(3);
     await advanceUntil(page, (run) => run.frame().members[5]?.appliedIndex === run.frame().highestCommitIndex);
@@ -116,7 +115,7 @@ test(
     await expect(stageMember(page, removed)).toHaveCount(0);
     await expect(memberState(page, removed)).toHaveCount(0);
     await expect(row(page, removed)).toHaveCount(0);
-    await expect.poll(() => memberWorkers(page)).toBe(5);
+    await expectMemberWorkers(page, 5);
     expect(await inPage(page, (run) => run.frame().quorum)).toBe(3);
     await advanceUntilAnswered(page);
     expect(await lastPrinted(page)).toMatch(/^Member +[0-9a-f]+ removed from cluster +[0-9a-f]+$/);
@@ -148,6 +147,7 @@ test('by etcdctl: a learner whose entries are compacted gets a snapshot', MEMBER
   await page.waitForFunction(() => window.etcdscope?.run().state().phase === 'ready');
   await pause(page);
   await advanceUntil(page, (run) => run.frame().members.some((member) => member.role === 'leader'));
+  await expectMemberWorkers(page, 3);
   for (let i = 1; i <= 8; i++) expect(await runLine(page, `put color shade${i}`)).toEqual(['OK']);
   await advanceBy(page, HEALTHY);
   const { leader } = await leaderOf(page);
@@ -163,6 +163,7 @@ test('by etcdctl: a learner whose entries are compacted gets a snapshot', MEMBER
   await advanceUntil(page, (run) => run.frame().flights.some((flight) => flight.kind === 'snapshot' && flight.to === 4), {
     stride: 2_000,
   });
+  await expectMemberWorkers(page, 4);
   await expect(memberState(page, 4)).toHaveAttribute('data-catching', 'snapshot');
   await expect(row(page, 4)).toHaveAttribute('data-catching', 'snapshot');
   await expect(page.locator('[data-badge="snapshot"]')).toBeVisible();

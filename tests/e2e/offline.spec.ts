@@ -8,13 +8,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { serve } from '../../src/cli/page/staticServer.ts';
-import { test } from './fixtures.ts';
+import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import { pauseWhenReady } from './helpers.ts';
 import { openShare, switchLanguage } from './navigation.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-test('after one visit it opens without a network, in both languages; a newer version is offered', async ({ page, context }) => {
+test('after one visit it opens without a network, in both languages; a newer version is offered', MEMBER_WORKERS, async ({ page, context }) => {
   const root = mkdtempSync(join(tmpdir(), 'etcdscope-offline-'));
   cpSync('dist', root, { recursive: true });
   const server = await serve({ root, base: '/class/etcd/' });
@@ -27,6 +27,7 @@ test('after one visit it opens without a network, in both languages; a newer ver
   await context.setOffline(true);
   await page.goto(`${server.url}?seed=3`);
   await pauseWhenReady(page);
+  await expectMemberWorkers(page, 5);
   await switchLanguage(page, 'zh');
   await openShare(page); // a chunk that the first visit did not load
   await expect(page.getByRole('dialog')).toBeVisible();

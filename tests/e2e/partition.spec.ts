@@ -1,7 +1,7 @@
-// The main scenario, by pointer and console: a partition, a stale leader, healing, a crash, a restart and a look at the past. Finally
+// The main scenario, by pointer and console: a partition, a stale leader, put, get and watch, healing, a crash, a restart and a look at the past. Finally
 // the same journal, replayed in Node, must give identical members.
-import { expect } from '@playwright/test';
-import { MEMBER_WORKERS, test } from './fixtures.ts';
+import { expect, type Page } from '@playwright/test';
+import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -12,26 +12,39 @@ import {
   leaderOf,
   logCell,
   memberState,
-  memberWorkers,
   openPage,
+  prompt,
   runLine,
   SECOND,
   sessionTab,
   stageMember,
   typeLine,
 } from './helpers.ts';
-import { actionBar, actionButton, backToLiveButton, chooseEndpoint, memberMenu, timeline } from './navigation.ts';
+import { actionBar, actionButton, backToLiveButton, chooseEndpoint, memberMenu, newSessionButton, timeline } from './navigation.ts';
 import { replayInNode } from './replayInNode.ts';
 import { wallBetween } from './wallGeometry.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
+const stdout = async (page: Page) => (await consoleLines(page)).filter(({ kind }) => kind === 'stdout').map(({ text }) => text);
+
 test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WORKERS, async ({ page }) => {
   await openPage(page);
+  await expectMemberWorkers(page, 5);
   await advanceUntilAnswered(page);
   const { leader, term } = await leaderOf(page);
   const follower = (leader % 5) + 1;
   const others = [1, 2, 3, 4, 5].filter((member) => member !== leader && member !== follower);
+
+  await test.step('a third session watches the key through the follower', async () => {
+    await newSessionButton(page).click();
+    await expect(sessionTab(page, 3)).toHaveAttribute('aria-selected', 'true');
+    await chooseEndpoint(page, `n${follower}`);
+    await typeLine(page, 'watch color');
+    await advanceUntil(page, (run) => run.frame().calls.some((call) => call.kind === 'watch'));
+    await advanceBy(page, SECOND / 10);
+    await sessionTab(page, 1).click();
+  });
 
   await test.step('a drag across the stage separates the leader and one follower from the rest', async () => {
     const line = await wallBetween(page, [leader, follower]);
@@ -88,11 +101,20 @@ test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WOR
     await expect(memberState(page, leader)).not.toHaveAttribute('data-value', 'amber');
   });
 
+  await test.step('the majority reads the new value; the minority has the old one, and its watch reports nothing', async () => {
+    expect(await runLine(page, 'get color')).toEqual(['color', 'amber']);
+    await chooseEndpoint(page, `n${follower}`);
+    expect(await runLine(page, 'get color --consistency=s')).toEqual(['color', 'green']);
+    await sessionTab(page, 3).click();
+    await expect(page.getByRole('log')).toContainText('watch color');
+    expect(await stdout(page)).toEqual([]);
+  });
+
   await test.step("the minority's put times out with etcdctl's message", async () => {
     await advanceUntilAnswered(page, 6 * SECOND);
     await sessionTab(page, 1).click();
     await expect(page.getByRole('log').locator('[data-kind="stderr"]').last()).toHaveText('Error: context deadline exceeded');
-    expect((await consoleLines(page)).filter(({ kind }) => kind === 'stdout')).toEqual([]);
+    expect(await stdout(page)).toEqual([]);
     await expect(logCell(page, leader, stale)).toHaveAttribute('data-term', String(term));
   });
 
@@ -110,7 +132,13 @@ test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WOR
     expect(stores[0]?.pairs.find((pair) => pair.key === 'color')?.value).toBe('amber');
   });
 
-  await expect.poll(() => memberWorkers(page)).toBe(5);
+  await test.step('the watch reports the committed write, and not the overwritten one', async () => {
+    await advanceBy(page, SECOND / 10);
+    await sessionTab(page, 3).click();
+    await expect.poll(() => stdout(page)).toEqual(['PUT', 'color', 'amber']);
+    await prompt(page).press('Control+c');
+  });
+
   const crashed = (await leaderOf(page)).leader;
   const crashedTerm = (await leaderOf(page)).term;
   const beforeCrash = await inPage(page, (run) => run.live());
@@ -121,7 +149,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WOR
       .getByRole('menuitem', { name: `Crash n${crashed}` })
       .click();
     await advanceUntil(page, (run, member) => run.frame().members[member - 1]?.health === 'stopped', { given: crashed });
-    await expect.poll(() => memberWorkers(page)).toBe(4);
+    await expectMemberWorkers(page, 4);
     await expect(memberState(page, crashed)).toHaveAttribute('data-health', 'stopped');
     await advanceUntil(
       page,
@@ -140,7 +168,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WOR
       .getByRole('button', { name: `Start n${crashed}` })
       .click();
     await advanceBy(page, 1);
-    await expect.poll(() => memberWorkers(page)).toBe(5);
+    await expectMemberWorkers(page, 5);
     await expect(memberState(page, crashed)).toHaveAttribute('data-health', 'up');
     // No message has reached it yet, so its log comes from its disk.
     await expect(memberState(page, crashed)).toHaveAttribute('data-last', String(logBefore));
@@ -165,6 +193,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WOR
     const then = await inPage(page, (run, member) => run.memberAt(member, run.playhead()), crashed);
     expect(then.isUp).toBe(true);
     expect(then.pairs.find((pair) => pair.key === 'color')?.value).toBe('amber');
+    await expectMemberWorkers(page, 5); // rewinding only moves the playhead
     await backToLiveButton(page).click();
     await expect(memberState(page, crashed)).toHaveAttribute('data-value', 'violet');
   });

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { expectAccessibleInBothThemes } from './axe.ts';
-import { MEMBER_WORKERS, test } from './fixtures.ts';
+import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -102,6 +102,7 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
 
   await test.step('it elects a leader, and has the hashes of the original', async () => {
     await advanceUntil(page, (run) => run.frame().members.some((member) => member.role === 'leader'));
+    await expectMemberWorkers(page, 3);
     await advanceBy(page, SECOND);
     expect(await hashes(page)).toEqual(before.hashes.slice(0, 3));
     expect(await idOfCluster(page)).not.toBe(before.id);

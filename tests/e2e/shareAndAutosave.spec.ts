@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { encodeRunLink, readRunFile } from '../../src/runs/index.ts';
-import { MEMBER_WORKERS, resetBrowser, resetTab, test } from './fixtures.ts';
+import { expectMemberWorkers, MEMBER_WORKERS, resetBrowser, resetTab, test } from './fixtures.ts';
 import {
   advanceBy,
   advanceUntil,
@@ -203,7 +203,13 @@ function keysByStore(page: Page): Promise<Readonly<Record<string, readonly unkno
   });
 }
 
-test('a reload continues from a checkpoint, and the history is rebuilt in the background', MEMBER_WORKERS, async ({ page }) => {
+test('a reload continues from a checkpoint, and the history is rebuilt in the background', MEMBER_WORKERS, ({ page }) =>
+  checkResume(page, 4));
+
+test('inline members continue from a checkpoint without a worker', ({ page }) => checkResume(page, 0));
+
+/** @param workerCount of the four running members; a member that resumes in a worker has it before the run is ready */
+async function checkResume(page: Page, workerCount: number): Promise<void> {
   await openUnseeded(page);
   const puts = Array.from({ length: 500 }, (_, i) => ({ at: 4 + i / 100, client: 3 + (i % 4), put: [`k${i % 9}`, `v${i}`] }));
   const busy = { format: 'etcdscope run 1', journal: [...puts, { at: 9.5, stop: 4 }], place: { at: 10 } };
@@ -224,6 +230,7 @@ test('a reload continues from a checkpoint, and the history is rebuilt in the ba
   });
   await reload(page);
   expect(await summaryOf(page)).toEqual(before);
+  await expectMemberWorkers(page, workerCount);
   // Only the last second was replayed.
   await expect(page.locator('html')).toHaveAttribute('data-resumed', '10000000');
   expect(await inPage(page, (run) => run.timeline().events.length)).toBe(501);
@@ -233,7 +240,7 @@ test('a reload continues from a checkpoint, and the history is rebuilt in the ba
   expect(await inPage(page, (run) => run.digestsAt(7_000_000))).toEqual(members);
   await inPage(page, (run) => run.seek(9_600_000));
   expect(await inPage(page, (run) => run.frame().members.map(({ health }) => health))).toEqual(['up', 'up', 'up', 'stopped', 'up']);
-});
+}
 
 test('planned actions happen exactly once across reloads, and a playing run keeps playing', async ({ page }) => {
   await openUnseeded(page);

@@ -5,7 +5,7 @@
 import { loadLessonPlayer } from '../learn/lessons/openLesson.ts';
 import '../core/fonts/preloadFonts.ts';
 import { createRoot } from 'react-dom/client';
-import { DEFAULT_RUN, openRestoredRun, openRun, type Run } from '../../workers/index.ts';
+import { DEFAULT_RUN, keepMembersInline, openRestoredRun, openRun, type Run } from '../../workers/index.ts';
 import type { AppServices } from '../core/appContext.tsx';
 import { PRELOADED_FONTS } from '../core/fonts/preloadFonts.ts';
 import { installFonts } from '../core/fonts/webFonts.ts';
@@ -30,6 +30,7 @@ const { seed: givenSeed, quotaBytes, embed, notes, isLive, contentLink } = readU
 /** Pages with `?seed=` or `?embed=` must start the same way each time, so they never continue the tab's stored run. */
 const resumes = givenSeed === undefined && embed === undefined;
 if (givenSeed !== undefined) selectSeededKeys();
+if (WEB_STORAGE.memberPlacement.read() === 'inline') keepMembersInline();
 /** Copied, because a link is removed from the URL when it is opened. */
 const { search, hash } = window.location;
 const hasLink = runParamOf(hash) !== undefined;

@@ -28,6 +28,8 @@ export interface StorageItem<T = unknown> {
 
 export const WEB_STORAGE = {
   settings: jsonItem('localStorage', 'etcdscope.settings'),
+  /** `inline` runs the members in the bus worker. The user sets it (docs/scripting.md); the page only reads it. */
+  memberPlacement: textItem('localStorage', 'etcdscope.members'),
   lessonProgress: jsonItem('localStorage', 'etcdscope.lessons.1'),
   lessonPath: jsonItem('localStorage', 'etcdscope.path.1'),
   tutorialProgress: jsonItem('localStorage', 'etcdscope.tutorial'),

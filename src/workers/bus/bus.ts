@@ -51,7 +51,7 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
   const pool = createMemberPool((member) => startWorker(`member:${member}`));
   let kernel: Kernel | undefined;
   let pacing: Pacing = 'horizons';
-  /** When the member workers are due, in virtual time; Infinity once they have been scheduled. */
+  /** When the member workers are due, in virtual time; Infinity once they have been scheduled, or if the members stay inline. */
   let workersDueAt: SimTime = 0;
   let markStarted = () => {};
   /** Tail of the task queue. A new task waits for it, and the first one waits for `start`. */
@@ -64,6 +64,7 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
     scenario: Scenario,
     journal: readonly JournalEntry[],
     from: BusStartState | undefined,
+    inlineMembers: boolean,
   ): Promise<Kernel> {
     if (from === undefined) {
       const fresh = createKernel(scenario);
@@ -74,6 +75,11 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
       const read = unpack(PREBUILT_BUS_STATE);
       for (let member = 1; member <= scenario.members; member++) pool.addInline(deserializeHost(read(member) as SerializedHost));
       return deserializeKernel(read(0) as SerializedKernel, scenario, journal);
+    }
+    if (inlineMembers) {
+      const read = readCheckpoint(from);
+      for (const member of from.members) pool.addInline(deserializeHost(read.host(member)));
+      return deserializeKernel(read.kernel(), scenario, journal);
     }
     const members = from.members.map((member) => pool.resumeMember(member, from));
     const read = async () => readCheckpoint(from).kernel();
@@ -113,8 +119,9 @@ export function startBus(startWorker: (role: WorkerRole) => Worker): (greeting: 
   const control: BusControl = {
     async start(scenario, journal, options, from) {
       pacing = options.pacing;
-      workersDueAt = options.openAt;
-      kernel = await startKernel(scenario, journal, from);
+      const { inlineMembers = false } = options;
+      workersDueAt = inlineMembers ? Number.POSITIVE_INFINITY : options.openAt;
+      kernel = await startKernel(scenario, journal, from, inlineMembers);
       kernel.maxRows = options.maxRows;
       markStarted();
       return initialStoreOf(scenario);

@@ -45,6 +45,7 @@ export function createMemberPool(start: (member: number) => Worker): MemberPool 
     const fail = (failure: WorkerFailure) => {
       const error = errorOf(failure);
       handle.error = error;
+      handle.worker.terminate();
       for (const waiting of handle.waiting.values()) waiting.reject(error);
       handle.waiting.clear();
     };

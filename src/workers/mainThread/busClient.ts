@@ -28,6 +28,13 @@ export interface BusListener {
   onResponse(): void;
 }
 
+let inlineMembers = false;
+
+/** Makes all later runs keep their members in the bus worker. The results are the same. */
+export function keepMembersInline(): void {
+  inlineMembers = true;
+}
+
 /**
  * @param worker the bus worker, just started
  * @param examples calls up to this number write the page's example data
@@ -70,7 +77,7 @@ export function createBusClient(worker: Worker, examples: number, { onBatch, onF
 
   return {
     start({ scenario, journal, pacing, openAt, maxRows = MAX_RUN_ROWS }, from) {
-      const store = bus.start(scenario, journal, { pacing, openAt, maxRows }, from);
+      const store = bus.start(scenario, journal, { pacing, openAt, maxRows, inlineMembers }, from);
       started = store;
       return store;
     },

@@ -70,6 +70,8 @@ interface BusOptions {
   readonly maxRows: number;
   /** Up to this time the members stay in the bus, where a replay is faster than across workers. */
   readonly openAt: SimTime;
+  /** The members never leave the bus, which starts no worker. */
+  readonly inlineMembers?: boolean;
 }
 
 /** Page → bus, by comlink. */

@@ -14,6 +14,7 @@ test('every item keeps its released area, key and encoding, and docs/hosting.md 
   for (const [name, item] of Object.entries(WEB_STORAGE)) item.write(name);
   expect(Object.fromEntries(local)).toEqual({
     'etcdscope.settings': '"settings"',
+    'etcdscope.members': 'memberPlacement',
     'etcdscope.lessons.1': '"lessonProgress"',
     'etcdscope.path.1': '"lessonPath"',
     'etcdscope.tutorial': '"tutorialProgress"',

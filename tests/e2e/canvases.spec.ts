@@ -1,0 +1,102 @@
+/** The canvases are painted, in the colours of each theme. The checks look for the colour of the leader's term in screenshots. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { PNG } from 'pngjs';
+import { termHue } from '../../src/ui/core/theme/termHue.ts';
+import { test, whileVisible } from './fixtures.ts';
+import { advanceBy, advanceUntil, inPage, leaderOf, openPage, SECOND, stageMember } from './helpers.ts';
+import { dockTab, openTimeline, timeline } from './navigation.ts';
+
+interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The largest difference in a colour channel at which a pixel still matches. Thin lines are antialiased. */
+const TOLERANCE = 24;
+/** The side of the square in which a message is expected, px. */
+const MESSAGE_SIDE = 40;
+
+async function boxOf(locator: Locator): Promise<Box> {
+  await expect(locator).toBeVisible();
+  const box = await locator.boundingBox();
+  if (box === null) throw new Error('the element has no box');
+  return box;
+}
+
+/** Counts the pixels of a colour (`#rrggbb`) in a part of the screen, and the rows and columns that have any. */
+async function sample(page: Page, clip: Box, colour: string): Promise<Record<'pixels' | 'rows' | 'columns', number>> {
+  const { data, width } = PNG.sync.read(await whileVisible(page, () => page.screenshot({ clip })));
+  const channels = [...Buffer.from(colour.slice(1), 'hex')];
+  const matches = Array.from({ length: data.length / 4 }, (_, pixel) => pixel).filter((pixel) =>
+    channels.every((value, channel) => Math.abs(data.readUInt8(4 * pixel + channel) - value) <= TOLERANCE),
+  );
+  return {
+    pixels: matches.length,
+    rows: new Set(matches.map((pixel) => Math.floor(pixel / width))).size,
+    columns: new Set(matches.map((pixel) => pixel % width)).size,
+  };
+}
+
+/** The square halfway between two members on the stage. */
+async function boxBetween(page: Page, from: number, to: number): Promise<Box> {
+  const circleOf = (member: number) => boxOf(stageMember(page, member).locator('circle').first());
+  const [a, b] = await Promise.all([circleOf(from), circleOf(to)]);
+  const x = (a.x + a.width / 2 + b.x + b.width / 2 - MESSAGE_SIDE) / 2;
+  const y = (a.y + a.height / 2 + b.y + b.height / 2 - MESSAGE_SIDE) / 2;
+  return { x, y, width: MESSAGE_SIDE, height: MESSAGE_SIDE };
+}
+
+for (const theme of ['light', 'dark'] as const) {
+  test(`messages, the timeline and the sequence diagram are painted in the ${theme} theme`, async ({ page }) => {
+    await openPage(page, { theme });
+    await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
+    await advanceBy(page, 2 * SECOND);
+    const { leader, term } = await leaderOf(page);
+    const colour = await page.evaluate(
+      (token) => getComputedStyle(document.documentElement).getPropertyValue(token),
+      `--t${termHue(term)}`,
+    );
+    expect(colour).toMatch(/^#[0-9a-f]{6}$/);
+    const sampled = (box: Box, count: 'pixels' | 'rows' | 'columns') =>
+      expect.poll(async () => { const r = await sample(page, box, colour); console.log(theme, JSON.stringify([box, r])); return r[count]; }); // DEBUG
+
+    await test.step('a heartbeat appears halfway along its link, and disappears', async () => {
+      const follower = (leader % 5) + 1;
+      const box = await boxBetween(page, leader, follower);
+      const advanceUntilQuiet = () => advanceUntil(page, (run) => run.frame().flights.length === 0, { stride: 5_000 });
+      await advanceUntilQuiet();
+      await advanceUntil(page, (run, to) => run.frame().flights.some((flight) => flight.to === to), { stride: 2_000, given: follower });
+      await inPage(
+        page,
+        async (run, to) => {
+          const flight = run.frame().flights.find((each) => each.to === to);
+          if (flight !== undefined) await run.advanceTo(Math.round((flight.sentAt + flight.arrivesAt) / 2));
+        },
+        follower,
+      );
+      await sampled(box, 'pixels').toBeGreaterThan(20);
+      await advanceUntilQuiet();
+      await sampled(box, 'pixels').toBe(0);
+    });
+
+    await test.step("the scrubber has the term's band, and the timeline has it in each member's lane", async () => {
+      const scrubber = await boxOf(timeline(page).locator('canvas'));
+      await sampled(scrubber, 'columns').toBeGreaterThan(scrubber.width / 10);
+      await openTimeline(page);
+      const lanes = await boxOf(page.locator('[data-region="lanes"] canvas').first());
+      const height = lanes.height / 3;
+      for (const third of [0, 1, 2])
+        await sampled({ ...lanes, y: lanes.y + third * height, height }, 'columns').toBeGreaterThan(lanes.width / 10);
+    });
+
+    await test.step('the sequence diagram has arrows between its lifelines', async () => {
+      await dockTab(page, 'sequence').click();
+      const diagram = await boxOf(page.locator('[data-region="sequence"] canvas[width]'));
+      await sampled(diagram, 'columns').toBeGreaterThan(diagram.width / 2);
+      // The lifelines are horizontal, and fill few rows.
+      await sampled(diagram, 'rows').toBeGreaterThan(diagram.height / 2);
+    });
+  });
+}
