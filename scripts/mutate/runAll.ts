@@ -35,8 +35,6 @@ const COPIED_PATHS = [
 /** No per-test timeout: on a busy machine it would count as catching the mutant. */
 const VITEST_FLAGS = ['--bail', '1', '--no-isolate', '--pool', 'threads', '--testTimeout', '0'];
 const TESTS = ['run', '--project', 'unit', ...VITEST_FLAGS, 'tests/engine/raft'];
-/** Twice the random scripts of `npm test`: the sample behind the figures in docs/mutation.md. */
-const TEST_ENV = { TEST_SCALE: '2', ...process.env };
 /** A mutant counts as an endless loop after this multiple of the unmutated test time. */
 const TIMEOUT_FACTOR = 4;
 
@@ -125,11 +123,7 @@ function mutate({ id, edits }: Mutant): ReadonlyMap<string, string> {
 
 function runTests(tree: string, limitMs: number): Promise<Verdict> {
   return new Promise((fulfil, reject) => {
-    const child = spawn(process.execPath, ['node_modules/vitest/vitest.mjs', ...TESTS], {
-      cwd: tree,
-      stdio: 'ignore',
-      env: TEST_ENV,
-    });
+    const child = spawn(process.execPath, ['node_modules/vitest/vitest.mjs', ...TESTS], { cwd: tree, stdio: 'ignore' });
     let verdict: Verdict | undefined;
     const stop = () => {
       verdict = 'caught: endless';

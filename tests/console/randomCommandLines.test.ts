@@ -6,7 +6,7 @@
  *
  * To run more lines or another seed:
  *
- * TEST_SCALE=100 PROPERTY_SEED=21 npm run test:unit -- tests/console/randomCommandLines.test.ts
+ * TEST_SCALE=50 PROPERTY_SEED=21 npm run test:unit -- tests/console/randomCommandLines.test.ts
  *
  * @module-tag long
  */
@@ -26,7 +26,7 @@ import { scaled } from '../scale.ts';
 import { LINE, TYPED } from './grammar.ts';
 import { createModelEtcd, type ModelEtcd } from './model.ts';
 
-const LINES = scaled(5_000);
+const LINES = scaled(10_000);
 const SEED = Number(process.env.PROPERTY_SEED ?? 20);
 const LINES_OF_A_SESSION = 25;
 const SECOND = 1_000_000;

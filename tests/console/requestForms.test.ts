@@ -105,7 +105,7 @@ it('decodes the gRPC bytes and the JSON of any request to that request', { tags:
       expect(decodeProtoJson(descriptor, utf8Encode(json.body))).toEqual(expected);
       expect(tokenize(json.curl)).toMatchObject({ value: { words: ['curl', `http://n2:2379${json.path}`, '-d', json.body] } });
     }),
-    { numRuns: scaled(30) },
+    { numRuns: scaled(60) },
   );
 });
 

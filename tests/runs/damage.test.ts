@@ -59,7 +59,7 @@ function damageMany(texts: readonly string[], letters: string, count: number, re
   return counts;
 }
 
-const MUTATIONS = scaled(8_000);
+const MUTATIONS = scaled(20_000);
 const IN_FILES = '{}[]",:0123456789.-eE\\ \n\0\xffatsnu';
 const IN_LINKS = 'ABCxyz019-_.% ';
 
@@ -94,7 +94,7 @@ describe('a crafted link', () => {
   it('is rejected or read as a run, whatever its bytes', { tags: 'long' }, () => {
     const prng = createPrng(1, 'bytes');
     const counts = new Map<string, number>();
-    for (let i = 0; i < scaled(100); i++) {
+    for (let i = 0; i < scaled(300); i++) {
       const bytes = Array.from({ length: below(prng, 60) }, () => String.fromCharCode(below(prng, 256))).join('');
       const text = decompress(bytes, primedModel(), 2_000);
       judge(text === undefined ? fail({ code: 'damaged' }) : readRunFile(text), counts);

@@ -15,7 +15,7 @@ const WORK = { clients: 4, rate: 10 };
 
 test('random mixes of faults break no invariant', () => {
   const kinds = new Set<string>();
-  for (let seed = 1; seed <= scaled(6); seed++) {
+  for (let seed = 1; seed <= scaled(10); seed++) {
     const plan = planRun({ ...drawMix(seed), ...WORK, seed, duration: 15 * SECOND });
     const { violations, counts } = runExperiment(plan);
     expect(violations.map(describeViolation), `npm run sim -- --faults chaos --seed ${seed} --duration 15s`).toEqual([]);

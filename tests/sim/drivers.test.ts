@@ -26,7 +26,7 @@ import {
 } from '../../src/sim/index.ts';
 import { scaled } from '../scale.ts';
 
-const DURATION = scaled(30) * SECOND;
+const DURATION = scaled(60) * SECOND;
 const END = DURATION + 2 * SECOND;
 
 /** Cuts, crashes, pauses, uneven links and commands. */
@@ -54,7 +54,7 @@ const reference = resultOf(play('horizons', plan.journal, END));
 
 describe('the run is bit-identical', () => {
   test('and is not trivial', () => {
-    expect(reference.rows).toBeGreaterThan(scaled(10_000));
+    expect(reference.rows).toBeGreaterThan(scaled(20_000));
     const kinds = new Set(plan.journal.map(({ action }) => action.type));
     expect([...kinds].sort()).toEqual(['call', 'crash', 'cut', 'heal', 'pause', 'restart', 'resume']);
   });

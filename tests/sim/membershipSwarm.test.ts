@@ -88,7 +88,7 @@ describe('clusters that change their members', () => {
   });
 
   it('are the same run by horizons, one by one, and in the historian', () => {
-    for (let seed = 1; seed <= scaled(3); seed++) {
+    for (let seed = 1; seed <= scaled(6); seed++) {
       const life = runOf(seed);
       const { run } = runChurn({ ...life, rules: ETCD_RULES }); // as a worker, which cannot be sent rules
       const { scenario, journal, now } = run.kernel;

@@ -14,7 +14,7 @@ import { type FaultKind, type PlanOptions, planRun } from '../../src/cli/sim/ran
 import { SECOND } from '../../src/sim/index.ts';
 import { scaled } from '../scale.ts';
 
-const SEEDS = scaled(28);
+const SEEDS = scaled(70);
 
 function optionsOf(seed: number): PlanOptions {
   const faults = new Set<FaultKind>(['crash', 'cut', 'partition']);
@@ -52,7 +52,7 @@ test(`${SEEDS} seeds`, () => {
 
 test('pauses and uneven links as well, 1 to 7 members', () => {
   const complaints: string[] = [];
-  for (let seed = 1; seed <= scaled(7); seed++) {
+  for (let seed = 1; seed <= scaled(14); seed++) {
     const faults = new Set<FaultKind>(['crash', 'cut', 'partition', 'pause', 'uneven']);
     const members = 1 + (seed % 7);
     const report = runExperiment(planRun({ ...optionsOf(seed), members, faults }));

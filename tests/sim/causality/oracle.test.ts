@@ -27,7 +27,7 @@ import { scaled } from '../../scale.ts';
 import { checkFaults } from './checkOracle.ts';
 import { type RandomRun, randomRun } from './randomRun.ts';
 
-const SEEDS = scaled(2);
+const SEEDS = scaled(4);
 
 /** The kinds of event that may cause each kind; `none`: it may be a root. */
 const CAUSES: Partial<Record<CausalEvent['kind'], string>> = {

@@ -173,7 +173,7 @@ it('sums the parts to the latency and takes the response’s branches, in runs w
   timeout: scaled(40_000),
 }, () => {
   const kinds = new Set<string>();
-  for (let seed = 1; seed <= scaled(2); seed++) {
+  for (let seed = 1; seed <= scaled(4); seed++) {
     const prng = createPrng(seed, 'requests');
     const cluster = createCluster(3, { seed });
     const member = () => 1 + below(prng, 3);
