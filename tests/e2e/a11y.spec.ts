@@ -25,7 +25,7 @@ for (const theme of ['light', 'black'] as const) {
       theme === 'light' ? expectAccessibleInBothThemes(page) : expectAccessible(page, { rules: ['color-contrast'] });
     // The page behind a dialog is inert, and has been checked already.
     const checkDialog = () => expectAccessibleInBothThemes(page, 'dialog[open]');
-    await openPage(page, { theme, hall: theme === 'black', firstVisit: true });
+    await openPage(page, { theme, presentation: theme === 'black', firstVisit: true });
     await expect(page.locator('[data-region="welcome"]')).toBeVisible();
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme === 'light' ? 'light' : 'dark');
     await checkPage();

@@ -60,14 +60,17 @@ for (const theme of ['light', 'dark'] as const) {
     );
     expect(colour).toMatch(/^#[0-9a-f]{6}$/);
     const sampled = (box: Box, count: 'pixels' | 'rows' | 'columns') =>
-      expect.poll(async () => { const r = await sample(page, box, colour); console.log(theme, JSON.stringify([box, r])); return r[count]; }); // DEBUG
+      expect.poll(async () => (await sample(page, box, colour))[count]);
 
     await test.step('a heartbeat appears halfway along its link, and disappears', async () => {
       const follower = (leader % 5) + 1;
       const box = await boxBetween(page, leader, follower);
       const advanceUntilQuiet = () => advanceUntil(page, (run) => run.frame().flights.length === 0, { stride: 5_000 });
       await advanceUntilQuiet();
-      await advanceUntil(page, (run, to) => run.frame().flights.some((flight) => flight.to === to), { stride: 2_000, given: follower });
+      await advanceUntil(page, (run, to) => run.frame().flights.some((flight) => flight.to === to), {
+        stride: 2_000,
+        arg: follower,
+      });
       await inPage(
         page,
         async (run, to) => {

@@ -11,7 +11,7 @@ import { replayInNode } from './replayInNode.ts';
 
 const MINUTE = 60 * SECOND;
 
-interface Live {
+interface LiveState {
   readonly at: number;
   readonly hash: string;
   readonly digests: readonly string[];
@@ -19,7 +19,7 @@ interface Live {
   readonly proof: string;
 }
 
-function liveOf(page: Page): Promise<Live> {
+function readLiveState(page: Page): Promise<LiveState> {
   return inPage(page, async (run) => {
     await run.prove();
     const [at, hash, digests] = [run.live(), run.traceHash(), await run.digests()];
@@ -59,7 +59,7 @@ test(
       await openPlan(page, { scenario, journal: played, openAt: SECOND, pacing });
       await expectMemberWorkers(page, 5);
       await inPage(page, (run, end) => run.advanceTo(end), until);
-      const { at, plan, proof, hash, digests } = await liveOf(page);
+      const { at, plan, proof, hash, digests } = await readLiveState(page);
       expect({ at, journal: plan.journal, proof }).toEqual({ at: until, journal: played, proof: 'same' });
       expect(replayInNode(plan, until, inNode)).toEqual({ hash, digests });
     }
@@ -71,6 +71,7 @@ test(
 test('chaos injects the faults of its seed, and the workers agree with Node on every kind', MEMBER_WORKERS, async ({ page }) => {
   const [seed, duration] = [4330, 18];
   await openPage(page);
+  await advanceBy(page, 1_000);
   await expectMemberWorkers(page, 5);
   const start = await inPage(page, (run) => run.live());
   const popup = page.locator('[data-popup="faults"]');
@@ -89,7 +90,7 @@ test('chaos injects the faults of its seed, and the workers agree with Node on e
   await popup.getByRole('button', { name: 'Heal all faults' }).click();
   await advanceBy(page, 2 * SECOND);
   await expect(page.locator('[data-action="faults"]')).toHaveText('Faults');
-  const { at, plan, proof, hash, digests } = await liveOf(page);
+  const { at, plan, proof, hash, digests } = await readLiveState(page);
   const injected = plan.journal.filter((entry) => entry.at <= last.at && entry.action.type !== 'call');
   expect(injected.length).toBeGreaterThan(2 * CHAOS_KINDS.length);
   expect(actions).toEqual(expect.arrayContaining(injected.map((entry) => ({ at: entry.at, action: entry.action }))));
@@ -99,6 +100,7 @@ test('chaos injects the faults of its seed, and the workers agree with Node on e
 
 test('actions during playback replay identically from the journal', MEMBER_WORKERS, async ({ page }) => {
   await openPage(page);
+  await advanceBy(page, 1_000);
   await expectMemberWorkers(page, 5);
   // The actions do not wait for the run, so each arrives in the middle of other work.
   await inPage(page, async (run) => {
@@ -152,7 +154,7 @@ test('actions during playback replay identically from the journal', MEMBER_WORKE
     await run.whenIdle();
     await run.advanceTo(run.live() + 3_000_000);
   });
-  const live = await liveOf(page);
+  const live = await readLiveState(page);
   expect(live.plan.journal.length).toBeGreaterThan(60);
   expect(live.digests.filter((digest) => digest !== '').length).toBeGreaterThan(2);
   expect(replayInNode(live.plan, live.at)).toEqual({ hash: live.hash, digests: live.digests });
@@ -206,7 +208,7 @@ test('a member that throws stops alone, and the page reports it and continues', 
   });
   await expectMemberWorkers(page, 5);
 
-  const live = await liveOf(page);
+  const live = await readLiveState(page);
   expect(replayInNode(live.plan, live.at)).toEqual({ hash: live.hash, digests: live.digests });
   expect(replayInNode(live.plan, live.at, 'oneByOne')).toEqual({ hash: live.hash, digests: live.digests });
   expect(live.proof).toBe('same');

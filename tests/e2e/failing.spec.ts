@@ -262,8 +262,8 @@ test('the page works where a site requires Trusted Types', MEMBER_WORKERS, async
   page.on('pageerror', (error) => refused.push(error.message));
   await page.goto(site.url);
   await pauseWhenReady(page);
+  await advanceBy(page, SECOND); // the example puts end
   await expectMemberWorkers(page, 5);
-  await advanceUntilAnswered(page);
   // Loads the shell's lazy chunks. A worker from another origin must then be rejected.
   await prompt(page).focus();
   await typeLine(page, 'put a 1; put b 2 | cat');

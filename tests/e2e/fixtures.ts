@@ -44,7 +44,7 @@ export async function chooseInlineMembers(context: BrowserContext): Promise<void
   });
 }
 
-/** Waits until there are this many member workers. They start a second after a run has opened; until then, its members run inline. */
+/** Waits until there are this many member workers. They start a second after the run first advances; until then, its members run inline. */
 export async function expectMemberWorkers(page: Page, count: number): Promise<void> {
   testsThatCountedWorkers.add(test.info());
   const countWorkers = async () => {

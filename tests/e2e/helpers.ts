@@ -16,14 +16,13 @@ export interface PageOptions {
   readonly chips?: boolean;
   /** Shows the welcome banner. */
   readonly firstVisit?: boolean;
-  /** Presentation mode. */
-  readonly hall?: boolean;
+  readonly presentation?: boolean;
 }
 
 /** Opens the page with a seed, so that every load starts a new run. The run is paused at exactly its opening time. */
 export async function openPage(page: Page, options: PageOptions = {}): Promise<void> {
-  const { seed = 1, theme = 'light', language = 'en', chips = false, firstVisit = false, hall = false } = options;
-  await setInitialSettings(page, { theme, language, visits: firstVisit ? 0 : chips ? 1 : 9, chipsDone: [], hall });
+  const { seed = 1, theme = 'light', language = 'en', chips = false, firstVisit = false, presentation = false } = options;
+  await setInitialSettings(page, { theme, language, visits: firstVisit ? 0 : chips ? 1 : 9, chipsDone: [], hall: presentation });
   await openPaused(page, `./?seed=${seed}`);
 }
 
@@ -89,11 +88,11 @@ export async function pause(page: Page): Promise<void> {
 }
 
 /**
- * Evaluates a function of the run inside the page. It cannot use variables of the test; pass them as `given`. The page's CSP forbids
+ * Evaluates a function of the run inside the page. It cannot use variables of the test; pass them as `arg`. The page's CSP forbids
  * `eval`, so the function is sent as text, as a developer console would send it.
  */
-export function inPage<T, G = undefined>(page: Page, callback: (run: Run, given: G) => T | Promise<T>, given?: G): Promise<T> {
-  return page.evaluate(`(${callback.toString()})(window.etcdscope.run(), ${JSON.stringify(given) ?? 'undefined'})`);
+export function inPage<T, Arg = undefined>(page: Page, callback: (run: Run, arg: Arg) => T | Promise<T>, arg?: Arg): Promise<T> {
+  return page.evaluate(`(${callback.toString()})(window.etcdscope.run(), ${JSON.stringify(arg) ?? 'undefined'})`);
 }
 
 /** Advances virtual time, µs. */
@@ -104,25 +103,25 @@ export async function advanceBy(page: Page, duration: number): Promise<void> {
 /** `advanceTo` checks its stop condition this often, virtual µs. */
 const ADVANCE_STRIDE = 20_000;
 
-export interface Bound<G> {
+export interface AdvanceOptions<Arg> {
   /** Virtual µs after which the wait fails. */
   readonly within?: number;
   /** Virtual µs between two checks, if the default is too coarse. */
   readonly stride?: number;
-  readonly given?: G;
+  readonly arg?: Arg;
 }
 
 /** Advances virtual time until a condition holds; fails after `within`. @returns the virtual time at which it held */
-export async function advanceUntil<G = undefined>(
+export async function advanceUntil<Arg = undefined>(
   page: Page,
-  condition: (run: Run, given: G) => boolean,
-  { within = 10 * SECOND, stride = ADVANCE_STRIDE, given }: Bound<G> = {},
+  condition: (run: Run, arg: Arg) => boolean,
+  { within = 10 * SECOND, stride = ADVANCE_STRIDE, arg }: AdvanceOptions<Arg> = {},
 ): Promise<number> {
   const text = condition.toString();
   const reached = await page.evaluate<number | string>(`(async () => {
     const run = window.etcdscope.run();
     const end = run.live() + ${within};
-    const holds = () => (${text})(run, ${JSON.stringify(given) ?? 'undefined'});
+    const holds = () => (${text})(run, ${JSON.stringify(arg) ?? 'undefined'});
     if (${stride} >= ${ADVANCE_STRIDE}) await run.advanceTo(end, holds);
     while (!holds()) {
       if (run.state().phase === 'failed') return run.state().failure;
@@ -190,7 +189,7 @@ export async function runLine(page: Page, line: string): Promise<readonly string
   await typeLine(page, line);
   // While the run is paused the request is pending, and already has its id.
   const call = await inPage(page, (run) => run.state().waiting.find((action) => action.type === 'call')?.call ?? 0);
-  await advanceUntil(page, (run, id) => run.frame().calls.some((each) => each.id === id && each.state !== 'open'), { given: call });
+  await advanceUntil(page, (run, id) => run.frame().calls.some((each) => each.id === id && each.state !== 'open'), { arg: call });
   await expect(prompt(page)).not.toHaveAttribute('data-waiting', /./);
   const [echo, ...printed] = (await consoleLines(page)).slice(before);
   expect(echo?.text).toMatch(/^n\d \$ /);

@@ -53,7 +53,7 @@ test('the partition scenario by keyboard only', async ({ page }) => {
       page,
       (run, before) => run.frame().members.some((member) => member.role === 'leader' && member.term > before),
       {
-        given: term,
+        arg: term,
       },
     );
     await advanceUntilAnswered(page, 6 * SECOND);
@@ -123,13 +123,13 @@ test('the partition scenario by keyboard only', async ({ page }) => {
     await page.keyboard.press('Enter');
     await expect(page.getByRole('menuitem', { name: `Crash n${second.leader}` })).toBeFocused();
     await page.keyboard.press('Enter');
-    await advanceUntil(page, (run, member) => run.frame().members[member - 1]?.health === 'stopped', { given: second.leader });
+    await advanceUntil(page, (run, member) => run.frame().members[member - 1]?.health === 'stopped', { arg: second.leader });
     await advanceUntil(
       page,
       (run, before) =>
         run.frame().members.some((member) => member.health === 'up' && member.role === 'leader' && member.term > before),
       {
-        given: second.term,
+        arg: second.term,
       },
     );
     await expect(page.locator(`[data-stage-member="${second.leader}"]`)).toBeFocused();

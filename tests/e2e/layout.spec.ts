@@ -52,7 +52,7 @@ async function partitionAndElect(page: Page): Promise<void> {
   await advanceUntil(
     page,
     (run, before) => run.frame().members.some((member) => member.role === 'leader' && member.term > before),
-    { given: term },
+    { arg: term },
   );
   await advanceBy(page, 60_000);
 }
@@ -122,7 +122,7 @@ for (const language of ['en', 'zh'] as const) {
 
 test('in presentation mode', async ({ page }) => {
   await recordCanvasFonts(page);
-  await openPage(page, { hall: true });
+  await openPage(page, { presentation: true });
   await partitionAndElect(page);
   await expectLayoutAt(page, 'a partition', [DESKTOP, LARGE]);
   await openConsole(page);

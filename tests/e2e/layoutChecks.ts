@@ -289,14 +289,14 @@ function findCoveredControls(page: Page): Promise<string[]> {
     for (const member of members) {
       const circle = member.querySelector('circle')?.getBoundingClientRect() ?? member.getBoundingClientRect();
       const [x, y, r] = [circle.x + circle.width / 2, circle.y + circle.height / 2, circle.width * 0.3];
-      const spots = [
+      const offsets = [
         [0, 0],
         [r, 0],
         [-r, 0],
         [0, r],
         [0, -r],
       ] as const;
-      if (!spots.every(([dx, dy]) => isHit(member, x + dx, y + dy))) covered.push(`n${member.getAttribute('data-stage-member')}`);
+      if (!offsets.every(([dx, dy]) => isHit(member, x + dx, y + dy))) covered.push(`n${member.getAttribute('data-stage-member')}`);
     }
     const lines = [...document.querySelectorAll('[data-link]')].map((link) => {
       const line = [...link.querySelectorAll('path')].at(-1);
@@ -308,10 +308,10 @@ function findCoveredControls(page: Page): Promise<string[]> {
       return { name: link.getAttribute('data-link'), points };
     });
     for (const { name, points } of lines) {
-      const isFree = ({ x, y }: DOMPoint) =>
+      const isClickable = ({ x, y }: DOMPoint) =>
         document.elementFromPoint(x, y)?.closest('[data-link]') != null &&
         lines.every((other) => other.name === name || other.points.every((point) => Math.hypot(point.x - x, point.y - y) > 4));
-      if (!points.some(isFree)) covered.push(`link ${name}`);
+      if (!points.some(isClickable)) covered.push(`link ${name}`);
     }
     for (const element of document.querySelectorAll('#root :is(button, input)')) {
       const box = element.getBoundingClientRect();
@@ -330,7 +330,7 @@ export function coveredMenuItems(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const choices = [...document.querySelectorAll('[role^="menuitem"]')];
     if (choices.length === 0) return ['no menu is open'];
-    const isWhole = (choice: Element) => {
+    const isUncovered = (choice: Element) => {
       const { left, right, top, bottom } = choice.getBoundingClientRect();
       const ends = [
         [left + 2, top + 2],
@@ -338,6 +338,6 @@ export function coveredMenuItems(page: Page): Promise<string[]> {
       ] as const;
       return ends.every(([x, y]) => choice.contains(document.elementFromPoint(x, y)));
     };
-    return choices.filter((choice) => !isWhole(choice)).map((choice) => choice.textContent ?? '');
+    return choices.filter((choice) => !isUncovered(choice)).map((choice) => choice.textContent ?? '');
   });
 }

@@ -42,58 +42,62 @@ async function advanceUntilShown(page: Page, text: string): Promise<void> {
   await expect.poll(isShown, { intervals: [20] }).toBe(true);
 }
 
-test('a lesson by pointer: answer, playback, explanation, a detour on a branch, and the challenge', MEMBER_WORKERS, async ({ page }) => {
-  await slowDownPlayback(page);
-  await openUnseeded(page);
-  await openLesson(page, /The leader crashes/);
-  await skip(page);
-  await expect(heading(page, /How long is the cluster without a leader/)).toBeVisible();
-  // The explanation would give the answer away, and the question cannot be skipped.
-  await expect(page.locator('[data-region="needed"] > *').first()).toBeHidden();
-  await expect(next(page)).toBeDisabled();
-  await expectMemberWorkers(page, 4); // the leader has crashed
-  const before = await inPage(page, (run) => run.live());
-  await answers(page)
-    .getByRole('button', { name: /one missed heartbeat/ })
-    .click();
-  await expect(page.getByText('Your answer: About 100 ms: one missed heartbeat')).toBeVisible();
-  await skip(page);
-  await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
-  await expect(page.getByRole('listitem').filter({ hasText: 'randomized election timeout of 1 to 2 s' })).toBeVisible();
-  expect(await inPage(page, (run) => run.frame().members.map(({ role }) => role))).toContain('leader');
+test(
+  'a lesson by pointer: answer, playback, explanation, a detour on a branch, and the challenge',
+  MEMBER_WORKERS,
+  async ({ page }) => {
+    await slowDownPlayback(page);
+    await openUnseeded(page);
+    await openLesson(page, /The leader crashes/);
+    await skip(page);
+    await expect(heading(page, /How long is the cluster without a leader/)).toBeVisible();
+    // The explanation would give the answer away, and the question cannot be skipped.
+    await expect(page.locator('[data-region="needed"] > *').first()).toBeHidden();
+    await expect(next(page)).toBeDisabled();
+    await expectMemberWorkers(page, 4); // the leader has crashed
+    const before = await inPage(page, (run) => run.live());
+    await answers(page)
+      .getByRole('button', { name: /one missed heartbeat/ })
+      .click();
+    await expect(page.getByText('Your answer: About 100 ms: one missed heartbeat')).toBeVisible();
+    await skip(page);
+    await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
+    await expect(page.getByRole('listitem').filter({ hasText: 'randomized election timeout of 1 to 2 s' })).toBeVisible();
+    expect(await inPage(page, (run) => run.frame().members.map(({ role }) => role))).toContain('leader');
 
-  const at = await inPage(page, (run) => run.live());
-  await actionButton(page, 'put').click();
-  await backToLessonButton(page).click();
-  await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
-  expect(await inPage(page, (run) => [run.live(), run.journal().length])).toEqual([at, 2]);
+    const at = await inPage(page, (run) => run.live());
+    await actionButton(page, 'put').click();
+    await backToLessonButton(page).click();
+    await expect(page.getByRole('listitem').filter({ hasText: 'networks drop packets' })).toBeVisible();
+    expect(await inPage(page, (run) => [run.live(), run.journal().length])).toEqual([at, 2]);
 
-  await next(page).click();
-  await expect(heading(page, /is in n2's log/)).toBeVisible();
-  await next(page).click();
-  await skip(page);
-  await expect(heading(page, /n1 does not become leader again/)).toBeVisible();
-  await page.getByRole('button', { name: 'Back', exact: true }).click();
-  await expect(heading(page, /is in n2's log/)).toBeVisible();
-  expect(await inPage(page, (run) => run.playhead())).toBe(at);
-  expect(at).toBeGreaterThan(before);
-  await next(page).click();
-  await skip(page);
-  await expect(heading(page, /n1 does not become leader again/)).toBeVisible();
-  await next(page).click();
+    await next(page).click();
+    await expect(heading(page, /is in n2's log/)).toBeVisible();
+    await next(page).click();
+    await skip(page);
+    await expect(heading(page, /n1 does not become leader again/)).toBeVisible();
+    await page.getByRole('button', { name: 'Back', exact: true }).click();
+    await expect(heading(page, /is in n2's log/)).toBeVisible();
+    expect(await inPage(page, (run) => run.playhead())).toBe(at);
+    expect(at).toBeGreaterThan(before);
+    await next(page).click();
+    await skip(page);
+    await expect(heading(page, /n1 does not become leader again/)).toBeVisible();
+    await next(page).click();
 
-  // The challenge, on a cluster of its own.
-  await page.getByRole('button', { name: 'Try it' }).click();
-  await expect(page.getByRole('region', { name: 'Lesson 4: The leader crashes' })).toHaveAttribute('data-where', 'challenge');
-  // An action that is not allowed is refused, and the attempt goes on.
-  await expect(page.locator('[data-challenge="open"]')).toBeVisible();
-  await actionButton(page, 'stopLeader').click();
-  await expect(page.getByText('This challenge does not allow crashes.').first()).toBeVisible();
-  await page.locator('[data-stage-member="3"]').click();
-  await page.getByRole('menuitem', { name: /Transfer leadership here/ }).click();
-  await advanceUntilShown(page, 'Challenge solved.');
-  await expect(page.getByRole('button', { name: /^Next: / })).toBeVisible();
-});
+    // The challenge, on a cluster of its own.
+    await page.getByRole('button', { name: 'Try it' }).click();
+    await expect(page.getByRole('region', { name: 'Lesson 4: The leader crashes' })).toHaveAttribute('data-where', 'challenge');
+    // An action that is not allowed is refused, and the attempt goes on.
+    await expect(page.locator('[data-challenge="open"]')).toBeVisible();
+    await actionButton(page, 'stopLeader').click();
+    await expect(page.getByText('This challenge does not allow crashes.').first()).toBeVisible();
+    await page.locator('[data-stage-member="3"]').click();
+    await page.getByRole('menuitem', { name: /Transfer leadership here/ }).click();
+    await advanceUntilShown(page, 'Challenge solved.');
+    await expect(page.getByRole('button', { name: /^Next: / })).toBeVisible();
+  },
+);
 
 test('a lesson by keyboard only, with a reload in the middle', async ({ page }) => {
   await slowDownPlayback(page);

@@ -111,7 +111,7 @@ test(
 
     const removed = leader;
     await pressInMenu(page, removed, 'Remove from cluster');
-    await advanceUntil(page, (run, gone) => run.frame().members[gone - 1]?.health === 'stopped', { given: removed });
+    await advanceUntil(page, (run, gone) => run.frame().members[gone - 1]?.health === 'stopped', { arg: removed });
     await expect(stageMember(page, removed)).toHaveCount(0);
     await expect(memberState(page, removed)).toHaveCount(0);
     await expect(row(page, removed)).toHaveCount(0);
@@ -131,7 +131,7 @@ test('by menu: a voter is replaced through joint consensus', async ({ page }) =>
   await pressInMenu(page, leaving, 'Replace with n6 (joint consensus)');
   await advanceUntil(page, (run) => run.frame().config.votersOutgoing.length > 0);
   await expect(page.locator('[data-joint]')).toBeVisible();
-  await advanceUntil(page, (run, gone) => run.frame().members[gone - 1]?.health === 'stopped', { given: leaving });
+  await advanceUntil(page, (run, gone) => run.frame().members[gone - 1]?.health === 'stopped', { arg: leaving });
   await expect(page.locator('[data-joint]')).toHaveCount(0);
   await expect(memberState(page, 6)).toHaveAttribute('data-membership', 'voter');
   await expect(stageMember(page, leaving)).toHaveCount(0);
@@ -151,7 +151,7 @@ test('by etcdctl: a learner whose entries are compacted gets a snapshot', MEMBER
   for (let i = 1; i <= 8; i++) expect(await runLine(page, `put color shade${i}`)).toEqual(['OK']);
   await advanceBy(page, HEALTHY);
   const { leader } = await leaderOf(page);
-  await advanceUntil(page, (run, at) => (run.frame().members[at - 1]?.firstIndex ?? 0) > 1, { given: leader });
+  await advanceUntil(page, (run, at) => (run.frame().members[at - 1]?.firstIndex ?? 0) > 1, { arg: leader });
   const first = await inPage(page, (run, at) => run.frame().members[at - 1]?.firstIndex ?? 0, leader);
   // Back to the beginning of the log.
   await page.locator('td[tabindex="0"]').press('Home');

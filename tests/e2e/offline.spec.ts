@@ -9,50 +9,55 @@ import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { serve } from '../../src/cli/page/staticServer.ts';
 import { expectMemberWorkers, MEMBER_WORKERS, test } from './fixtures.ts';
-import { pauseWhenReady } from './helpers.ts';
+import { advanceBy, pauseWhenReady } from './helpers.ts';
 import { openShare, switchLanguage } from './navigation.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-test('after one visit it opens without a network, in both languages; a newer version is offered', MEMBER_WORKERS, async ({ page, context }) => {
-  const root = mkdtempSync(join(tmpdir(), 'etcdscope-offline-'));
-  cpSync('dist', root, { recursive: true });
-  const server = await serve({ root, base: '/class/etcd/' });
-  await page.goto(server.url);
-  await pauseWhenReady(page);
-  await page.evaluate(() => navigator.serviceWorker.ready);
-  await page.reload();
-  await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
+test(
+  'after one visit it opens without a network, in both languages; a newer version is offered',
+  MEMBER_WORKERS,
+  async ({ page, context }) => {
+    const root = mkdtempSync(join(tmpdir(), 'etcdscope-offline-'));
+    cpSync('dist', root, { recursive: true });
+    const server = await serve({ root, base: '/class/etcd/' });
+    await page.goto(server.url);
+    await pauseWhenReady(page);
+    await page.evaluate(() => navigator.serviceWorker.ready);
+    await page.reload();
+    await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
 
-  await context.setOffline(true);
-  await page.goto(`${server.url}?seed=3`);
-  await pauseWhenReady(page);
+    await context.setOffline(true);
+    await page.goto(`${server.url}?seed=3`);
+    await pauseWhenReady(page);
+    await advanceBy(page, 1_000);
   await expectMemberWorkers(page, 5);
-  await switchLanguage(page, 'zh');
-  await openShare(page); // a chunk that the first visit did not load
-  await expect(page.getByRole('dialog')).toBeVisible();
-  await page.keyboard.press('Escape');
-  await context.setOffline(false);
+    await switchLanguage(page, 'zh');
+    await openShare(page); // a chunk that the first visit did not load
+    await expect(page.getByRole('dialog')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await context.setOffline(false);
 
-  // Deploy a new version while the page is open.
-  const index = join(root, 'index.html');
-  writeFileSync(index, readFileSync(index, 'utf8').replace('<title>', '<title>newer: '));
-  const worker = readFileSync(join(root, 'sw.js'), 'utf8');
-  const updated = worker.replace('.scope} ', '.scope} next');
-  expect(updated).not.toBe(worker);
-  writeFileSync(join(root, 'sw.js'), updated);
-  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
-  const offer = page.getByRole('button', { name: '更新' });
-  await expect(offer).toBeVisible();
-  await page.reload(); // a reload must not install it
-  await pauseWhenReady(page);
-  expect(await page.title()).not.toContain('newer');
-  await offer.click();
-  await expect.poll(() => page.title()).toContain('newer');
-  await pauseWhenReady(page);
-  await server.close();
-  rmSync(root, { recursive: true });
-});
+    // Deploy a new version while the page is open.
+    const index = join(root, 'index.html');
+    writeFileSync(index, readFileSync(index, 'utf8').replace('<title>', '<title>newer: '));
+    const worker = readFileSync(join(root, 'sw.js'), 'utf8');
+    const updated = worker.replace('.scope} ', '.scope} next');
+    expect(updated).not.toBe(worker);
+    writeFileSync(join(root, 'sw.js'), updated);
+    await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+    const offer = page.getByRole('button', { name: '更新' });
+    await expect(offer).toBeVisible();
+    await page.reload(); // a reload must not install it
+    await pauseWhenReady(page);
+    expect(await page.title()).not.toContain('newer');
+    await offer.click();
+    await expect.poll(() => page.title()).toContain('newer');
+    await pauseWhenReady(page);
+    await server.close();
+    rmSync(root, { recursive: true });
+  },
+);
 
 test('behind a host that redirects, later visits open from the cache', async ({ page, context }) => {
   const site = await serve({ root: 'dist' });

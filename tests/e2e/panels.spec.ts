@@ -148,7 +148,7 @@ test('a stopped member has no store to show, but its earlier state is available'
   const before = await inPage(page, (run) => run.live());
   await inPage(page, (run, member) => void run.act({ type: 'crash', member }), leader);
   await advanceUntil(page, (run, old) => run.frame().members.some(({ role, ordinal }) => role === 'leader' && ordinal !== old), {
-    given: leader,
+    arg: leader,
   });
   await openPanel(page, 'keys');
   const keys = panel(page, 'keys');

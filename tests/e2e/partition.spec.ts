@@ -30,8 +30,8 @@ const stdout = async (page: Page) => (await consoleLines(page)).filter(({ kind }
 
 test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WORKERS, async ({ page }) => {
   await openPage(page);
+  await advanceBy(page, SECOND); // the example puts end
   await expectMemberWorkers(page, 5);
-  await advanceUntilAnswered(page);
   const { leader, term } = await leaderOf(page);
   const follower = (leader % 5) + 1;
   const others = [1, 2, 3, 4, 5].filter((member) => member !== leader && member !== follower);
@@ -67,7 +67,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WOR
     await chooseEndpoint(page, `n${leader}`);
     await typeLine(page, 'put color blue');
     await advanceUntil(page, (run, member) => run.frame().calls.some((call) => call.member === member && call.index > 0), {
-      given: leader,
+      arg: leader,
     });
     stale = await inPage(page, (run) => Math.max(...run.frame().calls.map((call) => call.index)));
     await expect(logCell(page, leader, stale)).toHaveAttribute('data-term', String(term));
@@ -77,7 +77,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WOR
       (run, before) => run.frame().members.some((member) => member.role === 'leader' && member.term > before),
       {
         within: 5 * SECOND,
-        given: term,
+        arg: term,
       },
     );
   });
@@ -94,7 +94,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WOR
       page,
       (run, members) => members.every((member) => run.frame().members[member - 1]?.appliedIndex === run.frame().highestCommitIndex),
       {
-        given: others,
+        arg: others,
       },
     );
     for (const member of others) await expect(memberState(page, member)).toHaveAttribute('data-value', 'amber');
@@ -148,14 +148,14 @@ test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WOR
     await memberMenu(page, crashed)
       .getByRole('menuitem', { name: `Crash n${crashed}` })
       .click();
-    await advanceUntil(page, (run, member) => run.frame().members[member - 1]?.health === 'stopped', { given: crashed });
+    await advanceUntil(page, (run, member) => run.frame().members[member - 1]?.health === 'stopped', { arg: crashed });
     await expectMemberWorkers(page, 4);
     await expect(memberState(page, crashed)).toHaveAttribute('data-health', 'stopped');
     await advanceUntil(
       page,
       (run, before) =>
         run.frame().members.some((member) => member.health === 'up' && member.role === 'leader' && member.term > before),
-      { given: crashedTerm },
+      { arg: crashedTerm },
     );
     expect((await leaderOf(page)).leader).not.toBe(crashed);
     await sessionTab(page, 2).click();

@@ -15,7 +15,7 @@ export function randomJournal(seed: number, until: number): readonly JournalEntr
   const planned: { at: number; action: Action }[] = [];
   let call = 0;
   for (let at = 1_500_000; at < until; at += 20_000 + below(prng, 120_000)) {
-    planned.push({ at, action: command(prng, ++call) });
+    planned.push({ at, action: request(prng, ++call) });
   }
   for (let at = 3 * SECOND; at < until - 4 * SECOND; at += 2 * SECOND + below(prng, 2 * SECOND)) {
     planned.push(...fault(prng, at));
@@ -25,7 +25,7 @@ export function randomJournal(seed: number, until: number): readonly JournalEntr
 }
 
 /** One request of a console session to a single endpoint. */
-export function command(prng: Prng, call: number): Action {
+function request(prng: Prng, call: number): Action {
   const key = utf8Encode(`k${below(prng, 8)}`);
   const none = utf8Encode('');
   const requests = [

@@ -43,7 +43,7 @@ async function inEachWindow(page: Page, check: (window: string, size: typeof SHO
 
 async function expectRing(page: Page, state: string, expected: object): Promise<void> {
   const ring = await inspectRing(page);
-  expect.soft(ring, state).toMatchObject({ faults: [], ...expected });
+  expect.soft(ring, state).toMatchObject({ problems: [], ...expected });
   expect.soft(ring.height, `${state}: height of the stage`).toBeGreaterThanOrEqual(300);
 }
 

@@ -11,7 +11,7 @@ interface RingReport {
   readonly shadings: number;
   /** The island letters on the members, by ordinal. */
   readonly letters: string;
-  readonly faults: readonly string[];
+  readonly problems: readonly string[];
 }
 
 /** Waits until the stage has adapted to its box, and then inspects it. */
@@ -56,11 +56,11 @@ export function inspectRing(page: Page): Promise<RingReport> {
     }));
     const walls = all<SVGPathElement>('[data-wall] > path').map(endsOf);
     const shadings = all<SVGPathElement>('[data-shading]');
-    const faults: string[] = [];
+    const problems: string[] = [];
 
     const extent = (axis: 'x' | 'y') => Math.max(...members.map((m) => m[axis])) - Math.min(...members.map((m) => m[axis]));
     const aspect = extent('x') / extent('y');
-    if (!(aspect > 0.6 && aspect < 1.8)) faults.push(`the ring's aspect ratio is ${aspect.toFixed(2)}`);
+    if (!(aspect > 0.6 && aspect < 1.8)) problems.push(`the ring's aspect ratio is ${aspect.toFixed(2)}`);
     for (const member of members) {
       const { element, name, x, y, r } = member;
       const rim = Array.from({ length: 12 }, (_, i) => ({
@@ -68,28 +68,28 @@ export function inspectRing(page: Page): Promise<RingReport> {
         y: y + (r - 6) * Math.sin((i * Math.PI) / 6),
       }));
       if (![member, ...rim].every((at) => element.contains(document.elementFromPoint(at.x, at.y))))
-        faults.push(`n${name} is covered`);
-      if (walls.some((wall) => distance(wall, member) < r - 4)) faults.push(`a wall runs through n${name}`);
-      for (const link of links) if (distance(link, member) < r - 1) faults.push(`link ${link.name} passes through n${name}`);
+        problems.push(`n${name} is covered`);
+      if (walls.some((wall) => distance(wall, member) < r - 4)) problems.push(`a wall runs through n${name}`);
+      for (const link of links) if (distance(link, member) < r - 1) problems.push(`link ${link.name} passes through n${name}`);
       for (const shading of shadings) {
         const isOwn = shading.getAttribute('data-shading')?.split(' ').includes(name);
         const shaded = rim.filter((at) => shading.isPointInFill(new DOMPoint(at.x - box.x, at.y - box.y)));
-        if (shaded.length !== (isOwn ? rim.length : 0)) faults.push(`n${name} is shaded wrongly`);
+        if (shaded.length !== (isOwn ? rim.length : 0)) problems.push(`n${name} is shaded wrongly`);
       }
     }
     const labels = all('[data-member-label], [data-caption]').map((label) => label.getBoundingClientRect());
     for (const link of links) {
       const points = Array.from({ length: 19 }, (_, i) => along(link, (i + 1) / 20));
       // The click targets of links overlap, and a click goes to the nearest line.
-      const isFree = (at: Point) =>
+      const isClickable = (at: Point) =>
         links.every((other) => other === link || distance(other, at) >= 5) &&
         document.elementFromPoint(at.x, at.y)?.closest('[data-link]') != null;
-      if (!points.slice(3, -3).some(isFree)) faults.push(`link ${link.name} cannot be clicked`);
+      if (!points.slice(3, -3).some(isClickable)) problems.push(`link ${link.name} cannot be clicked`);
       if (points.some(({ x, y }) => labels.some(({ left, right, top, bottom }) => x > left && x < right && y > top && y < bottom)))
-        faults.push(`link ${link.name} runs over a member's label`);
+        problems.push(`link ${link.name} runs over a member's label`);
     }
     for (const text of all('text'))
-      if (Number.parseFloat(getComputedStyle(text).fontSize) < 12) faults.push(`"${text.textContent}" is smaller than 12 px`);
+      if (Number.parseFloat(getComputedStyle(text).fontSize) < 12) problems.push(`"${text.textContent}" is smaller than 12 px`);
     return {
       width: box.width,
       height: box.height,
@@ -99,7 +99,7 @@ export function inspectRing(page: Page): Promise<RingReport> {
       letters: all('[data-badge="island"]')
         .map((badge) => badge.textContent)
         .join(''),
-      faults,
+      problems,
     };
   });
 }

@@ -204,7 +204,8 @@ function keysByStore(page: Page): Promise<Readonly<Record<string, readonly unkno
 }
 
 test('a reload continues from a checkpoint, and the history is rebuilt in the background', MEMBER_WORKERS, ({ page }) =>
-  checkResume(page, 4));
+  checkResume(page, 4),
+);
 
 test('inline members continue from a checkpoint without a worker', ({ page }) => checkResume(page, 0));
 

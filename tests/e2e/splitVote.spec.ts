@@ -13,10 +13,10 @@ async function expectSplitVote(page: Page, term: number, candidates: number): Pr
       const running = run.frame().members.filter((member) => member.role === 'candidate' && member.term === term);
       return running.length === candidates && running.every(({ votes }) => votes.filter((vote) => vote === 'granted').length === 1);
     },
-    { given: { term, candidates }, within: 100_000, stride: 1_000 },
+    { arg: { term, candidates }, within: 100_000, stride: 1_000 },
   );
   await expect(page.getByRole('heading', { name: /are candidates in term 3\.$/ })).toBeVisible();
-  await advanceUntil(page, (run, term) => run.timeline().bands.some((band) => band.term > term), { given: term });
+  await advanceUntil(page, (run, term) => run.timeline().bands.some((band) => band.term > term), { arg: term });
   expect(
     await page.evaluate(
       (term) =>

@@ -54,7 +54,10 @@ export interface TypedSession {
 /** Opens a paused cluster like the recorded one: settled, with its first member as the leader. */
 export async function openCluster(page: Page, { members, quota }: Pick<TypedSession, 'members' | 'quota'>): Promise<void> {
   const settled = 6 * SECOND;
-  const scenario = leadingFirst(members, settled, { boot: 'etcd', ...(quota === undefined ? {} : { quotaBytes: quota }) });
+  const scenario = scenarioLedByFirstMember(members, settled, {
+    boot: 'etcd',
+    ...(quota === undefined ? {} : { quotaBytes: quota }),
+  });
   await page.evaluate((plan) => window.etcdscope?.open(plan).pause(), { scenario });
   await ready(page);
   await inPage(page, (run, until) => run.advanceTo(until), settled);
@@ -62,7 +65,7 @@ export async function openCluster(page: Page, { members, quota }: Pick<TypedSess
 }
 
 /** The scenario with the lowest seed in which the first member becomes the leader. */
-function leadingFirst(members: number, settled: number, options: Partial<Scenario>): Scenario {
+function scenarioLedByFirstMember(members: number, settled: number, options: Partial<Scenario>): Scenario {
   for (let seed = 1; seed < 100; seed++) {
     const scenario = { ...freshScenario(members, seed), ...options };
     const run = createInlineRun(scenario);
@@ -79,21 +82,21 @@ export async function typeSession(page: Page, session: TypedSession): Promise<Ty
   const endpoints = ids.map((_, i) => `n${i + 1}:2379`);
   const variables = new Map<string, string>();
   ids.forEach((id, i) => void variables.set(`m${i}`, id).set(`follower${i - 1}Id`, id));
-  const typist = new Typist(page, endpoints, variables);
+  const player = new SessionPlayer(page, endpoints, variables);
   for (const [i, step] of session.steps.entries()) {
-    const expected = session.records[typist.records.length];
-    await typist.play(step, expected?.exit !== 0 && expected?.exit !== null, i);
+    const expected = session.records[player.records.length];
+    await player.play(step, expected?.exit !== 0 && expected?.exit !== null, i);
   }
-  return { ...session, head: { endpoints, members: ids }, records: typist.records };
+  return { ...session, head: { endpoints, members: ids }, records: player.records };
 }
 
-class Typist {
+class SessionPlayer {
   readonly records: TypedRecord[] = [];
   readonly #page: Page;
   readonly #endpoints: readonly string[];
   readonly #variables: Map<string, string>;
   /** Background commands by name, with their tabs. */
-  readonly #background = new Map<string, { readonly tab: Locator; readonly step: TypedStep; readonly shownBefore: number }>();
+  readonly #background = new Map<string, { readonly tab: Locator; readonly step: TypedStep; readonly previousLine: number }>();
 
   constructor(page: Page, endpoints: readonly string[], variables: Map<string, string>) {
     this.#page = page;
@@ -112,13 +115,13 @@ class Typist {
   }
 
   async #run(step: TypedStep, failing: boolean): Promise<void> {
-    await this.#choose(step);
-    const shownBefore = await this.#lastLineNumber();
+    await this.#chooseEndpoint(step);
+    const previousLine = await this.#lastLineNumber();
     await typeLine(this.#page, this.#line(step));
-    await this.#feed(step.stdin);
-    if (await this.#reads()) await prompt(this.#page).press('Control+d');
+    await this.#typeStdin(step.stdin);
+    if (await this.#isReadingStdin()) await prompt(this.#page).press('Control+d');
     await this.#advanceUntilDone();
-    await this.#record(step, shownBefore, failing);
+    await this.#record(step, previousLine, failing);
     if (typeof step.endpoints === 'number') await chooseEndpoint(this.#page, 'n1');
   }
 
@@ -127,83 +130,83 @@ class Typist {
     await newSessionButton(this.#page).click();
     const tab = this.#page.getByRole('tab', { selected: true }).and(this.#page.locator('[data-client]'));
     const client = await tab.getAttribute('data-client');
-    await this.#choose(step);
-    const shownBefore = await this.#lastLineNumber();
+    await this.#chooseEndpoint(step);
+    const previousLine = await this.#lastLineNumber();
     await typeLine(this.#page, this.#line(step));
-    await this.#feed(step.stdin);
+    await this.#typeStdin(step.stdin);
     await advanceBy(this.#page, (step.waitMs ?? 400) * MS);
-    this.#background.set(step.name ?? '', { tab: this.#page.locator(`[role="tab"][data-client="${client}"]`), step, shownBefore });
-    await this.#toFirst();
+    this.#background.set(step.name ?? '', { tab: this.#page.locator(`[role="tab"][data-client="${client}"]`), step, previousLine });
+    await this.#activateFirstTab();
   }
 
   async #write(name: string, text: string): Promise<void> {
-    await this.#activate(this.#runningAs(name).tab);
-    await this.#feed(text);
+    await this.#activate(this.#backgroundCommand(name).tab);
+    await this.#typeStdin(text);
     await advanceBy(this.#page, 300 * MS);
-    await this.#toFirst();
+    await this.#activateFirstTab();
   }
 
   async #stop(name: string, { closeStdin, waitMs = 300 }: TypedStep, failing: boolean): Promise<void> {
-    const { tab, step, shownBefore } = this.#runningAs(name);
+    const { tab, step, previousLine } = this.#backgroundCommand(name);
     this.#background.delete(name);
     await advanceBy(this.#page, waitMs * MS);
     await this.#activate(tab);
     await prompt(this.#page).press(closeStdin === true ? 'Control+d' : 'Control+c');
     await this.#advanceUntilDone();
-    await this.#record(step, shownBefore, failing);
+    await this.#record(step, previousLine, failing);
     await this.#page.getByRole('button', { name: /^Close / }).click();
-    await this.#toFirst();
+    await this.#activateFirstTab();
   }
 
   async #curl(http: NonNullable<TypedStep['http']>): Promise<void> {
     const body = http.raw === true ? String(http.body) : JSON.stringify(http.body);
     const data = http.body === undefined ? '' : ` -d ${quoteWord(body)}`;
     const method = http.method ?? (http.body === undefined ? 'POST' : undefined);
-    const verb = method === undefined ? '' : ` -X ${method}`;
-    const shownBefore = await this.#lastLineNumber();
-    await typeLine(this.#page, `curl -sN${verb} http://${this.#endpoints[0]}${http.path}${data}`);
+    const methodFlag = method === undefined ? '' : ` -X ${method}`;
+    const previousLine = await this.#lastLineNumber();
+    await typeLine(this.#page, `curl -sN${methodFlag} http://${this.#endpoints[0]}${http.path}${data}`);
     if (http.streamMs !== undefined) {
       await advanceBy(this.#page, http.streamMs * MS);
       await prompt(this.#page).press('Control+c');
     }
     await this.#advanceUntilDone();
-    const printed = await this.#printed(shownBefore);
+    const printed = await this.#printed(previousLine);
     this.records.push({ http: { ...http, body }, response: printed.stdout });
   }
 
-  #fill(text: string): string {
+  #expandVariables(text: string): string {
     return text.replace(/\{\{(\w+)\}\}/g, (whole, name: string) => this.#variables.get(name) ?? whole);
   }
 
   /** The command line: environment variables, then the quoted arguments. */
   #line({ args = [], env = {}, endpoints }: TypedStep): string {
-    const aboutAll = args.some((word) => word === 'endpoint' || word === 'move-leader' || word === 'defrag');
-    const all = endpoints === 'all' || (endpoints === undefined && aboutAll);
+    const usesAllEndpoints = args.some((word) => word === 'endpoint' || word === 'move-leader' || word === 'defrag');
+    const all = endpoints === 'all' || (endpoints === undefined && usesAllEndpoints);
     const variables = { ...(all ? { ETCDCTL_ENDPOINTS: this.#endpoints.join(',') } : {}), ...env };
     const before = Object.entries(variables).map(([name, value]) => `${name}=${quoteWord(value)}`);
-    return [...before, ...args.map((word) => quoteWord(this.#fill(word)))].join(' ');
+    return [...before, ...args.map((word) => quoteWord(this.#expandVariables(word)))].join(' ');
   }
 
-  async #choose({ endpoints }: TypedStep): Promise<void> {
+  async #chooseEndpoint({ endpoints }: TypedStep): Promise<void> {
     if (typeof endpoints === 'number' && endpoints > 0) await chooseEndpoint(this.#page, `n${endpoints + 1}`);
   }
 
   /** Types lines into a command for as long as it reads standard input. */
-  async #feed(text: string | undefined): Promise<void> {
+  async #typeStdin(text: string | undefined): Promise<void> {
     for (const line of text?.split('\n').slice(0, -1) ?? []) {
-      if (!(await this.#reads())) return;
+      if (!(await this.#isReadingStdin())) return;
       await typeLine(this.#page, line);
     }
   }
 
-  async #reads(): Promise<boolean> {
+  async #isReadingStdin(): Promise<boolean> {
     return this.#page.getByRole('button', { name: 'End the input (Ctrl-D)' }).isVisible();
   }
 
   /** Advances time until the active session's command has ended. */
   async #advanceUntilDone(): Promise<void> {
-    const isFree = () => document.querySelector('[data-region="prompt"][data-busy]') === null;
-    await advanceUntil(this.#page, isFree, { within: 60 * SECOND });
+    const isIdle = () => document.querySelector('[data-region="prompt"][data-busy]') === null;
+    await advanceUntil(this.#page, isIdle, { within: 60 * SECOND });
   }
 
   async #activate(tab: Locator): Promise<void> {
@@ -212,14 +215,14 @@ class Typist {
     await expect(prompt(this.#page)).toBeFocused();
   }
 
-  #toFirst(): Promise<void> {
+  #activateFirstTab(): Promise<void> {
     return this.#activate(this.#page.locator('[role="tab"][data-client]').first());
   }
 
-  #runningAs(name: string) {
-    const one = this.#background.get(name);
-    if (one === undefined) throw new Error(`no background command is named ${name}`);
-    return one;
+  #backgroundCommand(name: string) {
+    const command = this.#background.get(name);
+    if (command === undefined) throw new Error(`no background command is named ${name}`);
+    return command;
   }
 
   #lines(): Locator {
@@ -231,7 +234,9 @@ class Typist {
     return this.#lines().evaluateAll((all) => Number(all.at(-1)?.getAttribute('data-line') ?? 0));
   }
 
-  async #printed(shownBefore: number): Promise<{ readonly stdout: string; readonly stderr: string; readonly isCut: boolean }> {
+  async #printed(
+    previousLine: number,
+  ): Promise<{ readonly stdout: string; readonly stderr: string; readonly isInterrupted: boolean }> {
     const lines = await this.#lines().evaluateAll((all) =>
       all.map((line) => ({
         kind: line.getAttribute('data-kind'),
@@ -239,23 +244,23 @@ class Typist {
         text: line.textContent ?? '',
       })),
     );
-    const added = lines.flatMap(({ kind, number, text }) => (number > shownBefore ? [{ kind, text }] : []));
-    const on = (kind: string) => added.flatMap((line) => (line.kind === kind ? [`${line.text}\n`] : [])).join('');
-    return { stdout: on('stdout'), stderr: on('stderr'), isCut: added.some(({ kind }) => kind === 'exit') };
+    const added = lines.flatMap(({ kind, number, text }) => (number > previousLine ? [{ kind, text }] : []));
+    const textOf = (kind: string) => added.flatMap((line) => (line.kind === kind ? [`${line.text}\n`] : [])).join('');
+    return { stdout: textOf('stdout'), stderr: textOf('stderr'), isInterrupted: added.some(({ kind }) => kind === 'exit') };
   }
 
-  async #record(step: TypedStep, shownBefore: number, failing: boolean): Promise<void> {
-    const { stdout, stderr, isCut } = await this.#printed(shownBefore);
-    const args = (step.args ?? []).map((word) => this.#fill(word));
+  async #record(step: TypedStep, previousLine: number, failing: boolean): Promise<void> {
+    const { stdout, stderr, isInterrupted } = await this.#printed(previousLine);
+    const args = (step.args ?? []).map((word) => this.#expandVariables(word));
     for (const [name, pattern] of Object.entries(step.capture ?? {}))
       this.#variables.set(name, new RegExp(pattern, 'm').exec(stdout)?.[1] ?? `UNCAPTURED_${name}`);
-    const exit = isCut ? { exit: null, signal: 'SIGINT' } : { exit: failing ? await this.#status() : 0 };
+    const exit = isInterrupted ? { exit: null, signal: 'SIGINT' } : { exit: failing ? await this.#status() : 0 };
     this.records.push({ args, stdout, stderr, ...exit });
   }
 
   async #status(): Promise<number> {
-    const shownBefore = await this.#lastLineNumber();
+    const previousLine = await this.#lastLineNumber();
     await typeLine(this.#page, 'echo $?');
-    return Number((await this.#printed(shownBefore)).stdout);
+    return Number((await this.#printed(previousLine)).stdout);
   }
 }

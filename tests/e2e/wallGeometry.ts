@@ -22,24 +22,24 @@ export async function wallBetween(page: Page, side: readonly number[]): Promise<
       const member = Number(mark.getAttribute('data-stage-member'));
       return { member, x: circle.x + circle.width / 2, y: circle.y + circle.height / 2 };
     });
-    const middle = (points: readonly { x: number; y: number }[]) => ({
+    const centroid = (points: readonly { x: number; y: number }[]) => ({
       x: points.reduce((sum, { x }) => sum + x, 0) / points.length,
       y: points.reduce((sum, { y }) => sum + y, 0) / points.length,
     });
     const near = centres.filter(({ member }) => side.includes(member));
     const far = centres.filter(({ member }) => !side.includes(member));
-    const [a, b] = [middle(near), middle(far)];
+    const [a, b] = [centroid(near), centroid(far)];
     const length = Math.hypot(a.x - b.x, a.y - b.y);
     const across = { x: (a.x - b.x) / length, y: (a.y - b.y) / length };
     const along = { x: -across.y, y: across.x };
     const depth = ({ x, y }: { x: number; y: number }) => x * across.x + y * across.y;
     const [front, back] = [Math.min(...near.map(depth)), Math.max(...far.map(depth))];
     if (front <= back) throw new Error('no straight line separates these members');
-    const on = (shift: number, distance: number) => {
+    const pointAt = (shift: number, distance: number) => {
       const d = (front + back) / 2 + shift - depth(a);
       return { x: a.x + across.x * d + along.x * distance, y: a.y + across.y * d + along.y * distance };
     };
-    const inside = ({ x, y }: { x: number; y: number }) =>
+    const isInside = ({ x, y }: { x: number; y: number }) =>
       x > box.left + 4 && x < box.right - 4 && y > box.top + 4 && y < box.bottom - 4;
     const isEmpty = (point: { x: number; y: number }) => {
       const hit = document.elementFromPoint(point.x, point.y);
@@ -48,10 +48,10 @@ export async function wallBetween(page: Page, side: readonly number[]): Promise<
       );
     };
     for (const shift of [0, 10, -10, 20, -20]) {
-      const ends = [1, -1].map((way) => {
+      const ends = [1, -1].map((direction) => {
         for (let distance = 1_500; distance > 0; distance -= 4) {
-          const point = on(shift, way * distance);
-          if (inside(point) && isEmpty(point)) return point;
+          const point = pointAt(shift, direction * distance);
+          if (isInside(point) && isEmpty(point)) return point;
         }
         return undefined;
       });
