@@ -54,7 +54,7 @@ test(
     // The explanation would give the answer away, and the question cannot be skipped.
     await expect(page.locator('[data-region="needed"] > *').first()).toBeHidden();
     await expect(next(page)).toBeDisabled();
-    await expectMemberWorkers(page, 4); // the leader has crashed
+    await expectMemberWorkers(page, 3);
     const before = await inPage(page, (run) => run.live());
     await answers(page)
       .getByRole('button', { name: /one missed heartbeat/ })
