@@ -20,7 +20,16 @@ import {
   stageMember,
   typeLine,
 } from './helpers.ts';
-import { actionBar, actionButton, backToLiveButton, chooseEndpoint, memberMenu, newSessionButton, timeline } from './navigation.ts';
+import {
+  actionBar,
+  actionButton,
+  backToLiveButton,
+  chooseEndpoint,
+  memberMenu,
+  newSessionButton,
+  openConsole,
+  timeline,
+} from './navigation.ts';
 import { replayInNode } from './replayInNode.ts';
 import { wallBetween } from './wallGeometry.ts';
 
@@ -37,6 +46,7 @@ test('a partition, a stale leader, a crash, a restart, and the past', MEMBER_WOR
   const others = [1, 2, 3, 4, 5].filter((member) => member !== leader && member !== follower);
 
   await test.step('a third session watches the key through the follower', async () => {
+    await openConsole(page);
     await newSessionButton(page).click();
     await expect(sessionTab(page, 3)).toHaveAttribute('aria-selected', 'true');
     await chooseEndpoint(page, `n${follower}`);

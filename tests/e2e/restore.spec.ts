@@ -102,7 +102,7 @@ test('a restored cluster has the same hashes, and the previous cluster can be br
 
   await test.step('it elects a leader, and has the hashes of the original', async () => {
     await advanceUntil(page, (run) => run.frame().members.some((member) => member.role === 'leader'));
-    await expectMemberWorkers(page, 3);
+    await expectMemberWorkers(page, 3 + 5); // the previous cluster is kept, paused
     await advanceBy(page, SECOND);
     expect(await hashes(page)).toEqual(before.hashes.slice(0, 3));
     expect(await idOfCluster(page)).not.toBe(before.id);
