@@ -8,7 +8,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { gradedOf, judgeSubmission } from '../../../src/assignments/index.ts';
 import { DRILLS, SCENES } from '../../../src/lessons/index.ts';
-import { readRun } from '../../../src/runs/index.ts';
+import { readRunFile } from '../../../src/runs/index.ts';
 import type { AppServices } from '../../../src/ui/core/appContext.tsx';
 import { enterAssignment, leaveAssignment } from '../../../src/ui/learn/assignments/currentAssignment.ts';
 import { openAttempt } from '../../../src/ui/learn/assignments/grading/openAttempt.ts';
@@ -36,7 +36,7 @@ const openTask = async (app: AppServices, index: number) => (await enterAssignme
 
 /** How each is opened, and the activity that results. */
 const ACTIVITIES: Readonly<Record<string, readonly [(app: AppServices) => unknown, { type: string; [field: string]: unknown }]>> = {
-  file: [(app) => importRun(app, 'a.json', readRun({ format: 'etcdscope run 1', scenario: { members: 1 } })), { type: 'free' }],
+  file: [(app) => importRun(app, 'a.json', readRunFile('{"format":"etcdscope run 1","scenario":{"members":1}}')), { type: 'free' }],
   reset: [(app) => resetCluster(app, 1), { type: 'free' }],
   scene: [(app) => openContent(app, { kind: 'scene', id: SCENE }), { type: 'scene', task: SCENE }],
   drill: [(app) => openContent(app, { kind: 'drill', id: DRILLS[0]?.id ?? '' }), { type: 'scene' }],

@@ -1,11 +1,10 @@
 /** Turns a group of the command table into the items of a menu. */
 
 import type { MenuItem } from '../../components/popups/Menu.tsx';
-import type { MenuId } from '../../core/slots.ts';
 import { type Command, type CommandContext, commandsOf, runCommand } from './command.ts';
 import { MENUS } from './commandTable.ts';
 
-export function menuItemsOf(menu: MenuId, context: CommandContext): readonly MenuItem[] {
+export function menuItemsOf(menu: keyof typeof MENUS, context: CommandContext): readonly MenuItem[] {
   const itemsOf = (commands: readonly Command[]): readonly MenuItem[] =>
     commands.map((command, i) => {
       const { id, text, note, chosen, isToggle = false, keys, section, submenu } = command;

@@ -127,7 +127,7 @@ test('in every lesson, a committed answer unlocks the steps up to the next quest
       lesson,
       copyOf: id,
       number: 1,
-      TasksButton: () => undefined,
+      backToTasks: { id: 'backToTasks', label: () => '', run: undefined },
       answers: () => given,
       commit: (question, answer) => given.splice(question, 1, answer),
       onStep: () => {},

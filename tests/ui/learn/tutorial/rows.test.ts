@@ -12,13 +12,12 @@ import { compileGoal, factsOf, holds } from '../../../../src/lessons/index.ts';
 import { readRun, writeRun } from '../../../../src/runs/index.ts';
 import type { AppServices } from '../../../../src/ui/core/appContext.tsx';
 import { tutorialRowOf } from '../../../../src/ui/core/stores/activity.ts';
-import { openRow } from '../../../../src/ui/learn/tutorial/openRow.ts';
+import { endTutorial, openRow } from '../../../../src/ui/learn/tutorial/openRow.ts';
 import { enteredCount, offerCommand, runCommand } from '../../../../src/ui/learn/tutorial/rowCommands.ts';
 import { exerciseOf } from '../../../../src/ui/learn/tutorial/rows/row.ts';
 import { ROWS } from '../../../../src/ui/learn/tutorial/rows/table.ts';
 import { loadTutorialRow } from '../../../../src/ui/learn/tutorial/storedProgress.ts';
 import { exportWholeRun } from '../../../../src/ui/persistence/importExport/exportRun.ts';
-import { endTutorial } from '../../../../src/ui/session/recentRuns/endTutorial.ts';
 import { jsonLine } from '../../../../src/view/index.ts';
 import { EXPECTATIONS, type Expectation } from './expectations.ts';
 import { consolesOf, createInlineApp, pass, printed } from './inlineApp.ts';
@@ -117,7 +116,7 @@ test('on a phone, every row shows its view, also when walking backwards, and lea
     changePageState(app);
     await expectOpened(app, number, true);
   }
-  endTutorial(app, 'own');
+  endTutorial(app);
   expect(viewsOf(app, true)).toEqual([]);
   expect(loadTutorialRow(app.recent.getState().infoOf(app.runs.getState().run).id)).toBeUndefined();
   await expectOpened(app, 1, true);
