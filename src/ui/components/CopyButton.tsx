@@ -1,6 +1,6 @@
 /** A button that copies a field's text to the clipboard and confirms it in its label. */
 import { type Ref, type RefObject, useState } from 'react';
-import controls from './controls.module.css';
+import { Button } from './Button.tsx';
 import { copyFieldToClipboard } from './copyToClipboard.ts';
 
 interface CopyButtonProps {
@@ -14,14 +14,12 @@ interface CopyButtonProps {
 export function CopyButton({ ref, field, text, labels }: CopyButtonProps) {
   const [copied, setCopied] = useState<string>();
   return (
-    <button
+    <Button
       ref={ref}
-      type="button"
-      className={controls.button}
-      data-kind="primary"
+      kind="primary"
       onClick={() => void copyFieldToClipboard(field.current).then((isDone) => setCopied(isDone ? text : undefined))}
     >
       <span aria-live="polite">{copied === text ? labels.copied : labels.copy}</span>
-    </button>
+    </Button>
   );
 }

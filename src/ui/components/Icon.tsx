@@ -5,6 +5,8 @@ const LINES = {
   link: 'M6 10l4-4M7 4.2l1-1a3.2 3.2 0 0 1 4.8 4.8l-1 1M9 11.8l-1 1A3.2 3.2 0 0 1 3.2 8l1-1',
   help: 'M6 6a2 2 0 1 1 2.6 2c-.5.2-.6.6-.6 1.3M8 12v.1',
   down: 'M4 6l4 4 4-4',
+  previous: 'M10 3.5L5.5 8l4.5 4.5',
+  next: 'M6 3.5L10.5 8L6 12.5',
   close: 'M4 4l8 8M12 4l-8 8',
   check: 'M3 8.4l3.4 3.4L13 4.6',
   send: 'M8 10V2.5M5 5l3-3l3 3M3 8.5v5h10v-5',
@@ -34,8 +36,10 @@ const ACTIONS = {
   start: 'M9 2.5V8.5M5.2 4.8A6 6 0 1 0 12.8 4.8',
 } as const;
 
-type IconName = keyof typeof LINES | keyof typeof SOLID;
+export type IconName = keyof typeof LINES | keyof typeof SOLID;
 export type ActionBarIconName = keyof typeof ACTIONS;
+
+const STROKE_WIDTHS: Partial<Record<IconName, number>> = { pause: 2.4, more: 2.4, previous: 1.8, next: 1.8 };
 
 export function Icon({ name }: { readonly name: IconName }) {
   const solid = name in SOLID;
@@ -46,7 +50,7 @@ export function Icon({ name }: { readonly name: IconName }) {
         d={path}
         fill={solid ? 'currentColor' : 'none'}
         stroke="currentColor"
-        strokeWidth={name === 'pause' || name === 'more' ? 2.4 : 1.5}
+        strokeWidth={STROKE_WIDTHS[name] ?? 1.5}
         strokeLinecap="round"
         strokeLinejoin="round"
       />

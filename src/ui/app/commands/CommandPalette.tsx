@@ -2,7 +2,7 @@
 import { Autocomplete } from '@base-ui/react/autocomplete';
 import { useMemo, useRef } from 'react';
 import { commandMessages, LANGUAGES, type Language, loadMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { CloseButton } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -71,16 +71,7 @@ export function CommandPalette({ query }: OverlayProps['palette']) {
             <Icon name="search" />
             <Autocomplete.Input ref={input} aria-labelledby="palette-title" placeholder={text.placeholder} />
           </div>
-          <button
-            type="button"
-            className={`${controls.button} ${styles.close}`}
-            data-kind="quiet"
-            data-icon="only"
-            aria-label={text.close}
-            onClick={close}
-          >
-            <Icon name="close" />
-          </button>
+          <CloseButton className={styles.close} label={text.close} onClick={close} />
           <Autocomplete.Empty className={styles.empty}>{text.nothing}</Autocomplete.Empty>
           <Autocomplete.List className={styles.list} aria-labelledby="palette-title">
             {(entry: PaletteEntry) => (

@@ -13,6 +13,7 @@ import {
   type SettingFlag,
   settingsOf,
 } from '../../../workers/index.ts';
+import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
@@ -117,12 +118,10 @@ export function ClusterSettingsDialog() {
             {values['pre-vote'] === 'false' && values['check-quorum'] === 'false' && <p>{texts.bothOff}</p>}
             {refusal !== undefined && <p>{refusal === 'unchanged' ? texts.unchanged : texts.refusal(refusal)}</p>}
           </div>
-          <button type="button" className={controls.button} data-kind="quiet" onClick={() => change(settingsOf(defaults))}>
+          <Button kind="quiet" onClick={() => change(settingsOf(defaults))}>
             {texts.defaults}
-          </button>
-          <button type="button" className={controls.button} onClick={compare}>
-            {texts.compare}
-          </button>
+          </Button>
+          <Button onClick={compare}>{texts.compare}</Button>
           <button type="submit" className={controls.button} data-kind="primary">
             {texts.start}
           </button>

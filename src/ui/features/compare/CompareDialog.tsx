@@ -1,6 +1,7 @@
 /** Dialog that compares two runs side by side (stacked on a phone), with a shared playhead and their first difference marked. */
 import { type KeyboardEvent, useEffect, useRef, useSyncExternalStore } from 'react';
 import { compareMessages } from '../../../i18n/index.ts';
+import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -35,16 +36,7 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
     >
       <header className={styles.bar}>
         {isOpen ? <PlaybackControls opened={opened} /> : <LoadingProgress progress={opened} />}
-        <button
-          type="button"
-          className={controls.button}
-          data-icon="only"
-          data-kind="quiet"
-          aria-label={messages.close}
-          onClick={close}
-        >
-          <Icon name="close" />
-        </button>
+        <CloseButton label={messages.close} onClick={close} />
       </header>
       {isOpen && sameActions !== undefined && <OutcomeSummary comparison={opened} adapted={sameActions} />}
       {isOpen && violation !== undefined && <RestoredSummary comparison={opened} violation={violation} />}
@@ -109,45 +101,18 @@ function PlaybackControls({ opened: { playback, first } }: { readonly opened: Co
   return (
     <>
       <fieldset className={controls.group} aria-label={allMessages.chrome.playback}>
-        <button
-          type="button"
-          className={controls.button}
-          data-icon="only"
-          aria-label={allMessages.chrome.stepBack}
-          onClick={playback.stepBack}
-        >
-          <Icon name="back" />
-        </button>
-        <button
-          ref={play}
-          type="button"
-          className={controls.button}
-          data-kind="primary"
-          onClick={() => (isPlaying ? playback.pause() : playback.play())}
-        >
+        <IconButton icon="back" label={allMessages.chrome.stepBack} onClick={playback.stepBack} />
+        <Button ref={play} kind="primary" onClick={() => (isPlaying ? playback.pause() : playback.play())}>
           <Icon name={isPlaying ? 'pause' : 'play'} />
           {isPlaying ? allMessages.chrome.pause : allMessages.chrome.play}
-        </button>
-        <button
-          type="button"
-          className={controls.button}
-          data-icon="only"
-          aria-label={allMessages.chrome.step}
-          onClick={playback.step}
-        >
-          <Icon name="step" />
-        </button>
+        </Button>
+        <IconButton icon="step" label={allMessages.chrome.step} onClick={playback.step} />
       </fieldset>
       <time className={styles.clock}>{formatClock(now)}</time>
-      <button
-        type="button"
-        className={controls.button}
-        disabled={first === undefined}
-        onClick={() => first !== undefined && playback.seek(first)}
-      >
+      <Button disabled={first === undefined} onClick={() => first !== undefined && playback.seek(first)}>
         {first === undefined ? messages.same : messages.first}
         {first !== undefined && <time className={styles.first}>{formatClock(first)}</time>}
-      </button>
+      </Button>
       <output className={styles.differing}>{describeDifferences(messages, differing)}</output>
       <input
         className={styles.slider}

@@ -2,9 +2,8 @@
 import { useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { externalClientsBarMessages } from '../../../i18n/index.ts';
+import { Button, CloseButton } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
-import controls from '../../components/controls.module.css';
-import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../core/hooks.ts';
 import type { PortBridge } from '../../core/stores/pageState.ts';
@@ -25,17 +24,7 @@ export function ExternalClientsBar() {
       {bridge.ports.length > 0 &&
         !bridge.isLost &&
         (bridge.budgetLevel === 'none' ? <RestartButton /> : <SlowPlaybackToggle bridge={bridge} />)}
-      <button
-        type="button"
-        className={controls.button}
-        data-kind="quiet"
-        data-icon="only"
-        aria-label={messages.close}
-        title={messages.close}
-        onClick={bridge.close}
-      >
-        <Icon name="close" />
-      </button>
+      <CloseButton label={messages.close} title={messages.close} onClick={bridge.close} />
     </section>
   );
 }
@@ -56,15 +45,14 @@ function RestartButton() {
   const messages = externalClientsBarMessages(useMessages());
   const services = useApp();
   return (
-    <button
-      type="button"
-      className={`${controls.button} ${styles.watch}`}
-      data-kind="primary"
+    <Button
+      className={styles.watch}
+      kind="primary"
       title={messages.continueNote}
       onClick={() => void restartFromSnapshot(services)}
     >
       {messages.continueInNewCluster}
-    </button>
+    </Button>
   );
 }
 
@@ -73,14 +61,13 @@ function SlowPlaybackToggle({ bridge: { speed, setSlowMotion } }: { readonly bri
   const messages = externalClientsBarMessages(useMessages());
   const isWatched = speed === 'auto';
   return (
-    <button
-      type="button"
-      className={`${controls.button} ${styles.watch}`}
+    <Button
+      className={styles.watch}
       title={isWatched ? undefined : messages.slowMotionNote}
       onClick={() => setSlowMotion(!isWatched)}
     >
       {isWatched ? messages.backToRealTime : messages.slowMotion}
-    </button>
+    </Button>
   );
 }
 

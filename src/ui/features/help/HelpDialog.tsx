@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { helpMessages, legendMessages } from '../../../i18n/index.ts';
 import { autoSpeedOf, topLeader } from '../../../view/index.ts';
 import type { Scenario } from '../../../workers/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button, CloseButton } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { GlossaryList } from '../../components/glossary/GlossaryList.tsx';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
@@ -31,16 +31,7 @@ export function HelpDialog() {
         <h2 id="help-title" className={styles.title}>
           {help.title}
         </h2>
-        <button
-          type="button"
-          className={controls.button}
-          data-kind="quiet"
-          data-icon="only"
-          aria-label={help.close}
-          onClick={close}
-        >
-          <Icon name="close" />
-        </button>
+        <CloseButton label={help.close} onClick={close} />
       </header>
       <p className={styles.lead}>
         <GlossaryText>{help.etcd}</GlossaryText>{' '}
@@ -109,9 +100,9 @@ function FirstStep() {
     <HelpItem mark={<HelpIcon name="stop" />}>
       <span className={styles.step}>{help.first}</span>
       {mayAct && (
-        <button type="button" className={controls.button} data-kind="primary" onClick={stopLeader}>
+        <Button kind="primary" onClick={stopLeader}>
           {messages.chrome.stopLeader}
-        </button>
+        </Button>
       )}
     </HelpItem>
   );
@@ -123,9 +114,7 @@ function TutorialItem() {
   const { overlay } = useApp();
   return (
     <HelpItem mark={<Icon name="check" />}>
-      <button type="button" className={controls.button} onClick={() => overlay.getState().open('tutorial')}>
-        {persistence.tutorial}
-      </button>
+      <Button onClick={() => overlay.getState().open('tutorial')}>{persistence.tutorial}</Button>
     </HelpItem>
   );
 }

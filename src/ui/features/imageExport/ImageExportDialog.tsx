@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { imageExportMessages } from '../../../i18n/index.ts';
 import type { Run } from '../../../workers/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import type { DisplayList } from '../../components/image/displayList.ts';
@@ -194,16 +194,16 @@ function ExportButtons({ picture, isStale, outputWidth, name }: ExportButtonsPro
         {outcome === 'failed' ? messages.failed : messages.svgNote}
       </p>
       {'ClipboardItem' in window && 'clipboard' in navigator && (
-        <button type="button" className={controls.button} disabled={isStale} onClick={copy}>
+        <Button disabled={isStale} onClick={copy}>
           {outcome === 'copied' ? messages.copied : messages.copy}
-        </button>
+        </Button>
       )}
-      <button type="button" className={controls.button} disabled={isStale} onClick={saveSvg}>
+      <Button disabled={isStale} onClick={saveSvg}>
         {messages.svg}
-      </button>
-      <button type="button" className={controls.button} data-kind="primary" disabled={isStale} onClick={savePng}>
+      </Button>
+      <Button kind="primary" disabled={isStale} onClick={savePng}>
         {messages.png}
-      </button>
+      </Button>
     </footer>
   );
 }

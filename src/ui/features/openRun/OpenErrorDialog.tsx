@@ -1,8 +1,8 @@
 /** The dialog that explains why a run link or file could not be opened. */
 
 import { formatRunReadError, shareMessages } from '../../../i18n/index.ts';
+import { Button } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
-import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import styles from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -38,14 +38,10 @@ export function OpenErrorDialog({ name, error }: OverlayProps['openError']) {
         )}
         <p className={styles.note}>{text.unchanged}</p>
         <footer className={styles.foot}>
-          {name !== '' && (
-            <button type="button" className={controls.button} onClick={another}>
-              {messages.snapshotRestore.another}
-            </button>
-          )}
-          <button type="button" className={controls.button} data-kind="primary" onClick={close}>
+          {name !== '' && <Button onClick={another}>{messages.snapshotRestore.another}</Button>}
+          <Button kind="primary" onClick={close}>
             {text.close}
-          </button>
+          </Button>
         </footer>
       </div>
     </Dialog>

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import { shareMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useBranches, useRun } from '../../core/hooks.ts';
@@ -41,9 +41,7 @@ export function ReplayProgress() {
       <progress id="on-its-way" max={run.openAt} value={live} />
       <p>
         <span className={styles.clock}>{messages.openingAt(formatClock(live), formatClock(run.openAt))}</span>
-        <button type="button" className={controls.button} onClick={pendingBranch?.cancel ?? cancelOpening}>
-          {messages.cancel}
-        </button>
+        <Button onClick={pendingBranch?.cancel ?? cancelOpening}>{messages.cancel}</Button>
       </p>
     </div>
   );

@@ -1,7 +1,6 @@
 /** Lists the edited runs that were replaced or whose tab was closed. One click opens one. */
 import { savedRunsMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
-import { Icon } from '../../components/Icon.tsx';
+import { IconButton } from '../../components/Button.tsx';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
@@ -39,17 +38,13 @@ export function RecentRunList({ library }: { readonly library: SavedRuns }) {
                   </span>
                 </span>
               </button>
-              <button
-                type="button"
-                className={controls.button}
-                data-kind="quiet"
-                data-icon="only"
-                aria-label={messages.exportRecent(name)}
+              <IconButton
+                icon="download"
+                kind="quiet"
+                label={messages.exportRecent(name)}
                 title={messages.export}
                 onClick={() => void library.exportRecent(run)}
-              >
-                <Icon name="download" />
-              </button>
+              />
             </li>
           );
         })}

@@ -1,7 +1,7 @@
 /** A row in the list of saved runs: a click opens the run, and its menu has the other operations. A deleted row shows Undo. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { savedRunsMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../components/popups/Menu.tsx';
 import { UnsafeLabel } from '../../components/unsafe/UnsafeLabel.tsx';
@@ -120,9 +120,9 @@ function Deleted({ name, onUndo }: { readonly name: string; readonly onUndo: () 
   return (
     <li className={styles.deleted} role="status">
       <span>{messages.deleted(name)}</span>
-      <button ref={undo} type="button" className={controls.button} onClick={onUndo}>
+      <Button ref={undo} onClick={onUndo}>
         {messages.undo}
-      </button>
+      </Button>
     </li>
   );
 }

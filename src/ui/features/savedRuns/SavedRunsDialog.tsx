@@ -1,6 +1,7 @@
 /** The "Saved runs" dialog: saves the current run under a name, lists saved and recent runs, and imports dropped files. */
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { formatRunReadError, savedRunsMessages } from '../../../i18n/index.ts';
+import { Button } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -38,9 +39,7 @@ export function SavedRunsDialog() {
             <span className={hasUnsavedWork ? styles.error : undefined}>
               {hasUnsavedWork ? messages.autosaveFailed : messages.mayEvict}
             </span>
-            <button type="button" className={controls.button} onClick={() => void library.exportAll()}>
-              {messages.exportAll}
-            </button>
+            <Button onClick={() => void library.exportAll()}>{messages.exportAll}</Button>
           </p>
         )}
         {Array.isArray(summaries) && saved.length === 0 && !hasRuns && <p className={styles.note}>{messages.none}</p>}
@@ -56,14 +55,9 @@ export function SavedRunsDialog() {
         )}
         <RecentRunList library={library} />
         <footer className={styles.foot}>
-          <button
-            type="button"
-            className={controls.button}
-            data-kind="quiet"
-            onClick={() => chooseFile((file) => void add([file]))}
-          >
+          <Button kind="quiet" onClick={() => chooseFile((file) => void add([file]))}>
             {messages.add}
-          </button>
+          </Button>
           <span className={styles.drop}>{messages.drop}</span>
         </footer>
       </div>
@@ -113,14 +107,9 @@ function SaveForm({ library }: { readonly library: Saved }) {
         </button>
       )}
       {(!canSave || isFull) && (
-        <button
-          type="button"
-          className={controls.button}
-          data-kind={canSave ? undefined : 'primary'}
-          onClick={() => void library.download(name)}
-        >
+        <Button kind={canSave ? undefined : 'primary'} onClick={() => void library.download(name)}>
           {messages.export}
-        </button>
+        </Button>
       )}
       {!canSave && <p className={styles.note}>{messages.storageUnavailable}</p>}
     </form>

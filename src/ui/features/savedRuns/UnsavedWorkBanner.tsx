@@ -1,6 +1,6 @@
 /** The banner shown for as long as autosave fails and work is at risk. Its button opens "Saved runs", which exports the work as files. */
 import { savedRunsMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { versionConflict } from '../../persistence/openDatabase.ts';
 import styles from './UnsavedWorkBanner.module.css';
@@ -12,9 +12,7 @@ export function UnsavedWorkBanner() {
   return (
     <div className={styles.banner} role="alert">
       <p>{conflict === undefined ? messages.autosaveFailed : messages.versionConflict[conflict]}</p>
-      <button type="button" className={controls.button} onClick={() => overlay.getState().open('savedRuns')}>
-        {messages.exportRuns}
-      </button>
+      <Button onClick={() => overlay.getState().open('savedRuns')}>{messages.exportRuns}</Button>
     </div>
   );
 }

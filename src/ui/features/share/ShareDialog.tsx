@@ -3,8 +3,8 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { formatRunReadError, shareMessages } from '../../../i18n/index.ts';
 import { runWithChallenge } from '../../../lessons/index.ts';
 import { loadRunFormat, type Run, type RunReadError, type SavedRun, switchesOf } from '../../../workers/index.ts';
+import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
-import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -89,9 +89,7 @@ export function ShareDialog() {
             )}
             {link !== 'tooLong' && <LinkField link={link} />}
             <SaveFileButton moment={start ?? (isWhole ? fromStart : whole)} />
-            <button type="button" className={controls.button} onClick={() => overlay.getState().open('imageExport')}>
-              {messages.exportImage}
-            </button>
+            <Button onClick={() => overlay.getState().open('imageExport')}>{messages.exportImage}</Button>
           </div>
         </div>
       )}
@@ -119,9 +117,7 @@ function SaveFileButton({ moment }: { readonly moment: SavedRun }) {
   const errorText = error && formatRunReadError(allMessages, error);
   return (
     <>
-      <button type="button" className={controls.button} onClick={() => void save().catch(() => actions.reportChunkError())}>
-        {messages.save}
-      </button>
+      <Button onClick={() => void save().catch(() => actions.reportChunkError())}>{messages.save}</Button>
       {errorText !== undefined && (
         <p role="alert">
           {messages.unsaved} {errorText.why} <code>{errorText.where}</code>

@@ -8,6 +8,7 @@ import { utf8Decode } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
 import { restoreFaults } from '../../../view/index.ts';
 import { readRestoreOptions, type SnapshotSummary } from '../../../workers/index.ts';
+import { Button } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -146,9 +147,7 @@ function RestoreForm({
         {`etcdutl snapshot restore backup.db --name=n1 \\\n  --initial-advertise-peer-urls=http://n1:2380 \\\n  --initial-cluster=${urls} \\\n  --initial-cluster-token=${store.token}${flags}`}
       </pre>
       <footer className={notice.foot}>
-        <button type="button" className={controls.button} onClick={onDone}>
-          {labels.cancel}
-        </button>
+        <Button onClick={onDone}>{labels.cancel}</Button>
         <button type="submit" className={controls.button} data-kind="primary">
           {labels.start}
         </button>
@@ -210,12 +209,10 @@ function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
       )}
       <p className={notice.note}>{labels.unchanged}</p>
       <footer className={notice.foot}>
-        <button type="button" className={controls.button} onClick={() => chooseFile((file) => void openFiles(app, [file]))}>
-          {labels.another}
-        </button>
-        <button type="button" className={controls.button} data-kind="primary" onClick={onClose}>
+        <Button onClick={() => chooseFile((file) => void openFiles(app, [file]))}>{labels.another}</Button>
+        <Button kind="primary" onClick={onClose}>
           {labels.close}
-        </button>
+        </Button>
       </footer>
     </div>
   );

@@ -10,6 +10,7 @@ import {
   WORKLOAD_TIMEOUT,
   type Workload,
 } from '../../../view/index.ts';
+import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
@@ -77,11 +78,7 @@ export function WorkloadDialog() {
           </div>
         ))}
         <div className={content.foot}>
-          {current !== undefined && (
-            <button type="button" className={controls.button} onClick={stop}>
-              {messages.stop}
-            </button>
-          )}
+          {current !== undefined && <Button onClick={stop}>{messages.stop}</Button>}
           <button type="submit" className={controls.button} data-kind="primary">
             {current === undefined ? messages.start : messages.apply}
           </button>

@@ -1,7 +1,6 @@
 /** The banner of an open assignment: its title, how many tasks are done, and a button for the task list. */
 import { assignmentMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
-import { Icon } from '../../components/Icon.tsx';
+import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import styles from './AssignmentBar.module.css';
 import type { AssignmentSession } from './assignmentSession.ts';
@@ -25,20 +24,14 @@ function Bar({ session }: { readonly session: AssignmentSession }) {
       <span className={styles.count} role="status">
         {isStored ? texts.doneCount(doneCount, items.length) : texts.notStoredShort}
       </span>
-      <button type="button" className={controls.button} data-action="tasks" onClick={session.showTasks}>
+      <Button data-action="tasks" onClick={session.showTasks}>
         {texts.tasks}
-      </button>
-      <button
-        type="button"
-        className={controls.button}
-        data-kind="quiet"
-        data-icon="only"
-        aria-label={texts.leave}
+      </Button>
+      <CloseButton
+        label={texts.leave}
         title={texts.leave}
         onClick={() => (isStored || window.confirm(texts.confirmLeave)) && void leaveAssignment(app)}
-      >
-        <Icon name="close" />
-      </button>
+      />
     </section>
   );
 }

@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { type Assignment, MAX_ITEMS } from '../../../assignments/index.ts';
 import { assignmentMessages, LANGUAGES } from '../../../i18n/index.ts';
 import { MAX_TITLE_LENGTH } from '../../../workers/index.ts';
+import { Button } from '../../components/Button.tsx';
 import { ChunkError } from '../../components/ChunkError.tsx';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
@@ -94,13 +95,13 @@ export function AssignmentForm({ onCreate }: { readonly onCreate: (assignment: A
       <footer className={styles.foot}>
         <span role="status">{error === undefined ? texts.size(count, minutes) : <b>{error}</b>}</span>
         {(cleared !== undefined || draft !== EMPTY_DRAFT) && (
-          <button type="button" className={controls.button} data-kind="quiet" onClick={() => change(cleared ?? EMPTY_DRAFT)}>
+          <Button kind="quiet" onClick={() => change(cleared ?? EMPTY_DRAFT)}>
             {cleared === undefined ? texts.clear : texts.undoClear}
-          </button>
+          </Button>
         )}
-        <button type="button" className={controls.button} data-kind="primary" onClick={create}>
+        <Button kind="primary" onClick={create}>
           {texts.create}
-        </button>
+        </Button>
       </footer>
     </>
   );

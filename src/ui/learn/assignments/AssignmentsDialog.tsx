@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { Assignment } from '../../../assignments/index.ts';
 import { assignmentMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
@@ -45,16 +45,12 @@ export function AssignmentsDialog() {
             <p className={made.isStored ? content.lead : styles.warning}>{made.isStored ? texts.keepFile : texts.mustKeepFile}</p>
             <p className={content.lead}>{texts.answersInLink}</p>
             <footer className={styles.foot}>
-              <button type="button" className={controls.button} data-kind="quiet" onClick={() => setMade(undefined)}>
+              <Button kind="quiet" onClick={() => setMade(undefined)}>
                 {texts.back}
-              </button>
+              </Button>
               <span />
-              <button type="button" className={controls.button} onClick={() => void openAssignment(app, made.assignment)}>
-                {texts.tryAsStudent}
-              </button>
-              <button type="button" className={controls.button} onClick={() => grade(made.assignment)}>
-                {texts.gradeSubmissions}
-              </button>
+              <Button onClick={() => void openAssignment(app, made.assignment)}>{texts.tryAsStudent}</Button>
+              <Button onClick={() => grade(made.assignment)}>{texts.gradeSubmissions}</Button>
             </footer>
           </>
         )}

@@ -8,6 +8,7 @@ import {
   writeDocumentFile,
 } from '../../../assignments/index.ts';
 import { assignmentMessages, formatDocumentError, shareMessages } from '../../../i18n/index.ts';
+import { Button } from '../../components/Button.tsx';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
@@ -54,9 +55,7 @@ export function DocumentExport({ content }: { readonly content: Assignment | Sub
             <CopyButton field={field} text={link} labels={share} />
           </>
         )}
-        <button type="button" className={controls.button} onClick={save}>
-          {texts.saveFile}
-        </button>
+        <Button onClick={save}>{texts.saveFile}</Button>
       </div>
       {link === undefined && <p className={styles.warning}>{texts.onlyFile}</p>}
       {link !== undefined && link.length > LONG_LINK && <p className={styles.note}>{texts.longLink(link.length)}</p>}

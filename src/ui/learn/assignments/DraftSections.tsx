@@ -3,8 +3,7 @@ import { type ReactNode, useMemo, useState } from 'react';
 import { annotationMessages, assignmentMessages, lessonMessages } from '../../../i18n/index.ts';
 import { challengeOf, DRILLS, LESSONS } from '../../../lessons/index.ts';
 import { MAX_ANSWERS } from '../../../workers/index.ts';
-import controls from '../../components/controls.module.css';
-import { Icon } from '../../components/Icon.tsx';
+import { Button, CloseButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage, useRun, useRunState } from '../../core/hooks.ts';
 import { AnswerFields } from '../../regions/annotations/AnnotationEditor.tsx';
@@ -132,33 +131,21 @@ export function OwnQuestions({ draft: { questions }, onChange }: SectionProps) {
                 inBoth={inBoth}
                 onChange={(text) => change({ ...question, text })}
               />
-              <button
-                type="button"
-                className={controls.button}
-                data-kind="quiet"
-                data-icon="only"
-                aria-label={texts.remove(texts.question(i + 1))}
+              <CloseButton
+                label={texts.remove(texts.question(i + 1))}
                 onClick={() => onChange({ questions: questions.toSpliced(i, 1) })}
-              >
-                <Icon name="close" />
-              </button>
+              />
             </div>
             <AnswerFields draft={question} inBoth={inBoth} onChange={change} />
             <p className={styles.actions}>
-              {question.answers.length < MAX_ANSWERS && (
-                <button type="button" className={controls.button} onClick={() => change(withAnswer(question))}>
-                  {labels.add}
-                </button>
-              )}
+              {question.answers.length < MAX_ANSWERS && <Button onClick={() => change(withAnswer(question))}>{labels.add}</Button>}
               <span className={styles.note}>{texts.checkRight}</span>
             </p>
           </fieldset>
         );
       })}
       <p className={styles.actions}>
-        <button type="button" className={controls.button} onClick={add}>
-          {texts.addQuestion}
-        </button>
+        <Button onClick={add}>{texts.addQuestion}</Button>
         {questions.length > 0 && (
           <label className={styles.choice}>
             <input type="checkbox" checked={inBoth} onChange={(event) => setInBoth(event.currentTarget.checked)} />

@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import { MAX_NAME_LENGTH } from '../../../assignments/index.ts';
 import { assignmentMessages } from '../../../i18n/index.ts';
+import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import content from '../../components/dialogContent.module.css';
 import { useMessages } from '../../core/appContext.tsx';
@@ -53,9 +54,7 @@ export function HandIn({ session, onBack }: { readonly session: AssignmentSessio
       {submission.name !== '' && <DocumentExport content={submission} />}
       <footer className={styles.foot}>
         <span />
-        <button type="button" className={controls.button} onClick={onBack}>
-          {texts.backToTasks}
-        </button>
+        <Button onClick={onBack}>{texts.backToTasks}</Button>
       </footer>
     </>
   );

@@ -2,7 +2,7 @@
 import { useId, useState } from 'react';
 import type { QuestionItem } from '../../../assignments/index.ts';
 import { assignmentMessages, lessonMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { VerdictIcon } from '../../regions/annotations/AnswerButtons.tsx';
@@ -49,15 +49,13 @@ export function QuestionTask({ question: { text, answers }, committed, onCommit 
         </label>
       ))}
       {/* The button stays after the commit, so that it keeps the keyboard focus. */}
-      <button
-        type="button"
-        className={controls.button}
-        data-kind={isCommitted ? 'quiet' : undefined}
+      <Button
+        kind={isCommitted ? 'quiet' : undefined}
         aria-disabled={isCommitted || selected === undefined}
         onClick={() => selected !== undefined && onCommit(selected)}
       >
         {isCommitted ? texts.committed : texts.commit}
-      </button>
+      </Button>
       <span className="visually-hidden" role="status">
         {isCommitted && selected !== undefined && (answers[committed]?.isRight ? right : wrong)}
       </span>

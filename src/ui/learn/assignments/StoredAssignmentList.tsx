@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { Assignment } from '../../../assignments/index.ts';
 import { assignmentMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
@@ -29,11 +29,7 @@ export function StoredAssignmentList({ onShow, onGrade }: StoredAssignmentListPr
       if (assignment === undefined) setUnreadable(digest);
       else use(assignment);
     };
-    return (
-      <button type="button" className={controls.button} onClick={onClick}>
-        {label}
-      </button>
-    );
+    return <Button onClick={onClick}>{label}</Button>;
   };
   const remove = (digest: string) => {
     if (removed !== digest) return setRemoved(digest);
@@ -53,17 +49,15 @@ export function StoredAssignmentList({ onShow, onGrade }: StoredAssignmentListPr
           </div>
           {isOwn ? button(digest, texts.showLink, onShow) : button(digest, texts.open, (each) => openAssignment(app, each))}
           {isOwn && button(digest, texts.grade, onGrade)}
-          <button
-            type="button"
-            className={controls.button}
-            data-kind={removed === digest ? undefined : 'quiet'}
+          <Button
+            kind={removed === digest ? undefined : 'quiet'}
             data-icon={removed === digest ? undefined : 'only'}
             aria-label={removed === digest ? undefined : texts.remove(title || texts.assignment)}
             onClick={() => remove(digest)}
             onBlur={() => setRemoved(undefined)}
           >
             {removed === digest ? texts.confirmRemove : <Icon name="close" />}
-          </button>
+          </Button>
         </li>
       ))}
     </ul>

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { ChallengeItem, LessonItem } from '../../../assignments/index.ts';
 import { assignmentMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
@@ -77,14 +77,9 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
             </ol>
             <footer className={styles.foot}>
               <span role="status">{texts.doneCount(items.length - unfinished.length, items.length)}</span>
-              <button
-                type="button"
-                className={controls.button}
-                data-kind={unfinished.length === 0 ? 'primary' : undefined}
-                onClick={() => setHandingIn(true)}
-              >
+              <Button kind={unfinished.length === 0 ? 'primary' : undefined} onClick={() => setHandingIn(true)}>
                 {texts.handIn}
-              </button>
+              </Button>
             </footer>
           </>
         )}
@@ -116,15 +111,9 @@ function RunTask({ item, progress, isCurrent, isNext, onOpen }: RunTaskProps) {
         <p className={styles.name}>{name}</p>
         <p className={styles.note}>{describeProgress(texts, item, progress)}</p>
       </div>
-      <button
-        type="button"
-        className={controls.button}
-        data-kind={isNext ? 'primary' : undefined}
-        aria-label={`${verb} · ${name}`}
-        onClick={onOpen}
-      >
+      <Button kind={isNext ? 'primary' : undefined} aria-label={`${verb} · ${name}`} onClick={onOpen}>
         {verb}
-      </button>
+      </Button>
     </>
   );
 }

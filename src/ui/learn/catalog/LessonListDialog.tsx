@@ -2,7 +2,7 @@
 import { Fragment, useState } from 'react';
 import { helpMessages, labMessages, lessonMessages } from '../../../i18n/index.ts';
 import { CHAPTERS, DRILLS, type LessonSummary, lessonNumber, lessonsOf, PATHS } from '../../../lessons/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { GlossaryText } from '../../components/glossary/GlossaryText.tsx';
@@ -93,11 +93,9 @@ export function LessonListDialog() {
       <p className={styles.lead}>{messages.lead}</p>
       <fieldset className={styles.paths} aria-label={messages.path}>
         {PATH_CHOICES.map((each) => (
-          <button
+          <Button
             key={each}
-            type="button"
-            className={controls.button}
-            data-kind={each === choice ? 'primary' : undefined}
+            kind={each === choice ? 'primary' : undefined}
             data-path={each}
             aria-pressed={each === choice}
             onClick={() => {
@@ -106,7 +104,7 @@ export function LessonListDialog() {
             }}
           >
             {each === 'all' ? messages.wholeCourse : messages.paths[each].name}
-          </button>
+          </Button>
         ))}
       </fieldset>
       <div className={styles.summary}>
@@ -118,15 +116,9 @@ export function LessonListDialog() {
           )}
         </p>
         {!app.runs.getState().isInAssignment && (
-          <button
-            type="button"
-            className={controls.button}
-            data-kind="quiet"
-            data-action="class"
-            onClick={() => app.overlay.getState().open('startClass')}
-          >
+          <Button kind="quiet" data-action="class" onClick={() => app.overlay.getState().open('startClass')}>
             {messages.classMode}
-          </button>
+          </Button>
         )}
       </div>
       {sections.map(({ title, rows }) => (

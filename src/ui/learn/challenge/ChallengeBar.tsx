@@ -4,8 +4,7 @@ import { useEffect, useRef, useSyncExternalStore } from 'react';
 import { challengeMessages } from '../../../i18n/index.ts';
 import { type Challenge, isPassed } from '../../../lessons/index.ts';
 import { ACTION_KINDS } from '../../../workers/index.ts';
-import controls from '../../components/controls.module.css';
-import { Icon } from '../../components/Icon.tsx';
+import { Button, CloseButton } from '../../components/Button.tsx';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { PHONE, useFrameValue, useLanguage, useMedia } from '../../core/hooks.ts';
@@ -62,33 +61,20 @@ export function ChallengeBar() {
         </div>
         <div className={styles.buttons}>
           {hints.length > 0 && !hasPassed && (
-            <button type="button" className={controls.button} data-action="hint" onClick={session.nextHint}>
+            <Button data-action="hint" onClick={session.nextHint}>
               {hint < 0 ? texts.showHint : hint + 1 < hints.length ? texts.nextHint : texts.hideHint}
-            </button>
+            </Button>
           )}
-          <button
-            type="button"
-            className={controls.button}
-            data-kind={verdict !== undefined && !hasPassed ? 'primary' : miss === undefined || hasPassed ? 'quiet' : undefined}
+          <Button
+            kind={verdict !== undefined && !hasPassed ? 'primary' : miss === undefined || hasPassed ? 'quiet' : undefined}
             data-action="beginAgain"
             onClick={session.tryAgain}
           >
             {texts.tryAgain}
-          </button>
+          </Button>
           {hasPassed && owner?.next && <ContinueButton next={owner.next} />}
           {owner?.next === undefined && (
-            <button
-              type="button"
-              className={controls.button}
-              data-kind="quiet"
-              data-icon="only"
-              data-action="leaveChallenge"
-              aria-label={texts.leave}
-              title={texts.leave}
-              onClick={() => leave(app)}
-            >
-              <Icon name="close" />
-            </button>
+            <CloseButton data-action="leaveChallenge" label={texts.leave} title={texts.leave} onClick={() => leave(app)} />
           )}
         </div>
       </div>

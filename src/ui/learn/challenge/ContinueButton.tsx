@@ -1,5 +1,5 @@
 /** The button that leads on from a passed challenge or a finished lesson. */
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import type { Continuation } from './challengeSession.ts';
@@ -8,14 +8,8 @@ export function ContinueButton({ next, isPrimary = true }: { readonly next: Cont
   const label = next.label(useMessages(), useLanguage());
   if (next.run === undefined) return <span>{label}</span>;
   return (
-    <button
-      type="button"
-      className={controls.button}
-      data-kind={isPrimary ? 'primary' : undefined}
-      data-action={next.id}
-      onClick={next.run}
-    >
+    <Button kind={isPrimary ? 'primary' : undefined} data-action={next.id} onClick={next.run}>
       {label}
-    </button>
+    </Button>
   );
 }

@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import { classroomMessages, ENGLISH } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useShortcut } from '../../core/keyboardShortcuts.ts';
@@ -153,16 +153,15 @@ function Buttons({ projectorState, press }: PartProps) {
   const messages = classroomMessages(useMessages());
   const isQuestionOpen = projectorState.current.some((mark) => mark.type === 'question') && !projectorState.isAnswered;
   const button = (type: 'next' | 'back' | 'reveal' | 'end', text: string, kind?: 'primary' | 'quiet') => (
-    <button
-      type="button"
-      className={`${controls.button} ${styles.button}`}
+    <Button
+      className={styles.button}
       data-kind={kind}
       data-press={type}
       aria-disabled={type === 'reveal' && !isQuestionOpen}
       onClick={() => press({ type })}
     >
       {text}
-    </button>
+    </Button>
   );
   return (
     <footer className={styles.foot}>

@@ -5,7 +5,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { classroomMessages } from '../../../i18n/index.ts';
 import type { Mark } from '../../../workers/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { type ClassroomController, createClassroomController } from './classroomController.ts';
 import { openNotes } from './notesWindow.ts';
@@ -54,10 +54,8 @@ function Overlays({ controller }: { readonly controller: ClassroomController }) 
         <RegionOverlay region="prompt">
           <div className={styles.alone}>
             <span role="status">{messages.notesClosed}</span>
-            <button
-              type="button"
-              className={controls.button}
-              data-kind="primary"
+            <Button
+              kind="primary"
               onClick={() => controller.execute({ type: projectorState?.isAway ? 'back' : isQuestionOpen ? 'reveal' : 'next' })}
             >
               {projectorState?.isAway
@@ -65,13 +63,9 @@ function Overlays({ controller }: { readonly controller: ClassroomController }) 
                 : isQuestionOpen
                   ? messages.reveal
                   : messages.advance[projectorState?.forwardAction ?? 'next']}
-            </button>
-            <button type="button" className={controls.button} onClick={() => openNotes(loadClass()?.name ?? '')}>
-              {messages.reopen}
-            </button>
-            <button type="button" className={controls.button} onClick={() => controller.execute({ type: 'end' })}>
-              {messages.end}
-            </button>
+            </Button>
+            <Button onClick={() => openNotes(loadClass()?.name ?? '')}>{messages.reopen}</Button>
+            <Button onClick={() => controller.execute({ type: 'end' })}>{messages.end}</Button>
             {isQuestionOpen && <VoteEntry controller={controller} question={question} />}
           </div>
         </RegionOverlay>

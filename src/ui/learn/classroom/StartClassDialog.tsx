@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { classroomMessages } from '../../../i18n/index.ts';
 import { lessonsOf } from '../../../lessons/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -42,9 +42,9 @@ export function StartClassDialog() {
           <input type="number" min={1} max={MAX_MINUTES} value={minutes} onChange={({ target }) => setMinutes(target.value)} />
         </label>
         {blocked === undefined ? (
-          <button type="button" className={controls.button} data-kind="primary" onClick={begin}>
+          <Button kind="primary" onClick={begin}>
             {messages.openNotes}
-          </button>
+          </Button>
         ) : (
           <p role="alert">
             {messages.popupBlocked}{' '}

@@ -1,5 +1,6 @@
 /** A labelled row of buttons, of which one is chosen. */
 import { useId } from 'react';
+import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import styles from './Exhibit.module.css';
 
@@ -17,16 +18,14 @@ export function Choice<T extends string | number>({ label, options, value, onCha
       <span id={labelId}>{label}</span>
       <fieldset className={controls.group} aria-labelledby={labelId}>
         {options.map((option) => (
-          <button
+          <Button
             key={option}
-            type="button"
-            className={controls.button}
-            data-kind={option === value ? 'primary' : undefined}
+            kind={option === value ? 'primary' : undefined}
             aria-pressed={option === value}
             onClick={() => onChange(option)}
           >
             {option}
-          </button>
+          </Button>
         ))}
       </fieldset>
     </div>

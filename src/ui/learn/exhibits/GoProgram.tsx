@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { exampleGoProgram } from '../../../console/index.ts';
 import { exhibitMessages, externalClientsMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePageState } from '../../core/hooks.ts';
 import { openPortBridge } from '../../features/externalClients/portBridge.ts';
@@ -66,9 +66,9 @@ function PortsStep({ isOpen }: { readonly isOpen: boolean }) {
   return (
     <>
       {texts.portsStep}{' '}
-      <button type="button" className={controls.button} aria-disabled={isOpen} onClick={isOpen ? undefined : () => void connect()}>
+      <Button aria-disabled={isOpen} onClick={isOpen ? undefined : () => void connect()}>
         {externalClientsMessages(messages).open}
-      </button>{' '}
+      </Button>{' '}
       <b role="status">{isOpen ? texts.portsOpen : hasFailed && externalClientsMessages(messages).noServer}</b>
     </>
   );

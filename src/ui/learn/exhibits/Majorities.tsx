@@ -1,7 +1,7 @@
 /** The user picks two groups of members, and sees which members they share. */
 import { useState } from 'react';
 import { exhibitMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { Choice } from './Choice.tsx';
 import shared from './Exhibit.module.css';
@@ -69,12 +69,8 @@ export function Majorities() {
         </div>
       </div>
       <div className={shared.row}>
-        <button type="button" className={controls.button} onClick={() => pickOpposite(members, majorityOf(members))}>
-          {texts.tryMajorities}
-        </button>
-        <button type="button" className={controls.button} onClick={() => pickOpposite(evenMembers, evenMembers / 2)}>
-          {texts.tryHalf(evenMembers / 2, evenMembers)}
-        </button>
+        <Button onClick={() => pickOpposite(members, majorityOf(members))}>{texts.tryMajorities}</Button>
+        <Button onClick={() => pickOpposite(evenMembers, evenMembers / 2)}>{texts.tryHalf(evenMembers / 2, evenMembers)}</Button>
       </div>
       <div className={`${shared.verdict} ${styles.verdict}`} role="status">
         <Verdict members={members} overlap={overlap} />

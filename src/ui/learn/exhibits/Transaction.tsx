@@ -4,7 +4,7 @@ import { readableBytes } from '../../../base/index.ts';
 import { type CallOutcome, describeApiError, etcdctlCommand, type UnaryRequest } from '../../../console/index.ts';
 import { exhibitMessages, requestInspectorMessages } from '../../../i18n/index.ts';
 import { txnReport } from '../../../view/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useRun } from '../../core/hooks.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
@@ -48,9 +48,9 @@ export function Transaction() {
   }
 
   const button = (label: string, onClick: () => void) => (
-    <button type="button" className={controls.button} aria-disabled={isWaiting} onClick={isWaiting ? undefined : onClick}>
+    <Button aria-disabled={isWaiting} onClick={isWaiting ? undefined : onClick}>
       {label}
-    </button>
+    </Button>
   );
   const book = (name: ClientName) => send(name, bookingOf(name));
   return (

@@ -10,7 +10,7 @@ import {
   type UnsafeSwitch,
   withSwitches,
 } from '../../../workers/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import content from '../../components/dialogContent.module.css';
@@ -64,9 +64,9 @@ export function LabDialog() {
       <footer className={styles.foot}>
         <CounterexampleSearch unsafe={selected} onOpen={close} />
         <p role="status">{texts.selected(selected)}</p>
-        <button type="button" className={controls.button} data-kind="primary" onClick={start}>
+        <Button kind="primary" onClick={start}>
           {texts.start}
-        </button>
+        </Button>
       </footer>
     </Dialog>
   );

@@ -1,7 +1,7 @@
 /** One switch in the lab's list: its checkbox, the rule that it removes, and the button for its prepared run. */
 import { labMessages } from '../../../i18n/index.ts';
 import type { UnsafeSwitch } from '../../../workers/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './LabDialog.module.css';
@@ -35,10 +35,10 @@ export function SwitchRow({ name, isSelected, onSelect, onShowDamage }: SwitchRo
         <dt>{texts.purpose}</dt>
         <dd>{purpose}</dd>
       </dl>
-      <button type="button" className={controls.button} aria-label={texts.showDamageOf(title)} onClick={() => onShowDamage(name)}>
+      <Button aria-label={texts.showDamageOf(title)} onClick={() => onShowDamage(name)}>
         <Icon name="play" />
         {texts.showDamage}
-      </button>
+      </Button>
     </li>
   );
 }

@@ -1,7 +1,7 @@
 /** A button that copies the link to a lesson or scene. If the browser refuses, it shows the link for copying by hand. */
 import { useEffect, useRef, useState } from 'react';
 import { contentLinkMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { copyFieldToClipboard } from '../../components/copyToClipboard.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
@@ -39,11 +39,9 @@ export function CopyLinkButton({ link }: { readonly link: string }) {
         aria-hidden={!isFailed}
         aria-label={messages.copy}
       />
-      <button
+      <Button
         ref={button}
-        type="button"
-        className={controls.button}
-        data-kind="quiet"
+        kind="quiet"
         data-action="copyLink"
         title={link}
         onClick={() => void copy()}
@@ -51,7 +49,7 @@ export function CopyLinkButton({ link }: { readonly link: string }) {
       >
         <Icon name={status === 'copied' ? 'check' : 'link'} />
         <span aria-live="polite">{status === 'copied' ? messages.copied : messages.copy}</span>
-      </button>
+      </Button>
     </>
   );
 }

@@ -1,7 +1,7 @@
 /** The last step of a lesson: offers its challenge and the next lesson. */
 
 import { lessonMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import said from '../../regions/annotations/Annotations.module.css';
@@ -31,15 +31,9 @@ export function LessonEnd({ current: { lesson, assigned } }: { readonly current:
       </p>
       <StepHeading>{localize(language, lesson.challenge.text)}</StepHeading>
       <div className={styles.actions}>
-        <button
-          type="button"
-          className={controls.button}
-          data-kind="primary"
-          data-action="tryIt"
-          onClick={() => void player.startChallenge()}
-        >
+        <Button kind="primary" data-action="tryIt" onClick={() => void player.startChallenge()}>
           {messages.tryIt}
-        </button>
+        </Button>
         <ContinueButton next={nextLessonAfter(lesson.id, player.open)} isPrimary={false} />
       </div>
     </div>

@@ -2,8 +2,7 @@
 import { useEffect, useRef } from 'react';
 import { lessonMessages } from '../../../i18n/index.ts';
 import { lessonNumber } from '../../../lessons/index.ts';
-import controls from '../../components/controls.module.css';
-import { Icon } from '../../components/Icon.tsx';
+import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
@@ -46,24 +45,13 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
         <Progress current={current} />
         <p className={styles.expected}>{where === 'between' && <Expected current={current} />}</p>
         {where === 'away' || where === 'challenge' ? (
-          <button type="button" className={controls.button} data-action="comeBack" onClick={player.returnToLesson}>
+          <Button data-action="comeBack" onClick={player.returnToLesson}>
             {messages.backToLesson}
-          </button>
+          </Button>
         ) : (
           <NavigationButtons current={current} />
         )}
-        <button
-          type="button"
-          className={controls.button}
-          data-kind="quiet"
-          data-icon="only"
-          data-action="leaveLesson"
-          aria-label={messages.leave}
-          title={messages.leave}
-          onClick={() => void player.leave()}
-        >
-          <Icon name="close" />
-        </button>
+        <CloseButton data-action="leaveLesson" label={messages.leave} title={messages.leave} onClick={() => void player.leave()} />
       </div>
       {where === 'away' && <p className={styles.note}>{messages.experimenting}</p>}
       <p className="visually-hidden" aria-live="polite">
@@ -106,50 +94,35 @@ function NavigationButtons({ current }: { readonly current: LessonState }) {
   return (
     <>
       {current.assigned === undefined && (
-        <button
-          type="button"
-          className={`${controls.button} ${styles.autoplay}`}
-          data-kind="quiet"
+        <Button
+          className={styles.autoplay}
+          kind="quiet"
           data-action="through"
           aria-pressed={isAutoplay}
           title={messages.autoplayTitle}
           onClick={() => player.setAutoplay(!isAutoplay)}
         >
           {isAutoplay ? messages.stop : messages.autoplay}
-        </button>
+        </Button>
       )}
-      <button
-        type="button"
-        className={controls.button}
-        data-icon="only"
+      <IconButton
+        icon="previous"
         data-action="backInLesson"
-        aria-label={messages.back}
+        label={messages.back}
         title={`${messages.back} (←)`}
         aria-disabled={at === 0}
         onClick={player.back}
-      >
-        <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">
-          <path
-            d="M10 3.5L5.5 8l4.5 4.5"
-            fill="none"
-            stroke="currentColor"
-            strokeWidth={1.8}
-            strokeLinecap="round"
-            strokeLinejoin="round"
-          />
-        </svg>
-      </button>
-      <button
-        type="button"
-        className={`${controls.button} ${styles.next}`}
-        data-kind={needsAnswer || isOver ? undefined : 'primary'}
+      />
+      <Button
+        className={styles.next}
+        kind={needsAnswer || isOver ? undefined : 'primary'}
         data-action="nextInLesson"
         title={`${messages.next} (→)`}
         aria-disabled={needsAnswer || isOver}
         onClick={player.next}
       >
         {where === 'between' ? messages.skip : messages.next}
-      </button>
+      </Button>
     </>
   );
 }

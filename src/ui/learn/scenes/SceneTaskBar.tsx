@@ -2,8 +2,7 @@
 
 import { contentLinkMessages } from '../../../i18n/index.ts';
 import { SCENES } from '../../../lessons/index.ts';
-import controls from '../../components/controls.module.css';
-import { Icon } from '../../components/Icon.tsx';
+import { CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useLanguage } from '../../core/hooks.ts';
 import { SCENE } from '../../core/stores/activity.ts';
@@ -27,17 +26,7 @@ export function SceneTaskBar({ id }: { readonly id: string }) {
       <span className={styles.link}>
         <CopyLinkButton link={`${pageUrl}?scene=${id}`} />
       </span>
-      <button
-        type="button"
-        className={controls.button}
-        data-kind="quiet"
-        data-icon="only"
-        aria-label={messages.hideTask}
-        title={messages.hideTask}
-        onClick={() => runs.getState().setActivity(SCENE)}
-      >
-        <Icon name="close" />
-      </button>
+      <CloseButton label={messages.hideTask} title={messages.hideTask} onClick={() => runs.getState().setActivity(SCENE)} />
     </section>
   );
 }

@@ -1,7 +1,7 @@
 /** The tutorial bar's button that runs the row's next command. After the last one, it starts the row over. */
 import { useEffect } from 'react';
 import { tutorialMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../core/hooks.ts';
 import { useConsoles } from '../../regions/console/useConsoles.ts';
@@ -28,16 +28,14 @@ export function RunButton({ exercise, onRestart }: { readonly exercise: Exercise
   return (
     <span className={styles.action}>
       {isPhone && next !== undefined && <code>{next.line}</code>}
-      <button
-        type="button"
-        className={controls.button}
-        data-kind={next && 'primary'}
+      <Button
+        kind={next && 'primary'}
         data-action="runCommand"
         title={next?.line}
         onClick={() => (next !== undefined && runCommand(app, store, exercise, next)) || onRestart()}
       >
         {next === undefined ? messages.restart : label}
-      </button>
+      </Button>
     </span>
   );
 }

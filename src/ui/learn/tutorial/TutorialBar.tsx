@@ -2,8 +2,7 @@
 
 import { tutorialMessages } from '../../../i18n/index.ts';
 import { LESSONS } from '../../../lessons/index.ts';
-import controls from '../../components/controls.module.css';
-import { Icon } from '../../components/Icon.tsx';
+import { Button, CloseButton, IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useActivity, useLanguage } from '../../core/hooks.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
@@ -27,31 +26,21 @@ export function TutorialBar({ number, isOpening }: { readonly number: number; re
   // The related lesson has replaced the run that the task refers to.
   const isAside = isInLesson && !isOpening && row.opens.type !== 'lesson';
   const restart = () => void openRow(app, number, messages.run(number));
-  const navButton = (to: number, label: string, icon: React.ReactNode) => (
-    <button
-      type="button"
-      className={controls.button}
-      data-icon="only"
+  const navButton = (to: number, label: string, icon: 'previous' | 'next') => (
+    <IconButton
+      icon={icon}
       data-to={to}
-      aria-label={label}
+      label={label}
       title={label}
       disabled={to < 1 || to > ROWS.length}
       onClick={() => void openRow(app, to, messages.run(to))}
-    >
-      {icon}
-    </button>
+    />
   );
   return (
     <section className={styles.bar} aria-label={messages.title} data-region="tutorial" aria-busy={isOpening}>
-      <button
-        type="button"
-        className={controls.button}
-        data-kind="quiet"
-        title={messages.list}
-        onClick={() => app.overlay.getState().open('tutorial')}
-      >
+      <Button kind="quiet" title={messages.list} onClick={() => app.overlay.getState().open('tutorial')}>
         {messages.at(number, ROWS.length)}
-      </button>
+      </Button>
       <p className={styles.text} aria-live="polite">
         <b>{localize(language, row.claim)}</b> {!isAside && <span className={styles.task}>{localize(language, row.task)}</span>}{' '}
         {row.correction !== undefined && <span>{localize(language, row.correction)}</span>}{' '}
@@ -69,45 +58,18 @@ export function TutorialBar({ number, isOpening }: { readonly number: number; re
       {commands !== undefined && !isOpening && !isAside && <RunButton exercise={exercise} onRestart={restart} />}
       {!isOpening && (isAside || exhibit !== undefined) && (
         <span className={styles.action}>
-          <button
-            type="button"
-            className={controls.button}
+          <Button
             onClick={() => (isAside || exhibit === undefined ? restart() : app.overlay.getState().open('exhibit', { exhibit }))}
           >
             {isAside ? messages.back : messages.reopen}
-          </button>
+          </Button>
         </span>
       )}
       <span className={styles.actions}>
-        {navButton(number - 1, messages.previous, <Arrow isBack />)}
-        {navButton(number + 1, messages.next, <Arrow />)}
-        <button
-          type="button"
-          className={controls.button}
-          data-kind="quiet"
-          data-icon="only"
-          aria-label={messages.leave}
-          title={messages.leave}
-          onClick={() => endTutorial(app)}
-        >
-          <Icon name="close" />
-        </button>
+        {navButton(number - 1, messages.previous, 'previous')}
+        {navButton(number + 1, messages.next, 'next')}
+        <CloseButton label={messages.leave} title={messages.leave} onClick={() => endTutorial(app)} />
       </span>
     </section>
-  );
-}
-
-function Arrow({ isBack = false }: { readonly isBack?: boolean }) {
-  return (
-    <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">
-      <path
-        d={isBack ? 'M10 3.5L5.5 8l4.5 4.5' : 'M6 3.5L10.5 8L6 12.5'}
-        fill="none"
-        stroke="currentColor"
-        strokeWidth={1.8}
-        strokeLinecap="round"
-        strokeLinejoin="round"
-      />
-    </svg>
   );
 }

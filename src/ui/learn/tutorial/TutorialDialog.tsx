@@ -2,7 +2,7 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { tutorialMessages } from '../../../i18n/index.ts';
 import { LESSONS, SCENES } from '../../../lessons/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
 import { Icon } from '../../components/Icon.tsx';
@@ -68,9 +68,9 @@ export function TutorialDialog() {
           />
           <span>{messages.visited(visited.length, ROWS.length)}</span>
           {last > 0 && last < ROWS.length && (
-            <button type="button" className={controls.button} data-kind="primary" onClick={() => open(last + 1)}>
+            <Button kind="primary" onClick={() => open(last + 1)}>
               {messages.continueAt(last + 1)}
-            </button>
+            </Button>
           )}
         </form>
         <div ref={list}>

@@ -1,7 +1,7 @@
 /** The first visit's banner: what the page is, and three ways to start. The first paint reserves its height. */
 
 import { useEffect } from 'react';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useClusterKey, usePageState } from '../../core/hooks.ts';
 import { openLesson } from '../lessons/openLesson.ts';
@@ -27,10 +27,8 @@ export function WelcomeBar() {
     <section className={styles.bar} aria-label={messages.label} data-region="welcome">
       <p className={styles.text}>{messages.text}</p>
       {(['lesson', 'tutorial', 'explore'] as const).map((start) => (
-        <button
+        <Button
           key={start}
-          type="button"
-          className={controls.button}
           data-start={start}
           onClick={() => {
             app.pageState.setState({ isWelcomeOpen: false });
@@ -38,7 +36,7 @@ export function WelcomeBar() {
           }}
         >
           {messages[start]}
-        </button>
+        </Button>
       ))}
     </section>
   );

@@ -1,7 +1,7 @@
 /** The embed page, for an iframe in a slide or article: the selected regions, playback controls and a link to the full app. */
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { loadRunFormat, switchesOf } from '../../../workers/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { hasVisibleFrame, useRun, useRunState } from '../../core/hooks.ts';
@@ -77,10 +77,10 @@ function OpenInAppButton() {
     window.open(buildShareLink(format, moment, linkWith) ?? window.location.pathname, '_blank', 'noopener');
   };
   return (
-    <button type="button" className={controls.button} data-kind="quiet" data-action="whole" disabled={isLoading} onClick={open}>
+    <Button kind="quiet" data-action="whole" disabled={isLoading} onClick={open}>
       <Icon name="send" />
       {messages.persistence.openInApp}
-    </button>
+    </Button>
   );
 }
 

@@ -2,7 +2,7 @@
 import { useId } from 'react';
 import { useStore } from 'zustand/react';
 import { liveMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import styles from './LivePage.module.css';
@@ -21,13 +21,13 @@ export function ConfirmDeleteDialog({ live }: LiveClusterProps) {
       </h2>
       <p>{messages.what(range)}</p>
       <p className={styles.answers}>
-        {/* biome-ignore lint/a11y/noAutofocus: makes Enter cancel, the safe default */}
-        <button type="button" className={controls.button} autoFocus onClick={() => answer(false)}>
+        {/* The focus makes Enter cancel, the safe default. */}
+        <Button autoFocus onClick={() => answer(false)}>
           {messages.no}
-        </button>
-        <button type="button" className={controls.button} data-kind="primary" onClick={() => answer(true)}>
+        </Button>
+        <Button kind="primary" onClick={() => answer(true)}>
           {messages.yes(count)}
-        </button>
+        </Button>
       </p>
     </Dialog>
   );

@@ -4,8 +4,7 @@ import { useStore } from 'zustand/react';
 import { type Bytes, utf8Encode } from '../../../base/index.ts';
 import { type KeyValue, keyRange, rangeRequest } from '../../../console/index.ts';
 import { liveMessages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
-import { Icon } from '../../components/Icon.tsx';
+import { Button, CloseButton } from '../../components/Button.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { formatValue } from './formatValue.ts';
 import { fetchKeyHistory, type KeyHistory } from './keyHistory.ts';
@@ -135,21 +134,13 @@ function History({ live: { connection, target }, of, onWatch, onClose }: History
     <section aria-label={messages.history(key)} className={styles.history}>
       <header>
         <h2>{key}</h2>
-        <button type="button" className={controls.button} onClick={() => onWatch(of)}>
-          {messages.watch}
-        </button>
-        <button
-          type="button"
-          className={controls.button}
-          data-kind="quiet"
-          data-icon="only"
-          aria-label={messages.close}
-          // biome-ignore lint/a11y/noAutofocus: the button that opened it is gone
+        <Button onClick={() => onWatch(of)}>{messages.watch}</Button>
+        <CloseButton
+          label={messages.close}
+          // The button that opened it is gone.
           autoFocus
           onClick={onClose}
-        >
-          <Icon name="close" />
-        </button>
+        />
       </header>
       <ol>
         {history?.versions.map((kv) => (
@@ -159,11 +150,7 @@ function History({ live: { connection, target }, of, onWatch, onClose }: History
           </li>
         ))}
       </ol>
-      {history?.end === 'more' && (
-        <button type="button" className={controls.button} onClick={() => void read(history.versions)}>
-          {messages.older}
-        </button>
-      )}
+      {history?.end === 'more' && <Button onClick={() => void read(history.versions)}>{messages.older}</Button>}
       {history?.end === 'created' && <p className={styles.secondary}>{messages.created(last?.createRevision ?? 0)}</p>}
       {history?.end === 'compacted' && <p className={styles.secondary}>{messages.compacted}</p>}
       {typeof history?.end === 'object' && <p className={styles.error}>{history.end.failed}</p>}

@@ -4,7 +4,7 @@ import { type KeyboardEvent, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand/react';
 import type { Bytes } from '../../../base/index.ts';
 import { LANGUAGES, type Language, liveMessages, type Messages } from '../../../i18n/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { MessagesProvider, useMessages } from '../../core/appContext.tsx';
 import { useLoadedMessages } from '../../core/lazy/useLoadedMessages.ts';
 import { ConfirmDeleteDialog } from './ConfirmDeleteDialog.tsx';
@@ -77,15 +77,9 @@ function Header({ live, language, onLanguage }: HeaderProps) {
           </button>
         )}
         {other !== undefined && (
-          <button
-            type="button"
-            className={controls.button}
-            data-kind="quiet"
-            lang={other.language}
-            onClick={() => onLanguage(other.language)}
-          >
+          <Button kind="quiet" lang={other.language} onClick={() => onLanguage(other.language)}>
             {other.name}
-          </button>
+          </Button>
         )}
       </span>
     </header>

@@ -4,8 +4,8 @@ import { useStore } from 'zustand/react';
 import { type Bytes, utf8Encode } from '../../../base/index.ts';
 import { keyRange } from '../../../console/index.ts';
 import { liveMessages } from '../../../i18n/index.ts';
+import { CloseButton } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
-import { Icon } from '../../components/Icon.tsx';
 import { useMessages } from '../../core/appContext.tsx';
 import { formatValue } from './formatValue.ts';
 import styles from './LivePage.module.css';
@@ -108,16 +108,7 @@ export function WatchesTab({ live, watches }: WatchesProps) {
           <header>
             <h2>{text}</h2>
             <span>{messages[watching.state]}</span>
-            <button
-              type="button"
-              className={controls.button}
-              data-kind="quiet"
-              data-icon="only"
-              aria-label={messages.end(text)}
-              onClick={() => watches.end(number)}
-            >
-              <Icon name="close" />
-            </button>
+            <CloseButton label={messages.end(text)} onClick={() => watches.end(number)} />
           </header>
           {watching.state === 'over' && <p className={styles.error}>{watching.reason}</p>}
           {watching.items.length === 0 && watching.state === 'open' && <p className={styles.secondary}>{messages.noEvents}</p>}

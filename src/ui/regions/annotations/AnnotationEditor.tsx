@@ -2,8 +2,7 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { annotationMessages } from '../../../i18n/index.ts';
 import { MAX_ANSWERS, type Mark } from '../../../workers/index.ts';
-import controls from '../../components/controls.module.css';
-import { Icon } from '../../components/Icon.tsx';
+import { Button, CloseButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useFrameValue, useLanguage, useRun, useRunState } from '../../core/hooks.ts';
@@ -84,28 +83,16 @@ export function AnnotationEditor({ mark }: { readonly mark: Mark | 'new' }) {
           {messages.both}
         </Checkbox>
         {isQuestion && draft.answers.length < MAX_ANSWERS && (
-          <button type="button" className={controls.button} onClick={() => change(withAnswer(draft))}>
-            {messages.add}
-          </button>
+          <Button onClick={() => change(withAnswer(draft))}>{messages.add}</Button>
         )}
       </p>
       <footer className={styles.foot}>
-        <button type="button" className={controls.button} data-kind="primary" onClick={save}>
+        <Button kind="primary" onClick={save}>
           {messages.save}
-        </button>
-        <button type="button" className={controls.button} onClick={close}>
-          {messages.cancel}
-        </button>
-        {mark !== 'new' && (
-          <button type="button" className={controls.button} onClick={remove}>
-            {messages.remove}
-          </button>
-        )}
-        {at !== playhead && (
-          <button type="button" className={controls.button} onClick={() => setChosen(playhead)}>
-            {messages.moveHere(formatClock(playhead))}
-          </button>
-        )}
+        </Button>
+        <Button onClick={close}>{messages.cancel}</Button>
+        {mark !== 'new' && <Button onClick={remove}>{messages.remove}</Button>}
+        {at !== playhead && <Button onClick={() => setChosen(playhead)}>{messages.moveHere(formatClock(playhead))}</Button>}
         <span className={styles.note} role="status">
           {error === undefined ? messages.write(formatClock(at)) : error === 'text' ? messages.needsText : messages.needsAnswers}
         </span>
@@ -150,16 +137,10 @@ export function AnswerFields({ draft, inBoth, onChange }: AnswerFieldsProps) {
               inBoth={inBoth}
               onChange={(value) => change(id, { why: value })}
             />
-            <button
-              type="button"
-              className={controls.button}
-              data-kind="quiet"
-              data-icon="only"
-              aria-label={messages.drop(letter)}
+            <CloseButton
+              label={messages.drop(letter)}
               onClick={() => onChange({ ...draft, answers: answers.filter((answer) => answer.id !== id) })}
-            >
-              <Icon name="close" />
-            </button>
+            />
           </li>
         );
       })}

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect } from 'react';
 import { annotationMessages } from '../../../i18n/index.ts';
 import { type Mark, switchesOf } from '../../../workers/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { estimateTextWidth } from '../../core/format/estimateTextWidth.ts';
 import { useActivity, useLanguage, usePageState, useRun, useRunState, useRuns } from '../../core/hooks.ts';
@@ -78,17 +78,16 @@ function ContinueButton({ after }: { readonly after: number }) {
   const isInLesson = useActivity(({ type }) => type === 'lesson');
   if (!hasNext || isInLesson || switchesOf(run.scenario).length === 0) return undefined;
   return (
-    <button
-      type="button"
-      className={`${controls.button} ${styles.resume}`}
-      data-kind="primary"
+    <Button
+      className={styles.resume}
+      kind="primary"
       onClick={() => {
         run.play();
         scheduler.wake();
       }}
     >
       {messages.resume}
-    </button>
+    </Button>
   );
 }
 
@@ -97,10 +96,8 @@ function EditButton() {
   const { actions } = useApp();
   if (useRuns((runs) => runs.isInAssignment)) return undefined;
   return (
-    <button
-      type="button"
-      className={controls.button}
-      data-kind="quiet"
+    <Button
+      kind="quiet"
       data-icon="only"
       data-action="editMark"
       aria-label={messages.edit}
@@ -110,6 +107,6 @@ function EditButton() {
       <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" focusable="false">
         <path d="M3 13l.7-3L10.5 3.2l2.3 2.3L6 12.3z" fill="none" stroke="currentColor" strokeWidth={1.5} strokeLinejoin="round" />
       </svg>
-    </button>
+    </Button>
   );
 }

@@ -1,5 +1,6 @@
 /** The Events tab: the sequence diagram's events as sentences, with filters and a copy button. */
 import { eventMessages } from '../../../i18n/index.ts';
+import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { copyTextToClipboard } from '../../components/copyToClipboard.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -64,15 +65,9 @@ export function EventList() {
           onChange={(event) => sequence.getState().setListFilter({ member, text: event.target.value })}
         />
         <span className={styles.count}>{isSearching ? texts.searching : texts.count(count)}</span>
-        <button
-          type="button"
-          className={controls.button}
-          title={texts.copyAll}
-          disabled={count === 0 || isSearching}
-          onClick={() => void copy()}
-        >
+        <Button title={texts.copyAll} disabled={count === 0 || isSearching} onClick={() => void copy()}>
           {texts.copy}
-        </button>
+        </Button>
       </div>
       {count > 0 ? (
         <EventRows search={search} current={current} />

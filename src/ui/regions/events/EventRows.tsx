@@ -2,7 +2,7 @@
 import { type KeyboardEvent, memo, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { eventMessages, formatEvent } from '../../../i18n/index.ts';
 import { type SequenceEvent, sequenceEventAt } from '../../../view/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useRun, useSelection } from '../../core/hooks.ts';
@@ -133,9 +133,8 @@ export function EventRows({ search, current }: { readonly search: EventSearch; r
         {texts.help}
       </p>
       {!isFollowing && (
-        <button
-          type="button"
-          className={`${controls.button} ${styles.follow}`}
+        <Button
+          className={styles.follow}
           onClick={() => {
             rows.reveal(current);
             setFollowing(true);
@@ -143,7 +142,7 @@ export function EventRows({ search, current }: { readonly search: EventSearch; r
           }}
         >
           {texts.follow}
-        </button>
+        </Button>
       )}
     </div>
   );

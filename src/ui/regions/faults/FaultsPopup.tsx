@@ -2,7 +2,7 @@
 import { useRef } from 'react';
 import { chaosMessages, faultListMessages, formatAction, workloadMessages } from '../../../i18n/index.ts';
 import { type ActiveFault, activeFaultsOf } from '../../../view/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/popups/Popover.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun, useRunState } from '../../core/hooks.ts';
@@ -61,9 +61,9 @@ function ActiveFaults() {
           {texts.active}
         </h2>
         {harmful.length > 1 && (
-          <button type="button" className={controls.button} data-kind="quiet" onClick={() => undoAll(harmful)}>
+          <Button kind="quiet" onClick={() => undoAll(harmful)}>
             {texts.undoAll}
-          </button>
+          </Button>
         )}
       </div>
       <ul className={styles.list}>
@@ -74,15 +74,13 @@ function ActiveFaults() {
               <span>{text}</span>
               {isPending(fault) && <small>{texts.pending}</small>}
               {undoable.includes(fault) && (
-                <button
-                  type="button"
-                  className={controls.button}
+                <Button
                   data-kind="plain"
                   aria-label={isWorkload(fault) ? workload.stop : texts.undoOf(text)}
                   onClick={() => undoAll([fault])}
                 >
                   {isWorkload(fault) ? workload.stopShort : texts.undo}
-                </button>
+                </Button>
               )}
             </li>
           );
@@ -111,9 +109,9 @@ function WorkloadSection({ close }: { readonly close: () => void }) {
     overlay.getState().open('workload');
   }
   return (
-    <button type="button" className={controls.button} data-kind="plain" title={commandNote} onClick={open}>
+    <Button data-kind="plain" title={commandNote} onClick={open}>
       {command}
-    </button>
+    </Button>
   );
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { shallow } from 'zustand/vanilla/shallow';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRun, useRunState, useRuns } from '../../core/hooks.ts';
 import { resetCluster, swapRuns } from '../../session/replaceRun.ts';
@@ -57,24 +57,15 @@ function RunFailure({ failure }: { readonly failure: string }) {
       </p>
       <div className={styles.recovery}>
         {isPartMissing ? (
-          <button type="button" className={controls.button} data-kind="primary" onClick={() => window.location.reload()}>
+          <Button kind="primary" onClick={() => window.location.reload()}>
             {chrome.reload}
-          </button>
+          </Button>
         ) : (
-          <button
-            type="button"
-            className={controls.button}
-            data-kind="primary"
-            onClick={() => resetCluster(app, run.scenario.members)}
-          >
+          <Button kind="primary" onClick={() => resetCluster(app, run.scenario.members)}>
             {chrome.reset}
-          </button>
+          </Button>
         )}
-        {hasPreviousRun && (
-          <button type="button" className={controls.button} onClick={() => swapRuns(app)}>
-            {chrome.returnedToPrevious}
-          </button>
-        )}
+        {hasPreviousRun && <Button onClick={() => swapRuns(app)}>{chrome.returnedToPrevious}</Button>}
       </div>
       <details>
         <summary>{chrome.failureDetails}</summary>

@@ -3,7 +3,7 @@ import { type ReactNode, useState } from 'react';
 import { deepEqual } from '../../../base/index.ts';
 import { recoveryMessages } from '../../../i18n/index.ts';
 import { exitErrorOf, nameMembers, type Recovery, reconfigAllowedAt, recoveryOf } from '../../../view/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
@@ -56,9 +56,7 @@ function Steps({ recovery: { member, name, problem, step } }: { readonly recover
   );
   const button = (text: string, act: () => void): ReactNode => (
     <>
-      <button type="button" className={controls.button} onClick={act}>
-        {text}
-      </button>
+      <Button onClick={act}>{text}</Button>
       {allowedAt !== undefined && <span className={styles.secondary}>{messages.stage.notBefore(formatClock(allowedAt))}</span>}
     </>
   );

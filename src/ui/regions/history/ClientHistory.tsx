@@ -5,6 +5,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { firstWhere } from '../../../base/index.ts';
 import { clientHistoryMessages, sequenceMessages } from '../../../i18n/index.ts';
 import { type HistoryOperation, isStale } from '../../../view/index.ts';
+import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useFrameValue, usePainter, useRun, useSelection, useSequenceView } from '../../core/hooks.ts';
@@ -130,9 +131,9 @@ export function ClientHistory() {
           <p data-described={captioned !== undefined}>{captioned === undefined ? historyMessages.hint : describe(captioned)}</p>
         )}
         {fillsWindow && selected !== undefined && (
-          <button type="button" className={`${controls.button} ${diagram.inspect}`} onClick={() => app.inspect()}>
+          <Button className={diagram.inspect} onClick={() => app.inspect()}>
             {sequenceMessages(messages).inspect}
-          </button>
+          </Button>
         )}
       </div>
       <p id={`${id}-help`} hidden>

@@ -3,7 +3,7 @@ import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { formatEvent, sequenceMessages } from '../../../i18n/index.ts';
 import type { SequenceEvent } from '../../../view/index.ts';
-import controls from '../../components/controls.module.css';
+import { Button } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, usePainter } from '../../core/hooks.ts';
 import { createController } from './controller.ts';
@@ -59,9 +59,9 @@ export function SequenceDiagram() {
         <p role="status">{caption}</p>
         {caption === '' && <p>{isFolded ? texts.folded : texts.hint}</p>}
         {fillsWindow && caption !== '' && (
-          <button type="button" className={`${controls.button} ${styles.inspect}`} onClick={() => app.inspect()}>
+          <Button className={styles.inspect} onClick={() => app.inspect()}>
             {texts.inspect}
-          </button>
+          </Button>
         )}
       </div>
       <p id={helpId} hidden>

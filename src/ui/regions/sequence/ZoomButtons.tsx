@@ -1,5 +1,6 @@
 /** A diagram's buttons for zooming out, zooming in and showing everything. */
 import { sequenceMessages } from '../../../i18n/index.ts';
+import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { useMessages } from '../../core/appContext.tsx';
 import { type GestureTarget, ZOOM_STEP } from './gestures.ts';
@@ -19,19 +20,11 @@ export function ZoomButtons({ controller, showAllLabel }: ZoomButtonsProps) {
   return (
     <div className={controls.group}>
       {zoomButtons.map(({ label, path, run }) => (
-        <button
-          key={path}
-          type="button"
-          className={controls.button}
-          data-icon="only"
-          aria-label={label}
-          title={label}
-          onClick={run}
-        >
+        <Button key={path} data-icon="only" aria-label={label} title={label} onClick={run}>
           <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
             <path d={path} fill="none" stroke="currentColor" strokeWidth={1.5} strokeLinecap="round" strokeLinejoin="round" />
           </svg>
-        </button>
+        </Button>
       ))}
     </div>
   );

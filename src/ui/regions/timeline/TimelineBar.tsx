@@ -3,8 +3,7 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Run } from '../../../workers/index.ts';
-import controls from '../../components/controls.module.css';
-import { Icon } from '../../components/Icon.tsx';
+import { IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { useActivity, useBranches, useFrame, usePainter, useRun, useRunState, useRuns } from '../../core/hooks.ts';
@@ -233,21 +232,18 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
     >
       {hasBranches && <Tracks onScale={onScale} tall={tall} />}
       {!tall && !isLanes && !isInAssignment && (
-        <button
-          type="button"
-          className={`${controls.button} ${styles.annotate}`}
-          data-kind="quiet"
-          data-icon="only"
+        <IconButton
+          icon="mark"
+          className={styles.annotate}
+          kind="quiet"
           data-action="mark"
-          aria-label={messages.persistence.addAnnotation}
+          label={messages.persistence.addAnnotation}
           title={`${messages.persistence.addAnnotation} (M)`}
           onClick={() => {
             actions.editAnnotation();
             scheduler.wake();
           }}
-        >
-          <Icon name="mark" />
-        </button>
+        />
       )}
       {hasAnnotations && <LazyAnnotationRow onPlot={placeAnnotations} asPins={form === 'scrubber'} />}
       {/* biome-ignore lint/a11y/noStaticElementInteractions: it is a slider, or repeats the one below it */}

@@ -1,6 +1,7 @@
 /** The playback controls: step, play, clock, speed and live. Clock and speed change every frame and are written outside React. */
 
 import { type MouseEvent, useRef } from 'react';
+import { Button, IconButton } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -26,21 +27,16 @@ export function PlaybackButtons() {
   };
   return (
     <fieldset className={controls.group} aria-label={messages.chrome.playback}>
-      <button
-        type="button"
-        className={controls.button}
-        data-icon="only"
+      <IconButton
+        icon="back"
         data-action="stepBack"
-        aria-label={messages.chrome.stepBack}
+        label={messages.chrome.stepBack}
         title={`${messages.chrome.stepBack} (←)`}
         onClick={press(() => isHandledByLesson('back') || run.stepBack())}
-      >
-        <Icon name="back" />
-      </button>
-      <button
-        type="button"
-        className={`${controls.button} ${styles.play}`}
-        data-kind="primary"
+      />
+      <Button
+        className={styles.play}
+        kind="primary"
         data-action="play"
         data-playing={playing}
         title={`${playLabel} (${messages.chrome.space})`}
@@ -48,18 +44,14 @@ export function PlaybackButtons() {
       >
         <Icon name={playing ? 'pause' : 'play'} />
         <span className={styles.playLabel}>{playLabel}</span>
-      </button>
-      <button
-        type="button"
-        className={controls.button}
-        data-icon="only"
+      </Button>
+      <IconButton
+        icon="step"
         data-action="step"
-        aria-label={messages.chrome.step}
+        label={messages.chrome.step}
         title={messages.chrome.stepTitle}
         onClick={press(({ shiftKey }) => (!shiftKey && isHandledByLesson('next')) || run.step(shiftKey ? 'row' : 'decision'))}
-      >
-        <Icon name="step" />
-      </button>
+      />
     </fieldset>
   );
 }
@@ -121,9 +113,7 @@ export function LiveIndicator() {
           {messages.chrome.live}
         </span>
       ) : (
-        <button
-          type="button"
-          className={controls.button}
+        <Button
           data-action="live"
           aria-label={messages.chrome.backToLive}
           title={`${messages.chrome.backToLive} (L)`}
@@ -134,7 +124,7 @@ export function LiveIndicator() {
         >
           <Icon name="live" />
           {messages.chrome.live}
-        </button>
+        </Button>
       )}
     </div>
   );

@@ -2,6 +2,7 @@
 
 import { LANGUAGES } from '../../../i18n/index.ts';
 import { reconfigAllowedAt } from '../../../view/index.ts';
+import { Button } from '../../components/Button.tsx';
 import controls from '../../components/controls.module.css';
 import { Icon } from '../../components/Icon.tsx';
 import { Toasts } from '../../components/Toasts.tsx';
@@ -94,10 +95,9 @@ function BackToMyRun() {
   const { long, short } = isInOwnRun ? messages.persistence.toPreviousRun : messages.persistence.backToMyRun;
   const name = [long, target.title || messages.chrome.scene(target.members), target.lastCommand].filter(Boolean).join(' · ');
   return (
-    <button
-      type="button"
-      className={`${controls.button} ${styles.back}`}
-      data-kind="quiet"
+    <Button
+      className={styles.back}
+      kind="quiet"
       data-action="backToMyRun"
       aria-label={name}
       title={name}
@@ -106,7 +106,7 @@ function BackToMyRun() {
       <Icon name="history" />
       <span>{long}</span>
       <small>{short}</small>
-    </button>
+    </Button>
   );
 }
 
@@ -157,16 +157,14 @@ function LanguageButton() {
   const other = LANGUAGES.find((candidate) => candidate.language !== language);
   if (other === undefined) return undefined;
   return (
-    <button
-      type="button"
-      className={controls.button}
-      data-kind="quiet"
+    <Button
+      kind="quiet"
       data-action="language"
       lang={other.language}
       title={messages.chrome.language}
       onClick={() => setLanguage(other.language)}
     >
       {other.name}
-    </button>
+    </Button>
   );
 }

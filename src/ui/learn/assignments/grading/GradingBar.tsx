@@ -4,8 +4,7 @@ import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { printable, type Submission } from '../../../../assignments/index.ts';
 import { formatItem, formatItemResult, gradingMessages } from '../../../../i18n/index.ts';
-import controls from '../../../components/controls.module.css';
-import { Icon } from '../../../components/Icon.tsx';
+import { Button, CloseButton } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useLanguage } from '../../../core/hooks.ts';
 import { SCENE } from '../../../core/stores/activity.ts';
@@ -30,19 +29,10 @@ export function GradingBar({ submission, item: index }: { readonly submission: S
           ? texts.viewing(printable(submission.name), formatItem(item, index, language), formatItemResult(messages, result))
           : texts.title}
       </p>
-      <button ref={back} type="button" className={controls.button} onClick={() => app.overlay.getState().open('grading')}>
+      <Button ref={back} onClick={() => app.overlay.getState().open('grading')}>
         {texts.back}
-      </button>
-      <button
-        type="button"
-        className={controls.button}
-        data-kind="quiet"
-        data-icon="only"
-        aria-label={texts.close}
-        onClick={() => app.runs.getState().setActivity(SCENE)}
-      >
-        <Icon name="close" />
-      </button>
+      </Button>
+      <CloseButton label={texts.close} onClick={() => app.runs.getState().setActivity(SCENE)} />
     </section>
   );
 }

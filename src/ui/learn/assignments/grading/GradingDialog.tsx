@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { printable, type Rejected, writeCsv } from '../../../../assignments/index.ts';
 import { csvRows, formatDocumentError, formatTooSlow, gradingMessages } from '../../../../i18n/index.ts';
 import { isChunkError } from '../../../../workers/index.ts';
+import { Button } from '../../../components/Button.tsx';
 import { ChunkError } from '../../../components/ChunkError.tsx';
 import { chooseFiles, chooseFolder } from '../../../components/chooseFile.ts';
 import controls from '../../../components/controls.module.css';
@@ -47,14 +48,14 @@ export function GradingDialog() {
         <div className={styles.row}>
           <Status session={session} state={state} />
           {received.length > 0 && (
-            <button type="button" className={controls.button} data-kind="quiet" onClick={session.clear}>
+            <Button kind="quiet" onClick={session.clear}>
               {texts.clear}
-            </button>
+            </Button>
           )}
           {graded.length > 0 && progress === undefined && failure === undefined && (
-            <button type="button" className={controls.button} data-kind="primary" onClick={downloadCsv}>
+            <Button kind="primary" onClick={downloadCsv}>
               {texts.download}
-            </button>
+            </Button>
           )}
         </div>
         {chosen !== undefined && graded.length > 0 && <ResultsTable assignment={chosen.assignment} graded={graded} />}
@@ -110,12 +111,8 @@ function Inputs({ session }: { readonly session: GradingSession }) {
 
   return (
     <form className={styles.row} onSubmit={(event) => void addLinks(event).catch(app.actions.reportChunkError)}>
-      <button type="button" className={controls.button} onClick={() => chooseFiles(addFiles)}>
-        {texts.choose}
-      </button>
-      <button type="button" className={controls.button} onClick={() => chooseFolder(addFiles)}>
-        {texts.chooseFolder}
-      </button>
+      <Button onClick={() => chooseFiles(addFiles)}>{texts.choose}</Button>
+      <Button onClick={() => chooseFolder(addFiles)}>{texts.chooseFolder}</Button>
       <textarea
         rows={1}
         aria-label={texts.links}
@@ -175,11 +172,7 @@ function Status({ session, state: { received, chosen, graded, rejected, reading,
         </label>
       )}
       {isChunkError(failure) ? <ChunkError /> : <span role="status">{text}</span>}
-      {failure !== undefined && (
-        <button type="button" className={controls.button} onClick={session.retry}>
-          {texts.retry}
-        </button>
-      )}
+      {failure !== undefined && <Button onClick={session.retry}>{texts.retry}</Button>}
     </div>
   );
 }

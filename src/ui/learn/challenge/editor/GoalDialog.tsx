@@ -3,6 +3,7 @@ import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { challengeMessages, goalEditorMessages } from '../../../../i18n/index.ts';
 import { CLUSTER_FUNCTIONS } from '../../../../lessons/index.ts';
 import { ACTION_KINDS, type Run } from '../../../../workers/index.ts';
+import { Button } from '../../../components/Button.tsx';
 import controls from '../../../components/controls.module.css';
 import { Dialog } from '../../../components/Dialog.tsx';
 import { DialogHeader } from '../../../components/DialogHeader.tsx';
@@ -137,9 +138,7 @@ export function GoalDialog() {
             problem={problems.seconds}
             onChange={(seconds) => change({ seconds })}
           />
-          <button type="button" className={controls.button} onClick={() => void share()}>
-            {texts.share}
-          </button>
+          <Button onClick={() => void share()}>{texts.share}</Button>
           <button type="submit" className={controls.button} data-kind="primary">
             {texts.tryIt}
           </button>

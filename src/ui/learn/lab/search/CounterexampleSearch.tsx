@@ -3,8 +3,8 @@
 import { type ReactNode, useRef } from 'react';
 import { counterexampleSearchMessages } from '../../../../i18n/index.ts';
 import type { SavedRun, UnsafeSwitch } from '../../../../workers/index.ts';
+import { Button } from '../../../components/Button.tsx';
 import { ChunkError } from '../../../components/ChunkError.tsx';
-import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { SCENE } from '../../../core/stores/activity.ts';
 import { openSaved } from '../../../session/importRun.ts';
@@ -59,19 +59,13 @@ function SearchControls({ unsafe, onOpen }: Props) {
       </div>
       <div className={styles.buttons}>
         {status.phase === 'found' && (
-          <button type="button" className={controls.button} data-kind="quiet" onClick={searchAgain}>
+          <Button kind="quiet" onClick={searchAgain}>
             {messages.again}
-          </button>
+          </Button>
         )}
-        <button
-          ref={mainButton}
-          type="button"
-          className={controls.button}
-          data-kind={status.phase === 'found' ? 'primary' : 'plain'}
-          onClick={main.onClick}
-        >
+        <Button ref={mainButton} data-kind={status.phase === 'found' ? 'primary' : 'plain'} onClick={main.onClick}>
           {main.label}
-        </button>
+        </Button>
       </div>
     </section>
   );

@@ -1,6 +1,7 @@
 /** Starts and stops Chaos, in the Faults popup and in its dialog. After Stop it offers to heal the faults that remain. */
 import { type FormEvent, useId, useRef, useState } from 'react';
 import { chaosMessages } from '../../../../i18n/index.ts';
+import { Button } from '../../../components/Button.tsx';
 import controls from '../../../components/controls.module.css';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { parseWholeNumber } from '../../../core/format/parseWholeNumber.ts';
@@ -85,9 +86,9 @@ export function ChaosControls({ close }: { readonly close: () => void }) {
       <div className={styles.row} role="status">
         {wasStopped && <span>{canHeal ? messages.faultsRemain : messages.stopped}</span>}
         {wasStopped && canHeal && (
-          <button type="button" className={controls.button} data-kind="primary" onClick={heal}>
+          <Button kind="primary" onClick={heal}>
             {messages.heal}
-          </button>
+          </Button>
         )}
       </div>
     </form>

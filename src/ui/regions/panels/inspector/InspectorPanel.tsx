@@ -1,7 +1,7 @@
 /** The inspector: shows the view for the selected item, or an overview while nothing is selected. */
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { unreachable } from '../../../../base/index.ts';
-import controls from '../../../components/controls.module.css';
+import { Button } from '../../../components/Button.tsx';
 import { useApp } from '../../../core/appContext.tsx';
 import { useSelection } from '../../../core/hooks.ts';
 import type { Selectable } from '../../../core/stores/selection.ts';
@@ -26,17 +26,15 @@ export function InspectorPanel() {
     <>
       <WhyBack />
       {selected !== undefined && (
-        <button
-          type="button"
-          className={controls.button}
-          data-kind="quiet"
+        <Button
+          kind="quiet"
           onClick={({ currentTarget }) => {
             focusPanel(currentTarget);
             selection.getState().select(undefined);
           }}
         >
           {texts.overview.button}
-        </button>
+        </Button>
       )}
     </>
   );

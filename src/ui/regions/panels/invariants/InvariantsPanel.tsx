@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { invariantMessages } from '../../../../i18n/index.ts';
 import { type FirstViolation, firstViolations, type InvariantStatus } from '../../../../view/index.ts';
-import controls from '../../../components/controls.module.css';
+import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { useFrameValue, useRun, useRunState } from '../../../core/hooks.ts';
@@ -76,12 +76,8 @@ export function InvariantsPanel() {
             {invariants.some(({ undecided }) => undecided > 0) && <p className={shared.secondary}>{texts.undecidedWhy}</p>}
             <Availability availability={answer.report.availability} time={answer.time} />
             <p className={`${styles.buttons} ${styles.footer}`}>
-              <button type="button" className={controls.button} onClick={() => overlay.getState().open('lab')}>
-                {texts.openLab}
-              </button>
-              <button type="button" className={controls.button} onClick={showHistory}>
-                {texts.openHistory}
-              </button>
+              <Button onClick={() => overlay.getState().open('lab')}>{texts.openLab}</Button>
+              <Button onClick={showHistory}>{texts.openHistory}</Button>
             </p>
           </>
         )}

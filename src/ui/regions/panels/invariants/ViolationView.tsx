@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import { invariantMessages, labMessages } from '../../../../i18n/index.ts';
 import type { Fact, FirstViolation } from '../../../../view/index.ts';
-import controls from '../../../components/controls.module.css';
+import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { PHONE, useRun, useRunState } from '../../../core/hooks.ts';
@@ -58,23 +58,14 @@ export function ViolationView({ first: { invariant, isRisk, violation } }: { rea
       })}
       <p className={styles.buttons}>
         {unsafe.length > 0 && (
-          <button
-            type="button"
-            className={controls.button}
-            data-kind="primary"
-            onClick={() => void compareRestored(app, violation)}
-          >
+          <Button kind="primary" onClick={() => void compareRestored(app, violation)}>
             {texts.restore(unsafe.length)}
-          </button>
+          </Button>
         )}
-        <button type="button" className={controls.button} aria-disabled={playing} onClick={resume}>
+        <Button aria-disabled={playing} onClick={resume}>
           {texts.resume}
-        </button>
-        {invariant === 'linearizability' && (
-          <button type="button" className={controls.button} onClick={showHistory}>
-            {texts.openHistory}
-          </button>
-        )}
+        </Button>
+        {invariant === 'linearizability' && <Button onClick={showHistory}>{texts.openHistory}</Button>}
       </p>
       <p>
         <b>{texts.consequence}</b> {sentences.consequence(violation, invariant)}

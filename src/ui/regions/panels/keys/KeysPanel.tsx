@@ -2,7 +2,7 @@
 
 import { useDeferredValue, useState } from 'react';
 import { keyRows, oldestReadable, type PastLease, type PastStore } from '../../../../view/index.ts';
-import controls from '../../../components/controls.module.css';
+import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
@@ -103,9 +103,7 @@ function Body({ member, prefix, store, leases }: BodyProps) {
         why={hasStarted ? messages.stoppedWhy(name) : messages.joiningWhy}
         act={
           other !== undefined && (
-            <button type="button" className={controls.button} onClick={() => panels.getState().showMember(other.ordinal)}>
-              {messages.showOther(other.name)}
-            </button>
+            <Button onClick={() => panels.getState().showMember(other.ordinal)}>{messages.showOther(other.name)}</Button>
           )
         }
       />
@@ -117,11 +115,7 @@ function Body({ member, prefix, store, leases }: BodyProps) {
       <EmptyState
         title={messages.keys.emptyTitle}
         why={messages.keys.emptyWhy}
-        act={
-          <button type="button" className={controls.button} onClick={() => actions.putNext()}>
-            {messages.keys.emptyAction}
-          </button>
-        }
+        act={<Button onClick={() => actions.putNext()}>{messages.keys.emptyAction}</Button>}
       />
     );
   }

@@ -5,7 +5,7 @@
 
 import { useRef } from 'react';
 import { defaultStoreMember, leaseClock, type PastLease } from '../../../../view/index.ts';
-import controls from '../../../components/controls.module.css';
+import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, usePainter, useRun, useRunState } from '../../../core/hooks.ts';
 import { writeAttribute, writeText } from '../../../core/rendering/domWrites.ts';
@@ -43,11 +43,7 @@ export function LeasesPanel() {
           <EmptyState
             title={messages.leases.emptyTitle}
             why={messages.leases.emptyWhy}
-            act={
-              <button type="button" className={controls.button} onClick={() => actions.runCommand('lease grant 60')}>
-                {messages.leases.emptyAction}
-              </button>
-            }
+            act={<Button onClick={() => actions.runCommand('lease grant 60')}>{messages.leases.emptyAction}</Button>}
           />
         )}
         <ul>

@@ -12,6 +12,7 @@ import {
   passesFilter,
   prettyField,
 } from '../../../../view/index.ts';
+import { Button } from '../../../components/Button.tsx';
 import controls from '../../../components/controls.module.css';
 import { Icon } from '../../../components/Icon.tsx';
 import { Menu } from '../../../components/popups/Menu.tsx';
@@ -82,15 +83,9 @@ export function ServerLogPanel() {
         />
         <fieldset className={controls.group} aria-label={messages.memberLog.form}>
           {[false, true].map((json) => (
-            <button
-              key={String(json)}
-              type="button"
-              className={`${controls.button} ${styles.form}`}
-              aria-pressed={isJson === json}
-              onClick={() => setJson(json)}
-            >
+            <Button key={String(json)} className={styles.form} aria-pressed={isJson === json} onClick={() => setJson(json)}>
               {json ? messages.memberLog.json : messages.memberLog.pretty}
-            </button>
+            </Button>
           ))}
         </fieldset>
       </div>

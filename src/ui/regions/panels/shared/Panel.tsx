@@ -1,7 +1,6 @@
 /** The frame of every panel: title, tools and close button. Takes the focus on opening and restores it on closing. */
 import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
-import controls from '../../../components/controls.module.css';
-import { Icon } from '../../../components/Icon.tsx';
+import { CloseButton } from '../../../components/Button.tsx';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../../core/hooks.ts';
@@ -60,16 +59,11 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
         <span className={styles.note}>{note}</span>
         {!phone && <MaximizeButton region="panel" className={styles.maximize} />}
         {!phone && (
-          <button
-            type="button"
-            className={`${controls.button} ${styles.close}`}
-            data-kind="quiet"
-            data-icon="only"
-            aria-label={messages.close(messages.names[panel])}
+          <CloseButton
+            className={styles.close}
+            label={messages.close(messages.names[panel])}
             onClick={() => panels.getState().close(panel)}
-          >
-            <Icon name="close" />
-          </button>
+          />
         )}
       </header>
       {children}

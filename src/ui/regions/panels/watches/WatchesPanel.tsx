@@ -12,7 +12,7 @@ import {
   watchCoversKey,
   watchPosition,
 } from '../../../../view/index.ts';
-import controls from '../../../components/controls.module.css';
+import { Button } from '../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePageState, useRunState } from '../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
@@ -59,11 +59,7 @@ export function WatchesPanel() {
           <EmptyState
             title={t.emptyTitle}
             why={t.emptyWhy}
-            act={
-              <button type="button" className={controls.button} onClick={() => actions.runCommand(`watch ${followed}`)}>
-                {t.emptyAction(followed)}
-              </button>
-            }
+            act={<Button onClick={() => actions.runCommand(`watch ${followed}`)}>{t.emptyAction(followed)}</Button>}
           />
         )}
         <ul>

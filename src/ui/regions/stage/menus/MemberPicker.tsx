@@ -1,6 +1,6 @@
 /** A card for choosing the members that an action applies to. Its note and button describe the effect on the current selection. */
 import { useEffect, useRef, useState } from 'react';
-import controls from '../../../components/controls.module.css';
+import { Button } from '../../../components/Button.tsx';
 import { Icon } from '../../../components/Icon.tsx';
 import styles from './MemberPicker.module.css';
 
@@ -28,10 +28,9 @@ export function MemberPicker({ choice }: { readonly choice: MemberPickerSpec }) 
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset brings a border and a legend of its own */}
       <div role="group" aria-label={choice.title} className={styles.marks}>
         {choice.members.map(({ ordinal, name }) => (
-          <button
+          <Button
             key={ordinal}
-            type="button"
-            className={`${controls.button} ${styles.mark}`}
+            className={styles.mark}
             aria-pressed={!deselected.includes(ordinal)}
             onClick={() =>
               setDeselected(
@@ -41,23 +40,15 @@ export function MemberPicker({ choice }: { readonly choice: MemberPickerSpec }) 
           >
             <span className={styles.tick}>{!deselected.includes(ordinal) && <Icon name="check" />}</span>
             {name}
-          </button>
+          </Button>
         ))}
       </div>
       <p className={styles.note} role="status">
         {note}
       </p>
-      <button
-        ref={confirmButton}
-        type="button"
-        className={controls.button}
-        data-kind="primary"
-        data-cluster-action="together"
-        aria-disabled={act === undefined}
-        onClick={act}
-      >
+      <Button ref={confirmButton} kind="primary" data-cluster-action="together" aria-disabled={act === undefined} onClick={act}>
         {text}
-      </button>
+      </Button>
     </div>
   );
 }

@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { type LinkMessageType, RAFT_MESSAGE_TYPES } from '../../../../view/index.ts';
 import type { Fault, Links } from '../../../../workers/index.ts';
+import { Button } from '../../../components/Button.tsx';
 import controls from '../../../components/controls.module.css';
 import { useMessages } from '../../../core/appContext.tsx';
 import { bothWays } from '../../../core/run/linkLists.ts';
@@ -60,15 +61,9 @@ export function MessageTypePicker({ ends: [a, b], name, onChoose }: MessageTypeP
       </label>
       <div className={styles.marks}>
         {faults.map((fault) => (
-          <button
-            key={fault.type}
-            type="button"
-            className={controls.button}
-            data-cluster-action={fault.type}
-            onClick={() => onChoose(fault)}
-          >
+          <Button key={fault.type} data-cluster-action={fault.type} onClick={() => onChoose(fault)}>
             {texts[fault.type]}
-          </button>
+          </Button>
         ))}
       </div>
     </div>

@@ -1,14 +1,14 @@
 /** Drops, delays or duplicates the inspected message. For one that has already arrived, this starts a branch at a time when it was in flight. */
 import { canDuplicate, type MessageDetails, singleMessageFault, timeOnLink } from '../../../../../view/index.ts';
 import type { Fault } from '../../../../../workers/index.ts';
-import controls from '../../../../components/controls.module.css';
+import { Button } from '../../../../components/Button.tsx';
 import { SLOW_LATENCY } from '../../../../core/actions/faultActions.ts';
 import { type AppServices, useApp } from '../../../../core/appContext.tsx';
 import { useRunState } from '../../../../core/hooks.ts';
+import { isReadOnly } from '../../../../core/stores/activity.ts';
 import { Note } from '../parts/parts.tsx';
 import { useInspectorTexts } from '../parts/useInspectorTexts.ts';
 import styles from './MessageFaultButtons.module.css';
-import {isReadOnly} from '../../../../core/stores/activity.ts';
 
 export function MessageFaultButtons({ message }: { readonly message: MessageDetails }) {
   const texts = useInspectorTexts().message.faults;
@@ -18,16 +18,14 @@ export function MessageFaultButtons({ message }: { readonly message: MessageDeta
   if (fate.type === 'lost' || isPending) return undefined;
   const target = singleMessageFault(message);
   const button = (text: string, fault: Fault, disabledReason?: string) => (
-    <button
-      type="button"
-      className={controls.button}
+    <Button
       data-cluster-action={fault.type}
       aria-disabled={disabledReason !== undefined}
       title={disabledReason}
       onClick={() => (disabledReason === undefined ? void injectInFlight(app, message, fault) : app.actions.refuse(disabledReason))}
     >
       {text}
-    </button>
+    </Button>
   );
   return (
     <div className={styles.faults}>

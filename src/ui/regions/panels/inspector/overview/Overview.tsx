@@ -9,7 +9,7 @@ import {
   linkDelayOf,
   presentOrdinals,
 } from '../../../../../view/index.ts';
-import controls from '../../../../components/controls.module.css';
+import { Button } from '../../../../components/Button.tsx';
 import { useApp, useMessages } from '../../../../core/appContext.tsx';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
@@ -54,16 +54,14 @@ function Members() {
         {members.map(({ ordinal, name }) => {
           const summary = summaries[ordinal - 1];
           return (
-            <button
+            <Button
               key={ordinal}
-              type="button"
-              className={controls.button}
               aria-label={messages.panels.member(name, summary === undefined ? '' : roleName(messages, summary))}
               onClick={() => inspect({ type: 'member', member: ordinal })}
             >
               {summary !== undefined && <RoleGlyph summary={summary} />}
               {name}
-            </button>
+            </Button>
           );
         })}
       </div>

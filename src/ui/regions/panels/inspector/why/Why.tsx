@@ -2,8 +2,8 @@
 
 import { type ReactNode, useId, useState } from 'react';
 import type { WhyAnswer, WhyStatement, WhyStep, WhySubject } from '../../../../../view/index.ts';
+import { Button } from '../../../../components/Button.tsx';
 import { ChunkError } from '../../../../components/ChunkError.tsx';
-import controls from '../../../../components/controls.module.css';
 import { formatClock } from '../../../../core/format/formatTime.ts';
 import { useFrameValue, useRunState } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
@@ -102,17 +102,15 @@ function OtherCandidates({ election: { term, winner, others } }: { readonly elec
       <div className={styles.otherCandidates}>
         <span aria-hidden="true">{texts.whyNot(winner, term)}</span>
         {others.map((other) => (
-          <button
+          <Button
             key={other}
-            type="button"
-            className={controls.button}
-            data-kind={other === chosen ? 'primary' : undefined}
+            kind={other === chosen ? 'primary' : undefined}
             aria-label={texts.question({ type: 'election', term, winner, other })}
             aria-expanded={other === chosen}
             onClick={() => setChosen(other === chosen ? 0 : other)}
           >
             {texts.name(other)}
-          </button>
+          </Button>
         ))}
       </div>
       <div aria-live="polite">

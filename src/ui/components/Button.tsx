@@ -1,0 +1,31 @@
+/** The page's standard buttons. They use no hooks, so the first paint can render them. */
+import type { ComponentProps } from 'react';
+import controls from './controls.module.css';
+import { Icon, type IconName } from './Icon.tsx';
+
+interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
+  readonly kind?: 'primary' | 'quiet' | undefined;
+}
+
+export function Button({ kind, className, ...props }: ButtonProps) {
+  const classes = className === undefined ? controls.button : `${controls.button} ${className}`;
+  return <button type="button" className={classes} data-kind={kind} {...props} />;
+}
+
+interface IconButtonProps extends Omit<ButtonProps, 'children'> {
+  readonly icon: IconName;
+  /** The accessible name. */
+  readonly label: string;
+}
+
+export function IconButton({ icon, label, ...props }: IconButtonProps) {
+  return (
+    <Button data-icon="only" aria-label={label} {...props}>
+      <Icon name={icon} />
+    </Button>
+  );
+}
+
+export function CloseButton(props: Omit<IconButtonProps, 'icon' | 'kind'>) {
+  return <IconButton icon="close" kind="quiet" {...props} />;
+}
