@@ -1,11 +1,5 @@
 /** Assignments and submissions: their files and links, and grading. */
-export {
-  type Accepted,
-  type Collection,
-  collect,
-  type Rejected,
-  type RejectionCause,
-} from './collect.ts';
+export * from './collect.ts';
 export { type Cell, writeCsv } from './csv.ts';
 export {
   encodeDocumentLink,
@@ -16,15 +10,7 @@ export {
 export { digestOf } from './format.ts';
 export { inLanguage } from './inLanguage.ts';
 export { attemptOf, challengeItem, lessonItem, questionsOf, runOfAttempt } from './items.ts';
-export {
-  type AttemptTask,
-  attemptsOf,
-  type GradingTask,
-  judgeSubmission,
-  replayAttempt,
-  tooSlowVerdict,
-  type Verdicts,
-} from './judgeSubmission.ts';
+export * from './judgeSubmission.ts';
 export * from './model.ts';
 export { type Grader, judgeAll } from './pool.ts';
 export { printable } from './printable.ts';

@@ -2,7 +2,6 @@
 export * from './assert.ts';
 export * from './bcrypt.ts';
 export * from './binarySearch.ts';
-export type { Brand } from './brand.ts';
 export * from './bytes.ts';
 export * from './chunkedList.ts';
 export * from './comparators.ts';

@@ -1,13 +1,3 @@
-export {
-  CHANNEL_PATH,
-  type Channel,
-  type ChannelEnd,
-  createChannel,
-  LOST,
-  type Service,
-  type Subchannel,
-  type SubchannelHandler,
-  UNKNOWN,
-} from './multiplexer.ts';
+export * from './multiplexer.ts';
 export { openRemoteTarget, type RemoteTarget, serveTarget } from './remoteConsoleTarget.ts';
 export { EXTERNAL_CLIENT, type MemberState, TAB, type TabGreeting, type TabPorts, type TabUpdate } from './tabClusterMessages.ts';

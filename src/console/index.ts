@@ -13,7 +13,6 @@ export {
 export { encodeStatus, errorOfStatus, type GrpcStatus, grpcStatusOf } from './gateway/responses.ts';
 export { serveHttp } from './gateway/routeRequest.ts';
 export { proxiedRequest } from './gateway/webSocket.ts';
-export type { GrpcCall, GrpcHandler } from './grpc/callInterface.ts';
 export { decodeGrpcResponse, encodeGrpcRequest, type GrpcRequest, PROGRESS_REQUEST } from './grpc/clientCodec.ts';
 export { beginGrpc } from './grpc/dispatch.ts';
 export { COMMAND_NAMES } from './parse/commandTable.ts';
@@ -21,13 +20,13 @@ export { unclosedQuoteIn } from './parse/detectContinuation.ts';
 export { endlessCommand } from './parse/endlessCommands.ts';
 export { type ReleaseStep, releaseStepOf, serverArgumentsOf } from './parse/etcdRelease.ts';
 export { escapeFaultOperators } from './parse/faultOperators.ts';
-export { type HelpKey, type HelpTexts, helpKeys } from './parse/help.ts';
+export type { HelpKey } from './parse/help.ts';
 export { formatMissingProgram, hintForFailedProgram, hintForProgram, isHostProgram } from './parse/hostPrograms.ts';
 export { keyOfLine } from './parse/keyOfLine.ts';
 export { lookalikeIn } from './parse/lookalikeCharacters.ts';
 export { decodeNewlines, encodeNewlines } from './parse/newlineSymbol.ts';
 export { canonicalProgramName, locateCommand } from './parse/normalizeInvocation.ts';
-export { quoteWord, type TokenizedLine, type TokenizeError, tokenize, type Variables } from './parse/tokenize.ts';
+export { quoteWord, tokenize, type Variables } from './parse/tokenize.ts';
 export { COMPARE_OPERATORS, etcdctlCommand, formatOperation } from './print/etcdctlCommand.ts';
 export { exampleGoProgram } from './print/exampleGoProgram.ts';
 export { goProgram } from './print/generateGoCode.ts';
@@ -43,41 +42,12 @@ export { keyRange } from './program/keyRange.ts';
 export { type PausableTarget, pausable } from './program/pausableClient.ts';
 export type { Disk, ProgramExit, ProgramIo, RunningProgram, Waiting } from './program/programIo.ts';
 export { isLogOrProgressLine } from './program/recognizeLogLines.ts';
-export type { Diagnosis, OpenWrite, UnreachableVoters, WriteOutcome } from './program/timeoutDiagnosis.ts';
+export type { Diagnosis, OpenWrite, WriteOutcome } from './program/timeoutDiagnosis.ts';
 export { type GrpcMessage, requestForms, responseForms } from './requestForms.ts';
-export { type CommandOptions, type CompiledLine, compileLine, etcdctl, programOf } from './session/compileCommandLine.ts';
+export { type CommandOptions, compileLine, etcdctl, programOf } from './session/compileCommandLine.ts';
 export { type MultilineShell, withMultilineInput } from './session/multilineInput.ts';
 export type { PasteChecker, Script, ScriptShell, Scripts } from './session/scriptRunnerInterface.ts';
 export { createShell, type Shell, type ShellOptions } from './session/sessionDriver.ts';
-export {
-  commandAt,
-  createSession,
-  type FinishedCommand,
-  isRepeatedHint,
-  type RunningCommand,
-  requeueRunningCommand,
-  type SessionAction,
-  type SessionCommand,
-  type SessionLine,
-  type SessionState,
-  type SessionStep,
-  stepSession,
-  wantsInput,
-  wantsSecret,
-} from './session/sessionReducer.ts';
-export {
-  countCommands,
-  type Entry,
-  type InputError,
-  type RejectedInput,
-  type ShellSyntaxError,
-  type SyntaxVerdict,
-} from './session/splitInput.ts';
-export {
-  type Completion,
-  type CompletionData,
-  type CompletionQuery,
-  commonPrefix,
-  complete,
-  EMPTY_COMPLETION_DATA,
-} from './session/tabCompletion.ts';
+export * from './session/sessionReducer.ts';
+export { countCommands, type Entry, type SyntaxVerdict } from './session/splitInput.ts';
+export * from './session/tabCompletion.ts';

@@ -45,18 +45,9 @@ export { workloadMessages } from './en/workload.ts';
 export { formatAction } from './formatAction.ts';
 export { formatCurrentDiagnosis } from './formatDiagnosis.ts';
 export { formatEvent, mermaidLabels } from './formatEvent.ts';
-export {
-  csvRows,
-  formatDocumentError,
-  formatFlags,
-  formatItem,
-  formatItemResult,
-  formatMarkedItem,
-  formatScore,
-  formatTooSlow,
-} from './formatGrades.ts';
+export * from './formatGrades.ts';
 export { formatHint } from './formatHint.ts';
-export { type FormattedRunReadError, formatRunReadError } from './formatRunReadError.ts';
+export { formatRunReadError } from './formatRunReadError.ts';
 export { formatViolation, type ViolationTexts } from './formatViolation.ts';
 export { formatWhy, type WhyTexts } from './formatWhy.ts';
 export type { Messages };

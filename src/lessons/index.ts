@@ -17,7 +17,7 @@ export { compileGoal } from './conditions/goal.ts';
 export { compileCondition, type Scope, type Signature } from './conditions/typeCheck.ts';
 export { CHAPTERS, PATH_IDS, PATHS, type PathId } from './course.ts';
 export type { CompiledDrill, CompiledLesson } from './load.ts';
-export type { BilingualText, Catalog, Challenge, Drill, DrillSummary, Lesson, LessonSummary, SceneSummary } from './types.ts';
+export type { BilingualText, Catalog, Challenge, Lesson, LessonSummary } from './types.ts';
 
 export const CATALOG: Catalog = heads;
 

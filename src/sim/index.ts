@@ -5,17 +5,8 @@ export * from './chaos/randomFaults.ts';
 export { drawLinks, drawPartition, shuffled } from './chaos/targets.ts';
 export * from './checkers/index.ts';
 export { type Caller, type Callers, createCallers } from './consoleClients.ts';
+export * from './driver/inlineDriver.ts';
 export {
-  actInline,
-  advanceInline,
-  cloneInlineRun,
-  createInlineRun,
-  digestsInline,
-  type InlineRun,
-  leaderInline,
-} from './driver/inlineDriver.ts';
-export {
-  type CallEnd,
   type CallSpec,
   type Client,
   type ClientEffect,

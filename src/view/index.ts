@@ -37,13 +37,7 @@ export {
 export { type ActionOutcome, outcomesOf, type RunOutcomes } from './actionOutcomes.ts';
 export { autoSpeedOf, earliestDeadline, speedModeOf, stepLimitOf } from './autoSpeed.ts';
 export * from './clientHistory/index.ts';
-export {
-  leaderHeardByOthers,
-  memberWithNewestLog,
-  type SplitVoteCandidates,
-  splitVoteCandidates,
-  withTimersDue,
-} from './electionTimers.ts';
+export * from './electionTimers.ts';
 export { mainVoteRejection, toVoteRejection } from './explain/voteRejections.ts';
 export type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from './explainHeadline.ts';
 export { explain } from './explainHeadline.ts';
@@ -61,8 +55,8 @@ export {
 export { formatCallFrame } from './formatCall.ts';
 export { type Alarm, alarmAt, nextSpaceRecoveryStep, type SpaceRecoveryStep } from './frame/alarms.ts';
 export { betterEndpoint, type RequestNeed, reconfigAllowedAt } from './frame/chooseEndpoint.ts';
-export { diagnoseMember, type MemberDiagnosis, unreachableVoters } from './frame/diagnoseMember.ts';
-export { committedTerm, type EntryFate, fateOf, finalFateOf, forwardingStateOf, isDoomed } from './frame/entryFate.ts';
+export { diagnoseMember, unreachableVoters } from './frame/diagnoseMember.ts';
+export { committedTerm, fateOf, finalFateOf, forwardingStateOf, isDoomed } from './frame/entryFate.ts';
 export { entryText } from './frame/entryTexts.ts';
 export { isPaused, linkDelayOf, withPausedHealth } from './frame/faultSelectors.ts';
 export type { MessageActionName } from './frame/faultTypes.ts';
@@ -71,7 +65,7 @@ export { progressOf } from './frame/flightProgress.ts';
 export type * from './frame/frame.ts';
 export { type IslandAbility, islandAbility, islandOf } from './frame/islands.ts';
 export { type CutState, cutPairs, cutState, isCut, isLinked, isWalled } from './frame/links.ts';
-export type { Crown, LogCell, LogGrid, LogGroup, LogRow, LogWindow, TermRun } from './frame/logGrid.ts';
+export type { Crown, LogCell, LogGrid, LogRow } from './frame/logGrid.ts';
 export {
   crownOf,
   fillAt,
@@ -84,7 +78,6 @@ export {
 export { highestTerm, logEnd, logTerm, topLeader } from './frame/lookup.ts';
 export { clockRateOf, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from './frame/machineSelectors.ts';
 export {
-  canDecide,
   catchUp,
   freeSlot,
   idleState,
@@ -94,55 +87,27 @@ export {
   memberState,
   membershipStatusOf,
   presentOrdinals,
-  quorumHalves,
-  transferOf,
   votersOf,
 } from './frame/membership.ts';
 export { describeMessageFault, rulesBetween } from './frame/messageRules.ts';
 export { hasQuorum, initialConfig } from './frame/quorum.ts';
-export { hears, reaches, reachesQuorum, votersReached } from './frame/reachability.ts';
+export { hears, reaches, votersReached } from './frame/reachability.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
 export type * from './frame/timeline.ts';
 export { meanLatency, workloadSamples } from './frame/workload.ts';
 export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';
 export * from './inspect/index.ts';
 export { singleMessageFault, timeOnLink } from './inspect/messageTarget.ts';
-export {
-  defaultStoreMember,
-  entryOfRevision,
-  type KeyRibbon,
-  type KeyRow,
-  keyRibbon,
-  keyRows,
-  oldestReadable,
-  type PastKey,
-  type PastStore,
-  type PastVersion,
-  type RevisionOrigin,
-  type RibbonBar,
-  revisionOfEntry,
-  versionAt,
-} from './keysPanelData.ts';
+export * from './keysPanelData.ts';
 export { type ExpiredLease, expiredLeases, leaseClock, type PastLease, type PastLeases, type PastLock } from './leasesPanelData.ts';
 export { followedRange, type IndexRange, latestRepair, markedLeader, relevantRange } from './logFocus.ts';
 export * from './quorumStatus/index.ts';
 export { type Recovery, recoveryOf } from './recovery.ts';
 export * from './requests/index.ts';
 export { BACKUP_FILE, restoreFaults } from './restoreFaults.ts';
-export { appendBackfill, type Backfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
+export { appendBackfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
 export * from './sequence/index.ts';
-export {
-  jsonLine,
-  LINE_LEVELS,
-  type LineFilter,
-  type LineLevel,
-  type MemberNames,
-  nameMembers,
-  type PastLine,
-  type PastLines,
-  passesFilter,
-  prettyField,
-} from './serverLogPanelData.ts';
+export * from './serverLogPanelData.ts';
 export * from './stageSelectors.ts';
 export { createTimelineBuilder, type TimelineBuilder, updateTimeline } from './timelineBuilder.ts';
 export {
@@ -151,21 +116,9 @@ export {
   createViewCheckpointContext,
   updateViewCheckpoint,
   type ViewCheckpoint,
-  type ViewCheckpointContext,
 } from './viewCheckpoint.ts';
 export { type FirstViolation, firstViolations, latestViolation, violationTimes } from './violations.ts';
-export {
-  type DetachedWatch,
-  type OpenWatch,
-  type PastEndedWatch,
-  type PastWatch,
-  type PastWatchEvent,
-  type PastWatchEvents,
-  type PastWatches,
-  type WatchPosition,
-  watchCoversKey,
-  watchPosition,
-} from './watchesPanelData.ts';
+export * from './watchesPanelData.ts';
 export { answerWhy } from './why/answerWhy.ts';
 export type { EventReason, QuorumCount, Reason, ReasonOf, StateReason } from './why/reasons.ts';
 export type { Rule, WhyAnswer, WhyQuestion, WhyStatement, WhyStep, WhySubject } from './why/subject.ts';

@@ -1,8 +1,10 @@
 /** Every language has help text for every etcdctl command and flag, and none for commands or flags that do not exist. */
+
 import { describe, expect, test } from 'vitest';
-import { type HelpKey, helpKeys } from '../../src/console/index.ts';
+import type { HelpKey } from '../../src/console/index.ts';
 import { etcdctlHelpMessages } from '../../src/i18n/en/etcdctlHelp.ts';
 import { LANGUAGES, loadMessages } from '../../src/i18n/index.ts';
+import { helpKeys } from '../console/helpKeys.ts';
 
 /** The message keys under which a description may be found, most specific first. */
 function placesOf(

@@ -6,7 +6,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { dryRun, withBackup } from '../../src/cli/lesson/compile.ts';
+import { playScene, withBackup } from '../../src/cli/lesson/compile.ts';
 import {
   type CompiledFile,
   catalogFile,
@@ -20,9 +20,29 @@ import type { SceneSource } from '../../src/cli/lesson/readLessonFile.ts';
 import type { ReportEntry } from '../../src/cli/lesson/report.ts';
 import { DRILLS, LESSONS, loadDrill, loadLesson, loadScene, SCENES } from '../../src/lessons/index.ts';
 import { hashResponses, type ResponseHashes, resultDigest, type SavedRun } from '../../src/runs/index.ts';
-import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun, MILLISECOND } from '../../src/sim/index.ts';
+import { advanceInline, cloneInlineRun, createInlineRun, type InlineRun, MILLISECOND, type SimTime } from '../../src/sim/index.ts';
 
 const failuresOf = (report: readonly ReportEntry[]) => report.filter(({ isFailure }) => isFailure);
+
+/**
+ * Plays scenes with `extraLatency` added to every link, to show that their expectations do not depend on exact timing.
+ *
+ * @returns the failures
+ */
+async function dryRun(scenes: readonly SceneSource[], extraLatency: SimTime): Promise<readonly ReportEntry[]> {
+  const report: ReportEntry[] = [];
+  for (const scene of scenes) {
+    const { latency, clientLatency, uneven } = scene.scenario;
+    const scenario = {
+      ...scene.scenario,
+      latency: latency + extraLatency,
+      clientLatency: clientLatency + extraLatency,
+      uneven: Object.fromEntries(Object.entries(uneven).map(([link, own]) => [link, own + extraLatency])),
+    };
+    await playScene({ ...scene, scenario }, report);
+  }
+  return failuresOf(report);
+}
 
 /** No expectation may depend on a few milliseconds of latency. */
 async function expectTolerant(scenes: readonly SceneSource[]): Promise<void> {

@@ -98,26 +98,6 @@ function describeFailure({ outcome, at, kind }: Verdict): string {
   return outcome === 'unfinished' ? '' : ` (${kind === undefined ? outcome : `${kind} is not allowed`}, at ${at / SECOND} s)`;
 }
 
-/**
- * Plays scenes with `extraLatency` added to every link, to show that their expectations do not depend on exact timing.
- *
- * @returns the failures
- */
-export async function dryRun(scenes: readonly SceneSource[], extraLatency: SimTime): Promise<readonly ReportEntry[]> {
-  const report: ReportEntry[] = [];
-  for (const scene of scenes) {
-    const { latency, clientLatency, uneven } = scene.scenario;
-    const scenario = {
-      ...scene.scenario,
-      latency: latency + extraLatency,
-      clientLatency: clientLatency + extraLatency,
-      uneven: Object.fromEntries(Object.entries(uneven).map(([link, own]) => [link, own + extraLatency])),
-    };
-    await playScene({ ...scene, scenario }, report);
-  }
-  return report.filter(({ isFailure }) => isFailure);
-}
-
 interface PlayedScene {
   readonly player: ScenePlayer;
   /** The end of the leading `until` steps, which the page skips. */
@@ -125,7 +105,7 @@ interface PlayedScene {
   readonly marks: readonly Mark[];
 }
 
-async function playScene({ node, scenario, steps }: SceneSource, report: ReportEntry[]): Promise<PlayedScene> {
+export async function playScene({ node, scenario, steps }: SceneSource, report: ReportEntry[]): Promise<PlayedScene> {
   const player = await ScenePlayer.start(scenario);
   const first = steps.findIndex(({ type }) => type !== 'until');
   const opening = first < 0 ? steps : steps.slice(0, first);

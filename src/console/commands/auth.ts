@@ -9,6 +9,7 @@ import { keyRange } from '../program/keyRange.ts';
 import {
   askPassword,
   type CommandContext,
+  callAndDisplay,
   callOrExit,
   commandTimeout,
   display,
@@ -53,12 +54,7 @@ export function* authDisable(context: CommandContext): Steps<ExitCode> {
 /** `auth status`. */
 export function* authStatus(context: CommandContext): Steps<ExitCode> {
   if (context.args.length > 0) return yield* exitWithUsage(context, 'auth status command does not accept any arguments');
-  const timeout = commandTimeout(context);
-  const client = yield* openClient(context);
-  if (!client.ok) return client.error;
-  const response = yield* callOrExit(client.value, { type: 'authStatus' }, timeout);
-  if (!response.ok) return response.error;
-  return yield* display(response.value, client.value);
+  return yield* callAndDisplay(context, { type: 'authStatus' });
 }
 
 /** `user add NAME[:PASSWORD]`: takes the password from a flag, the argument, or a prompt. */

@@ -6,7 +6,7 @@ import { boolFlag } from '../parse/flags.ts';
 import { goQuote } from '../parse/goText.ts';
 import { type ExitCode, printError, type Steps } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
-import { type CommandContext, callOrExit, commandTimeout, display, exitWithUsage, openClient } from './commandHelpers.ts';
+import { type CommandContext, callAndDisplay, exitWithUsage } from './commandHelpers.ts';
 
 /** The delay (µs) during which the user can cancel a range deletion. */
 const RANGE_PAUSE = 2_000_000;
@@ -15,12 +15,7 @@ const RANGE_PAUSE = 2_000_000;
 export function* del(context: CommandContext): Steps<ExitCode> {
   const request = yield* delRequest(context);
   if (!request.ok) return request.error;
-  const timeout = commandTimeout(context);
-  const client = yield* openClient(context);
-  if (!client.ok) return client.error;
-  const response = yield* callOrExit(client.value, request.value, timeout);
-  if (!response.ok) return response.error;
-  return yield* display(response.value, client.value);
+  return yield* callAndDisplay(context, request.value);
 }
 
 /** Builds the request from the arguments. A range without `--range` first prints a warning and pauses. */

@@ -10,6 +10,7 @@ import { wireError } from '../program/clientRetryWarnings.ts';
 import { callWithin, type ExitCode, emitHint, now, print, printError, type Steps } from '../program/effects.ts';
 import {
   type CommandContext,
+  callAndDisplay,
   callOrExit,
   commandTimeout,
   configureClient,
@@ -30,12 +31,7 @@ import { panic } from './txn.ts';
 /** `alarm list`. */
 export function* alarmList(context: CommandContext): Steps<ExitCode> {
   if (context.args.length > 0) return yield* exitWithUsage(context, 'alarm list command accepts no arguments');
-  const timeout = commandTimeout(context);
-  const client = yield* openClient(context);
-  if (!client.ok) return client.error;
-  const response = yield* callOrExit(client.value, { type: 'alarm', action: 'get', memberId: ZERO_ID, alarm: 'none' }, timeout);
-  if (!response.ok) return response.error;
-  return yield* display(response.value, client.value);
+  return yield* callAndDisplay(context, { type: 'alarm', action: 'get', memberId: ZERO_ID, alarm: 'none' });
 }
 
 /** `alarm disarm`: deactivates the alarms one by one. The client assembles the printed response, so it has no header. */

@@ -5,7 +5,7 @@ import { PUT } from '../parse/commandTable.ts';
 import { boolFlag, textFlag } from '../parse/flags.ts';
 import { goQuote, parseGoInt } from '../parse/goText.ts';
 import { type ExitCode, readInput, type Steps } from '../program/effects.ts';
-import { type CommandContext, callOrExit, commandTimeout, display, exitWithUsage, openClient } from './commandHelpers.ts';
+import { type CommandContext, callAndDisplay, exitWithUsage } from './commandHelpers.ts';
 
 const NEEDS_ARGUMENTS = 'put command needs 1 argument and input from stdin or 2 arguments';
 
@@ -13,12 +13,7 @@ const NEEDS_ARGUMENTS = 'put command needs 1 argument and input from stdin or 2 
 export function* put(context: CommandContext): Steps<ExitCode> {
   const request = yield* putRequest(context, readInput);
   if (!request.ok) return request.error;
-  const timeout = commandTimeout(context);
-  const client = yield* openClient(context);
-  if (!client.ok) return client.error;
-  const response = yield* callOrExit(client.value, request.value, timeout);
-  if (!response.ok) return response.error;
-  return yield* display(response.value, client.value);
+  return yield* callAndDisplay(context, request.value);
 }
 
 /** Builds the request from the arguments. @param readValue supplies a value that is not among the arguments; '' = none */

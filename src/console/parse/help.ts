@@ -1,6 +1,6 @@
 /** Renders help in etcdctl 3.6's layout. Names, flags and defaults come from the command table; descriptions are injected. */
 import { byText } from '../../base/index.ts';
-import { type CommandSpec, GLOBAL_FLAGS, HELP_FLAG, ROOT } from './commandTable.ts';
+import { type CommandSpec, HELP_FLAG, ROOT } from './commandTable.ts';
 import { commandName } from './findCommand.ts';
 import type { FlagSpec } from './flags.ts';
 
@@ -23,25 +23,6 @@ export const fallbackHelpTexts: HelpTexts = (key) => {
   if (key.kind === 'remark') return key.text;
   return key.kind === 'flag' ? key.flag : key.command === '' ? 'etcdctl' : key.command;
 };
-
-/** Lists every help key, so that translations can be checked for gaps. */
-export function helpKeys(): HelpKey[] {
-  const keys: HelpKey[] = [{ kind: 'flag', command: undefined, flag: HELP_FLAG.name }];
-  for (const flag of GLOBAL_FLAGS) keys.push({ kind: 'flag', command: undefined, flag: flag.name });
-  const visit = (path: readonly CommandSpec[]): void => {
-    const spec = path.at(-1) ?? ROOT; // a path is never empty
-    const command = commandName(path);
-    keys.push({ kind: 'command', command });
-    if (spec.remark !== '') keys.push({ kind: 'remark', command, text: spec.remark });
-    if (spec.hasDescription) keys.push({ kind: 'description', command });
-    if (spec.hasExamples) keys.push({ kind: 'examples', command });
-    if (spec !== ROOT)
-      for (const flag of [...spec.flags, ...spec.persistent]) keys.push({ kind: 'flag', command, flag: flag.name });
-    for (const child of spec.children) visit([...path, child]);
-  };
-  visit([ROOT]);
-  return keys;
-}
 
 /** @param showsHelpFlag false for help on an unknown topic, where etcdctl has not added its `--help` flag yet */
 export function renderHelp(path: readonly CommandSpec[], texts: HelpTexts, showsHelpFlag = true): string {

@@ -3,19 +3,18 @@
  * state is plain data that these functions mutate; `cloneKv` copies it with structural sharing.
  */
 
-export { type CompactStepResult, compact, compactStep } from './compaction.ts';
+export { compact, compactStep } from './compaction.ts';
 export { hashKv } from './hashKv.ts';
 export { type KeyHistory, keyHistories, missedChanges, newestChanges } from './keyHistory.ts';
 export { checkRevision, DEFAULT_RANGE_OPTIONS, range } from './range.ts';
 export { installSnapshot, type KvSnapshot, restoreKv, snapshotKv } from './snapshot.ts';
-export type { CompactionJob, Kv, Watcher, WatcherState } from './state.ts';
+export type { Kv, Watcher, WatcherState } from './state.ts';
 export {
   cloneKv,
   compactRevision,
   createKv,
   currentRevision,
   getKey,
-  type KvState,
   keySearchCost,
   kvDigest,
   kvState,

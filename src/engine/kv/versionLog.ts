@@ -50,7 +50,7 @@ export interface VersionLog {
 }
 
 /** Maximum number of versions in a chunk. */
-const CHUNK_SIZE = 256;
+export const CHUNK_SIZE = 256;
 
 export function createVersionLog(owner: Owner): VersionLog {
   return { owner, chunks: [], firsts: [], nextPosition: 0 };
@@ -225,25 +225,6 @@ export function chunkDigests(log: VersionLog, digest: (versions: readonly Versio
     chunk.digest ??= digest(chunk.versions);
     return chunk.digest;
   });
-}
-
-/** Asserts the invariants that hold between writes. Walks the whole log, so it is for tests only. */
-export function assertVersionLogInvariants(log: VersionLog): void {
-  assert(log.firsts.length === log.chunks.length, 'a first position for each chunk');
-  for (const [i, { versions }] of log.chunks.entries()) {
-    assert(versions.length > 0 && versions.length <= CHUNK_SIZE, 'a chunk is neither empty nor overfull', {
-      size: versions.length,
-    });
-    assert(log.firsts[i] === versions[0]?.position, 'a chunk is found by its first position', { first: log.firsts[i] });
-  }
-  let before: Version | undefined;
-  for (const version of listVersions(log)) {
-    const { position, sub, kv } = version;
-    assert(position > (before?.position ?? NO_POSITION) && position < log.nextPosition, 'positions ascend', { position });
-    const isLater = before === undefined || kv.modRevision > before.kv.modRevision || sub > before.sub;
-    assert(isLater && kv.modRevision >= (before?.kv.modRevision ?? 0), 'revisions ascend', { main: kv.modRevision, sub });
-    before = version;
-  }
 }
 
 /** Links a new version into a skew-binary list: two equal spans of length n at the head combine into one of 2n + 1. */

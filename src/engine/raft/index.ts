@@ -10,65 +10,22 @@ export {
   type Membership,
   restoreMembership,
 } from './confChange.ts';
-export { decodeConfChange, encodeConfChange, readConfChange, toConfChangeV2 } from './confCodec.ts';
+export { decodeConfChange, encodeConfChange, toConfChangeV2 } from './confCodec.ts';
 export { configError, type RaftConfig, raftConfig } from './config.ts';
-export {
-  type DataFormatter,
-  describeConfState,
-  describeEntries,
-  describeEntry,
-  describeHardState,
-  describeMessage,
-  describeOperations,
-  describeReady,
-  describeSnapshot,
-  describeSoftState,
-} from './describe.ts';
+export * from './describe.ts';
 export { encodedSize, makeEntry, payloadSize } from './entry.ts';
 export { assertRaftInvariants } from './invariants.ts';
-export {
-  describeConfig,
-  formatLogLine,
-  LOG_LEVELS,
-  type LogArgument,
-  type LogLevel,
-  type LogLine,
-  type LogTemplate,
-  type RaftDialect,
-} from './logLines.ts';
-export { createMessage, isLocalMessage, isLocalTarget, isResponseMessage, type MessageDraft } from './message.ts';
+export { describeConfig, formatLogLine, LOG_LEVELS, type LogLevel, type LogLine } from './logLines.ts';
+export { createMessage, isLocalMessage, isLocalTarget, isResponseMessage } from './message.ts';
 export { RaftPanic } from './panic.ts';
 export { describeProgress, type Progress } from './progress.ts';
 export { jointVoteResult, quorumIndex, voteResult } from './quorum.ts';
-export {
-  type BootstrapError,
-  bootstrap,
-  campaign,
-  cloneRaft,
-  createRaft,
-  fastForwardElectionTimer,
-  forgetLeader,
-  type Peer,
-  propose,
-  proposeConfChange,
-  raftEntryAt,
-  raftFirstIndex,
-  raftLastIndex,
-  raftTermAt,
-  readIndex,
-  reportSnapshot,
-  reportUnreachable,
-  step,
-  takeLogLines,
-  takeTruncation,
-  tick,
-  transferLeader,
-} from './raft.ts';
+export * from './raft.ts';
 export { decodePosition } from './readTracker.ts';
 export { advance, hasReady, ready } from './ready.ts';
 export { etcdRules, type RaftRules, type VoteResult } from './rules.ts';
 export { isEmptyHardState, type Raft, type StepObserver } from './state.ts';
-export { basicStatus, confStateOf, progressViews, status, statusJson } from './status.ts';
+export { confStateOf, progressViews, status, statusJson } from './status.ts';
 export {
   appendToStorage,
   applySnapshot,

@@ -16,7 +16,7 @@ export {
   type LoggedRequest,
 } from './codec/requestCodec.ts';
 export { handleInput, takeOutputs } from './memberLoop.ts';
-export type { CallId, DiskRecord, MemberInput, MemberOutput, PeerMessage } from './process/inputsAndOutputs.ts';
+export type { DiskRecord, MemberInput, MemberOutput, PeerMessage } from './process/inputsAndOutputs.ts';
 export type { MemberConfig } from './process/memberConfig.ts';
 export { etcdServerRules, type ServerRules } from './process/safetyRules.ts';
 export {
@@ -28,7 +28,7 @@ export {
   type ServerOptions,
   tickIntervalOf,
 } from './process/serverFlags.ts';
-export type { LineField, LineLevel, ServerLine } from './process/serverLogLine.ts';
+export type { LineLevel, ServerLine } from './process/serverLogLine.ts';
 export { restoredRecords } from './restore/restore.ts';
 export { type RestoreOptions, readRestoreOptions } from './restore/restoreOptions.ts';
 export { decodeSnapshotFile, encodeSnapshotFile, type SnapshotFileError, snapshotFileId } from './restore/snapshotFile.ts';

@@ -1,29 +1,14 @@
 /** The main thread's append-only store of the trace: all row batches, user actions, entry texts and key changes. */
 import { firstWhere } from '../../base/index.ts';
 import { electionTicks, tickIntervalOf } from '../../engine/server/index.ts';
-import type {
-  Action,
-  ChangeNote,
-  EntryRecord,
-  InitialStore,
-  JournalEntry,
-  Row,
-  RowBatch,
-  Scenario,
-  StoreNote,
-  UnsafeSwitch,
-} from '../../sim/index.ts';
+import type { Action, InitialStore, ReleasedOutput, Row, RowBatch, Scenario, StoreNote, UnsafeSwitch } from '../../sim/index.ts';
 import { freshScenario, ROW_KIND, rowAt } from '../../sim/index.ts';
 import type { EntryText, RaftTiming } from '../frame/frame.ts';
 import { addToTables, createLogTables, type Generations } from './logTables.ts';
 
 /** The output of one advance. */
-export interface Increment {
+export interface Increment extends Pick<ReleasedOutput, 'actions' | 'entries' | 'changes' | 'stores'> {
   readonly rows: RowBatch;
-  readonly actions: readonly JournalEntry[];
-  readonly entries: readonly EntryRecord[];
-  readonly changes: readonly ChangeNote[];
-  readonly stores: readonly StoreNote[];
 }
 
 export interface Recording extends Generations {

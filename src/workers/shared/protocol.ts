@@ -3,23 +3,19 @@ import type { Packed } from '../../base/index.ts';
 import type { DiskRecord } from '../../engine/server/index.ts';
 import type {
   Action,
-  ChangeNote,
-  ClientNotification,
   Delivery,
-  EntryRecord,
   HostConfig,
   HostResult,
   InitialStore,
   JournalEntry,
-  MemberException,
   MemberPanic,
   Pacing,
   PlainMemberConfig,
+  ReleasedOutput,
   RowBatch,
   Scenario,
   SimTime,
   StopAt,
-  StoreNote,
   Violation,
 } from '../../sim/index.ts';
 import type { Checkpoint } from './checkpoint.ts';
@@ -48,16 +44,10 @@ export interface AdvanceRequest {
 }
 
 /** Bus → page: everything that an advance released. The row columns are transferred, not copied. */
-export interface Batch {
+export interface Batch extends Omit<ReleasedOutput, 'rows'> {
   /** Every event before this time has happened. */
   readonly now: SimTime;
   readonly rows: RowBatch;
-  readonly actions: readonly JournalEntry[];
-  readonly entries: readonly EntryRecord[];
-  readonly changes: readonly ChangeNote[];
-  readonly stores: readonly StoreNote[];
-  readonly notifications: readonly ClientNotification[];
-  readonly thrown: readonly MemberException[];
   /** Digest of the whole trace up to `now`. */
   readonly hash: string;
   /** The run has reached its row budget at `now`, and cannot advance any further. */

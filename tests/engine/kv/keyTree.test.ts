@@ -4,6 +4,7 @@
  *
  * @module-tag long
  */
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { below, createPrng, next, type Prng, pick } from '../../../src/base/index.ts';
@@ -18,9 +19,10 @@ import {
   writePut,
 } from '../../../src/engine/kv/index.ts';
 import type { KeyNode } from '../../../src/engine/kv/keyNode.ts';
-import { assertKeyTreeInvariants, type SearchCost } from '../../../src/engine/kv/keyTreeChecks.ts';
+import type { SearchCost } from '../../../src/engine/kv/keyTreeChecks.ts';
 import { expectEqual } from '../../expectEqual.ts';
 import { scaled } from '../../scale.ts';
+import { assertKeyTreeInvariants } from './invariants.ts';
 import { compactFully, del, must, put, putOptions, rangeOptions, write } from './support.ts';
 
 const numbered = (count: number): string[] => Array.from({ length: count }, (_, i) => `k${String(i).padStart(5, '0')}`);

@@ -9,6 +9,7 @@
  *
  * @module-tag long
  */
+
 import { expect, test } from 'vitest';
 import { createPrng, pick, ZERO_ID } from '../../../src/base/index.ts';
 import {
@@ -45,10 +46,9 @@ import {
   writeRange,
   writeRevision,
 } from '../../../src/engine/kv/index.ts';
-import { assertKeyTreeInvariants } from '../../../src/engine/kv/keyTreeChecks.ts';
-import { assertVersionLogInvariants } from '../../../src/engine/kv/versionLog.ts';
 import { expectEqual } from '../../expectEqual.ts';
 import { scaled } from '../../scale.ts';
+import { assertKeyTreeInvariants, assertVersionLogInvariants } from './invariants.ts';
 import {
   cloneModel,
   createModel,

@@ -4,11 +4,11 @@
  *
  * @module-tag long
  */
+
 import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import {
   appendVersion,
-  assertVersionLogInvariants,
   createVersionLog,
   listVersions,
   type Owner,
@@ -18,6 +18,7 @@ import {
   versionAt,
   versionAtRevision,
 } from '../../../src/engine/kv/versionLog.ts';
+import { assertVersionLogInvariants } from './invariants.ts';
 
 const COUNT = 5000;
 

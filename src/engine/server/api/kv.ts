@@ -1,44 +1,14 @@
 /** Request and response types of etcd's KV service (etcd-io/etcd:api/etcdserverpb/rpc.proto, api/mvccpb/kv.proto). */
-import type { Bytes, Id64 } from '../../../base/index.ts';
+import type { Compare, DeleteResult, KeyRange, KeyValue, PutOptions, RangeOptions } from '../../kv/index.ts';
 import type { HeaderOnlyResponse, ResponseHeader } from './header.ts';
 
-/** One key at one revision. */
-export interface KeyValue {
-  readonly key: Bytes;
-  readonly createRevision: number;
-  readonly modRevision: number;
-  /** Number of writes since the key was last created: 1 after creation, 0 in a tombstone. */
-  readonly version: number;
-  readonly value: Bytes;
-  /** `ZERO_ID`: no lease. */
-  readonly lease: Id64;
-}
-
-export type SortOrder = 'none' | 'ascend' | 'descend';
-
-export type SortTarget = 'key' | 'version' | 'create' | 'mod' | 'value';
+export type { Compare, CompareResult, KeyValue, SortOrder, SortTarget } from '../../kv/index.ts';
 
 /** etcd: RangeRequest. */
-export interface RangeRequest {
+export interface RangeRequest extends RangeOptions {
   readonly type: 'range';
-  readonly key: Bytes;
-  /** '' = exactly `key`; '\0' = every key from `key` on. */
-  readonly rangeEnd: Bytes;
-  /** 0 = no limit. */
-  readonly limit: number;
-  /** 0 or less = the current revision. */
-  readonly revision: number;
-  readonly sortOrder: SortOrder;
-  readonly sortTarget: SortTarget;
   /** Served from the member's local store, without contacting the leader. */
   readonly serializable: boolean;
-  readonly keysOnly: boolean;
-  readonly countOnly: boolean;
-  /** Inclusive bounds; 0 = unset. */
-  readonly minModRevision: number;
-  readonly maxModRevision: number;
-  readonly minCreateRevision: number;
-  readonly maxCreateRevision: number;
 }
 
 export interface RangeResponse {
@@ -51,14 +21,9 @@ export interface RangeResponse {
 }
 
 /** etcd: PutRequest. */
-export interface PutRequest {
+export interface PutRequest extends PutOptions {
   readonly type: 'put';
-  readonly key: Bytes;
-  readonly value: Bytes;
-  readonly lease: Id64;
   readonly prevKv: boolean;
-  readonly ignoreValue: boolean;
-  readonly ignoreLease: boolean;
 }
 
 export interface PutResponse {
@@ -68,30 +33,15 @@ export interface PutResponse {
 }
 
 /** etcd: DeleteRangeRequest. */
-export interface DeleteRangeRequest {
+export interface DeleteRangeRequest extends KeyRange {
   readonly type: 'deleteRange';
-  readonly key: Bytes;
-  readonly rangeEnd: Bytes;
   readonly prevKv: boolean;
 }
 
-export interface DeleteRangeResponse {
+export interface DeleteRangeResponse extends DeleteResult {
   readonly type: 'deleteRange';
   readonly header: ResponseHeader;
-  readonly deleted: number;
-  readonly prevKvs: readonly KeyValue[];
 }
-
-export type CompareResult = 'equal' | 'greater' | 'less' | 'notEqual';
-
-/** One condition of a transaction. With a range, it must hold for every key in the range. etcd: Compare. */
-export type Compare = { readonly key: Bytes; readonly rangeEnd: Bytes; readonly result: CompareResult } & (
-  | { readonly target: 'version'; readonly version: number }
-  | { readonly target: 'create'; readonly createRevision: number }
-  | { readonly target: 'mod'; readonly modRevision: number }
-  | { readonly target: 'value'; readonly value: Bytes }
-  | { readonly target: 'lease'; readonly lease: Id64 }
-);
 
 /** A RequestOp with no field set, which the JSON gateway can produce. Always rejected. */
 export interface EmptyOperation {

@@ -8,8 +8,6 @@ export interface Tokens {
   px(name: `--${string}`): number;
   /** Colour of a term's markers and lines. */
   termColour(term: number): string;
-  /** Fill colour of a term's committed entries; text on it is `--on-fill`. */
-  termFill(term: number): string;
   /** `share` (0 … 1) of colour `a` over colour `b`; both as #rrggbb or #rgb. */
   mix(a: string, b: string, share: number): string;
   /** Width of `--font-ui` relative to Inter: 1, or more for a wider font. */
@@ -44,7 +42,6 @@ export function createTokens(root: HTMLElement): Tokens {
     text,
     px: (name) => Number.parseFloat(text(name)) || 0,
     termColour: (term) => (termHue(term) === 0 ? text('--ink-2') : text(`--t${termHue(term)}`)),
-    termFill: (term) => (termHue(term) === 0 ? text('--ink-2') : text(`--f${termHue(term)}`)),
     mix: mixColours,
     fontWidthFactor() {
       letter ??= measureWidthFactor(text('--font-ui'));

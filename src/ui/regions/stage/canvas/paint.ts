@@ -5,7 +5,7 @@ import { type Flight, isCut, progressOf } from '../../../../view/index.ts';
 import { type FlightPosition, flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import { isPlaced, linkSegment, positionOf, type StageLayout } from '../geometry/layout.ts';
 import { along, type Curve, curveUpTo, onCurve, type Point } from '../geometry/primitives.ts';
-import type { CanvasCall, CanvasState } from './canvasState.ts';
+import type { CanvasCall, CanvasState, StageColours } from './canvasState.ts';
 import { drawGlyphWithBackdrop, type GlyphCache, glyphSide } from './glyphCache.ts';
 import type { Pen } from './glyphShapes.ts';
 import {
@@ -27,19 +27,9 @@ export type StagePen = Pen &
   Pick<CanvasRenderingContext2D, 'strokeText' | 'setTransform' | 'clearRect'> &
   Partial<Pick<CanvasRenderingContext2D, 'drawImage'>>;
 
-export interface StagePalette {
+export interface StagePalette extends Omit<StageColours, 'hues' | 'shaded'> {
   /** Colour of a term. */
   hue(term: number): string;
-  readonly ink: string;
-  readonly ink2: string;
-  readonly on: string;
-  readonly paper: string;
-  readonly stage: string;
-  readonly fault: string;
-  readonly rule: string;
-  readonly rule2: string;
-  readonly ui: string;
-  readonly mono: string;
 }
 
 export interface StageScene {
