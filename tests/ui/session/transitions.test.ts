@@ -106,3 +106,29 @@ it('Undo returns to the lesson that a file has ended, at its step', async () => 
   expect(app.runs.getState().activity).toMatchObject({ type: 'lesson', where: 'step' });
   expect(loadLessonPosition()).toMatchObject({ id: 'L01', step: 1 });
 });
+
+it('the previous cluster returns with its own lesson, not under the header of the next one', async () => {
+  const app = await openPage(false);
+  const player = lessonPlayerOf(app);
+  await player.open('L01', { step: 1 });
+  await player.open('L02');
+  swapRuns(app);
+  expect(player.store.getState().current).toMatchObject({ lesson: { id: 'L01' }, at: 1, where: 'step' });
+  swapRuns(app);
+  expect(loadLessonPosition()).toMatchObject({ id: 'L02', isAway: false });
+  await player.startChallenge();
+  swapRuns(app);
+  expect(loadLessonPosition()).toMatchObject({ id: 'L02', step: 0 });
+  swapRuns(app);
+  expect(loadLessonPosition()).toMatchObject({ id: 'L02', step: 'challenge' });
+});
+
+it('a lesson that Undo has brought back reopens the panels when it ends', async () => {
+  const app = await openPage(false);
+  app.panels.setState({ open: ['keys'] });
+  await open(app, 'lesson');
+  await open(app, 'file');
+  swapRuns(app);
+  await lessonPlayerOf(app).leave();
+  expect(app.panels.getState().open).toEqual(['keys']);
+});

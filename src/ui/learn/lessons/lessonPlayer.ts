@@ -84,8 +84,8 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   let requestCount = 0;
   /** The player itself is replacing the run. */
   let isReplacing = false;
-  /** The lesson that another activity has ended. Undo returns to it. */
-  let ended: LessonState | undefined;
+  /** The lesson of the previous run, as it was when that run was replaced. It continues if the run returns. */
+  let previous: LessonState | undefined;
   let isOpeningNextScene = false;
   let assignedLessons: readonly AssignedLesson[] = [];
 
@@ -131,8 +131,14 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     // A lesson that is still starting must not replace what the user has opened since.
     if (clusterKey !== before.clusterKey && !isReplacing) requestCount++;
     if (activity.type !== 'lesson') return before.activity.type === 'lesson' && close();
-    if (lessonState() === undefined && ended !== undefined) return enter(ended);
     const now = lessonState();
+    const returning = previous;
+    if (run !== before.run && !isReplacing) previous = now;
+    const isSwap = run === before.before && clusterKey !== before.clusterKey && !isReplacing;
+    if (returning !== undefined && (now === undefined || isSwap)) {
+      if (now === undefined) panelsBefore = panels.getState().open;
+      return enter(now?.lesson.id === returning.lesson.id ? { ...returning, chosen: now.chosen } : returning);
+    }
     const scene = now && sceneOf(now);
     if (run === before.run || now === undefined || scene === undefined) return;
     subscribeToRun();
@@ -180,6 +186,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
 
   /** Makes one of the lesson's own runs current. */
   function makeCurrent(state: LessonState, run: Run, tutorialRow: number | undefined, sessions?: Sessions): void {
+    previous = lessonState();
     store.setState({ current: state });
     isReplacing = true;
     replaceRun(app, { run, sessions, activity: { type: 'lesson', where: state.where, tutorialRow, navigate } });
@@ -361,7 +368,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     requestCount++;
     unsubscribe();
     detachChallenge();
-    ended = lessonState();
+    previous = lessonState();
     store.setState({ current: undefined });
     panels.setState({ open: panelsBefore, focusTarget: undefined });
     panelsBefore = [];
