@@ -21,7 +21,7 @@ const MAX_DEPTH = 10_000;
  */
 export function scanJson(text: Bytes, at: number): Result<JsonSpan | undefined, Bytes> {
   const scan = new Scanner(text, at);
-  const start = scan.skipBlanks();
+  const start = scan.skipWhitespace();
   if (start >= text.length) return ok(undefined);
   const error = scan.value();
   return error === undefined ? ok({ start, end: scan.at }) : fail(error);
@@ -39,7 +39,7 @@ class Scanner {
     this.at = at;
   }
 
-  skipBlanks(): number {
+  skipWhitespace(): number {
     while (/^[ \t\r\n]$/.test(this.#text.charAt(this.at))) this.at++;
     return this.at;
   }
@@ -48,13 +48,13 @@ class Scanner {
   value(): ScanError {
     const open: ('{' | '[')[] = [];
     for (;;) {
-      this.skipBlanks();
+      this.skipWhitespace();
       const char = this.#text.charAt(this.at);
       if (char === '{' || char === '[') {
-        if (open.length >= MAX_DEPTH) return this.#fault('exceeded max depth');
+        if (open.length >= MAX_DEPTH) return this.#syntaxError('exceeded max depth');
         open.push(char);
         this.at++;
-        this.skipBlanks();
+        this.skipWhitespace();
         const next = this.#text.charAt(this.at);
         if (char === '[' ? next !== ']' : next !== '}') {
           const error = char === '{' ? this.#name() : undefined;
@@ -65,7 +65,7 @@ class Scanner {
         const error = this.#scalar(char);
         if (error !== undefined) return error;
         if (open.length === 0) return undefined;
-        this.skipBlanks();
+        this.skipWhitespace();
         if (this.#text.charAt(this.at) === ',') {
           const next = this.#next(open);
           if (next !== undefined) return next;
@@ -76,7 +76,7 @@ class Scanner {
       for (;;) {
         const container = open.at(-1);
         if (container === undefined) return undefined;
-        this.skipBlanks();
+        this.skipWhitespace();
         const end = this.#text.charAt(this.at);
         if (end === ',') {
           const next = this.#next(open);
@@ -84,7 +84,7 @@ class Scanner {
           break;
         }
         if (end !== (container === '{' ? '}' : ']'))
-          return this.#fault(container === '{' ? 'after object key:value pair' : 'after array element');
+          return this.#syntaxError(container === '{' ? 'after object key:value pair' : 'after array element');
         this.at++;
         open.pop();
       }
@@ -98,12 +98,12 @@ class Scanner {
   }
 
   #name(): ScanError {
-    this.skipBlanks();
-    if (this.#text.charAt(this.at) !== '"') return this.#fault('looking for beginning of object key string');
+    this.skipWhitespace();
+    if (this.#text.charAt(this.at) !== '"') return this.#syntaxError('looking for beginning of object key string');
     const error = this.#string();
     if (error !== undefined) return error;
-    this.skipBlanks();
-    if (this.#text.charAt(this.at) !== ':') return this.#fault('after object key');
+    this.skipWhitespace();
+    if (this.#text.charAt(this.at) !== ':') return this.#syntaxError('after object key');
     this.at++;
     return undefined;
   }
@@ -112,10 +112,10 @@ class Scanner {
     if (char === '"') return this.#string();
     if (/^[-0-9]$/.test(char)) return this.#number();
     const word = { t: 'true', f: 'false', n: 'null' }[char];
-    if (word === undefined) return this.#fault('looking for beginning of value');
+    if (word === undefined) return this.#syntaxError('looking for beginning of value');
     for (let i = 0; i < word.length; i++, this.at++) {
       const expected = word.charAt(i);
-      if (this.#text.charAt(this.at) !== expected) return this.#fault(`in literal ${word} (expecting '${expected}')`);
+      if (this.#text.charAt(this.at) !== expected) return this.#syntaxError(`in literal ${word} (expecting '${expected}')`);
     }
     return undefined;
   }
@@ -124,16 +124,16 @@ class Scanner {
     this.at++;
     for (;;) {
       const char = this.#text.charAt(this.at);
-      if (char === '' || char < ' ') return this.#fault('in string literal');
+      if (char === '' || char < ' ') return this.#syntaxError('in string literal');
       this.at++;
       if (char === '"') return undefined;
       if (char !== '\\') continue;
       const escaped = this.#text.charAt(this.at);
-      if (!/^[bfnrt\\/"u]$/.test(escaped)) return this.#fault('in string escape code');
+      if (!/^[bfnrt\\/"u]$/.test(escaped)) return this.#syntaxError('in string escape code');
       this.at++;
       if (escaped !== 'u') continue;
       for (let i = 0; i < 4; i++, this.at++) {
-        if (!/^[0-9a-fA-F]$/.test(this.#text.charAt(this.at))) return this.#fault('in \\u hexadecimal character escape');
+        if (!/^[0-9a-fA-F]$/.test(this.#text.charAt(this.at))) return this.#syntaxError('in \\u hexadecimal character escape');
       }
     }
   }
@@ -141,15 +141,15 @@ class Scanner {
   #number(): ScanError {
     if (this.#text.charAt(this.at) === '-') this.at++;
     if (this.#text.charAt(this.at) === '0') this.at++;
-    else if (this.#digits() === 0) return this.#fault('in numeric literal');
+    else if (this.#digits() === 0) return this.#syntaxError('in numeric literal');
     if (this.#text.charAt(this.at) === '.') {
       this.at++;
-      if (this.#digits() === 0) return this.#fault('after decimal point in numeric literal');
+      if (this.#digits() === 0) return this.#syntaxError('after decimal point in numeric literal');
     }
     if (/^[eE]$/.test(this.#text.charAt(this.at))) {
       this.at++;
       if (/^[+-]$/.test(this.#text.charAt(this.at))) this.at++;
-      if (this.#digits() === 0) return this.#fault('in exponent of numeric literal');
+      if (this.#digits() === 0) return this.#syntaxError('in exponent of numeric literal');
     }
     return undefined;
   }
@@ -160,7 +160,7 @@ class Scanner {
     return this.at - from;
   }
 
-  #fault(context: string): Bytes {
+  #syntaxError(context: string): Bytes {
     const char = this.#text.charAt(this.at);
     return char === '' ? UNEXPECTED_EOF : `invalid character ${quoteCharacter(char)} ${context}`;
   }

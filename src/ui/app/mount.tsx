@@ -7,13 +7,17 @@ import '../components/styles/banner.css';
 import { ENGLISH, loadMessages } from '../../i18n/index.ts';
 import type { Run } from '../../workers/index.ts';
 import { type AppServices, createAppServices } from '../core/appContext.tsx';
+import { lazyService } from '../core/lazy/lazyService.ts';
 import type { StartRun } from '../core/stores/runs.ts';
 import { createSettings, type SettingsStore } from '../core/stores/settings.ts';
 import { applyFontWidth, applyLanguage, applyRegionSizes, applyTheme } from '../core/theme/applyTheme.ts';
 import type { EmbedOptions } from '../pages/embed/embedParams.ts';
 import { WEB_STORAGE } from '../persistence/storage.ts';
-import { installBranchLoader } from '../session/branches/loadBranchManager.ts';
 import { App } from './App.tsx';
+
+const loadBranchManager = lazyService(async (app) =>
+  (await import('../session/branches/branchManager.ts')).createBranchManager(app),
+);
 
 /**
  * @param drawable delays the first render; omitted: render at once
@@ -28,7 +32,7 @@ export function mount(
 ): { readonly app: AppServices; readonly root: Root; readonly drawn: Promise<void> } {
   const page = document.documentElement;
   const app = createAppServices(page, settings, first, start);
-  installBranchLoader(app);
+  app.branches.setState({ loadManager: () => loadBranchManager(app) });
   // The build dispatches this for every dynamic import that rejects, so a chunk is reported even if its importer can do without it.
   window.addEventListener('vite:preloadError', app.actions.reportChunkError);
   const root = createRoot(element);

@@ -113,7 +113,7 @@ interface Checkpoints {
 }
 
 function createCheckpoints(): Checkpoints {
-  let of: Run | undefined;
+  let owner: Run | undefined;
   /** Trace rows at the latest checkpoint. */
   let rows = 0;
   let made: Checkpoint | undefined;
@@ -125,17 +125,17 @@ function createCheckpoints(): Checkpoints {
     rows = run.rows();
     // A missing checkpoint loses nothing; it only makes a reload slower.
     const checkpoint = await run.checkpointAt(run.live(), calls).catch(() => undefined);
-    if (of === run) made = checkpoint;
+    if (owner === run) made = checkpoint;
     cooldownUntil = startMs + (1 + COOLDOWN_FACTOR) * (performance.now() - startMs);
   }
 
   return {
     hasNew: () => made !== undefined,
     take(run, sessions) {
-      if (of !== run) {
+      if (owner !== run) {
         made = undefined;
         rows = 0;
-        of = run;
+        owner = run;
       }
       const isDue = run.rows() - rows > MAX_REPLAYED_ROWS && performance.now() > cooldownUntil;
       if (isDue)

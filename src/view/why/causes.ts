@@ -6,7 +6,7 @@ import type { CausalEvent, EventRef } from '../../sim/index.ts';
 import { blockingStatus, clusterStateAt, missingQuorum, unreachableLeader, type WhyContext } from './clusterState.ts';
 
 export function directCause(context: WhyContext, event: CausalEvent): EventRef | null {
-  return faultBehind(context, event) ?? event.cause;
+  return faultCausing(context, event) ?? event.cause;
 }
 
 /** The event, its cause, and so on to a root. */
@@ -21,7 +21,7 @@ export function causeChain(context: WhyContext, first: EventRef): CausalEvent[] 
 }
 
 /** The fault that began the silence after which an election timer expired or a quorum check failed. */
-function faultBehind({ history }: WhyContext, event: CausalEvent): EventRef | undefined {
+function faultCausing({ history }: WhyContext, event: CausalEvent): EventRef | undefined {
   if (event.kind !== 'timer') return undefined;
   const isElection = event.timer === 'election' && !event.isForced && (event.lead !== 0 || event.cause === null);
   if (!isElection && !(event.timer === 'checkQuorum' && !event.hasQuorum)) return undefined;

@@ -41,7 +41,7 @@ export interface CheckpointWriter {
 }
 
 interface PageState {
-  readonly picture: ViewCheckpoint;
+  readonly view: ViewCheckpoint;
   readonly notifications: Chunks<ClientNotification>;
   readonly thrown: Chunks<MemberException>;
 }
@@ -58,10 +58,8 @@ export function createCheckpointWriter(
   maxRows?: number,
 ): CheckpointWriter {
   const parts = from && readCheckpoint(from);
-  const pageState = pageStateOf(
-    parts?.page() ?? { picture: createViewCheckpoint(scenario.members), notifications: [], thrown: [] },
-  );
-  const context = createViewCheckpointContext(pageState.picture, (order) => history.run.kernel.journal[order]?.action);
+  const pageState = pageStateOf(parts?.page() ?? { view: createViewCheckpoint(scenario.members), notifications: [], thrown: [] });
+  const context = createViewCheckpointContext(pageState.view, (order) => history.run.kernel.journal[order]?.action);
   const copies = new Map<SimTime, PageState>();
   const observer: HistoryObserver = {
     onRelease(released) {
@@ -80,18 +78,18 @@ export function createCheckpointWriter(
     return historyFrom({ run, watchCalls, endedWatches: [...endedWatches] }, observer);
   }
 
-  function applyReleased({ picture, notifications, thrown }: PageState, released: ReleasedOutput): void {
-    updateViewCheckpoint(picture, released, context);
+  function applyReleased({ view, notifications, thrown }: PageState, released: ReleasedOutput): void {
+    updateViewCheckpoint(view, released, context);
     for (const each of released.notifications) if (!isWorkloadCall(each.call)) chunkPush(notifications, each);
     for (const each of released.thrown) chunkPush(thrown, each);
   }
 
-  function write(run: InlineRun, { picture, notifications, thrown }: PageState, calls: readonly number[]): Checkpoint {
+  function write(run: InlineRun, { view, notifications, thrown }: PageState, calls: readonly number[]): Checkpoint {
     const { watchCalls, endedWatches } = history;
     return writeCheckpoint(
       run,
       {
-        picture,
+        view,
         notifications: chunkSlice(notifications, notifications.start, notifications.end).filter(({ call }) => calls.includes(call)),
         thrown: chunkSlice(thrown, thrown.start, thrown.end),
       },
@@ -124,13 +122,13 @@ export function prependEarlierHistory(writer: CheckpointWriter, earlier: Checkpo
   for (const [at, pageState] of earlier.copies) writer.copies.set(at, pageState);
 }
 
-function pageStateOf({ picture, notifications, thrown }: PagePart): PageState {
-  const pageState = { picture, notifications: createChunks<ClientNotification>(), thrown: createChunks<MemberException>() };
+function pageStateOf({ view, notifications, thrown }: PagePart): PageState {
+  const pageState = { view, notifications: createChunks<ClientNotification>(), thrown: createChunks<MemberException>() };
   for (const each of notifications) chunkPush(pageState.notifications, each);
   for (const each of thrown) chunkPush(pageState.thrown, each);
   return pageState;
 }
 
-function clonePageState({ picture, notifications, thrown }: PageState): PageState {
-  return { picture: cloneViewCheckpoint(picture), notifications: cloneChunks(notifications), thrown: cloneChunks(thrown) };
+function clonePageState({ view, notifications, thrown }: PageState): PageState {
+  return { view: cloneViewCheckpoint(view), notifications: cloneChunks(notifications), thrown: cloneChunks(thrown) };
 }

@@ -71,7 +71,7 @@ export async function resumeFromCheckpoint(
   const read = async () => readCheckpoint(from).page();
   const [initialStore, page] = await Promise.all([bus.start({ ...setup, journal: journal.slice(from.done) }, from), read()]);
   frameBuilder.recording.initialStore = initialStore;
-  restoreRecording(frameBuilder, history, page.picture, executed, from.at);
+  restoreRecording(frameBuilder, history, page.view, executed, from.at);
   historian.startFrom(from);
 
   async function backfill(onProgress: (percent: number) => boolean): Promise<boolean> {

@@ -32,7 +32,7 @@ export interface Checkpoint {
 
 /** The main thread's part. */
 export interface PagePart {
-  readonly picture: ViewCheckpoint;
+  readonly view: ViewCheckpoint;
   /** Client notifications of the calls whose console commands will be resumed. */
   readonly notifications: readonly ClientNotification[];
   readonly thrown: readonly MemberException[];

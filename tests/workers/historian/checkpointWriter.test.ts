@@ -20,8 +20,8 @@ const END = 15 * SECOND;
 /** A checkpoint's content, independent of its packing. */
 function contentOf(checkpoint: Checkpoint): unknown {
   const { parts: _parts, ...rest } = checkpoint;
-  const { picture, notifications, thrown } = readCheckpoint(checkpoint).page();
-  const { fold, entries, changes, turns } = picture;
+  const { view, notifications, thrown } = readCheckpoint(checkpoint).page();
+  const { fold, entries, changes, turns } = view;
   return {
     ...rest,
     notifications,

@@ -48,7 +48,7 @@ function play(from?: Checkpoint) {
   const recording = createRecording(3, SCENARIO);
   const [frames, timeline] = [createFrameBuilder(recording, ['n1', 'n2', 'n3']), createTimelineBuilder(3)];
   if (from !== undefined)
-    restoreRecording(frames, timeline, readCheckpoint(from).page().picture, JOURNAL.slice(0, from.done), from.at);
+    restoreRecording(frames, timeline, readCheckpoint(from).page().view, JOURNAL.slice(0, from.done), from.at);
   for (const output of released) record(recording, { ...output, rows: packRows(output.rows) }, END);
   // A frame refers to its recording for the lookup tables. The rows in that differ by design.
   const { texts, revisions, changes } = recording;

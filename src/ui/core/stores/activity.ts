@@ -17,10 +17,10 @@ export type Activity =
 export interface LessonActivity {
   readonly type: 'lesson';
   /**
-   * 'step': a step's text is shown. 'between': the playhead is between steps. 'away': the run is a branch of the lesson's.
+   * 'step': a step's text is shown. 'between': the playhead is between steps. 'branch': the run is a branch of the lesson's.
    * 'challenge': the user is working on the lesson's challenge.
    */
-  readonly where: 'step' | 'between' | 'away' | 'challenge';
+  readonly where: 'step' | 'between' | 'branch' | 'challenge';
   /** The row of the tutorial that has opened the lesson. */
   readonly tutorialRow: number | undefined;
   /** Handles a playback control. @returns false if the default behaviour should apply */

@@ -8,6 +8,7 @@ import {
   createShell,
   type HelpKey,
   isLogOrProgressLine,
+  keyOfLine,
   type MemberUrls,
   type MultilineShell,
   requeueRunningCommand,
@@ -34,7 +35,6 @@ import {
   withShown,
 } from './consolePanes.ts';
 import { diagnoseHint } from './diagnoseHint.ts';
-import { followedKeyOf } from './followedKey.ts';
 
 /** One session. Persisted as it is. */
 export interface ConsoleTab {
@@ -389,4 +389,12 @@ export function linesReadByCommands(lines: readonly SessionLine[]): ReadonlySet<
     else if (line.text.trim() !== '') begun.add(line.command);
   }
   return read;
+}
+
+/** The key of the last line that puts, gets or deletes a single key, if there is one. */
+export function followedKeyOf(text: string): string | undefined {
+  return text
+    .split('\n')
+    .map(keyOfLine)
+    .findLast((key) => key !== undefined);
 }

@@ -30,7 +30,7 @@ export interface PromptHandle {
 /** The members' ports, open to external clients. */
 export interface PortBridge extends ClientBridgeState {
   /** Slows time down, so that external requests can be seen in flight. */
-  setSlowMotion(isWatched: boolean): void;
+  setSlowMotion(isOn: boolean): void;
   /** Closes the ports. */
   close(): void;
 }

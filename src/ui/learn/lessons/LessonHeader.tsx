@@ -44,7 +44,7 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
         </p>
         <Progress current={current} />
         <p className={styles.expected}>{where === 'between' && <Expected current={current} />}</p>
-        {where === 'away' || where === 'challenge' ? (
+        {where === 'branch' || where === 'challenge' ? (
           <Button data-action="comeBack" onClick={player.returnToLesson}>
             {messages.backToLesson}
           </Button>
@@ -53,7 +53,7 @@ function HeaderContent({ current }: { readonly current: LessonState }) {
         )}
         <CloseButton data-action="leaveLesson" label={messages.leave} title={messages.leave} onClick={() => void player.leave()} />
       </div>
-      {where === 'away' && <p className={styles.note}>{messages.experimenting}</p>}
+      {where === 'branch' && <p className={styles.note}>{messages.experimenting}</p>}
       <p className="visually-hidden" aria-live="polite">
         {stepText}
       </p>

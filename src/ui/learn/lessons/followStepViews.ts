@@ -7,7 +7,7 @@ import { viewAt } from './steps.ts';
 export function followStepViews(app: Parameters<typeof showView>[0], store: LessonStore): void {
   let undo: (() => void) | undefined;
   store.subscribe(({ current }, { current: before }) => {
-    if (current?.where === 'between' || current?.where === 'away') return app.pageState.setState({ inlineView: undefined });
+    if (current?.where === 'between' || current?.where === 'branch') return app.pageState.setState({ inlineView: undefined });
     if (current?.where === before?.where && current?.at === before?.at && current?.lesson === before?.lesson) return;
     const view = current?.where === 'step' ? viewAt(current.steps, current.at) : undefined;
     const step = current?.where === 'step' ? current.steps[current.at] : undefined;

@@ -92,7 +92,6 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   const lessonState = () => store.getState().current;
   const currentRun = () => runs.getState().run;
   const sceneOf = ({ lesson, steps, at }: LessonState) => lesson.scenes[steps[at]?.scene ?? 0];
-
   const currentRow = () => tutorialRowOf(runs.getState().activity);
 
   function change(part: Partial<LessonState>): void {
@@ -109,7 +108,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const now = lessonState();
     const run = currentRun();
     const { phase, playing } = run.state();
-    if (now === undefined || now.where === 'away' || now.where === 'challenge' || phase !== 'ready') return;
+    if (now === undefined || now.where === 'branch' || now.where === 'challenge' || phase !== 'ready') return;
     const limit = now.assigned && now.steps[lastStepOf(now)];
     if (limit?.type === 'ask' && limit.scene === now.steps[now.at]?.scene && run.playhead() > limit.at) {
       // Stepping by rows, or seeking in a part that has been simulated, must not pass an unanswered question.
@@ -131,8 +130,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     // A lesson that is still starting must not replace what the user has opened since.
     if (clusterKey !== before.clusterKey && !isReplacing) requestCount++;
     if (activity.type !== 'lesson') return before.activity.type === 'lesson' && close();
-    const now = lessonState();
-    const returning = previous;
+    const [now, returning] = [lessonState(), previous];
     if (run !== before.run && !isReplacing) previous = now;
     const isSwap = run === before.before && clusterKey !== before.clusterKey && !isReplacing;
     if (returning !== undefined && (now === undefined || isSwap)) {
@@ -144,9 +142,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     subscribeToRun();
     if (now.where === 'challenge' || isReplacing) return;
     if (!isUnmodifiedScene(run, scene)) {
-      if (now.where !== 'away') nameBranch(now);
-      change({ where: 'away', isAutoplay: false });
-    } else if (now.where === 'away') {
+      if (now.where !== 'branch') nameBranch(now);
+      change({ where: 'branch', isAutoplay: false });
+    } else if (now.where === 'branch') {
       change({ where: 'between' });
       show(now.at);
     }
@@ -253,7 +251,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const offer = () => offerReturnToLesson(app, () => void openScene(now, now.at));
     if (hasLink) offer();
     else if (isScene) enter({ ...now, where: 'between' });
-    else if (hasLessonRun && (isAway || step === 'challenge')) enter({ ...now, where: isAway ? 'away' : 'challenge' });
+    else if (hasLessonRun && (isAway || step === 'challenge')) enter({ ...now, where: isAway ? 'branch' : 'challenge' });
     else if (isAway) offer();
     else await openScene(now, now.at);
   }
@@ -275,7 +273,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
 
   function next(mayPass = false): void {
     const now = lessonState();
-    if (now === undefined || now.where === 'away' || now.where === 'challenge') return;
+    if (now === undefined || now.where === 'branch' || now.where === 'challenge') return;
     const run = currentRun();
     const step = now.steps[now.at];
     if (now.where === 'step' && step?.type === 'ask' && !now.chosen.has(now.at) && !now.isAutoplay && !mayPass) {
@@ -296,7 +294,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
 
   function back(): void {
     const now = lessonState();
-    if (now === undefined || now.where === 'away' || now.where === 'challenge') return;
+    if (now === undefined || now.where === 'branch' || now.where === 'challenge') return;
     const to = stepBefore(now.steps, now.at, currentRun().playhead());
     change({ isAutoplay: false });
     if (now.steps[to]?.scene === now.steps[now.at]?.scene) show(to);
@@ -305,7 +303,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
 
   function navigate(control: PlaybackControl): boolean {
     const where = lessonState()?.where;
-    if (where === undefined || where === 'away' || where === 'challenge') return false;
+    if (where === undefined || where === 'branch' || where === 'challenge') return false;
     if (control === 'back') back();
     else if (control === 'next' || where === 'step') next();
     else return false;
@@ -316,7 +314,7 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
     const now = lessonState();
     if (now === undefined) return;
     const { tree } = branches.getState();
-    const hasLessonBranch = now.where === 'away' && tree?.branches.some(({ id }) => id === LESSON_BRANCH) === true;
+    const hasLessonBranch = now.where === 'branch' && tree?.branches.some(({ id }) => id === LESSON_BRANCH) === true;
     if (hasLessonBranch && tree.present !== LESSON_BRANCH)
       void branches
         .getState()

@@ -12,7 +12,7 @@ export interface LessonPosition {
   readonly step: number | 'challenge';
   /** Pairs of step index and answer index. */
   readonly chosen: readonly (readonly [number, number])[];
-  /** Whether the current run was not the lesson's. */
+  /** Whether the current run was a branch, or another run than the lesson's. The name is stored. */
   readonly isAway: boolean;
 }
 
@@ -38,7 +38,7 @@ export function saveLessonPosition(position: LessonPosition | undefined): void {
 /** Saves the position, and the progress in the course or the assignment. */
 export function saveLessonState({ lesson, assigned, steps, at, chosen, where }: LessonState): void {
   const step = where === 'challenge' ? 'challenge' : at;
-  saveLessonPosition({ id: lesson.id, step, chosen: [...chosen], isAway: where === 'away' });
+  saveLessonPosition({ id: lesson.id, step, chosen: [...chosen], isAway: where === 'branch' });
   const isDone = steps[at]?.type === 'end';
   if (assigned === undefined) saveProgress(lesson.id, { step: at, isDone });
   else assigned.onStep(at, isDone);

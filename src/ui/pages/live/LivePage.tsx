@@ -19,12 +19,12 @@ import { useWatches, WatchesTab } from './WatchesTab.tsx';
 
 interface LiveProps extends LiveClusterProps {
   readonly language: Language;
-  readonly first: Messages;
+  readonly initialMessages: Messages;
 }
 
-export function LivePage({ live, language: chosen, first }: LiveProps) {
+export function LivePage({ live, language: chosen, initialMessages }: LiveProps) {
   const [language, setLanguage] = useState(chosen);
-  const messages = useLoadedMessages(language, first);
+  const messages = useLoadedMessages(language, initialMessages);
   useEffect(() => {
     live.setMessages(messages);
     document.title = liveMessages(messages).title;

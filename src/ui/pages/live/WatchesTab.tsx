@@ -110,7 +110,7 @@ export function WatchesTab({ live, watches }: WatchesProps) {
             <span>{messages[watching.state]}</span>
             <CloseButton label={messages.end(text)} onClick={() => watches.end(number)} />
           </header>
-          {watching.state === 'over' && <p className={styles.error}>{watching.reason}</p>}
+          {watching.state === 'cancelled' && <p className={styles.error}>{watching.reason}</p>}
           {watching.items.length === 0 && watching.state === 'open' && <p className={styles.secondary}>{messages.noEvents}</p>}
           <div role="log" aria-label={text}>
             <ol>

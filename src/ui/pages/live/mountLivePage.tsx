@@ -19,7 +19,7 @@ export function mountLivePage(root: Root): void {
   applyTheme(page, { theme, isPresentationMode: false }, createTokens(page));
   void loadFontFaces(WEB_FONTS).then((fonts) => fonts.forEach((font) => void document.fonts.add(font)));
   const live = createLiveCluster(ENGLISH);
-  const show = (messages: typeof ENGLISH) => root.render(<LivePage live={live} language={language} first={messages} />);
+  const show = (messages: typeof ENGLISH) => root.render(<LivePage live={live} language={language} initialMessages={messages} />);
   // Fall back to English if the language chunk fails to load.
   loadMessages(language).then(show, () => show(ENGLISH));
 }

@@ -25,7 +25,7 @@ export interface WatchGap {
 }
 
 export interface WatchState {
-  readonly state: 'opening' | 'open' | 'away' | 'over';
+  readonly state: 'opening' | 'open' | 'reconnecting' | 'cancelled';
   /** The reason for the cancellation or the last disconnect, or ''. */
   readonly reason: string;
   /** Newest last. */
@@ -81,11 +81,11 @@ export function startResumingWatch(
     }
     if (canceled) {
       pending.cancel();
-      return update({ state: 'over', reason: cancelReason });
+      return update({ state: 'cancelled', reason: cancelReason });
     }
     if (created) {
       if (nextRevision === 0) nextRevision = header.revision + 1;
-      else if (watching.state === 'away') {
+      else if (watching.state === 'reconnecting') {
         missedTo = header.revision;
         updateGap(() => ({ to: clock() }));
       }
@@ -110,7 +110,7 @@ export function startResumingWatch(
   const onDisconnect = (why: string) => {
     if (watching.state === 'open') {
       const gap: WatchGap = { is: 'gap', from: clock(), to: undefined, missed: 0, compacted: 0 };
-      update({ state: 'away', reason: why, items: [...watching.items, gap] });
+      update({ state: 'reconnecting', reason: why, items: [...watching.items, gap] });
     }
     pending = target.sleep(RECONNECT_DELAY, open);
   };

@@ -53,7 +53,7 @@ test('a watch resumes at its next revision and lists the missed events after the
   tell(message(7, { created: true }));
   tell(message(8, {}, 8));
   tell({ type: 'end', error: { code: 'connectionLost' } });
-  expect(seen).toMatchObject({ state: 'away', items: [{ revision: 8 }, { is: 'gap', from: 1_000, to: undefined }] });
+  expect(seen).toMatchObject({ state: 'reconnecting', items: [{ revision: 8 }, { is: 'gap', from: 1_000, to: undefined }] });
   now = 5_000;
   sleepers.shift()?.();
   expect(streams.at(-1)?.stream.request).toMatchObject({ startRevision: 9 });
@@ -100,5 +100,5 @@ test('events compacted during a gap are reported as lost', () => {
   tell(message(40, {}, 35));
   expect(seen).toMatchObject({ state: 'open', items: [{ is: 'gap', missed: 1, compacted: 30 }, { revision: 35 }] });
   tell(message(41, { canceled: true, cancelReason: 'etcdserver: permission denied' }));
-  expect(seen).toMatchObject({ state: 'over', reason: 'etcdserver: permission denied' });
+  expect(seen).toMatchObject({ state: 'cancelled', reason: 'etcdserver: permission denied' });
 });

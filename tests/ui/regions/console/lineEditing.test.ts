@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { describeHelp, ENGLISH, formatHint, loadMessages } from '../../../../src/i18n/index.ts';
-import { followedKeyOf } from '../../../../src/ui/core/stores/followedKey.ts';
+import { followedKeyOf } from '../../../../src/ui/core/stores/consoles.ts';
 import { formatWait } from '../../../../src/ui/regions/console/PendingRequest.tsx';
 import { editByControl, type HistoryMatch, insert, searchHistory } from '../../../../src/ui/regions/console/prompt/lineEditing.ts';
 import { helpKeys } from '../../../console/helpKeys.ts';
