@@ -18,7 +18,7 @@ import { challengeSessionOf } from '../challenge/challengeSession.ts';
 import { type AssignedLesson, commitAnswer, committedAnswers, type PlayedLesson, withoutTexts } from './assignedLesson.ts';
 import { followFirstKey } from './followFirstKey.ts';
 import { followStepViews } from './followStepViews.ts';
-import { createLessonStore, type LessonState, type LessonStore, lastStepOf, stateAt } from './lessonState.ts';
+import { createLessonStore, type LessonStart, type LessonState, type LessonStore, lastStepOf, stateAt } from './lessonState.ts';
 import { isUnmodifiedScene, type Question, questionIn, sceneUpTo } from './sceneRun.ts';
 import { speedUpLongWaits } from './speedUp.ts';
 import { stepAfter, stepAt, stepBefore } from './steps.ts';
@@ -33,13 +33,6 @@ import {
 
 /** The root branch of a scene's run is the lesson itself. */
 const LESSON_BRANCH = 1;
-
-export interface LessonStart {
-  /** Counted from 0. */
-  readonly step?: number | undefined;
-  /** The row of the tutorial that opens the lesson. Its bar describes the step, so the scene does not play up to it first. */
-  readonly tutorialRow?: number;
-}
 
 export interface LessonPlayer {
   readonly store: LessonStore;
@@ -313,13 +306,9 @@ function createLessonPlayer(app: AppServices): LessonPlayer {
   function returnToLesson(): void {
     const now = lessonState();
     if (now === undefined) return;
-    const { tree } = branches.getState();
+    const { loadManager, tree } = branches.getState();
     const hasLessonBranch = now.where === 'branch' && tree?.branches.some(({ id }) => id === LESSON_BRANCH) === true;
-    if (hasLessonBranch && tree.present !== LESSON_BRANCH)
-      void branches
-        .getState()
-        .loadManager()
-        .then((manager) => manager?.switchTo(LESSON_BRANCH));
+    if (hasLessonBranch && tree.present !== LESSON_BRANCH) void loadManager().then((manager) => manager?.switchTo(LESSON_BRANCH));
     else void openScene(now, now.at);
   }
 

@@ -8,6 +8,13 @@ import { committedAnswers, lastAllowedStep } from './assignedLesson.ts';
 import type { Step } from './steps.ts';
 import { stepsOf, withShuffledAnswers } from './steps.ts';
 
+export interface LessonStart {
+  /** Counted from 0. */
+  readonly step?: number | undefined;
+  /** The row of the tutorial that opens the lesson. Its bar describes the step, so the scene does not play up to it first. */
+  readonly tutorialRow?: number;
+}
+
 export interface LessonState {
   readonly lesson: PlayedLesson;
   /** Defined if the lesson is a task of an assignment. */

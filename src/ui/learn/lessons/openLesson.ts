@@ -1,7 +1,7 @@
 /** Lazy-loads the lesson player with its components, and opens lessons. */
 import type { AppServices } from '../../core/appContext.tsx';
 import { lazyService } from '../../core/lazy/lazyService.ts';
-import type { LessonStart } from './lessonPlayer.ts';
+import type { LessonStart } from './lessonState.ts';
 
 let chunk: typeof import('./lessonChunk.ts') | undefined;
 
