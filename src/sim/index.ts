@@ -93,14 +93,5 @@ export {
   workloadCallText,
 } from './run/workload.ts';
 export * from './search/index.ts';
-export {
-  deserializeCluster,
-  deserializeHost,
-  deserializeKernel,
-  type SerializedCluster,
-  type SerializedHost,
-  type SerializedKernel,
-  serializeCluster,
-  serializeHost,
-} from './serializeCluster.ts';
+export * from './serializeCluster.ts';
 export { ETCD_RULES, type KernelRules, type PlainMemberConfig, rulesOf, withRules } from './unsafe/brokenRules.ts';

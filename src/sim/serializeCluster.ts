@@ -20,7 +20,7 @@ export interface SerializedHost extends Omit<Host, 'config' | 'member'> {
 }
 
 /** Call only between two advances. The result shares the kernel's state, so pack or post it before the kernel continues. */
-export function serializeKernel(kernel: Kernel): SerializedKernel {
+function serializeKernel(kernel: Kernel): SerializedKernel {
   const { scenario, rules, journal: _journal, ...stored } = kernel;
   assert(deepEqual(rules, rulesOf(scenario.unsafe)), 'a serialized cluster has the rules of its scenario');
   const share = sharedSnapshots();

@@ -3,6 +3,7 @@
  * with sequential commands and variables.
  */
 
+import { UNESCAPES } from '../parse/goText.ts';
 import { type Bytes, utf8Decode, utf8Encode } from '../../base/index.ts';
 import { goQuote, parseGoInt } from '../parse/goText.ts';
 import { type ScriptCommand, splitScript } from '../parse/splitScript.ts';
@@ -173,22 +174,11 @@ function echo(args: readonly Bytes[]): Bytes {
   return args[0] === '-n' ? args.slice(1).join(' ') : `${args.join(' ')}\n`;
 }
 
-const ECHO_ESCAPES: Readonly<Record<string, string>> = {
-  a: '\x07',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-  v: '\v',
-  '\\': '\\',
-};
-
 /** POSIX echo with XSI escapes, as in dash. `\c` ends the output. */
 function unescapeEcho(text: Bytes): Bytes {
   const stop = /^(?:[^\\]|\\[^c])*?\\c/.exec(text)?.[0];
   const shown = stop === undefined ? text : stop.slice(0, -2);
   return shown.replace(/\\(?:([abfnrtv\\])|0?([0-7]{1,3}))/g, (_, letter: string | undefined, octal: string | undefined) =>
-    letter === undefined ? String.fromCharCode(Number.parseInt(octal ?? '0', 8) & 0xff) : (ECHO_ESCAPES[letter] ?? letter),
+    letter === undefined ? String.fromCharCode(Number.parseInt(octal ?? '0', 8) & 0xff) : (UNESCAPES[letter] ?? letter),
   );
 }

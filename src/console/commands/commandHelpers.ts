@@ -300,10 +300,12 @@ export function* callOrExit<R extends UnaryRequest>(
   return fail(yield* exitForError(client, request.type, outcome.error, timeout, details));
 }
 
+type PrintedRequest = Extract<UnaryRequest, { type: PrintedResponse['type'] }>;
+
 /** Opens a client, makes one call within the command timeout, and prints the response. */
 export function* callAndDisplay(
   context: CommandContext,
-  request: Extract<UnaryRequest, { type: PrintedResponse['type'] }>,
+  request: PrintedRequest,
 ): Steps<ExitCode> {
   const client = yield* openClient(context);
   if (!client.ok) return client.error;

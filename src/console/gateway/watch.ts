@@ -3,6 +3,7 @@
  *
  * @see etcd-io/etcd:server/etcdserver/api/v3rpc/watch.go
  */
+import { canceledResponse } from '../program/canceledResponse.ts';
 import { assert, type Id64, toId64, ZERO_ID } from '../../base/index.ts';
 import type { ResponseHeader, WatchResponse } from '../../engine/server/api/index.ts';
 import { type WatchCreation, WatchRequest, type WatchStreamRequest } from '../../engine/server/codec/messages.ts';
@@ -113,17 +114,7 @@ function* close(watch: WatchStream, id: Id64): Steps<undefined> {
   yield { type: 'close', stream };
   watch.ids.delete(stream);
   assert(watch.header !== undefined, 'a watch that is there has said so');
-  const { header } = watch;
-  const canceled: WatchResponse = {
-    type: 'watch',
-    header,
-    created: false,
-    canceled: true,
-    cancelReason: '',
-    compactRevision: 0,
-    events: [],
-  };
-  yield* send(watch, canceled, id);
+  yield* send(watch, canceledResponse(watch.header), id);
   return undefined;
 }
 

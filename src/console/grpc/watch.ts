@@ -4,6 +4,7 @@
  *
  * @see etcd-io/etcd:server/etcdserver/api/v3rpc/watch.go
  */
+import { canceledResponse } from '../program/canceledResponse.ts';
 import { type Bytes, type Id64, toId64, ZERO_ID } from '../../base/index.ts';
 import type { ResponseHeader, WatchRequest, WatchResponse } from '../../engine/server/api/index.ts';
 import { type WatchCreation, WatchRequest as WatchMessage } from '../../engine/server/codec/messages.ts';
@@ -157,17 +158,7 @@ class WatchStream implements GrpcHandler {
       return;
     }
     this.#close(watch);
-    const header = this.#header;
-    const message = {
-      type: 'watch',
-      header,
-      created: false,
-      canceled: true,
-      cancelReason: '',
-      compactRevision: 0,
-      events: [],
-    } as const;
-    this.#send(message, id);
+    this.#send(canceledResponse(this.#header), id);
   }
 
   #close(watch: Watch): void {

@@ -102,7 +102,7 @@ function readBaseZero(text: Bytes): string | undefined {
   return undefined;
 }
 
-const UNESCAPES: Readonly<Record<string, string>> = {
+export const UNESCAPES: Readonly<Record<string, string>> = {
   a: '\x07',
   b: '\b',
   f: '\f',

@@ -2,6 +2,7 @@
  * Wraps just-bash's grep, which keeps only the last `-e`, and whose `-o` fails on patterns that can match the empty string and prefers
  * the first alternative to the longest. just-bash still selects the lines; the matches within them are extracted here.
  */
+import type { ReadText, RunOriginal } from './wrapped.ts';
 import type { ExecResult } from 'just-bash/browser';
 import { exitWith, failed } from '../system/commandResult.ts';
 import { parseOptions, unsupported } from './options.ts';
@@ -15,8 +16,8 @@ const OPTIONS =
 export async function runGrep(
   name: string,
   args: readonly string[],
-  run: (args: string[]) => Promise<ExecResult>,
-  read: (path: string | undefined) => Promise<string | undefined>,
+  run: RunOriginal,
+  read: ReadText,
 ): Promise<ExecResult> {
   if (args[0] === '--help') return await run([...args]);
   const parsed = parseOptions(name, OPTIONS, args);

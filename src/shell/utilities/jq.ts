@@ -1,4 +1,5 @@
 /** Wraps just-bash's jq: rejects the options it ignores, adds type checks, and passes 64-bit ids through unrounded as jq 1.7 does. */
+import type { ReadText, RunOriginal } from './wrapped.ts';
 import type { ExecResult, IFileSystem } from 'just-bash/browser';
 import { failed } from '../system/commandResult.ts';
 import { withTemporaryFile } from '../system/fileSystem.ts';
@@ -13,11 +14,10 @@ const NO_OUTPUT = 4;
 const FILTER_FAILED = 5;
 const CAUGHT = '__caught_error__';
 
-/** @param run just-bash's jq @param read a file's text, or standard input's */
 export async function runJq(
   args: readonly string[],
-  run: (args: string[]) => Promise<ExecResult>,
-  read: (path: string | undefined) => Promise<string | undefined>,
+  run: RunOriginal,
+  read: ReadText,
   fs: IFileSystem,
 ): Promise<ExecResult> {
   const [options, operands, variables]: [string[], string[], string[]] = [[], [], ['ENV', 'ARGS', '__loc__']];

@@ -1,4 +1,5 @@
 /** Wraps just-bash's sort, whose numeric order treats neighbouring 64-bit ids as equal. */
+import type { ReadText, RunOriginal } from './wrapped.ts';
 import type { ExecResult, IFileSystem } from 'just-bash/browser';
 import { withTemporaryFile } from '../system/fileSystem.ts';
 import { parseOptions, unsupported } from './options.ts';
@@ -9,11 +10,10 @@ const OPTIONS =
   'b,ignore-leading-blanks c,check d,dictionary-order f,ignore-case h,human-numeric-sort k,key= M,month-sort n,numeric-sort o,output= ' +
   'r,reverse s,stable t,field-separator= u,unique V,version-sort';
 
-/** @param run just-bash's sort @param read a file's text, or standard input's */
 export async function runSort(
   args: readonly string[],
-  run: (args: string[]) => Promise<ExecResult>,
-  read: (path: string | undefined) => Promise<string | undefined>,
+  run: RunOriginal,
+  read: ReadText,
   fs: IFileSystem,
 ): Promise<ExecResult> {
   if (!args.some((arg) => NUMERIC.test(arg))) return await run([...args]);

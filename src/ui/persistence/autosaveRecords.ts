@@ -1,5 +1,6 @@
 /** The records that autosave writes for a tab's run. */
 
+import type { SerializedRun } from '../core/stores/serializedRun.ts';
 import type { Action, Checkpoint, ExampleCalls, JournalEntry, RunAnnotations, Scenario } from '../../workers/index.ts';
 import { type Activity, EXERCISE, FREE, originOf, sceneTaskOf } from '../core/stores/activity.ts';
 import type { ConsoleTab, Sessions } from '../core/stores/consoles.ts';
@@ -31,18 +32,12 @@ export interface TabHistory {
 }
 
 /** The small, frequently changing part of a stored run. */
-export interface TabRecord {
+export interface TabRecord extends Pick<SerializedRun, 'live' | 'playhead' | 'isPlaying' | 'undone' | 'examples' | 'about'> {
   readonly tab: string;
   /** ms since 1970. */
   readonly savedAt: number;
-  readonly live: number;
-  readonly playhead: number;
-  readonly isPlaying: boolean;
-  readonly undone: readonly Action[];
-  readonly examples: ExampleCalls;
   /** Of {@link Run.hasActed}. */
   readonly hasActed?: boolean;
-  readonly about: RunAnnotations;
   /** Missing in records of release 7237d82 and earlier. */
   readonly history?: TabHistory;
   /** The tab was found closed and its run was added to the recent runs. The tab's next write clears this. */

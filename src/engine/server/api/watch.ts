@@ -1,4 +1,5 @@
 /** Request and response types of etcd's Watch service. Inside the engine each stream carries exactly one watch. */
+import type { Event } from '../../kv/index.ts';
 import type { Bytes } from '../../../base/index.ts';
 import type { ResponseHeader } from './header.ts';
 import type { KeyValue } from './kv.ts';
@@ -29,12 +30,7 @@ export interface WatchProgressRequest {
   readonly watches: readonly number[];
 }
 
-export interface WatchEvent {
-  readonly type: 'put' | 'delete';
-  /** For a delete only key and modRevision are set. */
-  readonly kv: KeyValue;
-  readonly prevKv: KeyValue | undefined;
-}
+export type WatchEvent = Event;
 
 /** One message of a watch stream. */
 export interface WatchResponse {
