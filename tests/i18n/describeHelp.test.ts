@@ -1,5 +1,4 @@
 /** Every language has help text for every etcdctl command and flag, and none for commands or flags that do not exist. */
-
 import { describe, expect, test } from 'vitest';
 import type { HelpKey } from '../../src/console/index.ts';
 import { etcdctlHelpMessages } from '../../src/i18n/en/etcdctlHelp.ts';

@@ -6,10 +6,10 @@ import { boolFlag, textFlag } from '../parse/flags.ts';
 import { describeRole } from '../print/print.ts';
 import { callWithin, type ExitCode, print, type ResponseTo, readLine, type Steps } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
+import { callAndDisplay } from './callAndDisplay.ts';
 import {
   askPassword,
   type CommandContext,
-  callAndDisplay,
   callOrExit,
   commandTimeout,
   display,

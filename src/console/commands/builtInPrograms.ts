@@ -3,9 +3,8 @@
  * with sequential commands and variables.
  */
 
-import { UNESCAPES } from '../parse/goText.ts';
 import { type Bytes, utf8Decode, utf8Encode } from '../../base/index.ts';
-import { goQuote, parseGoInt } from '../parse/goText.ts';
+import { goQuote, parseGoInt, UNESCAPES } from '../parse/goText.ts';
 import { type ScriptCommand, splitScript } from '../parse/splitScript.ts';
 import { type TokenizeError, tokenize, type Variables } from '../parse/tokenize.ts';
 import { type ExitCode, emitHint, now, type Program, print, printError, type Steps } from '../program/effects.ts';

@@ -300,19 +300,6 @@ export function* callOrExit<R extends UnaryRequest>(
   return fail(yield* exitForError(client, request.type, outcome.error, timeout, details));
 }
 
-type PrintedRequest = Extract<UnaryRequest, { type: PrintedResponse['type'] }>;
-
-/** Opens a client, makes one call within the command timeout, and prints the response. */
-export function* callAndDisplay(
-  context: CommandContext,
-  request: PrintedRequest,
-): Steps<ExitCode> {
-  const client = yield* openClient(context);
-  if (!client.ok) return client.error;
-  const response = yield* callOrExit(client.value, request, commandTimeout(context));
-  return response.ok ? yield* display(response.value, client.value) : response.error;
-}
-
 /** Details of the request for its hint. */
 type RequestDetails = Pick<HintContext, 'revision' | 'isOwnStore'>;
 

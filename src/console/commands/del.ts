@@ -6,7 +6,8 @@ import { boolFlag } from '../parse/flags.ts';
 import { goQuote } from '../parse/goText.ts';
 import { type ExitCode, printError, type Steps } from '../program/effects.ts';
 import { keyRange } from '../program/keyRange.ts';
-import { type CommandContext, callAndDisplay, exitWithUsage } from './commandHelpers.ts';
+import { callAndDisplay } from './callAndDisplay.ts';
+import { type CommandContext, exitWithUsage } from './commandHelpers.ts';
 
 /** The delay (µs) during which the user can cancel a range deletion. */
 const RANGE_PAUSE = 2_000_000;

@@ -8,9 +8,9 @@ import { formatGoDuration, goQuote, parseGoUint } from '../parse/goText.ts';
 import { quoteWord } from '../parse/tokenize.ts';
 import { wireError } from '../program/clientRetryWarnings.ts';
 import { callWithin, type ExitCode, emitHint, now, print, printError, type Steps } from '../program/effects.ts';
+import { callAndDisplay } from './callAndDisplay.ts';
 import {
   type CommandContext,
-  callAndDisplay,
   callOrExit,
   commandTimeout,
   configureClient,

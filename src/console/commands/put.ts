@@ -5,7 +5,8 @@ import { PUT } from '../parse/commandTable.ts';
 import { boolFlag, textFlag } from '../parse/flags.ts';
 import { goQuote, parseGoInt } from '../parse/goText.ts';
 import { type ExitCode, readInput, type Steps } from '../program/effects.ts';
-import { type CommandContext, callAndDisplay, exitWithUsage } from './commandHelpers.ts';
+import { callAndDisplay } from './callAndDisplay.ts';
+import { type CommandContext, exitWithUsage } from './commandHelpers.ts';
 
 const NEEDS_ARGUMENTS = 'put command needs 1 argument and input from stdin or 2 arguments';
 

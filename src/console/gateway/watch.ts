@@ -3,10 +3,10 @@
  *
  * @see etcd-io/etcd:server/etcdserver/api/v3rpc/watch.go
  */
-import { canceledResponse } from '../program/canceledResponse.ts';
 import { assert, type Id64, toId64, ZERO_ID } from '../../base/index.ts';
 import type { ResponseHeader, WatchResponse } from '../../engine/server/api/index.ts';
 import { type WatchCreation, WatchRequest, type WatchStreamRequest } from '../../engine/server/codec/messages.ts';
+import { canceledResponse } from '../program/canceledResponse.ts';
 import { now, type Reply, type Steps, type StreamNumber } from '../program/effects.ts';
 import type { HttpEnd } from './httpTypes.ts';
 import { checkMessageSize } from './requestRoutes.ts';

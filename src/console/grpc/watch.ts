@@ -4,11 +4,11 @@
  *
  * @see etcd-io/etcd:server/etcdserver/api/v3rpc/watch.go
  */
-import { canceledResponse } from '../program/canceledResponse.ts';
 import { type Bytes, type Id64, toId64, ZERO_ID } from '../../base/index.ts';
 import type { ResponseHeader, WatchRequest, WatchResponse } from '../../engine/server/api/index.ts';
 import { type WatchCreation, WatchRequest as WatchMessage } from '../../engine/server/codec/messages.ts';
 import { NO_WATCH } from '../gateway/watch.ts';
+import { canceledResponse } from '../program/canceledResponse.ts';
 import type { TargetHandle } from '../program/consoleTarget.ts';
 import type { StreamEvent } from '../program/effects.ts';
 import { encodeGrpcResponse, failCall, type GrpcCall, type GrpcHandler, readMessage } from './callInterface.ts';

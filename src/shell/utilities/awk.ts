@@ -2,9 +2,9 @@
  * Wraps just-bash's awk, which reads every field separator as a regular expression, ignores `-v` for built-in variables, and silently
  * skips what it does not implement.
  */
-import type { ReadText, RunOriginal } from './wrapped.ts';
 import type { ExecResult } from 'just-bash/browser';
 import { parseOptions, unsupported } from './options.ts';
+import type { ReadText, RunOriginal } from './wrapped.ts';
 
 /** Strings, comments, regular expressions (a slash where an operand is expected), names, numbers and operators. */
 const TOKEN =
@@ -23,11 +23,7 @@ function __text(value) { return "!" value }
 function __setFS(text) { __FS = text; FS = length(text) == 1 && index("\\^$.[]|()*+?{}", text) ? "\\" text : text; return text }
 function __cut(text, separator) { __mark = separator; if (length(separator) > 1) { __mark = "\f\v"; gsub(separator, __mark, text) }; return text }`;
 
-export async function runAwk(
-  args: readonly string[],
-  run: RunOriginal,
-  read: ReadText,
-): Promise<ExecResult> {
+export async function runAwk(args: readonly string[], run: RunOriginal, read: ReadText): Promise<ExecResult> {
   if (args[0] === '--help') return await run([...args]);
   const parsed = parseOptions('awk', '+ F,field-separator= v,assign=', args);
   if (!parsed.ok) return parsed.error;

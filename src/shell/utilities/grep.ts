@@ -2,10 +2,10 @@
  * Wraps just-bash's grep, which keeps only the last `-e`, and whose `-o` fails on patterns that can match the empty string and prefers
  * the first alternative to the longest. just-bash still selects the lines; the matches within them are extracted here.
  */
-import type { ReadText, RunOriginal } from './wrapped.ts';
 import type { ExecResult } from 'just-bash/browser';
 import { exitWith, failed } from '../system/commandResult.ts';
 import { parseOptions, unsupported } from './options.ts';
+import type { ReadText, RunOriginal } from './wrapped.ts';
 
 const OPTIONS =
   'E,extended-regexp F,fixed-strings P,perl-regexp G,basic-regexp i,ignore-case v,invert-match w,word-regexp x,line-regexp c,count ' +
@@ -13,12 +13,7 @@ const OPTIONS =
   'm,max-count= A,after-context= B,before-context= C,context= e,regexp= f,file= include= exclude= exclude-dir=';
 
 /** @param name grep, egrep or fgrep @param run just-bash's utility of that name @param read a file's text */
-export async function runGrep(
-  name: string,
-  args: readonly string[],
-  run: RunOriginal,
-  read: ReadText,
-): Promise<ExecResult> {
+export async function runGrep(name: string, args: readonly string[], run: RunOriginal, read: ReadText): Promise<ExecResult> {
   if (args[0] === '--help') return await run([...args]);
   const parsed = parseOptions(name, OPTIONS, args);
   if (!parsed.ok) return parsed.error;

@@ -1,11 +1,11 @@
 /** Wraps just-bash's jq: rejects the options it ignores, adds type checks, and passes 64-bit ids through unrounded as jq 1.7 does. */
-import type { ReadText, RunOriginal } from './wrapped.ts';
 import type { ExecResult, IFileSystem } from 'just-bash/browser';
 import { failed } from '../system/commandResult.ts';
 import { withTemporaryFile } from '../system/fileSystem.ts';
 import { addChecks, INEXACT } from './jqChecks.ts';
 import { unsupported } from './options.ts';
 import { invert, replaceIntegers, standInsFor } from './standIns.ts';
+import type { ReadText, RunOriginal } from './wrapped.ts';
 
 const TAKES_NAME_AND_VALUE = /^--(?:arg|argjson|slurpfile|rawfile)$/;
 const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*"|[\w.]+/g;
@@ -14,12 +14,7 @@ const NO_OUTPUT = 4;
 const FILTER_FAILED = 5;
 const CAUGHT = '__caught_error__';
 
-export async function runJq(
-  args: readonly string[],
-  run: RunOriginal,
-  read: ReadText,
-  fs: IFileSystem,
-): Promise<ExecResult> {
+export async function runJq(args: readonly string[], run: RunOriginal, read: ReadText, fs: IFileSystem): Promise<ExecResult> {
   const [options, operands, variables]: [string[], string[], string[]] = [[], [], ['ENV', 'ARGS', '__loc__']];
   for (const rest = [...args]; rest.length > 0; ) {
     const [arg = '', name = ''] = rest;

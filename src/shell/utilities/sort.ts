@@ -1,21 +1,16 @@
 /** Wraps just-bash's sort, whose numeric order treats neighbouring 64-bit ids as equal. */
-import type { ReadText, RunOriginal } from './wrapped.ts';
 import type { ExecResult, IFileSystem } from 'just-bash/browser';
 import { withTemporaryFile } from '../system/fileSystem.ts';
 import { parseOptions, unsupported } from './options.ts';
 import { invert, replaceIntegers, standInsFor } from './standIns.ts';
+import type { ReadText, RunOriginal } from './wrapped.ts';
 
 const NUMERIC = /^-[a-zA-Z]*[nghV]|^--(?:numeric|general|human|version)|^(?:-[a-zA-Z]*k|--key=)?\d[\d.,a-z]*[nghV]/;
 const OPTIONS =
   'b,ignore-leading-blanks c,check d,dictionary-order f,ignore-case h,human-numeric-sort k,key= M,month-sort n,numeric-sort o,output= ' +
   'r,reverse s,stable t,field-separator= u,unique V,version-sort';
 
-export async function runSort(
-  args: readonly string[],
-  run: RunOriginal,
-  read: ReadText,
-  fs: IFileSystem,
-): Promise<ExecResult> {
+export async function runSort(args: readonly string[], run: RunOriginal, read: ReadText, fs: IFileSystem): Promise<ExecResult> {
   if (!args.some((arg) => NUMERIC.test(arg))) return await run([...args]);
   const parsed = parseOptions('sort', OPTIONS, args);
   if (!parsed.ok) return parsed.error;

@@ -1,10 +1,10 @@
 /** The records that autosave writes for a tab's run. */
 
-import type { SerializedRun } from '../core/stores/serializedRun.ts';
-import type { Action, Checkpoint, ExampleCalls, JournalEntry, RunAnnotations, Scenario } from '../../workers/index.ts';
+import type { Checkpoint, JournalEntry, Scenario } from '../../workers/index.ts';
 import { type Activity, EXERCISE, FREE, originOf, sceneTaskOf } from '../core/stores/activity.ts';
 import type { ConsoleTab, Sessions } from '../core/stores/consoles.ts';
 import type { RunInfo } from '../core/stores/recentRuns.ts';
+import type { SerializedRun } from '../core/stores/serializedRun.ts';
 import type { StoredDigests } from './digestSampler.ts';
 
 /** A run's info and activity, with the field names of release 0.2.0. */

@@ -4,7 +4,6 @@
  *
  * @module-tag long
  */
-
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { below, createPrng, next, type Prng, pick } from '../../../src/base/index.ts';

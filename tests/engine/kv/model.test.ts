@@ -9,7 +9,6 @@
  *
  * @module-tag long
  */
-
 import { expect, test } from 'vitest';
 import { createPrng, pick, ZERO_ID } from '../../../src/base/index.ts';
 import {

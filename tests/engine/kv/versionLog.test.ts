@@ -4,7 +4,6 @@
  *
  * @module-tag long
  */
-
 import { expect, test } from 'vitest';
 import { ZERO_ID } from '../../../src/base/index.ts';
 import {

@@ -1,8 +1,7 @@
 /** Request and response types of etcd's Watch service. Inside the engine each stream carries exactly one watch. */
-import type { Event } from '../../kv/index.ts';
 import type { Bytes } from '../../../base/index.ts';
+import type { Event } from '../../kv/index.ts';
 import type { ResponseHeader } from './header.ts';
-import type { KeyValue } from './kv.ts';
 
 /** etcd: WatchCreateRequest; opens a stream. */
 export interface WatchRequest {

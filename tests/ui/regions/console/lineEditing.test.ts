@@ -1,5 +1,4 @@
 /** Shell-style line editing, the followed key of a command, and the texts of hints, waits and help. */
-
 import { describe, expect, it } from 'vitest';
 import { describeHelp, ENGLISH, formatHint, loadMessages } from '../../../../src/i18n/index.ts';
 import { followedKeyOf } from '../../../../src/ui/core/stores/consoles.ts';
