@@ -72,7 +72,7 @@ export {
   runAt,
 } from './replayHistory.ts';
 export * from './run/action.ts';
-export { callText } from './run/callText.ts';
+export { callFlags, callLabel, callText } from './run/callText.ts';
 export { exitErrorOf } from './run/exitError.ts';
 export * from './run/initialCluster.ts';
 export * from './run/messageFaults.ts';

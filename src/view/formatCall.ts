@@ -3,11 +3,15 @@ import { truncate } from '../base/index.ts';
 import type { CallFrame } from './frame/frame.ts';
 
 /**
- * For example `put color green`.
+ * For example `put color green` or `get cfg --rev=4`.
  *
  * @param maxLength a longer key or value is truncated with an ellipsis
  */
 export function formatCallFrame(call: CallFrame, maxLength = 18): string {
+  return [commandOf(call, maxLength), ...(call.flags ?? []).map((word) => (word.startsWith('--') ? word : truncate(word, maxLength)))].join(' ');
+}
+
+function commandOf(call: CallFrame, maxLength: number): string {
   switch (call.kind) {
     case 'put':
       return `put ${truncate(call.key, maxLength)} ${truncate(call.value, maxLength)}`;

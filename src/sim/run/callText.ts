@@ -1,8 +1,8 @@
 /** Formats a request as a short etcdctl command. */
-import { type Bytes, readableKey, replaceControlChars, utf8Decode, utf8Encode } from '../../base/index.ts';
+import { type Bytes, prefixEnd, readableKey, replaceControlChars, utf8Decode, utf8Encode, ZERO_ID } from '../../base/index.ts';
 import type { ApiRequest } from '../../engine/server/index.ts';
 
-/** The label of a call on the timeline. */
+/** The text that the journal records for a call. It has no flags, as in released runs: show `callLabel` instead. */
 export function callText(request: ApiRequest): string {
   switch (request.type) {
     case 'put':
@@ -16,6 +16,54 @@ export function callText(request: ApiRequest): string {
     default:
       return COMMAND_NAMES[request.type];
   }
+}
+
+/** A call as the page names it: the command with its flags, unless the call was given a text of its own. */
+export function callLabel({ request, text = '' }: { readonly request: ApiRequest; readonly text?: string }): string {
+  const command = callText(request);
+  return text === '' || text === command ? [command, ...callFlags(request)].join(' ') : text;
+}
+
+/** What follows the key and value in the command: the range end, and the flags that change what is read, written or watched. */
+export function callFlags(request: ApiRequest): string[] {
+  switch (request.type) {
+    case 'put':
+      return flags({ lease: request.lease !== ZERO_ID, 'ignore-value': request.ignoreValue, 'ignore-lease': request.ignoreLease });
+    case 'range':
+      return [
+        ...rangeFlags(request),
+        ...flags({
+          rev: request.revision,
+          consistency: request.serializable && 's',
+          limit: request.limit,
+          'sort-by': request.sortTarget !== 'key' && (request.sortTarget === 'mod' ? 'MODIFY' : request.sortTarget.toUpperCase()),
+          order: request.sortOrder === 'descend' && 'DESCEND',
+          'keys-only': request.keysOnly,
+          'count-only': request.countOnly,
+          'min-mod-rev': request.minModRevision,
+          'max-mod-rev': request.maxModRevision,
+          'min-create-rev': request.minCreateRevision,
+          'max-create-rev': request.maxCreateRevision,
+        }),
+      ];
+    case 'deleteRange':
+      return rangeFlags(request);
+    case 'watch':
+      return [...rangeFlags(request), ...flags({ rev: request.startRevision })];
+    default:
+      return [];
+  }
+}
+
+function rangeFlags({ key, rangeEnd }: { readonly key: Bytes; readonly rangeEnd: Bytes }): string[] {
+  if (rangeEnd === '') return [];
+  if (rangeEnd === '\0') return [key === '\0' || key === '' ? '--prefix' : '--from-key'];
+  return [rangeEnd === prefixEnd(key) ? '--prefix' : readableKey(abridged(rangeEnd))];
+}
+
+/** Omits those that are false or 0. */
+function flags(values: Readonly<Record<string, string | number | boolean>>): string[] {
+  return Object.entries(values).flatMap(([name, value]) => (value === true ? `--${name}` : value ? `--${name}=${value}` : []));
 }
 
 /** Bytes of a key or value that a text shows. The journal keeps the text of every call, so it must not grow with the value. */

@@ -1,6 +1,6 @@
 /** Folds client calls, from the action that starts one until shortly after its end. */
 import { readableKey, replaceControlChars, utf8Decode } from '../../base/index.ts';
-import { type Action, AppendRow, isWorkloadCall, OUTCOME_CODE, type Row } from '../../sim/index.ts';
+import { type Action, AppendRow, callFlags, isWorkloadCall, OUTCOME_CODE, type Row } from '../../sim/index.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { CallFrame } from '../frame/frame.ts';
 import type { Fold, FoldContext } from './state.ts';
@@ -21,6 +21,7 @@ export function beginCall(
     kind,
     key: kind === 'other' || kind === 'txn' || kind === 'compaction' ? text : 'key' in request ? readableKey(request.key) : '',
     value,
+    flags: callFlags(request),
     begunAt: time,
     sentAt: time,
     arrivesAt: time,

@@ -209,6 +209,8 @@ export interface CallFrame {
   /** For kinds 'txn', 'compaction' and 'other': the command's text. */
   readonly key: string;
   readonly value: string;
+  /** See `callFlags`. */
+  readonly flags?: readonly string[];
   /** When the client started the call; `sentAt` is that of the latest attempt. */
   readonly begunAt: number;
   readonly sentAt: number;
