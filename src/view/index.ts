@@ -19,6 +19,7 @@ export type {
 } from '../sim/index.ts';
 export {
   CHAOS_KINDS,
+  callLabel,
   canDuplicate,
   DEFAULT_WORKLOAD,
   drawChaos,
@@ -44,6 +45,7 @@ export { explain } from './explainHeadline.ts';
 export { endingOf } from './fold/faults/messages.ts';
 export { activeFaultsOf, describeAction, describeFault, undoFault } from './fold/faults/table.ts';
 export { STOP_WORKLOAD } from './fold/faults/workload.ts';
+export type { ReadResult } from './fold/readResults.ts';
 export {
   createRecording,
   type Increment,
@@ -93,7 +95,7 @@ export { describeMessageFault, rulesBetween } from './frame/messageRules.ts';
 export { hasQuorum, initialConfig } from './frame/quorum.ts';
 export { hears, reaches, votersReached } from './frame/reachability.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
-export type * from './frame/timeline.ts';
+export * from './frame/timeline.ts';
 export { meanLatency, workloadSamples } from './frame/workload.ts';
 export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';
 export * from './inspect/index.ts';

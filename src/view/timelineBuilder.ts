@@ -117,6 +117,7 @@ function beginSegment(state: TimelineBuilder, member: number, time: number, term
   const at = state.current[member - 1] ?? -1;
   const before = state.segments[at];
   if (before !== undefined) {
+    if (before.role === 'leader') endLeadership(state, before, time);
     if (before.from === time) {
       state.segments[at] = { ...before, term, role };
       return;
@@ -125,6 +126,12 @@ function beginSegment(state: TimelineBuilder, member: number, time: number, term
   }
   state.current[member - 1] = state.segments.length;
   state.segments.push({ member, from: time, to: Number.POSITIVE_INFINITY, term, role });
+}
+
+function endLeadership({ bands }: TimelineBuilder, { member, term }: LaneSegment, time: number): void {
+  const at = bands.findLastIndex((band) => band.term === term && band.leader === member);
+  const band = bands[at];
+  if (band !== undefined) bands[at] = { ...band, ledUntil: time };
 }
 
 function updateTermBands(state: TimelineBuilder, row: Row): void {
@@ -138,7 +145,7 @@ function updateTermBands(state: TimelineBuilder, row: Row): void {
   if (!RoleRow.isLeader(row)) return;
   const at = state.bands.findLastIndex((band) => band.term === row.term);
   const band = state.bands[at];
-  if (band !== undefined) state.bands[at] = { ...band, leader: row.a };
+  if (band !== undefined && band.leader !== row.a) state.bands[at] = { ...band, leader: row.a, ledUntil: undefined };
 }
 
 function eventOf(action: Action, time: number): TimelineEvent | undefined {

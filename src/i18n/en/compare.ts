@@ -13,8 +13,11 @@ export const compare = {
   failed: 'One of the runs cannot be replayed.',
   /** Added to both timelines as a caption, which holds both languages. */
   firstMark: { en: 'First difference', zh: '首个差异' },
-  first: 'First difference',
-  same: 'No difference',
+  outcomeMark: { en: 'First different outcome', zh: '首个不同的结果' },
+  ofRuns: { first: 'First difference', same: 'No difference' },
+  ofOutcomes: { first: 'First different outcome', same: 'Same outcomes' },
+  /** After the first difference. */
+  sameState: 'Roles, logs, links and open requests match at this point',
   sameNow: 'Identical at this point',
   /** @param parts member names, and the messages `links` and `calls` */
   differing: (parts: readonly string[]) => `Differences at this point: ${parts.join(', ')}`,

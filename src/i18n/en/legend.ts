@@ -51,7 +51,7 @@ export const legend = {
     vote: row('RequestVote (MsgVote)', 'A candidate asks for a vote in its term.'),
     voteGranted: row('Vote granted (MsgVoteResp)', 'A voter grants one vote per term.'),
     voteRefused: row('Vote rejected (MsgVoteResp)', 'For example, the voter has already voted, or its log is more up to date.'),
-    snapshot: row('InstallSnapshot (MsgSnap)', 'Replaces compacted entries. The number is the percentage sent.'),
+    snapshot: row('InstallSnapshot (MsgSnap)', 'Replaces compacted entries. The number is the last index that it covers.'),
     timeoutNow: row('TimeoutNow (MsgTimeoutNow)', 'Leadership transfer: the receiver starts an election at once.'),
     forward: row('Forwarded proposal (MsgProp)', 'A follower passes a client’s write to the leader.'),
     readIndex: row('ReadIndex (MsgReadIndex)', 'A follower asks the leader for the index of a linearizable read.'),

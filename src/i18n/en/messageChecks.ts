@@ -50,9 +50,9 @@ export const messageChecks: CheckSentences = {
     return `${self} accepts it: ${match}. ${effect}. The logs match up to index ${matchIndex}.`;
   },
   prevMissing: ({ prev, lastIndex, hint }, { self }) =>
-    `${self} rejects it: its log ends at index ${lastIndex}, so it has no entry at prevLogIndex ${prev.index}. It hints that the logs may match at index ${hint.index}.`,
+    `${self} rejects it: its log ends at index ${lastIndex}, so it has no entry at prevLogIndex ${prev.index}. ${rejectionHint(hint)}`,
   prevMismatch: ({ prev, ownTerm, hint }, { self }) =>
-    `${self} rejects it: its entry ${prev.index} has term ${ownTerm}, but prevLogTerm is ${prev.term}. It hints that the logs may match at index ${hint.index}.`,
+    `${self} rejects it: its entry ${prev.index} has term ${ownTerm}, but prevLogTerm is ${prev.term}. ${rejectionHint(hint)}`,
   belowCommit: ({ prev, commit }, { self }) =>
     `prevLogIndex ${prev.index} is below ${self}’s commit index ${commit}, so ${self} appends nothing and reports index ${commit}.`,
   heartbeatAccepted: ({ leaderCommit }, { self, peer }) =>
@@ -131,3 +131,10 @@ export const messageChecks: CheckSentences = {
     `${self} ignores it, because ${peer} ${isRemoved ? 'has been removed from the cluster' : 'is not in its configuration'}.`,
   threw: (_check, { self }) => `${self} stopped with an internal error while it handled this message.`,
 };
+
+/** Terms never decrease along a log, so the sender has no entry of a higher term up to the hint. etcd: findConflictByTerm. */
+function rejectionHint({ index, term }: { readonly index: number; readonly term: number }): string {
+  if (index === 0) return 'Its hint is index 0: the logs have no entry in common.';
+  if (term === 0) return `Its hint is index ${index}, without a term: the logs can match only up to there.`;
+  return `Its hint is index ${index} with term ${term}: the logs can match only at an index up to ${index} where the leader’s entry has term ${term} or lower.`;
+}

@@ -1,4 +1,5 @@
 /** Messages of the stage: members, links, partitions and their menus. */
+import { plural } from './lists.ts';
 
 const ROLES = {
   follower: 'follower',
@@ -166,6 +167,10 @@ export const stage = {
   waitsAt: (name: string) => `waiting at ${name}`,
   /** `isUp`: the member is still running. */
   answeredBy: (name: string, isUp: boolean) => `${name} ${isUp ? 'returns' : 'returned'} OK`,
+  respondedBy: (name: string, isUp: boolean) => `${name} ${isUp ? 'responds' : 'responded'}`,
+  /** @param read `key=value`, or a number of keys */
+  readAt: (name: string, isUp: boolean, read: string | number) =>
+    `${name} ${isUp ? 'returns' : 'returned'} ${typeof read === 'string' ? read : read === 0 ? 'no key' : plural(read, 'key')}`,
   /** For a txn whose compare failed; etcdctl prints the same word. */
   compareFailedAt: (name: string, isUp: boolean) => `${name} ${isUp ? 'returns' : 'returned'} FAILURE`,
   refusedBy: (name: string, isUp: boolean) => `${name} ${isUp ? 'returns' : 'returned'} an error`,
@@ -189,7 +194,7 @@ export const stage = {
     preVoteRefused: 'MsgPreVoteResp: rejected',
     voteGranted: 'MsgVoteResp: granted',
     voteRefused: 'MsgVoteResp: rejected',
-    snapshot: 'InstallSnapshot (MsgSnap)',
+    snapshot: (index: number) => `InstallSnapshot (MsgSnap): up to index ${index}`,
     timeoutNow: 'TimeoutNow (MsgTimeoutNow)',
     forward: 'Proposal (MsgProp) forwarded to the leader',
     readIndex: 'ReadIndex request (MsgReadIndex)',

@@ -48,7 +48,7 @@ export const legend: typeof english = {
     vote: ['RequestVote（MsgVote）', 'Candidate 请求本任期的选票。'],
     voteGranted: ['同意投票（MsgVoteResp）', '每个节点在一个任期内只投一票。'],
     voteRefused: ['拒绝投票（MsgVoteResp）', '例如已投给其他节点，或自己的日志比对方新。'],
-    snapshot: ['InstallSnapshot（MsgSnap）', '代替已压缩的条目，数字是已发送的百分比。'],
+    snapshot: ['InstallSnapshot（MsgSnap）', '代替已压缩的条目，数字是快照包含的最后一个索引。'],
     timeoutNow: ['TimeoutNow（MsgTimeoutNow）', '转移 Leader：接收方立即发起选举。'],
     forward: ['转发提案（MsgProp）', 'Follower 把客户端的写请求转发给 Leader。'],
     readIndex: ['ReadIndex（MsgReadIndex）', 'Follower 向 Leader 查询线性一致读所需的索引。'],

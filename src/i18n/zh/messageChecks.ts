@@ -28,9 +28,9 @@ export const messageChecks: CheckSentences = {
     return `${self} 接受：${match}。${effect}，双方日志到索引 ${matchIndex} 为止一致。`;
   },
   prevMissing: ({ prev, lastIndex, hint }, { self }) =>
-    `${self} 拒绝：它的日志只到索引 ${lastIndex}，在 prevLogIndex ${prev.index} 处没有日志。它提示 Leader 可以从索引 ${hint.index} 再试。`,
+    `${self} 拒绝：它的日志只到索引 ${lastIndex}，在 prevLogIndex ${prev.index} 处没有日志。${rejectionHint(hint)}`,
   prevMismatch: ({ prev, ownTerm, hint }, { self }) =>
-    `${self} 拒绝：它在索引 ${prev.index} 处的日志任期为 ${ownTerm}，而 prevLogTerm 是 ${prev.term}。它提示 Leader 可以从索引 ${hint.index} 再试。`,
+    `${self} 拒绝：它在索引 ${prev.index} 处的日志任期为 ${ownTerm}，而 prevLogTerm 是 ${prev.term}。${rejectionHint(hint)}`,
   belowCommit: ({ prev, commit }, { self }) =>
     `prevLogIndex ${prev.index} 小于 ${self} 的 commit index ${commit}，所以 ${self} 不追加日志，直接回复索引 ${commit}。`,
   heartbeatAccepted: ({ leaderCommit }, { self, peer }) =>
@@ -92,3 +92,9 @@ export const messageChecks: CheckSentences = {
     `${self} 忽略这条消息：${peer} ${isRemoved ? '已被移出集群' : '不在它的成员配置里'}。`,
   threw: (_check, { self }) => `${self} 处理这条消息时发生内部错误，已停止运行。`,
 };
+
+function rejectionHint({ index, term }: { readonly index: number; readonly term: number }): string {
+  if (index === 0) return '它给出的提示是索引 0：双方没有相同的日志。';
+  if (term === 0) return `它给出的提示是索引 ${index}，不带任期：双方日志最多到这里为止一致。`;
+  return `它给出的提示是索引 ${index}、任期 ${term}：只有索引不超过 ${index}、且 Leader 日志的任期不超过 ${term} 的位置，双方才可能一致。`;
+}

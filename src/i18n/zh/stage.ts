@@ -146,6 +146,9 @@ export const stage: typeof english = {
   sentTo: (name) => `发往 ${name}`,
   waitsAt: (name) => `在 ${name} 等待`,
   answeredBy: (name, isUp) => `${name} ${isUp ? '返回' : '已返回'} OK`,
+  respondedBy: (name) => `${name} 已响应`,
+  readAt: (name, _isUp, read) =>
+    read === 0 ? `${name} 没有查到 key` : `${name} 返回 ${typeof read === 'string' ? read : `${read} 个 key`}`,
   compareFailedAt: (name) => `${name} 返回 FAILURE`,
   refusedBy: (name, isUp) => `${name} ${isUp ? '返回' : '已返回'}错误`,
 
@@ -167,7 +170,7 @@ export const stage: typeof english = {
     preVoteRefused: 'MsgPreVoteResp：拒绝',
     voteGranted: 'MsgVoteResp：同意',
     voteRefused: 'MsgVoteResp：拒绝',
-    snapshot: 'InstallSnapshot（MsgSnap）',
+    snapshot: (index) => `InstallSnapshot（MsgSnap）：截至索引 ${index}`,
     timeoutNow: 'TimeoutNow（MsgTimeoutNow）',
     forward: '转发给 Leader 的提案（MsgProp）',
     readIndex: 'ReadIndex 请求（MsgReadIndex）',

@@ -1,6 +1,6 @@
 /** Summarizes an operation for its bar in the client history, and gives the reason why a set of operations has no valid order. */
 import { replaceControlChars, utf8Decode } from '../../base/index.ts';
-import { callText, type HistoryOperation, type HistoryPage } from '../../sim/index.ts';
+import { callLabel, type HistoryOperation, type HistoryPage } from '../../sim/index.ts';
 
 /** The part of a successful response that a bar shows. */
 export type OperationResult =
@@ -14,16 +14,14 @@ export type OperationResult =
 /** Bytes; longer values are not decoded. */
 const MAX_VALUE_SIZE = 200;
 
-/** The operation as a short etcdctl command. A range ends in an asterisk, and a transaction names the key that it compares first. */
+/** The operation as a short etcdctl command. A transaction names the key that it compares first. */
 export function operationCommand({ request }: HistoryOperation): string {
-  const text = callText(request);
   if (request.type === 'txn') {
     const key = request.compare[0]?.key;
-    return key === undefined ? text : `${text} ${readable(key)}`;
+    return key === undefined ? 'txn' : `txn ${readable(key)}`;
   }
-  if (request.type !== 'range' && request.type !== 'deleteRange') return text;
-  const revision = request.type === 'range' && request.revision > 0 ? ` --rev=${request.revision}` : '';
-  return `${text}${request.rangeEnd === '' ? '' : '*'}${revision}`;
+  // A bar marks a serializable read by itself.
+  return callLabel({ request: request.type === 'range' ? { ...request, serializable: false } : request });
 }
 
 /** Undefined unless the operation succeeded. */

@@ -5,10 +5,12 @@ import type { Action, InitialStore, ReleasedOutput, Row, RowBatch, Scenario, Sto
 import { freshScenario, ROW_KIND, rowAt } from '../../sim/index.ts';
 import type { EntryText, RaftTiming } from '../frame/frame.ts';
 import { addToTables, createLogTables, type Generations } from './logTables.ts';
+import { addReadResults, type ReadResult } from './readResults.ts';
 
 /** The output of one advance. */
 export interface Increment extends Pick<ReleasedOutput, 'actions' | 'entries' | 'changes' | 'stores'> {
   readonly rows: RowBatch;
+  readonly notifications?: ReleasedOutput['notifications'];
 }
 
 export interface Recording extends Generations {
@@ -32,6 +34,8 @@ export interface Recording extends Generations {
   readonly stores: StoreNote[];
   /** The latest log entry of each call. */
   readonly entryOfCall: Map<number, EntryText>;
+  /** By call. Absent for the workload's gets, and for those before a checkpoint. */
+  readonly reads: Map<number, ReadResult>;
 }
 
 /** @param scenario gives the timing; omitted: the defaults */
@@ -60,6 +64,7 @@ export function createRecording(members: number, scenario: Scenario = freshScena
     ownChanges: new Map(),
     stores: [],
     entryOfCall: new Map(),
+    reads: new Map(),
   };
 }
 
@@ -73,6 +78,7 @@ export function record(
   for (const entry of increment.actions) recording.actions.set(entry.order, entry.action);
   addToTables(recording, increment.entries, increment.changes, rows);
   for (const entry of increment.entries) if (entry.call > 0) recording.entryOfCall.set(entry.call, entry);
+  addReadResults(recording.reads, increment.notifications ?? []);
   recording.stores.push(...increment.stores);
   if (increment.rows.count > 0) {
     recording.batches.push(increment.rows);

@@ -35,6 +35,8 @@ export interface TermBand {
   readonly term: number;
   /** Ordinal of the term's leader; 0 = none. */
   readonly leader: number;
+  /** When that leader stepped down or stopped; absent while it leads. */
+  readonly ledUntil?: number | undefined;
 }
 
 /** The requests of the workload that ended in one virtual second. Latencies are those of the successful ones, µs. */
@@ -55,4 +57,9 @@ export interface Timeline {
   readonly events: readonly TimelineEvent[];
   /** Ascending, without the seconds in which no request ended. Undefined until a workload has been started. */
   readonly workload?: readonly WorkloadSample[] | undefined;
+}
+
+/** The band's leader, unless it has stepped down or stopped by `time`; 0 = none. */
+export function bandLeaderAt({ leader, ledUntil }: TermBand, time: number): number {
+  return ledUntil !== undefined && ledUntil <= time ? 0 : leader;
 }

@@ -5,7 +5,7 @@ import {
   AppendRow,
   ApplyRow,
   CallRow,
-  callText,
+  callLabel,
   EndRow,
   isFault,
   isLossEffect,
@@ -204,5 +204,5 @@ function textOf({ recording, orderOfCall, requestOfCall, columns }: SequenceInde
   const request = isWorkloadCall(call) ? columns.position[requestOfCall.get(call) ?? -1] : undefined;
   if (request !== undefined) return workloadCallText(call, recordedRow(recording, request).index);
   const action = recording.actions.get(orderOfCall.get(call) ?? -1);
-  return action?.type === 'call' ? action.text || callText(action.request) : '';
+  return action?.type === 'call' ? callLabel(action) : '';
 }

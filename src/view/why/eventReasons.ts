@@ -2,7 +2,7 @@
 import { formatHex, readableKey, unreachable, utf8Decode } from '../../base/index.ts';
 import type { Message } from '../../engine/raft/index.ts';
 import { type ApiError, describeApiError } from '../../engine/server/index.ts';
-import { type CausalEvent, type Check, callText, type EventLog, type EventOf, type VoteCheck } from '../../sim/index.ts';
+import { type CausalEvent, type Check, callLabel, type EventLog, type EventOf, type VoteCheck } from '../../sim/index.ts';
 import { describeAction } from '../fold/faults/table.ts';
 import { countQuorum } from './clusterState.ts';
 import type { EventReason, MessageNote, UndatedEventReason } from './reasons.ts';
@@ -22,9 +22,7 @@ function undatedReasonOf(log: EventLog, event: CausalEvent): UndatedEventReason 
       return { type: 'start' };
     case 'action': {
       const { action } = event;
-      const described = describeAction(
-        action.type === 'call' ? { ...action, text: action.text || callText(action.request) } : action,
-      );
+      const described = describeAction(action.type === 'call' ? { ...action, text: callLabel(action) } : action);
       if (described === undefined) return { type: 'cancelAction' };
       return { type: 'action', action: event.isIneffective ? { ...described, variant: 'absent' } : described };
     }
@@ -115,7 +113,7 @@ function undatedReasonOf(log: EventLog, event: CausalEvent): UndatedEventReason 
       };
     }
     case 'request':
-      return { type: 'request', member: event.member, text: callText(event.request), attempt: event.attempt };
+      return { type: 'request', member: event.member, text: callLabel(event), attempt: event.attempt };
     case 'requestLoss':
       return { type: 'requestLost', member: event.member };
     case 'arrival':

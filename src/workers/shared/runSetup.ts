@@ -147,17 +147,19 @@ export function savedRunSetup(
   from?: Checkpoint,
 ): RunSetup {
   const calls = journal.map(({ action }) => (action.type === 'call' ? action.call : 0));
+  // An advance excludes its end, so a run that has not begun opens just after its members have started.
+  const openAt = Math.max(1, end);
   return {
     scenario,
-    journal: [...journal.filter(({ at }) => at < end), ...planned].map((entry, order) => ({ ...entry, order })),
-    openAt: end,
+    journal: [...journal.filter(({ at }) => at < openAt), ...planned].map((entry, order) => ({ ...entry, order })),
+    openAt,
     nextCall: 1 + calls.reduce((last, call) => Math.max(last, call), exampleCalls),
     exampleCalls,
     pacing: 'horizons',
     annotations: { title, marks, ...(challenge && { challenge }) },
-    place,
+    place: end === 0 ? { ...place, at: openAt } : place,
     from,
-    pendingActions: journal.filter(({ at }) => at >= end).map(({ action }) => action),
+    pendingActions: journal.filter(({ at }) => at >= openAt).map(({ action }) => action),
     resumed: consoles.tabs.flatMap(({ running }) => running?.calls ?? []),
   };
 }

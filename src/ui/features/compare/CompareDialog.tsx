@@ -11,7 +11,7 @@ import styles from './CompareDialog.module.css';
 import { ComparePane } from './ComparePane.tsx';
 import { OutcomeSummary } from './OutcomeSummary.tsx';
 import { RestoredSummary } from './RestoredSummary.tsx';
-import { differencesAtPlayhead, type FrameDifferences } from './runDifferences.ts';
+import { type FrameDifferences, frameDifferences } from './runDifferences.ts';
 import type { SyncedPlayback } from './syncedPlayback.ts';
 import { type Comparison, useComparison } from './useComparison.ts';
 
@@ -20,7 +20,12 @@ export function CompareDialog({ pair, sameActions, violation }: OverlayProps['co
   const messages = compareMessages(allMessages);
   const { overlay } = useApp();
   const dialog = useRef<HTMLDialogElement>(null);
-  const opened = useComparison(pair, messages.firstMark, sameActions !== undefined, violation);
+  const opened = useComparison(
+    pair,
+    sameActions === undefined ? messages.firstMark : messages.outcomeMark,
+    sameActions !== undefined,
+    violation,
+  );
   const close = () => overlay.getState().close('compare');
   useEffect(() => dialog.current?.showModal(), []);
   const isOpen = typeof opened === 'object';
@@ -84,12 +89,14 @@ function LoadingProgress({ progress }: { readonly progress: number | undefined }
 function describeDifferences(
   messages: ReturnType<typeof compareMessages>,
   { members, linksDiffer, callsDiffer }: FrameDifferences,
+  hasDiverged: boolean,
 ): string {
   const parts = [...members, ...(linksDiffer ? [messages.links] : []), ...(callsDiffer ? [messages.calls] : [])];
-  return parts.length === 0 ? messages.sameNow : messages.differing(parts);
+  if (parts.length > 0) return messages.differing(parts);
+  return hasDiverged ? messages.sameState : messages.sameNow;
 }
 
-function PlaybackControls({ opened: { playback, first } }: { readonly opened: Comparison }) {
+function PlaybackControls({ opened: { playback, first, outcomes } }: { readonly opened: Comparison }) {
   const allMessages = useMessages();
   const messages = compareMessages(allMessages);
   const now = useSyncExternalStore(playback.subscribe, playback.now);
@@ -97,7 +104,7 @@ function PlaybackControls({ opened: { playback, first } }: { readonly opened: Co
   const [left, right] = playback.runs;
   const play = useRef<HTMLButtonElement>(null);
   useEffect(() => play.current?.focus(), []);
-  const differing = differencesAtPlayhead(left, right);
+  const differing = frameDifferences(left.frame(), right.frame());
   return (
     <>
       <fieldset className={controls.group} aria-label={allMessages.chrome.playback}>
@@ -110,10 +117,10 @@ function PlaybackControls({ opened: { playback, first } }: { readonly opened: Co
       </fieldset>
       <time className={styles.clock}>{formatClock(now)}</time>
       <Button disabled={first === undefined} onClick={() => first !== undefined && playback.seek(first)}>
-        {first === undefined ? messages.same : messages.first}
+        {(outcomes === undefined ? messages.ofRuns : messages.ofOutcomes)[first === undefined ? 'same' : 'first']}
         {first !== undefined && <time className={styles.first}>{formatClock(first)}</time>}
       </Button>
-      <output className={styles.differing}>{describeDifferences(messages, differing)}</output>
+      <output className={styles.differing}>{describeDifferences(messages, differing, first !== undefined && now >= first)}</output>
       <input
         className={styles.slider}
         type="range"

@@ -1,33 +1,47 @@
 /** Pure functions that find the visible differences between two runs: when they first diverge, and how they differ now. */
-import { type Frame, isCut, isPaused, logEnd, memberState, type Timeline } from '../../../view/index.ts';
+import { deepEqual } from '../../../base/index.ts';
+import {
+  createFrameBuilder,
+  type Frame,
+  formatCallFrame,
+  isCut,
+  isPaused,
+  logEnd,
+  logTerm,
+  memberState,
+  project,
+  type Recording,
+  recordedRow,
+  type Timeline,
+} from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 
-/** The first time, in µs, at which the runs differ in an action or in a member's role or term. Undefined if they never do. */
-export function firstDifference(a: Timeline, b: Timeline): number | undefined {
-  const eventMismatch = firstMismatch(a.events, b.events, ({ time }) => time);
-  const members = new Set([...a.segments, ...b.segments].map(({ member }) => member));
-  const roleMismatches = [...members].map((member) =>
-    firstMismatch(roleChangesOf(a, member), roleChangesOf(b, member), ({ from }) => from),
-  );
-  const first = Math.min(eventMismatch, ...roleMismatches);
-  return first === Number.POSITIVE_INFINITY ? undefined : first;
-}
+type RecordedRun = Pick<Run, 'timeline' | 'recording'>;
 
-/** A member's roles and terms with their start times. End times are omitted because the last one grows as the run advances. */
-function roleChangesOf({ segments }: Timeline, member: number) {
-  return segments.filter((segment) => segment.member === member).map(({ from, term, role }) => ({ from, term, role }));
-}
-
-/** The time of the first item at which the lists differ, or Infinity if they are equal. */
-function firstMismatch<T>(a: readonly T[], b: readonly T[], timeOf: (item: T) => number): number {
-  for (let i = 0; i < Math.max(a.length, b.length); i++) {
-    if (JSON.stringify(a[i]) === JSON.stringify(b[i])) continue;
-    return Math.min(...[a[i], b[i]].map((item) => (item === undefined ? Number.POSITIVE_INFINITY : timeOf(item))));
+/** The first time, in µs, at which the runs differ in an action or in what `frameDifferences` compares. Undefined if they never do. */
+export function firstDifference(left: RecordedRun, right: RecordedRun): number | undefined {
+  const [a, b] = [left.recording(), right.recording()];
+  const firstAction = firstActionDifference(left.timeline().events, right.timeline().events);
+  const [builderA, builderB] = [createFrameBuilder(a, []), createFrameBuilder(b, [])];
+  const timeAt = (recording: Recording, position: number) =>
+    position < recording.count ? recordedRow(recording, position).time : Number.POSITIVE_INFINITY;
+  // Equal rows fold into equal frames.
+  let equalRows = 0;
+  while (equalRows < Math.min(a.count, b.count) && deepEqual(recordedRow(a, equalRows), recordedRow(b, equalRows))) equalRows++;
+  for (let time = Math.min(timeAt(a, equalRows), timeAt(b, equalRows)); time < Math.min(firstAction, a.live, b.live); ) {
+    const { members, linksDiffer, callsDiffer } = frameDifferences(project(builderA, time), project(builderB, time));
+    if (members.length > 0 || linksDiffer || callsDiffer) return time;
+    time = Math.min(timeAt(a, builderA.fold.position), timeAt(b, builderB.fold.position));
   }
+  return firstAction === Number.POSITIVE_INFINITY ? undefined : firstAction;
+}
+
+/** Infinity if the actions are equal. */
+function firstActionDifference(a: Timeline['events'], b: Timeline['events']): number {
+  for (let i = 0; i < Math.max(a.length, b.length); i++)
+    if (!deepEqual(a[i], b[i])) return Math.min(...[a[i], b[i]].map((event) => event?.time ?? Number.POSITIVE_INFINITY));
   return Number.POSITIVE_INFINITY;
 }
-
-type ComparedRun = Pick<Run, 'frame'>;
 
 /** The differences between two frames. */
 export interface FrameDifferences {
@@ -39,14 +53,20 @@ export interface FrameDifferences {
   readonly callsDiffer: boolean;
 }
 
-/** Compares the runs' frames at their playheads. */
-export function differencesAtPlayhead(left: ComparedRun, right: ComparedRun): FrameDifferences {
-  const [a, b] = [left.frame(), right.frame()];
+export function frameDifferences(a: Frame, b: Frame): FrameDifferences {
   const fingerprint = (frame: Frame, at: number) => {
     const member = frame.members[at];
     if (member === undefined) return undefined;
     const { health, ordinal, term, commitIndex, log } = member;
-    return [memberState(member), health, isPaused(frame, ordinal), term, commitIndex, logEnd(log)].join();
+    return [
+      memberState(member),
+      health,
+      isPaused(frame, ordinal),
+      term,
+      commitIndex,
+      logEnd(log),
+      logTerm(log, logEnd(log)),
+    ].join();
   };
   const longer = a.members.length >= b.members.length ? a : b;
   const members = longer.members.filter((_, i) => fingerprint(a, i) !== fingerprint(b, i)).map(({ name }) => name);
@@ -60,7 +80,7 @@ export function differencesAtPlayhead(left: ComparedRun, right: ComparedRun): Fr
       Object.entries(frame.faults.latencies).sort(),
     ]),
     callsDiffer: differ(({ calls }) =>
-      calls.filter(({ state }) => state === 'open').map(({ member, kind, key, value }) => [member, kind, key, value]),
+      calls.filter(({ state }) => state === 'open').map((call) => [call.member, formatCallFrame(call, Number.POSITIVE_INFINITY)]),
     ),
   };
 }

@@ -29,9 +29,9 @@ function compareOutcomes(leftRun: Run, rightRun: Run): OutcomeComparison {
   return { difference: firstOutcomeDifference(left, right), firstLeaders: [left.firstLeader, right.firstLeader] };
 }
 
-/** A wrong response need not show in the timelines, but is a difference. */
+/** A wrong response need not show in the frames, but is a difference. */
 function firstVisibleDifference(left: Run, right: Run, violation: Violation | undefined): number | undefined {
-  const first = firstDifference(left.timeline(), right.timeline());
+  const first = firstDifference(left, right);
   return violation === undefined ? first : Math.min(first ?? violation.time, violation.time);
 }
 

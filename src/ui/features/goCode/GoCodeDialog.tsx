@@ -1,7 +1,9 @@
 /** A dialog that shows the console's last request as a Go program for etcd's client library. */
+
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { goProgram } from '../../../console/index.ts';
 import { goCodeMessages } from '../../../i18n/index.ts';
+import { callLabel } from '../../../view/index.ts';
 import { CopyButton } from '../../components/CopyButton.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DialogHeader } from '../../components/DialogHeader.tsx';
@@ -33,7 +35,7 @@ export function GoCodeDialog() {
     <Dialog labelledBy="go-title" size="page" onClose={close}>
       <DialogHeader id="go-title" title={messages.title} close={messages.close} onClose={close} />
       <p className={styles.lead}>
-        {call === undefined ? messages.nothing : (program === undefined ? messages.noProgram : messages.lead)(call.text)}
+        {call === undefined ? messages.nothing : (program === undefined ? messages.noProgram : messages.lead)(callLabel(call))}
       </p>
       {program !== undefined && (
         <GoProgramField text={program}>

@@ -178,7 +178,7 @@ function glyphStyleOf(kind: GlyphKind, tokens: Tokens): GlyphStyle {
 
 export function GlyphSample({ kind, fate }: { readonly kind: GlyphKind; readonly fate?: 'doomed' | 'lost' | FaultBadge }) {
   const draw = (pen: Pen, tokens: Tokens) => {
-    drawGlyph(pen, kind, GLYPH, kind === 'snapshot' ? 40 : 2, glyphStyleOf(kind, tokens));
+    drawGlyph(pen, kind, GLYPH, kind === 'snapshot' ? 8 : 2, glyphStyleOf(kind, tokens));
     if (fate === 'doomed') drawHalo(pen, kind, GLYPH, tokens.text('--fault'));
     else if (fate === 'lost') drawSlash(pen, kind, GLYPH, tokens.text('--fault'), tokens.text('--stage'));
     else if (fate !== undefined) drawFaultBadge(pen, fate, GLYPH, tokens.text('--fault'), tokens.text('--stage'));

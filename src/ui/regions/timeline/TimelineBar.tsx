@@ -2,6 +2,7 @@
 
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
+import { bandLeaderAt } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { IconButton } from '../../components/Button.tsx';
 import { useApp, useMessages } from '../../core/appContext.tsx';
@@ -289,7 +290,7 @@ export function TimelineBar({ form = 'full', hidesAnnotations = false, lead }: T
     if (element.dataset.stamp === stamp) return;
     element.dataset.stamp = stamp;
     const band = run.timeline().bands.findLast((candidate) => candidate.from <= playhead);
-    const text = band === undefined ? '' : messages.chrome.band(band.term, names[band.leader - 1] ?? '');
+    const text = band === undefined ? '' : messages.chrome.band(band.term, names[bandLeaderAt(band, playhead) - 1] ?? '');
     element.setAttribute('aria-valuemin', String(Math.round((missing?.until ?? 0) / 1000)));
     element.setAttribute('aria-valuemax', String(Math.round(live / 1000)));
     element.setAttribute('aria-valuenow', String(Math.round(playhead / 1000)));

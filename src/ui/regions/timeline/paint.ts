@@ -2,7 +2,7 @@
  * Paints the timeline: a labelled band per term, a lane per member (thickness and pattern show the role, colour the term), markers
  * for the user's actions, and the playhead. The run is faded between a past playhead and live time, and dotted beyond live time.
  */
-import type { LaneSegment } from '../../../view/index.ts';
+import { bandLeaderAt, type LaneSegment } from '../../../view/index.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
 import { type MarkerTarget, ticksOf, tickText, xOf } from './geometry.ts';
 import { drawMarkers, drawPlayhead } from './paintMarkers.ts';
@@ -68,12 +68,15 @@ function drawRun(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: Token
   for (const band of timeline.bands) {
     if (band.to < plot.from || band.from > plot.to) continue;
     const x = Math.max(plot.left, xOf(plot, band.from));
-    // In the scrubber a band is solid, and thin for a term without a leader.
     const isStrip = view.form === 'scrubber';
-    const inset = isStrip && band.leader === 0 ? 2 : 0;
     ctx.fillStyle = isStrip ? tokens.termColour(band.term) : tokens.mix(tokens.termColour(band.term), panel, share);
-    const width = Math.max(1, Math.min(plot.right, xOf(plot, band.to)) - x);
-    ctx.fillRect(x, lanes.top + inset, width, lanes.bottom - lanes.top - 2 * inset);
+    const fillUntil = (time: number, inset: number) => {
+      const width = Math.max(1, Math.min(plot.right, xOf(plot, time)) - x);
+      ctx.fillRect(x, lanes.top + inset, width, lanes.bottom - lanes.top - 2 * inset);
+    };
+    // In the scrubber a band is thin, and thick for as long as the term's leader leads.
+    fillUntil(band.to, isStrip ? 2 : 0);
+    if (isStrip && bandLeaderAt(band, plot.from) !== 0) fillUntil(Math.min(band.to, band.ledUntil ?? band.to), 0);
   }
   if (view.form === 'scrubber') return;
   for (const segment of timeline.segments) {

@@ -1,4 +1,5 @@
 /** Paints the timeline's label row: the markers of terms and user actions, and the playhead with its time. */
+import { bandLeaderAt } from '../../../view/index.ts';
 import type { Tokens } from '../../core/theme/cssTokens.ts';
 import { type LabelRequest, type MarkerTarget, PIN_WIDTH, type PlacedLabel, placeLabels, xOf } from './geometry.ts';
 import type { Context2D, Lanes, TimelineView } from './timelineView.ts';
@@ -52,7 +53,7 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
     const x = Math.max(plot.left, xOf(plot, band.from));
     markers.push({
       time: band.from,
-      label: { x, texts: view.messages.band(band.term, band.leader), rank: 3, side: 'right', gap: 6 },
+      label: { x, texts: view.messages.band(band.term, bandLeaderAt(band, plot.from)), rank: 3, side: 'right', gap: 6 },
       colour: tokens.termColour(band.term),
       bold: true,
       fault: false,

@@ -3,7 +3,7 @@
  * entries. The trace has no rows for pauses, latencies and walls, so they are folded from the journal.
  */
 
-import { type Action, type Fault, type FaultOf, isFault } from '../../../sim/index.ts';
+import { type Action, callLabel, type Fault, type FaultOf, isFault } from '../../../sim/index.ts';
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
 import type { Fold } from '../state.ts';
@@ -37,7 +37,7 @@ export function describeFault(fault: Fault): ActionDescription {
 /** Undefined for an action that is not shown: a cancellation, or a call without a label. */
 export function describeAction(action: Action): ActionDescription | undefined {
   if (isFault(action)) return describeFault(action);
-  return action.type === 'call' && action.text !== '' ? { is: 'call', members: [], text: action.text } : undefined;
+  return action.type === 'call' && action.text !== '' ? { is: 'call', members: [], text: callLabel(action) } : undefined;
 }
 
 export function isHarmful(fault: Fault): boolean {

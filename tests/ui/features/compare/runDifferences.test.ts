@@ -16,7 +16,7 @@ import {
   type Scenario,
   SECOND,
 } from '../../../../src/sim/index.ts';
-import { differencesAtPlayhead, firstDifference } from '../../../../src/ui/features/compare/runDifferences.ts';
+import { firstDifference, frameDifferences } from '../../../../src/ui/features/compare/runDifferences.ts';
 import {
   createFrameBuilder,
   createRecording,
@@ -39,8 +39,11 @@ function play(scenario: Scenario, journal: readonly JournalEntry[]) {
   const history = createTimelineBuilder(5);
   updateTimeline(history, recording);
   const projector = createFrameBuilder(recording, NAMES);
-  return { timeline: history.timeline, projector, frame: () => projector.frame, journal: () => journal };
+  return { timeline: () => history.timeline, recording: () => recording, projector };
 }
+
+type Played = ReturnType<typeof play>;
+const differencesAtPlayhead = (a: Played, b: Played) => frameDifferences(a.projector.frame, b.projector.frame);
 
 test.each([1, 2, 3, 4, 5, 6])('seed %i', (seed) => {
   const plan = planRun({ members: 5, duration: LENGTH, clients: 2, rate: 5, seed, faults: new Set(FAULT_KINDS) });
@@ -51,7 +54,7 @@ test.each([1, 2, 3, 4, 5, 6])('seed %i', (seed) => {
     ...journal,
     { at: fork, order: journal.length, action: { type: 'crash', member: 1 + (seed % 5) } },
   ]);
-  const first = firstDifference(one.timeline, other.timeline) ?? LENGTH;
+  const first = firstDifference(one, other) ?? LENGTH;
   const memberStates = ({ projector }: typeof one) => projector.frame.members.map(({ health, role, term }) => [health, role, term]);
   for (let time = 0; time < first; time += MILLISECOND) {
     project(one.projector, time);
@@ -59,7 +62,7 @@ test.each([1, 2, 3, 4, 5, 6])('seed %i', (seed) => {
     if (JSON.stringify(memberStates(one)) !== JSON.stringify(memberStates(other)))
       expect([time, memberStates(one)]).toEqual([time, memberStates(other)]);
   }
-  const actions = ({ timeline }: typeof one) => timeline.events.filter(({ time }) => time <= first);
+  const actions = ({ timeline }: typeof one) => timeline().events.filter(({ time }) => time <= first);
   project(one.projector, first);
   project(other.projector, first);
   expect([actions(one), memberStates(one)]).not.toEqual([actions(other), memberStates(other)]);
@@ -78,7 +81,7 @@ test('a run does not differ from itself', () => {
     seed: 9,
     faults: new Set(FAULT_KINDS),
   });
-  expect(firstDifference(play(scenario, journal).timeline, play(scenario, journal).timeline)).toBeUndefined();
+  expect(firstDifference(play(scenario, journal), play(scenario, journal))).toBeUndefined();
 });
 
 test('two frames differ right after an action, before any member has noticed it', () => {

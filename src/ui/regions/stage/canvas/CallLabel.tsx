@@ -1,7 +1,15 @@
 /** Labels the newest client call with its command and status, beside the call's dotted path. The command opens the inspector. */
 import { useMemo } from 'react';
 import type { Messages } from '../../../../i18n/index.ts';
-import { type CallFrame, cutState, type Frame, formatCallFrame, labelledCall, linkDelayOf } from '../../../../view/index.ts';
+import {
+  type CallFrame,
+  cutState,
+  type Frame,
+  formatCallFrame,
+  labelledCall,
+  linkDelayOf,
+  type ReadResult,
+} from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { estimateTextWidth } from '../../../core/format/estimateTextWidth.ts';
 import { useRun } from '../../../core/hooks.ts';
@@ -25,7 +33,7 @@ export function CallLabel({ frame, layout, captions, walls }: CallLabelProps) {
   const { stage: messages, console: labels } = useMessages();
   const { inspect } = useApp();
   const hasInspector = useHasInspector();
-  const { exampleCalls } = useRun();
+  const run = useRun();
   const call = labelledCall(frame);
   const slow = memberPairs(placedOrdinals(layout))
     .filter(([a, b]) => linkDelayOf(frame, a, b) !== undefined && cutState(frame, a, b) !== 'both')
@@ -33,7 +41,7 @@ export function CallLabel({ frame, layout, captions, walls }: CallLabelProps) {
   const places = useLabelPositions(layout, captions, walls, slow.join());
   if (call === undefined || !isPlaced(layout, call.member)) return undefined;
   const text = formatCallFrame(call);
-  const state = describeCallState(frame, call, messages, call.id <= exampleCalls);
+  const state = describeCallState(frame, call, messages, call.id <= run.exampleCalls, run.recording().reads.get(call.id));
   const width = (Math.max(estimateTextWidth(text), estimateTextWidth(state)) * 7.3 * layout.charWidth + 8) * layout.scale;
   const others = [...new Set(frame.calls.map((other) => other.member))];
   const at = places(call.member, width, others.filter((other) => other !== call.member && isPlaced(layout, other)).toSorted());
@@ -53,11 +61,22 @@ export function CallLabel({ frame, layout, captions, walls }: CallLabelProps) {
 }
 
 /** The label's second line. Exported for tests. */
-export function describeCallState(frame: Frame, call: CallFrame, messages: Messages['stage'], isExample: boolean): string {
+export function describeCallState(
+  frame: Frame,
+  call: CallFrame,
+  messages: Messages['stage'],
+  isExample: boolean,
+  read?: ReadResult,
+): string {
   const member = frame.members[call.member - 1];
   const name = member?.name ?? '';
   const isUp = member?.health === 'up';
   if (call.answer?.isCompareFailed === true) return messages.compareFailedAt(name, isUp);
+  if (call.kind === 'get' && call.answer?.ok === true) {
+    if (read === undefined || call.state !== 'ok') return messages.respondedBy(name, isUp);
+    const keys = call.flags?.includes('--count-only') === true ? read.count : read.returned;
+    return messages.readAt(name, isUp, read.pair ?? keys);
+  }
   if (call.answer !== undefined) return call.answer.ok ? messages.answeredBy(name, isUp) : messages.refusedBy(name, isUp);
   if (call.state !== 'open') return messages.callState[call.state];
   if (isExample) return messages.example; // the diagram already shows where it is

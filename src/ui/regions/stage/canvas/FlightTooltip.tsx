@@ -149,6 +149,8 @@ export function describeFlight(
       return messages.ack(flight.index);
     case 'reject':
       return messages.reject(flight.index);
+    case 'snapshot':
+      return messages.snapshot(flight.index);
     case 'heartbeat':
       return flight.carriesRead ? messages.readHeartbeat : messages.heartbeat;
     default:

@@ -120,7 +120,7 @@ export function drawGlyph(pen: Pen, kind: GlyphKind, size: number, count: number
     case 'snapshot':
       hexagon(pen, 11);
       hollow();
-      if (big) label(pen, String(count), ink.text, ink.mono); // percentage sent
+      if (big && count > 0) label(pen, String(count), ink.text, ink.mono); // its index
       break;
     case 'timeoutNow':
       circle(pen, 10.5);
@@ -256,7 +256,7 @@ export function drawCountPill(pen: Pen, kind: GlyphKind, count: number, scale: n
 
 function label(pen: Pen, text: string, colour: string, mono: string): void {
   pen.fillStyle = colour;
-  pen.font = `700 ${text.length > 2 ? 12 : 12.5}px ${mono}`;
+  pen.font = `700 ${Math.min(12.5, 33 / text.length)}px ${mono}`;
   pen.textAlign = 'center';
   pen.textBaseline = 'alphabetic';
   pen.fillText(text, 0, 4.4);

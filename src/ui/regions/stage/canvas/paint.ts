@@ -1,7 +1,7 @@
 /**
  * Paints in-flight messages, client calls and timer rings on the stage's canvas, as a pure function of frame, playhead and layout.
  */
-import { type Flight, isCut, progressOf } from '../../../../view/index.ts';
+import { type Flight, isCut } from '../../../../view/index.ts';
 import { type FlightPosition, flightPosition, placeWalls } from '../geometry/flightPosition.ts';
 import { isPlaced, linkSegment, positionOf, type StageLayout } from '../geometry/layout.ts';
 import { along, type Curve, curveUpTo, onCurve, type Point } from '../geometry/primitives.ts';
@@ -148,7 +148,7 @@ function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: Fligh
   pen.globalAlpha = at.opacity;
   const k = scene.layout.glyph / 24;
   if (at.fate !== 'dead') paintTrail(pen, at, (glyphExtent(kind) + 2) * k, ink.colour, k);
-  if (kind === 'snapshot') drawGlyph(pen, kind, scene.layout.glyph * 1.25, percentSent(flight, scene.time), ink);
+  if (kind === 'snapshot') drawGlyph(pen, kind, scene.layout.glyph * 1.25, flight.index, ink);
   else paintGlyph(pen, scene, kind, scene.layout.glyph, flight.count, ink);
   if (at.fate === 'doomed') drawHalo(pen, kind, scene.layout.glyph, scene.ink.fault);
   if (at.fate === 'dead') drawSlash(pen, kind, scene.layout.glyph, scene.ink.fault, ink.ground);
@@ -162,12 +162,6 @@ function paintFlight(pen: StagePen, scene: StageScene, flight: Flight, at: Fligh
     pen.stroke();
   }
   pen.restore();
-}
-
-/** Percentage of a snapshot that has been sent. Its flight lasts as long as the transfer. */
-export function percentSent(flight: Flight, time: number): number {
-  const share = progressOf(flight, time);
-  return Math.round(Math.max(0, Math.min(1, share)) * 100);
 }
 
 /** The trail is limited to the distance travelled, so that it never reaches into the sender's ring. */

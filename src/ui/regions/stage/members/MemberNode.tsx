@@ -2,11 +2,11 @@
 
 import { AnimatePresence, m } from 'framer-motion';
 import { type KeyboardEvent, memo, type Ref, useRef } from 'react';
+import { type Flight, progressOf } from '../../../../view/index.ts';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { usePainter } from '../../../core/hooks.ts';
 import { writeText } from '../../../core/rendering/domWrites.ts';
 import { termHue } from '../../../core/theme/termHue.ts';
-import { percentSent } from '../canvas/paint.ts';
 import type { MemberPosition, StageLayout } from '../geometry/layout.ts';
 import { MIN_MINI_LOG_RADIUS, MIN_TERM_TEXT_RADIUS } from '../geometry/memberBounds.ts';
 import { corners, hull, type Rect } from '../geometry/primitives.ts';
@@ -188,7 +188,7 @@ export function CatchUpBadge({
   const text = useRef<SVGTextElement>(null);
   usePainter((run) => {
     const flight = run.frame().flights.find((flying) => flying.kind === 'snapshot' && flying.to === ordinal);
-    writeText(text.current, flight === undefined ? '' : String(percentSent(flight, run.playhead())));
+    writeText(text.current, flight === undefined ? '' : `${percentSent(flight, run.playhead())}%`);
   });
   const at = round(layout.radius * 0.78);
   const size = Math.max(layout.scale === 1 ? 1 : 1.4, layout.radius / 45);
@@ -198,7 +198,7 @@ export function CatchUpBadge({
       {how === 'snapshot' ? (
         <>
           <path className={styles.hexagon} d="M0 -12.7L11 -6.4V6.4L0 12.7L-11 6.4V-6.4Z" />
-          <text ref={text} className={styles.percent} y={4.3} fontSize={12} />
+          <text ref={text} className={styles.percent} y={3.4} fontSize={9.5} />
         </>
       ) : (
         <>
@@ -208,4 +208,9 @@ export function CatchUpBadge({
       )}
     </g>
   );
+}
+
+/** A snapshot's flight lasts as long as its transfer. */
+function percentSent(flight: Flight, time: number): number {
+  return Math.max(0, Math.min(99, Math.floor(progressOf(flight, time) * 100)));
 }

@@ -3,7 +3,7 @@
 import { deepEqual, truncate } from '../../../../../base/index.ts';
 import { describeApiError } from '../../../../../console/index.ts';
 import { requestInspectorMessages, workloadMessages } from '../../../../../i18n/index.ts';
-import { type EntryContent, type EntryReport, entryText, isWorkloadCall } from '../../../../../view/index.ts';
+import { callLabel, type EntryContent, type EntryReport, entryText, isWorkloadCall } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { formatSize } from '../../../../core/format/formatSize.ts';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
@@ -71,8 +71,7 @@ function Content({
     .journal()
     .findLast((entry) => entry.action.type === 'call' && entry.action.call === call)?.action;
   const workload = workloadMessages(useMessages());
-  const proposer =
-    action?.type === 'call' ? action.text || action.request.type : isWorkloadCall(call) ? workload.request : undefined;
+  const proposer = action?.type === 'call' ? callLabel(action) : isWorkloadCall(call) ? workload.request : undefined;
   const explanation = explain(content, messages);
   return (
     <Section title={messages.content}>

@@ -4,6 +4,7 @@ import { useMemo, useRef } from 'react';
 import { truncate } from '../../../../../base/index.ts';
 import { describeApiError } from '../../../../../console/index.ts';
 import { requestInspectorMessages } from '../../../../../i18n/index.ts';
+import { callLabel } from '../../../../../view/index.ts';
 import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
 import { useHistoryQuery } from '../../../../core/useHistoryQuery.ts';
@@ -41,7 +42,7 @@ export function RequestView({ call }: { readonly call: number }) {
     [run, call, isSent],
   );
   const action = userCall ?? report?.workloadCall;
-  const text = action === undefined ? '' : action.text || action.request.type;
+  const text = action === undefined ? '' : callLabel(action);
   const title = text === '' ? messages.untitled : <Code>{truncate(text, MAX_TITLE_LENGTH)}</Code>;
   return (
     <>

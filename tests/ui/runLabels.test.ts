@@ -1,0 +1,92 @@
+/** What the stage, the timeline and the comparison say about a run. */
+import { expect, it, onTestFinished } from 'vitest';
+import { prefixEnd } from '../../src/base/index.ts';
+import { DEFAULT_RANGE_OPTIONS } from '../../src/engine/kv/index.ts';
+import type { ApiRequest, RangeRequest } from '../../src/engine/server/index.ts';
+import { ENGLISH } from '../../src/i18n/index.ts';
+import { loadLabRun } from '../../src/lessons/index.ts';
+import { type Action, callLabel, callText, freshScenario, SECOND, withSwitches } from '../../src/sim/index.ts';
+import { firstDifference, frameDifferences } from '../../src/ui/features/compare/runDifferences.ts';
+import { describeCallState } from '../../src/ui/regions/stage/canvas/CallLabel.tsx';
+import { bandLeaderAt, formatCallFrame, logEnd } from '../../src/view/index.ts';
+import { savedRunSetup } from '../../src/workers/shared/runSetup.ts';
+import { createSceneRun, openInlineRun, put } from './inlineRun.ts';
+
+function open(...args: Parameters<typeof openInlineRun>) {
+  const run = openInlineRun(...args);
+  onTestFinished(run.dispose);
+  return run;
+}
+
+const get = (key: string, options: Partial<RangeRequest> = {}): RangeRequest => ({
+  ...DEFAULT_RANGE_OPTIONS,
+  type: 'range',
+  key,
+  rangeEnd: '',
+  serializable: false,
+  ...options,
+});
+const PREFIX = { rangeEnd: prefixEnd('/') };
+
+it.each([
+  [get('/a'), 'get /a', 'n1 returns /a=new'],
+  [get('/a', { revision: 2 }), 'get /a --rev=2', 'n1 returns /a=old'],
+  [get('/c', { serializable: true }), 'get /c --consistency=s', 'n1 returns no key'],
+  [get('/', PREFIX), 'get / --prefix', 'n1 returns 2 keys'],
+  [get('/', { ...PREFIX, countOnly: true }), 'get / --prefix --count-only', 'n1 returns 2 keys'],
+  [get('/', { ...PREFIX, limit: 1, sortOrder: 'descend' }), 'get / --prefix --limit=1 --order=DESCEND', 'n1 returns /b=x'],
+  [get('/a', { rangeEnd: '/ab', keysOnly: true }), 'get /a /ab --keys-only', 'n1 returns 1 key'],
+  [{ type: 'deleteRange', key: '/a', rangeEnd: '\0', prevKv: false }, 'del /a --from-key', 'n1 returns OK'],
+] satisfies [ApiRequest, string, string][])('labels a call with its flags and its result: %#', (request, label, result) => {
+  const call = { ...put(4, 1, '', ''), request, text: callText(request) } as Action; // `put` returns a call
+  const actions = [put(1, 1, '/a', 'old'), put(2, 1, '/a', 'new'), put(3, 1, '/b', 'x'), call];
+  const journal = actions.map((action, order) => ({ at: 3 * SECOND + order * 100_000, order, action }));
+  const run = open(freshScenario(1, 1), journal, 3.4 * SECOND);
+  const frame = run.frame();
+  const shown = frame.calls.filter(({ id }) => id === 4);
+  expect(shown.map((each) => formatCallFrame(each))).toEqual([label]);
+  expect(run.timeline().events.at(-1)?.text).toBe(label);
+  expect(shown.map((each) => describeCallState(frame, each, ENGLISH.stage, false, run.recording().reads.get(4)))).toEqual([result]);
+});
+
+it('keeps a text that was given to a call', () => {
+  expect(callLabel({ request: get('/', PREFIX), text: 'list the jobs' })).toBe('list the jobs');
+});
+
+it.each(['healed', 'election'] as const)('ends a term’s leadership when its leader steps down or stops: %s', (scene) => {
+  const run = createSceneRun(scene);
+  onTestFinished(run.dispose);
+  const { bands, segments } = run.timeline();
+  const led = segments.find(({ member, role }) => member === 1 && role === 'leader');
+  const band = bands.find(({ term }) => term === led?.term);
+  const end = led?.to ?? 0;
+  expect([end - 1, end].map((time) => band && bandLeaderAt(band, time))).toEqual([1, 0]);
+});
+
+it('finds the first difference of two runs in a commit index, long before their roles differ', async () => {
+  const { scenario, journal, end } = (await loadLabRun('commit-old-term-entries')).run;
+  const [unsafe, restored] = [open(scenario, journal, end), open(withSwitches(scenario, []), journal, end)];
+  const first = firstDifference(unsafe, restored) ?? 0;
+  const differingAt = (time: number) => {
+    for (const run of [unsafe, restored]) run.seek(time);
+    return frameDifferences(unsafe.frame(), restored.frame()).members.length;
+  };
+  expect([Math.floor(first / 1_000), differingAt(first - 1), differingAt(first)]).toEqual([2_011, 0, 1]);
+});
+
+it('opens a run that has not begun with its members running and their logs', () => {
+  const logs = { 1: { terms: [1, 1, 2], term: 2, vote: 0, commit: 0 }, 2: { terms: [1], term: 2, vote: 0, commit: 0 } };
+  const { scenario, journal, openAt, place } = savedRunSetup({
+    title: '',
+    scenario: { ...freshScenario(3, 1), logs },
+    journal: [],
+    end: 0,
+    place: { at: 0, isPlaying: false },
+    consoles: { tabs: [], front: 0 },
+    marks: [],
+    digests: [],
+  });
+  const { members } = open(scenario, journal, openAt).frame();
+  expect(members.map(({ health, log }) => `${health} ${logEnd(log)}`)).toEqual(['up 3', 'up 1', 'up 0']);
+  expect(place?.at).toBe(openAt);
+});
