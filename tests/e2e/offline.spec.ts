@@ -31,7 +31,7 @@ test(
     await page.goto(`${server.url}?seed=3`);
     await pauseWhenReady(page);
     await advanceBy(page, 1_000);
-  await expectMemberWorkers(page, 5);
+    await expectMemberWorkers(page, 5);
     await switchLanguage(page, 'zh');
     await openShare(page); // a chunk that the first visit did not load
     await expect(page.getByRole('dialog')).toBeVisible();

@@ -30,6 +30,7 @@ test('a snapshot of fed9a07 restores a cluster with all its data', () => {
 
 test('settings of fed9a07 are loaded', () => {
   stubWebStorage('localStorage').set('etcdscope.settings', fileOf('settings.json'));
-  const { visits, ...stored } = JSON.parse(fileOf('settings.json')) as { visits: number };
-  expect(createSettings(WEB_STORAGE.settings).getState()).toMatchObject({ ...stored, visits: visits + 1 });
+  const { visits, hall, chipsDone, ...stored } = JSON.parse(fileOf('settings.json'));
+  const renamed = { isPresentationMode: hall, completedHints: chipsDone };
+  expect(createSettings(WEB_STORAGE.settings).getState()).toMatchObject({ ...stored, ...renamed, visits: visits + 1 });
 });
