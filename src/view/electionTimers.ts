@@ -4,8 +4,8 @@
  */
 import type { Action } from '../sim/index.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
-import { topLeader } from './frame/lookup.ts';
-import { hasNewerLog, hears, reaches } from './frame/reachability.ts';
+import { hasNewerLog, topLeader } from './frame/lookup.ts';
+import { hears, reaches } from './frame/reachability.ts';
 
 /** Running voters that reach each other. */
 export interface SplitVoteCandidates {

@@ -37,6 +37,7 @@ export {
 } from '../sim/index.ts';
 export { type ActionOutcome, outcomesOf, type RunOutcomes } from './actionOutcomes.ts';
 export { autoSpeedOf, earliestDeadline, speedModeOf, stepLimitOf } from './autoSpeed.ts';
+export * from './availability/index.ts';
 export * from './clientHistory/index.ts';
 export * from './electionTimers.ts';
 export { mainVoteRejection, toVoteRejection } from './explain/voteRejections.ts';
@@ -103,6 +104,7 @@ export { singleMessageFault, timeOnLink } from './inspect/messageTarget.ts';
 export * from './keysPanelData.ts';
 export { type ExpiredLease, expiredLeases, leaseClock, type PastLease, type PastLeases, type PastLock } from './leasesPanelData.ts';
 export { followedRange, type IndexRange, latestRepair, markedLeader, relevantRange } from './logFocus.ts';
+export { claimsOf } from './pageClaims.ts';
 export * from './quorumStatus/index.ts';
 export { type Recovery, recoveryOf } from './recovery.ts';
 export * from './requests/index.ts';

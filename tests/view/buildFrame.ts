@@ -81,6 +81,7 @@ export function frameOf(members: readonly MemberFrame[], more: Partial<Frame> = 
     ],
     quorum,
     config: initialConfig(count),
+    environment: { latency: 10_000, jitter: 2_000, uneven: {}, diskSync: 2_000, bandwidth: 10_000_000 },
     timing: { heartbeat: 100_000, electionTimeout: 1_000_000, slowestStep: 10_000, checkQuorum: true, preVote: true },
     unsafe: [],
     internalWrites: [],

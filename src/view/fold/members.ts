@@ -46,6 +46,8 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: Fo
       member.durableIndex = 0;
       member.firstIndex = 1;
       member.hasStarted = true;
+      member.isAdded = false;
+      member.wasJoining = BootRow.isJoining(row);
       clearLeader(fold, row.a);
       fold.count = Math.max(fold.count, row.a);
       member.since = row.time;
@@ -115,7 +117,8 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: Fo
       chunkDrop(member.log, row.index);
       break;
     case ROW_KIND.config:
-      if (isCurrent) foldConfig(fold, row);
+      member.config = configOf(row);
+      if (isCurrent && member.config !== undefined) foldConfig(fold, member.config);
       break;
     case ROW_KIND.tally:
       member.votes[row.b - 1] = TallyRow.isGranted(row) ? 'granted' : 'refused';
@@ -242,10 +245,10 @@ function clearLeader(fold: Fold, member: number): void {
   if (fold.led.member === member) fold.led = { ...fold.led, member: 0 };
 }
 
-/** Keeps the latest configuration that any member has applied. An empty one comes from a new process and is ignored. */
-function foldConfig(fold: Fold, row: Row): void {
-  if (row.index < fold.config.index || ConfigRow.voters(row) === 0) return;
-  const config: ConfigFrame = {
+/** Undefined for the empty configuration of a new process. */
+function configOf(row: Row): ConfigFrame | undefined {
+  if (ConfigRow.voters(row) === 0) return undefined;
+  return {
     index: row.index,
     voters: ordinalsIn(ConfigRow.voters(row)),
     votersOutgoing: ordinalsIn(ConfigRow.votersOutgoing(row)),
@@ -254,7 +257,17 @@ function foldConfig(fold: Fold, row: Row): void {
     unplacedVoters: row.b,
     unplacedOutgoing: row.term,
   };
-  if (JSON.stringify(config) === JSON.stringify(fold.config)) return;
+}
+
+/** Keeps the latest configuration that any member has applied. */
+function foldConfig(fold: Fold, config: ConfigFrame): void {
+  if (config.index < fold.config.index || JSON.stringify(config) === JSON.stringify(fold.config)) return;
+  const slotsOf = ({ voters, votersOutgoing, learners }: ConfigFrame) => [...voters, ...votersOutgoing, ...learners];
+  const [before, after] = [slotsOf(fold.config), slotsOf(config)];
+  fold.members.forEach((member, i) => {
+    if (!after.includes(i + 1)) member.isAdded = false;
+    else if (!before.includes(i + 1) && member.startedAt === undefined) Object.assign(member, { isAdded: true, config: undefined });
+  });
   fold.config = config;
   fold.count = Math.max(fold.count, ...config.voters, ...config.learners);
   fold.topology++;

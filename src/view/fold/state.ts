@@ -31,6 +31,9 @@ export interface FoldedMember {
   firstIndex: number;
   snapshotsInstalled: number;
   hasStarted: boolean;
+  config: ConfigFrame | undefined;
+  isAdded: boolean;
+  wasJoining: boolean;
   log: Chunks<number>;
   timerFrom: number;
   timerAt: number;
@@ -114,6 +117,9 @@ export function createFold(members: number): Fold {
       firstIndex: 1,
       snapshotsInstalled: 0,
       hasStarted: false,
+      config: undefined,
+      isAdded: false,
+      wasJoining: false,
       log: emptyLog(),
       timerFrom: 0,
       timerAt: 0,

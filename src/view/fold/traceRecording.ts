@@ -3,7 +3,7 @@ import { firstWhere } from '../../base/index.ts';
 import { electionTicks, tickIntervalOf } from '../../engine/server/index.ts';
 import type { Action, InitialStore, ReleasedOutput, Row, RowBatch, Scenario, StoreNote, UnsafeSwitch } from '../../sim/index.ts';
 import { freshScenario, ROW_KIND, rowAt } from '../../sim/index.ts';
-import type { EntryText, RaftTiming } from '../frame/frame.ts';
+import type { EntryText, Environment, RaftTiming } from '../frame/frame.ts';
 import { addToTables, createLogTables, type Generations } from './logTables.ts';
 import { addReadResults, type ReadResult } from './readResults.ts';
 
@@ -16,6 +16,7 @@ export interface Increment extends Pick<ReleasedOutput, 'actions' | 'entries' | 
 export interface Recording extends Generations {
   readonly members: number;
   readonly timing: RaftTiming;
+  readonly environment: Environment;
   readonly unsafe: readonly UnsafeSwitch[];
   /** The members' initial store; set before the first row. */
   initialStore: InitialStore;
@@ -40,7 +41,7 @@ export interface Recording extends Generations {
 
 /** @param scenario gives the timing; omitted: the defaults */
 export function createRecording(members: number, scenario: Scenario = freshScenario(members, 1)): Recording {
-  const { options, latency, diskSync, checkQuorum, preVote } = scenario;
+  const { options, latency, jitter, uneven, diskSync, bandwidth, checkQuorum, preVote } = scenario;
   const heartbeat = tickIntervalOf(options);
   return {
     members,
@@ -51,6 +52,7 @@ export function createRecording(members: number, scenario: Scenario = freshScena
       checkQuorum,
       preVote,
     },
+    environment: { latency, jitter, uneven, diskSync, bandwidth },
     unsafe: scenario.unsafe ?? [],
     initialStore: { index: 0, values: new Map() },
     batches: [],

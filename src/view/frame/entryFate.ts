@@ -4,11 +4,11 @@
  */
 import { type Chunks, chunkPush } from '../../base/index.ts';
 import type { CallFrame, Flight, Frame, MemberFrame } from './frame.ts';
-import { logEnd, logTerm } from './lookup.ts';
+import { hasNewerLog, logEnd, logTerm } from './lookup.ts';
 import { isInFaultySync } from './machineSelectors.ts';
 import { votersOf } from './membership.ts';
 import { hasQuorum } from './quorum.ts';
-import { hasNewerLog, leaderWithQuorum } from './reachability.ts';
+import { leaderWithQuorum } from './reachability.ts';
 
 export type EntryFate =
   /** Final. */

@@ -3,7 +3,15 @@
  * renders from it. Members are identified by ordinal (1, 2, …; 0 = none); times are virtual µs.
  */
 import type { Chunks } from '../../base/index.ts';
-import type { ChangeNote, InitialStore, MessageFaultEffect, StopReason, StoreNote, UnsafeSwitch } from '../../sim/index.ts';
+import type {
+  ChangeNote,
+  InitialStore,
+  MessageFaultEffect,
+  Scenario,
+  StopReason,
+  StoreNote,
+  UnsafeSwitch,
+} from '../../sim/index.ts';
 import type { ActiveFaults } from './faultTypes.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
@@ -99,6 +107,12 @@ export interface MemberFrame {
   readonly isVoter: boolean;
   /** Receives the log, but does not vote. */
   readonly isLearner: boolean;
+  /** The configuration that it has applied, which may be older than the frame's. Undefined: none yet. */
+  readonly config?: ConfigFrame | undefined;
+  /** `member add` has assigned this slot, and the new member has not been started yet. */
+  readonly isAdded?: boolean | undefined;
+  /** Its process began as a new member, so it knows its peers from its flags. */
+  readonly wasJoining?: boolean | undefined;
   /** A process has run in this slot; false for a member that has been added but not started. */
   readonly hasStarted: boolean;
   /** Term of each entry, by index; position 0 is unused. Read with `logTerm`. */
@@ -264,7 +278,10 @@ export interface RaftTiming {
   readonly preVote: boolean;
 }
 
-/** The latest configuration that any member has applied. Lists hold ordinals, ascending. Raft §6. */
+/** The scenario's network and disks, without faults. */
+export type Environment = Pick<Scenario, 'latency' | 'jitter' | 'uneven' | 'diskSync' | 'bandwidth'>;
+
+/** A configuration. Lists hold ordinals, ascending. Raft §6. */
 export interface ConfigFrame {
   /** Index of the entry that created it; 0 = the initial configuration. */
   readonly index: number;
@@ -332,10 +349,12 @@ export interface Frame {
   readonly islands: readonly Island[];
   /** Voters needed by every quorum: ⌊voters/2⌋ + 1, the higher of the two in a joint configuration. */
   readonly quorum: number;
+  /** The latest configuration that any member has applied. */
   readonly config: ConfigFrame;
   /** If present, the configuration, committed entries and lookup tables of this frame are those of this cluster. */
   readonly newCluster?: NewCluster | undefined;
   readonly timing: RaftTiming;
+  readonly environment: Environment;
   /** The scenario's unsafe switches. */
   readonly unsafe: readonly UnsafeSwitch[];
   /** The key of the latest put that a leader appended for a client other than the workload. */

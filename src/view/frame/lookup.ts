@@ -37,3 +37,15 @@ export function topLeader(frame: Pick<Frame, 'members'>): MemberFrame | undefine
 export function highestTerm(frame: Pick<Frame, 'members'>): number {
   return Math.max(0, ...frame.members.map((member) => member.term));
 }
+
+/**
+ * Whether `one` would refuse `other` its vote because its last entry is newer. Raft §5.4.1.
+ *
+ * @param end last index of `one`'s log
+ * @param otherEnd last index of `other`'s log
+ */
+export function hasNewerLog(one: MemberFrame, other: MemberFrame, end = logEnd(one.log), otherEnd = logEnd(other.log)): boolean {
+  const term = logTerm(one.log, end);
+  const otherTerm = logTerm(other.log, otherEnd);
+  return term > otherTerm || (term === otherTerm && end > otherEnd);
+}

@@ -4,7 +4,7 @@
  */
 import { isCut, isLinked } from '../../sim/index.ts';
 import type { Frame, MemberFrame } from './frame.ts';
-import { logEnd, logTerm, topLeader } from './lookup.ts';
+import { hasNewerLog, topLeader } from './lookup.ts';
 import { hasQuorum } from './quorum.ts';
 
 /** The part of a frame that determines reachability. */
@@ -88,18 +88,6 @@ export function toleranceOf(topology: Topology): Tolerance {
   while (tolerated < voters.length && subsets(ordinals, tolerated + 1).every(survives)) tolerated++;
   const critical = tolerated === 0 ? voters.filter((member) => !survives([member.ordinal])).map((member) => member.name) : [];
   return { running: voters.length, tolerated, critical };
-}
-
-/**
- * Whether `one` would refuse `other` its vote because its last entry is newer. Raft §5.4.1.
- *
- * @param end last index of `one`'s log
- * @param otherEnd last index of `other`'s log
- */
-export function hasNewerLog(one: MemberFrame, other: MemberFrame, end = logEnd(one.log), otherEnd = logEnd(other.log)): boolean {
-  const term = logTerm(one.log, end);
-  const otherTerm = logTerm(other.log, otherEnd);
-  return term > otherTerm || (term === otherTerm && end > otherEnd);
 }
 
 /** All subsets of the given size; at most 126 for nine members. */

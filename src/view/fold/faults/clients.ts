@@ -1,5 +1,7 @@
 /** The views of paused and isolated clients. A description's text is the client's number. */
+
 import type { ClientFault } from '../../../sim/index.ts';
+import { noEffect } from '../../availability/conditions.ts';
 import type { ActionDescription } from '../../frame/faultTypes.ts';
 import type { FaultView, FaultViews } from './faultView.ts';
 
@@ -22,6 +24,7 @@ function clientView(
   const describe = (client: number): ActionDescription => ({ is: type, members: [], text: String(client) });
   return {
     describe: ({ client }) => describe(client),
+    effect: noEffect,
     isHarmful: () => isHarmful,
     fold(fold, { client }) {
       const others = fold.faults[list].filter((other) => other !== client);

@@ -1,5 +1,7 @@
 /** The type of a fault's view, and helpers for lists of links. */
+
 import type { Fault, FaultOf, Links } from '../../../sim/index.ts';
+import type { Conditions } from '../../availability/conditions.ts';
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
 import type { Fold } from '../state.ts';
@@ -8,6 +10,8 @@ export interface FaultView<F extends Fault> {
   describe(fault: F): Omit<ActionDescription, 'text'> & { readonly text?: string };
   /** Whether it harms the cluster, unlike a repair. */
   isHarmful(fault: F): boolean;
+  /** How it changes the conditions from which the availability model answers. */
+  effect(conditions: Conditions, fault: F): void;
   /** Applies the state that no trace row records. */
   fold?(fold: Fold, fault: F, time: number): void;
   /** @param frame the frame before the fault */

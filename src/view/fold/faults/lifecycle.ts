@@ -1,4 +1,5 @@
 /** The views of a graceful shutdown, a wipe, the starts with a flag, and a restore. Trace rows record their outcomes. */
+import { changeMember } from '../../availability/conditions.ts';
 import { isPresent } from '../../frame/membership.ts';
 import type { FaultViews } from './faultView.ts';
 import { foldStart, isRunning } from './process.ts';
@@ -6,6 +7,7 @@ import { foldStart, isRunning } from './process.ts';
 export const LIFECYCLE_VIEWS: FaultViews<'shutdown' | 'wipe' | 'startExisting' | 'forceNewCluster' | 'restore'> = {
   shutdown: {
     describe: ({ member }) => ({ is: 'shutdown', members: [member] }),
+    effect: (conditions, { member }) => changeMember(conditions, member, { process: 'exiting' }, 'running'),
     isHarmful: () => true,
     fold(fold, { member: ordinal }, time) {
       const member = fold.members[ordinal - 1];
@@ -21,6 +23,7 @@ export const LIFECYCLE_VIEWS: FaultViews<'shutdown' | 'wipe' | 'startExisting' |
   },
   wipe: {
     describe: ({ member }) => ({ is: 'wipe', members: [member] }),
+    effect: (conditions, { member }) => changeMember(conditions, member, { data: 'wiped' }, 'stopped'),
     isHarmful: () => true,
     undo: () => [],
     active: ({ members }) =>
@@ -30,18 +33,24 @@ export const LIFECYCLE_VIEWS: FaultViews<'shutdown' | 'wipe' | 'startExisting' |
   },
   startExisting: {
     describe: ({ member }) => ({ is: 'startExisting', members: [member] }),
+    effect: (conditions, { member }) => changeMember(conditions, member, { process: 'running' }, 'stopped'),
     isHarmful: () => false,
     fold: foldStart,
     undo: ({ member }) => [{ type: 'crash', member }],
   },
   forceNewCluster: {
     describe: ({ member }) => ({ is: 'forceNewCluster', members: [member] }),
+    effect: (conditions, { member }) => changeMember(conditions, member, { process: 'running', data: 'suspect' }, 'stopped'),
     isHarmful: () => true,
     fold: foldStart,
     undo: () => [],
   },
   restore: {
     describe: () => ({ is: 'restore', members: [] }),
+    effect(conditions, { size }) {
+      for (let member = 1; member <= size; member++)
+        changeMember(conditions, member, { process: 'running', data: 'suspect' }, 'stopped');
+    },
     isHarmful: () => false,
     fold(fold, { size }, time) {
       if (fold.members.some(({ hasStarted, isWiped }) => hasStarted && isWiped !== true)) return;

@@ -1,5 +1,7 @@
 /** The views of cuts, partitions and latency. */
+
 import { type FaultOf, hasLink, type Links } from '../../../sim/index.ts';
+import { linkKey } from '../../availability/conditions.ts';
 import type { Frame } from '../../frame/frame.ts';
 import { isCut } from '../../frame/links.ts';
 import { activeCuts, activeLatencies } from './activeLinks.ts';
@@ -13,6 +15,9 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
       const [only, another] = links;
       if (only !== undefined && another === undefined) return { is: 'cut', members: only, variant: 'oneWay' };
       return { is: 'cut', members: endsOf(links) };
+    },
+    effect({ cuts }, { cause, links }) {
+      for (const key of links.map(linkKey)) cuts.set(key, [...(cuts.get(key) ?? []), cause]);
     },
     isHarmful: () => true,
     fold(fold, { cause, links, wall }, since) {
@@ -32,6 +37,13 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
   },
   heal: {
     describe: ({ cause, links }) => ({ is: 'heal', members: endsOf(links), ...(cause.startsWith('wall') && { variant: 'split' }) }),
+    effect({ cuts }, { cause, links }) {
+      for (const key of links.map(linkKey)) {
+        const remaining = cuts.get(key)?.filter((other) => cause !== 'all' && other !== cause) ?? [];
+        if (remaining.length === 0) cuts.delete(key);
+        else cuts.set(key, remaining);
+      }
+    },
     isHarmful: () => false,
     fold(fold, { cause, links }) {
       const cuts = fold.faults.cuts.map((cut) =>
@@ -46,6 +58,12 @@ export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {
   },
   slow: {
     describe: ({ links, latency }) => ({ is: 'slow', members: endsOf(links), ...(latency === undefined && { variant: 'reset' }) }),
+    effect({ latencies }, { links, latency }) {
+      for (const key of links.map(linkKey)) {
+        if (latency === undefined) latencies.delete(key);
+        else latencies.set(key, latency);
+      }
+    },
     isHarmful: ({ latency }) => latency !== undefined,
     fold(fold, { links, latency }) {
       const latencies = { ...fold.faults.latencies };

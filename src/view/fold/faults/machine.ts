@@ -1,6 +1,8 @@
 /** The views of disk and clock faults. */
+
 import { durationText, offsetText } from '../../../base/index.ts';
 import { type FaultOf, FaultySyncRow, faultsOfMachine, machineOf, type Row, withMachineFault } from '../../../sim/index.ts';
+import { changeMember } from '../../availability/conditions.ts';
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
 import type { Fold } from '../state.ts';
@@ -9,6 +11,9 @@ import type { FaultViews } from './faultView.ts';
 export const MACHINE_VIEWS: FaultViews<'disk' | 'clock'> = {
   disk: {
     describe: describeDisk,
+    effect(conditions, { member, syncTime = conditions.frame.environment.diskSync }) {
+      changeMember(conditions, member, { syncTime: syncTime === 'stall' ? Number.POSITIVE_INFINITY : syncTime });
+    },
     isHarmful: ({ syncTime }) => syncTime !== undefined,
     fold: foldMachine,
     undo({ member }, frame) {
@@ -19,6 +24,9 @@ export const MACHINE_VIEWS: FaultViews<'disk' | 'clock'> = {
   },
   clock: {
     describe: describeClock,
+    effect(conditions, { member, rate, jump }) {
+      if (rate !== undefined || jump === undefined) changeMember(conditions, member, { clockRate: rate ?? 1 });
+    },
     isHarmful: ({ rate = 1, jump = 0 }) => rate !== 1 || jump !== 0,
     fold: foldMachine,
     undo({ member, rate, jump }, frame) {

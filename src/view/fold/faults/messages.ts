@@ -1,4 +1,5 @@
 /** The views of the faults that act on messages. What they do to each message is in the trace, and folded by `../flights.ts`. */
+
 import {
   endsRule,
   hasLink,
@@ -9,13 +10,22 @@ import {
   rulesAfter,
   type SingleMessageFault,
 } from '../../../sim/index.ts';
+import { noEffect } from '../../availability/conditions.ts';
 import { describeMessageFault } from '../../frame/messageRules.ts';
 import type { FaultView, FaultViews } from './faultView.ts';
 
-const SINGLE: FaultView<SingleMessageFault> = { describe: describeMessageFault, isHarmful: () => true, undo: () => [] };
+const SINGLE: FaultView<SingleMessageFault> = {
+  describe: describeMessageFault,
+  effect: noEffect,
+  isHarmful: () => true,
+  undo: () => [],
+};
 
 const LASTING: FaultView<MessageRule | MessageRepair> = {
   describe: describeMessageFault,
+  effect(conditions, fault) {
+    conditions.rules = rulesAfter<unknown>(conditions.rules, fault);
+  },
   isHarmful: isMessageRule,
   fold(fold, fault) {
     fold.faults = { ...fold.faults, rules: rulesAfter<unknown>(fold.faults.rules, fault) };

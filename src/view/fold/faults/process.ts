@@ -1,4 +1,5 @@
 /** The views of crash, restart, pause, resume and a triggered election timeout. */
+import { changeMember, noEffect } from '../../availability/conditions.ts';
 import { isPaused } from '../../frame/faultSelectors.ts';
 import { isPresent } from '../../frame/membership.ts';
 import type { Fold } from '../state.ts';
@@ -7,6 +8,7 @@ import type { FaultViews } from './faultView.ts';
 export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' | 'electionTimeout'> = {
   crash: {
     describe: ({ member }) => ({ is: 'stop', members: [member] }),
+    effect: (conditions, { member }) => changeMember(conditions, member, { process: 'stopped' }),
     isHarmful: () => true,
     fold(fold, { member }) {
       setPaused(fold, member, false);
@@ -23,12 +25,14 @@ export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' 
   },
   restart: {
     describe: ({ member }) => ({ is: 'start', members: [member] }),
+    effect: (conditions, { member }) => changeMember(conditions, member, { process: 'running' }, 'stopped'),
     isHarmful: () => false,
     fold: foldStart,
     undo: ({ member }) => [{ type: 'crash', member }],
   },
   pause: {
     describe: ({ member }) => ({ is: 'pause', members: [member] }),
+    effect: (conditions, { member }) => changeMember(conditions, member, { process: 'paused' }, 'running'),
     isHarmful: () => true,
     fold: (fold, { member }, time) => setPaused(fold, member, isRunning(fold, member, time)),
     undo: ({ member }) => [{ type: 'resume', member }],
@@ -39,12 +43,14 @@ export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' 
   },
   resume: {
     describe: ({ member }) => ({ is: 'resume', members: [member] }),
+    effect: (conditions, { member }) => changeMember(conditions, member, { process: 'running' }, 'paused'),
     isHarmful: () => false,
     fold: (fold, { member }) => setPaused(fold, member, false),
     undo: ({ member }) => [{ type: 'pause', member }],
   },
   electionTimeout: {
     describe: ({ members }) => ({ is: 'timeout', members }),
+    effect: noEffect,
     isHarmful: () => false,
     undo: () => [],
   },

@@ -4,6 +4,7 @@
  */
 
 import { type Action, callLabel, type Fault, type FaultOf, isFault } from '../../../sim/index.ts';
+import type { Conditions } from '../../availability/conditions.ts';
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
 import type { Fold } from '../state.ts';
@@ -42,6 +43,10 @@ export function describeAction(action: Action): ActionDescription | undefined {
 
 export function isHarmful(fault: Fault): boolean {
   return viewOf(fault).isHarmful(fault);
+}
+
+export function applyEffect(conditions: Conditions, fault: Fault): void {
+  viewOf(fault).effect(conditions, fault);
 }
 
 export function foldFault(fold: Fold, fault: Fault, time: number): void {

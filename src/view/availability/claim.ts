@@ -1,0 +1,105 @@
+/**
+ * The predictions and advice that the page may state, as plain data, and the functions that make them. Each returns its claim only if
+ * the model is certain of it, and otherwise none.
+ */
+import type { Fault } from '../../sim/index.ts';
+import type { MemberFrame } from '../frame/frame.ts';
+import type { Group } from './groups.ts';
+import { canAnyCommit, canBeElected, catchesUp, isLeader, stepsDown } from './leadership.ts';
+import { type Model, modelAfter } from './model.ts';
+import { canServe, isAvailable, type RequestKind, servesAtOnce, type Tolerance } from './service.ts';
+
+/**
+ * Each claim is about the `HORIZON` election timeouts after its frame, in which no fault is added or repaired except as it says.
+ * Members are ordinals. A request is a new put or linearizable get, from a client that is connected and authorized. It is *served* if
+ * one of the attempts, of which the client starts one every election timeout, returns OK.
+ */
+export type Claim =
+  /** After `repairs`, a request at `member` is served; undefined: at some member. `isAtOnce`: the first attempt returns OK. */
+  | {
+      readonly type: 'succeeds';
+      readonly request: RequestKind;
+      readonly member: number | undefined;
+      readonly repairs: readonly Fault[];
+      readonly isAtOnce: boolean;
+    }
+  /** No attempt at `member` returns OK. */
+  | { readonly type: 'fails'; readonly request: RequestKind; readonly member: number }
+  /** After any `count` of `members` have crashed, a put is served at some member. */
+  | { readonly type: 'tolerates'; readonly count: number; readonly members: readonly number[] }
+  /** After any one of `members` has crashed, no new entry is committed. */
+  | { readonly type: 'critical'; readonly members: readonly number[] }
+  /** A put is served at one of `members`, so one of them leads or is elected. */
+  | { readonly type: 'commits'; readonly members: readonly number[] }
+  /** None of `members`, as a leader, commits an entry that is appended from now on. Earlier entries may still be committed. */
+  | { readonly type: 'cannotCommit'; readonly members: readonly number[] }
+  /** None of `members` becomes leader. One that leads already may go on. */
+  | { readonly type: 'cannotElect'; readonly members: readonly number[] }
+  /** The commit index of `member` reaches `index`. */
+  | { readonly type: 'catchesUp'; readonly member: number; readonly index: number }
+  /** `member` ceases to be the leader of `term`. */
+  | { readonly type: 'stepsDown'; readonly member: number; readonly term: number };
+
+/** Part of any data whose wording predicts or advises. */
+export interface Claiming {
+  readonly claims: readonly Claim[];
+}
+
+function claimIf(isCertain: boolean, claim: Claim): readonly Claim[] {
+  return isCertain ? [claim] : [];
+}
+
+function ordinalsOf(members: Group): readonly number[] {
+  return members.map(({ ordinal }) => ordinal);
+}
+
+/** @param member undefined: some member serves a write */
+export function claimSuccess(
+  model: Model,
+  member: MemberFrame | undefined,
+  request: RequestKind,
+  repairs: readonly Fault[] = [],
+): readonly Claim[] {
+  const repaired = modelAfter(model, repairs);
+  const answer = member === undefined ? isAvailable(repaired) : canServe(repaired, member, request);
+  const isAtOnce = member !== undefined && repairs.length === 0 && servesAtOnce(model, member, request);
+  return claimIf(answer === 'yes', { type: 'succeeds', request, member: member?.ordinal, repairs, isAtOnce });
+}
+
+export function claimFailure(model: Model, member: MemberFrame, request: RequestKind): readonly Claim[] {
+  return claimIf(canServe(model, member, request) === 'no', { type: 'fails', request, member: member.ordinal });
+}
+
+export function claimTolerance({ voters, tolerated, critical }: Tolerance): readonly Claim[] {
+  return [
+    { type: 'tolerates', count: tolerated, members: ordinalsOf(voters) },
+    ...claimIf(critical.length > 0, { type: 'critical', members: ordinalsOf(critical) }),
+  ];
+}
+
+export function claimCommit(model: Model, members: Group): readonly Claim[] {
+  const isCertain = canAnyCommit(model, members) === 'yes' && isAvailable(model) === 'yes';
+  return claimIf(isCertain, { type: 'commits', members: ordinalsOf(members) });
+}
+
+export function claimNoCommit(model: Model, members: Group): readonly Claim[] {
+  return claimIf(canAnyCommit(model, members) === 'no', { type: 'cannotCommit', members: ordinalsOf(members) });
+}
+
+export function claimNoElection(model: Model, members: Group): readonly Claim[] {
+  const isCertain = members.every((member) => canBeElected(model, member) === 'no');
+  return claimIf(isCertain, { type: 'cannotElect', members: ordinalsOf(members) });
+}
+
+export function claimCatchUp(model: Model, leader: MemberFrame, member: MemberFrame): readonly Claim[] {
+  return claimIf(catchesUp(model, leader, member) === 'yes', {
+    type: 'catchesUp',
+    member: member.ordinal,
+    index: leader.commitIndex,
+  });
+}
+
+export function claimStepDown(model: Model, leader: MemberFrame): readonly Claim[] {
+  const isCertain = isLeader(model, leader) && stepsDown(model, leader) === 'yes';
+  return claimIf(isCertain, { type: 'stepsDown', member: leader.ordinal, term: leader.term });
+}

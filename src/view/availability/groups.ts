@@ -1,0 +1,69 @@
+/** The groups of members that can affect each other, and whether their configuration may change. */
+import { entryText } from '../frame/entryTexts.ts';
+import type { ConfigFrame, MemberFrame } from '../frame/frame.ts';
+import { logEnd, logTerm } from '../frame/lookup.ts';
+import { hasQuorum } from '../frame/quorum.ts';
+import { canRun, configOf } from './members.ts';
+import { connects } from './messages.ts';
+import type { Model } from './model.ts';
+
+export type Group = readonly MemberFrame[];
+
+const groupsByModel = new WeakMap<Model, readonly Group[]>();
+
+/** The members that may run, divided so that no message passes between two groups. */
+export function groupsOf(model: Model): readonly Group[] {
+  const known = groupsByModel.get(model);
+  if (known !== undefined) return known;
+  let groups: Group[] = [];
+  for (const member of model.frame.members.filter((each) => canRun(model, each) !== 'no')) {
+    const joined = groups.filter((group) => group.some((other) => connects(model, member.ordinal, other.ordinal) !== 'no'));
+    groups = [...groups.filter((group) => !joined.includes(group)), [...joined.flat(), member]];
+  }
+  groupsByModel.set(model, groups);
+  return groups;
+}
+
+/** Empty if the member cannot run. */
+export function groupOf(model: Model, { ordinal }: MemberFrame): Group {
+  return groupsOf(model).find((group) => group.some((member) => member.ordinal === ordinal)) ?? [];
+}
+
+export function isQuorum(config: ConfigFrame, members: Group): boolean {
+  return hasQuorum(
+    config,
+    members.map(({ ordinal }) => ordinal),
+  );
+}
+
+/** The latest configuration that a member of the group has applied. */
+export function latestConfig(model: Model, group: Group): ConfigFrame {
+  const applied = group.flatMap(({ config }) => config ?? []);
+  return applied.reduce((latest, config) => (config.index > latest.index ? config : latest), applied[0] ?? model.frame.config);
+}
+
+export function haveSameVoters(one: ConfigFrame, other: ConfigFrame): boolean {
+  const votersOf = (config: ConfigFrame) => `${config.voters}/${config.votersOutgoing}/${config.unplacedVoters}`;
+  return one === other || votersOf(one) === votersOf(other);
+}
+
+/** Whether a log in the group has a configuration change that none of its members has applied. */
+export function hasPendingChange(model: Model, group: Group): boolean {
+  const { frame } = model;
+  const isLatest = group.some((member) => haveSameVoters(configOf(model, member), frame.config));
+  const applied = Math.max(latestConfig(model, group).index, ...(isLatest ? frame.members : group).map((one) => one.appliedIndex));
+  return group.some(({ log, former }) => {
+    for (let index = applied + 1; index <= logEnd(log); index++)
+      if (entryText((former ?? frame).texts, logTerm(log, index), index)?.kind === 'conf') return true;
+    return false;
+  });
+}
+
+/** Whether the group's configuration may change without a further quorum: a pending change may be committed already. */
+export function mayLearnOfChange(model: Model, group: Group): boolean {
+  const isInGroup = (ordinal: number) => group.some((member) => member.ordinal === ordinal);
+  const arriving = model.frame.flights.filter(({ to, lostAt }) => lostAt === undefined && isInGroup(to));
+  if (arriving.some(({ from }) => !isInGroup(from)) && model.frame.config.index > latestConfig(model, group).index) return true;
+  const isBusy = (member: MemberFrame) => member.commitIndex > member.appliedIndex || member.durableIndex < logEnd(member.log);
+  return (group.some(isBusy) || arriving.some(({ kind }) => kind === 'ack')) && hasPendingChange(model, group);
+}

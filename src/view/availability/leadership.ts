@@ -1,0 +1,233 @@
+/**
+ * Questions about leadership. A `no` follows from counting every message that may arrive. A `yes` needs one of two arguments: the
+ * leader cannot be deposed (`isStable`), or the group's links either work or are dead, so that Raft elects one (`futureLeaders`).
+ */
+import type { UnsafeSwitch } from '../../sim/index.ts';
+import type { MemberFrame } from '../frame/frame.ts';
+import { hasNewerLog, logEnd, matchingIndex } from '../frame/lookup.ts';
+import {
+  type Group,
+  groupOf,
+  groupsOf,
+  hasPendingChange,
+  haveSameVoters,
+  isQuorum,
+  latestConfig,
+  mayLearnOfChange,
+} from './groups.ts';
+import { canPersist, canRun, conditionsOf, configOf, isMemberOf, isVoterIn, promptTime } from './members.ts';
+import { allOf, connects, delivers, exchanges } from './messages.ts';
+import type { Answer, Model } from './model.ts';
+
+/** The switches that leave elections and replication as they are. */
+const HARMLESS_SWITCHES: readonly UnsafeSwitch[] = [
+  'local-read',
+  'lease-read',
+  'answer-before-commit',
+  'read-before-first-commit',
+  'no-check-quorum',
+  'revoke-without-quorum',
+];
+
+/** Below this many bytes per second, a snapshot may take longer than the horizon. */
+const PROMPT_BANDWIDTH = 1_000_000;
+
+function isRaftIntact({ frame }: Model): boolean {
+  return frame.unsafe.every((name) => HARMLESS_SWITCHES.includes(name));
+}
+
+export function isLeader(model: Model, member: MemberFrame): boolean {
+  return member.role === 'leader' && canRun(model, member) !== 'no';
+}
+
+/** Whether the members that pass the test may be a quorum for this member, in a configuration that it has or may learn. */
+export function mayHaveQuorum(model: Model, member: MemberFrame, test: (other: MemberFrame) => boolean): boolean {
+  const group = groupOf(model, member);
+  const passing = model.frame.members.filter(test);
+  const own = configOf(model, member);
+  const configs = [own, ...group.map((other) => configOf(model, other)).filter(({ index }) => index > own.index)];
+  return configs.some((config) => isQuorum(config, passing)) || mayLearnOfChange(model, group);
+}
+
+/** Whether a leader's new entries reach the member's disk, and the acknowledgements come back. */
+export function replicates(model: Model, leader: MemberFrame, member: MemberFrame): Answer {
+  if (member === leader) return canPersist(model, leader);
+  const appends = allOf(canPersist(model, member), exchanges(model, 'MsgApp', leader, member));
+  const matched = matchingIndex(model.frame, member, leader);
+  const mayNeedSnapshot = matched + 1 < leader.firstIndex || leader.progress[member.ordinal - 1]?.state === 'snapshot';
+  const getsSnapshot =
+    allOf(delivers(model, 'MsgSnap', leader, member), delivers(model, 'peer', member, leader)) === 'yes' &&
+    model.frame.environment.bandwidth >= PROMPT_BANDWIDTH;
+  // Only a heartbeat's response makes the leader send again what was lost.
+  const isCertain =
+    exchanges(model, 'MsgHeartbeat', leader, member) === 'yes' &&
+    isMemberOf(configOf(model, leader), member) &&
+    (member.wasJoining === true || isMemberOf(configOf(model, member), leader)) &&
+    (!mayNeedSnapshot || getsSnapshot);
+  return allOf(appends, isCertain ? 'yes' : 'uncertain');
+}
+
+/** Whether the member follows this leader, and its election timer will always be reset in time. */
+export function keepsFollowing(model: Model, leader: MemberFrame, member: MemberFrame): boolean {
+  if (member === leader) return true;
+  const { timing, time } = model.frame;
+  const gap = timing.heartbeat / conditionsOf(model, leader).clockRate + 2 * promptTime(model);
+  return (
+    member.leader === leader.ordinal &&
+    member.term === leader.term &&
+    conditionsOf(model, member).process === 'running' &&
+    delivers(model, 'MsgHeartbeat', leader, member) === 'yes' &&
+    gap < (timing.electionTimeout - timing.heartbeat) / conditionsOf(model, member).clockRate &&
+    (!isVoterIn(configOf(model, member), member) || member.timerAt - time > gap)
+  );
+}
+
+/** Whether it leads, commits, and can be deposed neither by CheckQuorum nor by another member. */
+export function isStable(model: Model, leader: MemberFrame): boolean {
+  const { timing, time, flights } = model.frame;
+  const config = configOf(model, leader);
+  if (leader.role !== 'leader' || canPersist(model, leader) !== 'yes' || !config.voters.includes(leader.ordinal)) return false;
+  const group = groupOf(model, leader);
+  const checkInterval = timing.electionTimeout / conditionsOf(model, leader).clockRate;
+  const wasHeard = (member: MemberFrame) =>
+    member === leader || time - (leader.heardAt[member.ordinal - 1] || leader.changedAt) < checkInterval / 2;
+  const following = group.filter((member) => keepsFollowing(model, leader, member));
+  const supporting = following.filter((member) => replicates(model, leader, member) === 'yes' && wasHeard(member));
+  if (!isQuorum(config, supporting) || checkInterval < 4 * promptTime(model) || hasPendingChange(model, group)) return false;
+  const isDisruptive = flights.some(
+    ({ kind, term, lostAt }) => lostAt === undefined && (kind === 'timeoutNow' || (term > leader.term && kind !== 'preVote')),
+  );
+  // With PreVote and CheckQuorum, a member that hears a leader helps no other to raise its term. Thesis §4.2.3, §9.6.
+  const isHarmless = (member: MemberFrame) =>
+    timing.preVote &&
+    timing.checkQuorum &&
+    isRaftIntact(model) &&
+    member.term <= leader.term &&
+    member.former === undefined &&
+    !isQuorum(
+      configOf(model, member),
+      model.frame.members.filter((voter) => !following.includes(voter) || member.votes[voter.ordinal - 1] === 'granted'),
+    );
+  return !isDisruptive && group.every((member) => following.includes(member) || isHarmless(member));
+}
+
+/** If the group will certainly have a leader that commits: the members that may be that leader. Otherwise empty. */
+export function futureLeaders(model: Model, group: Group): Group {
+  const stable = group.find((member) => isStable(model, member));
+  if (stable !== undefined) return [stable];
+  const { timing, flights } = model.frame;
+  const config = latestConfig(model, group);
+  // The others reject the messages of a removed member.
+  const members = group.filter((member) => isMemberOf(config, member) || member.former !== undefined || member.role === 'leader');
+  const isRegular = (member: MemberFrame) =>
+    canPersist(model, member) === 'yes' &&
+    Math.abs(conditionsOf(model, member).clockRate - 1) <= 0.25 &&
+    members.every((other) => connects(model, member.ordinal, other.ordinal) !== 'uncertain');
+  if (!isRaftIntact(model) || !members.every(isRegular) || hasPendingChange(model, group)) return [];
+  if (model.frame.environment.bandwidth < PROMPT_BANDWIDTH && members.some(({ firstIndex }) => firstIndex > 1)) return [];
+  const voters = members.filter((member) => isVoterIn(config, member));
+  const informed = voters.filter((member) => haveSameVoters(configOf(model, member), config));
+  // A voter with an older configuration helps only if it knows the candidates, and need not be elected itself.
+  const helping = voters.filter(
+    (member) =>
+      informed.includes(member) ||
+      (informed.every((other) => isMemberOf(configOf(model, member), other)) &&
+        informed.some((other) => !hasNewerLog(member, other))),
+  );
+  const peersOf = (member: MemberFrame) => helping.filter((other) => connects(model, member.ordinal, other.ordinal) === 'yes');
+  const canWin = (member: MemberFrame) =>
+    isQuorum(
+      config,
+      peersOf(member).filter((other) => !hasNewerLog(other, member)),
+    );
+  const isComplete = members.every((one) => members.every((other) => connects(model, one.ordinal, other.ordinal) === 'yes'));
+  if (!informed.some(canWin) || (!isComplete && !(timing.preVote && timing.checkQuorum))) return [];
+  // Without PreVote, a candidate that cannot win still resets the timers of those that can.
+  if (!timing.preVote && !voters.every(canWin)) return [];
+  const connected = voters.filter((member) => isQuorum(config, peersOf(member)));
+  const mayLogsChange =
+    members.some(({ role }) => role === 'leader') || flights.some(({ kind, lostAt }) => kind === 'append' && lostAt === undefined);
+  return mayLogsChange && connected.length < voters.length ? [] : connected;
+}
+
+/** Whether the member, which does not lead now, may win an election. Never `yes`: the timeouts are random. */
+export function canBeElected(model: Model, member: MemberFrame): Answer {
+  const { flights, unsafe } = model.frame;
+  if (canRun(model, member) === 'no') return 'no';
+  if (unsafe.includes('count-only-own-vote')) return 'uncertain';
+  const isCandidate = member.role === 'candidate';
+  const hasVoted = (voter: MemberFrame) =>
+    isCandidate && (member.votes[voter.ordinal - 1] === 'granted' || (voter.term === member.term && voter.vote === member.ordinal));
+  const isAsked = (voter: MemberFrame) =>
+    flights.some(({ kind, from, to }) => kind === 'vote' && from === member.ordinal && to === voter.ordinal);
+  const mayVote = (voter: MemberFrame) =>
+    canPersist(model, voter) !== 'no' && (isAsked(voter) || exchanges(model, 'MsgVote', member, voter) !== 'no');
+  return mayHaveQuorum(model, member, (voter) => hasVoted(voter) || mayVote(voter)) ? 'uncertain' : 'no';
+}
+
+/** Whether the member, as the leader that it is or may become, commits a new entry. */
+export function canCommit(model: Model, member: MemberFrame): Answer {
+  if (isStable(model, member)) return 'yes';
+  if (!isLeader(model, member) && canBeElected(model, member) === 'no') return 'no';
+  return mayHaveQuorum(model, member, (other) => mayAcknowledge(model, member, other)) ? 'uncertain' : 'no';
+}
+
+function mayAcknowledge(model: Model, leader: MemberFrame, member: MemberFrame): boolean {
+  return canPersist(model, member) !== 'no' && exchanges(model, 'MsgApp', leader, member) !== 'no';
+}
+
+/** Whether one of these members commits a new entry, if necessary after an election. Omitted: any member. */
+export function canAnyCommit(model: Model, members: Group = model.frame.members): Answer {
+  const isCertain = (group: Group) => {
+    const leaders = futureLeaders(model, group);
+    return leaders.length > 0 && leaders.every((leader) => members.includes(leader));
+  };
+  if (groupsOf(model).some(isCertain)) return 'yes';
+  return members.every((member) => canCommit(model, member) === 'no') ? 'no' : 'uncertain';
+}
+
+/** A member whose next message to this leader certainly carries a newer term; a leader if there is one. Raft §5.1. */
+export function sourceOfNewerTerm(model: Model, old: MemberFrame): MemberFrame | undefined {
+  const { members, timing } = model.frame;
+  const newer = members.filter(
+    (member) => member.term > old.term && isMemberOf(configOf(model, member), old) && isMemberOf(configOf(model, old), member),
+  );
+  const sends = (type: 'MsgHeartbeat' | 'MsgAppResp', from: MemberFrame, to: MemberFrame) =>
+    delivers(model, type, from, to) === 'yes' && conditionsOf(model, from).clockRate >= 0.25;
+  // With PreVote and CheckQuorum both off, a member does not respond to a leader of an earlier term.
+  const responds = timing.preVote || timing.checkQuorum;
+  return (
+    newer.find((member) => member.role === 'leader' && sends('MsgHeartbeat', member, old) && canAnyCommit(model) === 'yes') ??
+    newer.find((member) => responds && sends('MsgHeartbeat', old, member) && sends('MsgAppResp', member, old))
+  );
+}
+
+/** Whether a leader gives up its present term: for a newer one, or because it hears no quorum. Thesis §6.2. */
+export function stepsDown(model: Model, leader: MemberFrame): Answer {
+  if (isStable(model, leader)) return 'no';
+  if (sourceOfNewerTerm(model, leader) !== undefined) return 'yes';
+  const { timing, flights } = model.frame;
+  const mayRespond = (member: MemberFrame) =>
+    exchanges(model, 'MsgHeartbeat', leader, member) !== 'no' ||
+    exchanges(model, 'MsgApp', leader, member) !== 'no' ||
+    flights.some(
+      ({ from, to, arrivesAt }) =>
+        [from, to].includes(member.ordinal) &&
+        [from, to].includes(leader.ordinal) &&
+        Number.isFinite(arrivesAt) &&
+        arrivesAt - model.frame.time > timing.electionTimeout,
+    );
+  const ticks = canRun(model, leader) === 'yes' && conditionsOf(model, leader).clockRate >= 0.5;
+  return timing.checkQuorum && ticks && !mayHaveQuorum(model, leader, mayRespond) ? 'yes' : 'uncertain';
+}
+
+/** Whether the member's log comes to hold everything that this leader has committed by now. */
+export function catchesUp(model: Model, leader: MemberFrame, member: MemberFrame): Answer {
+  const leaders = futureLeaders(model, groupOf(model, leader));
+  const isLinked = (other: MemberFrame) => other === member || replicates(model, other, member) === 'yes';
+  const isDisruptive = !model.frame.timing.preVote && member.term > leader.term;
+  if (leaders.length > 0 && leaders.every(isLinked) && !isDisruptive && isRaftIntact(model)) return 'yes';
+  const needsSnapshot = logEnd(member.log) + 1 < leader.firstIndex;
+  const isBlocked = delivers(model, needsSnapshot ? 'MsgSnap' : 'MsgApp', leader, member) === 'no';
+  return canRun(model, member) === 'no' || (isBlocked && isStable(model, leader)) ? 'no' : 'uncertain';
+}

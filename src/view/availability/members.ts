@@ -1,0 +1,84 @@
+/** Questions about one member: whether it runs, can start and can persist, and which configuration it uses. */
+import type { ConfigFrame, MemberFrame } from '../frame/frame.ts';
+import { logEnd, logTerm } from '../frame/lookup.ts';
+import { isInFaultySync } from '../frame/machineSelectors.ts';
+import type { MemberConditions } from './conditions.ts';
+import { type Answer, HORIZON, type Model } from './model.ts';
+
+const ABSENT: MemberConditions = { process: 'stopped', data: 'wiped', syncTime: 0, clockRate: 1 };
+
+export function conditionsOf({ members }: Model, { ordinal }: MemberFrame): MemberConditions {
+  return members[ordinal - 1] ?? ABSENT;
+}
+
+/** The configuration that this member has applied. One that has applied none yet will learn the latest. */
+export function configOf({ frame }: Model, member: MemberFrame): ConfigFrame {
+  return member.config ?? frame.config;
+}
+
+export function isVoterIn({ voters, votersOutgoing }: ConfigFrame, { ordinal }: MemberFrame): boolean {
+  return voters.includes(ordinal) || votersOutgoing.includes(ordinal);
+}
+
+export function isMemberOf(config: ConfigFrame, member: MemberFrame): boolean {
+  return isVoterIn(config, member) || config.learners.includes(member.ordinal);
+}
+
+/** The longest message delay or fsync that certainly disturbs neither an election nor a request with etcdctl's timeout, µs. */
+export function promptTime({ frame }: Model): number {
+  return Math.min(frame.timing.electionTimeout / 8, 250_000);
+}
+
+/** `HORIZON` in µs. */
+export function horizonOf({ frame }: Model): number {
+  return HORIZON * frame.timing.electionTimeout;
+}
+
+/** Whether it sends and handles messages. A member with a slow or stalled disk stops doing so at its next write. */
+export function canRun(model: Model, member: MemberFrame): Answer {
+  const { process, data, syncTime } = conditionsOf(model, member);
+  if (process === 'stopped' || process === 'paused') return 'no';
+  if (syncTime === Number.POSITIVE_INFINITY && isInFaultySync(model.frame, member)) return 'no';
+  return process === 'exiting' || data !== 'intact' || syncTime > promptTime(model) || mayPanic(model, member)
+    ? 'uncertain'
+    : 'yes';
+}
+
+/** Whether it can write a new entry or a vote to its disk. */
+export function canPersist(model: Model, member: MemberFrame): Answer {
+  const isStalled = conditionsOf(model, member).syncTime === Number.POSITIVE_INFINITY;
+  return isStalled && !model.frame.unsafe.includes('no-fsync') ? 'no' : canRun(model, member);
+}
+
+/** Whether a plain start gives a stopped member a process that keeps running. */
+export function canStart(model: Model, member: MemberFrame): Answer {
+  if (member.ending === 'removed' && member.isAdded !== true) return 'no';
+  if (!member.isVoter && !member.isLearner) return member.hasStarted ? 'uncertain' : 'no';
+  if (conditionsOf(model, member).data !== 'wiped') return mayPanic(model, member) ? 'uncertain' : 'yes';
+  // A peer that responds reports that the member has been bootstrapped before.
+  const responds = (peer: MemberFrame) =>
+    conditionsOf(model, peer).process === 'running' &&
+    peer.wasWiped !== true &&
+    peer.appliedIndex > 0 &&
+    !model.cuts.has(`${peer.ordinal}>${member.ordinal}`) &&
+    !model.cuts.has(`${member.ordinal}>${peer.ordinal}`);
+  return model.frame.members.some(responds) ? 'no' : 'uncertain';
+}
+
+/** Whether its log may contradict what a leader knows of it. Only lost data or an unsafe switch can cause that. */
+function mayPanic({ frame }: Model, member: MemberFrame): boolean {
+  if (member.isAdded === true) return false;
+  if (member.former !== undefined || member.ending === 'panic' || member.health === 'threw') return true;
+  if (frame.unsafe.length === 0 && !frame.members.some(({ wasWiped }) => wasWiped)) return false;
+  const { commitIndex, log } = member;
+  const isForgotten = member.wasWiped === true && logEnd(log) < frame.highestCommitIndex;
+  return (
+    isForgotten ||
+    frame.members.some((leader) => {
+      if (leader.role !== 'leader' || leader === member) return false;
+      if ((leader.progress[member.ordinal - 1]?.match ?? 0) > logEnd(log)) return true;
+      const isComparable = leader.term >= member.term && commitIndex >= leader.firstIndex;
+      return isComparable && logTerm(leader.log, commitIndex) !== logTerm(log, commitIndex);
+    })
+  );
+}

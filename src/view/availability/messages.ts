@@ -1,0 +1,60 @@
+/** Questions about messages: whether one of a type gets from one member to another in time. */
+import { hasLink, type LinkMessageType, type MessageRule, RAFT_MESSAGE_TYPES } from '../../sim/index.ts';
+import type { MemberFrame } from '../frame/frame.ts';
+import { linkKey } from './conditions.ts';
+import { canRun, horizonOf, promptTime } from './members.ts';
+import type { Answer, Model } from './model.ts';
+
+export type RaftRequest = 'MsgApp' | 'MsgHeartbeat' | 'MsgPreVote' | 'MsgVote' | 'MsgReadIndex';
+
+/** 'yes' if all are, 'no' if one is. */
+export function allOf(...answers: readonly Answer[]): Answer {
+  if (answers.includes('no')) return 'no';
+  return answers.includes('uncertain') ? 'uncertain' : 'yes';
+}
+
+/** Whether a message that `from` sends from now on is handled by `to` in time. */
+export function delivers(model: Model, type: LinkMessageType, from: MemberFrame, to: MemberFrame): Answer {
+  return allOf(canRun(model, from), canRun(model, to), carries(model, type, from.ordinal, to.ordinal));
+}
+
+/** Whether a request gets there, and its response back. */
+export function exchanges(model: Model, request: RaftRequest, from: MemberFrame, to: MemberFrame): Answer {
+  return allOf(delivers(model, request, from, to), delivers(model, `${request}Resp`, to, from));
+}
+
+/** Whether the link carries messages of this type in time, whatever the state of its ends. */
+export function carries(model: Model, type: LinkMessageType, from: number, to: number): Answer {
+  if (from === to) return 'yes';
+  const key = linkKey([from, to]);
+  if (model.cuts.has(key) || blockingRule(model, type, from, to) !== undefined) return 'no';
+  const { environment, flights, time } = model.frame;
+  const latency = model.latencies.get(key) ?? environment.uneven[key] ?? environment.latency;
+  if (latency - environment.jitter > horizonOf(model)) return 'no';
+  let delay = latency + environment.jitter;
+  for (const rule of model.rules) {
+    if (!hasLink(rule.links, from, to)) continue;
+    if (rule.type === 'loss' || (rule.type === 'dropNext' && rule.message === type)) return 'uncertain';
+    if (rule.type === 'reorder') delay += rule.delay;
+  }
+  const limit = promptTime(model);
+  // A link keeps its order, so a message that was sent while it was slow delays the later ones.
+  const isBacklogged = flights.some(
+    (flight) => flight.from === from && flight.to === to && flight.arrivesAt - time > limit && Number.isFinite(flight.arrivesAt),
+  );
+  return delay > limit || isBacklogged ? 'uncertain' : 'yes';
+}
+
+/** 'yes' if the link carries every type in time in both directions, 'no' if it carries none in either. */
+export function connects(model: Model, a: number, b: number): Answer {
+  const types = model.rules.length === 0 ? (['MsgApp'] as const) : RAFT_MESSAGE_TYPES;
+  const [first, ...others] = types.flatMap((type) => [carries(model, type, a, b), carries(model, type, b, a)]);
+  return first !== undefined && others.every((other) => other === first) ? first : 'uncertain';
+}
+
+/** The rule that lets no message of this type through. */
+export function blockingRule({ rules }: Model, type: LinkMessageType, from: number, to: number): MessageRule | undefined {
+  const blocks = (rule: MessageRule) =>
+    rule.type === 'loss' ? rule.percent === 100 : (rule.type === 'drop' || rule.type === 'hold') && rule.message === type;
+  return rules.find((rule) => blocks(rule) && hasLink(rule.links, from, to));
+}
