@@ -8,8 +8,8 @@ import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
 import { type Action, actInline, createInlineRun, freshScenario, MILLISECOND, SECOND } from '../../src/sim/index.ts';
 import { diagnoseHint } from '../../src/ui/core/stores/diagnoseHint.ts';
 import { explain, type Frame } from '../../src/view/index.ts';
+import { wrongFacts } from './facts.ts';
 import { askAt, observe, putAt } from './observedRun.ts';
-import { isTrue } from './oracle.ts';
 import { pageSentences } from './pageSentences.tsx';
 
 const FULL = 'NOSPACE alarm: puts are rejected.';
@@ -18,15 +18,14 @@ const BIG = 'x'.repeat(4_096);
 /** Three members with a small quota. */
 function openRun() {
   const run = createInlineRun({ ...freshScenario(3, 5), quotaBytes: 40_960 });
-  const advance = observe(run, 3);
+  const advance = observe(run);
   let calls = 0;
-  /** Advances, checking the page's text against the members at each step. */
+  /** Advances, checking the page's facts against the members at each step. */
   const pass = (duration: number): Frame => {
     const until = run.kernel.now + duration;
     for (;;) {
-      const { frame, truth } = advance(Math.min(until, run.kernel.now + 7 * MILLISECOND));
-      const texts = pageSentences(frame, ['statement']).map(([, sentence]) => sentence);
-      for (const sentence of texts) expect([sentence, isTrue(truth, sentence)]).toEqual([sentence, true]);
+      const { frame } = advance(Math.min(until, run.kernel.now + 7 * MILLISECOND));
+      expect(wrongFacts({ frame, run })).toEqual([]);
       if (run.kernel.now >= until) return frame;
     }
   };

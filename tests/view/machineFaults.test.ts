@@ -24,7 +24,7 @@ const stall = (member: number): Action => ({ type: 'disk', member, syncTime: 'st
 /** Applies the actions at 4 s. `at` returns the frame so many ms later. */
 function sceneOf(...actions: Action[]) {
   const run = createInlineRun({ ...freshScenario(5, 1), electionTimeouts: { 1: [10], 2: [15], 3: [17], 4: [18], 5: [19] } });
-  const advance = observe(run, 5);
+  const advance = observe(run);
   advance(4 * SECOND);
   for (const action of actions) actInline(run, action);
   return { run, at: (ms: number) => advance(4 * SECOND + ms * 1000).frame };

@@ -1,10 +1,10 @@
 /**
- * Collects every English sentence that the page would show for a frame: the headline, the quorum status, the accessibility tree
+ * Collects every sentence that the page would show for a frame: the headline, the quorum status, the accessibility tree
  * with its islands, member labels and menus, call labels, vote refusals, log cells, log repairs and console hints.
  */
 import { renderToStaticMarkup } from 'react-dom/server';
-import { ENGLISH, formatHint, progressMessages } from '../../src/i18n/index.ts';
-import { AppProvider, type AppServices } from '../../src/ui/core/appContext.tsx';
+import { ENGLISH, formatHint, type Messages, progressMessages } from '../../src/i18n/index.ts';
+import { AppProvider, type AppServices, MessagesProvider } from '../../src/ui/core/appContext.tsx';
 import { diagnoseHint, type OpenHint, settledIndexOf, withSettledIndex } from '../../src/ui/core/stores/diagnoseHint.ts';
 import { createSelection } from '../../src/ui/core/stores/selection.ts';
 import { createSettings } from '../../src/ui/core/stores/settings.ts';
@@ -35,76 +35,86 @@ const app = { selection: createSelection(), settings: createSettings(undefined) 
 
 /** The regions that show sentences. */
 const PLACES = {
-  statement(frame: Frame) {
+  statement(frame: Frame, messages: Messages) {
     const explanation = explain(frame);
     const { why } = explanation;
-    const sentences = sentencesOf(`${ENGLISH.headline.statement(explanation)} ${ENGLISH.headline.why(why)}`);
+    const sentences = sentencesOf(`${messages.headline.statement(explanation)} ${messages.headline.why(why)}`);
     // The last sentence of these lists the keys that "it", the entry, changed.
     return 'changes' in why && why.changes !== undefined
       ? sentences.with(-1, `Entry ${why.index}: ${sentences.at(-1)}`)
       : sentences;
   },
-  repair: (frame: Frame) =>
+  repair: (frame: Frame, messages: Messages) =>
     frame.members.flatMap(({ ordinal, name, progress }) =>
       progress.flatMap((peer, at) => {
-        const wording = peer?.repair && describeRepair(progressMessages(ENGLISH), frame, ordinal, at + 1);
+        const wording = peer?.repair && describeRepair(progressMessages(messages), frame, ordinal, at + 1);
         return wording === undefined ? [] : `At ${name}: ${wording}`;
       }),
     ),
-  needed(frame: Frame) {
+  needed(frame: Frame, messages: Messages) {
     const fact = quorumStatusOf(frame);
-    const key = JSON.stringify(fact);
-    const wording = QUORUM_CARD_TEXTS.get(key) ?? quorumCardTextsIn(renderToStaticMarkup(<QuorumCard fact={fact} />));
+    const key = JSON.stringify([messages === ENGLISH, fact]);
+    const wording =
+      QUORUM_CARD_TEXTS.get(key) ?? quorumCardTextsIn(renderToStaticMarkup(<QuorumCard fact={fact} messages={messages} />));
     QUORUM_CARD_TEXTS.set(key, wording);
     return wording;
   },
-  stage: (frame: Frame) => textsIn(renderToStaticMarkup(<StageTexts frame={frame} />), /<li[ >].*?<\/li>/g),
-  call: (frame: Frame) =>
+  stage: (frame: Frame, messages: Messages) =>
+    textsIn(renderToStaticMarkup(<StageTexts frame={frame} messages={messages} />), /<li[ >].*?<\/li>/g),
+  call: (frame: Frame, messages: Messages) =>
     frame.calls.flatMap((call) =>
-      call.answer === undefined ? [] : `Call ${call.id}: ${describeCallState(frame, call, ENGLISH.stage, false)}`,
+      call.answer === undefined ? [] : `Call ${call.id}: ${describeCallState(frame, call, messages.stage, false)}`,
     ),
-  menu: (frame: Frame) => frame.members.filter(isPresent).flatMap((member) => menuOf(frame, member)),
-  refusal: (frame: Frame) =>
+  menu: (frame: Frame, messages: Messages) => frame.members.filter(isPresent).flatMap((member) => menuOf(frame, messages, member)),
+  refusal: (frame: Frame, messages: Messages) =>
     frame.members.flatMap((candidate) =>
-      refusalsOf(frame, candidate).map((refusal) => ENGLISH.headline.refused(toVoteRejection(frame, candidate, refusal))),
+      refusalsOf(frame, candidate).map((refusal) => messages.headline.refused(toVoteRejection(frame, candidate, refusal))),
     ),
-  log: (frame: Frame) =>
+  log: (frame: Frame, messages: Messages) =>
     logGrid(frame, { columns: 2, last: undefined }).groups.flatMap(({ rows }) =>
-      rows.flatMap(({ name, cells }) => cells.map((cell) => describeCell(ENGLISH, name, cell))),
+      rows.flatMap(({ name, cells }) => cells.map((cell) => describeCell(messages, name, cell))),
     ),
-  hint: (frame: Frame) => [
-    ...frame.members.filter(isPresent).flatMap(({ name }) => hintsAt(frame, name)),
-    ...frame.calls.filter(({ kind }) => kind === 'put').flatMap((call) => outcomeOf(frame, call)),
-    ...[...frame.entryOfCall.values()].slice(-3).flatMap((entry) => sinceOf(frame, entry)),
+  hint: (frame: Frame, messages: Messages) => [
+    ...frame.members.filter(isPresent).flatMap(({ name }) => hintsAt(frame, messages, name)),
+    ...frame.calls.filter(({ kind }) => kind === 'put').flatMap((call) => outcomeOf(frame, messages, call)),
+    ...[...frame.entryOfCall.values()].slice(-3).flatMap((entry) => sinceOf(frame, messages, entry)),
   ],
 };
 export type Place = keyof typeof PLACES;
 const ALL = Object.keys(PLACES) as readonly Place[]; // the keys of the record above
 
-export function pageSentences(frame: Frame, places: readonly Place[] = ALL): readonly (readonly [Place, string])[] {
-  return places.flatMap((place) => PLACES[place](frame).map((sentence) => [place, sentence] as const));
+export function pageSentences(
+  frame: Frame,
+  places: readonly Place[] = ALL,
+  messages = ENGLISH,
+): readonly (readonly [Place, string])[] {
+  return places.flatMap((place) => PLACES[place](frame, messages).map((sentence) => [place, sentence] as const));
 }
 
 /** Caches the sentences of each status, because most last for many moments and rendering dominates the test's time. */
 const QUORUM_CARD_TEXTS = new Map<string, readonly string[]>();
 
-function QuorumCard({ fact }: { readonly fact: ReturnType<typeof quorumStatusOf> }) {
+function QuorumCard({ fact, messages }: { readonly fact: ReturnType<typeof quorumStatusOf>; readonly messages: Messages }) {
   return (
     <AppProvider app={app}>
-      <FactCard fact={fact} messages={ENGLISH.quorum} />
+      <MessagesProvider messages={messages}>
+        <FactCard fact={fact} messages={messages.quorum} />
+      </MessagesProvider>
     </AppProvider>
   );
 }
 
-function StageTexts({ frame }: { readonly frame: Frame }) {
+function StageTexts({ frame, messages }: { readonly frame: Frame; readonly messages: Messages }) {
   const key = followedKey(frame) ?? '';
-  const word = (of: Parameters<typeof roleLabel>[0]) => roleLabel(of, ENGLISH.stage);
+  const word = (of: Parameters<typeof roleLabel>[0]) => roleLabel(of, messages.stage);
   const members = frame.members
     .filter(isPresent)
     .map((member) => memberView(frame, member, { key, window: [], shaded: false, word }));
   return (
     <>
-      <StageA11y frame={frame} past={false} followedKey={key} />
+      <MessagesProvider messages={messages}>
+        <StageA11y frame={frame} past={false} followedKey={key} />
+      </MessagesProvider>
       <ul>
         {members
           .filter((member) => member.word !== '')
@@ -119,9 +129,9 @@ function StageTexts({ frame }: { readonly frame: Frame }) {
 }
 
 /** The hints in a member's menu: what an action will do, or why it is unavailable. */
-function menuOf(frame: Frame, member: MemberFrame): readonly string[] {
+function menuOf(frame: Frame, messages: Messages, member: MemberFrame): readonly string[] {
   const run = { scenario: { checkQuorum: true } };
-  const needs = { frame, messages: ENGLISH.stage, run } as unknown as MemberMenuContext; // nothing is pressed
+  const needs = { frame, messages: messages.stage, run } as unknown as MemberMenuContext; // nothing is pressed
   return memberMenuItems(member, needs)
     .flat()
     .flatMap(({ text, note, disabledReason, choice }) => {
@@ -133,27 +143,27 @@ function menuOf(frame: Frame, member: MemberFrame): readonly string[] {
 }
 
 /** The hint for a write whose client times out now. */
-function outcomeOf(frame: Frame, call: CallFrame): readonly string[] {
+function outcomeOf(frame: Frame, messages: Messages, call: CallFrame): readonly string[] {
   const refused = { code: 'refused', error: 'timeout' } as const;
-  const wording = formatHint(ENGLISH, diagnoseHint({ ...frame, calls: [call] }, refused, undefined, call.client));
+  const wording = formatHint(messages, diagnoseHint({ ...frame, calls: [call] }, refused, undefined, call.client));
   return sentencesOf(wording)
     .filter((sentence) => /^The write|^The outcome/.test(sentence))
     .map((sentence) => `${formatCallFrame(call)}: ${sentence}`);
 }
 
 /** The current hint for a write that was open earlier. */
-function sinceOf(frame: Frame, { call, index, term }: EntryText): readonly string[] {
+function sinceOf(frame: Frame, messages: Messages, { call, index, term }: EntryText): readonly string[] {
   const hint: OpenHint = { code: 'refused', error: 'timeout', outcome: 'open', open: { call } };
-  return sentencesOf(formatHint(ENGLISH, withSettledIndex(hint, settledIndexOf(frame, hint))))
+  return sentencesOf(formatHint(messages, withSettledIndex(hint, settledIndexOf(frame, hint))))
     .filter((sentence) => sentence.startsWith('It was later'))
     .map((sentence) => `Entry ${index} of term ${term}: ${sentence}`);
 }
 
 /** The hint for a put to this member that got no response in five seconds. */
-function hintsAt(frame: Frame, name: string): readonly string[] {
+function hintsAt(frame: Frame, messages: Messages, name: string): readonly string[] {
   const endpoints = [`${name}:2379`];
   const late = diagnoseHint(frame, { code: 'deadline', request: 'put', endpoints, timeout: 5_000_000 }, undefined);
-  return sentencesOf(formatHint(ENGLISH, late));
+  return sentencesOf(formatHint(messages, late));
 }
 
 /** In a log conflict, each entry's text stays in one piece, prefixed with the index. */

@@ -1,13 +1,12 @@
 /**
- * Scenes as a teacher plays them, given by seed and actions. Every sentence shown is true, no earlier sentence turns out false, and
+ * Scenes as a teacher plays them, given by seed and actions. The facts shown are true, and
  * the sentence that the scene is meant to show appears.
  *
  * @module-tag long
  */
 import { expect, it } from 'vitest';
-import { broken } from './groundTruth.ts';
+import { wrongFacts } from './facts.ts';
 import { askAt, observeActions, putAt, type TimedActions } from './observedRun.ts';
-import { isTrue } from './oracle.ts';
 import { pageSentences } from './pageSentences.tsx';
 
 /** Partitions n2 and n3 from the others. */
@@ -28,15 +27,11 @@ function playSlowly(stride: number, seed: number, until: number, ...timedActions
   const story: string[] = [];
   const failures = new Set<string>();
   let before: readonly string[] = [];
-  observeActions({ seed, until, timedActions, stride }, ({ frame, truth }) => {
-    const texts = pageSentences(frame);
-    const now = texts.map(([place, sentence]) => `${place}: ${sentence}`);
+  observeActions({ seed, until, timedActions, stride }, (moment) => {
+    const now = pageSentences(moment.frame).map(([place, sentence]) => `${place}: ${sentence}`);
     story.push(...now.filter((sentence) => !before.includes(sentence)));
     before = now;
-    for (const [place, sentence] of texts) {
-      if (isTrue(truth, sentence) !== true) failures.add(`${frame.time} µs, ${place}: ${sentence}`);
-    }
-    for (const sentence of broken(truth)) failures.add(`${frame.time} µs, said before and false now: ${sentence}`);
+    for (const fact of wrongFacts(moment)) failures.add(`${moment.frame.time} µs: ${fact}`);
   });
   expect([...failures].slice(0, 20)).toEqual([]);
   return story;

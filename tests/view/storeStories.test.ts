@@ -1,5 +1,5 @@
 /**
- * The headline for a txn, a lease expiry and a compaction, and under other timers, checked by the oracle.
+ * The headline for a txn, a lease expiry and a compaction, and under other timers.
  *
  * @module-tag long
  */
@@ -8,8 +8,8 @@ import { toId64 } from '../../src/base/index.ts';
 import { defaultDelete, defaultPut } from '../../src/console/program/defaultRequests.ts';
 import type { ServerOptions } from '../../src/engine/server/index.ts';
 import { expiredLeases, type Frame } from '../../src/view/index.ts';
+import { wrongFacts } from './facts.ts';
 import { askAt, observeActions, type TimedActions } from './observedRun.ts';
-import { isTrue } from './oracle.ts';
 import { pageSentences } from './pageSentences.tsx';
 
 const LEASE = toId64(0xabcn);
@@ -19,9 +19,9 @@ const NO_LEASE = toId64(0n);
 function play(until: number, timedActions: readonly TimedActions[], options: ServerOptions = {}) {
   const headlines = new Map<string, readonly [number, number]>();
   const frames: Frame[] = [];
-  observeActions({ seed: 7, until, timedActions, options, stride: 4 }, ({ frame, truth }) => {
+  observeActions({ seed: 7, until, timedActions, options, stride: 4 }, ({ frame, run }) => {
     const sentences = pageSentences(frame, ['statement']).map(([, sentence]) => sentence);
-    expect(sentences.filter((sentence) => isTrue(truth, sentence) !== true)).toEqual([]);
+    expect(wrongFacts({ frame, run })).toEqual([]);
     const headline = sentences.slice(1).join(' ');
     headlines.set(headline, [headlines.get(headline)?.[0] ?? frame.time / 1000, frame.time / 1000]);
     frames[0] = frame;

@@ -1,0 +1,69 @@
+/** Draws the cluster of a seed of `sim --claims`: the defaults, or other values for one, two or many settings. */
+import { assert, type Bytes, below, chance, createPrng, type Prng, pick } from '../../../base/index.ts';
+import { captureState, encodeSnapshotFile } from '../../../engine/server/index.ts';
+import { applySettings, type SettingFlag, type SettingValues } from '../../../runs/index.ts';
+import { advanceInline, createInlineRun, freshScenario, type Scenario, SECOND, shuffled } from '../../../sim/index.ts';
+
+/** The values to try for each setting. Some come with a second setting, without which they would be refused or have no effect. */
+const VALUES: Readonly<Record<SettingFlag, readonly Partial<SettingValues>[]>> = {
+  members: ['1', '2', '4', '6', '7'].map((members) => ({ members })),
+  'pre-vote': [{ 'pre-vote': 'false' }],
+  'check-quorum': [{ 'check-quorum': 'false' }],
+  'heartbeat-interval': [{ 'heartbeat-interval': '50' }, { 'heartbeat-interval': '200' }],
+  'election-timeout': [
+    { 'election-timeout': '500' },
+    { 'election-timeout': '5000', 'heartbeat-interval': '500' },
+    { 'election-timeout': '100', 'heartbeat-interval': '20' },
+  ],
+  'snapshot-count': [{ 'snapshot-count': '5', 'snapshot-catchup-entries': '2' }],
+  'snapshot-catchup-entries': [{ 'snapshot-count': '3', 'snapshot-catchup-entries': '1' }],
+  'quota-backend-bytes': [{ 'quota-backend-bytes': '40960' }],
+  'fsync-time': ['0', '50', '400', '1500'].map((time) => ({ 'fsync-time': time })),
+  network: ['one-rack', 'three-zones', 'two-sites'].map((network) => ({ network })),
+};
+
+/** @param hasBackup the cluster starts from a snapshot, which a `restore` needs */
+export function drawScenario(seed: number, hasBackup: boolean): Scenario {
+  const prng = createPrng(seed, 'settings');
+  const base: Scenario = {
+    ...freshScenario(pick(prng, [3, 5]), seed),
+    boot: chance(prng, 3, 4) ? 'etcd' : 'lean',
+    storageWrites: chance(prng, 1, 8) ? 'async' : 'sync',
+    ...(hasBackup && { snapshot: emptyBackup() }),
+  };
+  const changed = shuffled(prng, Object.values(VALUES)).slice(0, pick(prng, [0, 0, 1, 1, 2, 2, 4]));
+  const scenario = changed.reduce((before, values) => {
+    const next = applySettings(before, pick(prng, values));
+    // etcd refuses some pairs of heartbeat interval and election timeout.
+    return next.ok ? next.value : before;
+  }, base);
+  const hasLogs = scenario.boot === 'lean' && !hasBackup && chance(prng, 1, 2);
+  return hasLogs ? { ...scenario, logs: drawLogs(prng, scenario.members) } : scenario;
+}
+
+/** Logs as in Figure 7: in each of several terms, a member that can be elected appends entries and replicates them to a few. */
+function drawLogs(prng: Prng, members: number): NonNullable<Scenario['logs']> {
+  let logs: readonly (readonly number[])[] = Array.from({ length: members }, () => [1, 1]);
+  const lastTerm = 3 + below(prng, 5);
+  const isBehind = (one: readonly number[], other: readonly number[]) =>
+    ((one.at(-1) ?? 0) - (other.at(-1) ?? 0) || one.length - other.length) < 0;
+  for (let term = 2; term <= lastTerm; term++) {
+    const electable = [...logs.entries()].filter(([, log]) => 2 * logs.filter((other) => !isBehind(log, other)).length > members);
+    const [leader, before] = pick(prng, electable);
+    const grown = [...before, ...new Array<number>(1 + below(prng, 3)).fill(term)];
+    logs = logs.map((log, i) => {
+      if (i === leader) return grown;
+      const sent = chance(prng, 1, 4) ? grown.slice(0, 1 + below(prng, grown.length)) : [];
+      return sent.every((each, at) => log[at] === each) ? log : sent;
+    });
+  }
+  return Object.fromEntries(logs.map((terms, i) => [i + 1, { terms, term: lastTerm, vote: 0, commit: 2 }]));
+}
+
+function emptyBackup(): Bytes {
+  const run = createInlineRun(freshScenario(1, 1));
+  advanceInline(run, SECOND);
+  const host = run.hosts.get(1);
+  assert(host !== undefined, 'the only member is running');
+  return encodeSnapshotFile(captureState(host.member));
+}

@@ -1,0 +1,51 @@
+/**
+ * At thousands of moments of random runs, the facts of the headline and the quorum card are those of the real members, and every
+ * sentence of the page can be formatted in both languages.
+ *
+ * @module-tag long
+ */
+import { expect, it } from 'vitest';
+import { drawPlan, momentsOf } from '../../src/cli/sim/claims/moments.ts';
+import { ENGLISH, loadMessages } from '../../src/i18n/index.ts';
+import type { Frame, MemberFrame } from '../../src/view/index.ts';
+import { scaled } from '../scale.ts';
+import { checkFacts, FACT_CHECKS, wrongFacts } from './facts.ts';
+import { pageSentences } from './pageSentences.tsx';
+
+it('the facts are true, and no sentence has a missing value', async () => {
+  const languages = [ENGLISH, await loadMessages('zh')];
+  /** The first failure of each kind. */
+  const failures = new Map<string, string>();
+  const unreached = new Set(FACT_CHECKS);
+  for (let seed = 1; seed <= scaled(25); seed++) {
+    const formatted = new Set<string>();
+    for (const moment of momentsOf(drawPlan(seed), 200)) {
+      const fail = (kind: string, detail: string) =>
+        failures.set(kind, failures.get(kind) ?? `seed ${seed}, ${moment.frame.time} µs, ${kind}: ${detail}`);
+      const facts = checkFacts(moment);
+      for (const { name, data, holds } of facts) {
+        unreached.delete(name);
+        if (!holds) fail(name, JSON.stringify(data));
+      }
+      // Rendering dominates the time, so each seed formats one moment of each situation.
+      const situation = facts.map(({ name }) => name).join();
+      if (formatted.has(situation)) continue;
+      formatted.add(situation);
+      for (const [place, sentence] of languages.flatMap((messages) => pageSentences(moment.frame, undefined, messages)))
+        if (/undefined|NaN|Infinity|\[object/.test(sentence)) fail(place, sentence);
+    }
+  }
+  expect([...failures.values()]).toEqual([]);
+  expect(unreached.size, [...unreached].join()).toBeLessThan(FACT_CHECKS.length / 6);
+});
+
+it.each<readonly [string, (member: MemberFrame) => Partial<MemberFrame>]>([
+  ['term', ({ term }) => ({ term: term + 1 })],
+  ['commit index', ({ commitIndex }) => ({ commitIndex: commitIndex - 1 })],
+  ['health', ({ role, health }) => ({ health: role === 'follower' ? 'stopped' : health })],
+])('a frame with a wrong %s is caught', (_, change) => {
+  const corrupt = (frame: Frame) => ({ ...frame, members: frame.members.map((member) => ({ ...member, ...change(member) })) });
+  let wrong = 0;
+  for (const { run, frame } of momentsOf(drawPlan(2), 20)) wrong += wrongFacts({ run, frame: corrupt(frame) }).length;
+  expect(wrong).toBeGreaterThan(0);
+});
