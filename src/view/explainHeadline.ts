@@ -38,6 +38,7 @@ export type {
   Rationale,
   VoteRejection,
 } from './explain/explanation.ts';
+export type { RequestState } from './frame/requestState.ts';
 export type { SafetyBreach } from './frame/safetyBreach.ts';
 
 /** After this share of an election timeout without hearing a majority, a leader is about to step down. Thesis §6.2. */

@@ -2,6 +2,7 @@
 import {
   AnswerRow,
   CallRow,
+  DropRow,
   EndRow,
   isFault,
   isLinked,
@@ -14,6 +15,7 @@ import {
   type Row,
   SendRow,
 } from '../sim/index.ts';
+import { dropReceived, foldPhase, foldRefusedConnection, loseForwarded } from './fold/callPhases.ts';
 import { beginCall, callState, settleCalls, updateCall } from './fold/calls.ts';
 import { foldFaultySync } from './fold/faults/machine.ts';
 import { foldFault } from './fold/faults/table.ts';
@@ -21,6 +23,8 @@ import { flightOf, foldMessageFault, foldSend, settleFlights } from './fold/flig
 import { foldRejection } from './fold/logRepair.ts';
 import { foldMember, foldRefusal, resetVote } from './fold/members.ts';
 import type { Fold, FoldContext } from './fold/state.ts';
+
+const SENT = { type: 'sent' } as const;
 
 /** Applies the next row. */
 export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
@@ -47,6 +51,7 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
     case ROW_KIND.lost: {
       const flight = fold.flights.get(row.ref);
       if (flight !== undefined) fold.flights.set(row.ref, { ...flight, lostAt: row.time });
+      loseForwarded(fold, row.ref);
       break;
     }
     case ROW_KIND.faultySync:
@@ -56,7 +61,19 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       foldRefusal(fold, row);
       break;
     case ROW_KIND.call:
-      updateCall(fold, row.ref, { member: row.b, sentAt: row.time, arrivesAt: CallRow.arrivesAt(row), answer: undefined });
+      updateCall(fold, row.ref, {
+        member: row.b,
+        sentAt: row.time,
+        arrivesAt: CallRow.arrivesAt(row),
+        answer: undefined,
+        phase: SENT,
+      });
+      break;
+    case ROW_KIND.phase:
+      foldPhase(fold, row);
+      break;
+    case ROW_KIND.drop:
+      if (DropRow.isRequest(row)) foldRefusedConnection(fold, row);
       break;
     case ROW_KIND.answer:
       updateCall(fold, row.ref, {
@@ -75,6 +92,7 @@ export function foldRow(fold: Fold, row: Row, context: FoldContext): void {
       if (member === undefined) return;
       foldMember(fold, member, row, context);
       member.version++;
+      if (row.kind === ROW_KIND.stop) dropReceived(fold, row);
       if (row.kind === ROW_KIND.timer) return;
   }
   fold.revision++;

@@ -172,6 +172,7 @@ export function callOf(member: number, more: Partial<CallFrame> = {}): CallFrame
     begunAt: 0,
     sentAt: 0,
     arrivesAt: 0,
+    phase: more.index ? { type: 'appended', leader: member } : { type: 'sent' },
     index: 0,
     term: 0,
     deadline: 5_000_000,

@@ -241,7 +241,7 @@ describe('otherwise', () => {
 
   it('a read asks, has its leader confirmed, and is answered; lost messages do none of it', () => {
     const members = [leaderOf(3, '1', 1, [1, 1]), memberOf(2, '1', 1), memberOf(3, '1', 1)];
-    const calls = [call(2, { kind: 'get' })];
+    const calls = [call(2, { kind: 'get', phase: { type: 'readIndex' } })];
     const needs = (flights: readonly Flight[]) => quorumStatusOf(frameOf(members, { calls, flights }));
     const ask = flight('readIndex', 2, 1, 0, 900);
     expect(needs([ask])).toMatchObject({ type: 'read', phase: 'asks', leader: 'n1', member: 'n2', others: 1 });

@@ -81,7 +81,7 @@ it('a write in the majority that is forwarded to the old leader is lost, and the
   const story = play(7, 9_000, [4_450, WALL, putAt(1, 4, 'color', 'blue')]);
   const elected = story.findIndex((sentence) => /^statement: n\d leads term 3/.test(sentence));
   expect(elected).toBeGreaterThan(0);
-  expect(story.slice(elected)).toContain('statement: n1 forwarded the request, but it was lost.');
+  expect(story.slice(elected)).toContain('statement: n1 forwarded the request to n3, but the message is lost.');
   expect(story.slice(elected).filter((sentence) => /forwards the request|request waits there/.test(sentence))).toEqual([]);
 });
 

@@ -159,6 +159,7 @@ function onMessage(member: Member, message: Message, state: StateSnapshot | unde
     ]);
     writeServerLine(member, 'warn', 'failed to process Raft message', [['error', 'cannot process message from removed member']]);
     member.outputs.push({ type: 'sendPeer', to: message.from, message: { type: 'removed' } });
+    if (message.type === 'MsgProp') member.outputs.push({ type: 'proposalDropped', message });
     return;
   }
   if (message.type === 'MsgSnap') {
@@ -167,7 +168,8 @@ function onMessage(member: Member, message: Message, state: StateSnapshot | unde
   }
   countReceived(member, message);
   // Raft rejects messages from unknown peers and proposals that it cannot accept. The sender is not notified.
-  step(member.raft, message);
+  const error = step(member.raft, message);
+  if (error !== undefined && message.type === 'MsgProp') member.outputs.push({ type: 'proposalDropped', message });
   const awaited = member.raft.log.unstable.snapshot;
   if (state !== undefined && awaited !== undefined && awaited === message.snapshot) member.disk.receivedState = state;
 }

@@ -42,6 +42,7 @@ export function handleRequest(member: Member, incoming: IncomingRequest): void {
   // Hold requests until this member has published its attributes and has applied the login that issued the token.
   if (member.changes.publication !== undefined || isTokenUnapplied(member, incoming.token)) {
     member.calls.held = [...member.calls.held, incoming];
+    member.outputs.push({ type: 'waiting', call: incoming.call, for: 'ready' });
     return;
   }
   recordRequest(member, incoming);

@@ -1,4 +1,5 @@
 /** Messages of the headline: a short statement in the terms of Raft and etcd, and a second line that explains it. */
+
 import { durationText, unreachable } from '../../base/index.ts';
 import type {
   ClusterActivity,
@@ -12,6 +13,7 @@ import type {
 import { machineReason } from './headlineMachines.ts';
 import { list, listWithVerb, plural } from './lists.ts';
 import { messageActions } from './messageActions.ts';
+import { describeRequest } from './requestStates.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
@@ -162,16 +164,8 @@ function why(reason: Rationale): string {
       return `The client has sent the request to ${reason.member}.`;
     case 'forwarded':
       return `${reason.member} is not the leader, so it forwards the request to ${reason.leader}.`;
-    case 'cannotForward':
-      return `${reason.member} cannot complete the request: its link to ${reason.leader} is cut.`;
-    case 'forwardLost':
-      return `${reason.member} forwarded the request, but it was lost. It is not sent again.`;
-    case 'notConnected':
-      return reason.isCutOff ? 'The client is cut off from all members.' : 'The client is waiting to reconnect.';
-    case 'notRunning':
-      return `${reason.member} is ${reason.isPaused ? 'paused' : 'not running'}, so it cannot respond.`;
-    case 'knowsNoLeader':
-      return `${reason.member} knows no leader, so the request waits there.`;
+    case 'request':
+      return describeRequest(reason.state);
     case 'counting':
       return `It commits once a majority has it on disk. ${acks(reason)}`;
     case 'readChecks':

@@ -1,4 +1,5 @@
 /** Chinese messages of the headline: a short statement in the terms of Raft and etcd, and a second line that explains it. */
+
 import { durationText, unreachable } from '../../base/index.ts';
 import type {
   ClientOperation,
@@ -13,6 +14,7 @@ import type {
 import type { headline as english } from '../en/headline.ts';
 import { machineReason } from './headlineMachines.ts';
 import { messageActions } from './messageActions.ts';
+import { describeRequest } from './requestStates.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
 
@@ -166,16 +168,8 @@ function why(reason: Rationale): string {
       return `客户端已把请求发往 ${reason.member}。`;
     case 'forwarded':
       return `${reason.member} 不是 Leader，把请求转发给 ${reason.leader}。`;
-    case 'cannotForward':
-      return `${reason.member} 与 ${reason.leader} 之间的链路已断开，请求无法完成。`;
-    case 'forwardLost':
-      return `${reason.member} 转发的请求在途中丢失，不会重发。`;
-    case 'notConnected':
-      return reason.isCutOff ? '客户端与所有节点的网络都已断开。' : '客户端正在等待重连。';
-    case 'notRunning':
-      return `${reason.member} ${reason.isPaused ? '已暂停' : '没在运行'}，无法响应。`;
-    case 'knowsNoLeader':
-      return `${reason.member} 不知道谁是 Leader，请求只能先等着。`;
+    case 'request':
+      return describeRequest(reason.state);
     case 'counting':
       return `多数派落盘后才能提交。${acks(reason)}`;
     case 'readChecks':

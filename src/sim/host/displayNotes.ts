@@ -87,6 +87,13 @@ export function noteOf(entry: Entry): EntryNote {
   }
 }
 
+/** The `requestId` of an entry's note, without decoding its key and value as text. */
+export function requestIdOf(entry: Entry): string {
+  const { type, data } = entry;
+  if (type !== 'EntryNormal' || !data) return noteOf(entry).requestId;
+  return (decodeClusterCommand(data) ?? decodeCommand(data)).requestId;
+}
+
 /** Summarizes a configuration change as its type and the member's id in hex. */
 function noteOfChange(entry: Entry): EntryNote {
   const { term, index } = entry;

@@ -4,6 +4,7 @@ import { diskSynced, diskWrite } from '../environment/disk.ts';
 import type { ChangeNote, Delivery, HostResult, TimedOutput } from '../host/index.ts';
 import { makeRow, ROW_KIND, STOP_REASONS, type StopReason } from '../run/trace.ts';
 import { noteChange, noteSync } from '../unsafe/crashDamage.ts';
+import { recordPhase } from './callPhases.ts';
 import { notifyClient, ownerOf } from './clients.ts';
 import { settleConnections } from './connections.ts';
 import { updateMembership } from './memberSlots.ts';
@@ -62,7 +63,10 @@ function isQueued(delivery: Delivery): delivery is Queued {
 function commit(kernel: Kernel, member: KernelMember, result: HostResult): void {
   member.nextLocal = result.nextLocal;
   for (const { sequence, row } of result.rows) addRow(kernel, member.ordinal, sequence, row);
-  for (const timed of result.outputs) commitOutput(kernel, member, timed);
+  for (const timed of result.outputs) {
+    commitOutput(kernel, member, timed);
+    recordPhase(kernel, member.ordinal, timed);
+  }
   for (const { term, index, kind, key, value, requestId } of result.notes) {
     const call = kernel.calls.get(requestId as Id64) ?? 0; // '' is not an id and matches nothing
     kernel.calls.delete(requestId as Id64);
@@ -144,6 +148,8 @@ function commitOutput(kernel: Kernel, member: KernelMember, { time, sequence, ou
       return;
     }
     case 'applied': // already covered by rows
+    case 'waiting':
+    case 'proposalDropped':
     case 'exit':
     case 'log':
       return;

@@ -7,9 +7,11 @@
  * of a stream).
  */
 import {
+  CALL_PHASES,
   type MessageFaultEffect,
   messageFaultEffect,
   REPEATED_ROW,
+  type RecordedPhase,
   ROLE_CODE,
   ROW_KIND,
   type Row,
@@ -82,6 +84,9 @@ export const MessageFaultRow = {
 
 /** A request of client `a` to member `b`. For `index`, see `encodeWorkloadRequest`. */
 export const CallRow = { arrivesAt: (row: Row): number => row.time + row.r };
+
+/** The phase of a call at member `a`. `index`: the read index to apply. 'forwarded' follows the send row of its message. */
+export const PhaseRow = { phase: (row: Row): RecordedPhase => CALL_PHASES[row.p] ?? 'ready' };
 
 /** The response of member `b` to client `a`. */
 export const AnswerRow = {

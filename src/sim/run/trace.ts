@@ -31,6 +31,7 @@ export const ROW_KIND = {
   compact: 22,
   config: 23,
   refusal: 24,
+  phase: 25,
   copy: 30,
   messageFault: 31,
   wipe: 33,
@@ -100,6 +101,13 @@ export const MESSAGE_CODE = {
  * - laterTerm: it is in `term`, and the candidate campaigns for `candidateTerm`
  */
 export const REFUSAL_CODE = { newerLog: 1, voted: 2, hearsLeader: 3, laterTerm: 4 } as const;
+
+/**
+ * `p` of a phase row, by position: how far a call has come at a member. The first four are what it waits for. Like refusal rows, these
+ * are outside the trace digest and the row budget. A workload's calls have none.
+ */
+export const CALL_PHASES = ['ready', 'leader', 'readIndex', 'apply', 'proposed', 'forwarded', 'dropped'] as const;
+export type RecordedPhase = (typeof CALL_PHASES)[number];
 
 /**
  * `p` of a messageFault row: what a user's action did to a message. The row follows the message's send or copy row, and overrides
@@ -260,7 +268,7 @@ function isRepeated({ kind, ref }: Row): boolean {
 
 /** Hashes one row. Explanatory and repeated rows are skipped, so that the digest depends on the run alone. */
 export function hashRow(trace: TraceHash, row: Row): void {
-  if (row.kind === ROW_KIND.refusal || isRepeated(row)) return;
+  if (row.kind === ROW_KIND.refusal || row.kind === ROW_KIND.phase || isRepeated(row)) return;
   const { hash } = trace;
   hashNumber(hash, row.time);
   hashNumber(hash, row.kind | (row.a << 8) | (row.b << 16));
@@ -302,12 +310,12 @@ const DECISION_MESSAGES: readonly number[] = [
   MESSAGE_CODE.readIndexAnswer,
 ];
 
-/** Where a step ends: at a decision; at a decision or a heartbeat (for an idle cluster); or at any row. */
+/** Where a step ends: at a decision; at a decision or a heartbeat (for an idle cluster); or at any row but a phase row. */
 export type StopAt = 'decision' | 'heartbeat' | 'row';
 
 export function endsStep(row: Row, stop: StopAt): boolean {
   const isHeartbeat = row.kind === ROW_KIND.send && row.p === MESSAGE_CODE.heartbeat;
-  return stop === 'row' || (stop === 'heartbeat' && isHeartbeat) || isDecision(row);
+  return (stop === 'row' && row.kind !== ROW_KIND.phase) || (stop === 'heartbeat' && isHeartbeat) || isDecision(row);
 }
 
 /**

@@ -1,9 +1,10 @@
 /** Explains the progress of the latest client request, and of a new leader's no-op entry. */
 import { chunkAt } from '../../base/index.ts';
-import { fateOf, forwardingStateOf } from '../frame/entryFate.ts';
+import { fateOf } from '../frame/entryFate.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumHalves } from '../frame/membership.ts';
 import { hears, reaches } from '../frame/reachability.ts';
+import { requestStateOf } from '../frame/requestState.ts';
 import type { ClientOperation, ClusterActivity, Finding, Rationale } from './explanation.ts';
 import { explainTolerance } from './faultTolerance.ts';
 import { explainEffect, explainInternalWrite } from './storeChanges.ts';
@@ -13,13 +14,13 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
   const operation = call === undefined ? undefined : operationOf(call);
   if (call === undefined || operation === undefined) return undefined;
   const asked = frame.members[call.member - 1];
-  const name = asked?.name ?? '';
   if (call.state === 'ok' || call.answer !== undefined) {
     const isCommitted = call.index > 0 && fateOf(frame, call.term, call.index) === 'committed';
     const why = isCommitted ? (explainEffect(frame, call) ?? onMajority(frame, leader, call)) : explainTolerance(frame, leader);
     return { activity: answered(call, operation), why };
   }
-  if (frame.time < call.arrivesAt) return { activity: { type: 'asked', operation }, why: { type: 'sent', member: name } };
+  if (asked !== undefined && frame.time < call.arrivesAt)
+    return { activity: { type: 'asked', operation }, why: { type: 'sent', member: asked.name } };
   if (call.index > 0 && call.index <= leader.commitIndex && fateOf(frame, call.term, call.index) === 'committed') {
     return { activity: { type: 'committed', operation }, why: onMajority(frame, leader, call) };
   }
@@ -28,34 +29,20 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
     if (call.term < leader.term) return explainFirstEntry(frame, leader);
     return { activity: { type: 'replicating', operation }, why: { type: 'counting', ...acksOf(frame, leader, call.index) } };
   }
-  // A process that has booted since the request arrived does not have it.
-  if (asked === undefined || (call.index === 0 && asked.health === 'up' && asked.since > call.arrivesAt)) {
-    const isCutOff = frame.faults.isolatedClients.includes(call.client);
-    return { activity: { type: 'waits', operation }, why: { type: 'notConnected', isCutOff } };
-  }
-  if (asked.health !== 'up')
-    return {
-      activity: { type: 'waits', operation },
-      why: { type: 'notRunning', member: name, ...(asked.health === 'paused' && { isPaused: true }) },
-    };
-  if (call.index > 0) {
-    // A leader that has since been deposed appended the entry, and no member forwards the request again.
-    return {
-      activity: { type: 'waits', operation },
-      why: { type: 'neverCommitted', leader: leader.name, index: call.index, term: call.term },
-    };
-  }
-  const isLost = call.kind !== 'get' && forwardingStateOf(frame, asked, call) === 'lost';
-  if (isLost && (asked.leader !== leader.ordinal || reaches(frame, asked, leader)))
-    return { activity: { type: 'waits', operation }, why: { type: 'forwardLost', member: name } };
-  if (asked.leader === 0) return { activity: { type: 'waits', operation }, why: { type: 'knowsNoLeader', member: name } };
-  if (!reaches(frame, asked, leader)) {
-    return { activity: { type: 'waits', operation }, why: { type: 'cannotForward', member: name, leader: leader.name } };
-  }
-  if (operation === 'read') return { activity: { type: 'confirmingRead' }, why: { type: 'readChecks', leader: leader.name } };
-  if (asked !== leader)
-    return { activity: { type: 'asked', operation }, why: { type: 'forwarded', member: name, leader: leader.name } };
-  return { activity: { type: 'waits', operation }, why: explainTolerance(frame, leader) };
+  const state = requestStateOf(frame, call);
+  const waits = { type: 'waits', operation } as const;
+  if (state === undefined) return { activity: waits, why: explainTolerance(frame, leader) };
+  // A leader that has since been deposed appended the entry, and no member forwards the request again.
+  if (state.type === 'appended')
+    return { activity: waits, why: { type: 'neverCommitted', leader: leader.name, index: call.index, term: call.term } };
+  if (state.type === 'forwarded' && state.status === 'inFlight' && state.to === leader.name)
+    return { activity: { type: 'asked', operation }, why: { type: 'forwarded', member: state.member, leader: leader.name } };
+  if (state.type !== 'readIndex') return { activity: waits, why: { type: 'request', state } };
+  const isConfirming = state.leader === leader.name && asked !== undefined && reaches(frame, asked, leader);
+  return {
+    activity: { type: 'confirmingRead' },
+    why: isConfirming ? { type: 'readChecks', leader: leader.name } : { type: 'request', state },
+  };
 }
 
 /** The latest write, for a moment after it has completed, if it was a txn, a compaction or a lease expiry. */

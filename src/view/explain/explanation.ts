@@ -6,6 +6,7 @@
 import type { MessageRule, UnsafeSwitch } from '../../sim/index.ts';
 import type { Alarm } from '../frame/alarms.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
+import type { RequestState } from '../frame/requestState.ts';
 import type { SafetyBreach } from '../frame/safetyBreach.ts';
 
 export type ClientOperation = 'put' | 'delete' | 'read' | 'txn' | 'compaction';
@@ -180,16 +181,8 @@ export type Rationale =
   | { readonly type: 'sent'; readonly member: string }
   /** A follower forwards the request to the leader. */
   | { readonly type: 'forwarded'; readonly member: string; readonly leader: string }
-  /** The follower cannot forward it, because the link is cut. */
-  | { readonly type: 'cannotForward'; readonly member: string; readonly leader: string }
-  /** The forwarded request never reached a leader. */
-  | { readonly type: 'forwardLost'; readonly member: string }
-  /** The member that was contacted is not running. */
-  | { readonly type: 'notRunning'; readonly member: string; readonly isPaused?: true }
-  /** No member has the request. */
-  | { readonly type: 'notConnected'; readonly isCutOff: boolean }
-  /** The member that was contacted knows no leader. */
-  | { readonly type: 'knowsNoLeader'; readonly member: string }
+  /** Where a request waits. */
+  | { readonly type: 'request'; readonly state: RequestState }
   | { readonly type: 'counting'; readonly leader: string; readonly counted: number; readonly needed: number }
   | { readonly type: 'readChecks'; readonly leader: string }
   /**

@@ -7,7 +7,7 @@ import type { Explanation, Finding, Rationale } from './explanation.ts';
 /** Reasons that count running or reachable members, and would misreport a blocked member as down or cut off. */
 const COUNTING_MEMBERS: readonly Rationale['type'][] = ['tooFew', 'hearsNoQuorum', 'faultTolerance'];
 /** Steps of a request that its member or the leader cannot take during an fsync. */
-const REQUEST_STEPS: readonly Rationale['type'][] = ['onMajority', 'forwarded', 'forwardLost', 'readChecks', 'notRunning'];
+const REQUEST_STEPS: readonly Rationale['type'][] = ['onMajority', 'forwarded', 'readChecks', 'request'];
 
 /** Names the fsync where it is the real reason. */
 export function withDiskReason(frame: Frame, explanation: Explanation): Explanation {

@@ -26,6 +26,7 @@ export function beginCall(
     sentAt: time,
     arrivesAt: time,
     answer: undefined,
+    phase: { type: 'notConnected' },
     index: 0,
     term: 0,
     state: 'open',
@@ -40,7 +41,7 @@ export function linkCalls(fold: Fold, row: Row, context: FoldContext): void {
     const text = entryText(context.texts, row.term, index);
     const call = text?.call ?? 0;
     if (text?.kind === 'put' && call > 0 && !isWorkloadCall(call)) fold.lastPutKey = text.key;
-    if (call > 0) updateCall(fold, call, { index, term: row.term });
+    if (call > 0) updateCall(fold, call, { index, term: row.term, phase: { type: 'appended', leader: row.a } });
   }
 }
 

@@ -2,6 +2,7 @@
 import { isLossEffect, MESSAGE_CODE, MessageFaultRow, type Row, rulesAfterDropNext, SendRow } from '../../sim/index.ts';
 import { progressOf } from '../frame/flightProgress.ts';
 import type { Flight, FlightKind } from '../frame/frame.ts';
+import { loseForwarded } from './callPhases.ts';
 import type { Fold, FoldContext } from './state.ts';
 
 /** How long a lost message stays visible, virtual µs. */
@@ -27,6 +28,7 @@ export function foldMessageFault(fold: Fold, row: Row, { actions }: FoldContext)
   const action = actions.get(MessageFaultRow.order(row));
   if (action?.type === 'dropNext')
     fold.faults = { ...fold.faults, rules: rulesAfterDropNext(fold.faults.rules, action.message, a, b) };
+  if (isLossEffect(fault)) loseForwarded(fold, ref);
   const flight = fold.flights.get(ref);
   if (flight === undefined || fault === 'absent') return;
   const start = progressOf(flight, time);

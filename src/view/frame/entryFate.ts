@@ -5,7 +5,6 @@
 import { type Chunks, chunkPush } from '../../base/index.ts';
 import type { CallFrame, Flight, Frame, MemberFrame } from './frame.ts';
 import { hasNewerLog, logEnd, logTerm } from './lookup.ts';
-import { isInFaultySync } from './machineSelectors.ts';
 import { votersOf } from './membership.ts';
 import { hasQuorum } from './quorum.ts';
 import { leaderWithQuorum } from './reachability.ts';
@@ -73,31 +72,6 @@ export function finalFateOf(frame: Frame, term: number, index: number): 'committ
 /** Whether a call's entry can no longer be committed. */
 export function isDoomed(frame: Frame, { term, index }: Pick<CallFrame, 'term' | 'index'>): boolean {
   return index > 0 && ['replaced', 'lost'].includes(fateOf(frame, term, index));
-}
-
-/**
- * The state of a write that no leader has received: not forwarded yet ('ahead'), in flight, or lost, after which it is never
- * resent. Valid only for the latest request that the member received.
- */
-export function forwardingStateOf(
-  frame: Frame,
-  { lastForwarded }: MemberFrame,
-  { arrivesAt }: CallFrame,
-): 'ahead' | 'inFlight' | 'lost' {
-  if (lastForwarded === undefined || lastForwarded.sentAt < arrivesAt) return 'ahead';
-  const flight = frame.flights.find(({ id }) => id === lastForwarded.id);
-  const isLost =
-    flight === undefined
-      ? frame.time > lastForwarded.arrivesAt && !mayStillForward(frame, lastForwarded.to)
-      : flight.lostAt !== undefined;
-  return isLost ? 'lost' : 'inFlight';
-}
-
-/** Whether a member that was sent a proposal may still have it queued, or has forwarded it because it no longer leads. */
-function mayStillForward(frame: Frame, ordinal: number): boolean {
-  const member = frame.members[ordinal - 1];
-  if (frame.faults.paused.includes(ordinal) || (member !== undefined && isInFaultySync(frame, member))) return true;
-  return frame.flights.some(({ kind, from, lostAt }) => kind === 'forward' && from === ordinal && lostAt === undefined);
 }
 
 /**

@@ -3,10 +3,15 @@ import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
 import { stuckCall } from './blocked.ts';
 import type { QuorumStatusData } from './types.ts';
 
-/** Infers the read's phase from the messages in flight. A serializable read is answered immediately and never appears here. */
+/** The step of the ReadIndex round that is in flight, for a read whose member has asked `leader`. */
 export function readIndexStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
   const call = frame.calls.find(
-    (each) => each.kind === 'get' && each.state === 'open' && each.answer === undefined && each.arrivesAt <= frame.time,
+    ({ kind, state, answer, phase, member }) =>
+      kind === 'get' &&
+      state === 'open' &&
+      answer === undefined &&
+      phase.type === 'readIndex' &&
+      frame.members[member - 1]?.leader === leader.ordinal,
   );
   if (call === undefined) return undefined;
   const isInFlight = (matches: (flight: Flight) => boolean) =>

@@ -30,6 +30,7 @@ const RETRY_TIME = 500_000;
 /** Queues a linearizable read. All queued reads share the next ReadIndex round. */
 export function beginRead(member: Member, read: PendingRead): void {
   member.reads.waiting.push(read);
+  if (read.call > 0) member.outputs.push({ type: 'waiting', call: read.call, for: 'readIndex' });
   startRound(member);
 }
 
@@ -134,6 +135,9 @@ export function onReadState(member: Member, state: ReadState): void {
     ...member.reads.confirmed,
     { index: state.index, startedAt: round.startedAt, confirmedAt: member.now, reads: round.reads },
   ];
+  if (state.index > member.appliedIndex)
+    for (const { call } of round.reads)
+      if (call > 0) member.outputs.push({ type: 'waiting', call, for: 'apply', index: state.index });
   releaseReads(member);
   startRound(member);
 }

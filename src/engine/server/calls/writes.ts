@@ -8,7 +8,7 @@ import { propose, proposeConfChange } from '../../raft/index.ts';
 import type { ApiErrorCode } from '../api/errors.ts';
 import { ANONYMOUS, type AuthInfo, type LoggedRequest, type LoggedResponse } from '../codec/loggedRequests.ts';
 import { encodeCommand } from '../codec/requestCodec.ts';
-import { type InternalRequest, isInternalRequest, type PendingWrite } from '../localState/writeState.ts';
+import { type InternalRequest, isInternalRequest, type PendingWrite, type WaitingProposal } from '../localState/writeState.ts';
 import { requestTimeout, timeoutReason } from '../peers/timeouts.ts';
 import type { CallId } from '../process/inputsAndOutputs.ts';
 import { maxRequestBytes } from '../process/serverFlags.ts';
@@ -66,8 +66,7 @@ function enqueueWrite(
   if (data.length > maxRequestBytes(member.config.options)) return fail('requestTooLarge');
   const write: PendingWrite = { requestId, call, request, startedAt: member.now, ...extra };
   member.writes.pending.set(requestId, write);
-  member.writes.waitingProposals = [...member.writes.waitingProposals, { requestId, call, data }];
-  proposeWaiting(member);
+  queueProposal(member, { requestId, call, data });
   if (member.config.serverRules.mayAnswerWrite({ applied: false, isLeader: member.raft.role === 'StateLeader' }))
     answerEarly(member, write);
   return ok(requestId);
@@ -90,6 +89,13 @@ function answerEarly(member: Member, { requestId, request }: PendingWrite): void
   const header = { ...headerOf(member), revision: currentRevision(member.kv) + 1 };
   if (request.type === 'put') answerWrite(member, requestId, { type: 'put', header, prevKv: undefined });
   else if (request.type === 'deleteRange') answerWrite(member, requestId, { type: 'deleteRange', header, deleted: 0, prevKvs: [] });
+}
+
+/** Proposes now, or as soon as this member knows a leader. */
+export function queueProposal(member: Member, proposal: WaitingProposal): void {
+  member.writes.waitingProposals = [...member.writes.waitingProposals, proposal];
+  if (member.raft.lead !== ZERO_ID) proposeWaiting(member);
+  else if (proposal.call > 0) member.outputs.push({ type: 'waiting', call: proposal.call, for: 'leader' });
 }
 
 /** Hands waiting proposals to Raft once a leader is known. */

@@ -6,7 +6,7 @@ import { assert, byText, formatHex, type Id64, ZERO_ID } from '../../../base/ind
 import { type ConfChange, type ConfChangeType, type ConfChangeV1, progressViews, transferLeader } from '../../raft/index.ts';
 import type { ApiError, ApiErrorCode } from '../api/errors.ts';
 import type { MemberInfo, MemberReplaceRequest } from '../api/index.ts';
-import { proposeWaiting } from '../calls/writes.ts';
+import { queueProposal } from '../calls/writes.ts';
 import type { MembershipChangeRequest, PendingConfiguration, PendingLeaderTransfer } from '../localState/clusterChangeState.ts';
 import { addCount } from '../localState/labelledMetrics.ts';
 import { idField, memberIdFields, writeServerLine } from '../logging/logger.ts';
@@ -352,8 +352,7 @@ export function proposeChange(member: Member, pending: PendingConfiguration, cha
   const { requestId, call, requester } = pending;
   member.changes.configurations.set(requestId, pending);
   const own = requester === undefined ? call : 0;
-  member.writes.waitingProposals = [...member.writes.waitingProposals, { requestId, call: own, data: '', change }];
-  proposeWaiting(member);
+  queueProposal(member, { requestId, call: own, data: '', change });
 }
 
 /** Derives the id of a new member from its peer URLs and the current time. */

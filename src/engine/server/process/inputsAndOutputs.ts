@@ -124,6 +124,15 @@ export type MemberOutput =
   | { readonly type: 'stream'; readonly call: CallId; readonly response: StreamResponse }
   /** A call was proposed to the local Raft, which may forward it to the leader. Its entry will carry this request id. */
   | { readonly type: 'proposed'; readonly call: CallId; readonly requestId: Id64 }
+  /** A call waits: until this member is ready for it, knows a leader, has a read index, or has applied the read index `index`. */
+  | {
+      readonly type: 'waiting';
+      readonly call: CallId;
+      readonly for: 'ready' | 'leader' | 'readIndex' | 'apply';
+      readonly index?: LogIndex;
+    }
+  /** A proposal that a peer has forwarded was neither appended nor forwarded again. */
+  | { readonly type: 'proposalDropped'; readonly message: Message }
   /** An applied entry advanced the store to `revision`. A deletion has version 0. */
   | { readonly type: 'applied'; readonly index: LogIndex; readonly revision: number; readonly changes: readonly KeyValue[] }
   /** The members as they are after `index` was applied. */

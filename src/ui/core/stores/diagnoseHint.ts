@@ -10,19 +10,14 @@ import {
   type WriteOutcome,
 } from '../../../console/index.ts';
 import {
-  type CallFrame,
   diagnoseMember,
   type Frame,
-  fateOf,
   finalFateOf,
-  forwardingStateOf,
-  isDoomed,
-  isInFaultySync,
-  isPaused,
   isPresent,
   nextSpaceRecoveryStep,
   type SpaceRecoveryStep,
   unreachableVoters,
+  writeOutcomeOf,
 } from '../../../view/index.ts';
 
 /** @param own the address that localhost resolves to @param client the client that sent the request */
@@ -71,24 +66,8 @@ function outcomeFor(frame: Frame, client: number): { readonly outcome?: WriteOut
   const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch');
   // A request of an isolated client may never have been sent, so the latest one in the frame need not be the one that failed.
   if (call === undefined || frame.faults.isolatedClients.includes(client)) return {};
-  const outcome = outcomeOf(frame, call);
+  const outcome = writeOutcomeOf(frame, call);
   return outcome === 'open' ? { outcome, open: { call: call.id } } : { outcome };
-}
-
-function outcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
-  if (call.kind === 'get' || call.kind === 'memberList') return 'none';
-  if (call.index === 0) {
-    const asked = frame.members[call.member - 1];
-    const forwarding = asked === undefined ? 'ahead' : forwardingStateOf(frame, asked, call);
-    // A paused leader reads the forwarded proposal as soon as it resumes.
-    if (forwarding === 'inFlight' || (forwarding === 'lost' && isPaused(frame, asked?.leader ?? 0))) return 'open';
-    // A member that is in an fsync forwards the proposal afterwards.
-    if (asked !== undefined && isInFaultySync(frame, asked)) return 'open';
-    // A member that never received it wrote nothing; a proposal that waits for a leader is dropped when its client gives up.
-    return asked?.health === 'up' ? 'lost' : 'none';
-  }
-  if (isDoomed(frame, call)) return 'lost';
-  return fateOf(frame, call.term, call.index) === 'committed' ? 'committed' : 'open';
 }
 
 /** The next step needed to free enough space for this client's write. */

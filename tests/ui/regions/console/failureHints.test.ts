@@ -174,22 +174,14 @@ it('a write whose leader crashed is not lost while a message still carries it', 
   expect(hintText([flightOf({ index: 3 })])).toMatch(/The write is lost and will never commit\.$/);
 });
 
-it('a write forwarded to a paused leader is not lost, since the leader reads it on resuming', () => {
-  const [first, ...others] = quietFrame(3, 2).members;
-  if (first === undefined) throw new Error('there are three members');
-  const members = [{ ...first, lastForwarded: { id: 9, to: 2, sentAt: 0, arrivesAt: 10_000 } }, ...others];
-  const frame = frameOf(members, { calls: [callOf(1)], time: 300_000 });
-  const hintText = (paused: number) =>
-    format(
-      diagnoseHint(
-        { ...frame, faults: { ...frame.faults, paused: [paused] } },
-        { code: 'refused', error: 'timeout' },
-        undefined,
-        1,
-      ),
-    );
-  expect(hintText(2)).toMatch(/The outcome of the write was unknown at that point\.$/);
-  expect(hintText(3)).toMatch(/The write is lost and will never commit\.$/);
+it('a forwarded write is lost only once its message is lost or dropped', () => {
+  const hintText = (type: 'forwarded' | 'lost' | 'dropped') => {
+    const calls = [callOf(1, { phase: { type, from: 1, to: 2, flight: 9 } })];
+    return format(diagnoseHint(quietFrame(3, 2, { calls }), { code: 'refused', error: 'timeout' }, undefined, 1));
+  };
+  expect(hintText('forwarded')).toMatch(/The outcome of the write was unknown at that point\.$/);
+  expect(hintText('lost')).toMatch(/The write is lost and will never commit\.$/);
+  expect(hintText('dropped')).toMatch(/The write is lost and will never commit\.$/);
 });
 
 it('after a partition, suggests healing the partition rather than one of its links', async () => {

@@ -184,6 +184,7 @@ describe('a call', () => {
     term: 0,
     state: 'open',
     endedAt: 0,
+    phase: { type: 'sent' },
     deadline: 0,
   };
   const path = callPath(layout, 1);

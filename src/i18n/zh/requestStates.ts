@@ -1,0 +1,39 @@
+/** Chinese sentences that say where a request without a response is. */
+import type { RequestState } from '../../view/explainHeadline.ts';
+
+export function describeRequest(state: RequestState, isPast = false): string {
+  const then = isPast ? '当时 ' : '';
+  switch (state.type) {
+    case 'notConnected':
+      return `${then.trim()}${state.isCutOff ? '客户端与所有节点的网络都已断开' : '客户端正在等待重连'}。`;
+    case 'notRunning':
+      return `${then}${state.member} ${state.isPaused ? '已暂停' : '未运行'}${isPast ? '' : '，无法响应'}。`;
+    case 'notReady':
+      return `${then}${state.member} 尚未就绪：还没应用自己的节点信息日志或客户端的登录。`;
+    case 'noLeader':
+      return `${then}${state.member} 不知道谁是 Leader，请求只能先等着。`;
+    case 'proposed':
+      return `${then}${state.member} 在等 fsync，还没转发请求。`;
+    case 'forwarded': {
+      const ending = {
+        inFlight: `，消息${then.trim()}还在路上`,
+        held: '，但消息被网络扣留',
+        lost: '，但消息在途中丢失，不会重发',
+        dropped: `，但被 ${state.to} 丢弃，不会重发`,
+        paused: `，但${then || ' '}${state.to} 已暂停；${state.member} 不会重发`,
+        unread: `，${then}${state.to} 还没处理`,
+      };
+      return `${state.member} 已把请求转发给 ${state.to}${ending[state.status]}。`;
+    }
+    case 'appended':
+      return `${state.member === state.leader ? '' : `${state.member} 转发了这次写入。`}${state.leader} 当时是 Leader，已把写入追加到日志，但没有得到多数派确认。`;
+    case 'committed':
+      return `${then.trim()}日志 ${state.index} 已提交，但 ${state.member} 只应用到 ${state.applied}。`;
+    case 'readIndex':
+      return state.member === state.leader
+        ? `${then.trim()}多数派还没确认 ${state.leader} 仍是 Leader。`
+        : `${then}${state.member} 还没收到 ${state.leader} 的 ReadIndex 响应。`;
+    case 'readApply':
+      return `${then}ReadIndex 已完成，读请求在等 ${state.member} 应用日志 ${state.index}（只应用到 ${state.applied}）。`;
+  }
+}

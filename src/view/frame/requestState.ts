@@ -1,0 +1,107 @@
+/** Where a request without a response is, and what has become of a write. Both are read from its recorded phase. */
+import { unreachable } from '../../base/index.ts';
+import { fateOf, isDoomed } from './entryFate.ts';
+import type { CallFrame, Frame, MemberFrame } from './frame.ts';
+
+/** Members are identified by name. `member` is the one that the client has asked, unless stated otherwise. */
+export type RequestState =
+  /** No member has it. `isCutOff`: its client is isolated. */
+  | { readonly type: 'notConnected'; readonly isCutOff: boolean }
+  | { readonly type: 'notRunning'; readonly member: string; readonly isPaused: boolean }
+  /** The member has not finished starting; knows no leader; or forwards it after the fsync in progress. */
+  | { readonly type: 'notReady' | 'noLeader' | 'proposed'; readonly member: string }
+  /** `member` sent the latest message that carried it. 'paused' and 'unread': it has arrived, and `to` has not acted on it. */
+  | {
+      readonly type: 'forwarded';
+      readonly member: string;
+      readonly to: string;
+      readonly status: 'inFlight' | 'held' | 'lost' | 'dropped' | 'paused' | 'unread';
+    }
+  /** `leader` has appended it, and it is not committed. */
+  | { readonly type: 'appended'; readonly member: string; readonly leader: string }
+  /** The member has not applied the write's committed entry, or the index that ReadIndex gave the read. */
+  | { readonly type: 'committed' | 'readApply'; readonly member: string; readonly index: number; readonly applied: number }
+  | { readonly type: 'readIndex'; readonly member: string; readonly leader: string };
+
+/** Undefined if the request is on its way, or its member serves it without Raft. */
+export function requestStateOf(frame: Frame, call: CallFrame): RequestState | undefined {
+  const { phase } = call;
+  const asked = frame.members[call.member - 1];
+  const isCutOff = frame.faults.isolatedClients.includes(call.client);
+  if (asked === undefined || isCutOff) return { type: 'notConnected', isCutOff };
+  const { name: member, appliedIndex: applied } = asked;
+  const isPaused = frame.faults.paused.includes(asked.ordinal);
+  if (isPaused || hasStopped(asked)) return { type: 'notRunning', member, isPaused };
+  const nameOf = (ordinal: number) => frame.members[ordinal - 1]?.name ?? '';
+  // A process that has booted since the request arrived does not have it.
+  if (asked.since > call.arrivesAt && call.index === 0) return { type: 'notConnected', isCutOff };
+  switch (phase.type) {
+    case 'notConnected':
+      return { type: 'notConnected', isCutOff };
+    case 'sent':
+      return undefined;
+    case 'ready':
+      return { type: 'notReady', member };
+    case 'leader':
+      return { type: 'noLeader', member };
+    case 'proposed':
+      // A leader ignores a membership change without a trace.
+      return asked.role === 'leader' ? undefined : { type: 'proposed', member };
+    case 'forwarded':
+    case 'lost':
+    case 'dropped': {
+      const status = phase.type === 'forwarded' ? deliveryOf(frame, phase) : phase.type;
+      return { type: 'forwarded', member: nameOf(phase.from), to: nameOf(phase.to), status };
+    }
+    case 'appended':
+      if (fateOf(frame, call.term, call.index) !== 'committed') return { type: 'appended', member, leader: nameOf(phase.leader) };
+      return applied < call.index ? { type: 'committed', member, index: call.index, applied } : undefined;
+    case 'readIndex':
+      return asked.leader === 0 ? { type: 'noLeader', member } : { type: 'readIndex', member, leader: nameOf(asked.leader) };
+    case 'apply':
+      return applied < phase.index ? { type: 'readApply', member, index: phase.index, applied } : undefined;
+    default:
+      return unreachable(phase);
+  }
+}
+
+function deliveryOf(frame: Frame, { to, flight }: { readonly to: number; readonly flight: number }) {
+  const message = frame.flights.find(({ id }) => id === flight);
+  if (message !== undefined) return message.arrivesAt === Number.POSITIVE_INFINITY ? 'held' : 'inFlight';
+  return frame.faults.paused.includes(to) ? 'paused' : 'unread';
+}
+
+function hasStopped({ health }: MemberFrame): boolean {
+  return health === 'stopped' || health === 'threw';
+}
+
+/** The state of a write when its client stops waiting; `none` if it is not a write, or if no member has read it. */
+export type WriteOutcome = 'committed' | 'lost' | 'open' | 'none';
+
+export function writeOutcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
+  if (call.index > 0) {
+    if (isDoomed(frame, call)) return 'lost';
+    return fateOf(frame, call.term, call.index) === 'committed' ? 'committed' : 'open';
+  }
+  const asked = frame.members[call.member - 1];
+  if (asked === undefined || call.kind === 'get' || call.kind === 'memberList') return 'none';
+  const isGone = hasStopped(asked) || asked.since > call.arrivesAt;
+  switch (call.phase.type) {
+    case 'sent':
+      return isGone || call.kind === 'other' ? 'none' : 'open';
+    case 'ready':
+    case 'leader':
+      // It is discarded when the client's cancellation arrives, but a paused member reads earlier messages first.
+      return frame.faults.paused.includes(asked.ordinal) ? 'open' : 'lost';
+    case 'proposed':
+      return isGone ? 'lost' : 'open';
+    case 'forwarded':
+      return 'open';
+    case 'lost':
+    case 'dropped':
+      // The network may have made a copy.
+      return frame.flights.some(({ kind, fault }) => kind === 'forward' && fault === 'duplicated') ? 'open' : 'lost';
+    default:
+      return 'none';
+  }
+}
