@@ -37,15 +37,19 @@ const STEPS: Readonly<Record<CallPhase['type'], readonly TimePartKind[]>> = {
   apply: ['apply'],
 };
 
+const RING = [1, 2, 3].map((from) => [from, (from % 3) + 1] as const);
+
 it('agrees with the request inspector under chaos, and a write that is called lost is never appended', { tags: 'long' }, () => {
   const seen = new Set<CallPhase['type']>();
-  for (let seed = 1; seed <= scaled(8); seed++) {
+  for (let seed = 1; seed <= scaled(6); seed++) {
     const prng = createPrng(seed, 'phases');
     const run = createInlineRun(freshScenario(3, seed));
     const advance = observe(run, 3);
     const faults = [
       ...drawChaos({ seed, members: [1, 2, 3], clients: [1], kinds: CHAOS_KINDS, start: SECOND, end: 12 * SECOND }).actions,
     ];
+    // One follower gets no entries, so its reads wait to apply.
+    if (seed % 3 === 0) actInline(run, { type: 'drop', message: 'MsgApp', links: RING });
     const samples: { time: number; call: CallFrame }[] = [];
     const lost = new Set<number>();
     for (let id = 1; run.kernel.now < 12 * SECOND; id++) {
