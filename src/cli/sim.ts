@@ -4,10 +4,12 @@ import { isChildProcess } from './shared/childProcesses.ts';
 import { invocationOf } from './shared/installation.ts';
 import { type ParsedArgs, runCommand, UsageError } from './shared/parseArguments.ts';
 import { checkRunFile } from './sim/checkRunFile.ts';
+import { checkSeed } from './sim/claims/checkSeed.ts';
+import { checkClaimsAndPrint, readClaimsConfig } from './sim/claims/claimsCommand.ts';
 import { violationLines } from './sim/describeViolation.ts';
 import { MAX_LISTED_RUNS, readSimConfig, SIM_OPTIONS, type SimConfig } from './sim/parseSimArguments.ts';
 import { FAULT_KINDS } from './sim/randomPlan.ts';
-import type { RunResult } from './sim/runSeed.ts';
+import { type RunResult, runSeed } from './sim/runSeed.ts';
 import { runSeeds, serveSeeds } from './sim/runSeeds.ts';
 import { readSearchConfig, searchAndPrint, serveSearchTasks } from './sim/searchCommand.ts';
 
@@ -43,7 +45,13 @@ same counterexample. It takes --unsafe, --seed, --json, --jobs (default: one for
   --timeout T        real time after which the search ends, within 3 more seconds (default 120s)
   --out FILE         write the counterexample as a run file; nothing is written if none is found
 
-Exit code: 0 all invariants held, 1 one was violated, 2 invalid arguments, an invalid file or a run above --max-rows.
+With --claims, it tests the page's predictions and advice ("retry", "any 2 may fail", "cannot commit") on copies of random runs. The
+seed chooses the settings, faults and membership changes. It takes --seed, --seeds, --jobs, --json and these:
+
+  --claims           test about 20 claims for each seed: --claims --seeds 1..100
+  --out FILE         write the run up to the first false claim as a run file; nothing is written if none is false
+
+Exit code: 0 all invariants held, 1 one was violated or a claim was false, 2 invalid arguments, an invalid file or a run above --max-rows.
 `;
 
 const BATCH = 100;
@@ -73,6 +81,12 @@ const COUNT_LABELS: Readonly<Record<string, string>> = {
 process.exitCode = runCommand({ name: 'sim', help: HELP, known: SIM_OPTIONS }, process.argv.slice(2), main);
 
 function main(args: ParsedArgs): number {
+  if (args.flags.has('claims')) {
+    const claims = readClaimsConfig(args);
+    if (isChildProcess()) serveSeeds(checkSeed);
+    else void checkClaimsAndPrint(claims).then(setExitCode);
+    return 0;
+  }
   const path = args.values.get('run');
   if (path !== undefined) {
     const { exitCode, output } = checkRunFile(path, args);
@@ -91,7 +105,7 @@ function main(args: ParsedArgs): number {
     process.stdout.write(
       `${config.isJson ? JSON.stringify({ faults: FAULT_KINDS, unsafe: UNSAFE_SWITCHES }) : FAULT_KINDS.join('\n')}\n`,
     );
-  else if (isChildProcess()) serveSeeds(config);
+  else if (isChildProcess()) serveSeeds((seed) => runSeed(config, seed));
   else void runAndPrint(config).then(setExitCode);
   return 0;
 }
@@ -106,17 +120,21 @@ async function runAndPrint(config: SimConfig): Promise<number> {
   const isMany = last - first >= MAX_LISTED_RUNS;
   const results: RunResult[] = [];
   let batch: RunResult[] = [];
-  await runSeeds(config, (one) => {
-    const { seed } = one.report;
-    results.push(one);
-    batch.push(one);
-    if (config.isJson) return;
-    if (!isMany || one.report.violations.length > 0) print(one);
-    if (isMany && (seed % BATCH === 0 || seed === last)) {
-      process.stdout.write(`seeds ${batch[0]?.report.seed}..${seed}: ${formatCounts(sumOf(batch))}\n`);
-      batch = [];
-    }
-  });
+  await runSeeds(
+    config,
+    (seed, onProgress) => runSeed(config, seed, onProgress),
+    (one) => {
+      const { seed } = one.report;
+      results.push(one);
+      batch.push(one);
+      if (config.isJson) return;
+      if (!isMany || one.report.violations.length > 0) print(one);
+      if (isMany && (seed % BATCH === 0 || seed === last)) {
+        process.stdout.write(`seeds ${batch[0]?.report.seed}..${seed}: ${formatCounts(sumOf(batch))}\n`);
+        batch = [];
+      }
+    },
+  );
   if (!config.isJson && config.type === 'chaos') {
     const injected = sumOf(results, 'injected');
     process.stdout.write(`faults: ${CHAOS_KINDS.map((kind) => `${injected[kind] ?? 0} ${kind}`).join(', ')}\n`);

@@ -1,7 +1,7 @@
 export type { UnsafeSwitch } from '../sim/index.ts';
 export { checkAction } from './actionShape.ts';
 export { primedModelWith } from './compression/primingText.ts';
-export { runOfCounterexample } from './counterexampleRun.ts';
+export { runEndingAt, runOfCounterexample } from './counterexampleRun.ts';
 export { FAULT_NOTES, formatFaultHelp, nextFaultWords, readFaultCommand } from './faults/command.ts';
 export { type FaultContext, parseDuration } from './faults/row/operands.ts';
 export { FAULTS } from './faults/table.ts';

@@ -13,22 +13,25 @@ import {
 } from '../shared/parseArguments.ts';
 import { FAULT_KINDS, type FaultKind, type PlanOptions } from './randomPlan.ts';
 
-export type SimConfig = {
+export interface SeedOptions {
   /** Both included. */
   readonly seeds: { readonly first: number; readonly last: number };
   readonly isJson: boolean;
   /** Number of processes that run seeds. */
   readonly jobs: number;
-} & (
-  | { readonly type: 'plans'; readonly common: Omit<PlanOptions, 'seed'> }
-  /** The seed chooses the faults, and what is omitted here. */
-  | { readonly type: 'chaos'; readonly common: Omit<PlanOptions, 'seed' | 'faults' | 'members'> & { readonly members?: number } }
-  /** `members` undefined: chosen by the seed. */
-  | { readonly type: 'lives'; readonly members: number | undefined; readonly duration: SimTime }
-);
+}
+
+export type SimConfig = SeedOptions &
+  (
+    | { readonly type: 'plans'; readonly common: Omit<PlanOptions, 'seed'> }
+    /** The seed chooses the faults, and what is omitted here. */
+    | { readonly type: 'chaos'; readonly common: Omit<PlanOptions, 'seed' | 'faults' | 'members'> & { readonly members?: number } }
+    /** `members` undefined: chosen by the seed. */
+    | { readonly type: 'lives'; readonly members: number | undefined; readonly duration: SimTime }
+  );
 
 export const SIM_OPTIONS: KnownOptions = {
-  flags: ['json', 'help', 'lives', 'list', 'search'],
+  flags: ['json', 'help', 'lives', 'list', 'search', 'claims'],
   values: [
     'seed',
     'seeds',
@@ -52,13 +55,18 @@ export const MAX_LISTED_RUNS = 50;
 const MAX_DURATION = 3_600 * SECOND;
 
 /** Throws {@link UsageError}. */
-export function readSimConfig(args: ParsedArgs): SimConfig {
+export function readSeedOptions(args: ParsedArgs): SeedOptions {
   const [extra] = args.operands;
   if (extra !== undefined) throw new UsageError(`unexpected word ${extra}`);
   const seeds = seedsOf(args);
   const count = seeds.last - seeds.first + 1;
   const jobs = integerOption(args, 'jobs', count > MAX_LISTED_RUNS ? availableParallelism() : 1, 1, 1_024);
-  const shared = { seeds, isJson: args.flags.has('json'), jobs: Math.min(jobs, count) };
+  return { seeds, isJson: args.flags.has('json'), jobs: Math.min(jobs, count) };
+}
+
+/** Throws {@link UsageError}. */
+export function readSimConfig(args: ParsedArgs): SimConfig {
+  const shared = readSeedOptions(args);
   if (args.flags.has('lives')) {
     const drawn = ['faults', 'clients', 'rate', 'storage', 'quota', 'unsafe'].find((option) => args.values.has(option));
     if (drawn !== undefined) throw new UsageError(`--lives cannot be combined with --${drawn}`);

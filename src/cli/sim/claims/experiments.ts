@@ -1,0 +1,108 @@
+/** Tests a claim by experiment on forks of the run. It reads only the members and the clients' results, never the availability model. */
+import { type Prng, unreachable } from '../../../base/index.ts';
+import { raftLastIndex, raftTermAt } from '../../../engine/raft/index.ts';
+import type { Member } from '../../../engine/server/index.ts';
+import { type Fault, type InlineRun, ordinalsUpTo, plainPut, SECOND, shuffled } from '../../../sim/index.ts';
+import { type Claim, HORIZON } from '../../../view/index.ts';
+import { readOf } from '../randomPlan.ts';
+import { electionTimeoutOf, happens, type Trial } from './fork.ts';
+
+/** `faults`: those of the fork that contradicted the claim. `undecided`: a fork reached its row budget. */
+export type Verdict = { readonly type: 'true' | 'undecided' } | { readonly type: 'false'; readonly faults: readonly Fault[] };
+
+/** The most sets of crashed members that are tried for one claim. */
+const MAX_SUBSETS = 5;
+const REQUESTS = { write: plainPut('probe', '1'), read: readOf('probe', 0, false) };
+/** A request that is claimed to succeed has etcdctl's timeout. One that is claimed to fail may take all of the horizon. */
+const ETCDCTL_TIMEOUT = 5 * SECOND;
+
+export function testClaim(run: InlineRun, claim: Claim, prng: Prng): Verdict {
+  let verdict: Verdict = { type: 'true' };
+  const { trials, isExpected } = experimentOf(run, claim, prng);
+  for (const trial of trials) {
+    const result = happens(run, trial);
+    if (result === undefined) verdict = { type: 'undecided' };
+    else if (result !== isExpected) return { type: 'false', faults: trial.faults ?? [] };
+  }
+  return verdict;
+}
+
+/** The claim holds if the event of every trial happens, or, without `isExpected`, of none. */
+function experimentOf(
+  run: InlineRun,
+  claim: Claim,
+  prng: Prng,
+): { readonly trials: readonly Trial[]; readonly isExpected: boolean } {
+  const always = (...trials: Trial[]) => ({ trials, isExpected: true });
+  const never = (...trials: Trial[]) => ({ trials, isExpected: false });
+  const { kernel } = run;
+  const all = ordinalsUpTo(Math.max(...kernel.places.values()));
+  const horizon = HORIZON * electionTimeoutOf(kernel.scenario);
+  const puts = (members: readonly number[], timeout = ETCDCTL_TIMEOUT) => ({ request: REQUESTS.write, members, timeout });
+  switch (claim.type) {
+    case 'succeeds': {
+      const members = claim.member === undefined ? all : [claim.member];
+      const attempts = { ...puts(members), request: REQUESTS[claim.request], rounds: claim.isAtOnce ? 1 : HORIZON };
+      return always({ faults: claim.repairs, attempts, event: 'ok' });
+    }
+    case 'fails':
+      return never({ attempts: { request: REQUESTS[claim.request], members: [claim.member], timeout: horizon }, event: 'ok' });
+    case 'tolerates':
+      return always(
+        ...drawCrashes(prng, claim.members, claim.count).map((faults): Trial => ({ faults, attempts: puts(all), event: 'ok' })),
+      );
+    case 'critical':
+      return never(
+        ...drawCrashes(prng, claim.members, 1).map((faults) => ({
+          faults,
+          attempts: puts(all, horizon),
+          event: commitsNewEntry(run, all),
+        })),
+      );
+    case 'commits':
+      return always(
+        { attempts: puts(claim.members), event: 'ok' },
+        { attempts: puts(claim.members), event: commitsNewEntry(run, claim.members) },
+      );
+    case 'cannotCommit':
+      return never({ attempts: puts(claim.members, horizon), event: commitsNewEntry(run, claim.members) });
+    case 'cannotElect':
+      return never({
+        attempts: puts(claim.members, horizon),
+        event: (member, ordinal) =>
+          claim.members.includes(ordinal) && ![0, ledTerm(run.hosts.get(ordinal)?.member)].includes(ledTerm(member)),
+      });
+    case 'catchesUp':
+      return always({ event: ({ raft }, ordinal) => ordinal === claim.member && raft.log.committed >= claim.index });
+    case 'stepsDown':
+      return always({ event: (member, ordinal) => ordinal === claim.member && ledTerm(member) !== claim.term });
+    default:
+      return unreachable(claim);
+  }
+}
+
+/** 0 unless the member is a leader. */
+function ledTerm(member: Member | undefined): number {
+  return member?.raft.role === 'StateLeader' ? member.raft.term : 0;
+}
+
+/** Whether one of the members, as a leader, has committed an entry that it appended after the state of `before`. */
+function commitsNewEntry(before: InlineRun, members: readonly number[]): Trial['event'] {
+  return (member, ordinal) => {
+    const { raft } = member;
+    if (!members.includes(ordinal) || raftTermAt(raft, raft.log.committed) !== raft.term || ledTerm(member) === 0) return false;
+    const earlier = before.hosts.get(ordinal)?.member;
+    return earlier === undefined || ledTerm(earlier) !== raft.term || raft.log.committed > raftLastIndex(earlier.raft);
+  };
+}
+
+/** Crashes of different sets of `count` members: of all sets if they are few. */
+function drawCrashes(prng: Prng, members: readonly number[], count: number): readonly (readonly Fault[])[] {
+  const sets = Array.from({ length: 2 ** members.length }, (_, bits) => members.filter((_, i) => (bits >> i) & 1));
+  return shuffled(
+    prng,
+    sets.filter((set) => set.length === count),
+  )
+    .slice(0, MAX_SUBSETS)
+    .map((set) => set.map((member) => ({ type: 'crash', member })));
+}
