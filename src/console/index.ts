@@ -34,7 +34,7 @@ export type { FailedAttempt } from './program/clientRetryWarnings.ts';
 export { type CollectedRun, collectRun } from './program/collectOutput.ts';
 export type { ConsoleTarget, TargetCall, TargetHandle, TargetStream } from './program/consoleTarget.ts';
 export { defaultPut, defaultWatch, rangeRequest } from './program/defaultRequests.ts';
-export type { FaultResult, MemberUrls, OutcomeOf, Program, Reply, StreamEvent } from './program/effects.ts';
+export type { FaultResult, MemberUrls, OutcomeOf, Program, Reply, RestoreFlags, StreamEvent } from './program/effects.ts';
 export { diagnoseUnknownAddress, memberAt, withLocalhostAs, withoutBrackets } from './program/endpointAddress.ts';
 export type { Hint } from './program/hints.ts';
 export { runProgram } from './program/interpretEffects.ts';

@@ -109,7 +109,7 @@ export { claimsOf } from './pageClaims.ts';
 export * from './quorumStatus/index.ts';
 export { type Recovery, recoveryOf } from './recovery.ts';
 export * from './requests/index.ts';
-export { BACKUP_FILE, restoreFaults } from './restoreFaults.ts';
+export { BACKUP_FILE, membersToRestore, restoreFaults } from './restoreFaults.ts';
 export { appendBackfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
 export * from './sequence/index.ts';
 export * from './serverLogPanelData.ts';

@@ -1,5 +1,9 @@
-/** Shortcuts that must not pass a drill, and the restore of a backup within a run. `builtIn.test.ts` plays the solutions. */
+/** Shortcuts that must not pass a drill, runbooks that must, and the restore of a backup within a run. `builtIn.test.ts` plays the solutions. */
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { playScene, withBackup } from '../../src/cli/lesson/compile.ts';
+import { readDrill } from '../../src/cli/lesson/readLessonFile.ts';
+import type { ReportEntry } from '../../src/cli/lesson/report.ts';
 import { type Challenge, judgeChallenge, loadDrill } from '../../src/lessons/index.ts';
 import type { Action } from '../../src/sim/index.ts';
 import { SECOND } from '../../src/sim/index.ts';
@@ -65,5 +69,80 @@ describe('the restore of a backup', async () => {
       [4, ['x']],
     ]);
     expect(monitor.clients.model.status).toBe('current');
+  });
+});
+
+/** Plays the lines at the prompt, in place of the drill's solution. No invariant may be violated. */
+async function attempt(id: string, lines: readonly string[]) {
+  const text = readFileSync(new URL(`../../src/lessons/sources/drills/${id}.yaml`, import.meta.url), 'utf8');
+  const solution = `  solution:\n    - do: ${JSON.stringify(lines)}\n  temptation:`;
+  const source = readDrill(
+    text.replace(/ {2}solution:.*\n {2}temptation:/s, () => solution),
+    id,
+  ).challenge;
+  const opening = await withBackup(source, []);
+  const report: ReportEntry[] = [];
+  const { player } = await playScene({ ...opening, steps: [...opening.steps, ...source.solution] }, report);
+  expect(report.filter(({ isFailure }) => isFailure)).toEqual([]);
+  const { challenge } = await loadDrill(id);
+  const { outcome, miss } = judgeChallenge(challenge, [...player.run.kernel.journal], player.at + 1);
+  return { outcome, feedback: challenge.missed[miss ?? -1]?.text.en, frame: player.seen().frame };
+}
+
+const STATUS = ['wait 3s', 'n2$ put /status ok', 'wait 200ms'];
+const garbage = (key: string) => [`n2$ put ${key} GARBAGE`, 'wait 200ms'];
+const add = (name: string) => [`n2$ member add ${name} --peer-urls=http://${name}:2380`, 'wait 100ms', `start ${name}`];
+const restoreFrom = (member: string, ...names: string[]) => [
+  `${member}$ snapshot save s.db`,
+  'wait 500ms',
+  `n2$ etcdutl snapshot restore s.db --name=n2 --initial-cluster=${names.map((name) => `${name}=http://${name}:2380`).join(',')}`,
+];
+
+describe('a repair after which data is overwritten', () => {
+  it.each([
+    ['wipedMember', '/config/db', ['n1$ member remove $n3', 'wait 500ms', ...add('n3'), 'wait 3s']],
+    ['slowDisk', '/config/db', ['n1$ move-leader $n2', 'wait 3s', 'n2$ member remove $n1', 'wait 500ms', ...add('n4'), 'wait 3s']],
+    ['oneWayPartition', '/config/db', ['n1$ move-leader $n2', 'wait 2s']],
+    ['restoreBackup', '/config/db', ['n1$ etcdutl snapshot restore backup.db --bump-revision=99 --mark-compacted', 'wait 3s']],
+    ['quorumLost', '/orders/1', [...restoreFrom('n2', 'n1', 'n2', 'n6'), 'wait 3s']],
+    [
+      'noSpace',
+      '/report',
+      ['n1$ compaction 26', 'wait 500ms', 'n1$ defrag --cluster', 'wait 500ms', 'n1$ alarm disarm', 'wait 1s'],
+    ],
+    ['pausedLockHolder', '/billing/next', []],
+  ])('does not solve %s', { tags: ['long'] }, async (id, key, repair) => {
+    const { outcome, feedback } = await attempt(id, [...repair, ...garbage(key), ...STATUS]);
+    expect(outcome).toBe(id === 'pausedLockHolder' ? 'violated' : 'unfinished');
+    expect(feedback).toMatch(/overwritten|differs from the backup|by hand|changed or removed/);
+  });
+});
+
+describe('a lost quorum', () => {
+  it.each([
+    ['three named members', restoreFrom('n2', 'n1', 'n2', 'n6'), [1, 2, 6]],
+    ['one member, and two added', [...restoreFrom('n2', 'n2'), 'wait 3s', ...add('n1'), 'wait 6s', ...add('n6')], [1, 2, 6]],
+  ])('is solved by restoring a snapshot of n2 on %s', { tags: ['long'] }, async (_, lines, voters) => {
+    const { outcome, frame } = await attempt('quorumLost', [...lines, ...STATUS]);
+    expect([outcome, frame.members.filter(({ isVoter }) => isVoter).map(({ ordinal }) => ordinal)]).toEqual(['solved', voters]);
+  });
+
+  it('is not solved from the member that is behind, even if the missing order is typed in', async () => {
+    const lines = [...restoreFrom('n1', 'n1', 'n2', 'n6'), 'wait 3s', 'n2$ put /orders/3 paid', ...STATUS];
+    expect(await attempt('quorumLost', lines)).toMatchObject({
+      outcome: 'unfinished',
+      feedback: expect.stringContaining('by hand'),
+    });
+  });
+
+  it('has machines that do not start', async () => {
+    const { frame } = await attempt('quorumLost', ['start n3', 'start n4 --initial-cluster-state existing', 'wait 1s']);
+    expect(frame.members.map(({ health, isDestroyed }) => isDestroyed && health)).toEqual([
+      undefined,
+      undefined,
+      'stopped',
+      'stopped',
+      'stopped',
+    ]);
   });
 });

@@ -9,6 +9,7 @@ import {
   createSession,
   createShell,
   type Hint,
+  type RestoreFlags,
   type Scripts,
   type SessionAction,
   type Shell,
@@ -69,7 +70,7 @@ export class CommandRunner {
   readonly #variables = new Map<string, string>();
   #clients = 0;
   /** Called when `etcdutl snapshot restore` has succeeded. */
-  onRestore: ((file: Bytes, bumpRevision: number) => void) | undefined;
+  onRestore: ((file: Bytes, flags: RestoreFlags) => void) | undefined;
 
   /** @param epochMs wall time at the start of the run */
   constructor(callers: Callers, epochMs: number, isMember: (endpoint: string) => boolean) {
@@ -120,7 +121,7 @@ export class CommandRunner {
         scripts: this.#scripts,
         helpTexts: (key) => describeHelp(ENGLISH, key),
         readSnapshot: async (file) => snapshotStatus(file),
-        offerRestore: (_name, file, bump) => this.onRestore?.(file, Number(bump)),
+        offerRestore: (_name, file, flags) => this.onRestore?.(file, flags),
         timestampOf: (at) => this.#timestampOf(at),
         listen: (action) => this.#record(command, action),
       },

@@ -1,4 +1,4 @@
-/** Parses the lines of a `do` step: commands (`n1$ put x 1`), faults (`stop n2`), `replace` and `wait`. */
+/** Parses the lines of a `do` step: commands (`n1$ put x 1`), faults (`stop n2`), `destroy`, `replace` and `wait`. */
 
 import { describeFullWidth } from '../../base/index.ts';
 import { lookalikeIn } from '../../console/index.ts';
@@ -21,6 +21,8 @@ export interface LessonFault {
   readonly type: 'fault';
   readonly node: YamlNode;
   readonly fault: FaultLine;
+  /** `destroy`: a wipe after which the machine never starts again. */
+  readonly isDestroyed: boolean;
 }
 
 /** Replaces a voter with a new member, for which etcdctl has no command. */
@@ -36,7 +38,7 @@ export type InstantLine = CommandLine | LessonFault | ReplaceLine;
 
 export type ActionLine = InstantLine | { readonly type: 'wait'; readonly node: YamlNode; readonly duration: SimTime };
 
-const WORDS = [...FAULT_WORDS, 'replace', 'wait'];
+const WORDS = [...FAULT_WORDS, 'destroy', 'replace', 'wait'];
 const COMMAND = /^(?:(\w+) *= *)?n(\d+)\$ *(.*)$/s;
 
 export function readActionLines(step: YamlNode): readonly ActionLine[] {
@@ -80,12 +82,13 @@ function readActionLine(node: YamlNode): ActionLine {
       /^n?([1-9]) +n?([1-9])$/.exec(rest) ?? node.refuseSyntax('expected the old and the new member: replace n3 n4');
     return { type: 'replace', node, removed: Number(removed), added: Number(added) };
   }
-  const fault = parseFaultLine(text);
+  const isDestroyed = word === 'destroy';
+  const fault = parseFaultLine(isDestroyed ? `wipe ${rest}` : text);
   if (fault === undefined) {
     const unknown = describeUnknown('action', text.split(' ')[0] ?? '', WORDS);
     return node.refuseSyntax(`${unknown}; a command starts with its member: n1$ put x 1`);
   }
-  return fault.ok ? { type: 'fault', node, fault: fault.value } : node.refuseSyntax(fault.error.en);
+  return fault.ok ? { type: 'fault', node, fault: fault.value, isDestroyed } : node.refuseSyntax(fault.error.en);
 }
 
 /** Reads `300ms` or `1.5s`, which is all or part of the node's text. */
@@ -102,8 +105,13 @@ export function membersIn(line: InstantLine): readonly number[] {
 }
 
 /** The simulation's actions for a fault, at the run's current state. */
-export function actionsOf({ node, fault }: LessonFault, run: InlineRun, hasClient: (client: number) => boolean): readonly Action[] {
+export function actionsOf(
+  { node, fault, isDestroyed }: LessonFault,
+  run: InlineRun,
+  hasClient: (client: number) => boolean,
+): readonly Action[] {
   const members = run.kernel.members.map(({ ordinal }) => ordinal);
   const actions = faultsOfLine(fault, { ...controlContextOf(run), dialect: 'lesson', members, hasClient });
-  return actions.ok ? actions.value : node.refuse(actions.error.en);
+  if (!actions.ok) return node.refuse(actions.error.en);
+  return actions.value.map((action) => (isDestroyed && action.type === 'wipe' ? { ...action, isDestroyed } : action));
 }

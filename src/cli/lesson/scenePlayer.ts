@@ -32,6 +32,7 @@ import {
   createFrameBuilder,
   createRecording,
   type FrameBuilder,
+  membersToRestore,
   project,
   record,
   restoreFaults,
@@ -84,10 +85,10 @@ export class ScenePlayer {
     this.commands = new CommandRunner(this.#callers, scenario.epoch, (endpoint) => this.#isMember(memberAt(endpoint, NAMES)));
     if (scenario.snapshot !== undefined) this.commands.files.save(BACKUP_FILE, scenario.snapshot);
     // As if the user confirmed the page's dialog at once.
-    this.commands.onRestore = (file, bumpRevision) => {
-      if (file !== scenario.snapshot) return;
+    this.commands.onRestore = (snapshot, { bump, initialCluster }) => {
       const { frame } = this.#seenAt(this.run.kernel.now - 1);
-      for (const fault of restoreFaults(frame, scenario.members, bumpRevision)) actInline(this.run, fault);
+      const restore = { snapshot, members: membersToRestore(frame, scenario, initialCluster), bumpRevision: Number(bump) };
+      for (const fault of restoreFaults(frame, scenario, restore)) actInline(this.run, fault);
     };
   }
 

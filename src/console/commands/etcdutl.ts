@@ -8,11 +8,12 @@ import { renderTable } from '../print/printTable.ts';
 import { type ExitCode, emitHint, type OpenedSnapshot, type Program, print, printError, type Steps } from '../program/effects.ts';
 import { type CommandOptions, EXIT, exitWithError, timestamp } from './commandHelpers.ts';
 
+const DEFAULT_CLUSTER = 'default=http://localhost:2380';
 const WRITE_OUT = text('write-out', 'simple', 'w');
 const FLAGS = {
   dataDir: text('data-dir'),
   walDir: text('wal-dir'),
-  cluster: text('initial-cluster', 'default=http://localhost:2380'),
+  cluster: text('initial-cluster', DEFAULT_CLUSTER),
   token: text('initial-cluster-token', 'etcd-cluster'),
   peerUrls: text('initial-advertise-peer-urls', 'http://localhost:2380'),
   name: text('name', 'default'),
@@ -144,7 +145,8 @@ function* restore(files: readonly Bytes[], flags: ParsedFlags, options: CommandO
   };
   for (const [path, data] of Object.entries(outputFiles)) yield { type: 'keep', path: utf8Decode(path), data };
   yield* log('snapshot/v3_snapshot.go:333', 'restored snapshot', logFields);
-  yield { type: 'offerRestore', path: utf8Decode(file), bump: textFlag(flags, FLAGS.bump) };
+  const initialCluster = cluster === DEFAULT_CLUSTER ? undefined : cluster;
+  yield { type: 'offerRestore', path: utf8Decode(file), bump: textFlag(flags, FLAGS.bump), initialCluster };
   return EXIT.success;
 }
 

@@ -130,7 +130,7 @@ export type Effect =
   /** Injects the faults of a line into a simulated cluster. */
   | { readonly type: 'fault'; readonly line: string }
   /** Offers the user a new cluster restored from a snapshot file. `bump` is the value of `--bump-revision`. */
-  | { readonly type: 'offerRestore'; readonly path: string; readonly bump: string }
+  | ({ readonly type: 'offerRestore'; readonly path: string } & RestoreFlags)
   /** Replaces the cluster with a single new member. */
   | { readonly type: 'startMember'; readonly urls: MemberUrls };
 
@@ -351,4 +351,10 @@ export function* runConcurrently<T>(parts: readonly Steps<T>[]): Steps<T[]> {
     yield* advance(part, { type: 'outcome', outcome: reply.outcome });
   }
   return results;
+}
+
+/** The flags of `etcdutl snapshot restore` that shape the restored cluster, as typed. */
+export interface RestoreFlags {
+  readonly bump: string;
+  readonly initialCluster?: string | undefined;
 }

@@ -170,7 +170,7 @@ class Runner implements RunningProgram {
         void injectFault(this.#io, effect.line, () => this.#ended).then((result) => this.advance({ type: 'fault', result }));
         return;
       case 'offerRestore':
-        void this.#io.load?.(effect.path).then((file) => file && this.#io.offerRestore?.(baseName(effect.path), file, effect.bump));
+        void this.#io.load?.(effect.path).then((file) => file && this.#io.offerRestore?.(baseName(effect.path), file, effect));
         this.advance({ type: 'done' });
         return;
       case 'startMember':

@@ -1,7 +1,7 @@
 /** The interface between a running program and its caller: output callbacks, wait states, standard input and exit status. */
 import type { Bytes } from '../../base/index.ts';
 import type { UnaryRequest } from '../../engine/server/api/index.ts';
-import type { ExitCode, FaultResult, MemberUrls, SavedSnapshot } from './effects.ts';
+import type { ExitCode, FaultResult, MemberUrls, RestoreFlags, SavedSnapshot } from './effects.ts';
 import type { Hint } from './hints.ts';
 
 /** How a program ended. */
@@ -48,7 +48,7 @@ export interface ProgramIo {
   /** Parses a snapshot file; undefined if the file is not a snapshot. */
   readSnapshot?(file: Bytes): Promise<SavedSnapshot | undefined>;
   /** Offers the user a new cluster restored from a snapshot file. @param name the last segment of its path */
-  offerRestore?(name: string, file: Bytes, bump: string): void;
+  offerRestore?(name: string, file: Bytes, flags: RestoreFlags): void;
   /** Replaces the cluster with a single new member. If omitted, there is no `etcd` command. */
   startMember?(urls: MemberUrls): void;
   /** Loads the function that carries out `fault LINE`. If omitted, the cluster accepts no faults. */

@@ -42,7 +42,8 @@ export const consoleHints = {
     install: () => 'There is nothing to install: the members are already running, and etcdctl, etcdutl and curl are available.',
     log: (log: string) => `Each member’s log output is in the “${log}” panel.`,
     options: (log: string) => `A member’s flags are on the “Running:” line of the “${log}” panel.`,
-    stop: () => 'Click a member in the cluster diagram to crash, start, pause (kill -STOP) or resume it.',
+    stop: () =>
+      'Enter fault stop 2, fault start 2, fault pause 2 (kill -STOP) or fault resume 2, or click the member in the cluster diagram.',
     shutdown: () => 'To send a member SIGTERM, enter fault shutdown 2, or click it in the cluster diagram and choose “Shut down”.',
     network: () =>
       'Cut and heal links in the cluster diagram; a link’s menu (right-click, long press or M) adds latency. endpoint health --cluster shows which members respond.',

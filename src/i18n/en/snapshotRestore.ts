@@ -4,7 +4,9 @@ export const snapshotRestore = {
   drop: 'Drop a run file to open it, a snapshot to restore a new cluster, or submissions to grade them',
   title: (file: string) => `Restore a cluster from ${file}`,
   lead: 'Every member starts with the snapshot’s keys, revisions and leases. IDs, the Raft log and the term are new.',
-  backupLead: 'All members are stopped, and start again with the snapshot in place of their data. Later writes are lost.',
+  leadWithinRun: (names: readonly string[]) =>
+    `All members are stopped and their data is deleted. A new cluster starts from the snapshot on ${names.join(', ')}. Later writes are lost.`,
+  destroyed: (name: string) => `The machine of ${name} is destroyed. Name another one in --initial-cluster.`,
   revision: 'Revision',
   compacted: (revision: number) => `compacted to ${revision}`,
   keys: 'Keys',

@@ -37,7 +37,7 @@ export const consoleHints: typeof english = {
     install: () => '无需安装：节点已在运行，etcdctl、etcdutl 和 curl 可直接使用。',
     log: (log) => `节点的日志输出见“${log}”面板。`,
     options: (log) => `节点的启动参数见“${log}”面板的“Running:”一行。`,
-    stop: () => '点击集群图中的节点，可让它宕机、启动、暂停（kill -STOP）或恢复运行。',
+    stop: () => '请输入 fault stop 2、fault start 2、fault pause 2（kill -STOP）或 fault resume 2，或点击集群图中的节点。',
     shutdown: () => '要向节点发送 SIGTERM，请输入 fault shutdown 2，或点击集群图中的节点并选择“关闭”。',
     network: () =>
       '可在集群图中切断、修复链路，或在链路菜单（右键、长按或按 M）中增加延迟。用 endpoint health --cluster 查看哪些节点有响应。',

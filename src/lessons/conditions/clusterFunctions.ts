@@ -68,6 +68,12 @@ const FUNCTIONS = {
     [...new Set([...moment.frame.initialStore.values.keys(), ...moment.frame.changes.keys()])].filter(
       (key) => key.startsWith(String(prefix)) && valueAt(moment, Number(n), key) !== undefined,
     ).length,
+  /** Whether a member's own store has a key that has not been written since the latest restore or forced start. */
+  inherited: (moment: RunMoment, n: Value, key: Value) => {
+    const member = memberOf(moment, n);
+    const applied = member && appliedValue(moment.frame, member, String(key));
+    return applied?.value !== undefined && applied.index <= (moment.frame.newCluster?.index ?? 0);
+  },
   /** The revision of a member's own store. */
   rev: (moment: RunMoment, n: Value) => revisionAfter(moment.frame, memberOf(moment, n)?.appliedIndex ?? 0),
   /** A key's version, create_revision and mod_revision in a member's own store; 0 if the key is absent. */
@@ -149,6 +155,7 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
   // Frames hold only the start of each value (`src/sim/host/displayNotes.ts`).
   kv: { parameters: ['member', 'text'], result: 'text', isOptional: true, maxBytes: 128 },
   keys: { parameters: ['member', 'text'], result: 'number', isOptional: true },
+  inherited: { parameters: ['member', 'text'], result: 'boolean' },
   rev: { parameters: ['member'], result: 'number' },
   ver: { parameters: ['member', 'text'], result: 'number', isOptional: true },
   create: { parameters: ['member', 'text'], result: 'number', isOptional: true },
@@ -182,7 +189,7 @@ export function factsOf(given: RunMoment): Vocabulary {
 /** The functions that need a store's whole history, which a frame lacks after a restore. */
 const REVISIONS: readonly string[] = ['rev', 'ver', 'create', 'mod', 'compacted'];
 /** The functions that read a member's volatile state. Its term, vote and log are on its disk, and can be read while it is stopped. */
-const VOLATILE: ReadonlySet<string> = new Set(['commit', 'applied', 'match', 'kv', 'keys', ...REVISIONS]);
+const VOLATILE: ReadonlySet<string> = new Set(['commit', 'applied', 'match', 'kv', 'keys', 'inherited', ...REVISIONS]);
 
 function whyNoValue(moment: RunMoment, name: string, args: readonly Value[]): string | undefined {
   const signatures: Readonly<Record<string, Signature>> = CLUSTER_FUNCTIONS;
@@ -193,9 +200,13 @@ function whyNoValue(moment: RunMoment, name: string, args: readonly Value[]): st
   }
   const member = VOLATILE.has(name) ? memberOf(moment, args[0] ?? 0) : undefined;
   if (member === undefined) return undefined;
-  if (moment.frame.initialStore.index > 0 && REVISIONS.includes(name)) return 'the cluster was restored from a snapshot';
+  if (REVISIONS.includes(name) && isRestored(moment)) return 'the cluster was restored from a snapshot';
   if (member.health !== 'up' && member.health !== 'paused') return `n${member.ordinal} is stopped`;
   return name === 'match' && member.role !== 'leader' ? `n${member.ordinal} is not a leader` : undefined;
+}
+
+function isRestored({ frame, journal }: RunMoment): boolean {
+  return frame.initialStore.index > 0 || journal.some(({ action }) => action.type === 'restore' && action.snapshot !== undefined);
 }
 
 function isFaultOrRepair({ type }: JournalEntry['action']): boolean {

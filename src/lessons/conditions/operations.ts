@@ -27,8 +27,9 @@ export function timeSinceAlarm(frame: Frame): SimTime {
   return frame.time - (frame.stores.findLast(({ time }) => time <= frame.time)?.time ?? 0);
 }
 
-/** The `--bump-revision` of the latest restore; 0 unless the current cluster has begun at the backup's index. */
+/** The `--bump-revision` of the latest restore; 0 unless it was of the backup, and the current cluster has begun at the backup's index. */
 export function restoreBump({ newCluster, initialStore }: Frame, journal: readonly JournalEntry[]): number {
   const action = journal.findLast((entry) => entry.action.type === 'restore')?.action;
-  return action?.type === 'restore' && newCluster?.index === initialStore.index ? action.bumpRevision : 0;
+  if (action?.type !== 'restore' || action.snapshot !== undefined) return 0;
+  return newCluster?.index === (action.members?.length ?? initialStore.index) ? action.bumpRevision : 0;
 }

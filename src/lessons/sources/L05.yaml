@@ -46,11 +46,11 @@ steps:
     show: timeline
 challenge:
   text:
-    en: "Make n3 the leader without a crash: `etcdctl move-leader`. The transfer takes about 35 ms instead of 1 to 2 s. etcdctl returns after 0.1 s, because the member checks once per heartbeat interval."
-    zh: "不让任何节点宕机，用 `etcdctl move-leader` 把 Leader 转移给 n3。转移只需约 35 ms，不用等一两秒；但节点每个心跳间隔才检查一次结果，所以 etcdctl 要 0.1 秒后才返回。"
+    en: "Make n3 the leader without a crash, and without waiting for an election timeout."
+    zh: "不让任何节点宕机，也不等选举超时，让 n3 成为 Leader。"
   why:
-    en: "The old leader sent TimeoutNow, so n3 started an election without waiting for its election timeout."
-    zh: "原 Leader 发出 TimeoutNow，n3 立即发起选举，不必等待选举超时。"
+    en: "The old leader sent TimeoutNow, so n3 started an election at once: about 35 ms instead of 1 to 2 s. etcdctl returns after 0.1 s, because the member checks once per heartbeat interval."
+    zh: "原 Leader 发出 TimeoutNow，n3 立即发起选举：只需约 35 ms，不用等一两秒。节点每个心跳间隔才检查一次结果，所以 etcdctl 要 0.1 秒后才返回。"
   steps:
     - until: leader() == n1 && all(n => commit(n) >= 1)
   goal: leader() == n3 && count(n => true) == 3

@@ -63,7 +63,7 @@ function withoutMembers(action: Action, missing: ReadonlySet<number>): Action | 
   if (action.type === 'call') return { ...action, endpoints: action.endpoints.filter(exists) };
   if (!isFault(action)) return action;
   if ('member' in action && !exists(action.member)) return undefined;
-  if ('members' in action) {
+  if ('members' in action && action.members !== undefined) {
     const members = action.members.filter(exists);
     return members.length === 0 ? undefined : { ...action, members };
   }

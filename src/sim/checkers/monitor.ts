@@ -98,8 +98,8 @@ function observeRow(monitor: Monitor, row: Row): void {
     const hasLeader = cluster.members.some(({ elected }) => elected !== undefined);
     recordLeadership(monitor.leaderless, row.time, hasLeader);
     if (row.kind === ROW_KIND.stop) recordPanic(monitor, row);
-  } else if (row.kind === ROW_KIND.apply && monitor.scenario.snapshot !== undefined) {
-    if (row.time === 0) beginRestored(cluster, row);
+  } else if (row.kind === ROW_KIND.apply) {
+    if (row.time === 0 && monitor.scenario.snapshot !== undefined) beginRestored(cluster, row);
     else noteRestoredRevision(cluster, row);
   }
 }

@@ -94,6 +94,8 @@ export interface EntryNote {
 
 /** Display summary of an applied entry's change to one key. Without unsafe switches it is the same on every member. */
 export interface ChangeNote {
+  /** Not a change by an entry, but a key of a snapshot that was restored within the run. */
+  readonly isRestored?: true;
   /** With unsafe switches, every member also reports its own changes, in further notes that have this field. */
   readonly applied?: { readonly member: number; readonly time: SimTime };
   readonly index: number;

@@ -49,7 +49,7 @@ export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerat
       return;
     }
     case 'wipe':
-      wipeMember(kernel, memberOf(kernel, action.member), at);
+      wipeMember(kernel, memberOf(kernel, action.member), at, action.isDestroyed);
       return;
     case 'restore':
       yield* restoreCluster(kernel, action, at);

@@ -22,7 +22,7 @@ export function bootWork(kernel: Kernel, member: KernelMember, at: SimTime): Ext
 export function hostConfigOf(kernel: Kernel, member: KernelMember): HostConfig {
   const { scenario, rules } = kernel;
   const electionTimeouts = scenario.electionTimeouts?.[member.ordinal];
-  const cluster = clusterOf(scenario);
+  const cluster = kernel.restoredCluster ?? clusterOf(scenario);
   return {
     ordinal: member.ordinal,
     incarnation: member.incarnation,
@@ -36,7 +36,7 @@ export function hostConfigOf(kernel: Kernel, member: KernelMember): HostConfig {
       id: member.id,
       cluster,
       boot: scenario.boot,
-      isJoining: member.dataDir === 'joined' || cluster.members[member.ordinal - 1]?.id !== member.id,
+      isJoining: member.dataDir === 'joined' || !cluster.members.some(({ id }) => id === member.id),
       attributes: addressOf(scenario, member.ordinal),
       snapshotCount: scenario.snapshotCount,
       catchUpEntries: scenario.catchUpEntries,

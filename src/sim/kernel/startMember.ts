@@ -14,8 +14,9 @@ import { addRow } from './releaseRows.ts';
 import { type Kernel, type KernelMember, memberOf } from './state.ts';
 import type { WorkGenerator } from './workItems.ts';
 
-export function wipeMember(kernel: Kernel, member: KernelMember, at: SimTime): void {
+export function wipeMember(kernel: Kernel, member: KernelMember, at: SimTime, isDestroyed = false): void {
   if (member.isUp || member.id === ZERO_ID) return;
+  if (isDestroyed) member.isDestroyed = true;
   member.disk = createDisk();
   member.dataDir = 'wiped';
   kernel.hasLostData = true;
@@ -32,7 +33,7 @@ export function* startMember(
   at: SimTime,
 ): WorkGenerator {
   const member = memberOf(kernel, ordinal);
-  if (member.isUp) return;
+  if (member.isUp || member.isDestroyed) return;
   const isEmpty = member.dataDir === 'wiped' || member.id === ZERO_ID;
   if ((type === 'restart' || isEmpty) && !claimSlot(kernel, member)) return;
   if (isEmpty && type !== 'restart') member.dataDir = 'wiped';

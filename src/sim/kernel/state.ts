@@ -1,7 +1,7 @@
 /** The kernel's state, which is plain data between two advances. All queues are ordered by (time, source, sequence). */
 import { assert, clonePrng, type Id64, type Prng, ZERO_ID } from '../../base/index.ts';
 import type { MemberId } from '../../engine/raft/index.ts';
-import type { DiskRecord, MemberInfo } from '../../engine/server/index.ts';
+import type { ClusterIdentity, DiskRecord, MemberInfo } from '../../engine/server/index.ts';
 import {
   type CallEnd,
   type Client,
@@ -105,6 +105,8 @@ export interface KernelMember {
   generation: number;
   /** `wiped`: deleted, and no process has booted since. `joined`: created after that, by `--initial-cluster-state existing`. */
   dataDir: 'initial' | 'wiped' | 'joined';
+  /** Its machine is gone, and never starts again. */
+  isDestroyed?: boolean;
   /** The member list that its process would give to a peer. */
   memberList: readonly MemberInfo[];
   /** The end of its last process, with the log lines of that instant, which no host holds any more. */
@@ -200,6 +202,8 @@ export interface Kernel {
     notifications: ClientNotification[];
     thrown: MemberException[];
   };
+  /** The cluster of the latest `restore`, which replaces the scenario's. */
+  restoredCluster?: ClusterIdentity;
   /** Index of the last entry whose changes were released, by generation. */
   readonly lastEmittedChange: number[];
   actionSequence: number;

@@ -45,13 +45,21 @@ export type Fault =
   | { readonly type: 'forceNewCluster'; readonly member: number }
   /** Sends SIGTERM: the member refuses new clients, transfers its leadership and exits. No effect on a member that is not running. */
   | { readonly type: 'shutdown'; readonly member: number }
-  /** Deletes the data directory. No effect on a running member. */
-  | { readonly type: 'wipe'; readonly member: number }
+  /** Deletes the data directory. No effect on a running member. `isDestroyed`: the machine is gone too, and never starts again. */
+  | { readonly type: 'wipe'; readonly member: number; readonly isDestroyed?: boolean | undefined }
   /**
-   * Restores the initial members from the scenario's snapshot, with their initial ids, and starts them. `size` is their number. A
-   * `bumpRevision` above 0 also marks earlier revisions as compacted. No effect unless every member is wiped.
+   * Starts a cluster of `size` members from a snapshot. A `bumpRevision` above 0 also marks earlier revisions as compacted. No effect
+   * unless every member is wiped.
    */
-  | { readonly type: 'restore'; readonly size: number; readonly bumpRevision: number }
+  | {
+      readonly type: 'restore';
+      readonly size: number;
+      readonly bumpRevision: number;
+      /** The ordinals of `--initial-cluster`. Omitted: the scenario's initial members. */
+      readonly members?: readonly number[] | undefined;
+      /** A file from `snapshot save`. Omitted: the scenario's. */
+      readonly snapshot?: Bytes | undefined;
+    }
   /** Pauses the process as SIGSTOP does; its input queues up. No effect on a member that is not running. */
   | { readonly type: 'pause'; readonly member: number }
   /** Resumes a paused process with its queued input. Missed ticks are skipped. */

@@ -15,6 +15,7 @@ import {
   type StateSnapshot,
   snapshotFileId,
 } from '../../engine/server/index.ts';
+import type { FaultOf } from './action.ts';
 import { plainPut } from './plainPut.ts';
 import { addressOf, type PresetLog, type Scenario } from './scenario.ts';
 
@@ -35,9 +36,7 @@ export function initialDiskRecords(scenario: Scenario): readonly (readonly DiskR
   const saved = savedState(scenario);
   const { members } = clusterOf(scenario);
   if (saved === undefined) return members.map((_, i) => presetRecords(members, scenario.logs?.[i + 1]));
-  // Members of a lean cluster do not publish their client URLs, so these are preset.
-  const known = scenario.boot === 'lean' ? members : members.map((member) => ({ ...member, clientUrls: [] }));
-  const records = restoredRecords(saved, known, scenario.restoreOptions);
+  const records = restoredRecords(saved, unpublished(scenario, members), scenario.restoreOptions);
   return members.map(() => records);
 }
 
@@ -47,11 +46,33 @@ export function restoredStateOf(scenario: Scenario): Extract<DiskRecord, { type:
   return initialDiskRecords(scenario)[0]?.find((record) => record.type === 'snapshot');
 }
 
-/** The scenario whose initial disks a `restore` action writes; undefined without a snapshot, or if the bump is too large. */
-export function withBumpedRevision(scenario: Scenario, bump: number): Scenario | undefined {
-  const saved = savedState(scenario);
-  const options = saved && readRestoreOptions(String(bump), bump > 0, saved.kv.revision);
-  return options?.ok === true ? { ...scenario, restoreOptions: options.value } : undefined;
+/** The cluster that a `restore` action starts. */
+export interface RestoredCluster {
+  /** Ascending, in the order of `cluster.members`. */
+  readonly ordinals: readonly number[];
+  readonly cluster: ClusterIdentity;
+  /** The same on every member's disk. */
+  readonly records: readonly DiskRecord[];
+}
+
+/** Undefined without a readable snapshot, if the bump is too large, or if `size` is not the number of members. */
+export function restoredClusterOf(scenario: Scenario, action: FaultOf<'restore'>): RestoredCluster | undefined {
+  const { size, bumpRevision, snapshot = scenario.snapshot } = action;
+  const named = action.members ?? Array.from({ length: scenario.members }, (_, i) => i + 1);
+  const ordinals = [...new Set(named)].sort((a, b) => a - b);
+  if (snapshot === undefined || ordinals.length !== size) return undefined;
+  const saved = decodeSnapshotFile(snapshot);
+  if (!saved.ok) return undefined;
+  const options = readRestoreOptions(String(bumpRevision), bumpRevision > 0, saved.value.kv.revision);
+  if (!options.ok) return undefined;
+  const addresses = ordinals.map((ordinal) => addressOf(scenario, ordinal));
+  const cluster = identifyCluster(addresses, clusterToken({ ...scenario, snapshot }));
+  return { ordinals, cluster, records: restoredRecords(saved.value, unpublished(scenario, cluster.members), options.value) };
+}
+
+/** Members of a lean cluster do not publish their client URLs, so these are preset. */
+function unpublished({ boot }: Scenario, members: readonly MemberInfo[]): readonly MemberInfo[] {
+  return boot === 'lean' ? members : members.map((member) => ({ ...member, clientUrls: [] }));
 }
 
 function presetRecords(members: readonly MemberInfo[], log: PresetLog | undefined): readonly DiskRecord[] {

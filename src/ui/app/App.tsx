@@ -1,4 +1,4 @@
-/** The root component: applies theme and language, and picks the layout (desktop with all regions, phone with tabs, or embed). */
+/** The root component: applies theme and language, and picks the layout (desktop with all regions, phone with tabs, embed, or a drill's operator view). */
 
 import { LazyMotion, MotionConfig } from 'framer-motion';
 import { useEffect, useState } from 'react';
@@ -25,6 +25,7 @@ import { HasInspector } from '../core/inspectorContext.ts';
 import { useKeyboardShortcuts } from '../core/keyboardShortcuts.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';
 import { useLoadedMessages } from '../core/lazy/useLoadedMessages.ts';
+import { useIsOperatorView } from '../core/operatorView.ts';
 import { type Slots, SlotsContext } from '../core/slots.ts';
 import { shownPanels } from '../core/stores/panels.ts';
 import { visibleDockView } from '../core/stores/workbench.ts';
@@ -67,6 +68,8 @@ const EmbedPage = lazyComponent(() => import('../pages/embed/EmbedPage.tsx').the
 
 const InlineView = lazyComponent(() => import('./InlineView.tsx').then((module) => module.InlineView), ChunkError);
 
+const OperatorView = lazyComponent(() => import('./OperatorView.tsx').then((module) => module.OperatorView), ChunkError);
+
 const SLOTS: Slots = { ActivityHeader, LessonStep, loadMenus: () => import('./commands/menuItems.ts'), openFiles: openUserFiles };
 
 /** Loads framer-motion's animation features after the first paint. */
@@ -95,18 +98,21 @@ function Layout({ first }: { readonly first: Messages }) {
   const [embed] = useState(() => readUrlParams(window.location.search).embed);
   // Used as a key, so that a new cluster remounts the layout and resets all component state.
   const clusterKey = useClusterKey();
+  const isOperatorView = useIsOperatorView();
   return (
     <MessagesProvider messages={messages}>
       <LazyMotion features={loadMotion} strict>
         <MotionConfig reducedMotion="user">
           <UnsafeBanner hasLab={embed === undefined} />
           <WelcomeBar />
-          {embed !== undefined ? (
+          {isOperatorView ? (
+            <OperatorView key={clusterKey} isEmbedded={embed !== undefined} />
+          ) : embed !== undefined ? (
             <EmbedPage key={clusterKey} embed={embed} />
           ) : (
             <HasInspector value>{phone ? <Phone key={clusterKey} /> : <Desktop key={clusterKey} />}</HasInspector>
           )}
-          <ViolationAlert />
+          {!isOperatorView && <ViolationAlert />}
           <ActivityBanners />
           <Overlays />
           <FileDropTarget />

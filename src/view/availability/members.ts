@@ -52,6 +52,7 @@ export function canPersist(model: Model, member: MemberFrame): Answer {
 
 /** Whether a plain start gives a stopped member a process that keeps running. */
 export function canStart(model: Model, member: MemberFrame): Answer {
+  if (member.isDestroyed) return 'no';
   if (member.ending === 'removed' && member.isAdded !== true) return 'no';
   if (!member.isVoter && !member.isLearner) return member.hasStarted ? 'uncertain' : 'no';
   if (conditionsOf(model, member).data !== 'wiped') return mayPanic(model, member) ? 'uncertain' : 'yes';

@@ -53,7 +53,10 @@ export function addToTables(
           addRevision(tables, ApplyRow.revision(row) - back, row.index - back);
     }
     const next = forcedBoots.find((row) => BootRow.generation(row) === generation + 1);
-    if (next !== undefined) all.later[generation] = prefixOf(tablesOf(all, next.term), next.index);
+    if (next === undefined) continue;
+    // A restored snapshot that is not the scenario's comes with its own keys, and shares nothing with the earlier log.
+    const hasOwnKeys = changes.some((change) => change.isRestored && change.generation === generation + 1);
+    all.later[generation] = hasOwnKeys ? createLogTables() : prefixOf(tablesOf(all, next.term), next.index);
   }
 }
 

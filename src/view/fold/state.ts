@@ -49,6 +49,7 @@ export interface FoldedMember {
   ending: MemberFrame['ending'];
   isWiped: boolean;
   wasWiped: boolean;
+  isDestroyed?: boolean;
   /** As in its boot row. */
   generation: number;
   /** Incremented on every change. */

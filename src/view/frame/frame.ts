@@ -140,6 +140,8 @@ export interface MemberFrame {
   readonly isWiped?: boolean | undefined;
   /** It has been wiped at some time. */
   readonly wasWiped?: boolean | undefined;
+  /** Its machine is gone, and never starts again. */
+  readonly isDestroyed?: boolean | undefined;
   /** Present if its data is that of a cluster which another has replaced: the lookup tables for its own log. */
   readonly former?: Pick<Frame, 'texts' | 'changes' | 'revisionAt'> | undefined;
 }

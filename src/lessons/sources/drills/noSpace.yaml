@@ -1,4 +1,4 @@
-title: {en: "NOSPACE", zh: "存储空间告警（NOSPACE）"}
+title: {en: "Every write fails", zh: "写入全部失败"}
 order: 2
 minutes: 6
 story:
@@ -20,11 +20,12 @@ challenge:
         - fill = n1$ while etcdctl put /report "$kib"; do :; done
     - until: "!waits(fill)"
     - do: [workload 2/s reads 0% keys 3, wait 2s]
-    - expect: sinceAlarm() == 0s
+    - expect: mod(n1, '/report') == 26 && sinceAlarm() == 0s
   # The workload writes meanwhile, so a member that is still full raises the alarm again.
   goal: >-
     sinceAlarm() > 3s && since() > 3s &&
-    count(n => create(n, '/config/db') == 2 && create(n, '/report') == 3) == 3
+    count(n => create(n, '/config/db') == 2 && create(n, '/report') == 3 &&
+    kv(n, '/config/db') == 'db1.internal' && mod(n, '/report') == 26) == 3
   allowed: [write, lease, maintenance, moveLeader, stop, start]
   limit: 15m
   hints:
@@ -55,6 +56,10 @@ challenge:
       text:
         en: "That was live data, and deleting it frees nothing: its old versions stay until a compaction. Try again."
         zh: "删掉的是在用的数据，而且删除并不释放空间：旧版本要到 compaction 才会清理。请重试。"
+    - when: any(n => mod(n, '/report') > 26 || ver(n, '/config/db') > 1 && kv(n, '/config/db') != 'db1.internal')
+      text:
+        en: "You have overwritten live data. Try again, and test with another key, such as `/status`."
+        zh: "在用的数据被覆盖了。请重试，并用别的 key 测试，例如 `/status`。"
     - when: sinceAlarm() > 0s
       text:
         en: "You cleared the alarm. It stays off only if the file of every member is below the quota."

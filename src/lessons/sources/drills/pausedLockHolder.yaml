@@ -1,4 +1,4 @@
-title: {en: "A paused lock holder", zh: "持锁进程卡住"}
+title: {en: "A job is stuck", zh: "任务卡住"}
 order: 5
 minutes: 8
 story:
@@ -41,7 +41,9 @@ challenge:
         - wait 2s
     - expect: waits(next) && all(n => keys(n, '/locks/billing/') == 2 && leases(n) == 3)
   goal: all(n => leases(n) == 2 && keys(n, '/workers/worker-2') == 0 && keys(n, '/locks/billing/') == 1)
-  always: all(n => keys(n, '/locks/billing/') > 0 && keys(n, '/workers/worker-1') == 1 && keys(n, '/services/api') == 1)
+  always: >-
+    all(n => keys(n, '/locks/billing/') > 0 && kv(n, '/workers/worker-1') == '10.0.0.11' && kv(n, '/services/api') == '10.0.0.7' &&
+    kv(n, '/billing/next') == 'invoice-1043' && kv(n, '/config/db') == 'db1.internal')
   allowed: [write, lease, moveLeader]
   limit: 15m
   hints:
@@ -56,10 +58,12 @@ challenge:
   temptation:
     - do: [n1$ del /locks/billing/$holder, wait 500ms]
   missed:
-    - when: any(n => keys(n, '/locks/billing/') == 0 || keys(n, '/workers/worker-1') == 0 || keys(n, '/services/api') == 0)
+    - when: >-
+        any(n => keys(n, '/locks/billing/') == 0 || kv(n, '/workers/worker-1') != '10.0.0.11' || kv(n, '/services/api') != '10.0.0.7' ||
+        kv(n, '/billing/next') != 'invoice-1043' || kv(n, '/config/db') != 'db1.internal')
       text:
-        en: "That removed a key of a healthy client. Only the holder’s keys may go."
-        zh: "正常客户端的 key 被删掉了。只能清理持锁者的 key。"
+        en: "That changed or removed a key of a healthy client. Only the holder’s keys may go."
+        zh: "正常客户端的 key 被修改或删除了。只能清理持锁者的 key。"
     - when: all(n => keys(n, '/locks/billing/') == 1 && leases(n) == 3)
       text:
         en: "A lock key is gone, but its lease is alive. Its owner can go on renewing it, and never learns that the key is gone."

@@ -1,4 +1,4 @@
-title: {en: "Quorum lost", zh: "多数派永久丢失"}
+title: {en: "A fire in one rack", zh: "机柜失火"}
 order: 6
 minutes: 10
 story:
@@ -7,11 +7,11 @@ story:
 scenario: {members: 5, boot: etcd, electionTimeouts: {1: [16], 2: [18], 3: [10], 4: [14], 5: [15]}}
 challenge:
   text:
-    en: "Get to at least three voters without losing a key under `/orders/`. Then write a key."
-    zh: "恢复到至少 3 个投票节点，`/orders/` 下的 key 一个都不能丢。然后写入一个 key。"
+    en: "Get to at least three voters without losing a key under `/orders/`. Then write `/status`."
+    zh: "恢复到至少 3 个投票节点，`/orders/` 下的 key 一个都不能丢。然后写入 `/status`。"
   why:
-    en: "Without a quorum, not even `member remove` can commit. `--force-new-cluster` keeps only one member’s data, so choose the most up-to-date one. Writes that only the lost members had would be gone."
-    zh: "没有多数派时，连 `member remove` 也无法提交。`--force-new-cluster` 只保留一个节点的数据，所以要选日志最新的那个；只存在于已损毁节点上的写入则无法找回。"
+    en: "Without a quorum, not even `member remove` can commit. A restore or `--force-new-cluster` keeps only one member’s data, so choose the most up-to-date one. Writes that only the lost members had would be gone."
+    zh: "没有多数派时，连 `member remove` 也无法提交。快照恢复和 `--force-new-cluster` 都只保留一个节点的数据，所以要选日志最新的那个；只存在于已损毁节点上的写入则无法找回。"
   steps:
     - until: leader() == n3 && all(n => applied(n) == 12)
     - do:
@@ -23,7 +23,7 @@ challenge:
         - w = n3$ put /orders/3 paid
         - wait 300ms
         - stop n3,n4,n5
-        - wipe n3,n4,n5
+        - destroy n3,n4,n5
         - isolate n3
         - isolate n4
         - isolate n5
@@ -32,8 +32,9 @@ challenge:
         - wait 6s
     - expect: ok(w) && leader() == 0 && keys(n1, '/orders/') == 2 && keys(n2, '/orders/') == 3
   goal: >-
-    voters() >= 3 && count(n => isVoter(n) && keys(n, '/orders/') >= 3 && create(n, '/orders/3') == 4) == voters() &&
-    answered() > 0
+    voters() >= 3 && answered() > 0 &&
+    count(n => isVoter(n) && inherited(n, '/orders/1') && inherited(n, '/orders/2') && inherited(n, '/orders/3') &&
+    kv(n, '/orders/1') == paid && kv(n, '/orders/2') == paid && kv(n, '/orders/3') == paid) == voters()
   allowed: [write, lease, maintenance, member, moveLeader, stop, start, wipe, forceNewCluster]
   limit: 15m
   hints:
@@ -45,6 +46,8 @@ challenge:
       zh: "n2 的日志更新一些。先执行 `fault stop 1,2`，再执行 `fault start 2 --force-new-cluster` 和 `export ETCDCTL_ENDPOINTS=n2:2379`。"
     - en: "Run `member add n1 --peer-urls=http://n1:2380`. After `sleep 6`, do the same for n6: etcd refuses until the members have been connected for 5 s."
       zh: "执行 `member add n1 --peer-urls=http://n1:2380`，`sleep 6` 之后再同样添加 n6：节点之间连通满 5 秒，etcd 才允许再加成员。"
+    - en: "Or restore a snapshot: `snapshot save s.db --endpoints=n2:2379`, then `etcdutl snapshot restore s.db --name=n2 --initial-advertise-peer-urls=http://n2:2380 --initial-cluster=n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380`. The page restores all three."
+      zh: "也可以从快照恢复：先执行 `snapshot save s.db --endpoints=n2:2379`，再执行 `etcdutl snapshot restore s.db --name=n2 --initial-advertise-peer-urls=http://n2:2380 --initial-cluster=n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380`，页面会恢复全部 3 个节点。"
   solution:
     - do: stop n1,n2
     - do: start n2 --force-new-cluster
@@ -69,6 +72,12 @@ challenge:
       text:
         en: "There is a leader, but it lacks an order that was acknowledged. Try again, and compare the survivors first."
         zh: "有 Leader 了，但它缺少一条已确认的订单。请重试，先对比一下幸存的节点。"
+    - when: >-
+        applied(leader()) == last(leader()) &&
+        !(inherited(leader(), '/orders/1') && inherited(leader(), '/orders/2') && inherited(leader(), '/orders/3'))
+      text:
+        en: "An order was written by hand, so it is not the recovered one. Try again, and test with `/status`."
+        zh: "有订单是手工写入的，不是恢复出来的数据。请重试，并用 `/status` 测试。"
     - when: leader() > 0 && voters() < 3
       text:
         en: "The cluster has a leader again, but tolerates no failure yet. Add members, one at a time."

@@ -1,4 +1,4 @@
-title: {en: "Restore from a backup", zh: "从备份恢复"}
+title: {en: "The configuration is gone", zh: "配置丢失"}
 order: 7
 minutes: 10
 story:
@@ -7,8 +7,8 @@ story:
 scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [14], 3: [18]}}
 challenge:
   text:
-    en: "Bring the configuration back on all three members, so that the services notice. Then write a key."
-    zh: "在 3 个节点上找回配置，并让各服务能察觉到这次恢复。然后写入一个 key。"
+    en: "Bring the configuration back on all three members, so that the services notice. Then write `/status`."
+    zh: "在 3 个节点上找回配置，并让各服务能察觉到这次恢复。然后写入 `/status`。"
   why:
     en: "A restore loses every write since the backup. With the revision bumped and marked as compacted, old watches fail and their clients read everything again."
     zh: "恢复会丢掉备份之后的所有写入。调高 revision 并标记为已压缩后，旧的 watch 会报错，客户端因此重新全量读取。"
@@ -31,7 +31,9 @@ challenge:
     - do: [status = n1$ etcdctl get /config/db -w fields | grep Revision, wait 100ms]
     - expect: 'prints(status) == ''"Revision" : 30'''
   # A watch from revision 31 fails only if the store is compacted at 32 or later.
-  goal: bumped() >= 28 && count(n => keys(n, '/config/') >= 3) == 3 && answered() > 0
+  goal: >-
+    bumped() >= 28 && answered() > 0 &&
+    count(n => kv(n, '/config/db') == 'db1.internal' && kv(n, '/config/cache') == 'cache1.internal' && kv(n, '/config/replicas') == 3) == 3
   allowed: [write, lease, maintenance, moveLeader, stop, start, wipe]
   limit: 15m
   hints:
@@ -62,6 +64,12 @@ challenge:
       text:
         en: "That is a new key, not the one in the backup."
         zh: "这是新写入的 key，不是备份里的那个。"
+    - when: >-
+        bumped() >= 28 && any(n => applied(n) > 3 &&
+        (kv(n, '/config/db') != 'db1.internal' || kv(n, '/config/cache') != 'cache1.internal' || kv(n, '/config/replicas') != 3))
+      text:
+        en: "The configuration differs from the backup again. Test with another key, such as `/status`."
+        zh: "配置又和备份不一致了。请用别的 key 测试，例如 `/status`。"
     - when: bumped() >= 28 && leader() > 0
       text:
         en: "The backup is restored. Does a write succeed?"

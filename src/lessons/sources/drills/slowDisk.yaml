@@ -1,4 +1,4 @@
-title: {en: "A slow disk", zh: "磁盘变慢"}
+title: {en: "Slow writes", zh: "写入变慢"}
 order: 3
 minutes: 8
 story:
@@ -7,8 +7,8 @@ story:
 scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [14], 3: [18]}}
 challenge:
   text:
-    en: "Get back to three voters on sound hardware. Then write a key in under 100 ms."
-    zh: "让 3 个投票节点都运行在正常的硬件上，然后在 100 ms 内完成一次写入。"
+    en: "Get back to three voters on sound hardware, with all the data. Then write `/status` in under 100 ms."
+    zh: "让 3 个投票节点都运行在正常的硬件上且数据完整，然后在 100 ms 内写入 `/status`。"
   why:
     en: "Every write waited for the leader’s fsync. Moving leadership helps at once; replacing the member keeps the slow disk out of every later quorum."
     zh: "每次写入都要等 Leader 的 fsync。转移 Leader 能立即缓解；替换掉该节点，慢盘才不会再拖累多数派。"
@@ -25,7 +25,7 @@ challenge:
     - until: ok(w)
     - expect: took(w) > 300ms && leader() == n1
   goal: >-
-    !isVoter(n1) && voters() == 3 && count(n => isVoter(n) && create(n, '/config/db') == 2) == 3 &&
+    !isVoter(n1) && voters() == 3 && count(n => isVoter(n) && create(n, '/config/db') == 2 && kv(n, '/config/db') == 'db1.internal') == 3 &&
     answered() > 0 && answered() < 100ms
   allowed: [write, lease, maintenance, member, moveLeader, stop, start, wipe]
   limit: 15m
@@ -53,6 +53,10 @@ challenge:
   temptation:
     - do: [n1$ move-leader $n2, wait 3s, n2$ put /status ok, wait 200ms]
   missed:
+    - when: any(n => ver(n, '/config/db') > 1 && kv(n, '/config/db') != 'db1.internal')
+      text:
+        en: "You have overwritten `/config/db`, which the application needs. Test with another key, such as `/status`."
+        zh: "业务要用的 `/config/db` 被覆盖了。请用别的 key 测试，例如 `/status`。"
     - when: isVoter(n1) && leader() > 0 && leader() != n1
       text:
         en: "With another leader, writes can be fast. But n1 is still a voter: if another member fails or n1 is elected, they are slow again."

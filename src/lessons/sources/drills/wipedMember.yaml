@@ -1,4 +1,4 @@
-title: {en: "A wiped member", zh: "节点数据目录被清空"}
+title: {en: "A member does not come back", zh: "节点起不来"}
 order: 1
 minutes: 6
 story:
@@ -7,8 +7,8 @@ story:
 scenario: {boot: etcd, electionTimeouts: {1: [10], 2: [14], 3: [18]}}
 challenge:
   text:
-    en: "Get back to three healthy voters, each with all the data. Then write a key."
-    zh: "恢复到 3 个健康的投票节点，且每个节点都有完整数据。然后写入一个 key。"
+    en: "Get back to three healthy voters, each with all the data. Then write `/status`."
+    zh: "恢复到 3 个健康的投票节点，且每个节点都有完整数据。然后写入 `/status`。"
   why:
     en: "A member that has lost its disk has forgotten its votes and the entries that it acknowledged. It can only come back safely with a new ID."
     zh: "数据丢失的节点不记得自己投过的票和确认过的日志，只有换一个新 ID 加入才安全。"
@@ -26,7 +26,7 @@ challenge:
         - wait 3s
     - expect: role(n3) == stopped && last(n3) == 0 && leader() == n1 && removals() == 0
   goal: >-
-    removals() > 0 && voters() == 3 && count(n => isVoter(n) && create(n, '/config/db') == 2) == 3 && answered() > 0
+    removals() > 0 && voters() == 3 && count(n => isVoter(n) && create(n, '/config/db') == 2 && kv(n, '/config/db') == 'db1.internal') == 3 && answered() > 0
   allowed: [write, lease, maintenance, member, moveLeader, stop, start, wipe]
   limit: 15m
   hints:
@@ -50,6 +50,10 @@ challenge:
     - do: [start n3 --initial-cluster-state existing, wait 3s, n1$ put /status ok, wait 200ms]
     - expect: role(n3) == stopped
   missed:
+    - when: any(n => ver(n, '/config/db') > 1 && kv(n, '/config/db') != 'db1.internal')
+      text:
+        en: "You have overwritten `/config/db`, which the application needs. Test with another key, such as `/status`."
+        zh: "业务要用的 `/config/db` 被覆盖了。请用别的 key 测试，例如 `/status`。"
     - when: removals() == 0 && role(n3) != stopped
       text:
         en: "n3 started with its old ID and an empty log. That usually ends in a panic, and if it does not, n3 may vote twice in one term."

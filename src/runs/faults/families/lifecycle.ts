@@ -1,10 +1,12 @@
 /** Member lifecycle faults: a graceful shutdown, deleting its data directory, a start with one of etcd's flags, and a restore. */
-import { integer } from '../../validation/scalars.ts';
-import { defaultField, MEMBER_FIELD, requiredField, UNLIMITED } from '../row/fields.ts';
+import { BYTES } from '../../notation/sharedShapes.ts';
+import { flag, integer, pattern } from '../../validation/scalars.ts';
+import { defaultField, MEMBER_FIELD, MEMBERS_FIELD, optionalField, requiredField, UNLIMITED } from '../row/fields.ts';
 import { type FaultContext, type FaultText, type LineForm, lineForm, MEMBERS_OR_REMOVED, type Operand } from '../row/operands.ts';
 import { type FaultRows, forEachMember } from '../row/row.ts';
 
 const BUMP = integer(0, UNLIMITED);
+const SNAPSHOT = { file: BYTES, memory: pattern<string>('bytes', /^[^\u0100-\uffff]*$/) };
 
 export const LIFECYCLE_FAULTS: FaultRows<'shutdown' | 'wipe' | 'startExisting' | 'forceNewCluster' | 'restore'> = {
   shutdown: {
@@ -27,7 +29,10 @@ export const LIFECYCLE_FAULTS: FaultRows<'shutdown' | 'wipe' | 'startExisting' |
     key: 'wipe',
     version: 2,
     target: 'member',
-    fields: { member: requiredField(MEMBER_FIELD, 'Deletes the data directory of this stopped member') },
+    fields: {
+      member: requiredField(MEMBER_FIELD, 'Deletes the data directory of this stopped member'),
+      isDestroyed: optionalField({ file: flag, memory: flag }, 'The machine is gone too, and never starts again'),
+    },
     lines: [
       forEachMember(
         'wipe',
@@ -69,11 +74,10 @@ export const LIFECYCLE_FAULTS: FaultRows<'shutdown' | 'wipe' | 'startExisting' |
     version: 2,
     target: 'size',
     fields: {
-      size: requiredField(
-        MEMBER_FIELD,
-        'Restores the wiped cluster from the scenario’s snapshot: the number of its initial members',
-      ),
+      size: requiredField(MEMBER_FIELD, 'Restores the wiped cluster from a snapshot: the number of its members'),
       bumpRevision: defaultField({ file: BUMP, memory: BUMP }, 0, 'As --bump-revision with --mark-compacted; default: 0'),
+      members: optionalField(MEMBERS_FIELD, 'As --initial-cluster; default: the scenario’s initial members'),
+      snapshot: optionalField(SNAPSHOT, 'A file from snapshot save; default: the scenario’s'),
     },
     lines: [], // `etcdutl snapshot restore`
   },

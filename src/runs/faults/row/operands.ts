@@ -21,6 +21,8 @@ export interface FaultContext {
   readonly leader: number;
   /** Whether the member's process exists, paused or not. */
   isRunning(member: number): boolean;
+  /** Ordinals of the members whose machines are gone. Omitted: none. */
+  readonly destroyed?: readonly number[];
   isCut(from: number, to: number): boolean;
   /** Whether a console has this client number. Omitted: there are no consoles. */
   readonly hasClient?: (client: number) => boolean;

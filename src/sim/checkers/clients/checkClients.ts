@@ -68,7 +68,7 @@ function onRow(checker: ClientChecker, row: Row): void {
 function onAction(checker: ClientChecker, { action, at }: JournalEntry): void {
   if (action.type === 'call') onCall(checker, action, at);
   else if (action.type === 'clock') checker.machines = withMachineFault(checker.machines, action, at);
-  else if (action.type === 'restore') checker.bumpRevision = action.bumpRevision;
+  else if (action.type === 'restore') checker.restore = action;
 }
 
 function onCall(checker: ClientChecker, action: CallAction, called: SimTime): void {

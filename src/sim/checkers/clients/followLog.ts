@@ -5,7 +5,7 @@
 
 import { chunkAt, chunkPush, chunkTruncate } from '../../../base/index.ts';
 import type { ReleasedOutput } from '../../kernel/index.ts';
-import { restoredStateOf, withBumpedRevision } from '../../run/initialCluster.ts';
+import { restoredClusterOf } from '../../run/initialCluster.ts';
 import { AppendRow, ApplyRow, BootRow, ConfigRow, RoleRow } from '../../run/rowFields.ts';
 import { ROW_KIND, type Row } from '../../run/trace.ts';
 import { executeEntry, isRevocation } from './executeEntry.ts';
@@ -66,9 +66,9 @@ function beginGeneration(checker: ClientChecker, row: Row): void {
   takeBaseline(checker, row.index);
   // A wiped member begins with an empty store, or with a restored one.
   const isWiped = checker.slots[row.a]?.isWiped === true;
-  const restored = isWiped && row.index > 0 ? withBumpedRevision(checker.scenario, checker.bumpRevision) : undefined;
+  const restored = isWiped && row.index > 0 && checker.restore ? restoredClusterOf(checker.scenario, checker.restore) : undefined;
   const isFresh = row.index === 0 || restored !== undefined;
-  if (isFresh) checker.model = createModel(restored && restoredStateOf(restored));
+  if (isFresh) checker.model = createModel(restored?.records.find((record) => record.type === 'snapshot'));
   else if (row.term !== checker.generation) checker.model.status = 'diverged';
   checker.generation = BootRow.generation(row);
   checker.hasWipedVoter = false;

@@ -3,7 +3,7 @@ import { type Bytes, type Chunks, chunkPush, createChunks, type Id64 } from '../
 import { snapshotFileId, type WatchEvent, type WatchRequest } from '../../../engine/server/index.ts';
 import type { Machines } from '../../environment/machine.ts';
 import type { EntryRecord } from '../../kernel/index.ts';
-import type { CallAction } from '../../run/action.ts';
+import type { CallAction, FaultOf } from '../../run/action.ts';
 import { restoredStateOf } from '../../run/initialCluster.ts';
 import { MAX_MEMBERS, type Scenario, type SimTime } from '../../run/scenario.ts';
 import type { ClientFact, ClientViolation, VerdictListener } from './findings.ts';
@@ -166,8 +166,8 @@ export interface ClientChecker {
   /** A request has been sent that can delete a key. */
   hasDeletes: boolean;
   readonly scenario: Scenario;
-  /** Of the latest `restore` action. */
-  bumpRevision: number;
+  /** The latest one. */
+  restore: FaultOf<'restore'> | undefined;
   model: Model;
   acknowledged: Acknowledged;
 }
@@ -196,7 +196,7 @@ export function createClientChecker(scenario: Scenario, onVerdict: VerdictListen
     hasCheckpoints: restored?.state.leases.some(({ remainingTtl = 0 }) => remainingTtl > 0) ?? false,
     hasDeletes: false,
     scenario,
-    bumpRevision: 0,
+    restore: undefined,
     model: createModel(restored),
     acknowledged: createAcknowledged(scenario.snapshot),
   };

@@ -1,8 +1,9 @@
 /** Turns a group of the command table into the items of a menu. */
 
 import type { MenuItem } from '../../components/popups/Menu.tsx';
-import { type Command, type CommandContext, commandsOf, runCommand } from './command.ts';
+import { type Command, type CommandContext, runCommand } from './command.ts';
 import { MENUS } from './commandTable.ts';
+import { offeredCommands } from './operatorCommands.ts';
 
 export function menuItemsOf(menu: keyof typeof MENUS, context: CommandContext): readonly MenuItem[] {
   const itemsOf = (commands: readonly Command[]): readonly MenuItem[] =>
@@ -20,5 +21,5 @@ export function menuItemsOf(menu: keyof typeof MENUS, context: CommandContext): 
         ...(submenu !== undefined && { submenu: itemsOf(submenu) }),
       };
     });
-  return itemsOf(commandsOf(MENUS[menu], context));
+  return itemsOf(offeredCommands(menu, MENUS[menu], context));
 }

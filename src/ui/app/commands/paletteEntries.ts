@@ -11,8 +11,9 @@ import { exerciseOf } from '../../learn/tutorial/rows/row.ts';
 import { ROWS } from '../../learn/tutorial/rows/table.ts';
 import { localize } from '../../regions/annotations/annotationHelpers.ts';
 import { linkCommands, memberCommands, quickActionCommands } from './clusterCommands.ts';
-import { type Command, type CommandContext, type CommandGroup, commandsOf } from './command.ts';
+import type { Command, CommandContext, CommandGroup } from './command.ts';
 import { MENUS } from './commandTable.ts';
+import { offeredCommands } from './operatorCommands.ts';
 import type { SearchTexts } from './search.ts';
 
 export interface PaletteEntry extends SearchTexts {
@@ -118,7 +119,7 @@ export function paletteEntries(page: CommandContext, others: readonly CommandCon
 
 function rowsOf(context: CommandContext): ReadonlyMap<string, Pick<PaletteEntry, 'command' | 'group'>> {
   const rows = Object.entries(groupsOf(context.messages)).flatMap(([groupId, [group, definition]]) =>
-    commandsOf(definition, context)
+    offeredCommands(groupId, definition, context)
       .flatMap((command) => command.submenu ?? [command])
       .map((command) => [`${groupId}/${command.id}`, { command, group }] as const),
   );

@@ -11,7 +11,7 @@ import { formatClock } from '../format/formatTime.ts';
 import type { Scheduler } from '../rendering/frameScheduler.ts';
 import type { PageStateStore } from '../stores/pageState.ts';
 import type { LocalizedText } from '../stores/toasts.ts';
-import { nextPutValue } from './nextPutValue.ts';
+import { nextPutLine } from './nextPutValue.ts';
 
 export interface ClusterRequests {
   /** Puts the followed key with the next value of a short cycle, in the active console session. */
@@ -141,8 +141,7 @@ export function createClusterRequests({
 
   return {
     putNext() {
-      const { followedKey } = pageState.getState();
-      const line = `put ${followedKey} ${nextPutValue(run(), followedKey)}`;
+      const line = nextPutLine(run(), pageState.getState().followedKey);
       const isForbidden = watchGuard();
       enter(line, { type: 'any' });
       if (!isForbidden()) recordIrreversible(() => line);

@@ -3,6 +3,10 @@ import type { FaultResult } from '../../../console/index.ts';
 import { formatAction, type Language, type Messages } from '../../../i18n/index.ts';
 import { describeFault, type Frame, isCut, isPresent, presentOrdinals, topLeader } from '../../../view/index.ts';
 import { type FaultContext, loadRunFormat, type Run } from '../../../workers/index.ts';
+import { isDrill } from './drill.ts';
+
+/** In a drill, `heal` has the same answer for every link, so that it cannot be used to find the faulty one. */
+const ANY_LINK_FAULTY: Partial<FaultContext> = { isCut: () => true, isSlowed: () => true };
 
 interface FaultPrompt {
   readonly messages: Messages;
@@ -17,7 +21,11 @@ export async function loadFaultCommand(run: Run, prompt: () => FaultPrompt): Pro
     const { messages, language, hasClient } = prompt();
     const frame = run.frame();
     const freeWall = Math.max(0, ...frame.walls.map(({ id }) => id)) + 1;
-    const { faults, output, exit } = readFaultCommand(line, { ...faultContextOf(frame), hasClient, freeWall }, language);
+    const { faults, output, exit } = readFaultCommand(
+      line,
+      { ...faultContextOf(frame), ...(isDrill(run) && ANY_LINK_FAULTY), hasClient, freeWall },
+      language,
+    );
     if (faults.length > 0 && !run.actAll(faults)) {
       const { faultInPast, faultForbidden, faultAtLimit } = messages.console;
       const { atLive, limit } = run.state();
@@ -37,6 +45,7 @@ function faultContextOf(frame: Frame): FaultContext {
     dialect: 'serve',
     members: presentOrdinals(frame),
     removed: frame.members.filter((member) => member.hasStarted && !isPresent(member)).map(({ ordinal }) => ordinal),
+    destroyed: frame.members.filter(({ isDestroyed }) => isDestroyed).map(({ ordinal }) => ordinal),
     leader: topLeader(frame)?.ordinal ?? 0,
     isRunning: (member) => frame.members[member - 1]?.health === 'up',
     isCut: (from, to) => isCut(frame, from, to),

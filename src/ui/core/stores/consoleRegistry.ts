@@ -1,5 +1,6 @@
 /** Maps each run to its console store, which is created on first use and garbage collected with the run. */
 import { octetsOf } from '../../../base/index.ts';
+import type { RestoreFlags } from '../../../console/index.ts';
 import { describeHelp, type Language, type Messages } from '../../../i18n/index.ts';
 import { loadSnapshotReader, type Run } from '../../../workers/index.ts';
 import { loadFaultCommand } from '../run/faultCommand.ts';
@@ -25,7 +26,7 @@ interface ConsoleRegistryOptions {
   /** Starts a branch at the playhead and calls `act` with its run. */
   readonly runInNewBranch: (act: (run: Run) => void) => void;
   /** Offers to start a cluster from a snapshot that a command has restored. */
-  readonly offerRestore: (file: File, bump: string) => void;
+  readonly offerRestore: (file: File, flags: RestoreFlags) => void;
   /** Replaces the cluster with the single member that `etcd` starts. */
   readonly startMember: NonNullable<ConsoleOptions['startMember']>;
   /** The stored or imported sessions of a run. */
@@ -51,7 +52,7 @@ export function createConsoleRegistry(options: ConsoleRegistryOptions, initialMe
           })),
         save: download,
         readSnapshot: async (file) => (await loadSnapshotReader()).snapshotStatus(file),
-        offerRestore: (name, file, bump) => options.offerRestore(new File([octetsOf(file)], name), bump),
+        offerRestore: (name, file, flags) => options.offerRestore(new File([octetsOf(file)], name), flags),
         runInNewBranch: (act) => options.runInNewBranch((next) => act(of(next).getState())),
         firstClient: 1,
       };

@@ -78,6 +78,8 @@ export interface SnapshotFile {
   readonly size: number;
   /** The `--bump-revision` of the command that restored it; otherwise '0'. */
   readonly bump: string;
+  /** Its `--initial-cluster`, if it had one. */
+  readonly initialCluster?: string | undefined;
   readonly outcome: Result<SnapshotSummary, SnapshotFileError>;
 }
 

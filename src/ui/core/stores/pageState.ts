@@ -53,6 +53,8 @@ export interface PageState {
   readonly portBridge: PortBridge | undefined;
   /** The first visit's banner is shown. */
   readonly isWelcomeOpen: boolean;
+  /** The `clusterKey` of the cluster whose challenge has been revealed, by its verdict or on request; 0 = none. */
+  readonly revealedClusterKey: number;
   setTab(tab: PhoneTab): void;
   setPrompt(prompt: PromptHandle | undefined): void;
   followKey(key: string): void;
@@ -73,6 +75,7 @@ export function createPageState(): PageStateStore {
     openingRow: undefined,
     portBridge: undefined,
     isWelcomeOpen: false,
+    revealedClusterKey: 0,
     setTab: (tab) => set({ tab }),
     setPrompt: (prompt) => set({ prompt }),
     followKey: (followedKey) => set({ followedKey }),

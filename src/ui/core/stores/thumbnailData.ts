@@ -1,5 +1,7 @@
 /** The data for a thumbnail of a cluster. */
 import { type Frame, isCut, isPresent } from '../../../view/index.ts';
+import type { Run } from '../../../workers/index.ts';
+import { isDrill } from '../run/drill.ts';
 
 export interface ThumbnailData {
   /** In the order of the stage. */
@@ -13,8 +15,11 @@ export interface ThumbnailMember {
   readonly is: 'leader' | 'candidate' | 'follower' | 'stopped';
 }
 
-export function thumbnailDataOf(frame: Frame): ThumbnailData {
+export function thumbnailDataOf(run: Run): ThumbnailData {
+  const frame = run.frame();
   const present = frame.members.filter(isPresent);
+  // Roles and cut links would give a drill away.
+  if (isDrill(run)) return { members: present.map(() => ({ term: 0, is: 'follower' })), cut: [] };
   const cut = present.flatMap((a, i) =>
     present.flatMap((b, j): [number, number][] =>
       i < j && (isCut(frame, a.ordinal, b.ordinal) || isCut(frame, b.ordinal, a.ordinal)) ? [[i, j]] : [],

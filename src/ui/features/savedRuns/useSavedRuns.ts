@@ -115,7 +115,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
   async function encodeCurrent(typed: string) {
     const { run } = runs.getState();
     const whole = { ...exportWholeRun(run, sessions(run), messages), title: normalizeName(typed) };
-    const thumbnail = thumbnailDataOf(run.frame());
+    const thumbnail = thumbnailDataOf(run);
     const kept = await addResultDigests(run, whole, DIGEST_TIMEOUT_MS);
     const file = await encodeRunFile(kept);
     if (!file.ok) setFailure({ is: 'refused', refusal: file.error });
@@ -133,7 +133,7 @@ export function useSavedRuns(app: AppServices): SavedRuns {
   async function addThumbnail(note: SavedRunSummary): Promise<void> {
     const { run } = runs.getState();
     await run.whenIdle();
-    if (run.state().phase === 'ready') await store.current?.change({ ...note, sketch: thumbnailDataOf(run.frame()) });
+    if (run.state().phase === 'ready') await store.current?.change({ ...note, sketch: thumbnailDataOf(run) });
   }
 
   async function exportCurrent(name: string): Promise<void> {

@@ -6,7 +6,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { utf8Decode } from '../../../base/index.ts';
 import type { Messages } from '../../../i18n/index.ts';
-import { restoreFaults } from '../../../view/index.ts';
+import { membersToRestore, restoreFaults } from '../../../view/index.ts';
 import { readRestoreOptions, type SnapshotSummary } from '../../../workers/index.ts';
 import { Button } from '../../components/Button.tsx';
 import { chooseFile } from '../../components/chooseFile.ts';
@@ -16,7 +16,9 @@ import notice from '../../components/dialogContent.module.css';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { CLUSTER_SIZES } from '../../core/format/clusterSizes.ts';
 import { useFrameValue, useRun } from '../../core/hooks.ts';
+import { useIsOperatorView } from '../../core/operatorView.ts';
 import { backupOf } from '../../core/run/backup.ts';
+import { isDrill } from '../../core/run/drill.ts';
 import { useSlots } from '../../core/slots.ts';
 import type { OverlayProps, SnapshotFile, SnapshotFileError } from '../../core/stores/overlay.ts';
 import { useHistoryQuery } from '../../core/useHistoryQuery.ts';
@@ -34,7 +36,12 @@ export function RestoreDialog({ file: given }: OverlayProps['restore']) {
     <Dialog labelledBy="restore-title" size="text" onClose={dismiss}>
       <div ref={content}>
         {given.outcome.ok && (
-          <RestoreForm key={given.outcome.value.token} given={given} store={given.outcome.value} onDone={dismiss} />
+          <RestoreForm
+            key={`${given.outcome.value.token} ${given.initialCluster}`}
+            given={given}
+            store={given.outcome.value}
+            onDone={dismiss}
+          />
         )}
         {!given.outcome.ok && <InvalidFile given={given} refusal={given.outcome.error} onClose={dismiss} />}
       </div>
@@ -54,15 +61,19 @@ function RestoreForm({
   const messages = useMessages();
   const app = useApp();
   const run = useRun();
-  const present = run.scenario.members;
-  const isBackup = store.file === backupOf(run);
-  const [members, setMembers] = useState(present);
+  const isWithinRun = isDrill(run) || store.file === backupOf(run);
+  const isOperatorView = useIsOperatorView();
+  const [named] = useState(() => membersToRestore(run.frame(), run.scenario, given.initialCluster));
+  const [members, setMembers] = useState(named.length);
+  const ordinals = isWithinRun ? named : Array.from({ length: members }, (_, i) => i + 1);
+  const destroyed = ordinals.find((ordinal) => isWithinRun && run.frame().members[ordinal - 1]?.isDestroyed);
+  const first = `n${ordinals[0]}`;
   const [bump, setBump] = useState(given.bump === '0' ? '' : given.bump);
   const [marks, setMarks] = useState(given.bump !== '0');
   const bumpInput = useRef<HTMLInputElement>(null);
   const options = readRestoreOptions(bump.trim(), marks, store.revision);
   const labels = messages.snapshotRestore;
-  const urls = Array.from({ length: members }, (_, i) => `n${i + 1}=http://n${i + 1}:2380`).join(',');
+  const urls = ordinals.map((ordinal) => `n${ordinal}=http://n${ordinal}:2380`).join(',');
   const flags = `${bump.trim() === '' ? '' : ` \\\n  --bump-revision=${bump.trim()}`}${marks ? ' \\\n  --mark-compacted' : ''}`;
   return (
     <form
@@ -72,10 +83,12 @@ function RestoreForm({
           bumpInput.current?.focus();
           return;
         }
+        if (destroyed !== undefined) return;
         onDone();
-        if (isBackup)
+        const restore = { snapshot: store.file, members: named, bumpRevision: options.value.bumpRevision };
+        if (isWithinRun)
           app.actions.scheduleFaults(
-            (target) => target.actAll(restoreFaults(target.frame(), present, options.value.bumpRevision)),
+            (target) => target.actAll(restoreFaults(target.frame(), target.scenario, restore)),
             ({ chrome }) => chrome.restored(given.name),
           );
         else
@@ -88,7 +101,7 @@ function RestoreForm({
       <h2 id="restore-title" className={notice.title}>
         {labels.title(given.name)}
       </h2>
-      <p className={notice.lead}>{isBackup ? labels.backupLead : labels.lead}</p>
+      <p className={notice.lead}>{isWithinRun ? labels.leadWithinRun(named.map((ordinal) => `n${ordinal}`)) : labels.lead}</p>
       <dl className={styles.facts}>
         <Fact name={labels.revision}>
           {store.revision}
@@ -98,12 +111,12 @@ function RestoreForm({
         <Fact name={labels.leases}>{store.leaseCount}</Fact>
         <Fact name={labels.size}>{labels.bytes(given.size)}</Fact>
       </dl>
-      <LostWrites fileId={store.fileId} />
+      {!isOperatorView && <LostWrites fileId={store.fileId} />}
       {store.hasAuth && <p className={notice.note}>{labels.auth}</p>}
-      {!isBackup && (
+      {!isWithinRun && (
         <fieldset className={styles.sizes}>
           <legend>{labels.members}</legend>
-          {CLUSTER_SIZES.map((size) => (
+          {[...new Set([...CLUSTER_SIZES, named.length])].sort().map((size) => (
             <label key={size} className={styles.size}>
               <input type="radio" name="members" value={size} checked={size === members} onChange={() => setMembers(size)} />
               {size}
@@ -139,12 +152,12 @@ function RestoreForm({
         <p id="restore-mark-why">{labels.markWhy}</p>
       </div>
       <p id="restore-refusal" className={styles.refusal} role="status">
-        {options.ok ? undefined : `Error: ${options.error}`}
+        {options.ok ? destroyed && labels.destroyed(`n${destroyed}`) : `Error: ${options.error}`}
       </p>
-      <p className={styles.heading}>{labels.command('n1')}</p>
+      <p className={styles.heading}>{labels.command(first)}</p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable element must be reachable by keyboard */}
       <pre className={styles.command} tabIndex={0}>
-        {`etcdutl snapshot restore backup.db --name=n1 \\\n  --initial-advertise-peer-urls=http://n1:2380 \\\n  --initial-cluster=${urls} \\\n  --initial-cluster-token=${store.token}${flags}`}
+        {`etcdutl snapshot restore backup.db --name=${first} \\\n  --initial-advertise-peer-urls=http://${first}:2380 \\\n  --initial-cluster=${urls} \\\n  --initial-cluster-token=${store.token}${flags}`}
       </pre>
       <footer className={notice.foot}>
         <Button onClick={onDone}>{labels.cancel}</Button>

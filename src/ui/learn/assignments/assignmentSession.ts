@@ -167,8 +167,7 @@ export function createAssignmentSession(app: AppServices, player: LessonPlayer, 
       const { step = 0, hasEnded } = progress.sync().items[index] ?? {};
       if (player.store.getState().current?.lesson.id !== lesson.id) await player.open(lesson.id, { step: hasEnded ? 0 : step });
     } else if (challenge !== undefined) {
-      const item = items[index];
-      openChallenge(app, { ...challenge, story: item?.type === 'challenge' ? item.story : undefined }, { activity: EXERCISE });
+      openChallenge(app, challenge, { activity: EXERCISE });
       store.setState({ challengeAt: index });
       followChallenge();
     }

@@ -8,9 +8,11 @@ import { Button, CloseButton } from '../../components/Button.tsx';
 import { type AppServices, useApp, useMessages } from '../../core/appContext.tsx';
 import { formatClock } from '../../core/format/formatTime.ts';
 import { PHONE, useFrameValue, useLanguage, useMedia } from '../../core/hooks.ts';
+import { reveal, useIsUnrevealed } from '../../core/operatorView.ts';
 import { VerdictIcon } from '../../regions/annotations/AnswerButtons.tsx';
 import { InlineMarkup } from '../../regions/annotations/InlineMarkup.tsx';
 import { showView } from '../../regions/annotations/showView.ts';
+import { useHideExplanation } from '../../regions/annotations/useHideExplanation.ts';
 import styles from './ChallengeBar.module.css';
 import { ContinueButton } from './ContinueButton.tsx';
 import { type ChallengeState, challengeSessionOf } from './challengeSession.ts';
@@ -28,6 +30,8 @@ export function ChallengeBar() {
     const page = place.current?.ownerDocument;
     if (page !== undefined && page.activeElement === page.body) place.current?.focus({ preventScroll: true });
   }, []);
+  const isUnrevealed = useIsUnrevealed();
+  useHideExplanation(place, isUnrevealed && challenge !== undefined ? 'challenge' : undefined);
   const hintPlace = useRef<HTMLParagraphElement>(null);
   // In a short window a hint can begin below the visible part of the headline.
   useEffect(() => {
@@ -63,6 +67,18 @@ export function ChallengeBar() {
           {hints.length > 0 && !hasPassed && (
             <Button data-action="hint" onClick={session.nextHint}>
               {hint < 0 ? texts.showHint : hint + 1 < hints.length ? texts.nextHint : texts.hideHint}
+            </Button>
+          )}
+          {isUnrevealed && (
+            <Button
+              data-action="revealChallenge"
+              title={challenge.story ? texts.revealDrill : texts.revealChallenge}
+              onClick={() => {
+                reveal(app);
+                place.current?.focus({ preventScroll: true });
+              }}
+            >
+              {texts.reveal}
             </Button>
           )}
           <Button

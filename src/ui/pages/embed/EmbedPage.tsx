@@ -27,7 +27,7 @@ const PARTS: Readonly<Record<EmbedPart, () => ReactNode>> = {
   log: () => <ReplicatedLog />,
   needed: QuorumStatus,
   timeline: () => <TimelineBar />,
-  console: ConsolePane,
+  console: () => <ConsolePane />,
 };
 
 export function EmbedPage({ embed }: { readonly embed: EmbedOptions }) {

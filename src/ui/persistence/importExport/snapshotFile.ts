@@ -1,19 +1,24 @@
 /** Reads and validates a snapshot file for the restore dialog. */
 import { type Bytes, bytesOfOctets, fail } from '../../../base/index.ts';
+import type { RestoreFlags } from '../../../console/index.ts';
 import { loadSnapshotReader } from '../../../workers/index.ts';
 import type { OverlayStore, SnapshotFile } from '../../core/stores/overlay.ts';
 
 const lastOffered = new WeakMap<OverlayStore, File>();
 
 /** Reads a file and opens the restore dialog with it, unless another file was offered or that dialog was closed meanwhile. */
-export async function offerRestore(overlay: OverlayStore, file: File, bump = '0'): Promise<void> {
+export async function offerRestore(
+  overlay: OverlayStore,
+  file: File,
+  { bump, initialCluster }: RestoreFlags = { bump: '0' },
+): Promise<void> {
   lastOffered.set(overlay, file);
   const shown = overlay.getState().opened.restore;
   const outcome = await read(file);
   if (lastOffered.get(overlay) !== file) return;
   lastOffered.delete(overlay);
   const { opened, open } = overlay.getState();
-  if (opened.restore === shown) open('restore', { file: { name: file.name, size: file.size, bump, outcome } });
+  if (opened.restore === shown) open('restore', { file: { name: file.name, size: file.size, bump, initialCluster, outcome } });
 }
 
 async function read(file: Blob): Promise<SnapshotFile['outcome']> {

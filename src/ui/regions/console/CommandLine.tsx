@@ -4,6 +4,7 @@ import { deepEqual } from '../../../base/index.ts';
 import { diagnoseMember, membershipStatusOf } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, usePageState, useRun, useRunState } from '../../core/hooks.ts';
+import { exampleKeyOf } from '../../core/run/drill.ts';
 import { type ConsoleStore, type ConsoleTab, unreadError } from '../../core/stores/consoles.ts';
 import styles from './ConsolePane.module.css';
 import type { MemberSummary } from './endpoint/RoleGlyph.tsx';
@@ -47,7 +48,7 @@ export function CommandLine({
   const phone = useMedia(PHONE);
   const atLive = useRunState((state) => state.atLive);
   const removed = useRemovedEndpoint(tab.member);
-  const followedKey = usePageState((state) => state.followedKey);
+  const followedKey = usePageState((state) => exampleKeyOf(run, state.followedKey));
   // A request that has been sent by stepping no longer waits for play.
   const isHeld = useRunState((state) => !state.playing && state.waiting.some((action) => action.type === 'call'));
   const isPaused = useFrame(({ faults }) => faults.pausedClients.includes(tab.client));

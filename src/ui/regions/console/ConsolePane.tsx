@@ -1,5 +1,5 @@
 /** The etcdctl console: one pane of sessions, or two side by side. Collapsed or on a phone, it shows only the active pane. */
-import { type KeyboardEvent, useCallback, useEffect, useRef } from 'react';
+import { type KeyboardEvent, useCallback, useEffect, useLayoutEffect, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useMedia, useRunState, useStageTool } from '../../core/hooks.ts';
@@ -11,7 +11,8 @@ import { useConsoles } from './useConsoles.ts';
 import { usePromptHandle } from './usePromptHandle.ts';
 import { useSheetHeight } from './useSheetHeight.ts';
 
-export function ConsolePane() {
+/** @param isAlwaysOpen it has a place of its own, and cannot be collapsed */
+export function ConsolePane({ isAlwaysOpen = false }: { readonly isAlwaysOpen?: boolean }) {
   const messages = useMessages().console;
   const { store, consoles } = useConsoles();
   const { tabs, active, open } = consoles;
@@ -28,6 +29,10 @@ export function ConsolePane() {
     store.getState().setOpen(false);
     activeInput()?.blur();
   }, [store, activeInput]);
+
+  useLayoutEffect(() => {
+    if (isAlwaysOpen && !open) store.getState().setOpen(true);
+  }, [isAlwaysOpen, open, store]);
 
   // On a phone the open console covers the stage, which the Cut a link and Partition tools need.
   const mode = useStageTool((tool) => tool.mode);
@@ -89,7 +94,7 @@ export function ConsolePane() {
                   open={open}
                   isSplit={isSplit}
                   onToggleSplit={isSplit ? () => changePanes(consoles.unsplit) : switchPane}
-                  onToggleOpen={open ? collapse : () => consoles.setOpen(true)}
+                  onToggleOpen={isAlwaysOpen ? undefined : open ? collapse : () => consoles.setOpen(true)}
                 />
               )
             }

@@ -9,7 +9,8 @@ interface ConsoleToolbarProps {
   readonly open: boolean;
   readonly isSplit: boolean;
   readonly onToggleSplit: () => void;
-  readonly onToggleOpen: () => void;
+  /** Undefined: the console cannot be collapsed. */
+  readonly onToggleOpen: (() => void) | undefined;
 }
 
 export function ConsoleToolbar({ open, isSplit, onToggleSplit, onToggleOpen }: ConsoleToolbarProps) {
@@ -52,16 +53,18 @@ export function ConsoleToolbar({ open, isSplit, onToggleSplit, onToggleOpen }: C
           </button>
         </>
       )}
-      <button
-        type="button"
-        className={styles.icon}
-        data-turn={!open || undefined}
-        aria-label={open ? messages.collapse : messages.open}
-        aria-expanded={open}
-        onClick={onToggleOpen}
-      >
-        <Icon name="down" />
-      </button>
+      {onToggleOpen && (
+        <button
+          type="button"
+          className={styles.icon}
+          data-turn={!open || undefined}
+          aria-label={open ? messages.collapse : messages.open}
+          aria-expanded={open}
+          onClick={onToggleOpen}
+        >
+          <Icon name="down" />
+        </button>
+      )}
     </>
   );
 }

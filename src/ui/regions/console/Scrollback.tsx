@@ -1,9 +1,11 @@
 /** The scrollback of one console session up to the playhead. It follows new output unless the user has scrolled up. */
+
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { isLogOrProgressLine, type SessionLine, type SessionState } from '../../../console/index.ts';
+import { type Hint, isLogOrProgressLine, type SessionLine, type SessionState } from '../../../console/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useSelection } from '../../core/hooks.ts';
+import { useIsOperatorView } from '../../core/operatorView.ts';
 import { type ConsoleTab, linesReadByCommands, memberAtLine } from '../../core/stores/consoles.ts';
 import { isOpenHint, type OpenHint, settledIndexOf, withSettledIndex } from '../../core/stores/diagnoseHint.ts';
 import { isSameSelectable, type Selectable } from '../../core/stores/selection.ts';
@@ -44,7 +46,8 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
   const toggle = (line: number) =>
     setOpened(new Set(opened.has(line) ? [...opened].filter((one) => one !== line) : [...opened, line]));
 
-  const known = shownLines(tab.session, until);
+  const isOperatorView = useIsOperatorView();
+  const known = shownLines(tab.session, until).filter((line) => !(isOperatorView && isDiagnosis(line)));
   const shown = known.slice(-pages * PAGE);
   const newest = shown.at(-1);
   const inputLines = linesReadByCommands(known);
@@ -220,6 +223,13 @@ function longOutputStart(log: HTMLElement, { lines, running }: SessionState): nu
 /** The lines up to `until`. Exit lines are shown only for commands ended by Ctrl-C. */
 function shownLines(session: SessionState, until: number): readonly SessionLine[] {
   return session.lines.filter((line) => line.at <= until && (line.kind !== 'exit' || line.exit.signal !== undefined));
+}
+
+/** The hints that say why the cluster failed a request, which etcdctl cannot know. The others are about the command line. */
+const DIAGNOSES: ReadonlySet<Hint['code']> = new Set(['deadline', 'refused', 'unhealthy', 'watchWithoutLeader']);
+
+function isDiagnosis(line: SessionLine): boolean {
+  return line.kind === 'hint' && DIAGNOSES.has(line.hint.code);
 }
 
 type HintLine = Extract<SessionLine, { readonly kind: 'hint' }>;

@@ -1,8 +1,10 @@
 /** One pane of the console: a header with its session tabs, then the scrollback, completions and input of the selected session. */
+
 import { type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, useRun } from '../../core/hooks.ts';
 import { shortcutKeyOf } from '../../core/keyEvents.ts';
+import { useIsOperatorView } from '../../core/operatorView.ts';
 import type { ConsoleStore, ConsoleTab } from '../../core/stores/consoles.ts';
 import { CommandLine } from './CommandLine.tsx';
 import styles from './ConsolePane.module.css';
@@ -39,6 +41,7 @@ export function SessionPane({ store, tabs, tab, open, isActive, side, toolbar, o
   const phone = useMedia(PHONE);
   const until = useFrame((frame) => (run.state().atLive ? Number.POSITIVE_INFINITY : frame.time));
   const summaries = useMemberSummaries();
+  const isOperatorView = useIsOperatorView();
   const input = useRef<HTMLInputElement>(null);
   const [offer, setOffer] = useState<CompletionList | undefined>(undefined);
   const id = useId();
@@ -98,7 +101,7 @@ export function SessionPane({ store, tabs, tab, open, isActive, side, toolbar, o
           onPick={onPick}
         />
         <div className={styles.right}>
-          {side === undefined && <PendingRequest client={tab.client} />}
+          {side === undefined && !isOperatorView && <PendingRequest client={tab.client} />}
           {toolbar}
         </div>
       </div>
@@ -110,7 +113,7 @@ export function SessionPane({ store, tabs, tab, open, isActive, side, toolbar, o
         onFocus={activate}
         onKeyDownCapture={activate}
       >
-        {phone && open && <EndpointStatus summary={summary} member={tab.member} />}
+        {phone && open && !isOperatorView && <EndpointStatus summary={summary} member={tab.member} />}
         {open && (
           <Scrollback
             key={tab.client}
@@ -141,7 +144,7 @@ export function SessionPane({ store, tabs, tab, open, isActive, side, toolbar, o
           onOffer={setOffer}
         >
           {/* The header of half a console has no room for it. */}
-          {side !== undefined && <PendingRequest client={tab.client} ownOnly />}
+          {side !== undefined && !isOperatorView && <PendingRequest client={tab.client} ownOnly />}
         </CommandLine>
         {phone && open && <AccessoryKeys inputRef={input} shell={shell} />}
       </div>

@@ -23,7 +23,7 @@ export function consoleRegistryOf(app: AppServices, messages: Messages): Console
             .getState()
             .loadManager()
             .then((manager) => manager?.startBranch(() => act(runs.getState().run))),
-        offerRestore: (file, bump) => void offerRestore(overlay, file, bump),
+        offerRestore: (file, flags) => void offerRestore(overlay, file, flags),
         startMember: (urls, consoles, client) => startMember(app, urls, consoles, client),
         initialSessions: sessions,
       },

@@ -42,5 +42,7 @@ export function undoesFault(item: ActionBarItem): boolean {
 }
 
 function lastStopped(members: readonly MemberFrame[]): MemberFrame | undefined {
-  return members.filter((member) => member.health !== 'up' && isPresent(member)).sort((a, b) => b.since - a.since)[0];
+  return members
+    .filter((member) => member.health !== 'up' && !member.isDestroyed && isPresent(member))
+    .sort((a, b) => b.since - a.since)[0];
 }

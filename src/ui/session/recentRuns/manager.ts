@@ -75,7 +75,7 @@ export function createRecentManager(app: AppServices, branchManager: BranchManag
     if (kind !== undefined && serialized !== undefined) {
       const key = recentKey(tab, info.id);
       newestAt = Math.max(newestAt + 1, Date.now());
-      const thumbnail = hasReplayed(replaced) ? thumbnailDataOf(replaced.frame()) : undefined;
+      const thumbnail = hasReplayed(replaced) ? thumbnailDataOf(replaced) : undefined;
       writeRecent({ key, id: info.id, kind, leftAt: newestAt, sketch: thumbnail, sceneTask: sceneTaskOf(activity) }, serialized);
       recent.setState(({ keys }) => ({ keys: [...keys.filter((other) => other !== key), key] }));
     }

@@ -25,6 +25,12 @@ export const LIFECYCLE_VIEWS: FaultViews<'shutdown' | 'wipe' | 'startExisting' |
     describe: ({ member }) => ({ is: 'wipe', members: [member] }),
     effect: (conditions, { member }) => changeMember(conditions, member, { data: 'wiped' }, 'stopped'),
     isHarmful: () => true,
+    fold(fold, { member: ordinal, isDestroyed }, time) {
+      const member = fold.members[ordinal - 1];
+      if (!isDestroyed || !member?.hasStarted || isRunning(fold, ordinal, time)) return;
+      member.isDestroyed = true;
+      member.version++;
+    },
     undo: () => [],
     active: ({ members }) =>
       members
@@ -52,9 +58,9 @@ export const LIFECYCLE_VIEWS: FaultViews<'shutdown' | 'wipe' | 'startExisting' |
         changeMember(conditions, member, { process: 'running', data: 'suspect' }, 'stopped');
     },
     isHarmful: () => false,
-    fold(fold, { size }, time) {
+    fold(fold, { size, members = Array.from({ length: size }, (_, i) => i + 1) }, time) {
       if (fold.members.some(({ hasStarted, isWiped }) => hasStarted && isWiped !== true)) return;
-      for (let member = 1; member <= size; member++) foldStart(fold, { member }, time);
+      for (const member of members) foldStart(fold, { member }, time);
     },
     undo: () => [],
   },

@@ -58,7 +58,7 @@ export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' 
 
 export function foldStart(fold: Fold, { member: ordinal }: { readonly member: number }, time: number): void {
   const member = fold.members[ordinal - 1];
-  if (member === undefined || isRunning(fold, ordinal, time)) return;
+  if (member === undefined || member.isDestroyed || isRunning(fold, ordinal, time)) return;
   setPaused(fold, ordinal, false);
   Object.assign(member, { startedAt: time, ending: undefined, isWiped: false });
 }

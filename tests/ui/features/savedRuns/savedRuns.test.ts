@@ -54,7 +54,7 @@ describe('a name', () => {
 });
 
 describe('a record', () => {
-  const thumbnail = thumbnailDataOf(createSceneRun('partition').frame());
+  const thumbnail = thumbnailDataOf(createSceneRun('partition'));
   const note = { id: 4, name: 'Split', savedAt: 5, length: 6, members: 5, sketch: thumbnail };
 
   it('is read back unchanged', () => {

@@ -4,7 +4,9 @@
 import { expect, test, vi } from 'vitest';
 import { ENGLISH } from '../../../../src/i18n/index.ts';
 import { type Challenge, loadDrill, loadLesson } from '../../../../src/lessons/index.ts';
+import { paletteEntries } from '../../../../src/ui/app/commands/paletteEntries.ts';
 import type { AppServices } from '../../../../src/ui/core/appContext.tsx';
+import { isOperatorView, reveal } from '../../../../src/ui/core/operatorView.ts';
 import { SCENE } from '../../../../src/ui/core/stores/activity.ts';
 import { challengeSessionOf } from '../../../../src/ui/learn/challenge/challengeSession.ts';
 import { openChallenge } from '../../../../src/ui/learn/challenge/openChallenge.ts';
@@ -82,4 +84,32 @@ test('the pass of a drill is stored, however its run was opened and whatever its
   await pass(app, 0.2);
   await until(() => expect(outcomeOf(app)).toBe('solved'));
   await until(() => expect(readProgress()).toEqual({ oneWayPartition: { step: 0, isDone: true, isMet: true } }));
+});
+
+test('a drill is in the operator view until it is revealed or decided, and again in the next attempt', {
+  tags: ['long'],
+}, async () => {
+  const { challenge, story } = await loadDrill('quorumLost');
+  const app = await open({ ...challenge, story, limit: 2_000_000 });
+  const commands = () => paletteEntries({ app, language: 'en', messages: ENGLISH }, []).map(({ key }) => key);
+  const ofCluster = () =>
+    commands().filter((key) => /^(members|links|panels|quickActions)\/|^runs\/(image|goal|compare)/.test(key));
+  expect([isOperatorView(app), ofCluster()]).toEqual([true, []]);
+  expect(commands()).toContain('playback/play');
+  consolesOf(app).getState().submit(1, 'fault start 3');
+  await until(() => expect(printed(app)).toContain('fault: the machine of n3 is destroyed'));
+  // This link is not cut, which the answer must not tell.
+  consolesOf(app).getState().submit(1, 'fault heal 1-2');
+  await until(() => expect(printed(app)).toContain('fault: the challenge does not allow this'));
+
+  reveal(app);
+  expect(isOperatorView(app)).toBe(false);
+  expect(ofCluster()).toContain('members/stop-n1');
+  expect(ofCluster().filter((key) => /start.*n3/.test(key))).toEqual([]);
+
+  challengeSessionOf(app).tryAgain();
+  expect(isOperatorView(app)).toBe(true);
+  await pass(app, 2.5);
+  await until(() => expect(outcomeOf(app)).toBe('timeout'));
+  expect(isOperatorView(app)).toBe(false);
 });

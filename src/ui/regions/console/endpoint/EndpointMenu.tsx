@@ -4,7 +4,7 @@ import { Menu, type MenuItem } from '../../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia } from '../../../core/hooks.ts';
 import styles from './EndpointMenu.module.css';
-import { type MemberSummary, RoleGlyph, roleName } from './RoleGlyph.tsx';
+import { type MemberSummary, memberTitle, RoleGlyph } from './RoleGlyph.tsx';
 
 interface EndpointMenuProps {
   readonly summaries: readonly MemberSummary[];
@@ -46,7 +46,7 @@ export function EndpointMenu({ summaries, client, member, onChoose }: EndpointMe
         ...summaries.map((status, index) => ({
           id: status.name,
           icon: <RoleGlyph summary={status} />,
-          text: messages.panels.member(status.name, roleName(messages, status)),
+          text: memberTitle(messages, status),
           chosen: index + 1 === member,
           choose: () => onChoose(index + 1),
           ...(index === 0 && !isPhone && { heading: messages.console.endpoints }),

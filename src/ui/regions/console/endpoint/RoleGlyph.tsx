@@ -13,11 +13,13 @@ export interface MemberSummary {
   readonly role: Role;
   readonly term: number;
   readonly crown: Crown;
-  readonly state: MemberState;
+  /** Undefined in the operator view, where roles are found out with `endpoint status`. */
+  readonly state: MemberState | undefined;
 }
 
 export function RoleGlyph({ summary }: { readonly summary: MemberSummary }) {
-  const { health, role, term, crown } = summary;
+  const { health, role, term, crown, state } = summary;
+  if (state === undefined) return undefined;
   const look = health === 'up' ? role : 'stopped';
   const crowned = look === 'leader' && crown !== 'none';
   return (
@@ -32,5 +34,10 @@ export function RoleGlyph({ summary }: { readonly summary: MemberSummary }) {
 
 /** The translated name of a member's role or state. */
 export function roleName({ chrome: { roles } }: Messages, { state, crown }: MemberSummary): string {
-  return roles[state === 'leader' && crown === 'hollow' ? 'stale' : state];
+  return state === undefined ? '' : roles[state === 'leader' && crown === 'hollow' ? 'stale' : state];
+}
+
+/** A member's name with its role, if that is known. */
+export function memberTitle(messages: Messages, summary: MemberSummary): string {
+  return summary.state === undefined ? summary.name : messages.panels.member(summary.name, roleName(messages, summary));
 }

@@ -4,9 +4,11 @@ import { deepEqual } from '../../../../base/index.ts';
 import { type CompletionData, EMPTY_COMPLETION_DATA } from '../../../../console/index.ts';
 import { crownOf, memberState } from '../../../../view/index.ts';
 import { useFrame } from '../../../core/hooks.ts';
+import { useIsOperatorView } from '../../../core/operatorView.ts';
 import type { MemberSummary } from './RoleGlyph.tsx';
 
 export function useMemberSummaries(): readonly MemberSummary[] {
+  const isOperatorView = useIsOperatorView();
   return useFrame(
     (frame) =>
       frame.members.map((member) => ({
@@ -15,7 +17,7 @@ export function useMemberSummaries(): readonly MemberSummary[] {
         role: member.role,
         term: member.term,
         crown: crownOf(frame, member),
-        state: memberState(member),
+        state: isOperatorView ? undefined : memberState(member),
       })),
     deepEqual,
   );

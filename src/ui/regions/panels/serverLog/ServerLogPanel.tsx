@@ -20,6 +20,7 @@ import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import { formatTimestamp } from '../../../core/format/formatTimestamp.ts';
 import { useFrame, usePanels, useRun, useRunState } from '../../../core/hooks.ts';
+import { useIsOperatorView } from '../../../core/operatorView.ts';
 import { useHistoryQuery } from '../../../core/useHistoryQuery.ts';
 import shared from '../shared/List.module.css';
 import { MemberSelect, usePanelMember } from '../shared/MemberSelect.tsx';
@@ -110,6 +111,8 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
   const messages = useMessages().panels.memberLog;
   const run = useRun();
   const { scheduler } = useApp();
+  // In the operator view there is nothing else to see at a line's time, and a command typed there would change the drill's start.
+  const canSeek = !useIsOperatorView();
   const list = useRef<HTMLOListElement>(null);
   const atEnd = useRef(true);
   const newest = answer.lines.at(-1)?.number;
@@ -166,9 +169,9 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
             type="button"
             className={styles.go}
             tabIndex={-1}
-            title={messages.go}
+            title={canSeek ? messages.go : undefined}
             onClick={() => {
-              run.seek(line.time);
+              if (canSeek) run.seek(line.time);
               scheduler.wake();
             }}
           >

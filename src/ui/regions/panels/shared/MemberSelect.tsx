@@ -1,11 +1,13 @@
 /** The menu that selects which member a panel shows. Defaults to the leader and follows the selection on the stage. */
+
 import { useEffect } from 'react';
 import { defaultStoreMember } from '../../../../view/index.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { Menu, type MenuItem } from '../../../components/popups/Menu.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { useFrame, usePanels, useSelection } from '../../../core/hooks.ts';
-import { RoleGlyph, roleName } from '../../console/endpoint/RoleGlyph.tsx';
+import { useIsOperatorView } from '../../../core/operatorView.ts';
+import { memberTitle, RoleGlyph, roleName } from '../../console/endpoint/RoleGlyph.tsx';
 import { useMemberSummaries } from '../../console/endpoint/useMemberSummaries.ts';
 import styles from './MemberSelect.module.css';
 
@@ -23,6 +25,7 @@ export function MemberSelect({ member }: { readonly member: number }) {
   useEffect(() => {
     if (selected > 0) panels.getState().showMember(selected);
   }, [selected, panels]);
+  const isOperatorView = useIsOperatorView();
   const statuses = useMemberSummaries();
   const shown = statuses[member - 1];
   if (shown === undefined) return undefined;
@@ -31,7 +34,7 @@ export function MemberSelect({ member }: { readonly member: number }) {
     ...statuses.map(
       (status, at): MenuItem => ({
         id: status.name,
-        text: messages.panels.member(status.name, roleName(messages, status)),
+        text: memberTitle(messages, status),
         chosen: chosen === at + 1,
         choose: () => panels.getState().showMember(at + 1),
       }),
@@ -49,7 +52,7 @@ export function MemberSelect({ member }: { readonly member: number }) {
           <Icon name="down" />
         </span>
       }
-      choices={choices}
+      choices={isOperatorView ? choices.slice(1) : choices}
     />
   );
 }

@@ -1,9 +1,11 @@
 /** The frame of every panel: title, tools and close button. Takes the focus on opening and restores it on closing. */
+
 import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
 import { CloseButton } from '../../../components/Button.tsx';
 import { MaximizeButton } from '../../../components/MaximizeButton.tsx';
 import { useApp, useMessages } from '../../../core/appContext.tsx';
 import { PHONE, useMedia } from '../../../core/hooks.ts';
+import { useIsOperatorView } from '../../../core/operatorView.ts';
 import type { PanelId } from '../../../core/stores/panels.ts';
 import styles from './Panel.module.css';
 
@@ -20,6 +22,7 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
   const messages = useMessages().panels;
   const { panels } = useApp();
   const phone = useMedia(PHONE);
+  const isClosable = !useIsOperatorView() && !phone;
   const titleId = useId();
   const root = useRef<HTMLElement>(null);
 
@@ -46,7 +49,7 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
       data-phone={phone || undefined}
       data-panel={panel}
       onKeyDown={(event) => {
-        if (event.key !== 'Escape' || phone || event.defaultPrevented) return;
+        if (event.key !== 'Escape' || !isClosable || event.defaultPrevented) return;
         event.preventDefault(); // suppresses the global Esc shortcut
         panels.getState().close(panel);
       }}
@@ -57,8 +60,8 @@ export function Panel({ panel, tools, note, children }: PanelProps) {
         </h2>
         {tools}
         <span className={styles.note}>{note}</span>
-        {!phone && <MaximizeButton region="panel" className={styles.maximize} />}
-        {!phone && (
+        {isClosable && <MaximizeButton region="panel" className={styles.maximize} />}
+        {isClosable && (
           <CloseButton
             className={styles.close}
             label={messages.close(messages.names[panel])}

@@ -4,7 +4,7 @@ import type { StageMenuItem } from './MenuPopover.tsx';
 import type { MenuContext } from './menuContext.ts';
 
 export function lifecycleMenuItems(
-  { ordinal: member, name, health, role, ending, hasStarted, isWiped }: MemberFrame,
+  { ordinal: member, name, health, role, ending, hasStarted, isWiped, isDestroyed }: MemberFrame,
   { frame, messages: { lifecycle: texts }, actions, onDone }: MenuContext,
 ): readonly StageMenuItem[] {
   const item = (type: 'shutdown' | 'wipe' | 'startExisting' | 'forceNewCluster', text: string, note: string): StageMenuItem => ({
@@ -22,7 +22,7 @@ export function lifecycleMenuItems(
     const transfers = role === 'leader' && frame.config.voters.length > 1;
     return ending === 'shuttingDown' ? [] : [item('shutdown', texts.shutdown(name), texts.shutdownNote(transfers))];
   }
-  if (!hasStarted) return [];
+  if (!hasStarted || isDestroyed) return [];
   const starts = [
     item('startExisting', texts.startExisting, '--initial-cluster-state existing'),
     item('forceNewCluster', texts.forceNewCluster, '--force-new-cluster'),

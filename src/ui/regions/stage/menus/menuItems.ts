@@ -19,7 +19,7 @@ import {
 } from '../../../../view/index.ts';
 import type { Run } from '../../../../workers/index.ts';
 import { SLOW_LATENCY } from '../../../core/actions/faultActions.ts';
-import { nextPutValue } from '../../../core/actions/nextPutValue.ts';
+import { nextPutLine } from '../../../core/actions/nextPutValue.ts';
 import type { AppServices, useMessages } from '../../../core/appContext.tsx';
 import { formatClock } from '../../../core/format/formatTime.ts';
 import type { PromptHandle } from '../../../core/stores/pageState.ts';
@@ -58,7 +58,8 @@ function faultItems({ ordinal, name, health }: MemberFrame, context: MemberMenuC
   const add = (id: string, text: string, icon: StageMenuItem['icon'], fault: boolean, act: () => void, note?: string) =>
     list.push({ id, text, icon, fault, act: chain(act, onDone), note });
   if (health === 'up') add('stop', messages.stop(name), 'stop', true, () => actions.stop(ordinal));
-  else add('start', messages.start(name), 'start', false, () => actions.start(ordinal));
+  else if (!frame.members[ordinal - 1]?.isDestroyed)
+    add('start', messages.start(name), 'start', false, () => actions.start(ordinal));
   if (isPaused(frame, ordinal)) add('resume', messages.resume(name), 'resume', false, () => actions.resume(ordinal));
   else if (health === 'up') add('pause', messages.pause(name), 'pause', true, () => actions.pause(ordinal), messages.pauseWhy);
   const others = frame.members.filter((other) => isPresent(other) && other.ordinal !== ordinal);
@@ -175,7 +176,7 @@ function consoleItems(
   const { follow, submit } = prompt;
   const put = () => {
     follow(ordinal);
-    submit(`put ${followedKey} ${nextPutValue(run, followedKey)}`);
+    submit(nextPutLine(run, followedKey));
   };
   // The item stays enabled so that the failure can be observed, but the note warns of it.
   const note = health !== 'up' ? messages.reason.notRunning(name) : isLearner ? messages.learnerRefuses : undefined;

@@ -1,0 +1,68 @@
+/** The layout of a drill until it is revealed: the task, the console and the server logs. No other region is mounted. */
+import { useEffect } from 'react';
+import { challengeMessages } from '../../i18n/index.ts';
+import { Toasts } from '../components/Toasts.tsx';
+import { useApp, useMessages } from '../core/appContext.tsx';
+import { hasVisibleFrame, PHONE, useMedia, useRun, useRunState } from '../core/hooks.ts';
+import { ConsolePane } from '../regions/console/ConsolePane.tsx';
+import { FailureAlerts } from '../regions/headline/FailureAlerts.tsx';
+import headline from '../regions/headline/Headline.module.css';
+import { LazyPanel } from '../regions/panels/LazyPanel.tsx';
+import { PhoneTransport } from '../regions/phone/PhoneBars.tsx';
+import { TopBar } from '../regions/topbar/TopBar.tsx';
+import { ActivityHeader } from './ActivityViews.tsx';
+import layout from './App.module.css';
+import styles from './OperatorView.module.css';
+
+/** @param isEmbedded an embed has playback controls, but no top bar */
+export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
+  const phone = useMedia(PHONE);
+  const { panels } = useApp();
+  const run = useRun();
+  const isStarting = useRunState(() => !hasVisibleFrame(run));
+  // By default a panel follows the leader, which would name it.
+  useEffect(() => {
+    if (panels.getState().member === 0) panels.getState().showMember(1);
+  }, [panels]);
+  const serverLog = !isStarting && <LazyPanel panel="memberLog" />;
+  return (
+    <div className={phone ? layout.phone : layout.desktop} data-starting={isStarting} data-region="operator">
+      {isEmbedded ? <div /> : <TopBar />}
+      {phone ? (
+        <main className={layout.tab}>
+          <section className={layout.stage}>
+            <Task isStarting={isStarting} />
+            <div className={`${layout.cluster} ${styles.log}`} data-inline-view="memberLog">
+              {serverLog}
+            </div>
+            <div className={layout.prompt} data-sheet-slot>
+              <ConsolePane />
+            </div>
+          </section>
+        </main>
+      ) : (
+        <main className={styles.columns}>
+          <Task isStarting={isStarting} />
+          <div className={styles.console}>{!isStarting && <ConsolePane isAlwaysOpen />}</div>
+          <div className={styles.log}>{serverLog}</div>
+        </main>
+      )}
+      {!phone && <Toasts isAtTop />}
+      {(phone || isEmbedded) && <PhoneTransport />}
+    </div>
+  );
+}
+
+function Task({ isStarting }: { readonly isStarting: boolean }) {
+  const messages = useMessages();
+  return (
+    <header className={`${headline.headline} ${styles.task}`}>
+      {isStarting ? <h2 className={headline.statement}>{messages.chrome.starting}</h2> : <ActivityHeader />}
+      <p className={styles.tools}>
+        {challengeMessages(messages).operatorTools} <code>curl n1:2379/metrics</code> · <code>fault stop 2</code> ·{' '}
+        <code>fault start 2</code>
+      </p>
+      <FailureAlerts />
+    </header>
+  );
+}

@@ -1,0 +1,22 @@
+/** The commands of the operator view. Any other row could show or name the cause of a drill, so a new row is hidden by default. */
+import { isOperatorView } from '../../core/operatorView.ts';
+import { type Command, type CommandContext, type CommandGroup, commandsOf } from './command.ts';
+
+const VIEW = /^(presentationMode|light|dark|black|system|en|zh|search|send|help)$/;
+
+/** The ids of the rows that stay, by the id of their menu or palette group. */
+const OFFERED: Readonly<Record<string, RegExp>> = {
+  cluster: /^(\d+|reset|restore)$/,
+  runs: /^(save|library|open|backToMyRun|goBack)$/,
+  view: VIEW,
+  more: VIEW,
+  ...Object.fromEntries(
+    ['learn', 'page', 'playback', 'speed', 'lessons', 'exhibits', 'glossary', 'tutorial'].map((id) => [id, /./]),
+  ),
+};
+
+/** The rows of a group that the current layout offers. */
+export function offeredCommands(groupId: string, group: CommandGroup, context: CommandContext): readonly Command[] {
+  const commands = commandsOf(group, context);
+  return isOperatorView(context.app) ? commands.filter(({ id }) => OFFERED[groupId]?.test(id)) : commands;
+}

@@ -1,0 +1,38 @@
+/** A drill shows only the console and the server logs until it is revealed or decided. */
+import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
+import { advanceBy, openUnseeded, pauseWhenReady, runLine, SECOND, typeLine } from './helpers.ts';
+
+const OTHER_REGIONS =
+  '[data-region]:is([data-region="statement"], [data-region="stage"], [data-region="needed"], [data-region="timeline"])';
+
+async function openDrill(page: Page, id: string): Promise<void> {
+  await openUnseeded(page, `./?drill=${id}`);
+  await expect(page.locator('[data-region="operator"] [data-challenge="open"]')).toBeVisible();
+  await pauseWhenReady(page);
+}
+
+test('a drill hides its cause, also in the console, until Reveal', async ({ page }) => {
+  await openDrill(page, 'wipedMember');
+  await expect(page.locator('[data-panel="memberLog"] li').first()).toBeAttached();
+  await runLine(page, 'get a --endpoints=n3:2379 --command-timeout=1s');
+  await expect(page.locator(`${OTHER_REGIONS}, [data-kind="hint"], [data-look]`)).toHaveCount(0);
+  await page.getByRole('button', { name: 'Reveal' }).click();
+  await expect(page.locator('[data-region="statement"] [data-challenge="open"]')).toBeVisible();
+  await expect(page.locator('[data-kind="hint"]')).toContainText('n3');
+});
+
+test('a lost quorum is repaired by a restore on the named members, and the verdict reveals the cluster', async ({ page }) => {
+  await openDrill(page, 'quorumLost');
+  await runLine(page, 'snapshot save s.db --endpoints=n2:2379');
+  await typeLine(
+    page,
+    'etcdutl snapshot restore s.db --name=n2 --initial-cluster=n1=http://n1:2380,n2=http://n2:2380,n6=http://n6:2380',
+  );
+  await expect(page.getByRole('dialog')).toContainText('on n1, n2, n6.');
+  await page.getByRole('button', { name: 'Start the cluster' }).click();
+  await advanceBy(page, 3 * SECOND);
+  await typeLine(page, 'put /status ok');
+  await advanceBy(page, SECOND);
+  await expect(page.locator('[data-region="statement"] [data-challenge="solved"]')).toBeVisible();
+});
