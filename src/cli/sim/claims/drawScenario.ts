@@ -60,7 +60,8 @@ function drawLogs(prng: Prng, members: number): NonNullable<Scenario['logs']> {
   return Object.fromEntries(logs.map((terms, i) => [i + 1, { terms, term: lastTerm, vote: 0, commit: 2 }]));
 }
 
-function emptyBackup(): Bytes {
+/** The snapshot file of an empty store. */
+export function emptyBackup(): Bytes {
   const run = createInlineRun(freshScenario(1, 1));
   advanceInline(run, SECOND);
   const host = run.hosts.get(1);

@@ -17,7 +17,7 @@ import { MESSAGE_VIEWS } from './messages.ts';
 import { PROCESS_VIEWS } from './process.ts';
 import { WORKLOAD_VIEWS } from './workload.ts';
 
-const FAULT_VIEWS: FaultViews<Fault['type']> = {
+export const FAULT_VIEWS: FaultViews<Fault['type']> = {
   ...PROCESS_VIEWS,
   ...LINK_VIEWS,
   ...LIFECYCLE_VIEWS,

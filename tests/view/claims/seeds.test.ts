@@ -1,0 +1,55 @@
+/**
+ * A slice of `sim --claims`, and what its seeds cover.
+ *
+ * @module-tag long
+ */
+import { expect, it } from 'vitest';
+import { checkSeed } from '../../../src/cli/sim/claims/checkSeed.ts';
+import { falseClaimLines } from '../../../src/cli/sim/claims/claimsCommand.ts';
+import { DISTURBANCES } from '../../../src/cli/sim/claims/drawSteps.ts';
+import { drawPlan, momentsOf } from '../../../src/cli/sim/claims/moments.ts';
+import { changedSettings, FAULTS, SETTINGS } from '../../../src/runs/index.ts';
+import { freshScenario, isFault, ordinalsUpTo } from '../../../src/sim/index.ts';
+import type { Frame } from '../../../src/view/index.ts';
+import { scaled } from '../../scale.ts';
+
+it('no claim is false', () => {
+  const results = ordinalsUpTo(scaled(12)).map((seed) => checkSeed(seed));
+  expect(results.filter(({ falseClaims }) => falseClaims.length > 0).flatMap(falseClaimLines)).toEqual([]);
+  expect(results.flatMap(({ claims }) => Object.values(claims)).reduce((sum, count) => sum + count)).toBeGreaterThan(120);
+});
+
+it('2,000 seeds have every disturbance alone, and every pair of disturbances and settings', () => {
+  const seen = new Set<string>();
+  for (const seed of ordinalsUpTo(2_000)) {
+    const { scenario, disturbances } = drawPlan(seed);
+    const parts = [...disturbances, ...changedSettings(scenario, freshScenario(3, seed)).map(({ flag }) => flag)];
+    if (disturbances.length === 1) seen.add(`${disturbances[0]} alone`);
+    for (const one of parts) for (const other of parts) seen.add(`${one} with ${other}`);
+  }
+  const parts = [...DISTURBANCES, ...SETTINGS.map(({ flag }) => flag)];
+  const wanted = [
+    ...DISTURBANCES.map((name) => `${name} alone`),
+    ...parts.flatMap((one) => parts.map((other) => `${one} with ${other}`)),
+  ];
+  expect(wanted.filter((name) => !seen.has(name))).toEqual([]);
+});
+
+const MEMBERSHIP_STATES: Readonly<Record<string, (frame: Frame) => boolean>> = {
+  joint: ({ config }) => config.votersOutgoing.length > 0,
+  learner: ({ members }) => members.some(({ isLearner, health }) => isLearner && health === 'up'),
+  'not started': ({ members }) => members.some(({ isVoter, hasStarted }) => isVoter && !hasStarted),
+  removed: ({ members }) => members.some(({ ending }) => ending === 'removed'),
+};
+
+it('the runs have every type of the fault table, and every membership state', () => {
+  const missing = new Set([...Object.keys(FAULTS), ...Object.keys(MEMBERSHIP_STATES)]);
+  for (let seed = 1; seed <= 8 * DISTURBANCES.length && missing.size > 0; seed++) {
+    const disturbances = DISTURBANCES.filter((_, i) => i % 7 === seed % 7);
+    for (const { run, frame } of momentsOf({ scenario: freshScenario(3, seed), disturbances }, 12)) {
+      for (const { action } of run.kernel.journal) if (isFault(action)) missing.delete(action.type);
+      for (const [state, isIn] of Object.entries(MEMBERSHIP_STATES)) if (isIn(frame)) missing.delete(state);
+    }
+  }
+  expect([...missing]).toEqual([]);
+});
