@@ -44,7 +44,7 @@ it('agrees with the request inspector under chaos, and a write that is called lo
   for (let seed = 1; seed <= scaled(6); seed++) {
     const prng = createPrng(seed, 'phases');
     const run = createInlineRun(freshScenario(3, seed));
-    const advance = observe(run, 3);
+    const advance = observe(run);
     const faults = [
       ...drawChaos({ seed, members: [1, 2, 3], clients: [1], kinds: CHAOS_KINDS, start: SECOND, end: 12 * SECOND }).actions,
     ];
