@@ -125,5 +125,7 @@ export {
 export { type FirstViolation, firstViolations, latestViolation, violationTimes } from './violations.ts';
 export * from './watchesPanelData.ts';
 export { answerWhy } from './why/answerWhy.ts';
+export type { WhySource } from './why/clusterState.ts';
+export { headlineQuestions } from './why/headlineQuestions.ts';
 export type { EventReason, QuorumCount, Reason, ReasonOf, StateReason } from './why/reasons.ts';
 export type { Rule, WhyAnswer, WhyQuestion, WhyStatement, WhyStep, WhySubject } from './why/subject.ts';

@@ -5,19 +5,12 @@
  */
 import { expect, test } from 'vitest';
 import { ENGLISH, formatAction } from '../../src/i18n/index.ts';
-import {
-  type Action,
-  actInline,
-  createHistory,
-  createInlineRun,
-  freshScenario,
-  replayHistory,
-  SECOND,
-} from '../../src/sim/index.ts';
+import { type Action, actInline, createInlineRun, freshScenario, SECOND } from '../../src/sim/index.ts';
 import { activeFaultsOf, catchUp, type Frame, leaseClock, speedModeOf, undoFault } from '../../src/view/index.ts';
 import { answerWhy } from '../../src/view/why/answerWhy.ts';
 import { observe, putAt } from './observedRun.ts';
 import { pageSentences } from './pageSentences.tsx';
+import { sourceOf } from './why/answerLines.ts';
 
 const stall = (member: number): Action => ({ type: 'disk', member, syncTime: 'stall' });
 
@@ -44,9 +37,7 @@ test('a blocked leader is named in the headline, the quorum card, the hint and t
   expect(textOf(frame, ['hint'])).toContain('n1 was blocked in fsync.');
   expect(textOf(frame, ['log'])).toContain('in memory on n1, not yet persisted');
   expect(speedModeOf(frame)).toBe('wait');
-  const history = createHistory(run.kernel.scenario);
-  replayHistory(history, run.kernel.journal, run.kernel.now);
-  const why = answerWhy(history, run.kernel.now, { type: 'call', call: 1 }, false);
+  const why = answerWhy(sourceOf({ run }), run.kernel.now, { type: 'call', call: 1 }, false);
   expect(JSON.stringify(why)).toContain('"type":"slowDisk","member":1');
   const later = at(8000);
   expect(textOf(later)).toMatch(/^n2 leads term \d\. n1 is blocked in fsync\./);

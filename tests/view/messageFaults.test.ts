@@ -23,7 +23,6 @@ import {
   SECOND,
   traceDigest,
 } from '../../src/sim/index.ts';
-import { headlineSubject } from '../../src/ui/core/inspectorSubjects.ts';
 import { undoFault } from '../../src/view/fold/faults/table.ts';
 import {
   activityAt,
@@ -81,16 +80,6 @@ it.each<[string, Fault[], string]>([
   const { frame } = viewOf(cluster);
   expect(frame.islands.map((island) => islandAbility(frame, island))).toEqual([power, 'none']);
   expect(frame.highestCommitIndex > before).toBe(power === 'commit');
-});
-
-it('"Why?" opens the member whose stalled disk prevents an election', () => {
-  const cluster = ledByN1();
-  act(cluster, { type: 'disk', member: 2, syncTime: 'stall' });
-  ask(cluster, put('a', '1'), [1]);
-  pass(cluster, 100 * MILLISECOND);
-  act(cluster, { type: 'crash', member: 1 });
-  pass(cluster, 6 * SECOND);
-  expect(headlineSubject(viewOf(cluster).frame)).toEqual({ type: 'member', member: 2 });
 });
 
 it('a dropped AppendEntries is repaired after a rejection, and a second drop finds nothing', () => {

@@ -10,9 +10,9 @@ const reasons: SentenceTable<Reason> = { ...whyEvents, ...whyStates };
 
 export const why = {
   labels: {
-    chain: 'Causes, latest first',
+    chain: 'Causes, earliest first',
     showChain: 'Show all causes',
-    hideChain: 'Show only the direct cause',
+    hideChain: 'Show fewer causes',
     follow: 'Go to this cause',
     back: 'Back',
     backTo: (time: string) => `Back to ${time} (Backspace)`,
@@ -66,6 +66,14 @@ function question(asked: WhyQuestion, { name }: Wording): string {
       return `Why is ${name(asked.member)} in term ${asked.term}?`;
     case 'election':
       return `Why did ${name(asked.winner)} win term ${asked.term} and not ${name(asked.other)}?`;
+    case 'quorum':
+      return `${asked.isReached ? 'Which voters does' : 'Why does'} ${name(asked.member)} ${asked.isReached ? 'reach' : 'reach no quorum'}?`;
+    case 'lag':
+      return `Why is ${name(asked.member)} behind?`;
+    case 'alarm':
+      return 'Why is there an alarm?';
+    case 'faults':
+      return 'Which faults are in effect?';
     case 'entry':
       return ENTRY_QUESTIONS[asked.state];
     case 'call':

@@ -30,10 +30,31 @@ export const whyStates: SentenceTable<StateReason> = {
     const reach = isAlone ? 'no other voter' : `only ${counted(reached, 'voter', w)}`;
     return [`${w.name(member)} reaches ${reach}, but ${quorum(reached)}.`];
   },
-  blockedByRule: ({ action }, w) => [`A network fault blocks the messages that it needs. ${w.action(action)}.`],
+  reaches: ({ member, reached }, w) => [
+    `${w.name(member)} is connected to ${counted(reached, 'running voter', w)}${reached.members.includes(member) ? ', counting itself' : ''}, and ${quorum(reached)}.`,
+    'Every election and every commit needs a quorum.',
+  ],
+  faultInEffect: ({ action, since }, w) => [`Fault in effect since ${w.clock(since)}: ${w.action(action)}.`],
+  repeatedTimeouts: ({ member, count, until, term, lastTerm }, { name, clock }) => [
+    `${name(member)}’s election timer expired ${count} times in a row, until ${clock(until)}${lastTerm > term ? `, and each campaign raised its term, from term ${term} on` : ''}.`,
+  ],
+  behind: ({ leader, member, match, last }, { name }) => [
+    `${name(leader)}’s log ends at index ${last}, and ${name(member)} has acknowledged ${match === 0 ? 'none of it' : `it up to index ${match}`}.`,
+    'A commit needs only a quorum, so a leader does not wait for every member.',
+  ],
+  needsSnapshot: ({ leader, member, compacted }, { name }) => [
+    `${name(leader)} has compacted its log up to index ${compacted}, so it no longer has the next entry that ${name(member)} needs.`,
+    'Only a snapshot can replace those entries.',
+  ],
+  alarm: ({ alarm }) => [
+    alarm === 'nospace'
+      ? 'The NOSPACE alarm was raised. A member raises it when a write would take its database past the quota.'
+      : 'The CORRUPT alarm was raised. It reports that a member’s store differs from the others.',
+    'An alarm goes through the Raft log, so it holds on every member until it is disarmed.',
+  ],
   leaderUnreachable: ({ member, leader, isRunning }, { name }) => [
     isRunning
-      ? `The link between ${name(member)} and its leader ${name(leader)} is cut.`
+      ? `${name(member)} cannot exchange messages with its leader ${name(leader)}.`
       : `${name(member)} takes ${name(leader)} for the leader, but ${name(leader)} is not running.`,
   ],
 

@@ -9,9 +9,9 @@ import { ROLE_NAMES } from './whyWording.ts';
 
 export const why: typeof english = {
   labels: {
-    chain: '因果链，由近到远',
+    chain: '因果链，按时间顺序',
     showChain: '展开完整因果链',
-    hideChain: '只看直接原因',
+    hideChain: '收起因果链',
     follow: '跳到这个事件',
     back: '返回',
     backTo: (time) => `返回 ${time}（Backspace）`,
@@ -58,6 +58,14 @@ function question(asked: WhyQuestion, { name }: Wording): string {
       return `${name(asked.member)} 的任期为什么是 ${asked.term}？`;
     case 'election':
       return `任期 ${asked.term} 为什么是 ${name(asked.winner)} 当选，而不是 ${name(asked.other)}？`;
+    case 'quorum':
+      return `${name(asked.member)} ${asked.isReached ? '能连通哪些投票节点' : '为什么连不上多数派'}？`;
+    case 'lag':
+      return `${name(asked.member)} 为什么落后？`;
+    case 'alarm':
+      return '为什么有告警？';
+    case 'faults':
+      return '哪些故障正在生效？';
     case 'entry':
       return ENTRY_QUESTIONS[asked.state];
     case 'call':

@@ -24,10 +24,31 @@ export const whyStates: SentenceTable<StateReason> = {
     const reach = isAlone ? '连不上其他任何投票节点' : `只能连通 ${counted(reached, '个投票节点', w)}`;
     return [`${w.name(member)} ${reach}，而${quorum(reached)}。`];
   },
-  blockedByRule: ({ action }, w) => [`所需的消息被网络故障阻断：${w.action(action)}。`],
+  reaches: ({ member, reached }, w) => [
+    `${w.name(member)} 能连通 ${counted(reached, '个运行中的投票节点', w)}${reached.members.includes(member) ? '，包括它自己' : ''}，${quorum(reached)}。`,
+    '每次选举和每次提交都需要多数派。',
+  ],
+  faultInEffect: ({ action, since }, w) => [`从 ${w.clock(since)} 起生效的故障：${w.action(action)}。`],
+  repeatedTimeouts: ({ member, count, until, term, lastTerm }, { name, clock }) => [
+    `到 ${clock(until)} 为止，${name(member)} 连续 ${count} 次选举超时${lastTerm > term ? `，任期从 ${term} 起每竞选一次就加 1` : ''}。`,
+  ],
+  behind: ({ leader, member, match, last }, { name }) => [
+    `${name(leader)} 的日志到索引 ${last}，${name(member)} ${match === 0 ? '还没有确认任何一条' : `只确认到索引 ${match}`}。`,
+    '提交只需要多数派，Leader 不会等所有节点。',
+  ],
+  needsSnapshot: ({ leader, member, compacted }, { name }) => [
+    `${name(leader)} 已把日志压缩到索引 ${compacted}，${name(member)} 需要的下一条日志已经不在了。`,
+    '这些日志只能用快照代替。',
+  ],
+  alarm: ({ alarm }) => [
+    alarm === 'nospace'
+      ? '集群触发了 NOSPACE 告警：写入会让数据库超出配额时，节点就会触发它。'
+      : '集群触发了 CORRUPT 告警：它表示某个节点的数据与其他节点不一致。',
+    '告警通过 Raft 日志复制，解除之前对所有节点都有效。',
+  ],
   leaderUnreachable: ({ member, leader, isRunning }, { name }) => [
     isRunning
-      ? `${name(member)} 与它的 Leader ${name(leader)} 之间的链路已断开。`
+      ? `${name(member)} 与它的 Leader ${name(leader)} 之间无法通信。`
       : `${name(member)} 以为 Leader 还是 ${name(leader)}，但 ${name(leader)} 没在运行。`,
   ],
 

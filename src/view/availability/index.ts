@@ -3,7 +3,7 @@ export * from './claim.ts';
 export { groupOf } from './groups.ts';
 export { canAnyCommit, canBeElected, canCommit, catchesUp, isStable, replicates, stepsDown } from './leadership.ts';
 export { canPersist, canRun, canStart, configOf } from './members.ts';
-export { blockingRule, carries, delivers, exchanges } from './messages.ts';
+export { blockingRule, carries, delivers, exchanges, type RaftRequest } from './messages.ts';
 export { type Answer, HORIZON, type Model, modelAfter, modelOf } from './model.ts';
 export {
   canServe,

@@ -1,9 +1,10 @@
 /** Answers a `WhySubject` from a history's causal event log: the reasons, their rules, and the chain of causes. */
 import { unreachable } from '../../base/index.ts';
-import { type CausalEvent, type EventLog, eventLogOf, type Flight, type History } from '../../sim/index.ts';
+import { type CausalEvent, type EventLog, eventLogOf, type Flight } from '../../sim/index.ts';
 import { explainCall } from './call.ts';
-import { causeChain, directCause } from './causes.ts';
-import type { WhyContext } from './clusterState.ts';
+import { chainFrom, directCause } from './causes.ts';
+import { explainAlarm, explainFaults, explainLag, explainQuorum } from './cluster.ts';
+import type { WhyContext, WhySource } from './clusterState.ts';
 import { electionOf, explainElection, explainRole, explainTerm } from './election.ts';
 import { explainEntry } from './entry.ts';
 import { causeOf, earlierVote, reasonOf, responseReason } from './eventReasons.ts';
@@ -18,18 +19,16 @@ const MAX_STEPS_TO_EXPIRY = 8;
  *
  * @param wholeChain follow the causes to their root, which may replay much of the run
  */
-export function answerWhy(history: History, time: number, subject: WhySubject, wholeChain: boolean): WhyAnswer | undefined {
-  const log = eventLogOf(history);
-  const context: WhyContext = { history, log, time };
+export function answerWhy(source: WhySource, time: number, subject: WhySubject, wholeChain: boolean): WhyAnswer | undefined {
+  const log = eventLogOf(source.history);
+  const context: WhyContext = { source, log, time };
   const finding = find(context, subject);
   if (finding === undefined) return undefined;
   const { question, reasons, cause, election } = finding;
-  const causes = cause === null ? [] : wholeChain ? causeChain(context, cause) : log.chainOf(cause, 1);
   return {
     question,
     statements: reasons.map(({ asOf, ...reason }) => ({ reason, rule: ruleOf(reason), asOf })),
-    chain: causes.map((event) => ({ ref: { id: event.id, at: event.at }, reason: reasonOf(log, event) })),
-    hasEarlierCauses: causes[0] !== undefined && (causes[0].cause ?? directCause(context, causes[0])) !== null,
+    ...(cause === null ? { chain: [], hasMoreCauses: false } : chainFrom(context, cause, wholeChain)),
     election,
   };
 }
@@ -43,6 +42,14 @@ function find(context: WhyContext, subject: WhySubject): Finding | undefined {
       return explainTerm(context, subject.member);
     case 'election':
       return explainElection(context, subject.term, subject.other);
+    case 'quorum':
+      return explainQuorum(context, subject.member);
+    case 'lag':
+      return explainLag(context, subject.leader, subject.member);
+    case 'alarm':
+      return explainAlarm(context, subject.member);
+    case 'faults':
+      return explainFaults(context);
     case 'entry':
       return explainEntry(context, { term: subject.term, index: subject.index });
     case 'call':
@@ -116,7 +123,12 @@ function explainDelivered(context: WhyContext, { message, receive }: Flight): Fi
   return explainEvent(context, isVoteResponse && origin !== undefined ? origin : message);
 }
 
-function explainWatchEvent({ history, log, time }: WhyContext, call: number, revision: number, key?: string): Finding | undefined {
+function explainWatchEvent(
+  { source: { history }, log, time }: WhyContext,
+  call: number,
+  revision: number,
+  key?: string,
+): Finding | undefined {
   const received = history.watchEvents.get(call)?.find(({ event }) => event.kv.modRevision === revision);
   if (received === undefined || received.time >= time) return undefined;
   const sentAt = received.time - history.run.kernel.scenario.clientLatency;

@@ -1,32 +1,22 @@
 /** Explains why a client's request is waiting, or how it ended. */
 
 import type { CausalEvent, EventLog, EventOf, MemberRaftState } from '../../sim/index.ts';
-import {
-  blockingStatus,
-  type ClusterState,
-  clusterStateAt,
-  inactivity,
-  missingQuorum,
-  type Status,
-  termAt,
-  unreachableLeader,
-  type WhyContext,
-} from './clusterState.ts';
+import { type ClusterState, clusterStateAt, type Status, termAt, type WhyContext } from './clusterState.ts';
 import { firstCommit, superseded, uncommittedStatus } from './entry.ts';
 import { causeOf, reasonOf } from './eventReasons.ts';
+import { inactivity, missingQuorum, requestFaults, unreachableLeader, withSlowDisk } from './obstacles.ts';
 import type { Reason } from './reasons.ts';
-import { withSlowDisk } from './slowDisks.ts';
 import type { Finding } from './subject.ts';
 
 /** Undefined if the call has not begun yet. */
 export function explainCall(context: WhyContext, call: number): Finding | undefined {
-  const { history, log, time } = context;
+  const { source, log, time } = context;
   const events = log.eventsOfCall(call, time);
   const [begin] = events;
   if (begin === undefined) return undefined;
   const end = events.find((event) => event.kind === 'end');
   if (end === undefined) {
-    const status = waitingStatus(log, clusterStateAt(history, time), call, events);
+    const status = waitingStatus(log, clusterStateAt(source, time), call, events);
     return { question: { type: 'call', state: status.reasons[0]?.type === 'watching' ? 'open' : 'waiting' }, ...status };
   }
   const question = { type: 'call', state: end.outcome.type } as const;
@@ -37,7 +27,7 @@ export function explainCall(context: WhyContext, call: number): Finding | undefi
   let cause = decisive.cause ?? begin;
   if (trigger?.kind === 'timer') {
     const earlier = events.filter(({ at }) => at < trigger.at);
-    const status = waitingStatus(log, clusterStateAt(history, trigger.at), call, earlier);
+    const status = waitingStatus(log, clusterStateAt(source, trigger.at), call, earlier);
     // That the write is lost remains true, and is said once, as its later fate.
     const past = status.reasons.filter(({ type }) => type !== 'superseded');
     reasons.push(...past.map((reason) => ('occurredAt' in reason ? reason : { ...reason, asOf: trigger.at })));
@@ -54,12 +44,12 @@ function decisiveEvent(log: EventLog, end: EventOf<'end'>): CausalEvent {
 }
 
 /** A write that failed at the client may take effect all the same. Raft §8. */
-function laterFate({ history, log, time }: WhyContext, events: readonly CausalEvent[], decisive: CausalEvent): Reason[] {
+function laterFate({ source, log, time }: WhyContext, events: readonly CausalEvent[], decisive: CausalEvent): Reason[] {
   const entry = entryOf(events);
   if (entry === undefined || causeOf(log, decisive)?.kind === 'apply') return [];
   const commit = firstCommit(log.eventsOfEntry(entry.term, entry.index, time, entry));
   if (commit !== undefined) return [{ type: 'committedAnyway', index: entry.index, at: commit.at }];
-  return [lostWrite(clusterStateAt(history, time), entry) ?? { type: 'mayStillCommit' }];
+  return [lostWrite(clusterStateAt(source, time), entry) ?? { type: 'mayStillCommit' }];
 }
 
 function lostWrite(cluster: ClusterState, entry: EventOf<'append'>): Reason | undefined {
@@ -114,7 +104,7 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
     state.commit < index
       ? orObstacle(
           { type: 'awaitsCommitIndex', member, index, commit: state.commit },
-          leaderObstacle(cluster, state) ?? blockingStatus(cluster, 'MsgApp', state.lead, [member]),
+          leaderObstacle(cluster, state) ?? requestFaults(cluster, 'MsgApp', state.lead, [member]),
           cause,
         )
       : orObstacle(
@@ -148,7 +138,7 @@ function pendingStep(log: EventLog, cluster: ClusterState, call: number, events:
     : { type: 'confirmingRead', member, leader: state.lead };
   const obstacle =
     leaderObstacle(cluster, state, isPostponed ? 'MsgApp' : 'MsgHeartbeat') ??
-    blockingStatus(cluster, 'MsgReadIndex', member, [state.lead]);
+    requestFaults(cluster, 'MsgReadIndex', member, [state.lead]);
   return orObstacle(reason, obstacle, find('readIndex'));
 }
 

@@ -1,18 +1,10 @@
 /** Explains a member's role and term, and why one member won an election and another did not. */
 
 import type { CausalEvent, EventOf, MemberRaftState, VoteCheck } from '../../sim/index.ts';
-import {
-  type ClusterState,
-  clusterStateAt,
-  countQuorum,
-  inactivity,
-  missingQuorum,
-  reachedBy,
-  type WhyContext,
-} from './clusterState.ts';
+import { type ClusterState, clusterStateAt, countQuorum, type WhyContext } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
+import { inactivity, missingQuorum, reachedBy, withSlowDisk } from './obstacles.ts';
 import type { Reason } from './reasons.ts';
-import { withSlowDisk } from './slowDisks.ts';
 import type { Finding, MemberStanding } from './subject.ts';
 
 type ElectionTimer = Extract<EventOf<'timer'>, { timer: 'election' }>;
@@ -25,8 +17,8 @@ const REFUSALS: readonly VoteCheck['type'][] = ['logBehind', 'alreadyVoted', 'st
 const MAX_STEPS_TO_VOTE = 6;
 
 export function explainRole(context: WhyContext, member: number): Finding | undefined {
-  const { history, log, time } = context;
-  const cluster = clusterStateAt(history, time);
+  const { source, log, time } = context;
+  const cluster = clusterStateAt(source, time);
   const state = cluster.members.get(member);
   const election = latestElection(context, cluster, state);
   const finding = (role: MemberStanding, outcome: Outcome): Finding => ({
@@ -49,7 +41,10 @@ export function explainRole(context: WhyContext, member: number): Finding | unde
     const waiting: Reason = { type: 'campaigning', member, isPreVote: state.role === 'StatePreCandidate', granted };
     reasons.push(...(missingQuorum(cluster, state)?.reasons ?? [waiting]));
   } else if (state.role === 'StateLeader') reasons.push(...(missingQuorum(cluster, state)?.reasons ?? []));
-  return finding(state.role, { ...withSlowDisk(cluster, [member], { reasons, cause: null }), cause: change.cause });
+  return finding(state.role, {
+    ...withSlowDisk(cluster, [member], { reasons, cause: null }),
+    cause: change.cause,
+  });
 }
 
 export function explainTerm({ log, time }: WhyContext, member: number): Finding | undefined {
@@ -80,7 +75,7 @@ export function electionOf({ member: winner, after: { term }, config }: EventOf<
 
 /** Undefined if the term has no leader yet, or if `other` is that leader. */
 export function explainElection(context: WhyContext, term: number, other: number): Finding | undefined {
-  const { history, log, time } = context;
+  const { source, log, time } = context;
   const events = log.eventsOfTerm(term, time);
   const won = events.find((event) => isWin(event, term));
   if (won === undefined || won.member === other) return undefined;
@@ -89,7 +84,7 @@ export function explainElection(context: WhyContext, term: number, other: number
   if (candidacy?.reason === 'transfer') return { question, reasons: [reasonOf(log, candidacy)], cause: candidacy.cause };
   const timer = lastTimer(events, won.member, term, won.at);
   if (timer === undefined) return { question, reasons: [reasonOf(log, won)], cause: won.cause };
-  const cluster = clusterStateAt(history, timer.at);
+  const cluster = clusterStateAt(source, timer.at);
   const attempt = lastTimer(events, other, term, won.at);
   // A campaign from before the member last heard from a leader was not part of this election.
   const isRival = attempt !== undefined && attempt.at >= (cluster.members.get(other)?.leaderHeardAt ?? timer.at);
@@ -112,7 +107,7 @@ function lastTimer(events: readonly CausalEvent[], member: number, term: number,
 }
 
 function lostCampaign(
-  { history, log }: WhyContext,
+  { source, log }: WhyContext,
   events: readonly CausalEvent[],
   won: EventOf<'role'>,
   timer: ElectionTimer,
@@ -124,7 +119,7 @@ function lostCampaign(
     ({ at, before, after }) =>
       at >= attempt.at && at <= won.at && before.role !== 'StateFollower' && after.role === 'StateFollower',
   );
-  const cluster = clusterStateAt(history, ending?.at ?? won.at);
+  const cluster = clusterStateAt(source, ending?.at ?? won.at);
   const state = cluster.members.get(other);
   const obstacle = state === undefined ? inactivity(cluster, other) : missingQuorum(cluster, state);
   const granted = state && countQuorum(state.config, state.tally.granted);

@@ -1,22 +1,14 @@
 /** Explains why an entry is committed, is not committed yet, or was overwritten. Raft §5.3, §5.4.2. */
 
 import type { CausalEvent, EventLog, EventOf, LogPosition, MemberRaftState } from '../../sim/index.ts';
-import {
-  type ClusterState,
-  clusterStateAt,
-  countQuorum,
-  missingQuorum,
-  type Status,
-  termAt,
-  type WhyContext,
-} from './clusterState.ts';
+import { type ClusterState, clusterStateAt, countQuorum, type Status, termAt, type WhyContext } from './clusterState.ts';
 import { reasonOf } from './eventReasons.ts';
+import { missingQuorum, withSlowDisk } from './obstacles.ts';
 import type { Reason, ReasonOf } from './reasons.ts';
-import { withSlowDisk } from './slowDisks.ts';
 import type { Finding } from './subject.ts';
 
 /** Undefined if no member has appended the entry yet. */
-export function explainEntry({ history, log, time }: WhyContext, entry: LogPosition): Finding | undefined {
+export function explainEntry({ source, log, time }: WhyContext, entry: LogPosition): Finding | undefined {
   const events = log.eventsOfEntry(entry.term, entry.index, time);
   if (events.length === 0) return undefined;
   const commit = firstCommit(events);
@@ -25,7 +17,7 @@ export function explainEntry({ history, log, time }: WhyContext, entry: LogPosit
     const indirect: Reason[] = commit.index > entry.index && commit.isLeader ? [{ type: 'committedWithLater', ...entry, by }] : [];
     return { question: { type: 'entry', state: 'committed' }, reasons: [reasonOf(log, commit), ...indirect], cause: commit.cause };
   }
-  const { isOverwritten, ...status } = uncommittedStatus(log, clusterStateAt(history, time), entry, events);
+  const { isOverwritten, ...status } = uncommittedStatus(log, clusterStateAt(source, time), entry, events);
   return { question: { type: 'entry', state: isOverwritten ? 'overwritten' : 'uncommitted' }, ...status };
 }
 

@@ -3,6 +3,7 @@
 import type { MessageType, RaftRole } from '../../engine/raft/index.ts';
 import type { ApiErrorCode } from '../../engine/server/index.ts';
 import type { Check, EventOf, LogPosition, StopReason, VoteCheck } from '../../sim/index.ts';
+import type { Alarm } from '../frame/alarms.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 
 /** Some voters, and the majority that they are compared with. */
@@ -146,8 +147,13 @@ interface StateFacts {
   campaigning: { member: number; isPreVote: boolean; granted: QuorumCount };
   /** `reached`: the running voters that it can exchange messages with. */
   noQuorum: { member: number; reached: QuorumCount };
-  /** A rule that lets none of the messages through that are needed. */
-  blockedByRule: { action: ActionDescription };
+  reaches: { member: number; reached: QuorumCount };
+  faultInEffect: { action: ActionDescription; since: number };
+  /** `term` and `lastTerm`: the member's term at its first and last timeout. */
+  repeatedTimeouts: { member: number; count: number; until: number; term: number; lastTerm: number };
+  behind: { leader: number; member: number; match: number; last: number };
+  needsSnapshot: { leader: number; member: number; compacted: number };
+  alarm: { alarm: Alarm };
   leaderUnreachable: { member: number; leader: number; isRunning: boolean };
 
   /** The winner's timer expired at `at`, when the other's had `left` to run. `timeout` is 0 if a user made it expire. */

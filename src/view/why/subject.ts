@@ -9,6 +9,14 @@ export type WhySubject =
   | { readonly type: 'role'; readonly member: number }
   /** Why the member is in its term. */
   | { readonly type: 'term'; readonly member: number }
+  /** Which voters the member reaches, and why not the others. */
+  | { readonly type: 'quorum'; readonly member: number }
+  /** Why the member's log is behind the leader's. */
+  | { readonly type: 'lag'; readonly leader: number; readonly member: number }
+  /** Why the member has an alarm. */
+  | { readonly type: 'alarm'; readonly member: number }
+  /** Which faults are in effect, and since when. */
+  | { readonly type: 'faults' }
   /** Why the event happened. This covers votes, watch events and lease expiries. */
   | { readonly type: 'event'; readonly ref: EventRef }
   /** Why a message between members was sent; later, why it was lost or how its vote request was decided. */
@@ -29,10 +37,12 @@ export type WhyQuestion =
   | { readonly type: 'role'; readonly member: number; readonly role: MemberStanding }
   | { readonly type: 'term'; readonly member: number; readonly term: number }
   | { readonly type: 'election'; readonly term: number; readonly winner: number; readonly other: number }
+  | { readonly type: 'quorum'; readonly member: number; readonly isReached: boolean }
+  | { readonly type: 'lag'; readonly member: number }
   | { readonly type: 'entry'; readonly state: 'committed' | 'uncommitted' | 'overwritten' }
   | { readonly type: 'call'; readonly state: 'waiting' | 'open' | 'ok' | 'error' | 'timeout' | 'canceled' }
   | { readonly type: 'vote'; readonly outcome: 'granted' | 'rejected' | 'ignored'; readonly isPreVote: boolean }
-  | { readonly type: 'sent' | 'lost' | 'messageFault' | 'watchEvent' | 'lease' | 'event' };
+  | { readonly type: 'sent' | 'lost' | 'messageFault' | 'watchEvent' | 'lease' | 'event' | 'alarm' | 'faults' };
 
 export type MemberStanding = RaftRole | 'learner' | 'paused' | 'down';
 
@@ -55,10 +65,10 @@ export interface WhyStep {
 export interface WhyAnswer {
   readonly question: WhyQuestion;
   readonly statements: readonly WhyStatement[];
-  /** The cause; if the whole chain was requested, also its causes, back to a user's action, a timer or the start. */
+  /** Latest first. The direct cause and the user's action behind it; or, if requested, all causes back to an action, a timer or the start. */
   readonly chain: readonly WhyStep[];
-  /** The first step has a cause too. */
-  readonly hasEarlierCauses: boolean;
+  /** The whole chain has more steps than the short one. */
+  readonly hasMoreCauses: boolean;
   /** The election that can be asked about next, with the members that did not win it. */
   readonly election: { readonly term: number; readonly winner: number; readonly others: readonly number[] } | undefined;
 }

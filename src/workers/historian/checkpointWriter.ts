@@ -25,11 +25,11 @@ import {
   createViewCheckpointContext,
   updateViewCheckpoint,
   type ViewCheckpoint,
+  type WhySource,
 } from '../../view/index.ts';
 import { type Checkpoint, type PagePart, readCheckpoint, writeCheckpoint } from '../shared/checkpoint.ts';
 
-export interface CheckpointWriter {
-  readonly history: History;
+export interface CheckpointWriter extends WhySource {
   /** Copies of the page state, one for each of the history's own checkpoints. */
   readonly copies: Map<SimTime, PageState>;
   /**
@@ -97,17 +97,23 @@ export function createCheckpointWriter(
     );
   }
 
+  function stateAt(time: SimTime): PageState & { readonly run: InlineRun } {
+    if (time === history.run.kernel.now) return { run: history.run, ...pageState };
+    const { run, checkpoint, since } = copyAt(history, time);
+    const copy = copies.get(checkpoint);
+    if (copy === undefined) throw new Error('the checkpoint has no copy of the page state');
+    const stateAtTime = clonePageState(copy);
+    applyReleased(stateAtTime, since);
+    return { run, ...stateAtTime };
+  }
+
   return {
     history,
     copies,
+    stateAt,
     checkpointAt(time, calls) {
-      if (time === history.run.kernel.now) return write(history.run, pageState, calls);
-      const { run, checkpoint, since } = copyAt(history, time);
-      const copy = copies.get(checkpoint);
-      if (copy === undefined) throw new Error('the checkpoint has no copy of the page state');
-      const stateAtTime = clonePageState(copy);
-      applyReleased(stateAtTime, since);
-      return write(run, stateAtTime, calls);
+      const state = stateAt(time);
+      return write(state.run, state, calls);
     },
   };
 }

@@ -122,8 +122,8 @@ export function startHistorian(init: WorkerInit): void {
       return transfer(checkpoint, [bytes.buffer, ends.buffer]);
     },
     async query(name, time, args) {
-      const { history } = await writerCovering(time);
-      return runQuery({ history, digests, whenBackfilled, debugHistory, invariants: loadedTracker }, name, time, args);
+      const { history, stateAt } = await writerCovering(time);
+      return runQuery({ history, stateAt, digests, whenBackfilled, debugHistory, invariants: loadedTracker }, name, time, args);
     },
   };
   expose(control, init.control);

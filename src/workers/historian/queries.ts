@@ -36,6 +36,7 @@ import {
   passesFilter,
   requestReport,
   type WhyAnswer,
+  type WhySource,
   type WhySubject,
 } from '../../view/index.ts';
 import { locksOf, watchEventsOf } from './coordinationQueries.ts';
@@ -57,6 +58,7 @@ export interface QueryContext {
   /** Covers the queried time. In a run that resumed from a checkpoint, it may not reach back to time 0 yet. */
   readonly history: History;
   readonly digests: DigestTracker;
+  readonly stateAt: WhySource['stateAt'];
   /** Resolves when `history` reaches back to time 0. A query that reads anything before its own time awaits this first. */
   whenBackfilled(): Promise<void>;
   /** The same run replayed with --log-level debug. Needs a backfilled history. */
@@ -190,9 +192,9 @@ const QUERIES = {
     return digests.at(history, time);
   },
   /** The answer to a question about the run; undefined if its subject does not exist yet. The code is lazy-loaded. */
-  async why({ history, whenBackfilled }, time, subject: WhySubject, wholeChain: boolean): Promise<WhyAnswer | undefined> {
+  async why({ history, stateAt, whenBackfilled }, time, subject: WhySubject, wholeChain: boolean): Promise<WhyAnswer | undefined> {
     const [{ answerWhy }] = await Promise.all([import('./whyChunk.ts'), whenBackfilled()]);
-    return answerWhy(history, time, subject, wholeChain);
+    return answerWhy({ history, stateAt }, time, subject, wholeChain);
   },
 } satisfies Record<string, Query>;
 

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { eventLogOf } from '../../../src/sim/index.ts';
 import { answerWhy, entryReport } from '../../../src/view/index.ts';
+import { sourceOf } from '../../view/why/answerLines.ts';
 import { playCase } from './playCase.ts';
 
 /** n3 misses an election and some writes, and then fills the same terms and indexes on its own. */
@@ -42,5 +43,5 @@ test('an entry and a term are those of the cluster at the time of the query', ()
   const winnerAt = (time: number) =>
     log.eventsOfTerm(term, time).flatMap((event) => (event.kind === 'role' && event.reason === 'elected' ? event.member : []));
   expect([winnerAt(forcedAt).length, winnerAt(now)]).toEqual([1, [3]]);
-  expect(answerWhy(history, now, { type: 'role', member: 3 }, false)?.election).toBeUndefined();
+  expect(answerWhy(sourceOf(history), now, { type: 'role', member: 3 }, false)?.election).toBeUndefined();
 });

@@ -1,24 +1,25 @@
 /** Asks a question at the end of a run, and returns the answer as lines of text. */
-import { createHistory, type History, replayHistory } from '../../../src/sim/index.ts';
-import { answerWhy, type WhySubject } from '../../../src/view/index.ts';
+import { type History, replayHistory } from '../../../src/sim/index.ts';
+import { answerWhy, type WhySource, type WhySubject } from '../../../src/view/index.ts';
+import { createCheckpointWriter } from '../../../src/workers/historian/checkpointWriter.ts';
 import type { Cluster } from '../../sim/support.ts';
 import { TEXTS } from './texts.ts';
 
-const histories = new WeakMap<Cluster, History>();
+const sources = new WeakMap<object, WhySource>();
 
-/** The cluster's history, which grows between questions as the historian's does. */
-function historyOf(cluster: Cluster): History {
-  const { scenario, journal, now } = cluster.run.kernel;
-  const history = histories.get(cluster) ?? createHistory(scenario);
-  histories.set(cluster, history);
-  replayHistory(history, journal.slice(history.run.kernel.journal.length), now);
-  return history;
+/** The run's past, which grows between questions as the historian's does. */
+export function sourceOf({ run }: Pick<History, 'run'>): WhySource {
+  const { scenario, journal, now } = run.kernel;
+  const source = sources.get(run) ?? createCheckpointWriter(scenario);
+  sources.set(run, source);
+  replayHistory(source.history, journal.slice(source.history.run.kernel.journal.length), now);
+  return source;
 }
 
 /** The question, each statement with its rule, and the root of the chain of causes. */
 export function why(cluster: Cluster, subject: WhySubject, language: keyof typeof TEXTS = 'en'): string[] {
   const texts = TEXTS[language];
-  const answer = answerWhy(historyOf(cluster), cluster.run.kernel.now, subject, true);
+  const answer = answerWhy(sourceOf(cluster), cluster.run.kernel.now, subject, true);
   if (answer === undefined) return [];
   return [
     texts.question(answer.question),

@@ -12,6 +12,7 @@ import { type CausalEvent, eventLogOf, type InlineRun, SECOND } from '../../../s
 import { answerWhy, type Reason, type WhyAnswer, type WhySubject } from '../../../src/view/index.ts';
 import { scaled } from '../../scale.ts';
 import { randomRun } from '../../sim/causality/randomRun.ts';
+import { sourceOf } from './answerLines.ts';
 import { CLAIMS, type Instant } from './claims.ts';
 import { simulate, stateOf } from './memberStates.ts';
 import { TEXTS } from './texts.ts';
@@ -22,6 +23,7 @@ const ROOTS: readonly Reason['type'][] = [
   'action',
   'cancelAction',
   'electionTimer',
+  'repeatedTimeouts',
   'heartbeatTimer',
   'tick',
   'quorumCheck',
@@ -141,7 +143,7 @@ function problemsOf(seed: number, checked: Set<string>): string[] {
   const events = [...eventLogOf(history).between(0, end)];
   const crowded = crowdedInstants(events);
   return drawQuestions(events, end, seed).flatMap(([time, subject]) => {
-    const answer = answerWhy(history, time, subject, true);
+    const answer = answerWhy(sourceOf(history), time, subject, true);
     const asked = `seed ${seed}, ${JSON.stringify(subject.type === 'event' ? subject.ref.id : subject)} at ${time}`;
     if (answer === undefined || answer.statements.length === 0) return [`${asked}: no answer`];
     const problems = wordingProblems(answer);

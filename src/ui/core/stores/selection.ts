@@ -14,7 +14,9 @@ export type Selectable =
   | { readonly type: 'event'; readonly ref: EventRef }
   /** Both directions between two members, a < b. */
   | { readonly type: 'link'; readonly a: number; readonly b: number }
-  | { readonly type: 'wall'; readonly wall: number };
+  | { readonly type: 'wall'; readonly wall: number }
+  /** Whatever the headline says at the playhead. */
+  | { readonly type: 'headline' };
 
 export interface Selection {
   /** Stays until something else is selected or Esc is pressed. */
@@ -61,6 +63,8 @@ export function isSameSelectable(a: Selectable | undefined, b: Selectable | unde
       return b.type === 'event' && a.ref.id === b.ref.id;
     case 'link':
       return b.type === 'link' && a.a === b.a && a.b === b.b;
+    case 'headline':
+      return b.type === 'headline';
     case 'wall':
       return b.type === 'wall' && a.wall === b.wall;
   }

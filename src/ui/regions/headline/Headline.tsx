@@ -145,20 +145,13 @@ export function Headline() {
   );
 }
 
-/** Opens the inspector on the subject of the headline. */
+/** Opens the inspector on the headline. */
 function WhyButton() {
   const app = useApp();
   const messages = useMessages().panels;
   if (!useHasInspector()) return undefined;
-  const inspect = () => {
-    // The frame is read at once, because playback continues while the chunk loads.
-    const frame = app.runs.getState().run.frame();
-    import('../../core/inspectorSubjects.ts')
-      .then(({ headlineSubject }) => app.inspect(headlineSubject(frame)))
-      .catch(app.actions.reportChunkError);
-  };
   return (
-    <button type="button" className={styles.whyButton} title={messages.whyTitle} onClick={inspect}>
+    <button type="button" className={styles.whyButton} title={messages.whyTitle} onClick={() => app.inspect({ type: 'headline' })}>
       {messages.why}
     </button>
   );

@@ -9,7 +9,7 @@ import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { Action } from '../../../../src/sim/index.ts';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
-import { headlineSubject, voteSubject } from '../../../../src/ui/core/inspectorSubjects.ts';
+import { voteSubject } from '../../../../src/ui/core/inspectorSubjects.ts';
 import type { Selectable } from '../../../../src/ui/core/stores/selection.ts';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
 import { InspectorPanel } from '../../../../src/ui/regions/panels/inspector/InspectorPanel.tsx';
@@ -97,7 +97,9 @@ it('shows a stale leader’s progress, and the action behind a cut link and a pa
 
 it('opens a vote on the quorum card as its request, and the headline as the candidate', async () => {
   const { run, select, shows } = await open('election');
-  expect(headlineSubject(run.frame())).toEqual({ type: 'member', member: 4 });
+  select({ type: 'headline' });
+  await shows('Why is n4 a candidate?');
+  await shows('User action: n1 crashed.');
   select(await voteSubject(run, run.frame(), 2));
   await shows('n4 → n2');
   await shows('lastLogIndex');

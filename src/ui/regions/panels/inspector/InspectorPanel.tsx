@@ -15,6 +15,7 @@ import { LinkView, RevisionView, WallView } from './overview/briefViews.tsx';
 import { Overview } from './overview/Overview.tsx';
 import { useInspectorTexts } from './parts/useInspectorTexts.ts';
 import { RequestView } from './request/RequestView.tsx';
+import { HeadlineView } from './why/HeadlineView.tsx';
 import { WhyBack } from './why/WhyBack.tsx';
 
 export function InspectorPanel() {
@@ -68,6 +69,8 @@ function viewOf(item: Selectable | undefined): ReactNode {
       return <RevisionView revision={item.revision} />;
     case 'link':
       return <LinkView a={item.a} b={item.b} />;
+    case 'headline':
+      return <HeadlineView />;
     case 'wall':
       return <WallView wall={item.wall} />;
     default:

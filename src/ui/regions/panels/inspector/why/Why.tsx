@@ -1,4 +1,4 @@
-/** Explains a subject as of the playhead: the reason, the rule, a link to the cause, and the chain of causes. */
+/** Explains a subject as of the playhead: the reason, the rule, and the chain of causes from the user's action on. */
 
 import { type ReactNode, useId, useState } from 'react';
 import type { WhyAnswer, WhyStatement, WhyStep, WhySubject } from '../../../../../view/index.ts';
@@ -24,22 +24,24 @@ function Explanation({ subject, isNested = false }: { readonly subject: WhySubje
   const answer = useAnswer(subject, showsChain);
   const isPartMissing = useRunState((state) => state.isPartMissing);
   if (answer === undefined) return isPartMissing ? <ChunkError /> : null;
-  const [cause] = answer.chain;
   const Heading = isNested ? 'h5' : 'h4';
   return (
     <section className={isNested ? styles.nested : styles.why} aria-labelledby={headingId} data-why={subject.type}>
       <Heading id={headingId}>{texts.question(answer.question)}</Heading>
       {answer.statements.map((statement) => (
-        <Statement key={statement.reason.type} statement={statement} />
+        <Statement
+          key={statement.reason.type === 'faultInEffect' ? JSON.stringify(statement.reason) : statement.reason.type}
+          statement={statement}
+        />
       ))}
-      {cause !== undefined && (
+      {answer.chain.length > 0 && (
         <div className={styles.causes}>
           <ol aria-label={texts.labels.chain}>
-            {(showsChain ? answer.chain : [cause]).map((step) => (
+            {answer.chain.toReversed().map((step) => (
               <Step key={JSON.stringify(step.ref)} step={step} />
             ))}
           </ol>
-          {answer.hasEarlierCauses && (
+          {answer.hasMoreCauses && (
             <button type="button" className={styles.unfold} aria-expanded={showsChain} onClick={() => setShowsChain(!showsChain)}>
               {showsChain ? texts.labels.hideChain : texts.labels.showChain}
             </button>

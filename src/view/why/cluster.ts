@@ -1,0 +1,64 @@
+/** Explains states of the cluster that the headline reports: a quorum, a lagging member, an alarm, and the active faults. */
+import { replicates } from '../availability/index.ts';
+import { logEnd, logTerm } from '../frame/lookup.ts';
+import { clusterStateAt, countQuorum, type WhyContext } from './clusterState.ts';
+import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
+import { missingQuorum, reachedBy, requestFaults, withSlowDisk } from './obstacles.ts';
+import type { Reason } from './reasons.ts';
+import type { Finding } from './subject.ts';
+
+export function explainQuorum({ source, time }: WhyContext, member: number): Finding | undefined {
+  const cluster = clusterStateAt(source, time);
+  const state = cluster.members.get(member);
+  if (state === undefined) return undefined;
+  const voters = [...state.config.voters, ...state.config.votersOutgoing];
+  const reached = countQuorum(state.config, reachedBy(cluster, member));
+  const obstacle = missingQuorum(cluster, state);
+  const faults = requestFaults(cluster, state.role === 'StateLeader' ? 'MsgApp' : 'MsgVote', member, voters);
+  const reasons: Reason[] = [
+    ...(reached.isMet ? [{ type: 'reaches', member, reached } as const] : (obstacle?.reasons ?? [])),
+    ...((reached.isMet ? (obstacle ?? faults) : faults)?.reasons ?? []),
+  ];
+  const status = withSlowDisk(cluster, [member, ...voters], { reasons, cause: null });
+  return { question: { type: 'quorum', member, isReached: reached.isMet }, ...status, cause: (obstacle ?? faults)?.cause ?? null };
+}
+
+/** Undefined unless the leader lacks the member's acknowledgement of its last entry. */
+export function explainLag({ source, log, time }: WhyContext, leader: number, member: number): Finding | undefined {
+  const cluster = clusterStateAt(source, time);
+  const state = cluster.members.get(leader);
+  const match = state?.progress.find((peer) => peer.member === member)?.matchIndex;
+  const [from, to] = [leader, member].map((ordinal) => cluster.model.frame.members[ordinal - 1]);
+  if (state === undefined || match === undefined || match >= state.lastIndex || !from || !to) return undefined;
+  const reasons: Reason[] = [{ type: 'behind', leader, member, match, last: state.lastIndex }];
+  if (from.firstIndex > logEnd(to.log) + 1) reasons.push({ type: 'needsSnapshot', leader, member, compacted: from.firstIndex - 1 });
+  const faults = faultStatus(faultsAffecting(cluster, (model) => [replicates(model, from, to)]));
+  // Without an active fault, the cause is what kept the first missing entry away when it was appended.
+  const missing = logEnd(to.log) + 1;
+  const [append] = faults ? [] : log.eventsOfEntry(logTerm(from.log, missing), missing, time);
+  const then = append && requestFaults(clusterStateAt(source, append.at), 'MsgApp', leader, [member]);
+  const earlier = append && then?.reasons.map((reason) => ({ ...reason, asOf: append.at }));
+  return {
+    question: { type: 'lag', member },
+    reasons: [...reasons, ...(faults?.reasons ?? earlier ?? [])],
+    cause: (faults ?? then)?.cause ?? append ?? null,
+  };
+}
+
+/** Undefined unless the member has applied an alarm. */
+export function explainAlarm({ source, log, time }: WhyContext, member: number): Finding | undefined {
+  const notes = clusterStateAt(source, time).model.frame.stores.filter((note) => note.member === member);
+  const raised = notes[notes.findLastIndex(({ alarm }) => alarm === undefined) + 1];
+  if (raised?.alarm === undefined) return undefined;
+  const apply = [...log.between(raised.time, raised.time + 1)].findLast(
+    (event) => event.kind === 'apply' && event.member === member,
+  );
+  return { question: { type: 'alarm' }, reasons: [{ type: 'alarm', alarm: raised.alarm }], cause: apply ?? null };
+}
+
+/** Undefined if there are none. */
+export function explainFaults({ source, time }: WhyContext): Finding | undefined {
+  const cluster = clusterStateAt(source, time);
+  const status = faultStatus(faultsInEffect(cluster));
+  return status && { question: { type: 'faults' }, ...withSlowDisk(cluster, [...cluster.members.keys()], status) };
+}

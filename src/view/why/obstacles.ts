@@ -1,0 +1,118 @@
+/** Asks the availability model what keeps a member from its leader or a quorum. Where it is uncertain, the faults are only named. */
+import { deepEqual } from '../../base/index.ts';
+import { actionRef, type EventRef, type MemberRaftState } from '../../sim/index.ts';
+import { type Answer, canPersist, canRun, carries, exchanges, type Model, type RaftRequest } from '../availability/index.ts';
+import { syncTimeOf } from '../frame/machineSelectors.ts';
+import { type ClusterState, countQuorum, type Status } from './clusterState.ts';
+import { faultStatus, faultsAffecting, faultsInEffect } from './faultsInEffect.ts';
+import type { Reason } from './reasons.ts';
+
+/** The request for which a member in each role needs a quorum of responses. */
+const REQUESTS = {
+  StateLeader: 'MsgApp',
+  StateCandidate: 'MsgVote',
+  StatePreCandidate: 'MsgPreVote',
+  StateFollower: 'MsgVote',
+} as const;
+
+/** Whether `other` responds to the member's request. It must persist an entry or a vote first. */
+function responds(model: Model, request: RaftRequest, member: number, other: number): Answer {
+  const [from, to] = [model.frame.members[member - 1], model.frame.members[other - 1]];
+  if (from === undefined || to === undefined) return 'no';
+  const needsDisk = request === 'MsgApp' || request === 'MsgVote';
+  return needsDisk && canPersist(model, to) === 'no' ? 'no' : exchanges(model, request, from, to);
+}
+
+function isActive({ members }: ClusterState, member: number): boolean {
+  return members.get(member)?.isPaused === false;
+}
+
+/** The running members with which the links may carry a request and its response. */
+export function reachedBy(cluster: ClusterState, member: number): number[] {
+  const { model } = cluster;
+  const isLinked = (other: number) =>
+    Object.values({ ...REQUESTS, heartbeat: 'MsgHeartbeat' } as const).some(
+      (request) => carries(model, request, member, other) !== 'no' && carries(model, `${request}Resp`, other, member) !== 'no',
+    );
+  return [...cluster.members.keys()].filter((other) => isActive(cluster, member) && isActive(cluster, other) && isLinked(other));
+}
+
+function isRemoved({ run: { kernel } }: ClusterState, member: number): boolean {
+  const slot = kernel.members[member - 1];
+  return slot !== undefined && slot.incarnation > 0 && !kernel.membership.members.some(({ id }) => id === slot.id);
+}
+
+/** The latest call that removed one of these members. */
+function removalOf(cluster: ClusterState, members: readonly number[]): EventRef | null {
+  const { kernel } = cluster.run;
+  const ids = members.filter((member) => isRemoved(cluster, member)).map((member) => kernel.members[member - 1]?.id);
+  const entry = kernel.journal.findLast(({ at, action }) => {
+    const request = action.type === 'call' && at < cluster.time ? action.request : undefined;
+    return (request?.type === 'memberRemove' || request?.type === 'memberReplace') && ids.includes(request.id);
+  });
+  return entry === undefined ? null : actionRef(entry);
+}
+
+/** Why a member does nothing; undefined if it is running. */
+export function inactivity(cluster: ClusterState, member: number): Status | undefined {
+  if (isActive(cluster, member)) return undefined;
+  const reason: Reason = cluster.members.has(member)
+    ? { type: 'paused', member }
+    : { type: 'notRunning', member, isRemoved: isRemoved(cluster, member) };
+  const own = cluster.model.frame.members.filter(({ ordinal }) => ordinal === member);
+  const fault = faultsAffecting(cluster, (model) => own.map((each) => canRun(model, each))).at(-1);
+  return { reasons: [reason], cause: fault?.action ?? removalOf(cluster, [member]) };
+}
+
+/** The faults that may keep one of `others` from responding to the member's request; undefined if there are none. */
+export function requestFaults(
+  cluster: ClusterState,
+  request: RaftRequest,
+  member: number,
+  others: readonly number[],
+): Status | undefined {
+  return faultStatus(faultsAffecting(cluster, (model) => others.map((other) => responds(model, request, member, other))));
+}
+
+/** Why a quorum does not or may not respond to a member; undefined if it certainly does, or if no fault is why it may not. */
+export function missingQuorum(cluster: ClusterState, state: MemberRaftState, asked?: RaftRequest): Status | undefined {
+  const { member, config } = state;
+  const inactive = inactivity(cluster, member);
+  if (inactive !== undefined) return inactive;
+  const request = asked ?? REQUESTS[state.role];
+  const voters = [...new Set([...config.voters, ...config.votersOutgoing])];
+  const reached = countQuorum(config, reachedBy(cluster, member));
+  if (!reached.isMet) {
+    const missing = voters.filter((voter) => !reached.members.includes(voter));
+    const cause = requestFaults(cluster, request, member, missing)?.cause ?? removalOf(cluster, missing);
+    return { reasons: [{ type: 'noQuorum', member, reached }], cause };
+  }
+  const responding = voters.filter((voter) => responds(cluster.model, request, member, voter) === 'yes');
+  return countQuorum(config, responding).isMet ? undefined : requestFaults(cluster, request, member, reached.members);
+}
+
+/** Why a member cannot exchange messages with its leader; undefined if it may. */
+export function unreachableLeader(cluster: ClusterState, member: number, leader: number): Status | undefined {
+  if (reachedBy(cluster, member).includes(leader)) return undefined;
+  const reason: Reason = { type: 'leaderUnreachable', member, leader, isRunning: isActive(cluster, leader) };
+  return {
+    reasons: [reason],
+    cause: requestFaults(cluster, 'MsgHeartbeat', leader, [member])?.cause ?? removalOf(cluster, [leader]),
+  };
+}
+
+/** Adds the first of `members` that waits for an fsync on a slow or stalled disk. Its disk's fault becomes the cause. */
+export function withSlowDisk<S extends Status>(cluster: ClusterState, members: readonly number[], status: S): S {
+  const { frame } = cluster.model;
+  const syncOf = (member: number) => frame.faults.syncs?.[member];
+  const member = members.find(
+    (each) => cluster.members.has(each) && (syncOf(each)?.since ?? -1) >= (frame.members[each - 1]?.since ?? 0),
+  );
+  const took = member === undefined ? undefined : syncTimeOf(frame, member);
+  if (member === undefined || took === undefined || status.reasons.some(({ type }) => type === 'slowDisk')) return status;
+  const isBlocking = syncOf(member)?.isBlocking === true;
+  const reason: Reason = { type: 'slowDisk', member, took: Number.isFinite(took) ? took : undefined, isBlocking };
+  const fault = faultsInEffect(cluster).findLast(({ undo }) => undo.some((each) => each.type === 'disk' && each.member === member));
+  const others = status.reasons.filter((each) => each.type !== 'faultInEffect' || !deepEqual(each.action, fault?.description));
+  return { ...status, reasons: [...others, reason], cause: fault?.action ?? status.cause };
+}
