@@ -6,6 +6,7 @@ import { type ParsedArgs, runCommand, UsageError } from './shared/parseArguments
 import { checkRunFile } from './sim/checkRunFile.ts';
 import { checkSeed } from './sim/claims/checkSeed.ts';
 import { checkClaimsAndPrint, readClaimsConfig } from './sim/claims/claimsCommand.ts';
+import { describeExceptions } from './sim/describeExceptions.ts';
 import { violationLines } from './sim/describeViolation.ts';
 import { MAX_LISTED_RUNS, readSimConfig, SIM_OPTIONS, type SimConfig } from './sim/parseSimArguments.ts';
 import { FAULT_KINDS } from './sim/randomPlan.ts';
@@ -52,6 +53,7 @@ seed chooses the settings, faults and membership changes. It takes --seed, --see
   --out FILE         write the run up to the first false claim as a run file; nothing is written if none is false
 
 Exit code: 0 all invariants held, 1 one was violated or a claim was false, 2 invalid arguments, an invalid file or a run above --max-rows.
+Excused damage, such as a write lost to a wipe, and undecided checks leave it at 0; the last line names them.
 `;
 
 const BATCH = 100;
@@ -145,6 +147,9 @@ async function runAndPrint(config: SimConfig): Promise<number> {
     if (isMany) process.stdout.write(`all: ${formatCounts(sumOf(results))}\n`);
     process.stdout.write(`${results.length} runs, ${broken} broken\n`);
   }
+  const exceptions = describeExceptions(results.map(({ report }) => report));
+  if (!config.isJson && exceptions !== '')
+    process.stdout.write(`${broken > 0 ? 'also' : 'invariants hold, except'}: ${exceptions}\n`);
   return broken > 0 ? 1 : 0;
 }
 

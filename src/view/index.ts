@@ -6,6 +6,7 @@ export type {
   Detail,
   EntrySummary,
   EventRef,
+  ExcusedDamage,
   Fact,
   FactOf,
   HistoryOperation,
@@ -122,7 +123,7 @@ export {
   updateViewCheckpoint,
   type ViewCheckpoint,
 } from './viewCheckpoint.ts';
-export { type FirstViolation, firstViolations, latestViolation, violationTimes } from './violations.ts';
+export { exceptionAt, type FirstViolation, firstViolations, latestViolation, violationTimes } from './violations.ts';
 export * from './watchesPanelData.ts';
 export { answerWhy } from './why/answerWhy.ts';
 export type { WhySource } from './why/clusterState.ts';

@@ -1,5 +1,5 @@
-/** Selects the violations at which playback stops, and which the timeline and the indicator show. */
-import { type Invariant, invariantOf, isSupportingRule, type Violation } from '../sim/index.ts';
+/** Selects the violations at which playback stops, and the violations and exceptions that the timeline and the indicator show. */
+import { type FirstExceptions, type Invariant, invariantOf, isSupportingRule, type Violation } from '../sim/index.ts';
 
 export interface FirstViolation {
   readonly invariant: Invariant;
@@ -26,6 +26,13 @@ export function latestViolation(violations: readonly Violation[], time: number):
   const damage = past.filter(({ isRisk }) => !isRisk);
   const latest = damage.filter(({ violation }) => violation.time === damage.at(-1)?.violation.time);
   return latest.find(({ invariant }) => invariant === 'durability') ?? latest[0] ?? past.at(-1);
+}
+
+/** What qualifies "the invariants hold" up to `time`. Damage goes first. */
+export function exceptionAt(exceptions: FirstExceptions | undefined, time: number): 'excused' | 'undecided' | undefined {
+  if (exceptions === undefined) return undefined;
+  if (exceptions.excusedAt <= time) return 'excused';
+  return exceptions.undecidedAt <= time ? 'undecided' : undefined;
 }
 
 /** When each invariant was first violated, ascending. Risks do not count: some switches cause one before any fault. */

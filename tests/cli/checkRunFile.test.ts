@@ -8,7 +8,8 @@ import { checkRunFile } from '../../src/cli/sim/checkRunFile.ts';
 import { SIM_OPTIONS } from '../../src/cli/sim/parseSimArguments.ts';
 import { writeRunFile } from '../../src/runs/index.ts';
 import { SECOND, type UnsafeSwitch } from '../../src/sim/index.ts';
-import { crash, journalOf, POWER_CUT, type Script, scenarioWith } from '../sim/checkers/monitoredRun.ts';
+import { crash, isolate, journalOf, POWER_CUT, type Script, scenarioWith, send } from '../sim/checkers/monitoredRun.ts';
+import { get } from '../sim/support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'run-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -47,14 +48,32 @@ test('reports a loss without failing', () => {
   const script: Script = [...POWER_CUT.slice(0, 1), [3.2, crash(3), { type: 'forceNewCluster', member: 3 }]];
   expect(check(save(fileOf([], script, 4)))).toMatchObject({
     exitCode: 0,
-    output: expect.stringContaining('acknowledged writes 1'),
+    output: expect.stringMatching(
+      /acknowledged writes 1.*\ninvariants hold, except: 1 acknowledged write lost to --force-new-cluster on n3\n$/s,
+    ),
+  });
+  expect(JSON.parse(check(save(fileOf([], script, 4)), '--json').output)).toMatchObject({
+    ok: true,
+    excused: [{ kind: 'lostWrite', invariant: 'durability', cause: 'forceNewCluster', member: 3, count: 1 }],
+    undecided: [],
   });
 });
 
-const RELEASED = ['tests/released/recorded/7237d82/run.etcdscope.json', 'tests/recorded/runs/everything.etcdscope.json'];
+test('names undecided checks in the last line', () => {
+  const script: Script = [
+    [2, isolate(3), crash(3), { type: 'forceNewCluster', member: 3 }],
+    [3, send(1, get('x'))],
+  ];
+  expect(check(save(fileOf([], script, 4))).output).toMatch(/\ninvariants hold, except: .*1 check of Linearizability undecided\n$/);
+});
 
-test.each(RELEASED)('%s violates nothing', (path) => {
-  expect(check(path)).toMatchObject({ exitCode: 0, output: expect.stringContaining('all invariants hold') });
+test.each([
+  ['tests/released/recorded/7237d82/run.etcdscope.json', 'all invariants hold'],
+  // A write fails after auth or an alarm was active, which the model does not follow.
+  ['tests/recorded/runs/everything.etcdscope.json', 'invariants hold, except: 1 check of Linearizability undecided'],
+])('%s violates nothing', (path, verdict) => {
+  const { exitCode, output } = check(path);
+  expect([exitCode, output.split('\n').at(-2)]).toEqual([0, verdict]);
 });
 
 test('refuses a bad file, and options that the file decides', () => {

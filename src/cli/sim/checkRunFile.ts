@@ -21,6 +21,7 @@ import { type ParsedArgs, UsageError } from '../shared/parseArguments.ts';
 import { readRun } from '../shared/readRunFile.ts';
 import { rowBudgetError, rowBudgetFor } from '../shared/rowBudget.ts';
 import { violationsOf } from './checkedRun.ts';
+import { describeExceptions, exceptionsIn, excusedLines } from './describeExceptions.ts';
 import { violationLines } from './describeViolation.ts';
 
 /** A file without `end` ends at its last action, which has then not happened yet. Such a run is played for this much longer. */
@@ -72,6 +73,7 @@ function toJson({ scenario }: SavedRun, checked: CheckedFile): object {
     violated: violatedIn(checked),
     invariants: invariants.map(({ invariant, checks, undecided }) => ({ invariant, checks, undecided })),
     ...report,
+    ...exceptionsIn(checked),
   };
 }
 
@@ -80,7 +82,6 @@ const seconds = (time: SimTime): string => `${(time / SECOND).toFixed(3)} s`;
 function describe(path: string, { scenario }: SavedRun, checked: CheckedFile): string[] {
   const { ran, traceHash, invariants, violations, availability, baselines, panics } = checked;
   const unsafe = switchesOf(scenario);
-  const violated = violatedIn(checked);
   const checks = invariants.reduce((sum, each) => sum + each.checks, 0);
   const undecided = invariants.reduce((sum, each) => sum + each.undecided, 0);
   const { leaderlessTotal, leaderlessLongest, oldestWaiting } = availability;
@@ -93,9 +94,18 @@ function describe(path: string, { scenario }: SavedRun, checked: CheckedFile): s
     `  no leader for ${seconds(leaderlessTotal)}, at most ${seconds(leaderlessLongest)} at a time${waiting}`,
     ...baselines.map((baseline) => `  ${describeBaseline(baseline)}`),
     ...panics.map(({ member, time, message }) => `  member ${member} panicked at ${seconds(time)}: ${message}`),
+    ...checked.excused.flatMap(excusedLines),
     ...violations.flatMap(violationLines),
-    violated.length > 0 ? `violated: ${violated.join(', ')}` : 'all invariants hold',
+    ...verdictLines(checked),
   ];
+}
+
+/** Scripts read the list after "violated: ", so exceptions get a line before it. */
+function verdictLines(checked: CheckedFile): string[] {
+  const violated = violatedIn(checked);
+  const exceptions = describeExceptions([exceptionsIn(checked)]);
+  if (violated.length > 0) return [...(exceptions === '' ? [] : [`also: ${exceptions}`]), `violated: ${violated.join(', ')}`];
+  return [exceptions === '' ? 'all invariants hold' : `invariants hold, except: ${exceptions}`];
 }
 
 function describeBaseline({ cause, time, member, loss, revision }: Baseline): string {

@@ -12,6 +12,7 @@ import {
   createMonitor,
   digestsInline,
   type InlineRun,
+  invariantReport,
   isWorkloadCall,
   type Monitor,
   makeViolation,
@@ -22,6 +23,7 @@ import {
   traceDigest,
   type Violation,
 } from '../../sim/index.ts';
+import { type Exceptions, exceptionsIn } from './describeExceptions.ts';
 import { readOf } from './randomPlan.ts';
 
 /** Activity counts, which show that the run exercised something. */
@@ -43,7 +45,7 @@ export interface Counts {
   readonly undecidedKeys: number;
 }
 
-export interface Report {
+export interface Report extends Exceptions {
   readonly seed: number;
   readonly members: number;
   /** Total virtual duration, µs. */
@@ -125,6 +127,7 @@ export function conclude(checked: CheckedRun, nextCall: number, ordinals: readon
     traceHash: traceDigest(kernel.hash),
     digests: digestsInline(run),
     violations,
+    ...exceptionsIn(invariantReport(monitor, run)),
     thrown,
     counts: {
       rows: kernel.hash.rows,

@@ -1,14 +1,15 @@
 /** Formats an invariant violation for the output of `etcdscope sim`. */
 import { ENGLISH, formatViolation } from '../../i18n/index.ts';
-import { type CheckedInvariant, SECOND, type Violation } from '../../sim/index.ts';
+import { type CheckedInvariant, type Fact, SECOND, type Violation } from '../../sim/index.ts';
 
 /** The violation's line, and below it the two facts in the page's words. */
 export function violationLines(violation: Violation): readonly string[] {
+  return [`  BROKEN ${describeViolation(violation)}`, ...factLines(violation.facts ?? [])];
+}
+
+export function factLines(facts: readonly Fact[]): readonly string[] {
   const { fact } = formatViolation(ENGLISH, (member) => `n${member}`, seconds);
-  return [
-    `  BROKEN ${describeViolation(violation)}`,
-    ...(violation.facts ?? []).map((each) => `    ${seconds(each.time)}: ${fact(each)}`),
-  ];
+  return facts.map((each) => `    ${seconds(each.time)}: ${fact(each)}`);
 }
 
 function seconds(time: number): string {

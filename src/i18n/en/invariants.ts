@@ -1,5 +1,5 @@
 /** Messages of the invariants panel, and of the comparison with the rules restored. The invariants' names are in `panels.ts`. */
-import type { Baseline, Invariant, Loss } from '../../view/index.ts';
+import type { Baseline, ExcusedDamage, Invariant, Loss } from '../../view/index.ts';
 import { lazyGroup } from './lazyGroup.ts';
 import { duration, entries } from './whyWording.ts';
 
@@ -25,12 +25,30 @@ export const invariants = {
   allHold: 'All invariants hold.',
   allHoldWhy: 'They are checked after every event. Crashes, partitions and delays do not violate them.',
   unsafeWhy: 'They are checked after every event. A rule is off in this run, so the right fault can violate them.',
+  holdExcept: 'The invariants hold, except:',
+  exceptions: 'Excused damage and undecided checks',
+  /** @param invariant the name of the one that it belongs to */
+  damage: ({ kind, cause, count }: ExcusedDamage, name: string, invariant: string): string => {
+    const excuse = {
+      wipe: `the wipe of ${name}`,
+      forceNewCluster: `--force-new-cluster on ${name}`,
+      restore: 'the restore',
+      clock: `the leader’s clock ran fast (${name})`,
+    }[cause];
+    if (cause === 'clock') return `${counted(count, 'lease')} ended early, because ${excuse}`;
+    if (kind === 'lostWrite') return `${counted(count, 'acknowledged write')} lost to ${excuse}`;
+    if (kind === 'lostEntry') return `${counted(count, 'committed entry', 'committed entries')} lost to ${excuse}`;
+    return `${invariant} broken by ${excuse}`;
+  },
+  undecidedChecks: (count: number, invariant: string) => `${counted(count, 'check')} of ${invariant} undecided`,
+  excusedWhy:
+    'Raft assumes that disks keep their contents, and leases that clocks run at the right rate. So this damage is real, but no violation.',
+  marks: { holds: 'Holds', excused: 'Holds, except for excused damage', undecided: 'Holds where it could be decided' },
   groups: { raft: 'Raft (Figure 3 of the paper)', etcd: 'etcd' },
   statements,
   checks: (count: number) => (count === 0 ? 'nothing to check yet' : counted(count, 'check')),
   undecided: (count: number) => `${count.toLocaleString('en')} undecided`,
-  undecidedWhy: 'A check is undecided if the evidence is incomplete, or if a wipe explains the result. That is no violation.',
-  holds: 'Holds',
+  undecidedWhy: 'A check is undecided if the evidence is incomplete, as for a response from a cluster that was replaced.',
   goTo: (state: string, clock: string) => `${state} at ${clock}`,
 
   availability: 'Availability',
@@ -45,7 +63,7 @@ export const invariants = {
   duration,
 
   baselines: 'Discarded data',
-  baselinesWhy: 'Raft assumes that disks keep their contents, so this is no violation. Checking continues from what is left.',
+  baselinesWhy: 'Checking continues from what is left.',
   baseline: ({ cause, time, revision }: Baseline, name: string): string =>
     ({
       wipe: `${name === '' ? 'A member' : name} was wiped.`,
@@ -91,6 +109,7 @@ export const invariants = {
     reads: (value: string | undefined) => (value === undefined ? 'finds no key' : `returns ${value}`),
     leaseAlive: 'The lease is still valid at that time.',
     allHold: 'With the rule: all invariants hold',
+    noViolation: 'With the rule: no violation, but excused damage or undecided checks',
     stillViolated: (title: string) => `Violated with the rule too: ${title}`,
   },
   sentenceSeparator: ' ',

@@ -17,7 +17,8 @@ export const panels = {
   /** The indicator and the timeline. The panel's own messages are in `invariants.ts`. */
   invariants: {
     hold: 'Invariants hold',
-    notChecked: 'Not checked',
+    qualified: { unchecked: 'Not checked', excused: 'Excused damage', undecided: 'Partly checked' },
+    compact: { unchecked: 'Not checked', excused: 'Damage', undecided: 'Undecided' },
     names: {
       electionSafety: 'Election Safety',
       leaderAppendOnly: 'Leader Append-Only',

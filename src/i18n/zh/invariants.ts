@@ -8,6 +8,23 @@ export const invariants: typeof english = {
   allHold: '所有不变式都成立。',
   allHoldWhy: '每个事件之后都会检查。宕机、网络分区和延迟都不会破坏它们。',
   unsafeWhy: '每个事件之后都会检查。本次运行关闭了规则，特定的故障可能破坏它们。',
+  holdExcept: '不变式成立，但有以下例外：',
+  exceptions: '预期内的损害和无法判定的检查',
+  damage: ({ kind, cause, count }, name, invariant) => {
+    const excuse = {
+      wipe: `清空 ${name} 的数据`,
+      forceNewCluster: `${name} 强制建立新集群`,
+      restore: '从快照恢复',
+      clock: `Leader（${name}）的时钟走得快`,
+    }[cause];
+    if (cause === 'clock') return `${excuse}，导致 ${count} 个租约提前过期`;
+    if (kind === 'lostWrite') return `${excuse}，导致 ${count} 条已确认的写入丢失`;
+    if (kind === 'lostEntry') return `${excuse}，导致 ${count} 条已提交的日志丢失`;
+    return `${excuse}，破坏了“${invariant}”`;
+  },
+  undecidedChecks: (count, invariant) => `“${invariant}”有 ${count.toLocaleString('en')} 次检查无法判定`,
+  excusedWhy: 'Raft 假设磁盘数据不会丢失，租约假设时钟速率正常。前提不成立时，损害确实发生了，但不算违反。',
+  marks: { holds: '成立', excused: '成立，但有预期内的损害', undecided: '能判定的部分成立' },
   groups: { raft: 'Raft（论文图 3）', etcd: 'etcd' },
   statements: {
     electionSafety: '每个任期最多只有一个 Leader。',
@@ -23,8 +40,7 @@ export const invariants: typeof english = {
   },
   checks: (count) => (count === 0 ? '暂无可检查的事件' : `已检查 ${count.toLocaleString('en')} 次`),
   undecided: (count) => `${count.toLocaleString('en')} 次无法判定`,
-  undecidedWhy: '信息不足，或结果可由清空数据解释时，记为无法判定，不算违反。',
-  holds: '成立',
+  undecidedWhy: '信息不足时记为无法判定，例如响应来自已被取代的旧集群。',
   goTo: (state, clock) => `${clock} ${state}`,
 
   availability: '可用性',
@@ -38,7 +54,7 @@ export const invariants: typeof english = {
   duration,
 
   baselines: '被丢弃的数据',
-  baselinesWhy: 'Raft 假设磁盘数据不会丢失，所以这不算违反。之后以剩余的数据为基线继续检查。',
+  baselinesWhy: '之后以剩余的数据为基线继续检查。',
   baseline: ({ cause, time, revision }, name) =>
     ({
       wipe: `${name === '' ? '某个节点' : `${name} `}的数据被清空。`,
@@ -83,6 +99,7 @@ export const invariants: typeof english = {
     reads: (value) => (value === undefined ? '没有读到 key' : `读到 ${value}`),
     leaseAlive: '此时租约仍然有效。',
     allHold: '恢复规则：所有不变式都成立',
+    noViolation: '恢复规则：没有违反，但有预期内的损害或无法判定的检查',
     stillViolated: (title) => `恢复规则后仍有违反：${title}`,
   },
   sentenceSeparator: '',

@@ -8,7 +8,8 @@ export const panels: typeof english = {
   inspect: '详情',
   invariants: {
     hold: '不变式\u200b成立',
-    notChecked: '未检查',
+    qualified: { unchecked: '未检查', excused: '预期内\u200b的损害', undecided: '部分\u200b无法判定' },
+    compact: { unchecked: '未检查', excused: '有损害', undecided: '未判定' },
     names: {
       electionSafety: '选举安全',
       leaderAppendOnly: 'Leader 只追加',

@@ -1,19 +1,35 @@
-/** Adds the verdicts of the client checkers (`clients/`) to the monitor's findings. */
+/** Adds the verdicts of the client checkers (`clients/`) to the monitor's findings, and excuses those that a wipe or a clock can have caused. */
 import { utf8Decode } from '../../base/index.ts';
 import { callRef, memberRef, START_REF } from '../causality/eventRef.ts';
-import type { ClientFact, Contradiction, VerdictListener } from './clients/findings.ts';
+import type { ClientFact, Contradiction, Judge } from './clients/findings.ts';
 import type { ClusterModel } from './clusterModel.ts';
-import type { Fact } from './facts.ts';
-import { addViolation, count } from './findings.ts';
+import type { Excuse, Fact } from './facts.ts';
+import { addExcused, addViolation, count } from './findings.ts';
 import { makeViolation, type Violation } from './violation.ts';
+import { excuseOfEntry, excuseOfMembers, excuseOfTerm } from './wipes.ts';
 
-export function recordVerdictsIn(cluster: ClusterModel): VerdictListener {
+export function judgeOf(cluster: ClusterModel): Judge {
   const { findings } = cluster;
-  return (invariant, time, given) => {
-    const verdict = typeof given !== 'string' && time >= cluster.firstMixedAt ? 'undecided' : given;
-    count((verdict === 'undecided' ? findings.undecided : findings.checks)[invariant], time);
-    if (typeof verdict !== 'string') addViolation(findings, verdict.rule, () => violationOf(verdict));
+  return {
+    onVerdict(invariant, time, verdict, terms = []) {
+      const isUndecided = verdict === 'undecided' || (verdict !== 'holds' && time >= cluster.firstMixedAt);
+      count((isUndecided ? findings.undecided : findings.checks)[invariant], time);
+      if (isUndecided || verdict === 'holds') return false;
+      const excuse = excuseOf(cluster, verdict, terms);
+      if (excuse === undefined) addViolation(findings, verdict.rule, () => violationOf(verdict));
+      else addExcused(findings, verdict.rule, excuse, time, violationOf(verdict).facts ?? []);
+      return excuse === undefined;
+    },
+    isReplacedByWipe: (index, term) => excuseOfEntry(cluster, index, term) !== undefined,
   };
+}
+
+/** A client sees a wipe only through a member with another history, or through a leader that should have been rejected. */
+function excuseOf(cluster: ClusterModel, { rule, facts, fastClock }: Contradiction, terms: readonly number[]): Excuse | undefined {
+  if (fastClock !== undefined) return { cause: 'clock', member: fastClock };
+  if (rule === 'monotonicReads') return undefined;
+  const current = facts.map(({ member }) => cluster.members[member - 1]?.term ?? 0);
+  return excuseOfMembers(cluster, facts) ?? [...terms, ...current].map((term) => excuseOfTerm(cluster, term)).find(Boolean);
 }
 
 /** The later fact becomes the second. */

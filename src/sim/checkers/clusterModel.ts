@@ -8,7 +8,7 @@ import type { EntryRecord } from '../kernel/index.ts';
 import { MAX_MEMBERS, type SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
 import { type AppliedContents, type Contents, createContents } from './contents.ts';
-import type { AcknowledgedWrite, Baseline, EntrySummary, Fact, FactOrigin, RaftFact } from './facts.ts';
+import type { AcknowledgedWrite, Baseline, EntrySummary, Excuse, Fact, FactOrigin, RaftFact } from './facts.ts';
 import type { Findings } from './findings.ts';
 
 /** Committed entries that each list of the model retains at least. Older ones are no longer compared. */
@@ -74,13 +74,31 @@ export interface MemberModel {
   readonly votes: Map<number, { readonly candidate: number; readonly row: Row }>;
   /** While it is down: the log that it had reported as durable. */
   syncedLog: Chunks<LogSlot>;
+  /** Its log when it last stopped, which includes every entry that it may have acknowledged. */
+  stoppedLog: Chunks<LogSlot>;
   /** While it reads its disk: its boot row, and the log that it must find. */
   booting: { readonly row: Row; readonly expected: Chunks<LogSlot>; readonly syncRow: Row } | undefined;
   /** A truncation while leader. It is no violation if the member steps down in the same instant. */
   suspect: Row | undefined;
   isWiped: boolean;
-  /** A wipe has left it with another history than the cluster's. */
-  hasDiverged: boolean;
+  /** It was removed from the cluster, so a process that joins in its place is a new member. */
+  isRemoved: boolean;
+  /** The wipe that has left it with another history than the cluster's. */
+  divergence: Excuse | undefined;
+}
+
+/** What a wipe has erased, and the effect that this has had. See `wipes.ts`. */
+export interface Wipe {
+  readonly excuse: Excuse;
+  /** What the member forgot: its highest term, the candidate that it voted for in it (0 = none), its log and its commit index. */
+  readonly term: number;
+  readonly vote: number;
+  readonly log: Chunks<LogSlot>;
+  readonly commit: number;
+  /** The forgotten terms in which it has since supported a leader or candidate that it should have rejected. */
+  readonly reusedTerms: Set<number>;
+  /** The first index that a leader may overwrite because of it; Infinity while it has had no effect. */
+  fromIndex: number;
 }
 
 export interface ClusterModel {
@@ -103,14 +121,18 @@ export interface ClusterModel {
   generation: number;
   /** The first index that is new in this generation. */
   generationStart: number;
-  /** The generation was forced from a member's data, not bootstrapped. */
-  isForced: boolean;
+  /** What began this generation; undefined for the first. */
+  origin: Excuse | undefined;
   /** A wiped member has bootstrapped another cluster with the same ids, whose messages may reach this generation's members. */
   isMixed: boolean;
   /** When that first happened in any generation; Infinity = never. Clients may have talked to both clusters since. */
   firstMixedAt: SimTime;
-  /** The latest wipe, and the highest term for which a wiped member has forgotten its votes and acknowledgements. */
-  wipe: { readonly member: number; readonly term: number } | undefined;
+  /** The latest wipes in this generation. */
+  wipes: readonly Wipe[];
+  /** The newest applied configuration, with a bit for each voter and learner. */
+  config: { readonly index: number; readonly slots: number };
+  /** For a restore that is beginning: the revision at which this cluster saved its snapshot; 0 if it did not. */
+  savedRevision: number;
   lastAction: EventRef;
   /** Some check has failed, so index and term may no longer identify an entry. */
   hasContradiction: boolean;
@@ -135,11 +157,13 @@ export function createClusterModel(members: number, findings: Findings): Cluster
     baselines: [],
     generation: 0,
     generationStart: 1,
-    isForced: false,
+    origin: undefined,
     isMixed: false,
     firstMixedAt: Number.POSITIVE_INFINITY,
+    savedRevision: 0,
     lastAction: START_REF,
-    wipe: undefined,
+    wipes: [],
+    config: { index: -1, slots: 0 },
     hasContradiction: false,
     suspectAt: Number.POSITIVE_INFINITY,
     seen: { elections: 0, crashes: 0, overwritten: 0, committed: 0, lost: 0, snapshots: 0 },
@@ -156,6 +180,7 @@ function createMemberModel(ordinal: number, config: VoterSets): MemberModel {
     configAt: -1,
     log: createChunks(1),
     syncedLog: createChunks(1),
+    stoppedLog: createChunks(1),
     syncRow: boot,
     durable: 0,
     commitRow: boot,
@@ -169,7 +194,8 @@ function createMemberModel(ordinal: number, config: VoterSets): MemberModel {
     booting: undefined,
     suspect: undefined,
     isWiped: false,
-    hasDiverged: false,
+    isRemoved: false,
+    divergence: undefined,
   };
 }
 

@@ -3,7 +3,7 @@
 import { chunkAt, chunkPush, createChunks } from '../../base/index.ts';
 import { BootRow } from '../run/rowFields.ts';
 import type { Row } from '../run/trace.ts';
-import { contradict, discardFrom } from './baselines.ts';
+import { discardFrom } from './baselines.ts';
 import {
   type ClusterModel,
   dropOldEntries,
@@ -13,8 +13,10 @@ import {
   type MemberModel,
   summaryOf,
 } from './clusterModel.ts';
+import { contradict } from './contradictions.ts';
 import { forgetOldWrites, requireQuorum, requireWritesKept } from './durability.ts';
 import { requireInLeader } from './elections.ts';
+import { excuseOfEntry } from './wipes.ts';
 
 export function commit(model: ClusterModel, member: MemberModel, row: Row): void {
   const { commit: before, commitRow } = member;
@@ -22,7 +24,7 @@ export function commit(model: ClusterModel, member: MemberModel, row: Row): void
     const { index } = row;
     const facts = () =>
       [factAt(commitRow, { type: 'commitIndex', index: before }), factAt(row, { type: 'commitIndex', index })] as const;
-    contradict(model, { rule: 'committedStays', row, term: 0, index, oldestTerm: Number.POSITIVE_INFINITY, facts });
+    contradict(model, { rule: 'committedStays', row, term: 0, index, facts });
     return;
   }
   commitUpTo(model, member, row.index, row);
@@ -59,15 +61,16 @@ export function requireCommitted(model: ClusterModel, member: MemberModel, index
         factAt(known.row, { type: 'committed', entry: summaryOf(index, known.slot) }),
         factAt(row, { type: 'committed', entry: summaryOf(index, slot) }),
       ] as const;
-    const oldestTerm = Math.min(known.slot.term, slot.term);
-    if (contradict(model, { rule: 'stateMachineSafety', row, term: slot.term, index, oldestTerm, facts })) return;
-    if (member.elected === undefined || member.hasDiverged || model.isMixed) {
-      member.hasDiverged = true;
+    const direct = excuseOfEntry(model, index, Math.min(known.slot.term, slot.term));
+    const excuse = contradict(model, { rule: 'stateMachineSafety', row, term: slot.term, index, excuse: direct, facts });
+    if (excuse === undefined) return;
+    if (member.elected === undefined || member.divergence !== undefined) {
+      member.divergence ??= excuse;
       return;
     }
-    discardFrom(model, member, index, row);
+    discardFrom(model, member, index, row, excuse);
   }
-  if (member.hasDiverged && member.elected === undefined) return;
+  if (member.divergence !== undefined && member.elected === undefined) return;
   // A snapshot that a run starts from covers entries that were never seen.
   if (index > model.committed.end) model.committed = createChunks(index);
   const entry = { slot, inTerm: Math.max(member.term, slot.term), row };

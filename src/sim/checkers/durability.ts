@@ -3,7 +3,6 @@ import { chunkAt } from '../../base/index.ts';
 import { callRef } from '../causality/eventRef.ts';
 import type { ClientNotification, EntryRecord } from '../kernel/index.ts';
 import type { Row } from '../run/trace.ts';
-import { contradict } from './baselines.ts';
 import {
   type ClusterModel,
   factAt,
@@ -14,8 +13,10 @@ import {
   summaryOf,
   type VoterSets,
 } from './clusterModel.ts';
+import { contradict } from './contradictions.ts';
 import type { AcknowledgedWrite, EntrySummary, FactOrigin } from './facts.ts';
-import { count } from './findings.ts';
+import { addExcused, count } from './findings.ts';
+import { excuseOfCopy, excuseOfEntry } from './wipes.ts';
 
 /** The log read back at boot must have every entry that was durable. */
 export function compareRestored(model: ClusterModel, { log }: MemberModel, booting: NonNullable<MemberModel['booting']>): void {
@@ -26,7 +27,7 @@ export function compareRestored(model: ClusterModel, { log }: MemberModel, booti
     if (slot === undefined || isSameEntry(slot, chunkAt(log, index))) continue;
     const facts = () =>
       [factAt(syncRow, { type: 'synced', index: syncRow.index }), factAt(row, { type: 'restartedWithout', index })] as const;
-    contradict(model, { rule: 'durability', row, term: slot.term, index, oldestTerm: Number.POSITIVE_INFINITY, facts });
+    contradict(model, { rule: 'durability', row, term: slot.term, index, facts });
     return;
   }
 }
@@ -37,8 +38,14 @@ export function requireQuorum(model: ClusterModel, leader: MemberModel, index: n
   let holding = 0;
   for (const { ordinal, durable, log } of model.members)
     if (durable >= index && (index < log.start || isSameEntry(slot, chunkAt(log, index)))) holding |= 1 << (ordinal - 1);
+  const hasQuorum = (mask: number) =>
+    withoutMajority(leader.config, mask) === undefined ||
+    (leader.configAt === row.time && withoutMajority(leader.configBefore, mask) === undefined);
   const short = withoutMajority(leader.config, holding);
-  if (short === undefined || (leader.configAt === row.time && withoutMajority(leader.configBefore, holding) === undefined)) return;
+  if (short === undefined || hasQuorum(holding)) return;
+  const excuses = model.members.map((member, i) => ((holding >> i) & 1 ? undefined : excuseOfCopy(model, member, index, slot)));
+  const counted = excuses.reduce((mask, excuse, i) => (excuse === undefined ? mask : mask | (1 << i)), holding);
+  const excuse = hasQuorum(counted) ? excuses.find(Boolean) : undefined;
   const facts = () => {
     const holders = model.members.map(({ ordinal }) => ordinal).filter((ordinal) => ((holding & short.mask) >> (ordinal - 1)) & 1);
     return [
@@ -46,7 +53,7 @@ export function requireQuorum(model: ClusterModel, leader: MemberModel, index: n
       factAt(row, { type: 'committed', entry: summaryOf(index, slot) }),
     ] as const;
   };
-  contradict(model, { rule: 'quorumCommit', row, term: slot.term, index, oldestTerm: slot.term, facts });
+  contradict(model, { rule: 'quorumCommit', row, term: slot.term, index, excuse, facts });
 }
 
 /** The set of voters of which `holding` is no majority, if there is one. */
@@ -90,22 +97,32 @@ export function recordOutcome(model: ClusterModel, { call, time, client, outcome
   }
   // A call that was retried has several entries, and the response is that of a committed one.
   const record =
-    records.length === 1 ? records[0] : records.find((each) => isEntry(model, each, chunkAt(model.committed, each.index)?.slot));
+    records.length === 1
+      ? records[0]
+      : (records.find((each) => isEntry(model, each, chunkAt(model.committed, each.index)?.slot)) ??
+        records.findLast(({ generation = 0 }) => generation !== model.generation));
   if (record !== undefined) acknowledge(model, origin, record);
 }
 
 function acknowledge(model: ClusterModel, origin: FactOrigin, record: EntryRecord): void {
   const { call, index, term, kind, key, value, generation = 0 } = record;
-  if (generation !== model.generation || index < model.committed.start) return;
-  count(model.findings.checks.durability, origin.time);
   const write: AcknowledgedWrite = { ...origin, type: 'acknowledged', call, entry: { index, term, kind, key, value } };
+  if (generation !== model.generation) {
+    // The cluster that was replaced is still serving writes.
+    if (model.origin !== undefined && index >= model.generationStart)
+      addExcused(model.findings, 'lostWrite', model.origin, origin.time, [write]);
+    return;
+  }
+  if (index < model.committed.start) return;
+  count(model.findings.checks.durability, origin.time);
   const known = chunkAt(model.committed, index);
   if (known === undefined || isEntry(model, write.entry, known.slot)) {
     model.acknowledged.set(index, write);
     return;
   }
   const facts = () => [factAt(known.row, { type: 'committed', entry: summaryOf(index, known.slot) }), write] as const;
-  contradict(model, { rule: 'lostWrite', row: origin, term, index, oldestTerm: Math.min(term, known.slot.term), facts });
+  const excuse = excuseOfEntry(model, index, Math.min(term, known.slot.term));
+  contradict(model, { rule: 'lostWrite', row: origin, term, index, excuse, facts });
 }
 
 /**
@@ -121,15 +138,10 @@ export function requireWritesKept(model: ClusterModel, leader: MemberModel, inde
   if (lost === undefined) return;
   const write = lost;
   const facts = () => [write, factAt(row, { type: 'committed', entry: summaryOf(index, slot) })] as const;
-  const { entry } = write;
-  contradict(model, {
-    rule: 'lostWrite',
-    row,
-    term: entry.term,
-    index: entry.index,
-    oldestTerm: Math.min(entry.term, slot.term),
-    facts,
-  });
+  const { term, index: lostIndex } = write.entry;
+  const excuse = excuseOfEntry(model, lostIndex, Math.min(term, slot.term));
+  // An excused loss is counted once.
+  if (contradict(model, { rule: 'lostWrite', row, term, index: lostIndex, excuse, facts })) acknowledged.delete(lostIndex);
 }
 
 export function forgetOldWrites({ acknowledged, committed }: ClusterModel): void {

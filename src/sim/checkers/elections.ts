@@ -3,9 +3,10 @@
 import { chunkAt } from '../../base/index.ts';
 import { RoleRow } from '../run/rowFields.ts';
 import type { Row } from '../run/trace.ts';
-import { contradict } from './baselines.ts';
 import { type ClusterModel, type CommittedEntry, factAt, isSameEntry, type MemberModel, summaryOf } from './clusterModel.ts';
+import { contradict } from './contradictions.ts';
 import { count } from './findings.ts';
+import { excuseOfEntry, excuseOfTerm, noteLeader, noteVote } from './wipes.ts';
 
 export function changeRole(model: ClusterModel, member: MemberModel, row: Row): void {
   const isLeader = RoleRow.isLeader(row);
@@ -15,6 +16,8 @@ export function changeRole(model: ClusterModel, member: MemberModel, row: Row): 
   member.term = row.term;
   member.highestTerm = Math.max(member.highestTerm, row.term);
   if (staysLeader) return;
+  const leader = model.members[RoleRow.leader(row) - 1];
+  if (leader !== undefined && !isLeader) noteLeader(model, member, row.term, leader);
   member.elected = isLeader ? row : undefined;
   if (isLeader) elect(model, member, row);
 }
@@ -30,7 +33,7 @@ function elect(model: ClusterModel, member: MemberModel, row: Row): void {
   if (first === undefined) model.leaders.set(term, row);
   else if (first.a !== row.a) {
     const facts = () => [factAt(first, { type: 'elected', term }), factAt(row, { type: 'elected', term })] as const;
-    contradict(model, { rule: 'electionSafety', row, term, index: 0, oldestTerm: term, facts });
+    contradict(model, { rule: 'electionSafety', row, term, index: 0, excuse: excuseOfTerm(model, term), facts });
   }
   for (let index = Math.max(committed.start, member.log.start); index < committed.end; index++) {
     const entry = chunkAt(committed, index);
@@ -54,7 +57,7 @@ export function requireInLeader(model: ClusterModel, member: MemberModel, index:
     const leader = factAt(elected, { type: 'leaderLacks', term, index, found: slot && summaryOf(index, slot) });
     return row === elected ? ([commit, leader] as const) : ([leader, commit] as const);
   };
-  contradict(model, { rule: 'leaderCompleteness', row, term, index, oldestTerm: entry.slot.term, facts });
+  contradict(model, { rule: 'leaderCompleteness', row, term, index, excuse: excuseOfEntry(model, index, entry.slot.term), facts });
   return false;
 }
 
@@ -64,6 +67,8 @@ export function requireInLeader(model: ClusterModel, member: MemberModel, index:
  */
 export function recordVote(model: ClusterModel, voter: MemberModel, row: Row, candidate: number): void {
   const { term } = row;
+  const supported = model.members[candidate - 1];
+  if (supported !== undefined) noteVote(model, voter, term, supported);
   const first = voter.votes.get(term);
   if (first === undefined) voter.votes.set(term, { candidate, row });
   else if (first.candidate !== candidate) {
@@ -72,7 +77,7 @@ export function recordVote(model: ClusterModel, voter: MemberModel, row: Row, ca
         factAt(first.row, { type: 'voted', term, candidate: first.candidate }),
         factAt(row, { type: 'voted', term, candidate }),
       ] as const;
-    contradict(model, { rule: 'oneVote', row, term, index: 0, oldestTerm: Number.POSITIVE_INFINITY, facts });
+    contradict(model, { rule: 'oneVote', row, term, index: 0, facts });
   }
 }
 
@@ -88,5 +93,5 @@ function settleSuspect(model: ClusterModel, member: MemberModel): void {
   if (row === undefined || elected === undefined) return;
   const { index } = row;
   const facts = () => [factAt(elected, { type: 'elected', term }), factAt(row, { type: 'truncated', index })] as const;
-  contradict(model, { rule: 'leaderAppendOnly', row, term, index, oldestTerm: term, facts });
+  contradict(model, { rule: 'leaderAppendOnly', row, term, index, facts });
 }

@@ -59,6 +59,13 @@ export type FactOf<Type extends Fact['type']> = Extract<Fact, { readonly type: T
 
 export type AcknowledgedWrite = FactOf<'acknowledged'>;
 
+/** An operator's action or a fault that breaks an assumption of Raft or etcd, so that the damage it causes is no violation. */
+export interface Excuse {
+  readonly cause: Baseline['cause'] | 'clock';
+  /** The member that was wiped or forced, or whose clock ran fast; 0 for a restore. */
+  readonly member: number;
+}
+
 /** The committed entries that a cluster no longer has. */
 export interface Loss {
   readonly fromIndex: number;

@@ -1,9 +1,11 @@
-/** Collects what the checkers find: a bounded list of violations, and the number of checks over time. */
+/** Collects what the checkers find: a bounded list of violations, excused damage, and the number of checks over time. */
 import type { SimTime } from '../run/scenario.ts';
-import { type CheckedInvariant, INVARIANTS, type Invariant, type Violation } from './violation.ts';
+import type { Excuse, Fact } from './facts.ts';
+import { type CheckedInvariant, INVARIANTS, type Invariant, invariantOf, type Violation } from './violation.ts';
 
 /** One broken rule usually fails every later check too, so only its first violations are kept. */
 const MAX_VIOLATIONS_PER_RULE = 4;
+export const MAX_LISTED_WRITES = 10;
 /** A series with more points than this is thinned to half. */
 const MAX_POINTS = 8_192;
 
@@ -17,9 +19,29 @@ export interface CountSeries {
   spacing: SimTime;
 }
 
+/** The damage of one kind that one excuse has caused. */
+export interface ExcusedDamage extends Excuse {
+  /** The rule that failed. `lostEntry`: committed entries were lost, and none is known to be an acknowledged write. */
+  readonly kind: CheckedInvariant | 'lostEntry';
+  readonly invariant: Invariant;
+  /** When it first happened. */
+  readonly time: SimTime;
+  /** Lost writes, lost entries, or failed checks. */
+  readonly count: number;
+  /** The first few lost writes, or the two facts of the first failed check. */
+  readonly facts: readonly Fact[];
+}
+
+interface DamageRecord extends Omit<ExcusedDamage, 'count' | 'facts'> {
+  readonly series: CountSeries;
+  readonly facts: Fact[];
+}
+
 export interface Findings {
   /** In time order. Replaced when one is added, so that a change shows in its identity. */
   violations: readonly Violation[];
+  /** In the order of their first occurrence. */
+  readonly excused: DamageRecord[];
   readonly checks: Readonly<Record<Invariant, CountSeries>>;
   /** Checks that could not be decided either way. */
   readonly undecided: Readonly<Record<Invariant, CountSeries>>;
@@ -27,10 +49,12 @@ export interface Findings {
 
 export function createFindings(): Findings {
   const create = () =>
-    Object.fromEntries(
-      INVARIANTS.map((name): [Invariant, CountSeries] => [name, { total: 0, times: [], totals: [], spacing: 1 }]),
-    ) as Findings['checks']; // it has every invariant
-  return { violations: [], checks: create(), undecided: create() };
+    Object.fromEntries(INVARIANTS.map((name): [Invariant, CountSeries] => [name, createSeries()])) as Findings['checks']; // it has every invariant
+  return { violations: [], excused: [], checks: create(), undecided: create() };
+}
+
+function createSeries(): CountSeries {
+  return { total: 0, times: [], totals: [], spacing: 1 };
 }
 
 /** Adds to a series, as in `count(findings.checks.logMatching, time)`. A time before the last one counts as the last one. */
@@ -61,6 +85,50 @@ function thin(series: CountSeries, spacing: SimTime): void {
 /** The total just before `time`. */
 export function countBefore({ times, totals }: CountSeries, time: SimTime): number {
   return totals[times.findLastIndex((each) => each < time)] ?? 0;
+}
+
+/** Records damage that is no violation. Each of `facts` is a lost write for the kind `lostWrite`. */
+export function addExcused(
+  { excused }: Findings,
+  kind: ExcusedDamage['kind'],
+  { cause, member }: Excuse,
+  time: SimTime,
+  facts: readonly Fact[],
+  amount = 1,
+): void {
+  let record = excused.find((each) => each.kind === kind && each.cause === cause && each.member === member);
+  if (record === undefined) {
+    const invariant = (kind === 'lostEntry' ? undefined : invariantOf(kind)) ?? 'durability';
+    record = { kind, invariant, cause, member, time, series: createSeries(), facts: [] };
+    excused.push(record);
+  }
+  if (kind === 'lostWrite' || record.series.total === 0)
+    record.facts.push(...facts.slice(0, MAX_LISTED_WRITES - record.facts.length));
+  count(record.series, time, amount);
+}
+
+/** The excused damage before `time`, lost writes first. */
+export function excusedBefore({ excused }: Findings, time: SimTime): ExcusedDamage[] {
+  return excused
+    .filter((record) => record.time < time)
+    .map(({ series, facts, ...record }) => {
+      const total = Math.max(1, countBefore(series, time));
+      return { ...record, count: total, facts: facts.slice(0, record.kind === 'lostWrite' ? total : undefined) };
+    })
+    .sort((a, b) => Number(b.kind === 'lostWrite') - Number(a.kind === 'lostWrite'));
+}
+
+/** When damage was first excused, and when a check was first undecided; Infinity = never. */
+export interface FirstExceptions {
+  readonly excusedAt: SimTime;
+  readonly undecidedAt: SimTime;
+}
+
+export function firstExceptions({ excused, undecided }: Findings): FirstExceptions {
+  return {
+    excusedAt: Math.min(...excused.map(({ time }) => time)),
+    undecidedAt: Math.min(...Object.values(undecided).flatMap(({ times }) => times.slice(0, 1))),
+  };
 }
 
 /**

@@ -5,8 +5,10 @@ export { type ClientCall, type ClientHistory, createClientHistory, recordClientC
 export type { ClientFact, ClientRule, ClientViolation, Detail } from './clients/findings.ts';
 export { clientHistoryAt, countUndecidedKeys, writesAfterSnapshot } from './clients/historyQuery.ts';
 export type { HistoryOperation, HistoryPage, HistoryWindow, LaterWrites } from './clients/operation.ts';
-export type { AcknowledgedWrite, Baseline, EntrySummary, Fact, FactOf, Loss, StoreSummary } from './facts.ts';
+export type { AcknowledgedWrite, Baseline, EntrySummary, Excuse, Fact, FactOf, Loss, StoreSummary } from './facts.ts';
 export { checkAgreement } from './finalAgreement.ts';
+export type { ExcusedDamage, FirstExceptions } from './findings.ts';
+export { firstExceptions } from './findings.ts';
 export { checkReleased, createMonitor, type MemberPanic, type Monitor, watchRun } from './monitor.ts';
 export { type InvariantReport, type InvariantStatus, invariantReport } from './report.ts';
 export {

@@ -6,11 +6,12 @@
 import { chunkAt, chunkPush, chunkTruncate, createChunks } from '../../base/index.ts';
 import { AppendRow, SnapshotRow } from '../run/rowFields.ts';
 import type { Row } from '../run/trace.ts';
-import { contradict } from './baselines.ts';
 import { type ClusterModel, factAt, isSameEntry, type LogSlot, type MemberModel, summaryOf } from './clusterModel.ts';
 import { requireCommitted } from './commits.ts';
 import { takeContents } from './contents.ts';
+import { contradict } from './contradictions.ts';
 import { count } from './findings.ts';
+import { excuseOfOwnTerm, excuseOfTerm } from './wipes.ts';
 
 export function append(model: ClusterModel, member: MemberModel, row: Row): void {
   const { checks } = model.findings;
@@ -49,8 +50,9 @@ function requireMatch(
     });
   const facts = () => [factOf(known, knownBefore), factOf(slot, before)] as const;
   const { row, term } = slot;
-  if (!contradict(model, { rule: 'logMatching', row, term, index, oldestTerm: term, facts }))
-    other.hasDiverged = member.hasDiverged = true;
+  const direct = excuseOfTerm(model, term) ?? excuseOfOwnTerm(model, member, term);
+  const excuse = contradict(model, { rule: 'logMatching', row, term, index, excuse: direct, facts });
+  for (const each of [other, member]) each.divergence ??= excuse;
 }
 
 export function truncate(model: ClusterModel, member: MemberModel, row: Row): void {
@@ -60,7 +62,7 @@ export function truncate(model: ClusterModel, member: MemberModel, row: Row): vo
   if (index <= commit) {
     const facts = () =>
       [factAt(commitRow, { type: 'commitIndex', index: commit }), factAt(row, { type: 'truncated', index })] as const;
-    contradict(model, { rule: 'committedStays', row, term: 0, index, oldestTerm: Number.POSITIVE_INFINITY, facts });
+    contradict(model, { rule: 'committedStays', row, term: 0, index, facts });
   }
   if (index < log.start) member.log = createChunks(index);
   else chunkTruncate(log, Math.min(log.end, index));

@@ -6,14 +6,15 @@
 import { type EventRef, memberRef } from '../causality/eventRef.ts';
 import type { InlineRun } from '../driver/inlineDriver.ts';
 import type { ReleasedOutput } from '../kernel/index.ts';
-import { SendRow, StopRow } from '../run/rowFields.ts';
+import { BootRow, SendRow, StopRow } from '../run/rowFields.ts';
 import type { Scenario, SimTime } from '../run/scenario.ts';
 import { MESSAGE_CODE, ROW_KIND, type Row } from '../run/trace.ts';
 import { type LeaderlessPeriod, recordLeadership } from './availability.ts';
 import { beginRestored, noteRestoredRevision } from './baselines.ts';
 import { checkClients } from './clients/checkClients.ts';
+import { savedRevisionOfRestore } from './clients/historyQuery.ts';
 import { type ClientChecker, createClientChecker } from './clients/state.ts';
-import { recordVerdictsIn } from './clientVerdicts.ts';
+import { judgeOf } from './clientVerdicts.ts';
 import { type ClusterModel, createClusterModel } from './clusterModel.ts';
 import { probeOf } from './contents.ts';
 import { recordOutcome, recordProposal } from './durability.ts';
@@ -53,7 +54,7 @@ export function createMonitor(run: InlineRun): Monitor {
     scenario,
     findings,
     cluster,
-    clients: createClientChecker(scenario, recordVerdictsIn(cluster)),
+    clients: createClientChecker(scenario, judgeOf(cluster)),
     leaderless: [{ from: 0, to: Number.POSITIVE_INFINITY }],
     panics: [],
   };
@@ -69,22 +70,22 @@ export function watchRun(monitor: Monitor, run: InlineRun): void {
 /** Checks the output of one advance. */
 export function checkReleased(monitor: Monitor, released: ReleasedOutput): void {
   const { cluster } = monitor;
-  const { rows, notifications } = released;
+  const { notifications } = released;
   for (const record of released.entries) recordProposal(cluster, record);
   let next = 0;
   const recordOutcomesBefore = (time: SimTime) => {
     for (let item = notifications[next]; item !== undefined && item.time < time; item = notifications[++next])
       if (item.type === 'end') recordOutcome(cluster, item);
   };
-  for (const row of rows) {
-    if (isIrrelevant(row)) continue;
+  checkClients(monitor.clients, released, (row) => {
+    if (isIrrelevant(row)) return;
     if (next < notifications.length) recordOutcomesBefore(row.time);
+    if (BootRow.isForced(row)) cluster.savedRevision = savedRevisionOfRestore(monitor.clients);
     checkRow(cluster, row);
     observeRow(monitor, row);
-  }
+  });
   recordOutcomesBefore(Number.POSITIVE_INFINITY);
   settleSuspects(cluster);
-  checkClients(monitor.clients, released);
 }
 
 /** Timers and messages other than granted votes, which are all the rows of an idle cluster. */

@@ -11,6 +11,7 @@ import { compareRestored } from './durability.ts';
 import { changeRole, recordVote, settleSuspects } from './elections.ts';
 import { append, installSnapshot, truncate } from './logs.ts';
 import { apply } from './stateMachines.ts';
+import { recordJoin, recordRemovals } from './wipes.ts';
 
 /** The generation of a member that has bootstrapped the original cluster again, next to a forced one. */
 const FOREIGN_GENERATION = -1;
@@ -100,6 +101,7 @@ function checkMemberRow(model: ClusterModel, member: MemberModel, row: Row): voi
         unplacedOutgoing: row.term,
       };
       member.configAt = row.time;
+      recordRemovals(model, row);
       return;
   }
 }
@@ -109,7 +111,10 @@ function boot(model: ClusterModel, member: MemberModel, row: Row): void {
   const isPlainStart = !isJoining && !BootRow.isForced(row);
   if (BootRow.isForced(row)) beginGeneration(model, member, row);
   if (isJoining) forgetDisk(member);
-  const isForeign = isPlainStart && (member.isWiped ? model.isForced : member.generation === FOREIGN_GENERATION);
+  if (isJoining) recordJoin(model, member);
+  else if (member.isWiped) member.isRemoved = false;
+  const isForeign =
+    isPlainStart && (member.isWiped ? model.origin?.cause === 'forceNewCluster' : member.generation === FOREIGN_GENERATION);
   member.generation = isForeign ? FOREIGN_GENERATION : BootRow.generation(row);
   if (isPlainStart && member.isWiped && member.generation !== model.generation) {
     model.isMixed = true;
@@ -129,6 +134,7 @@ function stop(model: ClusterModel, member: MemberModel, row: Row): void {
   const reason = StopRow.reason(row);
   if (reason === 'crash' || reason === 'threw') model.seen.crashes++; // otherwise it exits by itself
   member.elected = undefined;
+  member.stoppedLog = cloneChunks(member.log);
   keepDurable(member);
   member.syncedLog = cloneChunks(member.log);
   if (row.index === 0) return;

@@ -7,7 +7,6 @@ import { chunkAt, chunkPush, createChunks, utf8Decode } from '../../base/index.t
 import type { KeyValue } from '../../engine/kv/index.ts';
 import { ApplyRow } from '../run/rowFields.ts';
 import type { Row } from '../run/trace.ts';
-import { contradict } from './baselines.ts';
 import {
   type AppliedEntry,
   type ClusterModel,
@@ -18,8 +17,10 @@ import {
   summaryOf,
 } from './clusterModel.ts';
 import { takeContents } from './contents.ts';
+import { contradict } from './contradictions.ts';
 import type { StoreSummary } from './facts.ts';
 import { count } from './findings.ts';
+import { excuseOfEntry } from './wipes.ts';
 
 const MAX_LISTED_CHANGES = 3;
 const MAX_VALUE_BYTES = 128;
@@ -42,7 +43,7 @@ export function apply(model: ClusterModel, member: MemberModel, row: Row): void 
     };
     const known = chunkAt(model.applied, index);
     if (known !== undefined) compare(model, member, index, known, entry);
-    else if (index >= model.applied.end && !member.hasDiverged) record(model, index, entry);
+    else if (index >= model.applied.end && member.divergence === undefined) record(model, index, entry);
   }
   const { checks } = model.findings;
   count(checks.stateMachineSafety, row.time, row.index - from + 1);
@@ -64,7 +65,7 @@ function reportUncommitted(model: ClusterModel, { commitRow, commit, log }: Memb
       factAt(commitRow, { type: 'commitIndex', index: commit }),
       factAt(row, { type: 'applied', entry: summaryOf(index, chunkAt(log, index)) }),
     ] as const;
-  contradict(model, { rule: 'applyCommitted', row, term: 0, index, oldestTerm: Number.POSITIVE_INFINITY, facts });
+  contradict(model, { rule: 'applyCommitted', row, term: 0, index, facts });
 }
 
 function compare(model: ClusterModel, member: MemberModel, index: number, known: AppliedEntry, entry: AppliedEntry): void {
@@ -72,9 +73,9 @@ function compare(model: ClusterModel, member: MemberModel, index: number, known:
   if (known.slot !== undefined && slot !== undefined && !isSameEntry(known.slot, slot)) {
     const factOf = (each: AppliedEntry) => factAt({ ...each.row, index }, { type: 'applied', entry: summaryOf(index, each.slot) });
     const facts = () => [factOf(known), factOf(entry)] as const;
-    const oldestTerm = Math.min(known.slot.term, slot.term);
-    if (!contradict(model, { rule: 'stateMachineSafety', row, term: slot.term, index, oldestTerm, facts }))
-      member.hasDiverged = true;
+    const direct = excuseOfEntry(model, index, Math.min(known.slot.term, slot.term));
+    const excuse = contradict(model, { rule: 'stateMachineSafety', row, term: slot.term, index, excuse: direct, facts });
+    member.divergence ??= excuse;
   }
   const isCompactionSame = !known.totals || !entry.totals || known.totals.compactRevision === entry.totals.compactRevision;
   const areLeasesSame = !known.totals || !entry.totals || known.totals.leaseCount === entry.totals.leaseCount;
@@ -93,7 +94,7 @@ function compare(model: ClusterModel, member: MemberModel, index: number, known:
     return factAt({ ...at, index }, { type: 'store', index, store });
   };
   const facts = () => [factOf(known), factOf(entry)] as const;
-  contradict(model, { rule: 'replicaAgreement', row, term: slot?.term ?? 0, index, oldestTerm: Number.POSITIVE_INFINITY, facts });
+  contradict(model, { rule: 'replicaAgreement', row, term: slot?.term ?? 0, index, facts });
 }
 
 /** True if either is unknown. */

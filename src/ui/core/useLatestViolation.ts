@@ -1,18 +1,27 @@
-/** The hook for the violation that the page shows at the playhead. */
+/** The hooks for the violation and the exception that the page shows at the playhead. */
 import { useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { type FirstViolation, latestViolation } from '../../view/index.ts';
+import { exceptionAt, type FirstViolation, latestViolation } from '../../view/index.ts';
+import type { RunState } from '../../workers/index.ts';
 import { usePainter, useRun, useRunState } from './hooks.ts';
 
 /** The latest violation up to the playhead. */
 export function useLatestViolation(): FirstViolation | undefined {
+  return useAtPlayhead(({ violations }, time) => latestViolation(violations, time));
+}
+
+/** Whether damage was excused, or a check undecided, up to the playhead. */
+export function useException(): ReturnType<typeof exceptionAt> {
+  return useAtPlayhead(({ exceptions }, time) => exceptionAt(exceptions, time));
+}
+
+function useAtPlayhead<T>(select: (state: RunState, playhead: number) => T): T {
   const run = useRun();
-  const latest = useRunState(({ violations }) => latestViolation(violations, run.playhead()), shallow);
+  const value = useRunState((state) => select(state, run.playhead()), shallow);
   const [, forceRender] = useState(0);
   // A seek need not change the run's state.
   usePainter((shown) => {
-    const current = latestViolation(shown.state().violations, shown.playhead());
-    if (current?.violation !== latest?.violation) forceRender((count) => count + 1);
+    if (!shallow(select(shown.state(), shown.playhead()), value)) forceRender((count) => count + 1);
   });
-  return latest;
+  return value;
 }

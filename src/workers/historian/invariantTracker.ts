@@ -23,17 +23,21 @@ export interface InvariantTracker {
   check(released: ReleasedOutput): void;
   /** Continues from the end of the backfill to the time of `current`, and follows `current` from then on. */
   catchUp(backfilled: InlineRun, current: InlineRun): void;
-  /** The lists that have changed since the last call. */
+  /** The findings that have changed since the last call. */
   takeUpdate(): MonitorUpdate;
 }
 
 /** @param run must stay at time 0 until this resolves */
 export async function loadInvariantTracker(run: InlineRun): Promise<InvariantTracker> {
-  const { checkReleased, clientHistoryAt, createMonitor, invariantReport, watchRun, writesAfterSnapshot } = await import(
-    './monitorChunk.ts'
-  );
+  const { checkReleased, clientHistoryAt, createMonitor, firstExceptions, invariantReport, watchRun, writesAfterSnapshot } =
+    await import('./monitorChunk.ts');
   const monitor = createMonitor(run);
-  let sent = { violations: monitor.findings.violations, panics: monitor.panics };
+  const findings = () => ({
+    violations: monitor.findings.violations,
+    panics: monitor.panics,
+    exceptions: firstExceptions(monitor.findings),
+  });
+  let sent = findings();
   return {
     monitor,
     invariantReport,
@@ -50,8 +54,12 @@ export async function loadInvariantTracker(run: InlineRun): Promise<InvariantTra
     },
     takeUpdate() {
       const before = sent;
-      sent = { violations: monitor.findings.violations, panics: monitor.panics };
+      sent = findings();
+      const { exceptions } = sent;
+      const isSame =
+        exceptions.excusedAt === before.exceptions.excusedAt && exceptions.undecidedAt === before.exceptions.undecidedAt;
       return {
+        ...(!isSame && { exceptions }),
         ...(sent.violations !== before.violations && { violations: sent.violations }),
         ...(sent.panics !== before.panics && { panics: sent.panics }),
       };

@@ -1,2 +1,10 @@
 /** The entry of the invariant monitor's lazy chunk. */
-export { checkReleased, clientHistoryAt, createMonitor, invariantReport, watchRun, writesAfterSnapshot } from '../../sim/index.ts';
+export {
+  checkReleased,
+  clientHistoryAt,
+  createMonitor,
+  firstExceptions,
+  invariantReport,
+  watchRun,
+  writesAfterSnapshot,
+} from '../../sim/index.ts';

@@ -4,6 +4,7 @@ import type { DiskRecord } from '../../engine/server/index.ts';
 import type {
   Action,
   Delivery,
+  FirstExceptions,
   HostConfig,
   HostResult,
   InitialStore,
@@ -81,10 +82,11 @@ export interface BusControl {
   digests(): Promise<readonly string[]>;
 }
 
-/** The invariant monitor's lists, each only if it has changed. */
+/** The invariant monitor's findings, each only if it has changed. */
 export interface MonitorUpdate {
   readonly violations?: readonly Violation[];
   readonly panics?: readonly MemberPanic[];
+  readonly exceptions?: FirstExceptions;
 }
 
 export interface Replayed {

@@ -14,8 +14,12 @@ import { mayDelete, newestBefore } from './realTimeOrder.ts';
 import type { ClientChecker, Operation } from './state.ts';
 import { checkWatchMessage, createWatch } from './watches.ts';
 
-/** Checks the output of one advance. All output must be passed, from time 0; the findings do not depend on how it is divided. */
-export function checkClients(checker: ClientChecker, released: ReleasedOutput): void {
+/**
+ * Checks the output of one advance. All output must be passed, from time 0; the findings do not depend on how it is divided.
+ *
+ * @param beforeRow keeps the checker's `Judge` in step with it
+ */
+export function checkClients(checker: ClientChecker, released: ReleasedOutput, beforeRow: (row: Row) => void): void {
   const { actions, rows, notifications } = released;
   recordProposals(checker, released);
   let nextAction = 0;
@@ -37,6 +41,7 @@ export function checkClients(checker: ClientChecker, released: ReleasedOutput): 
   let due = 0;
   for (const row of rows) {
     if (row.time >= due) due = catchUp(row.time);
+    beforeRow(row);
     onRow(checker, row);
   }
   catchUp(Number.POSITIVE_INFINITY);
@@ -58,7 +63,7 @@ function onRow(checker: ClientChecker, row: Row): void {
     case ROW_KIND.append:
     case ROW_KIND.apply:
     case ROW_KIND.snapshot:
-    case ROW_KIND.config:
+    case ROW_KIND.stop:
       followRow(checker, row);
       return;
     default:

@@ -74,6 +74,8 @@ export interface Contradiction {
   readonly rule: ClientRule;
   /** The earlier fact, and the one that contradicts it. */
   readonly facts: readonly [ClientFact, ClientFact];
+  /** The member whose fast clock explains an early expiry. */
+  readonly fastClock?: number;
 }
 
 export interface ClientViolation extends Contradiction {
@@ -85,5 +87,18 @@ export interface ClientViolation extends Contradiction {
 
 export type Verdict = Contradiction | 'holds' | 'undecided';
 
-/** Receives the verdict of every check. */
-export type VerdictListener = (guarantee: 'linearizability' | 'watches' | 'leases', time: SimTime, verdict: Verdict) => void;
+/** Receives the verdicts, and knows what wipes have done to Raft up to the current row. */
+export interface Judge {
+  /**
+   * @param terms those in which the contradicting responses were served
+   * @returns whether it is a violation
+   */
+  onVerdict(
+    guarantee: 'linearizability' | 'watches' | 'leases',
+    time: SimTime,
+    verdict: Verdict,
+    terms?: readonly number[],
+  ): boolean;
+  /** Whether a wipe can have let a leader replace the committed entry of this index and term. */
+  isReplacedByWipe(index: number, term: number): boolean;
+}

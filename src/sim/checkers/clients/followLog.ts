@@ -6,7 +6,7 @@
 import { chunkAt, chunkPush, chunkTruncate } from '../../../base/index.ts';
 import type { ReleasedOutput } from '../../kernel/index.ts';
 import { restoredClusterOf } from '../../run/initialCluster.ts';
-import { AppendRow, ApplyRow, BootRow, ConfigRow, RoleRow } from '../../run/rowFields.ts';
+import { AppendRow, ApplyRow, BootRow, RoleRow } from '../../run/rowFields.ts';
 import { ROW_KIND, type Row } from '../../run/trace.ts';
 import { executeEntry, isRevocation } from './executeEntry.ts';
 import { type AppliedEntry, revisionOf, rollBack } from './modelStore.ts';
@@ -33,22 +33,22 @@ export function followRow(checker: ClientChecker, row: Row): void {
   const slot = checker.slots[row.a];
   if (slot === undefined) return;
   const { process } = slot;
+  if (row.kind === ROW_KIND.role || row.kind === ROW_KIND.stop) {
+    const isLeader = row.kind === ROW_KIND.role && RoleRow.isLeader(row);
+    slot.ledUntil = isLeader ? Number.POSITIVE_INFINITY : Math.min(slot.ledUntil, row.time);
+  }
   if (row.kind === ROW_KIND.boot) onBoot(checker, slot, row);
   else if (row.kind === ROW_KIND.wipe) slot.isWiped = true;
   else if (process?.baseline !== checker.baseline) return;
   else if (row.kind === ROW_KIND.apply) onApply(checker, process, row);
   else if (row.kind === ROW_KIND.append) onAppend(checker, process, row);
   else if (row.kind === ROW_KIND.role) onRole(checker, process, row);
-  else if (row.kind === ROW_KIND.config) onConfig(checker, row);
   else if (row.kind === ROW_KIND.snapshot) process.snapshotIndex = row.index;
 }
 
 function onBoot(checker: ClientChecker, slot: Slot, row: Row): void {
   if (BootRow.isForced(row)) beginGeneration(checker, row);
   const isFollowed = BootRow.generation(row) === checker.generation;
-  const isJoining = BootRow.isJoining(row);
-  if (slot.isWiped && isFollowed && !(slot.isRemoved && isJoining)) checker.hasWipedVoter = true;
-  if (slot.isWiped || isJoining) slot.isRemoved = false;
   slot.isWiped = false;
   slot.process = {
     member: row.a,
@@ -71,8 +71,6 @@ function beginGeneration(checker: ClientChecker, row: Row): void {
   if (isFresh) checker.model = createModel(restored?.records.find((record) => record.type === 'snapshot'));
   else if (row.term !== checker.generation) checker.model.status = 'diverged';
   checker.generation = BootRow.generation(row);
-  checker.hasWipedVoter = false;
-  checker.config = { ...checker.config, index: -1 };
   checker.elections.clear();
   if (isFresh) for (const slot of checker.slots) slot.isWiped = false;
   for (const [index, candidates] of checker.proposals) {
@@ -122,15 +120,6 @@ function onRole({ elections, model }: ClientChecker, process: Process, row: Row)
   else elections.set(term, time);
 }
 
-function onConfig(checker: ClientChecker, row: Row): void {
-  const { index } = row;
-  const slots = ConfigRow.voters(row) | ConfigRow.votersOutgoing(row) | ConfigRow.learners(row) | ConfigRow.learnersNext(row);
-  if (index <= checker.config.index || slots === 0) return;
-  const removed = (checker.config.slots & ~slots) << 1;
-  for (const [ordinal, slot] of checker.slots.entries()) if ((removed >> ordinal) & 1) slot.isRemoved = true;
-  checker.config = { index, slots };
-}
-
 /** The last `writes` entries up to `index` raised the revision by one each, and the others that the row covers did not. */
 function onApply(checker: ClientChecker, process: Process, row: Row): void {
   const { model } = checker;
@@ -140,7 +129,7 @@ function onApply(checker: ClientChecker, process: Process, row: Row): void {
     const term = termAt(process, index);
     const known = chunkAt(model.entries, index);
     if (index < model.entries.start || known?.term === term) continue;
-    if (known !== undefined) onConflict(checker, process, index);
+    if (known !== undefined && checker.isReplacedByWipe(index, Math.min(known.term, term))) onConflict(checker, process, index);
     const previous = index === model.entries.end ? chunkAt(model.entries, index - 1) : undefined;
     if (previous === undefined) model.status = 'diverged';
     else applyFirst(checker, { time: row.time, member: row.a, term, index, call: 0 }, previous, index >= firstWrite);
@@ -156,9 +145,8 @@ function termAt({ terms }: Process, index: number): number {
   return terms[run]?.term ?? 0;
 }
 
-/** A member applies another entry at an applied index. After a wipe, its log becomes the one that is followed. */
+/** Because of a wipe, a member applies another entry at an applied index. Its log becomes the one that is followed. */
 function onConflict(checker: ClientChecker, applier: Process, index: number): void {
-  if (!checker.hasWipedVoter) return;
   const unaffected = checker.slots.flatMap(({ process }) =>
     process?.baseline === checker.baseline && process.applied < index ? [process] : [],
   );

@@ -1,6 +1,6 @@
 /** Answers the queries about clients' operations at a past time: a window of them, and the writes that a snapshot lacks. */
 import { type Bytes, chunkAt, firstWhere } from '../../../base/index.ts';
-import { type ApiError, describeApiError } from '../../../engine/server/index.ts';
+import { type ApiError, describeApiError, snapshotFileId } from '../../../engine/server/index.ts';
 import type { SimTime } from '../../run/scenario.ts';
 import { callFields } from './facts.ts';
 import { accessOf } from './linearizability.ts';
@@ -17,6 +17,11 @@ export function writesAfterSnapshot({ acknowledged }: ClientChecker, time: SimTi
   if (saved === undefined) return undefined;
   const writes = [...acknowledged.writes.values()].filter(({ revision, returned }) => revision > saved && returned < time);
   return { count: writes.length, first: writes.slice(0, MAX_LISTED_WRITES).map(({ action }) => callFields(action).text) };
+}
+
+/** The revision at which the latest restore's snapshot was saved; 0 if it is not from this baseline. */
+export function savedRevisionOfRestore({ restore, acknowledged }: ClientChecker): number {
+  return restore?.snapshot === undefined ? 0 : (acknowledged.snapshots.get(snapshotFileId(restore.snapshot)) ?? 0);
 }
 
 /** The operations that were called before `time`, with what was known about them then. */

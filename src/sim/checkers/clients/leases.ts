@@ -1,7 +1,7 @@
 /** Checks lease safety: a lease never expires early, and its revocation deletes all of its keys or none. */
 import { type Bytes, type Id64, utf8Decode, utf8Encode } from '../../../base/index.ts';
 import type { UnaryResponse } from '../../../engine/server/index.ts';
-import { type Machines, machineOf, monotonicTime } from '../../environment/machine.ts';
+import { machineOf, monotonicTime } from '../../environment/machine.ts';
 import { SECOND, type SimTime } from '../../run/scenario.ts';
 import { callFields, entryFact, responseFact, storeFact } from './facts.ts';
 import type { ClientFact, Verdict } from './findings.ts';
@@ -53,7 +53,6 @@ function checkExpiry(checker: ClientChecker, entry: AppliedEntry, { appended }: 
   if (appended === undefined) return 'undecided';
   const { operation, ttl } = renewal;
   if (appended.at - operation.called >= ttl * SECOND) return 'holds';
-  if (fastestElapsed(operation.machines, operation.called, checker.machines, appended.at) >= ttl * SECOND) return 'holds';
   // A deposed leader that has not noticed it still acknowledges keep-alives, and its successor never learns of them.
   const isKnownToLeader = renewal.term >= entry.term || operation.called <= (checker.elections.get(entry.term) ?? -1);
   // Until the leader has applied the grant, it may be expiring an earlier lease with the same id.
@@ -61,21 +60,23 @@ function checkExpiry(checker: ClientChecker, entry: AppliedEntry, { appended }: 
   const { time, member, term, index, revision } = entry;
   const expiry = { ...callFields(undefined), time, member, term, index, revision, detail: undefined, proposedAt: appended.at };
   const renewed: ClientFact = { ...responseFact(operation), type: 'leaseRenewed', lease: id, ttl };
-  return { rule: 'leaseNeverEarly', facts: [renewed, { ...expiry, type: 'leaseExpired', lease: id }] };
+  const facts = [renewed, { ...expiry, type: 'leaseExpired', lease: id }] as const;
+  const fast = leaderWithFastClock(checker, operation, appended.at, ttl);
+  return { rule: 'leaseNeverEarly', facts, ...(fast > 0 && { fastClock: fast }) };
 }
 
 /**
- * An upper bound on the time between two instants by any faulty clock. The member that found the lease expired may have
- * forwarded the revocation, so its identity is unknown.
- *
- * @param after the clocks now, which may have changed since `to`
+ * The member by whose clock the TTL can have passed between a renewal and `to`; -1 = none. Only a leader times leases, but one that
+ * was deposed meanwhile may have forwarded the revocation.
  */
-function fastestElapsed(before: Machines | undefined, from: SimTime, after: Machines | undefined, to: SimTime): number {
-  const elapsed = Object.keys(after ?? {}).map((member) => {
-    const { clock } = machineOf(after, Number(member));
-    return monotonicTime(clock, Math.max(to, clock.since)) - monotonicTime(machineOf(before, Number(member)).clock, from);
+function leaderWithFastClock({ slots, machines }: ClientChecker, renewal: Operation, to: SimTime, ttl: number): number {
+  const { called } = renewal;
+  return slots.findIndex(({ ledUntil }, member) => {
+    // The rate may have changed since `to`, so this is an upper bound.
+    const { clock } = machineOf(machines, member);
+    const end = monotonicTime(clock, Math.max(to, clock.since));
+    return ledUntil >= called && end - monotonicTime(machineOf(renewal.machines, member).clock, called) >= ttl * SECOND;
   });
-  return Math.max(0, ...elapsed);
 }
 
 function checkDeletedKeys(checker: ClientChecker, entry: AppliedEntry, proposal: Proposal, keys: readonly Bytes[]): Verdict {
@@ -89,7 +90,8 @@ function checkDeletedKeys(checker: ClientChecker, entry: AppliedEntry, proposal:
   const unattachedKey = [...deleted].find((key) => !attached.has(key));
   const key = survivor ?? (unattachedKey === undefined ? undefined : utf8Encode(unattachedKey));
   if (key === undefined) return 'holds';
-  if (checker.hasWipedVoter) return 'undecided'; // the deleted keys may be those of a lost entry at this index
+  // The deleted keys may be those of a lost entry at this index.
+  if (checker.isReplacedByWipe(entry.index, 0)) return 'undecided';
   const pair = pairAt(store, key, revision);
   const before = storeFact(checker, revision, { field: 'lease', key, value: pair?.lease });
   const value = survivor === undefined ? undefined : pair?.value;

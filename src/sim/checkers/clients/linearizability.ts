@@ -61,12 +61,15 @@ export function checkAppliedWrite(checker: ClientChecker, operation: Operation, 
 }
 
 function record(checker: ClientChecker, operation: Operation, time: SimTime, verdict: Verdict): void {
-  const { hasWipedVoter, byCall } = checker;
-  operation.isUndecided = verdict === 'undecided' || (verdict !== 'holds' && hasWipedVoter);
-  checker.onVerdict('linearizability', time, operation.isUndecided ? 'undecided' : verdict);
-  if (typeof verdict === 'string' || operation.isUndecided || checker.conflict !== undefined) return;
+  operation.isUndecided = verdict === 'undecided';
+  if (typeof verdict === 'string') {
+    checker.onVerdict('linearizability', time, verdict);
+    return;
+  }
   const calls = [...new Set(verdict.facts.map(({ call }) => call))].filter((call) => call > 0);
-  checker.conflict = { ...verdict, time, calls, operations: calls.flatMap((call) => byCall.get(call) ?? []) };
+  const operations = calls.flatMap((call) => checker.byCall.get(call) ?? []);
+  const terms = operations.flatMap(({ outcome }) => (outcome?.type === 'ok' ? outcome.response.header.raftTerm : []));
+  if (checker.onVerdict('linearizability', time, verdict, terms)) checker.conflict ??= { ...verdict, time, calls, operations };
 }
 
 function observedIn(outcome: Outcome): Result | StateError | undefined {

@@ -6,7 +6,7 @@ import type { EntryRecord } from '../../kernel/index.ts';
 import type { CallAction, FaultOf } from '../../run/action.ts';
 import { restoredStateOf } from '../../run/initialCluster.ts';
 import { MAX_MEMBERS, type Scenario, type SimTime } from '../../run/scenario.ts';
-import type { ClientFact, ClientViolation, VerdictListener } from './findings.ts';
+import type { ClientFact, ClientViolation, Judge } from './findings.ts';
 import type { Result, StateError } from './modelRequests.ts';
 import { type AppliedEntry, createModelStore, type ModelStore } from './modelStore.ts';
 import type { LinearizationPoint, Outcome, Staleness } from './operation.ts';
@@ -60,8 +60,8 @@ export interface Process {
 export interface Slot {
   process: Process | undefined;
   isWiped: boolean;
-  /** Its member was removed, so a process with an empty disk is a new member. */
-  isRemoved: boolean;
+  /** When it was last leader; Infinity while it is, and -1 if it never was. */
+  ledUntil: SimTime;
 }
 
 /** An entry that a leader has appended and no member has applied yet. */
@@ -136,8 +136,7 @@ export interface Acknowledged {
   readonly snapshots: Map<string, number>;
 }
 
-export interface ClientChecker {
-  readonly onVerdict: VerdictListener;
+export interface ClientChecker extends Judge {
   readonly presetLogs: Scenario['logs'];
   /** The number of operations, entries and revisions that are retained at least. */
   readonly retention: number;
@@ -153,14 +152,10 @@ export interface ClientChecker {
   readonly slots: readonly Slot[];
   /** By term: when its leader was elected. */
   readonly elections: Map<number, SimTime>;
-  /** The newest applied configuration, as in a config row. */
-  config: { readonly index: number; readonly slots: number };
   machines: Machines | undefined;
   generation: number;
   /** Counts the times that history was cut back: by a forced or wiped cluster, or by a wiped member. */
   baseline: number;
-  /** A member has run again after a wipe, under its old id. Acknowledged writes can then be lost without a bug. */
-  hasWipedVoter: boolean;
   /** A lease checkpoint has been applied. A renewal may then restart a lease with less than its TTL. */
   hasCheckpoints: boolean;
   /** A request has been sent that can delete a key. */
@@ -175,10 +170,10 @@ export interface ClientChecker {
 /** At the workload's highest rate this covers a quarter of an hour. */
 const RETENTION = 100_000;
 
-export function createClientChecker(scenario: Scenario, onVerdict: VerdictListener, retention = RETENTION): ClientChecker {
+export function createClientChecker(scenario: Scenario, judge: Judge, retention = RETENTION): ClientChecker {
   const restored = restoredStateOf(scenario);
   return {
-    onVerdict,
+    ...judge,
     presetLogs: scenario.logs,
     retention,
     operations: createChunks(),
@@ -186,13 +181,11 @@ export function createClientChecker(scenario: Scenario, onVerdict: VerdictListen
     conflict: undefined,
     watches: new Map(),
     proposals: new Map(),
-    slots: Array.from({ length: MAX_MEMBERS + 1 }, () => ({ process: undefined, isWiped: false, isRemoved: false })),
+    slots: Array.from({ length: MAX_MEMBERS + 1 }, () => ({ process: undefined, isWiped: false, ledUntil: -1 })),
     elections: new Map(),
-    config: { index: -1, slots: 0 },
     machines: undefined,
     generation: 0,
     baseline: 0,
-    hasWipedVoter: false,
     hasCheckpoints: restored?.state.leases.some(({ remainingTtl = 0 }) => remainingTtl > 0) ?? false,
     hasDeletes: false,
     scenario,

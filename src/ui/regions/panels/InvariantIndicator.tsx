@@ -1,7 +1,7 @@
 /** The indicator of the invariants at the playhead. It is the content of their panel's button, in the rail and in the phone's tab bar. */
 import { useMessages } from '../../core/appContext.tsx';
 import { useIsChecked } from '../../core/useIsChecked.ts';
-import { useLatestViolation } from '../../core/useLatestViolation.ts';
+import { useException, useLatestViolation } from '../../core/useLatestViolation.ts';
 import styles from './InvariantIndicator.module.css';
 import { PANEL_TABLE } from './panelTable.ts';
 import { OutlineIcon } from './shared/OutlineIcon.tsx';
@@ -9,20 +9,27 @@ import { OutlineIcon } from './shared/OutlineIcon.tsx';
 /** A warning triangle. */
 const VIOLATED_ICON = 'M10 2.5l8 14.5h-16zM10 8v4M10 14.5v.1';
 
-/** The shield with a dash in place of its tick. */
-const UNCHECKED_ICON = 'M10 2l6.5 2.5v5c0 4-2.7 7-6.5 8.5c-3.8-1.5-6.5-4.5-6.5-8.5v-5zM7 10h6';
+const SHIELD = 'M10 2l6.5 2.5v5c0 4-2.7 7-6.5 8.5c-3.8-1.5-6.5-4.5-6.5-8.5v-5z';
+
+/** The shield with a dash, an exclamation mark or a question mark in place of its tick. */
+const QUALIFIED_ICONS = {
+  unchecked: `${SHIELD}M7 10h6`,
+  excused: `${SHIELD}M10 6v4.5M10 13.5v.1`,
+  undecided: `${SHIELD}M8 8a2 2 0 1 1 3 1.7c-.7.4-1 .7-1 1.3M10 13.5v.1`,
+};
 
 /** @param isCompact for a label of one line */
 export function InvariantIndicator({ isCompact = false }: { readonly isCompact?: boolean }) {
   const { names, invariants: texts } = useMessages().panels;
   const latest = useLatestViolation();
-  const isChecked = useIsChecked();
-  if (latest === undefined && !isChecked)
+  const exception = useException();
+  const qualified = useIsChecked() ? exception : 'unchecked';
+  if (latest === undefined && qualified !== undefined)
     return (
-      <span className={styles.indicator} data-invariants="unchecked" data-compact={isCompact}>
-        <OutlineIcon path={UNCHECKED_ICON} />
+      <span className={styles.indicator} data-invariants={qualified} data-compact={isCompact}>
+        <OutlineIcon path={QUALIFIED_ICONS[qualified]} />
         <span className="visually-hidden">{names.invariants} </span>
-        {texts.notChecked}
+        {(isCompact ? texts.compact : texts.qualified)[qualified]}
       </span>
     );
   if (latest === undefined)

@@ -1,5 +1,5 @@
 /** `Run`'s playback interface: its state, the frame at the playhead, and the controls that move the playhead. */
-import type { Action, MemberPanic, Violation } from '../../../sim/index.ts';
+import type { Action, FirstExceptions, MemberPanic, Violation } from '../../../sim/index.ts';
 import type { Frame, Timeline } from '../../../view/index.ts';
 import type { RunAnnotations } from '../../shared/runSetup.ts';
 
@@ -39,6 +39,8 @@ export interface RunState {
   readonly stoppedAt?: number;
   /** The latest panics of members up to live, with their messages. They arrive like `violations`. */
   readonly panics: readonly MemberPanic[];
+  /** When damage was first excused, and a check first undecided. Undefined: neither has happened. It arrives like `violations`. */
+  readonly exceptions?: FirstExceptions;
   /** Whether the historian's replay from seed and journal produced the same trace. */
   readonly replayCheck: 'pending' | 'same' | 'differs';
   /** Title and annotations. Playback pauses at each annotation. */

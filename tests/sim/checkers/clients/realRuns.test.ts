@@ -61,7 +61,7 @@ test.each<[UnsafeSwitch, string]>([
 });
 
 describe('a lease that expires early by true time', () => {
-  test('is legal if the clock of the leader is fast', () => {
+  test('is no violation if the clock of the leader is fast', () => {
     const cluster = createLedCluster(3);
     const leader = leaderOf(cluster);
     send(cluster, { type: 'leaseGrant', id: LEASE, ttl: 3 }, leader);

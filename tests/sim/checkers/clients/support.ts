@@ -4,6 +4,10 @@ import type { ApiRequest, PutRequest, RangeRequest } from '../../../../src/engin
 import { checkClients } from '../../../../src/sim/checkers/clients/checkClients.ts';
 import type { Contradiction } from '../../../../src/sim/checkers/clients/findings.ts';
 import { type ClientChecker, createClientChecker } from '../../../../src/sim/checkers/clients/state.ts';
+import { judgeOf } from '../../../../src/sim/checkers/clientVerdicts.ts';
+import { createClusterModel } from '../../../../src/sim/checkers/clusterModel.ts';
+import { createFindings } from '../../../../src/sim/checkers/findings.ts';
+import { checkRow } from '../../../../src/sim/checkers/raftSafety.ts';
 import { advanceInline, createInlineRun, MILLISECOND, type ReleasedOutput, type Scenario } from '../../../../src/sim/index.ts';
 import { ask, type Cluster, get, pass, put } from '../../support.ts';
 
@@ -25,15 +29,16 @@ export function outputOf({ run: { kernel } }: Pick<Cluster, 'run'>, stride = ker
 export function checkOutput(scenario: Scenario, output: readonly ReleasedOutput[], retention?: number): Checked {
   const violations: Checked['violations'][number][] = [];
   let undecided = 0;
-  const checker = createClientChecker(
-    scenario,
-    (_, time, verdict) => {
-      if (verdict === 'undecided') undecided++;
-      else if (verdict !== 'holds') violations.push({ ...verdict, time });
-    },
-    retention,
-  );
-  for (const released of output) checkClients(checker, released);
+  const cluster = createClusterModel(scenario.members, createFindings());
+  const judge = judgeOf(cluster);
+  const onVerdict: typeof judge.onVerdict = (guarantee, time, verdict, terms) => {
+    const isViolation = judge.onVerdict(guarantee, time, verdict, terms);
+    if (verdict === 'undecided') undecided++;
+    else if (verdict !== 'holds' && isViolation) violations.push({ ...verdict, time });
+    return isViolation;
+  };
+  const checker = createClientChecker(scenario, { ...judge, onVerdict }, retention);
+  for (const released of output) checkClients(checker, released, (row) => checkRow(cluster, row));
   return { checker, violations, rules: [...new Set(violations.map(({ rule }) => rule))], undecided };
 }
 

@@ -9,7 +9,7 @@ import { createRoot } from 'react-dom/client';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ENGLISH, formatViolation, loadMessages } from '../../../../src/i18n/index.ts';
 import { loadLabRun } from '../../../../src/lessons/index.ts';
-import { UNSAFE_SWITCHES, type UnsafeSwitch, withSwitches } from '../../../../src/sim/index.ts';
+import { SECOND, UNSAFE_SWITCHES, type UnsafeSwitch, withSwitches } from '../../../../src/sim/index.ts';
 import { ViolationAlert } from '../../../../src/ui/app/ViolationAlert.tsx';
 import { AppProvider, createAppServices } from '../../../../src/ui/core/appContext.tsx';
 import { createSettings } from '../../../../src/ui/core/stores/settings.ts';
@@ -18,6 +18,8 @@ import { InvariantIndicator } from '../../../../src/ui/regions/panels/InvariantI
 import { InvariantsPanel } from '../../../../src/ui/regions/panels/invariants/InvariantsPanel.tsx';
 import { explain, firstViolations, quorumStatusOf, violationTimes } from '../../../../src/view/index.ts';
 import type { Run } from '../../../../src/workers/index.ts';
+import { crash, isolate, journalOf, restart, type Script, scenarioWith, send, write } from '../../../sim/checkers/monitoredRun.ts';
+import { get } from '../../../sim/support.ts';
 import { openInlineRun } from '../../inlineRun.ts';
 
 /** Opens a prepared run, by default at its end, and waits for the monitor. */
@@ -27,6 +29,25 @@ async function open(name: UnsafeSwitch, { openAt = 0, isRestored = false } = {})
   onTestFinished(run.dispose);
   await run.verifyReplay();
   return run;
+}
+
+async function render(run: Run) {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
+  const page = document.createElement('div');
+  const root = createRoot(page);
+  onTestFinished(() => act(async () => root.unmount()));
+  const shown = (selector: string) => vi.waitUntil(() => act(async () => page.querySelector<HTMLElement>(selector)), 20_000);
+  await act(async () =>
+    root.render(
+      <AppProvider app={app}>
+        <InvariantIndicator />
+        <ViolationAlert />
+        <InvariantsPanel />
+      </AppProvider>,
+    ),
+  );
+  return { app, page, shown };
 }
 
 /** Plays at the highest speed until playback stops, or reaches live. */
@@ -53,22 +74,8 @@ it('stops once at each violation in the past, and not at those before the run op
 });
 
 it('returns to a violation that is reported late, shows its facts, and links them to the inspector', async () => {
-  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const run = await open('count-only-own-vote', { openAt: 1 });
-  const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
-  const page = document.createElement('div');
-  const root = createRoot(page);
-  onTestFinished(() => act(async () => root.unmount()));
-  const shown = (selector: string) => vi.waitUntil(() => act(async () => page.querySelector<HTMLElement>(selector)), 20_000);
-  await act(async () =>
-    root.render(
-      <AppProvider app={app}>
-        <InvariantIndicator />
-        <ViolationAlert />
-        <InvariantsPanel />
-      </AppProvider>,
-    ),
-  );
+  const { app, page, shown } = await render(run);
   await shown('[data-invariant]');
   expect(page.querySelectorAll('[data-holds="true"]')).toHaveLength(10);
   expect(page.textContent).toContain('Invariants hold');
@@ -86,6 +93,28 @@ it('returns to a violation that is reported late, shows its facts, and links the
   await shown('[data-invariant="electionSafety"][data-holds="false"]');
   await act(async () => view.querySelector<HTMLElement>('[data-fact] button')?.click());
   expect(app.selection.getState().selected).toEqual({ type: 'event', ref: violation?.facts?.[0].event });
+});
+
+it.each([
+  [2.9, 'hold', 'All invariants hold.', 10],
+  [3.9, 'undecided', 'except:1 check of Linearizability undecided', 9],
+  [5, 'excused', '1 acknowledged write lost to --force-new-cluster on n3', 8],
+])('at %f s beside a forced cluster, the shield says %s', async (seconds, state, text, ticks) => {
+  const script: Script = [
+    [2, crash(3), restart(3)],
+    [2.5, isolate(3), crash(3), { type: 'forceNewCluster', member: 3 }],
+    [3, send(1, get('x'))],
+    [4, write(1, 'x', '1')],
+  ];
+  const run = openInlineRun(scenarioWith(), journalOf(script), 5 * SECOND);
+  onTestFinished(run.dispose);
+  await run.verifyReplay();
+  run.seek(seconds * SECOND);
+  const { page, shown } = await render(run);
+  await shown('[data-invariant]');
+  expect(page.querySelector('[data-invariants]')?.getAttribute('data-invariants')).toBe(state);
+  expect(page.textContent).toContain(text);
+  expect(page.querySelectorAll('[data-holds="true"]')).toHaveLength(ticks);
 });
 
 it('says what a stale read returns with the rule restored', async () => {

@@ -1,4 +1,4 @@
-/** The invariants panel: the latest violation, the state of each invariant at the playhead, availability, and discarded data. */
+/** The invariants panel: the latest violation, exceptions, the state of each invariant at the playhead, availability, and discarded data. */
 import { useState } from 'react';
 import { invariantMessages } from '../../../../i18n/index.ts';
 import { type FirstViolation, firstViolations, type InvariantStatus } from '../../../../view/index.ts';
@@ -14,12 +14,14 @@ import shared from '../shared/List.module.css';
 import { Panel } from '../shared/Panel.tsx';
 import { QueryPending } from '../shared/QueryPending.tsx';
 import styles from './Invariants.module.css';
-import { Availability, Baselines, Panics } from './ReportSections.tsx';
+import { Availability, Baselines, Exceptions, Panics } from './ReportSections.tsx';
 import { useShowHistory } from './useShowHistory.ts';
 import { ViolationView } from './ViolationView.tsx';
 
 /** The first invariants of the list are those of the paper's Figure 3. */
 const RAFT_PROPERTIES = 5;
+
+const MARKS = { holds: '✓', excused: '!', undecided: '?' };
 
 export function InvariantsPanel() {
   const texts = invariantMessages(useMessages());
@@ -42,7 +44,8 @@ export function InvariantsPanel() {
     pick(first);
     run.seek(first.violation.time);
   };
-  const { invariants = [] } = answer?.report ?? {};
+  const { invariants = [], excused = [] } = answer?.report ?? {};
+  const hasExceptions = excused.length > 0 || invariants.some(({ undecided }) => undecided > 0);
   const groups = { raft: invariants.slice(0, RAFT_PROPERTIES), etcd: invariants.slice(RAFT_PROPERTIES) };
   return (
     <Panel panel="invariants" note={answer && texts.upTo(formatClock(answer.time))}>
@@ -53,6 +56,10 @@ export function InvariantsPanel() {
           <p className={styles.summary}>
             <b>{texts.notChecked}</b> {!differs && <QueryPending />}
           </p>
+        ) : hasExceptions ? (
+          <p className={styles.summary}>
+            <b>{texts.holdExcept}</b>
+          </p>
         ) : (
           <p className={styles.summary}>
             <b>{texts.allHold}</b> {run.scenario.unsafe === undefined ? texts.allHoldWhy : texts.unsafeWhy}
@@ -60,6 +67,7 @@ export function InvariantsPanel() {
         )}
         {answer !== undefined && (
           <>
+            {hasExceptions && <Exceptions excused={excused} invariants={invariants} />}
             <Panics panics={answer.report.panics} />
             {/* A challenge starts from its backup, so its start has discarded nothing. */}
             <Baselines baselines={answer.report.baselines.filter(({ time }) => time > 0 || backupOf(run) === undefined)} />
@@ -68,12 +76,16 @@ export function InvariantsPanel() {
                 <h3 className={shared.heading}>{texts.groups[group]}</h3>
                 <ul>
                   {groups[group].map((status) => (
-                    <InvariantRow key={status.invariant} status={status} onShow={show} />
+                    <InvariantRow
+                      key={status.invariant}
+                      status={status}
+                      isDamaged={excused.some(({ invariant }) => invariant === status.invariant)}
+                      onShow={show}
+                    />
                   ))}
                 </ul>
               </section>
             ))}
-            {invariants.some(({ undecided }) => undecided > 0) && <p className={shared.secondary}>{texts.undecidedWhy}</p>}
             <Availability availability={answer.report.availability} time={answer.time} />
             <p className={`${styles.buttons} ${styles.footer}`}>
               <Button onClick={() => overlay.getState().open('lab')}>{texts.openLab}</Button>
@@ -88,19 +100,21 @@ export function InvariantsPanel() {
 
 interface InvariantRowProps {
   readonly status: InvariantStatus;
+  readonly isDamaged: boolean;
   readonly onShow: (first: FirstViolation) => void;
 }
 
-function InvariantRow({ status: { invariant, checks, undecided, violations }, onShow }: InvariantRowProps) {
+function InvariantRow({ status: { invariant, checks, undecided, violations }, isDamaged, onShow }: InvariantRowProps) {
   const messages = useMessages();
   const texts = invariantMessages(messages);
   const { names, state } = messages.panels.invariants;
   const firsts = firstViolations(violations);
   const holds = firsts.length === 0;
+  const mark = isDamaged ? 'excused' : undecided > 0 ? 'undecided' : 'holds';
   return (
-    <li className={styles.row} data-invariant={invariant} data-holds={holds}>
-      <span className={styles.mark} role="img" aria-label={holds ? texts.holds : state(firsts.every(({ isRisk }) => isRisk))}>
-        {holds ? '✓' : '✕'}
+    <li className={styles.row} data-invariant={invariant} data-holds={holds && (mark === 'holds' || mark)}>
+      <span className={styles.mark} role="img" aria-label={holds ? texts.marks[mark] : state(firsts.every(({ isRisk }) => isRisk))}>
+        {holds ? MARKS[mark] : '✕'}
       </span>
       <div className={shared.text}>
         <p className={styles.rowHead}>

@@ -1,4 +1,4 @@
-/** The parts of the invariants panel that are never violations: availability, discarded data, and members' panics. */
+/** The parts of the invariants panel that are never violations: exceptions, availability, discarded data, and members' panics. */
 import { invariantMessages } from '../../../../i18n/index.ts';
 import type { InvariantReport } from '../../../../view/index.ts';
 import { useMessages } from '../../../core/appContext.tsx';
@@ -27,9 +27,46 @@ export function Availability({ availability, time }: Pick<InvariantReport, 'avai
   );
 }
 
+/** Lists the excused damage with its facts, and the undecided checks. */
+export function Exceptions({ excused, invariants }: Pick<InvariantReport, 'excused' | 'invariants'>) {
+  const messages = useMessages();
+  const texts = invariantMessages(messages);
+  const { names } = messages.panels.invariants;
+  const { fact, wording } = useViolationTexts();
+  const undecided = invariants.filter((status) => status.undecided > 0);
+  return (
+    <section data-exceptions aria-label={texts.exceptions}>
+      <ul>
+        {excused.map((damage) => {
+          const { kind, cause, member, invariant, time, count, facts } = damage;
+          return (
+            <li key={`${kind} ${cause} ${member}`} className={styles.record}>
+              <time>{formatClock(time)}</time>{' '}
+              <b>{texts.damage(damage, member === 0 ? '' : wording.name(member), names[invariant])}</b>
+              <ul className={styles.writes}>
+                {[...new Set(facts.map(fact))].map((sentence) => (
+                  <li key={sentence}>{sentence}</li>
+                ))}
+                {kind === 'lostWrite' && count > facts.length && <li>{texts.more(count - facts.length)}</li>}
+              </ul>
+            </li>
+          );
+        })}
+        {undecided.map((status) => (
+          <li key={status.invariant} className={styles.record}>
+            <b>{texts.undecidedChecks(status.undecided, names[status.invariant])}</b>
+          </li>
+        ))}
+      </ul>
+      {excused.length > 0 && <p className={shared.secondary}>{texts.excusedWhy}</p>}
+      {undecided.length > 0 && <p className={shared.secondary}>{texts.undecidedWhy}</p>}
+    </section>
+  );
+}
+
 export function Baselines({ baselines }: Pick<InvariantReport, 'baselines'>) {
   const texts = invariantMessages(useMessages());
-  const { fact, wording } = useViolationTexts();
+  const { wording } = useViolationTexts();
   if (baselines.length === 0) return undefined;
   return (
     <section data-baselines>
@@ -40,15 +77,7 @@ export function Baselines({ baselines }: Pick<InvariantReport, 'baselines'>) {
           return (
             <li key={`${time} ${member} ${loss?.fromIndex}`} className={styles.record}>
               <time>{formatClock(time)}</time> {texts.baseline(baseline, member === 0 ? '' : wording.name(member))}{' '}
-              {loss === undefined ? cause !== 'restore' && texts.noLoss : <b>{texts.loss(loss)}</b>}
-              {loss !== undefined && loss.writeCount > 0 && (
-                <ul className={styles.writes}>
-                  {loss.writes.map((write) => (
-                    <li key={write.entry.index}>{fact(write)}</li>
-                  ))}
-                  {loss.writeCount > loss.writes.length && <li>{texts.more(loss.writeCount - loss.writes.length)}</li>}
-                </ul>
-              )}
+              {loss === undefined ? cause !== 'restore' && texts.noLoss : texts.loss(loss)}
             </li>
           );
         })}
