@@ -46,7 +46,7 @@ function problemOf({ newCluster, members }: Frame, member: MemberFrame): Recover
   const { health, ending, isWiped, former } = member;
   if (health === 'up') return undefined;
   if (ending === 'alreadyBootstrapped' || ending === 'noPeers' || ending === 'notListed') return ending;
-  if (isWiped === true) return 'wiped';
+  if (isWiped === true) return member.isDestroyed ? undefined : 'wiped';
   if (ending === 'panic') return newCluster !== undefined || members.some(({ wasWiped }) => wasWiped) ? ending : 'unsafePanic';
   if (former === undefined || isPresent(member) || newCluster?.index === 0) return undefined;
   return ending === 'removed' ? 'rejected' : 'former';

@@ -1,7 +1,8 @@
 /** A drill shows only the console and the server logs until it is revealed or decided. */
+import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { advanceBy, openUnseeded, pauseWhenReady, runLine, SECOND, typeLine } from './helpers.ts';
+import { advanceBy, drop, openUnseeded, pauseWhenReady, prompt, runLine, SECOND, typeLine } from './helpers.ts';
 
 const OTHER_REGIONS =
   '[data-region]:is([data-region="statement"], [data-region="stage"], [data-region="needed"], [data-region="timeline"])';
@@ -19,6 +20,7 @@ test('a drill hides its cause, also in the console, until Reveal', async ({ page
   await expect(page.locator(`${OTHER_REGIONS}, [data-kind="hint"], [data-look]`)).toHaveCount(0);
   await page.getByRole('button', { name: 'Reveal' }).click();
   await expect(page.locator('[data-region="statement"] [data-challenge="open"]')).toBeVisible();
+  await prompt(page).focus();
   await expect(page.locator('[data-kind="hint"]')).toContainText('n3');
 });
 
@@ -33,6 +35,21 @@ test('a lost quorum is repaired by a restore on the named members, and the verdi
   await page.getByRole('button', { name: 'Start the cluster' }).click();
   await advanceBy(page, 3 * SECOND);
   await typeLine(page, 'put /status ok');
+  await prompt(page).fill('get /ord');
   await advanceBy(page, SECOND);
   await expect(page.locator('[data-region="statement"] [data-challenge="solved"]')).toBeVisible();
+  await expect(prompt(page)).toBeFocused();
+});
+
+test('the challenge of lesson 2 does not say how many members may fail, until Reveal', async ({ page }) => {
+  await openUnseeded(page);
+  const { run, text, goal } = JSON.parse(readFileSync('src/lessons/compiled/lessons/L02.json', 'utf8')).challenge;
+  const file = { ...run, format: 'etcdscope run 2', challenge: { at: run.place.at, text, goal } };
+  await drop(page, 'challenge.etcdscope.json', Buffer.from(JSON.stringify(file)));
+  await expect(page.locator('[data-challenge="open"]')).toBeVisible();
+  const answers = page.getByText(/may fail/).filter({ visible: true });
+  await expect(page.getByText(/may fail/).first()).toBeAttached();
+  await expect(answers).toHaveCount(0);
+  await page.getByRole('button', { name: 'Reveal' }).click();
+  await expect(answers.first()).toBeVisible();
 });

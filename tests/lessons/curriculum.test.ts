@@ -32,7 +32,7 @@ it('lists the lessons of each chapter, the drills, the scenes and the switches',
       lessons.map(({ id, title, minutes }) => [`${lessonNumber(id)}`, linkTo('lesson', id, title.en), title.zh, `${minutes}`]),
     );
   }
-  expect(rowsOf('Incident drills')).toEqual(
+  expect(rowsOf('Incident drills').map((row) => row.slice(0, -1))).toEqual(
     DRILLS.map(({ id, title, minutes }) => [linkTo('drill', id, title.en), title.zh, `${minutes}`]),
   );
   expect(rowsOf('Scenes').map(([link]) => link)).toEqual(SCENES.map(({ id, title }) => linkTo('scene', id, title.en)));

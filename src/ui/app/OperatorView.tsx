@@ -1,10 +1,11 @@
 /** The layout of a drill until it is revealed: the task, the console and the server logs. No other region is mounted. */
-import { useEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import { challengeMessages } from '../../i18n/index.ts';
 import { Toasts } from '../components/Toasts.tsx';
 import { useApp, useMessages } from '../core/appContext.tsx';
 import { hasVisibleFrame, PHONE, useMedia, useRun, useRunState } from '../core/hooks.ts';
 import { ConsolePane } from '../regions/console/ConsolePane.tsx';
+import { useConsoles } from '../regions/console/useConsoles.ts';
 import { FailureAlerts } from '../regions/headline/FailureAlerts.tsx';
 import headline from '../regions/headline/Headline.module.css';
 import { LazyPanel } from '../regions/panels/LazyPanel.tsx';
@@ -24,6 +25,7 @@ export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
   useEffect(() => {
     if (panels.getState().member === 0) panels.getState().showMember(1);
   }, [panels]);
+  useConsoleHandover();
   const serverLog = !isStarting && <LazyPanel panel="memberLog" />;
   return (
     <div className={phone ? layout.phone : layout.desktop} data-starting={isStarting} data-region="operator">
@@ -51,6 +53,27 @@ export function OperatorView({ isEmbedded }: { readonly isEmbedded: boolean }) {
       {(phone || isEmbedded) && <PhoneTransport />}
     </div>
   );
+}
+
+/**
+ * When the full layout takes over, a user who is typing keeps the prompt, or the rest of the line would act as shortcuts. After Reveal
+ * the console collapses, which leaves the height to the cluster diagram.
+ */
+function useConsoleHandover(): void {
+  const { pageState } = useApp();
+  const { store } = useConsoles();
+  useLayoutEffect(() => {
+    return () => {
+      const focused = document.activeElement;
+      if (focused?.closest('[data-challenge]')) store.getState().setOpen(false);
+      if (!(focused instanceof HTMLInputElement) || focused.value === '' || !focused.closest('[data-region="prompt"]')) return;
+      const unsubscribe = pageState.subscribe(({ prompt }) => {
+        if (prompt === undefined) return;
+        unsubscribe();
+        prompt.focus();
+      });
+    };
+  }, [pageState, store]);
 }
 
 function Task({ isStarting }: { readonly isStarting: boolean }) {

@@ -113,3 +113,19 @@ test('a drill is in the operator view until it is revealed or decided, and again
   await until(() => expect(outcomeOf(app)).toBe('timeout'));
   expect(isOperatorView(app)).toBe(false);
 });
+
+test.each([
+  ['wipedMember', 3, 'has already been bootstrapped', 'endpoint health --cluster', /n3:2379 is unhealthy/],
+  ['slowDisk', 1, 'leader is overloaded likely from slow disk', 'curl -s n1:2379/metrics | grep wal_fsync', /seconds_sum [1-9]/],
+  ['oneWayPartition', 3, 'is starting a new election', 'endpoint status --endpoints=n3:2379', /no leader/],
+  ['quorumLost', 2, 'is starting a new election', 'get /orders/3 --consistency=s --endpoints=n2:2379', /paid/],
+])('the server log and the console show the cause of %s', { tags: ['long'] }, async (id, member, text, command, output) => {
+  const app = await open((await loadDrill(id)).challenge);
+  const run = runOf(app);
+  expect((await run.query('logLines', run.live(), member, { level: 'info', text })).lines).not.toEqual([]);
+  consolesOf(app).getState().submit(1, command);
+  await until(async () => {
+    await pass(app, 0.5);
+    expect(printed(app)).toMatch(output);
+  });
+});
