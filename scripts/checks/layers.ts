@@ -39,7 +39,7 @@ export const LAYERS: readonly Layer[] = [
     ['lessons:challenges/challenge,challenges/judgeChallenge,challenges/verdict', 'runs', 'sim', 'base'],
     ['postal-mime', '@zip.js/zip.js', 'htmlparser2'],
   ),
-  layer('console', 5, [WIRE, 'base'], []),
+  layer('console', 5, ['view', WIRE, 'base'], []),
   layer('lessons', 5, ['view', 'runs', 'sim', 'base'], []),
   layer('view', 4, ['sim', ...ENGINE, 'base'], []),
   pure('runs', 4, ['sim', ...ENGINE, 'base'], []),

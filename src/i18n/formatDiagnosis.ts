@@ -1,55 +1,59 @@
-/** Formats the diagnosis of an unresponsive member (stopped, cut off, no quorum, …) and its remedy as translated text. */
-import type { Diagnosis } from '../console/index.ts';
+/** Formats the diagnosis of a request without a response: where it is, the obstacle or the active faults, and the advice. */
+import type { ActionDescription, Advice, Diagnosis } from '../view/index.ts';
 import type { Messages } from './en/messages.ts';
+import { formatAction } from './formatAction.ts';
 
-/** Present tense, for a fault that still lasts. */
-export function formatCurrentDiagnosis(
-  { diagnoses }: Messages,
-  diagnosis: Extract<Diagnosis, { readonly is: 'quorum' | 'link' | 'stopped' | 'fsync' | 'messages' }>,
+/** Further faults are only counted. */
+const MAX_NAMED_FAULTS = 4;
+
+/**
+ * Empty if nothing is known.
+ *
+ * @param isPast for the scrollback, which must stay true after the cluster changes
+ */
+export function formatDiagnosis(
+  messages: Messages,
+  { member, request, obstacle, advice, faults }: Diagnosis,
+  isPast: boolean,
 ): string {
-  return formatDiagnosis({ ...diagnoses, past: { ...diagnoses.past, ...diagnoses.now } }, diagnosis) ?? '';
+  const { diagnoses } = messages;
+  const named = faults.slice(0, MAX_NAMED_FAULTS).map((fault) => describeFault(messages, fault));
+  return [
+    request && diagnoses.request(request, isPast),
+    obstacle && diagnoses.obstacle(member, obstacle, isPast),
+    named.length === 0 ? undefined : diagnoses.faults(named, faults.length - named.length, isPast),
+    formatAdvice(messages, member, advice, isPast),
+  ]
+    .filter((sentence) => sentence !== undefined)
+    .join(diagnoses.sentenceSeparator);
 }
 
-/** Past tense, for the scrollback. Returns undefined if the cause is unknown or already over. */
-export function formatDiagnosis(
-  { past: texts, sentenceSeparator }: Pick<Messages['diagnoses'], 'past' | 'sentenceSeparator'>,
-  diagnosis: Diagnosis | undefined,
-): string | undefined {
-  switch (diagnosis?.is) {
-    case 'nowhere':
-      return /^https:/.test(diagnosis.address)
-        ? texts.https(diagnosis.address)
-        : texts.unknownEndpoint(diagnosis.address, diagnosis.members);
-    case 'isolatedClient':
-      return texts.isolatedClient(diagnosis.client);
-    case 'removed':
-      return texts.removed(diagnosis.name, diagnosis.ask);
-    case 'stopped':
-      return texts[diagnosis.isPaused ? 'paused' : 'stopped'](diagnosis.name, diagnosis.ask);
-    case 'fsync':
-      return texts.fsync(diagnosis.blocked, diagnosis.ask);
-    case 'link':
-      return texts[diagnosis.lost === 'to' ? 'linkTo' : 'linkFrom'](
-        diagnosis.name,
-        diagnosis.leader,
-        diagnosis.ask,
-        diagnosis.isSplit,
-      );
-    case 'quorum': {
-      const { name, reached, isHeard, voters, needed, stopped, paused = [], cut, ask, isSplit } = diagnosis;
-      return [
-        texts[isHeard ? 'tooFewResponses' : 'quorum'](name, reached, voters, needed),
-        texts.remedy({ stopped: stopped.filter((one) => !paused.includes(one)), paused, cut }, ask, needed - reached, isSplit),
-      ]
-        .filter((part) => part !== '')
-        .join(sentenceSeparator);
-    }
-    case 'messages':
-      return texts.blocked(diagnosis.name, diagnosis.message, diagnosis.isHeld);
-    case 'election':
-      return texts.election(diagnosis.name);
-    case 'over':
-    case undefined:
-      return undefined;
-  }
+function formatAdvice(messages: Messages, member: string, advice: readonly Advice[], isPast: boolean): string | undefined {
+  const { diagnoses } = messages;
+  const [first] = advice;
+  if (first === undefined) return undefined;
+  if (first.repairs.length === 0 && first.ask === undefined) return diagnoses.retry(member, first.isAtOnce, isPast);
+  const ways = advice.flatMap((way) => {
+    // Members of which any one may be started, or resumed, are listed after one verb.
+    const alike = advice.filter((other) => other === way || (verbOf(way) !== undefined && verbOf(other) === verbOf(way)));
+    if (alike[0] !== way) return [];
+    const steps = way.repairs.map((fault, i) => {
+      const names = alike.flatMap(({ repairs }) => repairs[i]?.members.map(nameOf) ?? []);
+      return diagnoses.repair(fault.is, names, describeFault(messages, fault));
+    });
+    return diagnoses.allSteps([...new Set(steps)], way.ask);
+  });
+  return diagnoses.advice(ways, isPast);
+}
+
+function describeFault(messages: Messages, fault: ActionDescription): string {
+  return formatAction(messages, fault, nameOf).active;
+}
+
+function verbOf({ repairs: [only, another] }: Advice): ActionDescription['is'] | undefined {
+  return another === undefined && (only?.is === 'stop' || only?.is === 'pause') ? only.is : undefined;
+}
+
+function nameOf(ordinal: number): string {
+  return `n${ordinal}`;
 }

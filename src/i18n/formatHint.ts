@@ -1,5 +1,5 @@
 /** Formats the console's structured hints (`Hint`) as translated sentences. */
-import type { Hint, OpenWrite, WriteOutcome } from '../console/index.ts';
+import type { Failure, Hint } from '../console/index.ts';
 import { consoleHintMessages } from './en/consoleHints.ts';
 import type { LazyMessages, Messages } from './en/messages.ts';
 import { formatDiagnosis } from './formatDiagnosis.ts';
@@ -23,6 +23,8 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'notLoaded':
     case 'noInternet':
     case 'txnEnd':
+    case 'txnInput':
+    case 'forceNewCluster':
     case 'noSnapshot':
       return hints[hint.code];
     case 'noEndpoints':
@@ -33,6 +35,12 @@ export function formatHint(messages: Messages, hint: Hint): string {
       return hints.unknownCommand(hint.suggestions);
     case 'unknownFlag':
       return hints.unknownFlag(hint.command, hint.suggestion);
+    case 'meant':
+      return hints.meant(hint.line);
+    case 'ttl':
+      return hints.ttl(hint.seconds, hint.put);
+    case 'missingValue':
+      return hints.missingValue(hint.instead);
     case 'dashValue':
       return hints.dashValue(hint.typed);
     case 'usage':
@@ -63,7 +71,7 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'placeholder':
       return hints.placeholder(hint.names);
     case 'plainHttp':
-      return hints.past.https(hint.address);
+      return hints.https(hint.address);
     case 'noFolder':
       return hints.noFolder(hint.folder);
     case 'online':
@@ -95,24 +103,24 @@ export function formatHint(messages: Messages, hint: Hint): string {
     case 'nothingFound':
       return formatNothingFound(hints, hint);
     case 'deadline':
-      return formatDeadline(hints, hint);
+      return formatDeadline(messages, hints, hint);
     case 'unhealthy': {
       const { unhealthy } = hints;
       const apart = hint.apart === undefined ? '' : unhealthy.apart(hint.apart.stopped, hint.apart.cut);
       return [unhealthy[hint.request], apart === '' ? unhealthy.wait : apart].join(hints.sentenceSeparator);
     }
+    case 'notLeader':
+      return hints.notLeader(hint.leader);
     case 'compacted':
       return hints.compacted;
     case 'futureRevision':
       return hints.futureRevision;
     case 'watchWithoutLeader':
-      return formatDiagnosis(hints, hint.trouble) ?? hints.watchWithoutLeader(memberNames(hint.endpoints));
+      return formatCause(messages, hints, hint) || hints.watchWithoutLeader(memberNames(hint.endpoints));
     case 'refused': {
       if (hint.outcome === 'committed' && INDETERMINATE_ERRORS.has(hint.error)) return hints.outcome.committed;
-      const trouble = formatDiagnosis(hints, hint.trouble);
-      const outcome = INDETERMINATE_ERRORS.has(hint.error) ? formatOutcome(hints, hint.outcome ?? 'open', hint.open) : '';
-      const text = trouble ?? formatRequestError(hints, hint);
-      return outcome === '' ? text : text + hints.sentenceSeparator + outcome;
+      const outcome = INDETERMINATE_ERRORS.has(hint.error) ? formatOutcome(hints, hint.outcome ?? 'open', hint) : '';
+      return joinSentences(hints, formatCause(messages, hints, hint) || formatRequestError(hints, hint), outcome);
     }
   }
 }
@@ -122,35 +130,44 @@ function formatRequestError({ refused, noSpace }: Hints, { error, room }: Extrac
   return refused[error in refused ? (error as keyof typeof refused) : 'other']; // the check before it makes it one of the keys
 }
 
-function formatDeadline(hints: Hints, hint: Extract<Hint, { readonly code: 'deadline' }>): string {
-  const { request, endpoints, timeout, isOwnStore, trouble, outcome } = hint;
+function formatDeadline(messages: Messages, hints: Hints, hint: Extract<Hint, { readonly code: 'deadline' }>): string {
+  const { request, endpoints, timeout, isOwnStore, diagnosis, outcome } = hint;
   // The write was committed despite the timeout, so the cause does not matter.
   if (outcome === 'committed') return hints.outcome.committed;
   const seconds = (timeout ?? 0) / 1_000_000;
-  const isShort = trouble?.is === 'over' && timeout !== undefined && seconds < SHORT_TIMEOUT_SECONDS;
-  const why = isShort
-    ? hints.past.timeoutTooShort(trouble.name, String(seconds))
-    : trouble?.is === 'over'
-      ? hints.past.recovered(trouble.name)
-      : formatDiagnosis(hints, trouble);
-  // The request never reached a member, so nothing was written or read.
-  const isUnreached = trouble?.is === 'nowhere' || trouble?.is === 'stopped' || trouble?.is === 'removed';
-  const tail =
-    request === 'put' || request === 'deleteRange'
-      ? formatOutcome(hints, outcome ?? (isUnreached ? 'none' : 'open'), hint.open)
-      : request === 'range' && isOwnStore !== true && trouble?.is !== 'over' && !isUnreached
-        ? hints.afterRead
-        : undefined;
-  return [why ?? hints.deadline(memberNames(endpoints), String(seconds)), tail]
-    .filter((part) => part !== undefined && part !== '')
-    .join(hints.sentenceSeparator);
+  const retry = diagnosis?.advice.find(({ repairs, ask }) => repairs.length === 0 && ask === undefined);
+  const isShort = diagnosis !== undefined && retry?.isAtOnce === true && timeout !== undefined && seconds < SHORT_TIMEOUT_SECONDS;
+  const cause = isShort ? hints.timeoutTooShort(diagnosis.member, String(seconds)) : formatCause(messages, hints, hint);
+  const hasFact = isShort || hint.unreached !== undefined || (diagnosis?.request ?? diagnosis?.obstacle) !== undefined;
+  // No member has read the request, and a serializable read would fare no better.
+  const isUnread = hint.unreached !== undefined || ['stopped', 'paused', 'removed'].includes(diagnosis?.obstacle?.type ?? '');
+  const isWrite = request === 'put' || request === 'deleteRange';
+  return joinSentences(
+    hints,
+    hasFact ? '' : hints.deadline(memberNames(endpoints), String(seconds)),
+    cause,
+    isWrite ? formatOutcome(hints, outcome ?? (isUnread && hint.unreached?.type !== 'isolatedClient' ? 'none' : 'open'), hint) : '',
+    request === 'range' && isOwnStore !== true && retry === undefined && !isUnread ? hints.afterRead : '',
+  );
+}
+
+/** Empty if the cause is unknown. */
+function formatCause(messages: Messages, hints: Hints, { unreached, diagnosis }: Failure): string {
+  if (unreached === undefined) return diagnosis === undefined ? '' : formatDiagnosis(messages, diagnosis, true);
+  if (unreached.type === 'isolatedClient') return hints.isolatedClient(unreached.client);
+  const { address, members } = unreached;
+  return /^https:/.test(address) ? hints.https(address) : hints.unknownAddress(address, members);
+}
+
+function joinSentences({ sentenceSeparator }: Hints, ...sentences: readonly string[]): string {
+  return sentences.filter((sentence) => sentence !== '').join(sentenceSeparator);
 }
 
 /** Describes a write's outcome at the time of the error and, once known, whether it was later committed or lost. */
 function formatOutcome(
   { outcome: text, since, sentenceSeparator: gap }: Hints,
-  outcome: WriteOutcome,
-  open: OpenWrite | undefined,
+  outcome: NonNullable<Failure['outcome']>,
+  { open }: Failure,
 ): string {
   const became = open?.became;
   if (became === undefined) return text[outcome];
@@ -200,7 +217,7 @@ function lookalikeKind(found: string, meant: string): keyof Hints['lookalike'] {
   return /[\uff01-\uff5e]/.test(found) && !/["']/.test(meant) ? 'fullWidth' : 'quote';
 }
 
-/** Lists the endpoints by member name, without the default client port. */
+/** Lists the endpoints by member name, without the scheme and the default client port. */
 function memberNames(endpoints: readonly string[]): string {
-  return endpoints.map((endpoint) => endpoint.replace(/:2379$/, '')).join(', ');
+  return endpoints.map((endpoint) => endpoint.replace(/^http:\/\/|:2379$/g, '')).join(', ');
 }

@@ -43,7 +43,7 @@ export { tutorialMessages } from './en/tutorial.ts';
 export { violationMessages } from './en/violations.ts';
 export { workloadMessages } from './en/workload.ts';
 export { formatAction } from './formatAction.ts';
-export { formatCurrentDiagnosis } from './formatDiagnosis.ts';
+export { formatDiagnosis } from './formatDiagnosis.ts';
 export { formatEvent, mermaidLabels } from './formatEvent.ts';
 export * from './formatGrades.ts';
 export { formatHint } from './formatHint.ts';

@@ -40,6 +40,7 @@ export { type ActionOutcome, outcomesOf, type RunOutcomes } from './actionOutcom
 export { autoSpeedOf, earliestDeadline, speedModeOf, stepLimitOf } from './autoSpeed.ts';
 export * from './availability/index.ts';
 export * from './clientHistory/index.ts';
+export * from './diagnosis/index.ts';
 export * from './electionTimers.ts';
 export { mainVoteRejection, toVoteRejection } from './explain/voteRejections.ts';
 export type { ClientOperation, ClusterActivity, Explanation, LeaderStatus, Rationale, VoteRejection } from './explainHeadline.ts';
@@ -58,8 +59,8 @@ export {
 } from './fold/traceRecording.ts';
 export { formatCallFrame } from './formatCall.ts';
 export { type Alarm, alarmAt, nextSpaceRecoveryStep, type SpaceRecoveryStep } from './frame/alarms.ts';
+export type { CallPhase } from './frame/callPhase.ts';
 export { betterEndpoint, type RequestNeed, reconfigAllowedAt } from './frame/chooseEndpoint.ts';
-export { diagnoseMember, unreachableVoters } from './frame/diagnoseMember.ts';
 export { committedTerm, fateOf, finalFateOf, isDoomed } from './frame/entryFate.ts';
 export { entryText } from './frame/entryTexts.ts';
 export { isPaused, linkDelayOf, withPausedHealth } from './frame/faultSelectors.ts';

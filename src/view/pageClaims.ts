@@ -1,5 +1,6 @@
 /** Collects the claims of everything that the page would show for a frame. */
 import { type Claim, claimCommit, claimNoCommit, claimTolerance, modelOf, toleranceOf } from './availability/index.ts';
+import { diagnoseRequest } from './diagnosis/index.ts';
 import type { Frame } from './frame/frame.ts';
 
 export function claimsOf(frame: Frame): readonly Claim[] {
@@ -9,5 +10,8 @@ export function claimsOf(frame: Frame): readonly Claim[] {
   return [
     ...(tolerance === undefined ? [] : claimTolerance(tolerance)),
     ...groups.flatMap((group) => [...claimCommit(model, group), ...claimNoCommit(model, group)]),
+    ...frame.members.flatMap((member) =>
+      (['write', 'read'] as const).flatMap((kind) => diagnoseRequest(frame, member, kind).claims),
+    ),
   ];
 }

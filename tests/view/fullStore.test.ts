@@ -4,9 +4,9 @@
  * @module-tag long
  */
 import { expect, it } from 'vitest';
+import { diagnoseHint } from '../../src/console/index.ts';
 import { ENGLISH, formatHint } from '../../src/i18n/index.ts';
 import { type Action, actInline, createInlineRun, freshScenario, MILLISECOND, SECOND } from '../../src/sim/index.ts';
-import { diagnoseHint } from '../../src/ui/core/stores/diagnoseHint.ts';
 import { explain, type Frame } from '../../src/view/index.ts';
 import { wrongFacts } from './facts.ts';
 import { askAt, observe, putAt } from './observedRun.ts';

@@ -1,15 +1,14 @@
 /** A leader whose messages arrive while the responses are lost is not described as unable to reach the others. */
 import { expect, it } from 'vitest';
-import { ENGLISH, formatCurrentDiagnosis } from '../../src/i18n/index.ts';
-import { diagnoseMember, explain, type Frame } from '../../src/view/index.ts';
+import { ENGLISH, formatDiagnosis } from '../../src/i18n/index.ts';
+import { diagnoseRequest, explain, type Frame, type MemberFrame } from '../../src/view/index.ts';
 import { cutBetween, cutLinks, quietFrame } from './buildFrame.ts';
 
 const whyOf = (frame: Frame) => ENGLISH.headline.why(explain(frame).why);
 
 /** The hint for a call that waits at this member. */
 function diagnosisAt(frame: Frame, member: number): string {
-  const diagnosis = diagnoseMember(frame, member);
-  return diagnosis?.is === 'quorum' ? formatCurrentDiagnosis(ENGLISH, diagnosis) : '';
+  return formatDiagnosis(ENGLISH, diagnoseRequest(frame, frame.members[member - 1] as MemberFrame, 'write'), false);
 }
 
 it('distinguishes lost responses from messages that do not arrive', () => {

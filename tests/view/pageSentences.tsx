@@ -3,9 +3,9 @@
  * with its islands, member labels and menus, call labels, vote refusals, log cells, log repairs and console hints.
  */
 import { renderToStaticMarkup } from 'react-dom/server';
+import { diagnoseHint, type OpenHint, settledIndexOf, withSettledIndex } from '../../src/console/index.ts';
 import { ENGLISH, formatHint, type Messages, progressMessages } from '../../src/i18n/index.ts';
 import { AppProvider, type AppServices, MessagesProvider } from '../../src/ui/core/appContext.tsx';
-import { diagnoseHint, type OpenHint, settledIndexOf, withSettledIndex } from '../../src/ui/core/stores/diagnoseHint.ts';
 import { createSelection } from '../../src/ui/core/stores/selection.ts';
 import { createSettings } from '../../src/ui/core/stores/settings.ts';
 import { describeRepair } from '../../src/ui/regions/log/describeRepair.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { formatDiagnosis } from '../../src/i18n/formatDiagnosis.ts';
 import { ENGLISH, loadMessages } from '../../src/i18n/index.ts';
-import { diagnoseMember, type Frame, type MemberFrame, quorumStatusOf } from '../../src/view/index.ts';
+import { diagnoseRequest, type Frame, type MemberFrame, quorumStatusOf } from '../../src/view/index.ts';
 import { callOf, logOf, quietFrame } from './buildFrame.ts';
 import { pageSentences } from './pageSentences.tsx';
 
@@ -15,7 +15,7 @@ const textOf = (frame: Frame) => pageSentences(frame, ['statement', 'needed']).m
 
 test('the headline and the quorum card', () => {
   expect(textOf(pausing(2))).toEqual(
-    expect.arrayContaining(['n2 is paused, so it cannot respond.', 'n2 is paused: resume it, or connect to n3.']),
+    expect.arrayContaining(['n2 is paused, so it cannot respond.', 'Resume n2, or connect to n3.']),
   );
   expect(textOf({ ...pausing(2), calls: [] })).toContain('Entry 3 applied on 3 of 3 members');
   expect(textOf(pausing(2, 3))).toContain('Resume n2 or n3.');
@@ -29,8 +29,12 @@ test('a voter’s row on the quorum card', () => {
 });
 
 test('the hint after a timeout', async () => {
-  const hints = ({ diagnoses }: typeof ENGLISH) =>
-    [diagnoseMember(pausing(2), 2), diagnoseMember(pausing(2, 3), 1)].map((diagnosis) => formatDiagnosis(diagnoses, diagnosis));
-  expect(hints(ENGLISH)).toEqual([expect.stringMatching(/^n2 was paused\..*resume it/), expect.stringMatching(/resume n2 or n3/)]);
-  expect(hints(await loadMessages('zh'))).toEqual([expect.stringMatching(/n2 已暂停/), expect.stringMatching(/恢复运行 n2 或 n3/)]);
+  const hintAt = (messages: typeof ENGLISH, frame: Frame, member: number) =>
+    formatDiagnosis(messages, diagnoseRequest(frame, frame.members[member - 1] as MemberFrame, 'write'), true);
+  const hints = (messages: typeof ENGLISH) => [hintAt(messages, pausing(2), 2), hintAt(messages, pausing(2, 3), 1)];
+  expect(hints(ENGLISH)).toEqual([expect.stringMatching(/^n2 was paused\..*resume n2/), expect.stringMatching(/resume n2 or n3/)]);
+  expect(hints(await loadMessages('zh'))).toEqual([
+    expect.stringMatching(/n2 已暂停/),
+    expect.stringMatching(/让 n2 或 n3 恢复运行/),
+  ]);
 });

@@ -209,12 +209,16 @@ describe('otherwise', () => {
     const frame = frameOf([memberOf(1, '1', 1), memberOf(2, '1', 1, { role: 'leader', progress: [] }), memberOf(3, '1', 1)], {
       islands: [islandOf('A', [1], 3, 0), islandOf('B', [2, 3], 3, 2)],
       cut: cutBetween([1], [2, 3]),
-      calls: [call(1)],
+      calls: [call(1, { phase: { type: 'leader' } })],
     });
     expect(quorumStatusOf(frame)).toMatchObject({
       type: 'stuck',
-      diagnosis: { is: 'link', name: 'n1', leader: 'n2', ask: 'n3' },
-      committed: 0,
+      fails: true,
+      diagnosis: {
+        member: 'n1',
+        request: { type: 'noLeader' },
+        advice: expect.arrayContaining([expect.objectContaining({ ask: 'n3' })]),
+      },
     });
   });
 
@@ -224,7 +228,7 @@ describe('otherwise', () => {
         cut: cutBetween([1], [2, 3]),
         calls: [call(1, { index: 2, term: 2 })],
       });
-    expect(quorumStatusOf(cutOff(1))).toMatchObject({ type: 'stuck', committed: 2 });
+    expect(quorumStatusOf(cutOff(1))).toMatchObject({ type: 'stuck', diagnosis: { request: { type: 'committed', index: 2 } } });
     expect(explain(cutOff(1)).why).toMatchObject({ type: 'onMajority', asked: 'n1', cannotHearLeader: true });
     expect(quorumStatusOf(cutOff(2))).toMatchObject({ type: 'idle' });
     expect(explain(cutOff(2)).why).toMatchObject({ type: 'onMajority', asked: 'n1', cannotHearLeader: false });

@@ -5,7 +5,7 @@ import {
   type CompletionData,
   countCommands,
   createShell,
-  diagnoseUnknownAddress,
+  diagnoseHint,
   type FaultResult,
   type Hint,
   isRepeatedHint,
@@ -19,6 +19,7 @@ import { readFaultCommand } from '../../runs/index.ts';
 import { createScripts } from '../../shell/index.ts';
 import {
   actInline,
+  addressOf,
   advanceInline,
   createInlineRun,
   freshScenario,
@@ -27,9 +28,10 @@ import {
   namesOf,
   SECOND,
 } from '../../sim/index.ts';
-import { describeFault } from '../../view/index.ts';
+import { describeFault, isPresent } from '../../view/index.ts';
 import { controlContextOf } from '../serve/controlContext.ts';
 import { createInlineDriver, type InlineDriver } from '../transcript/inlineDriver.ts';
+import { createLatestFrame, type LatestFrame } from './latestFrame.ts';
 
 /** The result of one complete input; a whole loop is one input. */
 export interface CommandResult {
@@ -52,6 +54,8 @@ export interface TerminalOptions {
 }
 
 const NAMES = Array.from({ length: 9 }, (_, i) => `n${i + 1}`);
+/** The only client. */
+const CLIENT = 1;
 /** Virtual time before the first command, so that a leader exists. */
 const SETTLE = 4 * SECOND;
 /** Shorter sleeps count as a busy loop. */
@@ -68,14 +72,22 @@ export class Terminal {
   /** Reports what background jobs have printed since the last command ended. */
   readonly #flushJobOutput: () => void;
   readonly #giveHint: (hint: Hint) => void;
-  readonly #names: readonly string[];
+  readonly #frame: LatestFrame;
 
   constructor({ members, quotaBytes = 0, onOutput = () => {}, onHint = () => {}, onDone = () => {} }: TerminalOptions) {
     this.#run = createInlineRun({ ...freshScenario(members, 1), quotaBytes });
-    this.#names = NAMES.slice(0, members);
-    advanceInline(this.#run, SETTLE);
-    this.#stage = createInlineDriver(this.#run, (endpoint) => memberAt(endpoint, NAMES));
-    const { epoch } = this.#run.kernel.scenario;
+    const { scenario } = this.#run.kernel;
+    const { epoch } = scenario;
+    this.#frame = createLatestFrame(scenario, members, NAMES);
+    this.#frame.add(advanceInline(this.#run, SETTLE), SETTLE);
+    this.#stage = createInlineDriver(this.#run, (endpoint) => memberAt(endpoint, NAMES), {
+      onAdvance: this.#frame.add,
+      // A new member starts at once, as on the page.
+      memberAdded: ({ peerUrls }) => {
+        const member = 1 + NAMES.findIndex((_, i) => addressOf(scenario, i + 1).peerUrls.some((url) => peerUrls.includes(url)));
+        if (member > 0) actInline(this.#run, { type: 'restart', member });
+      },
+    });
     let output = { stdout: '', stderr: '', hints: [] as Hint[] };
     let lastExit = 0;
     this.#giveHint = (hint) => {
@@ -94,8 +106,7 @@ export class Terminal {
         helpTexts: (key) => describeHelp(ENGLISH, key),
         loadFaults: async () => (line) => this.#injectFault(line),
         readSnapshot: async (file) => snapshotStatus(file),
-        enrichHint: (hint, own) =>
-          hint.code === 'deadline' ? { ...hint, trouble: diagnoseUnknownAddress(hint.endpoints, this.#names, own) } : hint,
+        enrichHint: (hint, own) => diagnoseHint(this.#frame.get(), hint, own, CLIENT),
         timestampOf: (at) =>
           `${new Date(epoch + Math.floor(at / MILLISECOND)).toISOString().slice(0, -1)}${String(at % MILLISECOND).padStart(3, '0')}Z`,
         listen: (action) => {
@@ -117,7 +128,7 @@ export class Terminal {
 
   #injectFault(line: string): FaultResult {
     const { kernel } = this.#run;
-    const context = { ...controlContextOf(this.#run), hasClient: (client: number) => client === 1 };
+    const context = { ...controlContextOf(this.#run), hasClient: (client: number) => client === CLIENT };
     const { faults, output, exit } = readFaultCommand(line, context, 'en');
     // No other console could resume it.
     if (faults.some(({ type }) => type === 'pauseClient'))
@@ -195,14 +206,15 @@ export class Terminal {
   /** The names at the first member, for tab completion. @param prefix filters the keys */
   known(prefix: string): CompletionData {
     const { keys, leases, members, users, roles } = namesOf(this.#run.hosts.get(1), utf8Encode(prefix), MAX_KEYS);
+    const present = this.#frame.get().members.filter(isPresent);
     return {
       keys: keys.map(utf8Decode),
       leases: [...leases],
       members: members.map(formatHex),
       users: users.map(utf8Decode),
       roles: roles.map(utf8Decode),
-      endpoints: this.#names.map((name) => `${name}:2379`),
-      peerUrls: NAMES.slice(0, this.#names.length + 1).map((name) => `http://${name}:2380`),
+      endpoints: present.map(({ name }) => `${name}:2379`),
+      peerUrls: NAMES.slice(0, (present.at(-1)?.ordinal ?? 0) + 1).map((name) => `http://${name}:2380`),
     };
   }
 

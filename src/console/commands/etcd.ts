@@ -62,5 +62,8 @@ function urlsOf(flags: ReadonlyMap<string, string>): Result<MemberUrls, Refusal>
 }
 
 function unsupported(what: string): Result<never, Refusal> {
-  return fail({ message: `etcd: ${what} is not supported here`, hint: { code: 'singleMember' } });
+  return fail({
+    message: `etcd: ${what} is not supported here`,
+    hint: { code: what === '--force-new-cluster' ? 'forceNewCluster' : 'singleMember' },
+  });
 }

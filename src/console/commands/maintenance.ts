@@ -104,7 +104,9 @@ export function* moveLeader(context: CommandContext): Steps<ExitCode> {
     return yield* display(moved.value, client, `Leadership transferred from ${formatHex(leader)} to ${formatHex(targetId)}\n`);
   }
   const names = client.endpoints.map(utf8Encode).join(' ');
-  return yield* exitWithUsage(context, `no leader endpoint given at [${names}]`);
+  const exit = yield* exitWithError(EXIT.badArgs, `no leader endpoint given at [${names}]`);
+  yield* emitHint({ code: 'notLeader', endpoints: client.endpoints });
+  return exit;
 }
 
 /** The source file in the client library's snapshot log lines. */

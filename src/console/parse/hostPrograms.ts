@@ -1,6 +1,8 @@
 /** Recognizes programs and files that exist only on a real host, and builds hints that point to the page's equivalent. */
+
 import type { Hint, HostFeature } from '../program/hints.ts';
 import { replacementCommand } from './legacyCommands.ts';
+import { hintForCommand } from './meantLines.ts';
 import { isEtcdctl } from './normalizeInvocation.ts';
 import { quoteWord } from './tokenize.ts';
 
@@ -60,6 +62,7 @@ export function formatMissingProgram([name = '', ...args]: readonly string[]): s
 /** Returns the hint for a host program, given all words of the command. */
 export function hintForProgram([name = '', ...args]: readonly string[]): Hint {
   const base = baseName(name);
+  if (args.some((arg) => /^--?force-new-cluster(?:=true)?$/.test(arg))) return { code: 'forceNewCluster' };
   // `ssh HOST etcdctl …` works here without the wrapper.
   const at = args.findIndex(isEtcdctl);
   if (at >= 0) return { code: 'without', name: base, command: ['etcdctl', ...args.slice(at + 1).map(quoteWord)].join(' ') };
@@ -70,7 +73,7 @@ export function hintForProgram([name = '', ...args]: readonly string[]): Hint {
     if (args.includes('stop') || args.includes('restart')) return { code: 'notHere', name, shownBy: 'shutdown' };
     if (args.some((arg) => STOP_SUBCOMMANDS.test(arg))) return { code: 'notHere', name, shownBy: 'stop' };
   }
-  return { code: 'notHere', name, shownBy: PROGRAMS.get(base) };
+  return hintForCommand([name, ...args]) ?? { code: 'notHere', name, shownBy: PROGRAMS.get(base) };
 }
 
 /**
@@ -83,7 +86,9 @@ export function hintForFailedProgram(
   { stdout, stderr, exitCode }: { readonly stdout: string; readonly stderr: string; readonly exitCode: number },
 ): Hint | undefined {
   const isEmptyList = name === 'ls' && exitCode === 0 && stdout === '';
-  if (exitCode === 0 && !isEmptyList) return undefined;
+  // The shell's root exists, but `ls /` is how the v2 etcdctl listed keys.
+  const isRootList = name === 'ls' && args.includes('/');
+  if (exitCode === 0 && !isEmptyList && !isRootList) return undefined;
   for (const arg of args) {
     const [, shownBy] = FILES.find(([pattern]) => pattern.test(arg)) ?? [];
     // diff and grep also fail when the file exists, so check the message.

@@ -97,7 +97,7 @@ export function toEtcdutlCommand(words: readonly string[]): { readonly command: 
 }
 
 /** `--initial-cluster=m1=http://…` needs no quotes. */
-function quoteFlag(word: string): string {
+export function quoteFlag(word: string): string {
   const [flag = ''] = /^--[\w-]+=(?:\w+=)?/.exec(word) ?? [];
   return flag + (word === flag ? '' : quoteWord(word.slice(flag.length)));
 }

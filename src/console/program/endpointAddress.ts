@@ -2,7 +2,6 @@
 
 import type { ConsoleTarget } from './consoleTarget.ts';
 import type { Connection } from './effects.ts';
-import type { Diagnosis } from './timeoutDiagnosis.ts';
 
 /** The client port of every member. */
 const PORT = 2379;
@@ -32,17 +31,12 @@ export function bareEndpoint(endpoint: string): string | undefined {
  */
 export function memberAt(endpoint: string, names: readonly string[], own?: string): number {
   const bare = bareEndpoint(own === undefined ? endpoint : resolveLoopback(endpoint, own));
-  return 1 + names.findIndex((name) => bare === `${name}:${PORT}`);
+  return 1 + names.findIndex((name) => bare === endpointOf(name));
 }
 
-/** Returns a diagnosis if none of the endpoints belongs to a member. See {@link memberAt} for `names` and `own`. */
-export function diagnoseUnknownAddress(
-  endpoints: readonly string[],
-  names: readonly string[],
-  own?: string,
-): Diagnosis | undefined {
-  if (endpoints.some((endpoint) => memberAt(endpoint, names, own) > 0)) return undefined;
-  return { is: 'nowhere', address: endpoints.join(','), members: names.map((name) => `${name}:${PORT}`) };
+/** The address at which a member serves clients. */
+export function endpointOf(name: string): string {
+  return `${name}:${PORT}`;
 }
 
 /** Maps a loopback address on the client port to `own`; other addresses are unchanged. */

@@ -1,8 +1,8 @@
 /** Hints that explain a command's error or empty result to a student. They are plain data; src/i18n has their texts. */
 import type { ApiError, ApiErrorCode } from '../../engine/server/api/errors.ts';
-import type { Diagnosis, OpenWrite, UnreachableVoters, WriteOutcome } from './timeoutDiagnosis.ts';
+import type { Diagnosis, UnreachableVoters, WriteOutcome } from '../../view/index.ts';
 
-/** Discriminated by `code`. Hints are stored in run files, so codes and field names must not change. */
+/** Discriminated by `code`. Run files store a hint's text, not this data. */
 export type Hint =
   /** A flag requests TLS or names a TLS file, but members do not support TLS and the file does not exist. */
   | { readonly code: 'noTls' }
@@ -26,6 +26,16 @@ export type Hint =
   | { readonly code: 'unknownCommand'; readonly typed: string; readonly suggestions: readonly string[] }
   /** An unknown flag; `suggestion` is the closest known one. */
   | { readonly code: 'unknownFlag'; readonly command: string; readonly typed: string; readonly suggestion: string | undefined }
+  /** `line` is the command that was probably meant. */
+  | { readonly code: 'meant'; readonly line: string }
+  /** `put --ttl`: keys expire through leases. `put` is the line without that flag. */
+  | { readonly code: 'ttl'; readonly seconds: string; readonly put: string }
+  /** `put` waits for its value on standard input. `instead` is the line with a value. */
+  | { readonly code: 'missingValue'; readonly instead: string }
+  /** `txn` waits for its three blocks on standard input. */
+  | { readonly code: 'txnInput' }
+  /** `etcd --force-new-cluster`, which is a fault here. */
+  | { readonly code: 'forceNewCluster' }
   /** A value that begins with a dash was parsed as flags; it needs `--` before it. */
   | { readonly code: 'dashValue'; readonly command: string; readonly typed: string }
   /** The number of arguments or the value of a flag is invalid. */
@@ -112,18 +122,14 @@ export type Hint =
       readonly isThereNow?: boolean | undefined;
     }
   /** The call exceeded its deadline, e.g. without a quorum or with the member down. `timeout` is in µs. */
-  | {
+  | ({
       readonly code: 'deadline';
       readonly request: string;
       readonly endpoints: readonly string[];
       readonly timeout: number | undefined;
       /** The request was a serializable read, which needs no quorum. */
       readonly isOwnStore?: boolean | undefined;
-      /** The diagnosis at the time of the deadline; undefined if unknown. */
-      readonly trouble?: Diagnosis | undefined;
-      readonly outcome?: WriteOutcome | undefined;
-      readonly open?: OpenWrite | undefined;
-    }
+    } & Failure)
   /** etcd changes membership only if enough members have been connected for five seconds. */
   | {
       readonly code: 'unhealthy';
@@ -137,20 +143,30 @@ export type Hint =
   /** The requested revision does not exist yet. */
   | { readonly code: 'futureRevision'; readonly revision: number | undefined }
   /** The watch ended because its member has had no leader for too long. */
-  | { readonly code: 'watchWithoutLeader'; readonly endpoints: readonly string[]; readonly trouble?: Diagnosis | undefined }
+  | ({ readonly code: 'watchWithoutLeader'; readonly endpoints: readonly string[] } & Failure)
+  /** `move-leader` got no endpoint of the leader. `leader` is undefined if it is unknown. */
+  | { readonly code: 'notLeader'; readonly endpoints: readonly string[]; readonly leader?: string | undefined }
   /** Any other error from the server. */
-  | {
+  | ({
       readonly code: 'refused';
       readonly error: ApiErrorCode;
       /** Set for errors caused by a missing leader or quorum. */
       readonly endpoints?: readonly string[] | undefined;
-      readonly trouble?: Diagnosis | undefined;
-      /** As in `deadline`. */
-      readonly outcome?: WriteOutcome | undefined;
-      readonly open?: OpenWrite | undefined;
       /** For a full store: the next recovery step (compact, then defragment, then disarm); undefined if unknown. */
       readonly room?: 'compaction' | 'defrag' | 'disarm' | undefined;
-    };
+    } & Failure);
+
+/** What `diagnoseHint` adds to the hint of a failed request. */
+export interface Failure {
+  /** Why the client could ask no member. `members` lists the valid addresses. */
+  readonly unreached?:
+    | { readonly type: 'unknownAddress'; readonly address: string; readonly members: readonly string[] }
+    | { readonly type: 'isolatedClient'; readonly client: number };
+  readonly diagnosis?: Diagnosis;
+  readonly outcome?: WriteOutcome;
+  /** If the outcome was unknown: the call's id, and once it is decided, the index at which it was committed, or 0 if it was lost. */
+  readonly open?: { readonly call: number; readonly became?: number | undefined };
+}
 
 /** The feature of the page that replaces a program or file of a real host. */
 export type HostFeature = 'start' | 'install' | 'log' | 'options' | 'stop' | 'shutdown' | 'network' | 'processes' | 'size' | 'load';
@@ -165,7 +181,7 @@ export type RequestedRange =
   /** A range that ends before it begins. */
   | { readonly is: 'backwards'; readonly key: string; readonly end: string };
 
-/** Errors that the page can diagnose from the state of links and members. */
+/** Errors whose cause `diagnoseHint` can find. */
 const DIAGNOSABLE_ERRORS: ReadonlySet<ApiErrorCode> = new Set<ApiErrorCode>([
   'timeout',
   'noLeader',

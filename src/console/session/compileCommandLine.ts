@@ -48,6 +48,7 @@ import { goBackquote, goQuote } from '../parse/goText.ts';
 import { API_VERSION, ETCDCTL_VERSION, fallbackHelpTexts, renderHelp } from '../parse/help.ts';
 import { formatMissingProgram, hintForProgram, isHostProgram } from '../parse/hostPrograms.ts';
 import { replacementCommand, replacementFlag, toEtcdutlCommand } from '../parse/legacyCommands.ts';
+import { hintForCommand, hintForFlag } from '../parse/meantLines.ts';
 import { stripWrappers } from '../parse/normalizeInvocation.ts';
 import { tokenize } from '../parse/tokenize.ts';
 import { changeVariables } from '../parse/variables.ts';
@@ -162,8 +163,13 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
     const suggestionText =
       suggestions.length === 0 ? '' : `\n\nDid you mean this?\n${suggestions.map((name) => `\t${name}\n`).join('')}`;
     yield* printError(`Error: unknown command ${goQuote(typed)} for "etcdctl"${suggestionText}\nRun 'etcdctl --help' for usage.\n`);
-    const today = replacementCommand(args.slice(args.indexOf(utf8Decode(typed))));
-    yield* emitHint(today === undefined ? { code: 'unknownCommand', typed, suggestions } : oldApi(utf8Decode(typed), today));
+    const line = args.slice(args.indexOf(utf8Decode(typed)));
+    const today = replacementCommand(line);
+    yield* emitHint(
+      today === undefined
+        ? (hintForCommand(line) ?? { code: 'unknownCommand', typed, suggestions })
+        : oldApi(utf8Decode(typed), today),
+    );
     return EXIT.error;
   }
   const { path } = found.value;
@@ -173,7 +179,10 @@ export function* etcdctl(args: readonly string[], options: CommandOptions): Prog
   const flags = parseFlags([...visibleFlags(path), HELP_FLAG], found.value.words);
   const etcdutlCommand = name === 'snapshot' ? toEtcdutlCommand(args) : undefined;
   const moved = etcdutlCommand === undefined ? undefined : oldApi(`snapshot ${etcdutlCommand.command}`, etcdutlCommand.today);
-  if (!flags.ok) return yield* reportFlagError(path, flags.error, help, moved);
+  if (!flags.ok) {
+    const names = visibleFlags(path).map((flag) => flag.name);
+    return yield* reportFlagError(path, flags.error, help, moved ?? hintForFlag(name, args, flags.error.unknown ?? '', names));
+  }
   if (boolFlag(flags.value, HELP_FLAG) || spec.children.length > 0) {
     yield* print(utf8Encode(renderHelp(path, help)));
     yield* emitHint(moved);
@@ -248,13 +257,13 @@ function* helpCommand(topic: readonly Bytes[], words: NonNullable<CommandOptions
 /**
  * Prints a flag error to standard error and the command's help to standard output.
  *
- * @param moved the hint for a command that has moved to etcdutl
+ * @param specific a hint that replaces the general ones
  */
 function* reportFlagError(
   path: readonly CommandSpec[],
   error: FlagError,
   words: NonNullable<CommandOptions['helpTexts']>,
-  moved: Hint | undefined,
+  specific: Hint | undefined,
 ): Steps<ExitCode> {
   const command = commandName(path);
   yield* printError(`Error: ${error.text}\n`);
@@ -262,7 +271,7 @@ function* reportFlagError(
   yield* printError('\n');
   const typed = error.unknown;
   const today = typed === undefined ? undefined : replacementFlag(typed);
-  if (moved !== undefined) yield* emitHint(moved);
+  if (specific !== undefined) yield* emitHint(specific);
   else if (typed === undefined) yield* emitHint({ code: 'usage', command });
   else if (today !== undefined) yield* emitHint(oldApi(typed.replace(/=[\s\S]*$/, ''), today));
   else if (!typed.startsWith('--')) yield* emitHint({ code: 'dashValue', command, typed });

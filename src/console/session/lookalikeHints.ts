@@ -9,6 +9,8 @@ const SUPERSEDED_HINTS: ReadonlySet<Hint['code']> = new Set<Hint['code']>([
   'unknownCommand',
   'unknownFlag',
   'dashValue',
+  'meant',
+  'missingValue',
   'usage',
   'unclosedQuote',
   'notHere',

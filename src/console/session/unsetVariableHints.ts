@@ -3,22 +3,25 @@
 import { isShellVariable } from '../parse/detectExpansions.ts';
 import type { Hint } from '../program/hints.ts';
 import type { ProgramIo } from '../program/programIo.ts';
+import { hintForMissingKey, withInputHint } from './inputHints.ts';
 import { withLookalikeHint } from './lookalikeHints.ts';
 import type { SessionState } from './sessionReducer.ts';
 
 /** The session state when the line starts. */
-type LineContext = Pick<SessionState, 'env' | 'endpoints'>;
+type LineContext = Pick<SessionState, 'env' | 'endpoints' | 'queue'>;
 
-/** Wraps `io` to add the hints for unset variables and lookalike characters. @param line the line as typed */
+/** Wraps `io` to add the hints for unset variables, lookalike characters and missing input. @param line the line as typed */
 export function withLineHints(line: string, context: LineContext, io: ProgramIo): ProgramIo {
   const { env, endpoints } = context;
   const onHint = (hint: Hint): void => {
     const names = suggestsMissingArgument(hint) ? unsetVariablesIn(line, env) : [];
     const isAddress = (name: string) => new RegExp(`--endpoints[= ]\\S*\\$\\{?${name}\\b`).test(line);
     const set = names.map((name) => `${name}=${isAddress(name) ? endpoints.join(',') : 'VALUE'}`);
-    io.hint(names.length === 0 ? hint : { code: 'unset', names, line: set.join(' ') });
+    const meant = hint.code === 'usage' ? hintForMissingKey(line) : undefined;
+    io.hint(names.length === 0 ? (meant ?? hint) : { code: 'unset', names, line: set.join(' ') });
   };
-  return withLookalikeHint(line, { ...io, hint: onHint });
+  const wrapped = withLookalikeHint(line, { ...io, hint: onHint });
+  return context.queue.length > 0 ? wrapped : withInputHint(line, wrapped);
 }
 
 /** Whether a missing argument could have caused this hint. */

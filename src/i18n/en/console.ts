@@ -50,7 +50,7 @@ export const console = {
   runningShort: (line: string) => `running: ${line}`,
   running: (line: string) => `${line} is running. Ctrl-C stops it.`,
   secret: 'Password (input is hidden).',
-  readingInput: 'Reading standard input. Ctrl-D ends the input.',
+  readingInput: 'Reading standard input. Ctrl-D ends it; Ctrl-C cancels.',
   continuation: 'The command continues on this line.',
   openQuote: (quote: string) => `Type the closing ${quote} to end the string.`,
   discardLabel: 'Discard the command (Ctrl-C)',

@@ -14,6 +14,14 @@ export const consoleHints = {
     suggestions.length === 0 ? 'help lists every command.' : `Did you mean ${suggestions.join(' or ')}?`,
   unknownFlag: (command: string, suggestion: string | undefined) =>
     suggestion === undefined ? `${command} --help lists its flags.` : `Did you mean ${suggestion}?`,
+  meant: (line: string) => `Did you mean: ${line}`,
+  ttl: (seconds: string, put: string) =>
+    `A key expires with its lease. Run lease grant ${seconds}, then use the ID that it prints: ${put} --lease=ID`,
+  missingValue: (instead: string) =>
+    `The value is missing, so put reads it from standard input until Ctrl-D. Ctrl-C cancels. To give it on the line: ${instead}`,
+  txnInput:
+    'txn waits for three blocks, each ended by an empty line: comparisons, success requests and failure requests. Ctrl-C cancels.',
+  forceNewCluster: 'To force a new cluster from member N, crash it and enter: fault start N --force-new-cluster',
   dashValue: (typed: string) => `An argument that starts with a dash is parsed as a flag. Put -- before it: -- ${typed}`,
   usage: (command: string) => `${command} --help shows its usage.`,
   memberId: (typed: string) =>
@@ -118,6 +126,14 @@ export const consoleHints = {
     ownStore:
       'This serializable read used the member’s local store, which may be stale. Omit --consistency=s for a linearizable read.',
   },
+  unknownAddress: (address: string, members: readonly string[]) =>
+    `No member listens on ${address}. The endpoints are ${members.join(', ')}.`,
+  isolatedClient: (client: number) => `This client was cut off from all members. “fault rejoin client ${client}” reconnects it.`,
+  https: (address: string) => `The members do not use TLS: use ${address.replaceAll('https://', 'http://')}`,
+  timeoutTooShort: (name: string, seconds: string) =>
+    `${name} had a leader and a quorum, but ${seconds} s is too short: try --command-timeout=5s.`,
+  notLeader: (leader: string | undefined) =>
+    `move-leader needs the leader’s endpoint. ${leader === undefined ? 'endpoint status --cluster -w table shows which member leads.' : `Use --endpoints=${leader}:2379`}`,
   deadline: (endpoint: string, seconds: string) => `${endpoint} did not respond within ${seconds} s.`,
   /** The outcome of a write at the time of the error. */
   outcome: {
@@ -143,8 +159,7 @@ export const consoleHints = {
   },
   compacted: 'That revision has been compacted and can no longer be read.',
   futureRevision: 'That revision does not exist yet.',
-  watchWithoutLeader: (endpoint: string) =>
-    `${endpoint} has had no leader for too long and cancelled the watch. Watch on another member.`,
+  watchWithoutLeader: (endpoint: string) => `${endpoint} has had no leader for too long and cancelled the watch.`,
   /** Keyed by the next step needed to free space. */
   noSpace: {
     compaction:
@@ -159,9 +174,9 @@ export const consoleHints = {
     invalidSortOption: 'Sort by CREATE, KEY, MODIFY, VALUE or VERSION.',
     keyNotFound: 'The key does not exist, so it has no value or lease to keep.',
     leaseNotFound: 'The lease does not exist. It may have expired or been revoked.',
-    noLeader: 'There was no leader. Retry after one is elected.',
+    noLeader: 'The member knew no leader.',
     leaderChanged: 'The leader changed while the request was waiting.',
-    stopped: 'The member was down. Start it, or use another endpoint.',
+    stopped: 'The member was down.',
     timeout: 'A quorum did not respond in time.',
     timeoutDueToLeaderFail: 'The leader failed while the request was in progress.',
     timeoutDueToConnectionLost: 'The member lost its connection to the leader while the request was in progress.',
@@ -179,7 +194,7 @@ export const consoleHints = {
     tooManyLearners: 'Only one learner is allowed at a time: promote or remove it first.',
     memberNotLearner: 'Only a learner can be promoted; this member is already a voter.',
     learnerNotReady: 'The learner needs at least 90% of the leader’s log. Retry after it catches up.',
-    learnerNotSupported: 'A learner serves few requests besides get --consistency=s and endpoint status. Use a voter’s endpoint.',
+    learnerNotSupported: 'A learner serves few requests besides get --consistency=s and endpoint status.',
     badLeaderTransferee: 'Leadership can be transferred only to a voter. member list shows which members are learners.',
     userEmpty: 'Authentication is enabled: add --user name:password.',
     authFailed: 'The user name or password is incorrect.',

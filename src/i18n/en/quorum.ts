@@ -146,8 +146,6 @@ export const quorum = {
 
   stuck: (call: string) => `${call} is waiting`,
   stuckBold: (name: string) => `${name} cannot commit it.`,
-  cannotBeCommitted: 'Its entry can no longer be committed.',
-  stuckUnaware: (index: number, name: string) => `Entry ${index} is committed, but ${name} does not know it yet.`,
   stuckRead: (name: string) => `${name} cannot respond.`,
 
   overwritten: (call: string) => `${call} is lost`,

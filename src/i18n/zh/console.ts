@@ -47,7 +47,7 @@ export const console: typeof english = {
   runningShort: (line) => `运行中：${line}`,
   running: (line) => `${line} 运行中，按 Ctrl-C 结束。`,
   secret: '请输入密码（不回显）。',
-  readingInput: '正在读取标准输入，按 Ctrl-D 结束。',
+  readingInput: '正在读取标准输入，Ctrl-D 结束，Ctrl-C 取消。',
   continuation: '命令未完，请继续输入。',
   openQuote: (quote) => `引号未闭合，还缺一个 ${quote}。`,
   discardLabel: '放弃这条命令（Ctrl-C）',

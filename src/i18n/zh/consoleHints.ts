@@ -13,6 +13,11 @@ export const consoleHints: typeof english = {
     suggestions.length === 0 ? '输入 help 可查看所有命令。' : `是不是想用 ${suggestions.join(' 或 ')}？`,
   unknownFlag: (command, suggestion) =>
     suggestion === undefined ? `用 ${command} --help 查看可用选项。` : `是不是想用 ${suggestion}？`,
+  meant: (line) => `你要输入的可能是：${line}`,
+  ttl: (seconds, put) => `key 的过期靠租约实现。先运行 lease grant ${seconds}，再用它输出的 ID：${put} --lease=ID`,
+  missingValue: (instead) => `缺少 value，put 正在从标准输入读取，按 Ctrl-D 结束，按 Ctrl-C 取消。也可以写在同一行：${instead}`,
+  txnInput: 'txn 正在等待三段输入，每段以空行结束：比较条件、success 请求、failure 请求。按 Ctrl-C 取消。',
+  forceNewCluster: '要用节点 N 强制组建新集群，先让它宕机，再输入：fault start N --force-new-cluster',
   dashValue: (typed) => `以短横线开头的参数会被解析为选项，请在前面加 --：-- ${typed}`,
   usage: (command) => `用 ${command} --help 查看用法。`,
   memberId: (typed) => `这里需要成员 ID。在 ${typed} 后按 Tab 可替换为 ID，也可用 member list 查看。`,
@@ -97,6 +102,13 @@ export const consoleHints: typeof english = {
     filtered: '有匹配的 key，但都不在指定的 revision 范围内。',
     ownStore: '串行化读直接读取节点的本地存储，数据可能是旧的。去掉 --consistency=s 即为线性一致读。',
   },
+  unknownAddress: (address, members) => `没有节点监听 ${address}，可用的地址有 ${members.join('、')}。`,
+  isolatedClient: (client) => `当时此客户端已断网，连不上任何节点。输入“fault rejoin client ${client}”可恢复。`,
+  https: (address) => `节点未启用 TLS，请改用 ${address.replaceAll('https://', 'http://')}`,
+  timeoutTooShort: (name, seconds) =>
+    `${name} 与 Leader 和多数派的连接正常，只是 ${seconds} 秒的超时太短，请改用 --command-timeout=5s。`,
+  notLeader: (leader) =>
+    `move-leader 必须发给 Leader。${leader === undefined ? '可用 endpoint status --cluster -w table 查看谁是 Leader。' : `请改用 --endpoints=${leader}:2379`}`,
   deadline: (endpoint, seconds) => `${endpoint} 在 ${seconds} 秒内没有响应。`,
   outcome: {
     committed: '这次写入其实已经提交，只是响应没有送达。',
@@ -120,7 +132,7 @@ export const consoleHints: typeof english = {
   },
   compacted: '该 revision 已被压缩，无法再读取。',
   futureRevision: '该 revision 还不存在。',
-  watchWithoutLeader: (endpoint) => `${endpoint} 长时间没有 Leader，已取消 watch。请改连其他节点。`,
+  watchWithoutLeader: (endpoint) => `${endpoint} 长时间没有 Leader，已取消 watch。`,
   noSpace: {
     compaction:
       '存储空间已耗尽，仅执行 alarm disarm 不会释放空间。请依次执行：compaction REVISION、defrag --cluster、alarm disarm。',
@@ -134,9 +146,9 @@ export const consoleHints: typeof english = {
     invalidSortOption: '可按 CREATE、KEY、MODIFY、VALUE 或 VERSION 排序。',
     keyNotFound: 'key 不存在，没有可沿用的值或租约。',
     leaseNotFound: '租约不存在，可能已过期或被撤销。',
-    noLeader: '当时没有 Leader，请在选举完成后重试。',
+    noLeader: '当时该节点不知道谁是 Leader。',
     leaderChanged: '请求等待期间发生了 Leader 切换。',
-    stopped: '当时该节点未运行，可以启动它或改连其他节点。',
+    stopped: '当时该节点未运行。',
     timeout: '未能及时得到多数派的响应。',
     timeoutDueToLeaderFail: '请求处理期间 Leader 发生故障。',
     timeoutDueToConnectionLost: '请求处理期间，该节点与 Leader 的连接中断。',
@@ -153,7 +165,7 @@ export const consoleHints: typeof english = {
     tooManyLearners: '同时只能有一个 Learner：请先提升或移除它。',
     memberNotLearner: '只有 Learner 可以提升，该节点已有投票权。',
     learnerNotReady: 'Learner 的日志至少要达到 Leader 的 90%，请等它追上后重试。',
-    learnerNotSupported: 'Learner 只处理 get --consistency=s、endpoint status 等少数请求，请改连投票节点。',
+    learnerNotSupported: 'Learner 只处理 get --consistency=s、endpoint status 等少数请求。',
     badLeaderTransferee: 'Leader 只能转移给投票节点，可用 member list 查看哪些是 Learner。',
     userEmpty: '已启用认证，请加上 --user 用户名:密码。',
     authFailed: '用户名或密码错误。',

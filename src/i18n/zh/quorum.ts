@@ -129,8 +129,6 @@ export const quorum: typeof english = {
 
   stuck: (call) => `${call} 等待中`,
   stuckBold: (name) => `${name} 无法提交这次写入。`,
-  cannotBeCommitted: '对应的日志已不可能提交。',
-  stuckUnaware: (index, name) => `日志 ${index} 已提交，但 ${name} 还不知道。`,
   stuckRead: (name) => `${name} 无法响应。`,
 
   overwritten: (call) => `${call} 已丢失`,

@@ -1,6 +1,7 @@
 /** Folds the phase of each call: from its phase rows, and from the loss of the message or process that has it. */
 import { PhaseRow, type Row } from '../../sim/index.ts';
-import type { CallFrame, CallPhase } from '../frame/frame.ts';
+import type { CallPhase } from '../frame/callPhase.ts';
+import type { CallFrame } from '../frame/frame.ts';
 import { updateCall } from './calls.ts';
 import type { Fold } from './state.ts';
 

@@ -1,11 +1,13 @@
 /** Quorum status when progress is blocked: no quorum, no leader, a leader that cannot hear, or a call that cannot complete. */
 
-import { diagnoseMember } from '../frame/diagnoseMember.ts';
-import { committedTerm, fateOf, isDoomed } from '../frame/entryFate.ts';
+import { canServe, claimFailure, modelOf } from '../availability/index.ts';
+import { diagnoseRequest } from '../diagnosis/index.ts';
+import { committedTerm, fateOf } from '../frame/entryFate.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
 import { logTerm, topLeader } from '../frame/lookup.ts';
 import { firstTimer, votersOf } from '../frame/membership.ts';
 import { canLead, leaderWithQuorum, votersReached } from '../frame/reachability.ts';
+import { type RequestState, requestStateOf, writeOutcomeOf } from '../frame/requestState.ts';
 import type { QuorumStatusData, StuckCall } from './types.ts';
 
 export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
@@ -28,27 +30,35 @@ export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
   };
 }
 
-/** A call at a member that is stopped, or that cannot reach the leader or a quorum. */
+/** A call at a member that cannot serve it, or one whose record shows that it does not advance. */
 export function blockedCallStatus(frame: Frame): QuorumStatusData | undefined {
+  const model = modelOf(frame);
   for (const call of frame.calls) {
     if (call.state !== 'open' || call.answer !== undefined || call.kind === 'watch' || frame.time < call.arrivesAt) continue;
-    const diagnosis = diagnoseMember(frame, call.member, undefined, call.kind === 'get' ? 'read' : 'write');
-    if (
-      diagnosis?.is !== 'quorum' &&
-      diagnosis?.is !== 'link' &&
-      diagnosis?.is !== 'stopped' &&
-      diagnosis?.is !== 'fsync' &&
-      diagnosis?.is !== 'messages'
-    )
-      continue;
-    const isCommitted = call.index > 0 && fateOf(frame, call.term, call.index) === 'committed';
+    const [member, state] = [frame.members[call.member - 1], requestStateOf(frame, call)];
+    if (member === undefined || state === undefined || state.type === 'notConnected') continue;
     // A member that knows of the commit responds after applying it, regardless of its links.
-    const knows = isCommitted && (frame.members[call.member - 1]?.commitIndex ?? 0) >= call.index;
-    if (knows && diagnosis.is !== 'fsync') continue;
-    const committed = isCommitted && !knows ? call.index : 0;
-    return { type: 'stuck', call: stuckCall(call), diagnosis, isDoomed: isDoomed(frame, call), committed };
+    if (state.type === 'committed' && member.commitIndex >= state.index) continue;
+    const kind = call.kind === 'get' ? 'read' : 'write';
+    const failure = claimFailure(model, member, kind);
+    const awaitsEntry = state.type === 'readApply' && canServe(model, member, kind) !== 'yes';
+    if (failure.length === 0 && !awaitsEntry && !isUndelivered(state)) continue;
+    const diagnosis = diagnoseRequest(frame, member, kind, { call });
+    const claims = [...failure, ...diagnosis.claims];
+    return {
+      type: 'stuck',
+      call: stuckCall(call),
+      diagnosis,
+      fails: failure.length > 0,
+      outcome: writeOutcomeOf(frame, call),
+      claims,
+    };
   }
   return undefined;
+}
+
+function isUndelivered(state: RequestState): boolean {
+  return state.type === 'forwarded' && state.status !== 'inFlight' && state.status !== 'unread';
 }
 
 export function overwrittenCallStatus(frame: Frame): QuorumStatusData | undefined {

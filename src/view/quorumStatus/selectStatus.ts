@@ -31,7 +31,7 @@ export function quorumStatusOf(current: Frame): QuorumStatusData {
     (leader === undefined ? undefined : nextCommitStatus(frame, leader)) ??
     blockingSyncStatus(frame) ??
     noQuorumStatus(frame) ??
-    blockedCallStatus(frame) ??
+    blockedCallStatus(current) ??
     overwrittenCallStatus(frame) ??
     leaderlessStatus(frame) ??
     oneWayLeaderStatus(frame) ??

@@ -1,10 +1,13 @@
 /** The data types of the quorum status: the one thing that the cluster is waiting for in a frame. */
+
+import type { Claim } from '../availability/index.ts';
+import type { Diagnosis } from '../diagnosis/index.ts';
 import type { VoteRejection } from '../explain/explanation.ts';
-import type { MemberDiagnosis } from '../frame/diagnoseMember.ts';
 import type { BallotState } from '../frame/election.ts';
 import type { EntryFate } from '../frame/entryFate.ts';
 import type { CallFrame, EntryKind, Fill } from '../frame/frame.ts';
 import type { QuorumHalf } from '../frame/membership.ts';
+import type { WriteOutcome } from '../frame/requestState.ts';
 
 /** A voter's progress towards the next commit, from most to least advanced. */
 export type DiskState =
@@ -171,12 +174,11 @@ export type QuorumStatusData =
   | {
       readonly type: 'stuck';
       readonly call: StuckCall;
-      /** The diagnosis of the member that the call was sent to. */
-      readonly diagnosis: Extract<MemberDiagnosis, { readonly is: 'quorum' | 'link' | 'stopped' | 'fsync' | 'messages' }>;
-      /** Its entry can no longer be committed. */
-      readonly isDoomed: boolean;
-      /** Index of its entry if that is already committed without the member knowing; 0 otherwise. */
-      readonly committed: number;
+      readonly diagnosis: Diagnosis;
+      /** The member certainly serves no such request. */
+      readonly fails: boolean;
+      readonly outcome: WriteOutcome;
+      readonly claims: readonly Claim[];
     }
   /**
    * A linearizable read (ReadIndex): the member asks the leader for its commit index, the leader confirms its leadership with a

@@ -274,11 +274,11 @@ describe('a session', () => {
 
   test('a hint is enriched with the current cluster state and the localhost member', () => {
     const { target, calls } = byHand();
-    const trouble = { is: 'stopped', name: 'n1', ask: 'n2' } as const;
+    const outcome = 'lost';
     const owns: (string | undefined)[] = [];
     const informed = (hint: Hint, own: string | undefined): Hint => {
       owns.push(own);
-      return hint.code === 'deadline' ? { ...hint, trouble } : hint;
+      return hint.code === 'deadline' ? { ...hint, outcome } : hint;
     };
     const shell = createShell(target, ['n1:2379'], { enrichHint: informed }, () => {});
     shell.submit('put a 1');
@@ -288,7 +288,7 @@ describe('a session', () => {
     calls[1]?.answer({ ok: false, error: { code: 'unhealthyCluster' } });
     const hints = shell.state().lines.flatMap((line) => (line.kind === 'hint' ? [line.hint] : []));
     expect(hints).toEqual([
-      { code: 'deadline', request: 'put', endpoints: ['n1:2379'], timeout: 5_000_000, trouble },
+      { code: 'deadline', request: 'put', endpoints: ['n1:2379'], timeout: 5_000_000, outcome },
       { code: 'unhealthy', request: 'memberAdd', endpoints: ['n2:2379'] },
     ]);
     expect(owns).toEqual(['n1:2379', 'n2:2379']);

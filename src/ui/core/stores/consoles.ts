@@ -6,6 +6,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import {
   commandAt,
   createShell,
+  diagnoseHint,
   type HelpKey,
   isLogOrProgressLine,
   keyOfLine,
@@ -18,7 +19,7 @@ import {
   withMultilineInput,
 } from '../../../console/index.ts';
 import { createScripts } from '../../../shell/index.ts';
-import { BACKUP_FILE, diagnoseMember } from '../../../view/index.ts';
+import { BACKUP_FILE, canServe, modelOf } from '../../../view/index.ts';
 import type { Run } from '../../../workers/index.ts';
 import { formatTimestamp } from '../format/formatTimestamp.ts';
 import { backupOf } from '../run/backup.ts';
@@ -34,7 +35,6 @@ import {
   withSession,
   withShown,
 } from './consolePanes.ts';
-import { diagnoseHint } from './diagnoseHint.ts';
 
 /** One session. Persisted as it is. */
 export interface ConsoleTab {
@@ -357,9 +357,8 @@ function otherMember(run: Run, taken: number, preferred: number | undefined): nu
   const frame = run.frame();
   const others = frame.members
     .filter(({ ordinal, health }) => ordinal !== taken && health === 'up')
-    .map(({ ordinal }) => ordinal)
-    .sort((a, b) => Number(b === preferred) - Number(a === preferred));
-  return others.find((member) => diagnoseMember(frame, member)?.is === 'over') ?? others[0] ?? taken;
+    .sort((a, b) => Number(b.ordinal === preferred) - Number(a.ordinal === preferred));
+  return (others.find((member) => canServe(modelOf(frame), member, 'write') === 'yes') ?? others[0])?.ordinal ?? taken;
 }
 
 /** A session has exactly one endpoint. */

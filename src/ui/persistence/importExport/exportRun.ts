@@ -1,9 +1,8 @@
 /** Converts a run to the format of files and links, either up to the playhead or whole. */
-import { commandAt, type Hint, isLogOrProgressLine } from '../../../console/index.ts';
+import { commandAt, type Hint, isLogOrProgressLine, isOpenHint, settledIndexOf, withSettledIndex } from '../../../console/index.ts';
 import { ENGLISH, formatHint, type Messages } from '../../../i18n/index.ts';
 import type { KeptTab, Run, SavedRun } from '../../../workers/index.ts';
 import type { ConsoleTab, Sessions } from '../../core/stores/consoles.ts';
-import { isOpenHint, settledIndexOf, withSettledIndex } from '../../core/stores/diagnoseHint.ts';
 import type { SerializedRun } from '../../core/stores/serializedRun.ts';
 import { exportLines, MAX_COMMAND_CALLS, newestLines } from './consoleLines.ts';
 

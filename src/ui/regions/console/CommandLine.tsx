@@ -1,7 +1,7 @@
 /** A pane's bottom row: the prompt sign, the input and the buttons beside it. */
 
 import { deepEqual } from '../../../base/index.ts';
-import { diagnoseMember, membershipStatusOf } from '../../../view/index.ts';
+import { membershipStatusOf, modelOf, servingMember } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { PHONE, useFrame, useMedia, usePageState, useRun, useRunState } from '../../core/hooks.ts';
 import { exampleKeyOf } from '../../core/run/drill.ts';
@@ -119,8 +119,6 @@ function useRemovedEndpoint(member: number): RemovedEndpoint | undefined {
   return useFrame((frame) => {
     const endpoint = frame.members[member - 1];
     if (endpoint === undefined || membershipStatusOf(endpoint) !== 'removed') return undefined;
-    const diagnosis = diagnoseMember(frame, member);
-    const name = diagnosis?.is === 'removed' ? diagnosis.ask : undefined;
-    return { ask: 1 + frame.members.findIndex((other) => other.name === name) };
+    return { ask: servingMember(modelOf(frame), 'write', [endpoint])?.ordinal ?? 0 };
   }, deepEqual);
 }

@@ -1,7 +1,7 @@
 /** Shows the session's member and whether it can reach a quorum. Used on a phone, where the open console covers the stage. */
 
 import { deepEqual } from '../../../base/index.ts';
-import { diagnoseMember, votersReached } from '../../../view/index.ts';
+import { canServe, modelOf, votersReached } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useFrame } from '../../core/hooks.ts';
 import { QuorumDots } from '../log/icons.tsx';
@@ -13,11 +13,11 @@ export function EndpointStatus({ summary, member }: { readonly summary: MemberSu
   const side = useFrame((frame) => {
     const endpoint = frame.members[member - 1];
     if (endpoint?.health !== 'up') return undefined;
-    return { have: votersReached(frame, endpoint), needed: frame.quorum, canCommit: diagnoseMember(frame, member)?.is === 'over' };
+    return { have: votersReached(frame, endpoint), needed: frame.quorum, canCommit: canServe(modelOf(frame), endpoint, 'write') };
   }, deepEqual);
   if (summary === undefined) return undefined;
   return (
-    <p className={styles.endpointStatus} data-quorum={side?.canCommit ?? false}>
+    <p className={styles.endpointStatus} data-quorum={side?.canCommit === 'yes'}>
       <b>
         {summary.name}, {roleName(messages, summary)}
       </b>
@@ -33,9 +33,7 @@ export function EndpointStatus({ summary, member }: { readonly summary: MemberSu
       <span>
         {side === undefined
           ? messages.console.notRunning
-          : side.canCommit
-            ? messages.console.canCommit
-            : messages.console.cannotCommit}
+          : { yes: messages.console.canCommit, no: messages.console.cannotCommit, uncertain: '' }[side.canCommit]}
       </span>
     </p>
   );

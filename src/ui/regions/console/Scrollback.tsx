@@ -2,12 +2,20 @@
 
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { type Hint, isLogOrProgressLine, type SessionLine, type SessionState } from '../../../console/index.ts';
+import {
+  type Hint,
+  isLogOrProgressLine,
+  isOpenHint,
+  type OpenHint,
+  type SessionLine,
+  type SessionState,
+  settledIndexOf,
+  withSettledIndex,
+} from '../../../console/index.ts';
 import { useApp, useMessages } from '../../core/appContext.tsx';
 import { useFrame, useSelection } from '../../core/hooks.ts';
 import { useIsOperatorView } from '../../core/operatorView.ts';
 import { type ConsoleTab, linesReadByCommands, memberAtLine } from '../../core/stores/consoles.ts';
-import { isOpenHint, type OpenHint, settledIndexOf, withSettledIndex } from '../../core/stores/diagnoseHint.ts';
 import { isSameSelectable, type Selectable } from '../../core/stores/selection.ts';
 import { type Highlight, useHighlight } from '../log/highlight.ts';
 import { ContinuationLines } from './ContinuationLines.tsx';

@@ -1,7 +1,7 @@
 /** The quorum region: picks the card that explains what the next commit, election or read is waiting for, as `view` computes it. */
 
 import { deepEqual } from '../../../base/index.ts';
-import { formatCurrentDiagnosis } from '../../../i18n/index.ts';
+import { formatDiagnosis } from '../../../i18n/index.ts';
 import { type QuorumStatusData, quorumStatusOf, type StuckCall, withTimersDue } from '../../../view/index.ts';
 import { useMessages } from '../../core/appContext.tsx';
 import { useFrame, useRunState } from '../../core/hooks.ts';
@@ -204,30 +204,32 @@ function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
 
 function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
   const all = useMessages();
-  const { kind } = fact.call;
-  const writes = kind === 'put' || kind === 'delete' || kind === 'txn';
-  const { diagnosis, committed } = fact;
+  const { call, diagnosis, fails, outcome } = fact;
+  const { member, request, obstacle } = diagnosis;
   const { diagnoses } = all;
-  const consequence = fact.isDoomed ? messages.cannotBeCommitted : diagnoses.now.afterWrite;
-  const open = writes ? [consequence] : kind === 'get' ? [diagnoses.afterRead] : [];
-  const after = diagnosis.is === 'stopped' || diagnosis.is === 'fsync' || committed > 0 ? [] : open;
-  const bold = writes && diagnosis.is !== 'fsync' ? messages.stuckBold(diagnosis.name) : messages.stuckRead(diagnosis.name);
+  const writes = call.kind === 'put' || call.kind === 'delete' || call.kind === 'txn';
+  const failure = writes && obstacle?.type !== 'fsync' ? messages.stuckBold(member) : messages.stuckRead(member);
+  const isStateFirst = request !== undefined && (!fails || request.type === 'committed');
+  const isResponding = obstacle?.type !== 'stopped' && obstacle?.type !== 'paused' && obstacle?.type !== 'fsync';
+  const after = writes ? diagnoses.pendingWrite[outcome] : call.kind === 'get' ? diagnoses.afterRead : '';
   return (
     <QuorumCard
-      title={messages.stuck(describeCall(fact.call, messages))}
+      title={messages.stuck(describeCall(call, messages))}
       dots={
-        diagnosis.is === 'quorum' && (
+        obstacle?.type === 'quorum' && (
           <QuorumDots
-            have={diagnosis.reached}
-            needed={diagnosis.needed}
+            have={obstacle.reached}
+            needed={obstacle.needed}
             term={0}
-            label={messages.dots(diagnosis.reached, diagnosis.needed)}
+            label={messages.dots(obstacle.reached, obstacle.needed)}
           />
         )
       }
     >
-      <CardText bold={committed > 0 ? messages.stuckUnaware(committed, diagnosis.name) : bold}>
-        {[formatCurrentDiagnosis(all, diagnosis), ...after].join(diagnoses.sentenceSeparator)}
+      <CardText bold={isStateFirst ? diagnoses.request(request, false) : failure}>
+        {[formatDiagnosis(all, { ...diagnosis, request: undefined }, false), isResponding ? after : '']
+          .filter((sentence) => sentence !== '')
+          .join(diagnoses.sentenceSeparator)}
       </CardText>
     </QuorumCard>
   );

@@ -1,10 +1,10 @@
-/** Hints for failed requests name the link or member at fault, using the frame at the playhead. The frames are built by hand. */
+/** Hints for failed requests state the outcome of a write, using the frame at the playhead. The frames are built by hand. */
 import { expect, it } from 'vitest';
 import type { Hint } from '../../../../src/console/index.ts';
+import { diagnoseHint, isOpenHint, settledIndexOf, withSettledIndex } from '../../../../src/console/index.ts';
 import { ENGLISH, formatHint, loadMessages } from '../../../../src/i18n/index.ts';
-import { diagnoseHint, isOpenHint, settledIndexOf, withSettledIndex } from '../../../../src/ui/core/stores/diagnoseHint.ts';
 import type { Frame } from '../../../../src/view/index.ts';
-import { callOf, changesOf, cutBetween, cutLinks, flightOf, frameOf, memberOf, quietFrame } from '../../../view/buildFrame.ts';
+import { callOf, changesOf, cutBetween, flightOf, frameOf, memberOf, quietFrame } from '../../../view/buildFrame.ts';
 
 /** A request, by default a put, that got no response from these members within 5 s. */
 function timeout(frame: Frame, endpoints: readonly string[], more: Partial<Extract<Hint, { code: 'deadline' }>> = {}): Hint {
@@ -12,94 +12,18 @@ function timeout(frame: Frame, endpoints: readonly string[], more: Partial<Extra
 }
 
 const format = (hint: Hint) => formatHint(ENGLISH, hint);
-const WRITE = ' The outcome of the write was unknown at that point.';
 
-it('names a cut link to the leader, although all members are connected indirectly', async () => {
-  const frame = quietFrame(3, 3, { cut: cutBetween([2], [3]) });
-  expect(format(timeout(frame, ['n2:2379']))).toBe(
-    `n2 could not reach the leader, n3. To recover from this, heal that link, or connect to n1.${WRITE}`,
-  );
-  expect(formatHint(await loadMessages('zh'), timeout(frame, ['n2:2379']))).toMatch(
-    /^当时 n2 连不上 Leader n3，可以修复这条链路，或改连 n1。/,
-  );
-  // localhost is resolved to its member.
-  expect(format(timeout(frame, [':2379']))).toMatch(/^n2 could not reach the leader, n3/);
-  // A read gets a suggestion that would succeed, unless it already used that.
-  expect(format(timeout(frame, ['n2:2379'], { request: 'range' }))).toMatch(
-    /or connect to n1\. A linearizable read waits .*--consistency=s/,
-  );
-  expect(format(timeout(frame, ['n2:2379'], { request: 'range', isOwnStore: true }))).not.toContain('consistency');
-});
-
-it('counts a link cut in one direction, and never suggests the member that was just tried', () => {
-  const cannotReceive = quietFrame(3, 3, { cut: cutLinks([3, 2]) });
-  expect(format(timeout(cannotReceive, ['n2:2379']))).toMatch(
-    /^n2 received no messages from the leader, n3\. To recover from this, heal that link, or connect to n1\./,
-  );
-  const cannotSend = quietFrame(3, 3, { cut: cutLinks([2, 3]) });
-  expect(format(timeout(cannotSend, ['n2:2379', 'n1:2379']))).toMatch(
-    /^n2 could not reach the leader, n3\. .* heal that link, or connect to n3\./,
-  );
-});
-
-it('without a quorum, names the members to start, the links to heal and the majority side', () => {
-  const members = quietFrame(5, 1).members.map((member) =>
-    member.ordinal > 3 ? { ...member, health: 'stopped' as const } : member,
-  );
-  expect(format(timeout(frameOf(members, { cut: cutBetween([1], [3]) }), ['n1:2379']))).toBe(
-    `n1 reached 2 of 5 voters, including itself; quorum is 3. To recover from this, start n4 or n5, or heal the link to n3, or connect to n2.${WRITE}`,
-  );
-  // A stale leader behind a wall, while the others have elected a new one.
-  const split = quietFrame(3, 1).members.map((member) =>
-    member.ordinal === 2 ? { ...member, role: 'leader' as const, term: 2 } : member,
-  );
-  expect(format(timeout(frameOf(split, { cut: cutBetween([1], [2, 3]) }), ['n1:2379']))).toMatch(
-    /^n1 reached 1 of 3 voters.* quorum is 2\. .* heal the link to n2 or n3, or connect to n3\./,
-  );
-});
-
-it('does not count a learner as a voter', () => {
-  const learner = memberOf(4, '1', 1, { isVoter: false, isLearner: true });
-  const members = quietFrame(3, 1).members.map((member) =>
-    member.ordinal > 1 ? { ...member, health: 'stopped' as const } : member,
-  );
-  const frame = frameOf([...members, learner], { config: quietFrame(3, 1).config });
-  expect(format(timeout(frame, ['n1:2379']))).toMatch(/^n1 reached 1 of 3 voters.* start n2 or n3\. The outcome/);
-});
-
-it('explains a member that is stopped, was removed or never existed', async () => {
-  const [first, ...others] = quietFrame(3, 2).members;
-  const stopped = frameOf([{ ...memberOf(1, '1', 1), ...first, health: 'stopped' }, ...others]);
-  expect(format(timeout(stopped, ['n1:2379']))).toBe('n1 was not running. To recover from this, start it, or connect to n3.');
-  const removed = frameOf([{ ...memberOf(1, '1', 1), ...first, health: 'stopped', isVoter: false }, ...others]);
-  expect(format(timeout(removed, ['n1:2379']))).toBe('n1 had been removed from the cluster. To recover from this, connect to n3.');
-  expect(formatHint(await loadMessages('zh'), timeout(removed, ['n1:2379']))).toBe('当时 n1 已从集群中移除，可以改连 n3。');
+it('explains an address at which no member listens', () => {
   expect(format(timeout(quietFrame(2, 1), ['10.0.0.7:2379']))).toBe(
     'No member listens on 10.0.0.7:2379. The endpoints are n1:2379, n2:2379.',
   );
   expect(format(timeout(quietFrame(2, 1), ['https://n1:2379']))).toBe('The members do not use TLS: use http://n1:2379');
 });
 
-it('explains a fault that is over, a missing leader and a very short timeout', () => {
-  expect(format(timeout(quietFrame(3, 1), ['n2:2379']))).toMatch(/^By then, n2 had a leader and a quorum again\. Retry\./);
-  expect(format(timeout(quietFrame(3, 0), ['n2:2379']))).toMatch(
-    /^No leader could commit at that point, but n2 could reach a quorum/,
-  );
-  expect(format(timeout(quietFrame(3, 1), ['n2:2379'], { timeout: 1_000 }))).toMatch(
-    /0\.001 s is too short: try --command-timeout=5s/,
-  );
-});
-
-it('explains errors for a lost leader or quorum in the same way, and a premature membership change', async () => {
+it('explains a premature membership change', async () => {
   const frame = quietFrame(3, 3, { cut: cutBetween([2], [3]) });
   const diagnose = (hint: Hint) => diagnoseHint(frame, hint, undefined);
   const endpoints = ['n2:2379'];
-  expect(format(diagnose({ code: 'refused', error: 'timeout', endpoints }))).toMatch(
-    /^n2 could not reach the leader, n3.* unknown at that point/,
-  );
-  expect(format(diagnose({ code: 'watchWithoutLeader', endpoints }))).toBe(
-    'n2 could not reach the leader, n3. To recover from this, heal that link, or connect to n1.',
-  );
   const early = { code: 'unhealthy', request: 'memberAdd', endpoints } as const;
   expect(format(early)).toMatch(/connected for 5 s\. Retry 5 s .* after/);
   expect(format(diagnose(early))).toMatch(/connected for 5 s\. The link to n3 was cut\.$/);
@@ -158,7 +82,7 @@ it('a member that crashed during a write may have persisted it, unlike one that 
     const frame = frameOf([stopped, ...others], { calls: [{ ...callOf(1), index, term: index > 0 ? 1 : 0 }] });
     return format(diagnoseHint(frame, { code: 'deadline', request: 'put', endpoints: ['n1:2379'], timeout: 1 }, undefined, 1));
   };
-  expect(hintText(0)).toBe('n1 was not running. To recover from this, start it, or connect to n3.');
+  expect(hintText(0)).toBe('n1 was not running. To recover from this, start n1, or connect to n3.');
   expect(hintText(4)).toMatch(/The outcome of the write was unknown at that point\.$/);
 });
 
@@ -182,28 +106,4 @@ it('a forwarded write is lost only once its message is lost or dropped', () => {
   expect(hintText('forwarded')).toMatch(/The outcome of the write was unknown at that point\.$/);
   expect(hintText('lost')).toMatch(/The write is lost and will never commit\.$/);
   expect(hintText('dropped')).toMatch(/The write is lost and will never commit\.$/);
-});
-
-it('after a partition, suggests healing the partition rather than one of its links', async () => {
-  const wallBetween = (a: readonly number[], b: readonly number[]) => ({
-    cut: cutBetween(a, b),
-    walls: [
-      { id: 1, line: { x1: 0, y1: 0, x2: 1, y2: 1 }, links: a.flatMap((one) => b.map((other) => [one, other] as const)), since: 0 },
-    ],
-  });
-  const apart = quietFrame(5, 3, wallBetween([1, 2], [3, 4, 5]));
-  expect(format(timeout(apart, ['n2:2379']))).toBe(
-    `n2 could not reach the leader, n3. To recover from this, heal the partition, or connect to n4.${WRITE}`,
-  );
-  expect(formatHint(await loadMessages('zh'), timeout(apart, ['n2:2379']))).toMatch(
-    /^当时 n2 连不上 Leader n3，可以修复分区，或改连 n4。/,
-  );
-  // Its leader has no quorum because of the partition.
-  const led = quietFrame(5, 1, wallBetween([1, 2], [3, 4, 5]));
-  expect(format(timeout(led, ['n1:2379']))).toMatch(
-    /^n1 reached 2 of 5 voters.* quorum is 3\. To recover from this, heal the partition/,
-  );
-  // With two members stopped as well, healing alone does not restore a quorum of three.
-  const members = led.members.map((member) => (member.ordinal > 2 ? { ...member, health: 'stopped' as const } : member));
-  expect(format(timeout(frameOf(members, wallBetween([1, 2], [3, 4, 5])), ['n1:2379']))).toMatch(/, start n3 or n4 or n5/);
 });

@@ -1,0 +1,92 @@
+/** Adds facts from the frame to a hint: why a request failed, the outcome of a write, who leads, whether a key exists now. */
+import {
+  type CallFrame,
+  diagnoseRequest,
+  type Frame,
+  finalFateOf,
+  isPresent,
+  type MemberFrame,
+  nextSpaceRecoveryStep,
+  unreachableVoters,
+  writeOutcomeOf,
+} from '../../view/index.ts';
+import { endpointOf, memberAt } from './endpointAddress.ts';
+import type { Failure, Hint } from './hints.ts';
+
+/** The model answers for reads and writes. These requests can fail for reasons of their own, so they get no advice. */
+const UNMODELLED_REQUESTS = /^(?:member(?!List)|moveLeader)/;
+
+/** @param own the address that localhost resolves to @param client the client that sent the request */
+export function diagnoseHint(frame: Frame, hint: Hint, own: string | undefined, client = 0): Hint {
+  const names = frame.members.map(({ name }) => name);
+  const endpoints = ('endpoints' in hint && hint.endpoints) || [];
+  const tried = endpoints.flatMap((endpoint) => frame.members[memberAt(endpoint, names, own) - 1] ?? []);
+  const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch');
+  const failure = (request: string, asked: CallFrame | undefined): Failure => {
+    // A request of an isolated client may never have been sent, so the latest one in the frame need not be the one that failed.
+    if (frame.faults.isolatedClients.includes(client))
+      return endpoints.length > 0 ? { unreached: { type: 'isolatedClient', client } } : {};
+    if (endpoints.length === 0 || tried.length > 0)
+      return { ...diagnosisOf(frame, request, tried, asked), ...outcomeOf(frame, asked) };
+    const members = frame.members.filter(isPresent).map(({ name }) => endpointOf(name));
+    return { unreached: { type: 'unknownAddress', address: endpoints.join(','), members } };
+  };
+  switch (hint.code) {
+    case 'deadline':
+      return { ...hint, ...failure(hint.request, call) };
+    case 'watchWithoutLeader':
+      return { ...hint, ...failure('range', undefined) };
+    case 'refused': {
+      const size = call === undefined ? 0 : call.key.length + call.value.length;
+      const room = hint.error === 'noSpace' ? nextSpaceRecoveryStep(frame, size) : undefined;
+      return { ...hint, ...failure(call?.kind === 'get' ? 'range' : 'put', call), ...(room !== undefined && { room }) };
+    }
+    case 'unhealthy':
+      return tried[0] === undefined ? hint : { ...hint, apart: unreachableVoters(frame, tried[0]) };
+    case 'notLeader': {
+      const leader = frame.members[(tried[0]?.leader ?? 0) - 1];
+      return leader?.health === 'up' && leader.role === 'leader' ? { ...hint, leader: leader.name } : hint;
+    }
+    case 'nothingFound':
+      return hint.range.is === 'key' && hint.revision > 0 ? { ...hint, isThereNow: keyExists(frame, hint.range.key) } : hint;
+    default:
+      return hint;
+  }
+}
+
+/** Diagnoses the member of the latest attempt, or else the first endpoint. */
+function diagnosisOf(frame: Frame, request: string, tried: readonly MemberFrame[], call: CallFrame | undefined): Failure {
+  const member = tried.find(({ ordinal }) => ordinal === call?.member) ?? tried[0];
+  if (member === undefined) return {};
+  const diagnosis = diagnoseRequest(frame, member, request === 'range' ? 'read' : 'write', { call, tried });
+  return { diagnosis: UNMODELLED_REQUESTS.test(request) ? { ...diagnosis, advice: [], claims: [] } : diagnosis };
+}
+
+function outcomeOf(frame: Frame, call: CallFrame | undefined): Failure {
+  if (call === undefined) return {};
+  const outcome = writeOutcomeOf(frame, call);
+  return outcome === 'open' ? { outcome, open: { call: call.id } } : { outcome };
+}
+
+/** A hint about a write whose outcome was unknown when the hint was printed. */
+export type OpenHint = Extract<Hint, { readonly code: 'deadline' | 'refused' }> & Required<Pick<Failure, 'open'>>;
+
+export function isOpenHint(hint: Hint): hint is OpenHint {
+  return (hint.code === 'deadline' || hint.code === 'refused') && hint.open !== undefined;
+}
+
+/** The write's log index if it has committed since, 0 if it was lost, undefined if it is still unknown. */
+export function settledIndexOf(frame: Frame, { open }: OpenHint): number | undefined {
+  const entry = frame.entryOfCall.get(open.call);
+  const end = entry === undefined ? undefined : finalFateOf(frame, entry.term, entry.index);
+  return end === 'committed' ? entry?.index : end === 'lost' ? 0 : undefined;
+}
+
+export function withSettledIndex(hint: OpenHint, settledIndex: number | undefined): Hint {
+  return { ...hint, open: { ...hint.open, became: settledIndex } };
+}
+
+function keyExists({ changes, initialStore }: Frame, key: string): boolean {
+  const last = changes.get(key)?.at(-1);
+  return last === undefined ? initialStore.values.has(key) : last.value !== undefined;
+}

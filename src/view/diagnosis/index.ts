@@ -1,0 +1,5 @@
+/** Public API of the diagnosis of requests. */
+export { servingMember } from './advice.ts';
+export { diagnoseRequest } from './diagnoseRequest.ts';
+export { unreachableVoters } from './obstacles.ts';
+export type * from './types.ts';

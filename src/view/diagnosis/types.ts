@@ -1,0 +1,47 @@
+/** The diagnosis of a request that gets no response, for the quorum card and the console's hints. Members are identified by name. */
+import type { Claiming } from '../availability/claim.ts';
+import type { ActionDescription } from '../frame/faultTypes.ts';
+import type { RequestState } from '../frame/requestState.ts';
+
+export interface Diagnosis extends Claiming {
+  /** The member that was asked. */
+  readonly member: string;
+  /** Where the request is, as recorded; undefined if that is unknown, or says no more than `obstacle`. */
+  readonly request: RequestState | undefined;
+  readonly obstacle: Obstacle | undefined;
+  /** Alternatives, each with its claim in `claims`. Empty if the model is certain of none. */
+  readonly advice: readonly Advice[];
+  /** The active faults; empty if the obstacle and the advice explain enough, or if the member serves requests in spite of them. */
+  readonly faults: readonly ActionDescription[];
+}
+
+/** A fact that keeps the member from serving requests. */
+export type Obstacle =
+  | { readonly type: 'removed' | 'learner' | 'stopped' | 'paused' }
+  /** It is blocked in fsync, or the leader or the voters that it needs are. */
+  | { readonly type: 'fsync'; readonly blocked: readonly string[] }
+  /** The leader can commit, but the link to it is cut (`to`), or only the one from it (`from`). */
+  | { readonly type: 'link'; readonly leader: string; readonly lost: 'to' | 'from' }
+  /** It reaches too few of the voters of its own configuration. */
+  | {
+      readonly type: 'quorum';
+      /** During joint consensus: the half that the numbers are of. */
+      readonly half: 'old' | 'new' | undefined;
+      readonly reached: number;
+      readonly includesItself: boolean;
+      readonly voters: number;
+      readonly needed: number;
+      /** Its messages arrive at a quorum; only the responses are lost. */
+      readonly isHeard: boolean;
+    };
+
+/** End all of these faults, then send the request again: to `ask`, or else to the same member. */
+export interface Advice {
+  readonly repairs: readonly ActionDescription[];
+  readonly ask: string | undefined;
+  /** The first attempt succeeds, because no election has to come first. */
+  readonly isAtOnce: boolean;
+}
+
+/** The voters that a member cannot reach, because they are not running or a link is cut. */
+export type UnreachableVoters = Readonly<Record<'stopped' | 'cut', readonly string[]>>;

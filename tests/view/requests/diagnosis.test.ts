@@ -1,0 +1,205 @@
+/** What the hint, the headline and the quorum card say about a request that gets no response, in real runs. */
+import { beforeAll, expect, it } from 'vitest';
+import { controlContextOf } from '../../../src/cli/serve/controlContext.ts';
+import { diagnoseHint, type Hint } from '../../../src/console/index.ts';
+import { rangeRequest } from '../../../src/console/program/defaultRequests.ts';
+import { ENGLISH, formatHint, loadMessages, type Messages } from '../../../src/i18n/index.ts';
+import { readFaultCommand } from '../../../src/runs/index.ts';
+import {
+  type Action,
+  actInline,
+  createInlineRun,
+  freshScenario,
+  leaderInline,
+  type Scenario,
+  SECOND,
+} from '../../../src/sim/index.ts';
+import { claimsOf } from '../../../src/view/index.ts';
+import { askAt, observe, putAt } from '../observedRun.ts';
+import { pageSentences } from '../pageSentences.tsx';
+
+let chinese: Messages;
+beforeAll(async () => {
+  chinese = await loadMessages('zh');
+});
+
+/** A cluster at 3 s. Of three members, n3 leads. */
+function cluster(members = 3, more: Partial<Scenario> = {}) {
+  const run = createInlineRun({ ...freshScenario(members, 1), boot: 'etcd', ...more });
+  const advance = observe(run);
+  let { frame } = advance(3 * SECOND);
+  let calls = 0;
+  const wait = (seconds: number) => {
+    ({ frame } = advance(run.kernel.now + Math.round(seconds * SECOND)));
+  };
+  const act = (action: Action) => {
+    actInline(run, action);
+    wait(0.001);
+  };
+  const hintOf = (hint: Hint, messages = ENGLISH) => formatHint(messages, diagnoseHint(frame, hint, 'n2:2379', 1));
+  const deadline = (member: number, request = 'put', more = {}): Hint => ({
+    code: 'deadline',
+    request,
+    endpoints: [`n${member}:2379`],
+    timeout: 5 * SECOND,
+    ...more,
+  });
+  const put = (member: number) => act(putAt(member, ++calls, 'a', `${calls}`));
+  return {
+    run,
+    wait,
+    put,
+    hintOf,
+    deadline,
+    frame: () => frame,
+    ask: (member: number, request: Parameters<typeof askAt>[2]) => act(askAt(member, ++calls, request)),
+    page: () =>
+      pageSentences(frame, ['statement', 'needed'])
+        .map(([, sentence]) => sentence)
+        .join(' '),
+    fault(...lines: string[]) {
+      for (const line of lines) {
+        const { faults, output } = readFaultCommand(line, { ...controlContextOf(run), freeWall: 1 }, 'en');
+        expect(faults, output).not.toEqual([]);
+        faults.forEach(act);
+      }
+    },
+    /** The hint of a put that times out. */
+    failedPut(member: number) {
+      put(member);
+      wait(5);
+      return hintOf(deadline(member));
+    },
+  };
+}
+
+it('a put at the old leader of a partition was appended there, and had no quorum', () => {
+  const { fault, failedPut, hintOf, deadline, frame } = cluster();
+  fault('split 1,2 | 3');
+  expect(failedPut(3)).toMatch(
+    /^n3 was the leader and appended the write, but no quorum acknowledged it\. n3 reached 1 of 3 voters, including itself; quorum is 2\. To recover from this, heal the partition, or connect to n\d\. The write is lost and will never commit\.$/,
+  );
+  expect(hintOf(deadline(3), chinese)).toMatch(
+    /^n3 当时是 Leader，已把写入追加到日志，但没有得到多数派确认。.*可以修复分区，或改连 n\d。/,
+  );
+  expect(claimsOf(frame())).toContainEqual(
+    expect.objectContaining({ member: 3, repairs: [expect.objectContaining({ type: 'heal' })] }),
+  );
+});
+
+it('a later put there waited for a leader, which it could not reach', () => {
+  const { fault, wait, failedPut } = cluster();
+  fault('split 1,2 | 3');
+  wait(3);
+  expect(failedPut(3)).toMatch(/^n3 knew no leader, so the request waited there\. n3 could not reach the leader, n\d\..* is lost/);
+});
+
+it('a put that was forwarded to a paused leader is not sent to the next one', () => {
+  const { fault, put, wait, page, hintOf, deadline } = cluster();
+  fault('pause 3');
+  put(1);
+  wait(2.5);
+  expect(page()).toContain('n1 forwarded the request to n3, which is paused. n1 does not send it again.');
+  expect(page()).not.toContain('forwards');
+  wait(2.5);
+  expect(hintOf(deadline(1))).toMatch(/^n1 forwarded the request to n3, which was paused\..* Retry\. The outcome .* unknown/);
+});
+
+it('a read whose ReadIndex is done waits for an entry', () => {
+  const { fault, put, ask, wait, page, hintOf, deadline } = cluster();
+  fault('drop MsgApp 3>1');
+  put(2);
+  wait(1);
+  ask(1, rangeRequest('a', ''));
+  wait(1);
+  expect(page()).toMatch(/ReadIndex is done\. The read waits for n1 to apply entry \d+/);
+  expect(page()).not.toMatch(/waits for ReadIndex|catching up/);
+  wait(4);
+  expect(hintOf(deadline(1, 'range'))).toMatch(/^ReadIndex was done\..*MsgApp.* connect to n2\. .*--consistency=s/);
+  expect(hintOf(deadline(1, 'range', { isOwnStore: true }))).not.toContain('consistency');
+});
+
+it.each([
+  ['slow 1>3 6s', /6000 ms latency on n1 → n3/],
+  ['slow all 1500ms', /1500 ms latency on all links/],
+  ['loss all 70%', /70/],
+])('under “%s” it names the fault and advises no retry', (line, named) => {
+  const { fault, wait, hintOf, deadline } = cluster();
+  fault(line);
+  wait(5);
+  expect(hintOf(deadline(1))).toMatch(named);
+  expect(hintOf(deadline(1))).not.toContain('Retry');
+});
+
+it('advises no retry while the snapshots that the quorum needs are dropped', () => {
+  const { fault, put, wait, failedPut } = cluster(3, { snapshotCount: 5, catchUpEntries: 1 });
+  fault('stop 2');
+  for (let i = 0; i < 20; i++) put(3);
+  wait(1);
+  fault('drop MsgSnap 3>2', 'start 2', 'stop 1');
+  const hint = failedPut(3);
+  expect(hint).toContain('MsgSnap');
+  expect(hint).not.toContain('Retry');
+});
+
+it('names a link that is cut in one direction or both, also for localhost and for a watch', () => {
+  const oneWay = cluster();
+  oneWay.fault('cut 3>2');
+  expect(oneWay.hintOf(oneWay.deadline(2))).toMatch(/^n2 received no messages from the leader, n3\. .*connect to n1\./);
+  const { fault, hintOf } = cluster();
+  fault('cut 2-3');
+  expect(hintOf({ code: 'watchWithoutLeader', endpoints: [':2379'] })).toBe(
+    'n2 could not reach the leader, n3. To recover from this, heal the link n2–n3, or connect to n1.',
+  );
+});
+
+it('advises healing several cut links together', () => {
+  const { fault, failedPut } = cluster();
+  fault('cut 1-3', 'cut 2-3');
+  expect(failedPut(3)).toContain('To recover from this, heal the cut links, or connect to');
+});
+
+it('advises starting only members that can start, and all that are needed', () => {
+  const { fault, wait, failedPut, hintOf, deadline } = cluster();
+  fault('stop 1', 'stop 2');
+  expect(failedPut(3)).toContain('To recover from this, start n1 or n2.');
+  fault('wipe 2', 'start 2');
+  wait(1);
+  expect(failedPut(3)).toContain('To recover from this, start n1.');
+  fault('stop 3');
+  expect(hintOf(deadline(3))).toMatch(/^n3 was not running\. To recover from this, start n1 and start n3\./);
+});
+
+it('a learner refuses a put, and is not counted as a voter', () => {
+  const { ask, fault, wait, put, hintOf } = cluster();
+  wait(5);
+  ask(3, { type: 'memberAdd', peerUrls: ['http://n4:2380'], isLearner: true });
+  wait(1);
+  fault('start 4');
+  wait(2);
+  fault('stop 1', 'stop 2');
+  put(4);
+  wait(0.01);
+  expect(hintOf({ code: 'refused', error: 'learnerNotSupported', endpoints: ['n4:2379'] })).toBe(
+    'n4 was a learner, which refuses writes and linearizable reads. To recover from this, start n1 or n2 and connect to n3.',
+  );
+});
+
+it('joint consensus needs both majorities', () => {
+  const { run, ask, fault, wait, frame, failedPut } = cluster();
+  wait(5);
+  const [{ id } = { id: '' as never }] = run.kernel.members;
+  ask(leaderInline(run), { type: 'memberReplace', id, peerUrls: ['http://n4:2380'] });
+  for (let ms = 0; ms < 100 && frame().config.votersOutgoing.length === 0; ms++) wait(0.001);
+  fault('stop 2');
+  const hint = failedPut(3);
+  expect(hint).toContain('n3 reached 1 of the 3 new voters, including itself; joint consensus needs a majority of both');
+  expect(hint).not.toMatch(/heal|link/);
+});
+
+it('advises a retry when the fault is over, and a longer timeout when it was too short', () => {
+  const { hintOf, deadline } = cluster();
+  expect(hintOf(deadline(2))).toContain('By then, n2 had a leader and a quorum again. Retry.');
+  expect(hintOf(deadline(2, 'moveLeader'))).toBe('n2 did not respond within 5 s.');
+  expect(hintOf(deadline(2, 'put', { timeout: 1_000 }))).toContain('0.001 s is too short: try --command-timeout=5s');
+});
