@@ -10,18 +10,14 @@ import {
   memberRaftStateOf,
 } from '../../sim/index.ts';
 import { type Model, modelOf } from '../availability/index.ts';
-import { createRecording } from '../fold/traceRecording.ts';
-import { createFrameBuilder, project } from '../frameBuilder.ts';
-import { restoreRecording } from '../restoreRecording.ts';
-import { createTimelineBuilder } from '../timelineBuilder.ts';
-import type { ViewCheckpoint } from '../viewCheckpoint.ts';
+import type { Frame } from '../frame/frame.ts';
 import type { QuorumCount, Reason } from './reasons.ts';
 
 /** A run's past. */
 export interface WhySource {
   readonly history: History;
-  /** The run and its folded view just before `time`, for reading only. */
-  stateAt(time: number): { readonly run: InlineRun; readonly view: ViewCheckpoint };
+  /** The run and its frame just before `time`, for reading only. */
+  stateAt(time: number): { readonly run: InlineRun; readonly frame: Frame };
 }
 
 /** The context of every explanation. It covers the events before `time`. */
@@ -46,13 +42,10 @@ export interface Status {
 }
 
 export function clusterStateAt(source: WhySource, time: number): ClusterState {
-  const { run, view } = source.stateAt(time);
-  const { scenario, journal, done } = run.kernel;
+  const { run, frame } = source.stateAt(time);
   const isPaused = (member: number) => run.kernel.members[member - 1]?.isPaused === true;
   const members = new Map([...run.hosts].map(([member, host]) => [member, memberRaftStateOf(host, isPaused(member))]));
-  const frames = createFrameBuilder(createRecording(scenario.members, scenario), []);
-  restoreRecording(frames, createTimelineBuilder(scenario.members), view, journal.slice(0, done), time);
-  return { time, run, members, model: modelOf(project(frames, Math.max(0, time - 1))) };
+  return { time, run, members, model: modelOf(frame) };
 }
 
 /** Compares the voters among `members` with the configuration's majority, or with both of a joint one. */

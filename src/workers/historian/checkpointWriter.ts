@@ -23,13 +23,13 @@ import {
   cloneViewCheckpoint,
   createViewCheckpoint,
   createViewCheckpointContext,
+  type FoldedHistory,
   updateViewCheckpoint,
   type ViewCheckpoint,
-  type WhySource,
 } from '../../view/index.ts';
 import { type Checkpoint, type PagePart, readCheckpoint, writeCheckpoint } from '../shared/checkpoint.ts';
 
-export interface CheckpointWriter extends WhySource {
+export interface CheckpointWriter extends FoldedHistory {
   /** Copies of the page state, one for each of the history's own checkpoints. */
   readonly copies: Map<SimTime, PageState>;
   /**

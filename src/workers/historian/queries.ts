@@ -24,6 +24,7 @@ import {
 } from '../../sim/index.ts';
 import {
   entryReport,
+  type FoldedHistory,
   type LineFilter,
   type MessageDetails,
   messageDetails,
@@ -36,7 +37,6 @@ import {
   passesFilter,
   requestReport,
   type WhyAnswer,
-  type WhySource,
   type WhySubject,
 } from '../../view/index.ts';
 import { locksOf, watchEventsOf } from './coordinationQueries.ts';
@@ -58,7 +58,7 @@ export interface QueryContext {
   /** Covers the queried time. In a run that resumed from a checkpoint, it may not reach back to time 0 yet. */
   readonly history: History;
   readonly digests: DigestTracker;
-  readonly stateAt: WhySource['stateAt'];
+  readonly stateAt: FoldedHistory['stateAt'];
   /** Resolves when `history` reaches back to time 0. A query that reads anything before its own time awaits this first. */
   whenBackfilled(): Promise<void>;
   /** The same run replayed with --log-level debug. Needs a backfilled history. */
@@ -193,8 +193,8 @@ const QUERIES = {
   },
   /** The answer to a question about the run; undefined if its subject does not exist yet. The code is lazy-loaded. */
   async why({ history, stateAt, whenBackfilled }, time, subject: WhySubject, wholeChain: boolean): Promise<WhyAnswer | undefined> {
-    const [{ answerWhy }] = await Promise.all([import('./whyChunk.ts'), whenBackfilled()]);
-    return answerWhy({ history, stateAt }, time, subject, wholeChain);
+    const [{ answerWhy, whySourceOf }] = await Promise.all([import('./whyChunk.ts'), whenBackfilled()]);
+    return answerWhy(whySourceOf({ history, stateAt }), time, subject, wholeChain);
   },
 } satisfies Record<string, Query>;
 

@@ -1,2 +1,2 @@
 /** The entry of the explanations' lazy chunk. */
-export { answerWhy } from '../../view/index.ts';
+export { answerWhy, whySourceOf } from '../../view/index.ts';

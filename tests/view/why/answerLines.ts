@@ -1,6 +1,6 @@
 /** Asks a question at the end of a run, and returns the answer as lines of text. */
 import { type History, replayHistory } from '../../../src/sim/index.ts';
-import { answerWhy, type WhySource, type WhySubject } from '../../../src/view/index.ts';
+import { answerWhy, type WhySource, type WhySubject, whySourceOf } from '../../../src/view/index.ts';
 import { createCheckpointWriter } from '../../../src/workers/historian/checkpointWriter.ts';
 import type { Cluster } from '../../sim/support.ts';
 import { TEXTS } from './texts.ts';
@@ -10,7 +10,7 @@ const sources = new WeakMap<object, WhySource>();
 /** The run's past, which grows between questions as the historian's does. */
 export function sourceOf({ run }: Pick<History, 'run'>): WhySource {
   const { scenario, journal, now } = run.kernel;
-  const source = sources.get(run) ?? createCheckpointWriter(scenario);
+  const source = sources.get(run) ?? whySourceOf(createCheckpointWriter(scenario));
   sources.set(run, source);
   replayHistory(source.history, journal.slice(source.history.run.kernel.journal.length), now);
   return source;

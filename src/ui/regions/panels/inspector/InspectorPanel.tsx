@@ -12,10 +12,10 @@ import styles from './InspectorPanel.module.css';
 import { MemberView } from './member/MemberView.tsx';
 import { MessageView } from './message/MessageView.tsx';
 import { LinkView, RevisionView, WallView } from './overview/briefViews.tsx';
+import { HeadlineView } from './overview/HeadlineView.tsx';
 import { Overview } from './overview/Overview.tsx';
 import { useInspectorTexts } from './parts/useInspectorTexts.ts';
 import { RequestView } from './request/RequestView.tsx';
-import { HeadlineView } from './why/HeadlineView.tsx';
 import { WhyBack } from './why/WhyBack.tsx';
 
 export function InspectorPanel() {

@@ -5,7 +5,7 @@ import { useMessages } from '../../../../core/appContext.tsx';
 import { useFrame, useRun } from '../../../../core/hooks.ts';
 import { useExplanation } from '../../../headline/useExplanation.ts';
 import { ViewHeader } from '../parts/parts.tsx';
-import { Why } from './Why.tsx';
+import { Why } from '../why/Why.tsx';
 
 export function HeadlineView() {
   const { headline } = useMessages();
