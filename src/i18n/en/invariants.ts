@@ -42,7 +42,7 @@ export const invariants = {
   },
   undecidedChecks: (count: number, invariant: string) => `${counted(count, 'check')} of ${invariant} undecided`,
   excusedWhy:
-    'Raft assumes that disks keep their contents, and leases that clocks run at the right rate. So this damage is real, but no violation.',
+    'This damage is real, but no violation: Raft assumes that no data is discarded, and leases assume accurate clock rates.',
   marks: { holds: 'Holds', excused: 'Holds, except for excused damage', undecided: 'Holds where it could be decided' },
   groups: { raft: 'Raft (Figure 3 of the paper)', etcd: 'etcd' },
   statements,

@@ -48,8 +48,8 @@ export function noteVote(model: ClusterModel, voter: MemberModel, term: number, 
   for (const wipe of wipesOf(model, voter)) {
     if (forbidsVote(wipe, term, candidate)) wipe.reusedTerms.add(term);
     const forgotten = wipe.log.end - 1;
-    const lead = termAt(wipe.log, forgotten) - termAt(log, last) || forgotten - last;
-    if (wipe.reusedTerms.has(term) || lead > 0) takeEffect(wipe, candidate);
+    const advantage = termAt(wipe.log, forgotten) - termAt(log, last) || forgotten - last;
+    if (wipe.reusedTerms.has(term) || advantage > 0) takeEffect(wipe, candidate);
   }
 }
 

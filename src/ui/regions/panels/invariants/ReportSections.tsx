@@ -52,13 +52,15 @@ export function Exceptions({ excused, invariants }: Pick<InvariantReport, 'excus
             </li>
           );
         })}
+      </ul>
+      {excused.length > 0 && <p className={shared.secondary}>{texts.excusedWhy}</p>}
+      <ul>
         {undecided.map((status) => (
           <li key={status.invariant} className={styles.record}>
             <b>{texts.undecidedChecks(status.undecided, names[status.invariant])}</b>
           </li>
         ))}
       </ul>
-      {excused.length > 0 && <p className={shared.secondary}>{texts.excusedWhy}</p>}
       {undecided.length > 0 && <p className={shared.secondary}>{texts.undecidedWhy}</p>}
     </section>
   );
