@@ -53,7 +53,7 @@ test.each(NETWORK_NAMES)('every setting survives the run format, with the networ
     'heartbeat-interval': '7',
     'election-timeout': '35',
     'snapshot-count': '10',
-    'snapshot-catchup-entries': '0',
+    'snapshot-catchup-entries': '1',
     'quota-backend-bytes': '-1',
     'fsync-time': '0.123',
     network,

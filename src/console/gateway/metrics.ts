@@ -9,9 +9,17 @@ export const METRICS_TYPE: HttpHeader = ['Content-Type', 'text/plain; version=0.
 type Labels = HistogramSample['labels'];
 
 /** Renders samples sorted by name and labels, with HELP and TYPE lines before each metric. */
-export function renderMetrics({ metrics, histograms }: Pick<InspectResponse, 'metrics' | 'histograms'>): string {
+export function renderMetrics({
+  metrics,
+  corrections = {},
+  histograms,
+}: Pick<InspectResponse, 'metrics' | 'corrections' | 'histograms'>): string {
+  const corrected = [
+    ...metrics.filter(({ name }) => !(name in corrections)),
+    ...Object.entries(corrections).flatMap(([name, each]) => each.map((sample) => ({ name, ...sample }))),
+  ];
   const samples = [
-    ...metrics.map(({ name, labels, value }) => ({ name, labels, text: line(name, labels, value) })),
+    ...corrected.map(({ name, labels, value }) => ({ name, labels, text: line(name, labels, value) })),
     ...histograms.map((sample) => ({ name: sample.name, labels: sample.labels, text: histogramLines(sample) })),
   ];
   samples.sort((a, b) => byText(a.name, b.name) || byText(labelText(a.labels), labelText(b.labels)));

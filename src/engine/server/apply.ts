@@ -11,7 +11,7 @@ import { retryLogin } from './calls/logins.ts';
 import { onFirstCommitInTerm, releaseReads } from './calls/reads.ts';
 import { answerWrite, detachPendingWrite, raiseNoSpaceAlarm, refuseWrite } from './calls/writes.ts';
 import { applyConfiguration } from './cluster/applyConfChange.ts';
-import { applyClusterCommand, monitorVersions } from './cluster/attributeAndVersionEntries.ts';
+import { applyClusterCommand, decideClusterVersion } from './cluster/attributeAndVersionEntries.ts';
 import { applyReplacement } from './cluster/replaceMember.ts';
 import { isAuthQuery, withoutReads } from './codec/loggedRequests.ts';
 import { type Command, decodeClusterCommand, decodeCommand } from './codec/requestCodec.ts';
@@ -22,6 +22,7 @@ import { createCounters } from './localState/metricCounters.ts';
 import { logApplied, observeApply } from './logging/applyLog.ts';
 import { isDebugEnabled, writeServerLine } from './logging/logger.ts';
 import { logSlowWrite } from './logging/slowRequestLog.ts';
+import { checkVersions } from './peers/versionCheck.ts';
 import type { Member } from './state/memberState.ts';
 import { fitsQuota } from './state/quota.ts';
 import { isLocalRequestId } from './state/requestId.ts';
@@ -78,7 +79,8 @@ function applyEntry(member: Member, entry: Entry): void {
   if (entry.data === undefined || entry.data === '') {
     onFirstCommitInTerm(member); // a leader's empty entry
     if (member.raft.role === 'StateLeader') promoteLessor(member);
-    monitorVersions(member);
+    checkVersions(member);
+    decideClusterVersion(member);
     return;
   }
   const clusterCommand = decodeClusterCommand(entry.data);

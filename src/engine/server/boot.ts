@@ -119,7 +119,7 @@ function startMember(
     appliedTerm: 0,
     replayTo: raft.log.committed,
     clock: createClock(now, config.boot === 'etcd', wallOffset),
-    links: createLinks(),
+    links: createLinks(now),
     disk: createDisk(config.diskStart + records.length, storage.snapshot.index),
     calls: createCalls(Math.max(0, config.epoch + (now + wallOffset) / 1000)),
     writes: createWrites(),

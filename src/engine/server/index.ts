@@ -15,8 +15,8 @@ export {
   encodeCommand,
   type LoggedRequest,
 } from './codec/requestCodec.ts';
-export { handleInput, takeOutputs } from './memberLoop.ts';
-export type { DiskRecord, MemberInput, MemberOutput, PeerMessage } from './process/inputsAndOutputs.ts';
+export { handleInput, observePeer, takeOutputs } from './memberLoop.ts';
+export type { DiskRecord, MemberInput, MemberOutput, PeerCondition, PeerMessage } from './process/inputsAndOutputs.ts';
 export type { MemberConfig } from './process/memberConfig.ts';
 export { etcdServerRules, type ServerRules } from './process/safetyRules.ts';
 export {

@@ -24,9 +24,11 @@ import { handleInternalOutcomes } from './internalOutcomes.ts';
 import { flushRaftLines, idField, writeServerLine } from './logging/logger.ts';
 import { advanceTicks } from './peers/initialElectionTicks.ts';
 import { onConnected, onDisconnected, onUnreachable, tickPeers } from './peers/peerHealth.ts';
+import { onPeerCondition, tickStreams } from './peers/peerStreams.ts';
 import { electionTimeout, isPeriodDue } from './peers/timeouts.ts';
 import { countReceived } from './peers/trafficMetrics.ts';
-import type { MemberInput, MemberOutput, PeerMessage } from './process/inputsAndOutputs.ts';
+import { tickVersionCheck } from './peers/versionCheck.ts';
+import type { MemberInput, MemberOutput, PeerCondition, PeerMessage } from './process/inputsAndOutputs.ts';
 import { handleCancel, handleRequest, releaseHeldRequests } from './requests.ts';
 import type { Member } from './state/memberState.ts';
 import { tickBackend } from './state/quota.ts';
@@ -50,6 +52,8 @@ export function handleInput(member: Member, input: MemberInput, now: number): re
       tickRaft(member);
       advanceTicks(member);
       tickCluster(member);
+      tickStreams(member);
+      tickVersionCheck(member);
       if (isPeriodDue(member, electionTimeout(member))) tickPeers(member, input.wallClockLeads ?? []);
       tickLeaderTransfers(member);
       tickPromotions(member);
@@ -115,6 +119,24 @@ export function handleInput(member: Member, input: MemberInput, now: number): re
     processReadys(member);
   }
   assertMember(member);
+  return takeOutputs(member);
+}
+
+/**
+ * Notes a change of a peer's process or links. Unlike an input, it affects only the server log and the metrics.
+ *
+ * @param process distinguishes the peer's successive processes
+ * @returns log lines
+ */
+export function observePeer(
+  member: Member,
+  peer: Id64,
+  condition: PeerCondition,
+  process: number,
+  now: number,
+): readonly MemberOutput[] {
+  member.now = now;
+  onPeerCondition(member, peer, condition, process);
   return takeOutputs(member);
 }
 

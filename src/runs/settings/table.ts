@@ -49,7 +49,9 @@ export const CUSTOM_NETWORK = 'custom';
 
 const BOOLEAN = { kind: 'boolean' } as const;
 const COUNT = { kind: 'integer', min: 0, max: Number.MAX_SAFE_INTEGER } as const;
+/** To etcd, 0 means these defaults. */
 const DEFAULT_SNAPSHOT_COUNT = 10_000;
+const DEFAULT_CATCH_UP_ENTRIES = 5_000;
 
 /** In the order of application: the network's zones depend on the members. */
 export const SETTINGS: readonly Setting[] = [
@@ -95,7 +97,6 @@ export const SETTINGS: readonly Setting[] = [
     isEtcdFlag: true,
     domain: COUNT,
     read: ({ snapshotCount }) => snapshotCount,
-    // To etcd, 0 means the default.
     write: (_, value) => ({ snapshotCount: Number(value) || DEFAULT_SNAPSHOT_COUNT }),
   },
   {
@@ -103,7 +104,7 @@ export const SETTINGS: readonly Setting[] = [
     isEtcdFlag: true,
     domain: COUNT,
     read: ({ catchUpEntries }) => catchUpEntries,
-    write: (_, value) => ({ catchUpEntries: Number(value) }),
+    write: (_, value) => ({ catchUpEntries: Number(value) || DEFAULT_CATCH_UP_ENTRIES }),
   },
   {
     flag: 'quota-backend-bytes',

@@ -4,7 +4,7 @@
  */
 import { MAX_MEMBERS, SECOND, type SimTime } from '../run/scenario.ts';
 
-/** etcd's peer transport detects a silent connection after 5 s, and waits as long for the response to a snapshot. */
+/** How long a cut takes to end a connection (docs/compatibility.md), and how long etcd waits for the response to a snapshot. */
 export const PEER_TIMEOUT: SimTime = 5 * SECOND;
 
 /** Position of a directed link in a link table. Both ordinals are 1 … {@link MAX_MEMBERS}. */

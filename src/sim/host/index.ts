@@ -13,6 +13,7 @@ export type {
   HostProbe,
   HostResult,
   InputObserver,
+  PeerChange,
   StoreNote,
   TimedOutput,
 } from './state.ts';

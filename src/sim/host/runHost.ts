@@ -13,6 +13,7 @@ import {
   type MemberInput,
   type MemberOutput,
   memberDigest,
+  observePeer,
   takeOutputs,
 } from '../../engine/server/index.ts';
 import { monotonicTime, wallClockError } from '../environment/machine.ts';
@@ -143,6 +144,11 @@ export function runHost(
       if (!isLocal) {
         handled++;
         const { input } = delivery;
+        if (input.type === 'peerChange') {
+          const now = monotonicTime(clockOf(host), time);
+          handleOutputs(host, effects, observePeer(host.member, input.peer, input.condition, input.incarnation, now), time);
+          continue;
+        }
         if (input.type === 'machines') {
           const before = clockOf(host).wallOffset;
           changeMachines(host, input.machines, time);

@@ -1,7 +1,7 @@
 /** The state of a host, and the types of its inputs and results. */
 import type { Chunks } from '../../base/index.ts';
 import type { MemberId, Raft, TrackerConfig } from '../../engine/raft/index.ts';
-import type { Member, MemberConfig, MemberInput, MemberOutput, PutHeadroom } from '../../engine/server/index.ts';
+import type { Member, MemberConfig, MemberInput, MemberOutput, PeerCondition, PutHeadroom } from '../../engine/server/index.ts';
 import type { Machines } from '../environment/machine.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { Row } from '../run/trace.ts';
@@ -34,13 +34,21 @@ export interface Delivery {
   readonly time: SimTime;
   readonly source: number;
   readonly sequence: number;
-  readonly input: MemberInput | Resumption | MachineChange;
+  readonly input: MemberInput | Resumption | MachineChange | PeerChange;
 }
 
 /** The disk and clock faults have changed. */
 interface MachineChange {
   readonly type: 'machines';
   readonly machines: Machines;
+}
+
+/** A peer's process or links have changed. Only the server log and the metrics follow it, so it leaves no row. */
+export interface PeerChange {
+  readonly type: 'peerChange';
+  readonly peer: MemberId;
+  readonly condition: PeerCondition;
+  readonly incarnation: number;
 }
 
 /** Resumes a paused process. Missed ticks are skipped, and a sync that ended during the pause completes now. */

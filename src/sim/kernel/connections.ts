@@ -1,12 +1,15 @@
 /** Tracks the connections between members, and notifies both ends when one is established or lost. */
 
+import type { PeerCondition } from '../../engine/server/index.ts';
 import { linkIndex, PEER_TIMEOUT } from '../environment/linkTable.ts';
 import { isLinkCut, linkOf } from '../environment/network.ts';
 import type { SimTime } from '../run/scenario.ts';
-import { ADDRESS_SOURCE, type Connection, type Kernel, notifyMember } from './state.ts';
+import type { Connection } from './connectionState.ts';
+import { ADDRESS_SOURCE, type Kernel, type KernelMember, notifyMember } from './state.ts';
 
 /** Recomputes every connection after a process or a link has changed, and queues the notifications. */
 export function settleConnections(kernel: Kernel, time: SimTime): void {
+  sendPeerChanges(kernel, time);
   for (const low of kernel.members) {
     for (const high of kernel.members.slice(low.ordinal)) {
       const index = linkIndex(low.ordinal, high.ordinal);
@@ -38,4 +41,38 @@ export function settleConnections(kernel: Kernel, time: SimTime): void {
       }
     }
   }
+}
+
+/** Tells each running member how its peers now appear on the network, for its server log and metrics. */
+export function sendPeerChanges(kernel: Kernel, time: SimTime): void {
+  for (const member of kernel.members) {
+    for (const peer of kernel.members) if (member.isUp && peer !== member) sendPeerChange(kernel, member, peer, time);
+  }
+}
+
+function sendPeerChange(kernel: Kernel, member: KernelMember, peer: KernelMember, time: SimTime): void {
+  const inbound = linkOf(kernel.network, peer.ordinal, member.ordinal);
+  const outbound = linkOf(kernel.network, member.ordinal, peer.ordinal);
+  const condition = isLinkCut(inbound) || isLinkCut(outbound) ? 'cut' : conditionOf(peer);
+  const change = { type: 'peerChange', peer: peer.id, condition, incarnation: peer.incarnation } as const;
+  const index = linkIndex(peer.ordinal, member.ordinal);
+  const last = kernel.peerChanges[index];
+  const isKnown =
+    last?.change.peer === peer.id && last.change.condition === condition && last.change.incarnation === peer.incarnation;
+  if (isKnown && last.incarnation === member.incarnation) return;
+  const delay = condition === 'up' ? inbound.latency + outbound.latency : inbound.latency;
+  const arrival = Math.max(time + delay, (last?.arrival ?? 0) + 1);
+  kernel.peerChanges[index] = { change, incarnation: member.incarnation, arrival };
+  // It precedes the peer's next notification without taking a sequence number, which would renumber the recorded events.
+  notifyMember(member, {
+    time: arrival,
+    source: ADDRESS_SOURCE + peer.ordinal,
+    sequence: peer.addressSequence - 0.5,
+    input: change,
+  });
+}
+
+function conditionOf({ isUp, isPaused }: KernelMember): PeerCondition {
+  if (!isUp) return 'down';
+  return isPaused ? 'paused' : 'up';
 }

@@ -8,7 +8,7 @@ import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND, type Row } from '../run/trace.ts';
 import { loseUnsavedData } from '../unsafe/crashDamage.ts';
 import { applyClientEffects, setClientIsolated } from './clients.ts';
-import { settleConnections } from './connections.ts';
+import { sendPeerChanges, settleConnections } from './connections.ts';
 import { loseSnapshot } from './lostSnapshots.ts';
 import { applyMachineFault } from './machineFaults.ts';
 import { executeMessageFault, takeFromLink } from './messageFaultActions.ts';
@@ -57,12 +57,14 @@ export function* executeAction(kernel: Kernel, entry: JournalEntry): WorkGenerat
     case 'pause': {
       const member = memberOf(kernel, action.member);
       if (member.isUp) pauseProcess(kernel, member, at);
+      sendPeerChanges(kernel, at);
       return;
     }
     case 'resume': {
       const member = memberOf(kernel, action.member);
       if (!member.isPaused) return;
       resumeProcess(kernel, member, at);
+      sendPeerChanges(kernel, at);
       // It must precede all other input at this instant, including an election timeout that was triggered during the pause.
       notifyMember(member, { time: at, source: 0, sequence: -1, input: { type: 'resume' } });
       return;

@@ -32,9 +32,16 @@ export function releaseRows(kernel: Kernel, bound: SimTime): void {
       endIfBudgetSpent(kernel, time);
     }
     if (notifications === undefined) continue;
-    hashVisibleText(kernel.hash, JSON.stringify(notifications));
+    hashVisibleText(kernel.hash, hashedTextOf(notifications));
     kernel.released.notifications.push(notifications);
   }
+}
+
+/** A notification without the corrections of its metrics. */
+function hashedTextOf(notification: ClientNotification): string {
+  const isInspection =
+    notification.type === 'end' && notification.outcome.type === 'ok' && notification.outcome.response.type === 'inspect';
+  return JSON.stringify(notification, isInspection ? (key, value) => (key === 'corrections' ? undefined : value) : undefined);
 }
 
 /** Whether a released row at position `from` or later matches `stop`. */

@@ -23,6 +23,7 @@ import { MAX_MEMBERS, type Scenario, type SimTime } from '../run/scenario.ts';
 import { createTraceHash, type Row, type TraceHash } from '../run/trace.ts';
 import type { RunningWorkload } from '../run/workload.ts';
 import { type KernelRules, rulesOf } from '../unsafe/brokenRules.ts';
+import type { Connection, SentPeerChange } from './connectionState.ts';
 import { compareOrder, createEventQueue, type EventQueue } from './eventQueue.ts';
 
 /** Display summary of an appended entry, with the call that proposed it. */
@@ -122,15 +123,6 @@ export interface KernelMember {
   addressSequence: number;
 }
 
-/** The transport connection between two members, which are notified when it is established or lost. */
-export interface Connection {
-  readonly isUp: boolean;
-  /** Incremented on every change, which invalidates a pending timeout notification. */
-  readonly version: number;
-  /** When both ends learn of the last change. Notifications never overtake each other. */
-  readonly notifiedAt: SimTime;
-}
-
 export interface KernelClient {
   readonly client: Client;
   inbox: EventQueue<QueuedEvent>;
@@ -180,6 +172,8 @@ export interface Kernel {
   readonly places: Map<MemberId, number>;
   /** Connections between members, as a link table. Each is stored at the link from the lower ordinal to the higher. */
   readonly connections: Connection[];
+  /** A link table: at the link from a peer to the member that observes it. */
+  readonly peerChanges: (SentPeerChange | undefined)[];
   readonly network: Network;
   /** Disk and clock faults; absent until the first one. */
   machines?: Machines;
@@ -250,6 +244,7 @@ export function createKernel(scenario: Scenario, rules: KernelRules = rulesOf(sc
     hasLostData: false,
     places: new Map(cluster.members.map((member, i) => [member.id, i + 1])),
     connections: linkTable(() => ({ isUp: false, version: 0, notifiedAt: 0 })),
+    peerChanges: linkTable(() => undefined),
     members: cluster.members.map((member, i) => createMember(i + 1, member.id, initialRecords[i] ?? [])),
     network: createNetwork(scenario),
     messageFaults: { rules: [], held: new Map(), streams: new Map() },
@@ -276,6 +271,7 @@ export function cloneKernel(kernel: Kernel): Kernel {
     members: kernel.members.map((member) => ({ ...member, inbox: member.inbox.slice(), disk: cloneDisk(member.disk) })),
     places: new Map(kernel.places),
     connections: kernel.connections.slice(),
+    peerChanges: kernel.peerChanges.slice(),
     network: cloneNetwork(kernel.network),
     messageFaults: {
       rules: kernel.messageFaults.rules,

@@ -21,6 +21,8 @@ export interface InspectResponse {
   readonly isLearner: boolean;
   readonly alarms: readonly AlarmMember[];
   readonly metrics: readonly MetricSample[];
+  /** Replace the `metrics` of the same name. They are outside the trace digest, so that released digests stay valid. */
+  readonly corrections?: Readonly<Record<string, readonly Omit<MetricSample, 'name'>[]>>;
   readonly histograms: readonly HistogramSample[];
   readonly commandLine: readonly string[];
   /** Raft's status in etcd's JSON format. */

@@ -4,7 +4,8 @@ import { applyConfChange, type ConfChangeV1, type LogIndex } from '../../raft/in
 import type { ApiErrorCode } from '../api/errors.ts';
 import { idField, memberIdFields, writeServerLine } from '../logging/logger.ts';
 import { logPeerAdded, logPeerRemoved, logPeerUpdated } from '../logging/peerLog.ts';
-import { countInactive } from '../peers/peerHealth.ts';
+import { onDisconnected } from '../peers/peerHealth.ts';
+import { closeStreams } from '../peers/peerStreams.ts';
 import { maxLearners } from '../process/serverFlags.ts';
 import type { LineField } from '../process/serverLogLine.ts';
 import { isReplay } from '../state/isReplaying.ts';
@@ -64,10 +65,9 @@ export function beginStop(member: Member): void {
 /** Disconnects a removed peer, or begins to stop if this member was the one removed. */
 export function disconnectRemovedMember(member: Member, change: ConfChangeV1): void {
   // The peer is notified now and on every reconnect, so it learns of its removal even if it receives no more entries.
-  if (member.links.peers.delete(change.nodeId)) {
-    countInactive(member, change.nodeId);
+  if (onDisconnected(member, change.nodeId))
     member.outputs.push({ type: 'sendPeer', to: change.nodeId, message: { type: 'removed' } });
-  }
+  closeStreams(member, change.nodeId);
   member.disk.sentSnapshots = member.disk.sentSnapshots.filter(({ peer }) => peer !== change.nodeId);
   if (change.nodeId === member.config.id) beginStop(member);
 }

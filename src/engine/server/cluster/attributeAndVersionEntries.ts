@@ -3,18 +3,15 @@ import { formatHex, goDuration } from '../../../base/index.ts';
 import { CLUSTER_VERSION, OLD_STORAGE_VERSION, STORAGE_VERSION } from '../codec/clusterVersions.ts';
 import { type ClusterCommand, encodeClusterCommand } from '../codec/requestCodec.ts';
 import { idField, memberIdFields, writeServerLine } from '../logging/logger.ts';
-import { logUnknownVersion } from '../logging/peerLog.ts';
 import { logReadyToServe } from '../logging/startupLog.ts';
 import { isPeriodDue, requestTimeout, timeoutReason } from '../peers/timeouts.ts';
+import { VERSION_INTERVAL } from '../peers/versionCheck.ts';
 import { isReplay } from '../state/isReplaying.ts';
 import type { Member } from '../state/memberState.ts';
 import { nextRequestId } from '../state/requestId.ts';
 import { internalErrorText } from '../stateMachine/internalErrorText.ts';
 import { publishMember } from '../stateMachine/membership.ts';
 import { emitMembers } from './applyConfChange.ts';
-
-/** etcd: monitorVersionInterval, 4 s, in virtual µs. */
-const VERSION_INTERVAL = 4_000_000;
 
 /** Applies a cluster command. Runs on every member. */
 export function applyClusterCommand(member: Member, command: ClusterCommand): void {
@@ -49,22 +46,14 @@ export function publishAttributes(member: Member): void {
   proposeCluster(member, { type: 'memberAttributes', requestId, id: member.config.id, name, clientUrls });
 }
 
-/** On the leader, checks the peers' versions, periodically and at the start of a term. Logs a warning for unreachable peers. */
-export function monitorVersions(member: Member): void {
-  const { membership, config, links, raft } = member;
-  if (raft.role !== 'StateLeader') return;
-  for (const peer of membership.members) if (peer.id !== config.id && !links.peers.has(peer.id)) logUnknownVersion(member, peer);
-  decideClusterVersion(member);
-}
-
 /** Proposes the initial cluster version, once the leader has committed an entry. */
-function decideClusterVersion(member: Member): void {
+export function decideClusterVersion(member: Member): void {
   if (member.config.boot === 'lean' || member.raft.role !== 'StateLeader' || member.membership.clusterVersion !== '') return;
   writeServerLine(member, 'info', 'setting up initial cluster version using v3 API', [['cluster-version', '3.6']]);
   proposeCluster(member, { type: 'clusterVersion', requestId: nextRequestId(member), version: CLUSTER_VERSION });
 }
 
-/** Retries a timed-out publication, monitors peer versions and retries a delayed storage version update. */
+/** Retries a timed-out publication, decides the cluster version and retries a delayed storage version update. */
 export function tickCluster(member: Member): void {
   const { publication } = member.changes;
   if (publication !== undefined && member.now - publication.proposedAt >= requestTimeout(member)) {
@@ -80,7 +69,7 @@ export function tickCluster(member: Member): void {
     member.writes.waitingProposals = member.writes.waitingProposals.filter(({ requestId }) => requestId !== publication.requestId);
     publishAttributes(member);
   }
-  if (isPeriodDue(member, VERSION_INTERVAL)) monitorVersions(member);
+  if (isPeriodDue(member, VERSION_INTERVAL)) decideClusterVersion(member);
   if (member.changes.storageVersionDue !== undefined && member.now >= member.changes.storageVersionDue) {
     member.changes.storageVersionDue = undefined;
     raiseStorageVersion(member);

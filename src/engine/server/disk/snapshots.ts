@@ -25,6 +25,7 @@ import { addCount } from '../localState/labelledMetrics.ts';
 import { idField, isDebugEnabled, sizeFields, writeServerLine } from '../logging/logger.ts';
 import { logPeerActive, logPeerAdded, logPeerRemoved } from '../logging/peerLog.ts';
 import { logBackendOpened, logRecoveredCluster, logStoreRestored } from '../logging/startupLog.ts';
+import { isActive } from '../peers/peerStreams.ts';
 import { raftMessageSize } from '../peers/trafficMetrics.ts';
 import type { DiskRecord } from '../process/inputsAndOutputs.ts';
 import type { LineField } from '../process/serverLogLine.ts';
@@ -223,7 +224,7 @@ function logRestore(member: Member, before: readonly MemberInfo[]): void {
   for (const peer of member.membership.members) {
     if (peer.id === member.config.id) continue;
     logPeerAdded(member, peer);
-    if (member.links.peers.has(peer.id)) logPeerActive(member, peer.id);
+    if (isActive(member, peer.id)) logPeerActive(member, peer.id);
   }
   log('added peers from new cluster configuration');
 }

@@ -12,7 +12,7 @@ import { advance, appendToStorage, applySnapshot, type Message, type Ready, setH
 import type { PendingDiskWrite } from '../localState/diskState.ts';
 import { observe } from '../localState/labelledMetrics.ts';
 import { writeServerLine } from '../logging/logger.ts';
-import { onPeerSend } from '../peers/peerHealth.ts';
+import { onPeerSend } from '../peers/peerStreams.ts';
 import { checkHeartbeatDelay, countSent } from '../peers/trafficMetrics.ts';
 import type { DiskRecord } from '../process/inputsAndOutputs.ts';
 import type { Member } from '../state/memberState.ts';

@@ -3,9 +3,16 @@ import { formatHex, goDuration, type Id64 } from '../../../base/index.ts';
 import type { MemberInfo } from '../api/index.ts';
 import type { LineField } from '../process/serverLogLine.ts';
 import type { Member } from '../state/memberState.ts';
+import { findMember } from '../stateMachine/membership.ts';
 import { idField, writeServerLine } from './logger.ts';
 
 const STREAMS = ['stream MsgApp v2', 'stream Message'] as const;
+
+/** Why a stream from a peer ended. */
+export type ReadError = 'unexpected EOF' | 'connection timed out';
+
+/** Why an HTTP request to a peer failed. */
+export type RequestError = 'refused' | 'dialTimeout' | 'noResponse';
 
 /** Logs that a peer was added to the transport. */
 export function logPeerAdded(member: Member, peer: MemberInfo): void {
@@ -31,7 +38,7 @@ export function logRemoteAdded(member: Member, peer: MemberInfo): void {
 export function logPeerRemoved(member: Member, id: Id64): void {
   const remote = idField('remote-peer-id', id);
   const idFields = [idField('local-member-id', member.config.id), remote];
-  const isConnected = member.links.peers.has(id);
+  const isConnected = member.links.states.get(id)?.streams === 'open';
   writeServerLine(member, 'info', 'stopping remote peer', [remote]);
   for (const stream of STREAMS) {
     const writer: LineField[] = [['stream-writer-type', stream], remote];
@@ -66,17 +73,25 @@ export function logPeerActive(member: Member, id: Id64): void {
   }
 }
 
-/** Logs that the connection to a peer was lost. */
-export function logPeerInactive(member: Member, id: Id64): void {
-  const error = 'unexpected EOF';
+/** Logs that the streams from a peer have ended. */
+export function logLostReaders(member: Member, id: Id64, cause: ReadError, wasActive: boolean): void {
+  const socket = `${clientAddress(member, member.config.id)}->${serverAddress(member, id)}`;
+  const error = cause === 'unexpected EOF' ? cause : `read tcp ${socket}: read: ${cause}`;
   for (const stream of STREAMS) logLostReader(member, id, stream, error);
-  logInactive(member, id, `failed to read ${formatHex(id)} on stream Message (${error})`);
+  if (wasActive) logInactive(member, id, `failed to read ${formatHex(id)} on stream Message (${error})`);
+}
+
+/** Logs that a write to a peer has timed out, because the socket's buffer is full. */
+export function logWriteTimeout(member: Member, id: Id64): void {
+  const socket = `${serverAddress(member, member.config.id)}->${clientAddress(member, id)}`;
+  logInactive(member, id, `failed to write ${formatHex(id)} on stream Message (write tcp ${socket}: i/o timeout)`);
+  logLostWriters(member, id, ['stream Message']);
 }
 
 /** Logs the first failed send on a lost connection. */
-export function logLostWriters(member: Member, id: Id64): void {
+export function logLostWriters(member: Member, id: Id64, streams: readonly string[] = STREAMS): void {
   const idFields = [idField('local-member-id', member.config.id), idField('remote-peer-id', id)];
-  for (const stream of STREAMS) {
+  for (const stream of streams) {
     writeServerLine(member, 'warn', 'lost TCP streaming connection with remote peer', [
       ['stream-writer-type', stream],
       ...idFields,
@@ -91,39 +106,67 @@ export function logPeerUpdated(member: Member, id: Id64, urls: readonly string[]
 }
 
 /** Logs a failed health probe. @param roundTrip the last smoothed round-trip time, in virtual µs */
-export function logUnhealthyPeer(member: Member, peer: MemberInfo, roundTripper: string, roundTrip: number): void {
+export function logUnhealthyPeer(
+  member: Member,
+  peer: MemberInfo,
+  roundTripper: string,
+  roundTrip: number,
+  error: RequestError,
+): void {
   writeServerLine(member, 'warn', 'prober detected unhealthy status', [
     ['round-tripper-name', roundTripper],
     idField('remote-peer-id', peer.id),
     ['rtt', goDuration(roundTrip)],
-    ['error', connectionRefusedText(peer)],
+    ['error', requestErrorText(peer.peerUrls[0], error)],
   ]);
 }
 
 /** Logs that this member's wall clock is ahead of a peer's. @param drift µs @param roundTrip µs */
-export function logClockDrift(member: Member, peer: MemberInfo, roundTripper: string, drift: number, roundTrip: number): void {
+export function logClockDrift(
+  member: Member,
+  peer: MemberInfo,
+  roundTripper: string,
+  drift: number,
+  roundTrip: number,
+  error: RequestError | undefined,
+): void {
   writeServerLine(member, 'warn', 'prober found high clock drift', [
     ['round-tripper-name', roundTripper],
     idField('remote-peer-id', peer.id),
     ['clock-drift', goDuration(drift)],
     ['rtt', goDuration(roundTrip)],
-    ...(member.links.peers.has(peer.id) ? [] : [['error', connectionRefusedText(peer)] as const]),
+    ...(error === undefined ? [] : [['error', requestErrorText(peer.peerUrls[0], error)] as const]),
   ]);
 }
 
 /** Logs that the leader could not fetch a peer's version. */
-export function logUnknownVersion(member: Member, peer: MemberInfo): void {
+export function logUnknownVersion(member: Member, peer: MemberInfo, cause: RequestError): void {
   const id = idField('remote-member-id', peer.id);
   for (const url of peer.peerUrls) {
     const address = `${url}/version`;
-    const error: LineField = ['error', `Get "${address}": ${connectionRefusedText(peer)}`];
+    const error: LineField = ['error', `Get "${address}": ${requestErrorText(url, cause)}`];
     writeServerLine(member, 'warn', 'failed to reach the peer URL', [['address', address], id, error]);
     writeServerLine(member, 'warn', 'failed to get version', [id, error]);
   }
 }
 
-function connectionRefusedText({ peerUrls }: MemberInfo): string {
-  return `dial tcp ${(peerUrls[0] ?? '').replace(/^https?:\/\//, '')}: connect: connection refused`;
+function requestErrorText(url: string | undefined, error: RequestError): string {
+  if (error === 'noResponse') return 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
+  return `dial tcp ${hostAndPort(url)}: ${error === 'refused' ? 'connect: connection refused' : 'i/o timeout'}`;
+}
+
+function hostAndPort(url = ''): string {
+  return url.replace(/^https?:\/\//, '');
+}
+
+/** Where a member listens for peers. */
+function serverAddress({ membership, config }: Member, id: Id64): string {
+  return hostAndPort((findMember(membership, id) ?? config.cluster.members.find((each) => each.id === id))?.peerUrls[0]);
+}
+
+/** Where a member connects from. Its id stands in for the operating system's choice of a port. */
+function clientAddress(member: Member, id: Id64): string {
+  return serverAddress(member, id).replace(/\d+$/, String(32_768 + Number.parseInt(id.slice(-3), 16)));
 }
 
 function logLostReader(member: Member, id: Id64, stream: string, error: string): void {

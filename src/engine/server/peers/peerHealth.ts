@@ -1,19 +1,16 @@
-/** Tracks peer connections from transport events and probes the peers' health (etcd-io/etcd:server/etcdserver/util.go). */
+/**
+ * Tracks the peer connections that responses depend on, and probes the peers' health (etcd-io/etcd:server/etcdserver/util.go). A cut
+ * ends a connection here much sooner than in etcd (docs/compatibility.md); the log and the metrics follow `peerStreams.ts` instead.
+ */
 import { formatHex, type Id64 } from '../../../base/index.ts';
 import { reportUnreachable } from '../../raft/index.ts';
 import type { MemberInfo } from '../api/index.ts';
 import { addCount, type Labels, observe } from '../localState/labelledMetrics.ts';
 import type { Probe } from '../localState/peerConnections.ts';
-import {
-  logClockDrift,
-  logLostWriters,
-  logPeerActive,
-  logPeerInactive,
-  logRejectedPeer,
-  logUnhealthyPeer,
-} from '../logging/peerLog.ts';
+import { logClockDrift, logRejectedPeer, logUnhealthyPeer, type RequestError } from '../logging/peerLog.ts';
 import type { WallClockLead } from '../process/inputsAndOutputs.ts';
 import type { Member } from '../state/memberState.ts';
+import { peerStateOf } from './peerStreams.ts';
 
 /** Virtual µs between two probes. etcd: proberInterval. */
 const PROBE_INTERVAL = 4_000_000;
@@ -21,6 +18,9 @@ const PROBE_INTERVAL = 4_000_000;
 /** Virtual µs between status reports. etcd: statusMonitoringInterval, or statusErrorInterval at first and after a failure. */
 const STATUS_INTERVAL = 30_000_000;
 const STATUS_ERROR_INTERVAL = 5_000_000;
+
+/** Virtual µs for which Linux retransmits a request over a cut link (tcp_retries2). */
+const RETRANSMISSION_TIMEOUT = 940_000_000;
 
 /** A member warns if its wall clock is further ahead of a peer's. The member that is behind logs nothing. */
 const MAX_CLOCK_DRIFT = 1_000_000;
@@ -39,12 +39,12 @@ export function countConnectedSince(member: Member, members: readonly MemberInfo
   return members.filter(({ id }) => id === member.config.id || isConnectedSince(member, id, since)).length;
 }
 
-/** Handles the loss of a peer connection. */
-export function onDisconnected(member: Member, peer: Id64): void {
-  if (!member.links.peers.delete(peer)) return;
-  member.links.lostWriters.add(peer);
-  countInactive(member, peer);
-  logPeerInactive(member, peer);
+/** Handles the loss of a peer connection. @returns whether there was one */
+export function onDisconnected(member: Member, peer: Id64): boolean {
+  if (!member.links.peers.delete(peer)) return false;
+  addCount(member.meters, 'etcd_network_active_peers', linkLabels(member, peer), -1);
+  addCount(member.meters, 'etcd_network_disconnected_peers_total', linkLabels(member, peer), 1);
+  return true;
 }
 
 /** Handles a new peer connection, and rejects it if the peer was removed. @param roundTrip virtual µs */
@@ -54,21 +54,8 @@ export function onConnected(member: Member, peer: Id64, roundTrip: number): void
     logRejectedPeer(member, peer);
   } else if (!member.links.peers.has(peer)) {
     member.links.peers.set(peer, { since: member.now, roundTrip });
-    member.links.lostWriters.delete(peer);
     addCount(member.meters, 'etcd_network_active_peers', linkLabels(member, peer), 1);
-    logPeerActive(member, peer);
   }
-}
-
-/** Called on a send to a peer. The first send after a disconnect is when etcd notices that its stream writers are broken. */
-export function onPeerSend(member: Member, peer: Id64): void {
-  if (member.links.lostWriters.delete(peer)) logLostWriters(member, peer);
-}
-
-/** Updates the metrics for a lost connection. */
-export function countInactive(member: Member, peer: Id64): void {
-  addCount(member.meters, 'etcd_network_active_peers', linkLabels(member, peer), -1);
-  addCount(member.meters, 'etcd_network_disconnected_peers_total', linkLabels(member, peer), 1);
 }
 
 /** Counts a failed send and reports it to Raft. */
@@ -95,6 +82,7 @@ export function tickPeers(member: Member, leads: readonly WallClockLead[]): void
       nextLook = now + STATUS_ERROR_INTERVAL,
       roundTrip = 0,
       clockDrift,
+      hasConnection = false,
     } = links.probes.get(peer.id) ?? {};
     const connection = links.peers.get(peer.id);
     if (now >= nextProbe) {
@@ -106,20 +94,28 @@ export function tickPeers(member: Member, leads: readonly WallClockLead[]): void
         clockDrift = lead && lead + (connection.roundTrip - roundTrip) / 2;
       }
     }
+    const { condition, since } = peerStateOf(member, peer.id);
+    if (condition === 'up') hasConnection = true;
+    else if (condition === 'down' || (condition === 'cut' && now - since >= RETRANSMISSION_TIMEOUT)) hasConnection = false;
     const isReportDue = now >= nextLook;
     if (isReportDue) nextLook = now + (connection === undefined ? STATUS_ERROR_INTERVAL : STATUS_INTERVAL);
-    const probe: Probe = { nextProbe, nextLook, roundTrip, clockDrift };
+    const probe: Probe = { nextProbe, nextLook, roundTrip, clockDrift, hasConnection };
     if (isReportDue) reportStatus(member, peer, probe);
     links.probes.set(peer.id, probe);
   }
 }
 
 /** Reports a peer's status for both of etcd's transports: one for snapshots and one for other Raft messages. */
-function reportStatus(member: Member, peer: MemberInfo, { roundTrip, clockDrift = 0 }: Probe): void {
+function reportStatus(member: Member, peer: MemberInfo, { roundTrip, clockDrift = 0, hasConnection }: Probe): void {
+  const { condition } = peerStateOf(member, peer.id);
   const to: Labels = [['To', formatHex(peer.id)]];
   for (const roundTripper of ['ROUND_TRIPPER_SNAPSHOT', 'ROUND_TRIPPER_RAFT_MESSAGE'] as const) {
-    if (!member.links.peers.has(peer.id)) logUnhealthyPeer(member, peer, roundTripper, roundTrip);
-    if (clockDrift > MAX_CLOCK_DRIFT) logClockDrift(member, peer, roundTripper, clockDrift, roundTrip);
+    // A probe has no timeout. It waits for a paused peer, and over a cut link if it needs no new connection.
+    let error: RequestError | undefined;
+    if (condition === 'down') error = 'refused';
+    else if (condition === 'cut' && !(hasConnection && roundTripper === 'ROUND_TRIPPER_SNAPSHOT')) error = 'dialTimeout';
+    if (error !== undefined) logUnhealthyPeer(member, peer, roundTripper, roundTrip, error);
+    if (clockDrift > MAX_CLOCK_DRIFT) logClockDrift(member, peer, roundTripper, clockDrift, roundTrip, error);
     observe(member.meters, 'etcd_network_peer_round_trip_time_seconds', roundTrip / 1e6, to);
   }
 }

@@ -23,6 +23,9 @@ export interface WallClockLead {
   readonly lead: number;
 }
 
+/** How a peer appears on the network. A `cut` link, in either direction, hides the state of its process. */
+export type PeerCondition = 'up' | 'paused' | 'down' | 'cut';
+
 export type MemberInput =
   /** One heartbeat interval (100 ms by default) has passed on the member's clock. */
   | { readonly type: 'tick'; readonly wallClockLeads?: readonly WallClockLead[] }

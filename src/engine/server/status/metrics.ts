@@ -9,6 +9,7 @@ import type { HistogramSample, InspectResponse, MetricSample } from '../api/inde
 import { boundsOf, type Histogram, type Labels } from '../localState/labelledMetrics.ts';
 import { commandLineOf } from '../logging/startupLog.ts';
 import { linkLabels } from '../peers/peerHealth.ts';
+import { isActive } from '../peers/peerStreams.ts';
 import { type FeatureGate, isFeatureEnabled } from '../process/serverFlags.ts';
 import type { Member } from '../state/memberState.ts';
 import { bytesInUse, DEFAULT_QUOTA, databaseBytes } from '../state/quota.ts';
@@ -29,6 +30,7 @@ export function inspectionOf(member: Member): InspectResponse {
     isLearner,
     alarms: member.alarms,
     metrics: metricsOf(member),
+    corrections: correctionsOf(member),
     histograms: [...member.meters.histograms.values()].map(sampleOf),
     commandLine: commandLineOf(member.config),
     raftStatus: statusJson(status(member.raft)),
@@ -70,6 +72,23 @@ function metricsOf(member: Member): MetricSample[] {
     one('etcd_server_id', 'server_id', formatHex(config.id)),
     one('etcd_server_version', 'server_version', statusOf(member).version),
   ];
+}
+
+/** etcd reports its streams rather than the connections of `peerHealth.ts`, and the leader of the last Ready that it processed. */
+function correctionsOf(member: Member): NonNullable<InspectResponse['corrections']> {
+  const { knownLeader } = member.clock;
+  const states = [...member.links.states].filter(([, { streams }]) => streams !== 'none');
+  return {
+    etcd_network_active_peers: states.map(([peer]) => ({
+      labels: linkLabels(member, peer),
+      value: isActive(member, peer) ? 1 : 0,
+    })),
+    etcd_network_disconnected_peers_total: states
+      .map(([peer, { disconnects }]) => ({ labels: linkLabels(member, peer), value: disconnects }))
+      .filter(({ value }) => value > 0),
+    etcd_server_has_leader: [{ labels: [], value: knownLeader === ZERO_ID ? 0 : 1 }],
+    etcd_server_is_leader: [{ labels: [], value: knownLeader === member.config.id ? 1 : 0 }],
+  };
 }
 
 function keyCount({ kv }: Member): number {

@@ -77,7 +77,7 @@ test('without CheckQuorum an isolated leader stays, and the headline does not sa
 
 test.each<[Partial<SettingValues>, string]>([
   [{ 'quota-backend-bytes': '1' }, 'result'],
-  [{ 'snapshot-count': '2', 'snapshot-catchup-entries': '0' }, 'compacts'],
+  [{ 'snapshot-count': '2', 'snapshot-catchup-entries': '1' }, 'compacts'],
   [{ 'fsync-time': '50' }, 'requestTime'],
 ])('with %o the example puts differ in %s', (settings, field) => {
   expect(differenceOf(settings)?.in).toBe(field);
