@@ -55,7 +55,9 @@ export function Scrollback({ tab, names, until, label, pendingLinesId }: Scrollb
     setOpened(new Set(opened.has(line) ? [...opened].filter((one) => one !== line) : [...opened, line]));
 
   const isOperatorView = useIsOperatorView();
-  const known = shownLines(tab.session, until).filter((line) => !(isOperatorView && isDiagnosis(line)));
+  const known = shownLines(tab.session, until).filter(
+    (line) => !(isOperatorView && mayDiagnose(line, messages.console.shellReset)),
+  );
   const shown = known.slice(-pages * PAGE);
   const newest = shown.at(-1);
   const inputLines = linesReadByCommands(known);
@@ -234,9 +236,11 @@ function shownLines(session: SessionState, until: number): readonly SessionLine[
 }
 
 /** The hints that say why the cluster failed a request, which etcdctl cannot know. The others are about the command line. */
-const DIAGNOSES: ReadonlySet<Hint['code']> = new Set(['deadline', 'refused', 'unhealthy', 'watchWithoutLeader']);
+const DIAGNOSES: ReadonlySet<Hint['code']> = new Set(['deadline', 'refused', 'unhealthy', 'notLeader', 'watchWithoutLeader']);
 
-function isDiagnosis(line: SessionLine): boolean {
+/** A file or a link has only the texts of its hints, so all of those count. @param notice the one other text of that kind */
+function mayDiagnose(line: SessionLine, notice: string): boolean {
+  if (line.kind === 'said') return line.text !== notice;
   return line.kind === 'hint' && DIAGNOSES.has(line.hint.code);
 }
 
