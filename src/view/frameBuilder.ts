@@ -180,6 +180,7 @@ function refresh(frameBuilder: FrameBuilder): void {
     faults: fold.faults,
     flights: listOf(fold.flights, frame.flights),
     calls: listOf(fold.calls, frame.calls),
+    failedCalls: fold.failedCalls,
     highestCommitIndex: fold.highestCommitIndex,
     committed:
       fold.committed.end === frame.committed.end && fold.newCluster === frame.newCluster

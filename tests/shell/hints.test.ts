@@ -96,7 +96,7 @@ test('programs and files of a real machine get a hint to their equivalent', asyn
     ['wget https://example.com/etcd.tar.gz', 'bash: wget: command not found\n', /nothing to install/],
     ['tar xzvf etcd.tar.gz', 'bash: tar: command not found\n', /nothing to install/],
     ['cd /tmp && ./etcd', 'bash: ./etcd: No such file or directory\n', /already running/],
-    ['kill -9 4711', 'bash: kill: (4711) - No such process\n', /pause \(kill -STOP\)/],
+    ['kill -9 4711', 'bash: kill: (4711) - No such process\n', /fault pause 2 \(kill -STOP\)/],
     ['less nohup.out', 'bash: less: command not found\n', /“Server log”/],
     ['systemctl status etcd', 'bash: systemctl: command not found\n', /“Server log”/],
     ['sudo systemctl stop etcd', 'bash: systemctl: command not found\n', /fault shutdown 2/],

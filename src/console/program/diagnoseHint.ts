@@ -21,7 +21,7 @@ export function diagnoseHint(frame: Frame, hint: Hint, own: string | undefined, 
   const names = frame.members.map(({ name }) => name);
   const endpoints = ('endpoints' in hint && hint.endpoints) || [];
   const tried = endpoints.flatMap((endpoint) => frame.members[memberAt(endpoint, names, own) - 1] ?? []);
-  const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch');
+  const call = frame.calls.findLast((each) => each.client === client && each.kind !== 'watch') ?? frame.failedCalls?.[client];
   const failure = (request: string, asked: CallFrame | undefined): Failure => {
     // A request of an isolated client may never have been sent, so the latest one in the frame need not be the one that failed.
     if (frame.faults.isolatedClients.includes(client))

@@ -55,6 +55,7 @@ export function settleCalls(fold: Fold, time: number): void {
   for (const call of fold.calls.values()) {
     if (call.state === 'open' || time < call.endedAt + CALL_LINGER_TIME) continue;
     fold.calls.delete(call.id);
+    if (call.state === 'error' || call.state === 'timeout') fold.failedCalls = { ...fold.failedCalls, [call.client]: call };
     fold.revision++;
   }
 }

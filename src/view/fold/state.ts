@@ -73,6 +73,8 @@ export interface Fold {
   faults: ActiveFaults;
   readonly flights: Map<number, Flight>;
   readonly calls: Map<number, CallFrame>;
+  /** As in `Frame`; replaced, never mutated. */
+  failedCalls?: Readonly<Partial<Record<number, CallFrame>>>;
   highestCommitIndex: number;
   /** As in `Frame`; append-only within a generation. */
   readonly committed: Chunks<number>;

@@ -342,6 +342,8 @@ export interface Frame {
   readonly flights: readonly Flight[];
   /** Open and just ended calls, oldest first. */
   readonly calls: readonly CallFrame[];
+  /** By client: its latest failed call that has left `calls`. A hint may be made a whole advance after the failure. */
+  readonly failedCalls?: Readonly<Partial<Record<number, CallFrame>>> | undefined;
   /** The highest commit index that any member ever knew, up to the playhead. */
   readonly highestCommitIndex: number;
   /** Term of each committed entry, by index. Read with `committedTerm`. */

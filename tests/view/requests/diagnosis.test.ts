@@ -87,6 +87,14 @@ it('a put at the old leader of a partition was appended there, and had no quorum
   );
 });
 
+it('the record is still read when an advance has run far past the deadline', () => {
+  const { fault, put, wait, hintOf, deadline } = cluster();
+  fault('split 1,2 | 3');
+  put(3);
+  wait(8);
+  expect(hintOf(deadline(3))).toMatch(/^n3 was the leader and appended the write.* is lost/);
+});
+
 it('a later put there waited for a leader, which it could not reach', () => {
   const { fault, wait, failedPut } = cluster();
   fault('split 1,2 | 3');
