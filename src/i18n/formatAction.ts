@@ -1,6 +1,6 @@
 /** Formats an `ActionDescription` for each place that names an action. */
 import type { ActionDescription } from '../view/index.ts';
-import type { ActionTexts } from './en/actionTexts.ts';
+import { type ActionTexts, subjectOf } from './en/actionTexts.ts';
 import type { Messages } from './en/messages.ts';
 
 export type FormattedAction = { readonly [Place in keyof ActionTexts]-?: ReturnType<Required<ActionTexts>[Place]> };
@@ -8,13 +8,11 @@ export type FormattedAction = { readonly [Place in keyof ActionTexts]-?: ReturnT
 /** @param nameOf a member's name by ordinal */
 export function formatAction(
   messages: Messages,
-  { is, members, ...rest }: ActionDescription,
+  description: ActionDescription,
   nameOf: (member: number) => string,
 ): FormattedAction {
-  const names = members.map(nameOf);
-  const ends = members.length === 2 ? members.toSorted((a, b) => a - b) : [];
-  const subject = { ...rest, names, who: names[0] ?? '', link: ends.map(nameOf).join('–') };
-  const texts = messages.actions[is];
+  const subject = subjectOf(description, nameOf);
+  const texts = messages.actions[description.is];
   const [label, done] = [texts.label(subject), texts.done(subject)];
   return {
     label,

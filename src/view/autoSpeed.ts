@@ -1,8 +1,8 @@
 /** Chooses the automatic playback speed, and the size of a step, from the cluster's activity. */
+
+import { getsHeartbeats, isActive } from './availability/index.ts';
 import type { CallFrame, Flight, FlightKind, Frame, MemberFrame, RaftTiming } from './frame/frame.ts';
-import { isCut } from './frame/links.ts';
-import { isBlocked, syncTimeOf } from './frame/machineSelectors.ts';
-import { blockingRule } from './frame/messageRules.ts';
+import { syncTimeOf } from './frame/machineSelectors.ts';
 import { hasRecentRefusal } from './frame/recentVoteRefusals.ts';
 import { quorumStatusOf } from './quorumStatus/index.ts';
 
@@ -38,11 +38,9 @@ export function speedModeOf(frame: Frame): SpeedMode {
 
 /** Whether its leader's heartbeats can reach it. A member that is not running counts as true. */
 function hearsLeader(frame: Frame, member: MemberFrame): boolean {
-  if (member.health !== 'up' || (member.role !== 'leader' && isBlocked(frame, member))) return true;
+  if (member.health !== 'up' || (member.role !== 'leader' && !isActive(frame, member))) return true;
   const leader = frame.members[member.leader - 1];
-  if (leader === undefined || leader.health !== 'up' || leader.role !== 'leader' || isBlocked(frame, leader)) return false;
-  if (blockingRule(frame.faults.rules, 'MsgHeartbeat', leader.ordinal, member.ordinal) !== undefined) return false;
-  return leader === member || !isCut(frame, leader.ordinal, member.ordinal);
+  return leader?.role === 'leader' && getsHeartbeats(frame, member, leader);
 }
 
 /** No client is waiting for a response; watches do not count. */

@@ -3,9 +3,9 @@
  * §5.2.
  */
 import type { Action } from '../sim/index.ts';
+import { hears, reaches } from './availability/index.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { hasNewerLog, topLeader } from './frame/lookup.ts';
-import { hears, reaches } from './frame/reachability.ts';
 
 /** Running voters that reach each other. */
 export interface SplitVoteCandidates {

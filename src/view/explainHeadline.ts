@@ -3,11 +3,32 @@
  * (`explain/explanation.ts`), which each language formats.
  */
 
+import {
+  absenceOf,
+  activeLeaders,
+  bestReach,
+  canAnyCommit,
+  canLead,
+  claimCommit,
+  claimNoCommit,
+  claimNoElection,
+  claimStepDown,
+  countReached,
+  firstTimer,
+  groupOf,
+  isActive,
+  isHeardByQuorum,
+  mayCommitInTerm,
+  modelOf,
+  reachesQuorum,
+  sourceOfNewerTerm,
+} from './availability/index.ts';
 import { explainClientRequest, explainFirstEntry, explainRecentWrite, waitingActivity } from './explain/clientRequests.ts';
-import { explainElection } from './explain/election.ts';
+import { explainElection, explainUnelectable } from './explain/election.ts';
 import type { Explanation, Finding, LeaderStatus, Rationale } from './explain/explanation.ts';
+import { explainCommitDelay, explainObstacle } from './explain/faults.ts';
 import { explainTolerance } from './explain/faultTolerance.ts';
-import { explainBlocked, explainMachineFault, withDiskReason } from './explain/machines.ts';
+import { explainBlocked, explainMachineFault } from './explain/machines.ts';
 import {
   explainFaults,
   explainJoint,
@@ -16,18 +37,13 @@ import {
   explainShutdown,
   explainTransfer,
 } from './explain/members.ts';
-import { withMessageFaults } from './explain/messageFaults.ts';
 import { timeSinceQuorumContact } from './explain/quorumContact.ts';
 import { withUnsafeSwitches } from './explain/unsafeRuns.ts';
 import { explainFailedCampaign, mainVoteRejection } from './explain/voteRejections.ts';
 import { alarmAt } from './frame/alarms.ts';
-import { isCampaigning } from './frame/election.ts';
-import { withFormerStopped, withPausedHealth } from './frame/faultSelectors.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
-import { timingOf, withBlockedHealth } from './frame/machineSelectors.ts';
-import { firstTimer, votersOf } from './frame/membership.ts';
-import { ruleAgainstQuorum } from './frame/messageRules.ts';
-import { canLead, hears, isHeardByQuorum, reaches, reachesQuorum, votersReached } from './frame/reachability.ts';
+import { timingOf } from './frame/machineSelectors.ts';
+import { isCampaigning } from './selectors/election.ts';
 
 export type {
   ClientOperation,
@@ -38,90 +54,111 @@ export type {
   Rationale,
   VoteRejection,
 } from './explain/explanation.ts';
-export type { RequestState } from './frame/requestState.ts';
-export type { SafetyBreach } from './frame/safetyBreach.ts';
+export type { RequestState } from './selectors/requestState.ts';
+export type { SafetyBreach } from './selectors/safetyBreach.ts';
 
 /** After this share of an election timeout without hearing a majority, a leader is about to step down. Thesis §6.2. */
 const STEP_DOWN_WARNING = 0.7;
 
 /** The headline for a frame. Silence durations are rounded down (`quorumSilence`). */
-export function explain(current: Frame): Explanation {
-  const old = current.members.find(({ former, role }) => former !== undefined && role === 'leader');
-  const forced = current.members[(current.newCluster?.member ?? 0) - 1];
+export function explain(frame: Frame): Explanation {
+  const old = frame.members.find(({ former, role }) => former !== undefined && role === 'leader');
+  const forced = frame.members[(frame.newCluster?.member ?? 0) - 1];
   if (old !== undefined && forced !== undefined)
     return {
       leaderStatus: { type: 'splitBrain' },
       activity: undefined,
       why: { type: 'splitBrain', old: old.name, forced: forced.name },
     };
-  const frame = withBlockedHealth(withPausedHealth(withFormerStopped(current)));
-  return withUnsafeSwitches(frame, withMessageFaults(frame, withDiskReason(frame, explainLeadership(frame))));
+  return withUnsafeSwitches(frame, explainLeadership(frame));
 }
 
 function explainLeadership(frame: Frame): Explanation {
-  const leaders = frame.members.filter((member) => member.health === 'up' && member.role === 'leader');
-  leaders.sort((a, b) => b.term - a.term);
+  const leaders = activeLeaders(frame);
   const [leader, older] = leaders;
   if (leader === undefined) return explainNoLeader(frame);
-  if (older !== undefined) return explainTwoLeaders(frame, leader, older, leaders.length);
+  if (older !== undefined) return explainTwoLeaders(frame, leader, older, leaders);
   if (!reachesQuorum(frame, leader)) return explainCutOff(frame, leader);
   return { leaderStatus: { type: 'leads', leader: leader.name, term: leader.term }, ...explainActivity(frame, leader) };
 }
 
 function explainNoLeader(frame: Frame): Explanation {
-  const running = votersOf(frame).filter((member) => member.health === 'up');
-  if (!running.some((member) => canLead(frame, member))) {
-    const reached = Math.max(0, ...running.map((member) => votersReached(frame, member)));
-    const why: Rationale = { type: 'tooFew', reached, members: votersOf(frame).length, needed: frame.quorum };
-    return { leaderStatus: { type: 'noQuorum' }, activity: waitingActivity(frame), why };
-  }
+  const model = modelOf(frame);
   const former = frame.members[frame.lastLeader - 1];
+  const absence = former && absenceOf(frame, former);
   const isFirstTerm = frame.members.every((member) => member.term === 0);
-  const leaderStatus: LeaderStatus =
-    isFirstTerm && former === undefined
-      ? { type: 'noLeaderYet' }
-      : {
-          type: 'noLeader',
-          stopped: former?.health === 'up' || former?.health === 'blocked' ? undefined : former?.name,
-          isPaused: former?.health === 'paused',
-        };
+  let leaderStatus: LeaderStatus = { type: 'noLeader', stopped: absence && former?.name, isPaused: absence === 'paused' };
+  if (former === undefined && isFirstTerm) leaderStatus = { type: 'noLeaderYet' };
+  else if (former !== undefined && absence === 'blocked') leaderStatus = { type: 'blockedLeader', leader: former.name };
+  const blockedLeader = leaderStatus.type === 'blockedLeader' ? leaderStatus.leader : undefined;
+  if (!frame.members.some((member) => canLead(frame, member))) {
+    const activity = waitingActivity(frame);
+    if (blockedLeader !== undefined)
+      return { leaderStatus, activity, why: { type: 'noHeartbeats', leader: blockedLeader, first: undefined } };
+    const claims = claimNoElection(model, frame.members);
+    const noCommit = claimNoCommit(model, frame.members);
+    const { have: reached, voters: members, needed, side } = bestReach(frame, frame.members);
+    const why = explainHiddenAbsence(frame) ?? { type: 'tooFew', reached, members, needed, side, claims: noCommit };
+    if (claims.length > 0 && noCommit.length > 0) return { leaderStatus: { type: 'noQuorum', claims }, activity, why };
+    return { leaderStatus, ...(explainElection(frame) ?? { activity, why }) };
+  }
   const election = explainElection(frame);
   if (election !== undefined) return { leaderStatus, ...election };
-  const rejected = frame.members.find((member) => member.health === 'up' && member.refusals.some(({ isAnswered }) => isAnswered));
+  const rejected = frame.members.find((member) => isActive(frame, member) && member.refusals.some(({ isAnswered }) => isAnswered));
   const refused = rejected === undefined ? undefined : mainVoteRejection(frame, rejected);
   if (rejected !== undefined && refused !== undefined) {
     return { leaderStatus, activity: { type: 'notElected', candidate: rejected.name }, why: { type: 'refused', refused } };
   }
-  const first = firstTimer(frame);
-  const why: Rationale = first === undefined ? { type: 'operational' } : { type: 'firstTimer', member: first.name };
-  return { leaderStatus, activity: { type: 'awaitingTimeout' }, why };
+  const first = firstTimer(frame)?.name;
+  const activity = { type: 'awaitingTimeout' } as const;
+  if (blockedLeader !== undefined) return { leaderStatus, activity, why: { type: 'noHeartbeats', leader: blockedLeader, first } };
+  const why: Rationale = first === undefined ? { type: 'operational' } : { type: 'firstTimer', member: first };
+  return { leaderStatus, activity, why: explainUnelectable(frame, frame.members) ?? why };
 }
 
-function explainTwoLeaders(frame: Frame, current: MemberFrame, old: MemberFrame, leaders: number): Explanation {
-  const canCommit = reachesQuorum(frame, current) && ruleAgainstQuorum(frame, current, 'MsgApp') === undefined;
-  const leaderStatus: LeaderStatus = { type: 'twoLeaders', leaders, current: current.name, canCommit };
-  // The old leader learns the new term from the current leader's messages, or from any other member's response. With PreVote and
-  // CheckQuorum both off, a member does not respond to a leader of an earlier term.
-  const responds = frame.timing.preVote || frame.timing.checkQuorum;
-  const from = hears(frame, old, current)
-    ? current
-    : frame.members.find((member) => responds && member.term > old.term && reaches(frame, old, member));
-  if (from !== undefined) {
-    return { leaderStatus, activity: undefined, why: { type: 'learnsNewTerm', old: old.name, from: from.name, term: from.term } };
-  }
+/** Why a quorum is missing, if the stage shows neither a stopped member nor a cut for it. */
+function explainHiddenAbsence(frame: Frame): Rationale | undefined {
+  return explainBlocked(frame)?.why ?? explainObstacle(frame, (model) => canAnyCommit(model) !== 'no');
+}
+
+function explainTwoLeaders(frame: Frame, current: MemberFrame, old: MemberFrame, leaders: readonly MemberFrame[]): Explanation {
+  const model = modelOf(frame);
+  const areDeposed = leaders.every((leader) => leader === current || !mayCommitInTerm(model, leader));
+  const commits = areDeposed && reachesQuorum(frame, current) ? claimCommit(model, groupOf(model, current)) : [];
+  const noCommit = claimNoCommit(model, leaders);
+  const leaderStatus: LeaderStatus = {
+    type: 'twoLeaders',
+    leaders: leaders.length,
+    current: current.name,
+    canCommit: commits.length > 0 || (noCommit.length > 0 ? false : undefined),
+    claims: commits.length > 0 ? [...commits, ...claimNoCommit(model, [old])] : noCommit,
+  };
+  const from = sourceOfNewerTerm(model, old);
+  const claims = claimStepDown(model, old);
+  if (from !== undefined)
+    return {
+      leaderStatus,
+      activity: undefined,
+      why: { type: 'learnsNewTerm', old: old.name, from: from.name, term: from.term, claims },
+    };
   const silence = timeSinceQuorumContact(frame, old);
-  const soon = frame.timing.checkQuorum && silence >= STEP_DOWN_WARNING * timingOf(frame, old.ordinal).electionTimeout;
-  return { leaderStatus, activity: undefined, why: { type: 'stepsDown', old: old.name, silence, soon, current: current.name } };
+  const soon = claims.length > 0 && silence >= STEP_DOWN_WARNING * timingOf(frame, old.ordinal).electionTimeout;
+  const why: Rationale = { type: 'stepsDown', old: old.name, silence, soon, current: current.name, claims: soon ? claims : [] };
+  return { leaderStatus, activity: undefined, why };
 }
 
 function explainCutOff(frame: Frame, leader: MemberFrame): Explanation {
-  const leaderStatus: LeaderStatus = { type: 'cutOffLeader', leader: leader.name, term: leader.term };
+  const { name, term } = leader;
+  const claims = claimNoCommit(modelOf(frame), [leader]);
+  const leaderStatus: LeaderStatus =
+    claims.length > 0 ? { type: 'cutOffLeader', leader: name, term, claims } : { type: 'leads', leader: name, term };
   const election = explainElection(frame);
   if (election !== undefined) return { leaderStatus, ...election };
   const silence = timeSinceQuorumContact(frame, leader);
-  const reached = votersReached(frame, leader);
+  const { have: reached, needed, side } = countReached(frame, leader);
   const isHeard = isHeardByQuorum(frame, leader);
-  const why: Rationale = { type: 'hearsNoQuorum', leader: leader.name, isHeard, reached, needed: frame.quorum, silence };
+  const obstacle = explainBlocked(frame)?.why ?? explainCommitDelay(frame, leader);
+  const why: Rationale = obstacle ?? { type: 'hearsNoQuorum', leader: name, isHeard, reached, needed, side, silence };
   return { leaderStatus, activity: waitingActivity(frame), why };
 }
 
@@ -135,7 +172,7 @@ function explainAlarm(frame: Frame, leader: MemberFrame): Finding | undefined {
 function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, 'activity' | 'why'> {
   const election = explainElection(frame);
   // A candidate that cannot reach a quorum campaigns forever, so client requests take precedence over it.
-  const mayWin = frame.members.some((member) => isCampaigning(member) && reachesQuorum(frame, member));
+  const mayWin = frame.members.some((member) => isCampaigning(frame, member) && reachesQuorum(frame, member));
   const lag = explainLag(frame, leader);
   return (
     explainLogConflict(frame, leader) ??
@@ -154,6 +191,9 @@ function explainActivity(frame: Frame, leader: MemberFrame): Pick<Explanation, '
     explainBlocked(frame) ??
     explainFaults(frame, leader) ??
     lag ??
-    explainMachineFault(frame, leader) ?? { activity: undefined, why: explainTolerance(frame, leader) }
+    explainMachineFault(frame, leader) ?? {
+      activity: frame.faults.rules.length > 0 ? { type: 'unreliable' } : undefined,
+      why: explainTolerance(frame, leader),
+    }
   );
 }

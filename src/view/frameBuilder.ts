@@ -245,6 +245,8 @@ function memberFrame(member: FoldedMember, ordinal: number, name: string, fold: 
     isVoter: config.voters.includes(ordinal) || config.votersOutgoing.includes(ordinal),
     isLearner: config.learners.includes(ordinal),
     config: member.config && recording.unsafe.includes('half-is-quorum') ? { ...member.config, isHalfQuorum: true } : member.config,
+    isDisputed:
+      recording.unsafe.includes('no-joint-consensus') && member.health === 'up' && member.config?.voters.includes(ordinal),
     isAdded: member.isAdded,
     wasJoining: member.wasJoining,
     hasStarted: member.hasStarted,

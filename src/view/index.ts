@@ -60,30 +60,17 @@ export {
 export { formatCallFrame } from './formatCall.ts';
 export { type Alarm, alarmAt, nextSpaceRecoveryStep, type SpaceRecoveryStep } from './frame/alarms.ts';
 export type { CallPhase } from './frame/callPhase.ts';
-export { betterEndpoint, type RequestNeed, reconfigAllowedAt } from './frame/chooseEndpoint.ts';
-export { committedTerm, fateOf, finalFateOf, isDoomed } from './frame/entryFate.ts';
 export { entryText } from './frame/entryTexts.ts';
-export { isPaused, linkDelayOf, withPausedHealth } from './frame/faultSelectors.ts';
+export { isPaused, linkDelayOf } from './frame/faultSelectors.ts';
 export type { MessageActionName } from './frame/faultTypes.ts';
 export { type ActionDescription, type ActiveFault, NO_FAULTS } from './frame/faultTypes.ts';
 export { progressOf } from './frame/flightProgress.ts';
 export type * from './frame/frame.ts';
-export { type IslandAbility, islandAbility, islandOf } from './frame/islands.ts';
+export { islandOf } from './frame/islands.ts';
 export { type CutState, cutPairs, cutState, isCut, isLinked, isWalled } from './frame/links.ts';
-export type { Crown, LogCell, LogGrid, LogRow } from './frame/logGrid.ts';
-export {
-  crownOf,
-  fillAt,
-  isCompacted,
-  logGrid,
-  logWindow,
-  newestIndex,
-  termRuns,
-} from './frame/logGrid.ts';
 export { highestTerm, logEnd, logTerm, topLeader } from './frame/lookup.ts';
 export { clockRateOf, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from './frame/machineSelectors.ts';
 export {
-  catchUp,
   freeSlot,
   idleState,
   isPresent,
@@ -96,12 +83,11 @@ export {
 } from './frame/membership.ts';
 export { describeMessageFault, rulesBetween } from './frame/messageRules.ts';
 export { hasQuorum, initialConfig } from './frame/quorum.ts';
-export { hears, reaches, votersReached } from './frame/reachability.ts';
 export { refusalsOf } from './frame/recentVoteRefusals.ts';
-export { type RequestState, requestStateOf, type WriteOutcome, writeOutcomeOf } from './frame/requestState.ts';
 export * from './frame/timeline.ts';
 export { meanLatency, workloadSamples } from './frame/workload.ts';
 export { createFrameBuilder, type FrameBuilder, frameBuilderRevision, project } from './frameBuilder.ts';
+export { type IslandAbility, islandAbility } from './groupLabels.ts';
 export * from './inspect/index.ts';
 export { singleMessageFault, timeOnLink } from './inspect/messageTarget.ts';
 export * from './keysPanelData.ts';
@@ -113,6 +99,20 @@ export { type Recovery, recoveryOf } from './recovery.ts';
 export * from './requests/index.ts';
 export { BACKUP_FILE, membersToRestore, restoreFaults } from './restoreFaults.ts';
 export { appendBackfill, createBackfill, finishBackfill, restoreRecording } from './restoreRecording.ts';
+export { catchUp } from './selectors/catchUp.ts';
+export { betterEndpoint, type RequestNeed, reconfigAllowedAt } from './selectors/chooseEndpoint.ts';
+export { committedTerm, fateOf, finalFateOf, isDoomed } from './selectors/entryFate.ts';
+export type { Crown, LogCell, LogGrid, LogRow } from './selectors/logGrid.ts';
+export {
+  crownOf,
+  fillAt,
+  isCompacted,
+  logGrid,
+  logWindow,
+  newestIndex,
+  termRuns,
+} from './selectors/logGrid.ts';
+export { type RequestState, requestStateOf, type WriteOutcome, writeOutcomeOf } from './selectors/requestState.ts';
 export * from './sequence/index.ts';
 export * from './serverLogPanelData.ts';
 export * from './stageSelectors.ts';

@@ -2,10 +2,10 @@
  * Data for the keys panel: each key's versions as a ribbon over revisions, and the store at any revision, from one member's store.
  */
 
-import { committedTerm } from './frame/entryFate.ts';
 import { entryText } from './frame/entryTexts.ts';
 import type { Frame } from './frame/frame.ts';
 import { topLeader } from './frame/lookup.ts';
+import { committedTerm } from './selectors/entryFate.ts';
 
 /** One change of a key. A deletion has version 0. */
 export interface PastVersion {

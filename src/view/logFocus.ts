@@ -1,11 +1,11 @@
 /** Selects the log indexes that deserve the screen: the range that sizes the cells, and the index that the headline names. */
 import { explain } from './explainHeadline.ts';
-import { committedTerm } from './frame/entryFate.ts';
 import { entryText } from './frame/entryTexts.ts';
 import type { EntryKind, Frame, MemberFrame } from './frame/frame.ts';
-import { logWindow, newestIndex } from './frame/logGrid.ts';
 import { logEnd, matchingIndex, topLeader } from './frame/lookup.ts';
 import { isPresent } from './frame/membership.ts';
+import { committedTerm } from './selectors/entryFate.ts';
+import { logWindow, newestIndex } from './selectors/logGrid.ts';
 
 /** Log indexes, both inclusive. */
 export interface IndexRange {

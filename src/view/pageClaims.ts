@@ -1,17 +1,21 @@
 /** Collects the claims of everything that the page would show for a frame. */
-import { type Claim, claimCommit, claimNoCommit, claimTolerance, modelOf, toleranceOf } from './availability/index.ts';
+
+import type { Claim, Claiming } from './availability/index.ts';
 import { diagnoseRequest } from './diagnosis/index.ts';
+import { explain } from './explainHeadline.ts';
 import type { Frame } from './frame/frame.ts';
+import { groupLabelOf } from './groupLabels.ts';
+import { quorumStatusOf } from './quorumStatus/index.ts';
 
 export function claimsOf(frame: Frame): readonly Claim[] {
-  const model = modelOf(frame);
-  const tolerance = toleranceOf(model);
-  const groups = frame.islands.map((island) => frame.members.filter(({ ordinal }) => island.members.includes(ordinal)));
-  return [
-    ...(tolerance === undefined ? [] : claimTolerance(tolerance)),
-    ...groups.flatMap((group) => [...claimCommit(model, group), ...claimNoCommit(model, group)]),
-    ...frame.members.flatMap((member) =>
-      (['write', 'read'] as const).flatMap((kind) => diagnoseRequest(frame, member, kind).claims),
-    ),
-  ];
+  const { leaderStatus, activity, why } = explain(frame);
+  const card = quorumStatusOf(frame);
+  const labels = frame.islands.length < 2 ? [] : frame.islands.map((island) => groupLabelOf(frame, island));
+  const hints = frame.members.flatMap((member) => (['write', 'read'] as const).map((kind) => diagnoseRequest(frame, member, kind)));
+  const parts = [leaderStatus, activity, why, card, card.type === 'noQuorum' ? card.remedy : undefined, ...labels, ...hints];
+  return parts.filter(isClaiming).flatMap(({ claims }) => claims);
+}
+
+function isClaiming<Part extends object | undefined>(part: Part): part is Part & Claiming {
+  return part !== undefined && 'claims' in part;
 }

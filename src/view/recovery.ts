@@ -1,8 +1,8 @@
 /** Derives from a frame what a wipe or a forced new cluster has left to repair, and the next step of the repair. */
-import { withFormerStopped, withPausedHealth } from './frame/faultSelectors.ts';
+
+import { canLead } from './availability/index.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { isPresent } from './frame/membership.ts';
-import { canLead } from './frame/reachability.ts';
 
 /** A stopped member that cannot simply be started again. */
 export interface Recovery {
@@ -28,8 +28,7 @@ export function recoveryOf(frame: Frame): Recovery | undefined {
   const member = broken.find(isPresent) ?? broken.find(({ ending }) => ending === 'removed') ?? broken[0];
   const problem = member && problemOf(frame, member);
   if (member === undefined || problem === undefined) return undefined;
-  const active = withPausedHealth(withFormerStopped(frame));
-  const hasQuorum = active.members.some((other) => other.health === 'up' && canLead(active, other));
+  const hasQuorum = frame.members.some((other) => canLead(frame, other));
   const step = !hasQuorum ? 'quorum' : isPresent(member) ? 'remove' : 'add';
   const { newCluster } = frame;
   return {

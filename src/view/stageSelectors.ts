@@ -4,14 +4,15 @@
  */
 import { firstWhere } from '../base/index.ts';
 import { isFailedStart, isWorkloadCall, presetPut, WORKLOAD_KEY_PREFIX } from '../sim/index.ts';
-import { isResponseObsolete } from './frame/election.ts';
+import { reaches } from './availability/index.ts';
 import { entryText } from './frame/entryTexts.ts';
 import type { CallFrame, Fill, Frame, MemberFrame } from './frame/frame.ts';
-import { crownOf, fillAt, isCompacted, newestIndex } from './frame/logGrid.ts';
 import { logEnd, logTerm, topLeader } from './frame/lookup.ts';
-import { catchUp, freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
-import { reaches } from './frame/reachability.ts';
+import { freeSlot, membershipStatusOf, votersOf } from './frame/membership.ts';
 import { refusalsOf } from './frame/recentVoteRefusals.ts';
+import { catchUp } from './selectors/catchUp.ts';
+import { isResponseObsolete } from './selectors/election.ts';
+import { crownOf, fillAt, isCompacted, newestIndex } from './selectors/logGrid.ts';
 
 /** The label next to a member, as a message key. An ordinary follower has none. */
 export type RoleLabel =

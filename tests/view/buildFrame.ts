@@ -1,7 +1,7 @@
 /** Small frames for tests: a log is written as its terms, '1 1 2' holds three entries. */
 import { type Chunks, chunkPush, createChunks } from '../../src/base/index.ts';
 import { type ChangeNote, linkTable } from '../../src/sim/index.ts';
-import { extendCommitted } from '../../src/view/frame/entryFate.ts';
+import { extendCommitted } from '../../src/view/frame/lookup.ts';
 import {
   type CallFrame,
   type EntryText,

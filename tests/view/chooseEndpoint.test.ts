@@ -16,7 +16,6 @@ import {
   packRows,
   SECOND,
 } from '../../src/sim/index.ts';
-import { memberAcceptsReconfigAt } from '../../src/view/frame/chooseEndpoint.ts';
 import {
   betterEndpoint,
   createFrameBuilder,
@@ -28,6 +27,7 @@ import {
   reconfigAllowedAt,
   record,
 } from '../../src/view/index.ts';
+import { memberAcceptsReconfigAt } from '../../src/view/selectors/chooseEndpoint.ts';
 import { cutBetween, frameOf, memberOf, quietFrame } from './buildFrame.ts';
 
 const NAMES = Array.from({ length: MAX_MEMBERS }, (_, i) => `n${i + 1}`);

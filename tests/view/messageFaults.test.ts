@@ -123,7 +123,7 @@ it('held appends stall a write until they are released, and the headline and Why
   const call = ask(cluster, put('a', '1'), [1]);
   pass(cluster, SECOND);
   expect(endOf(cluster, call)).toBeUndefined();
-  expect(explain(viewOf(cluster).frame).why).toMatchObject({ type: 'messageRule', rule: 'hold' });
+  expect(explain(viewOf(cluster).frame).why).toMatchObject({ type: 'faults', faults: [{ is: 'hold' }], isBlocking: true });
   expect(why(cluster, { type: 'call', call }).at(-1)).toBe('← User action: Holding every MsgApp on links of n1.');
   expect(activityAt(viewOf(cluster).index, cluster.run.kernel.now, { hidden: [] })?.to).toBeLessThan(
     cluster.run.kernel.now + SECOND,

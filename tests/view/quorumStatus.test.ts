@@ -1,6 +1,16 @@
 /** The quorum status, one case at a time, from hand-built frames. */
+
 import { describe, expect, it } from 'vitest';
-import { countedDisks, explain, type Flight, type MemberFrame, quorumStatusOf, replacedBy } from '../../src/view/index.ts';
+import { withMachineFault } from '../../src/sim/index.ts';
+import {
+  countedDisks,
+  explain,
+  type Flight,
+  type MemberFrame,
+  NO_FAULTS,
+  quorumStatusOf,
+  replacedBy,
+} from '../../src/view/index.ts';
 import { callOf as call, cutBetween, cutLinks, frameOf, islandOf, memberOf, quietFrame } from './buildFrame.ts';
 
 const follower = (match: number) => ({ match, next: match + 1, state: 'replicate' as const });
@@ -143,10 +153,16 @@ describe('votes', () => {
   });
 
   it('may still come from a voter that waits for its disk, but not from a stopped one', () => {
-    const withVoter = (health: MemberFrame['health']) =>
-      quorumStatusOf(frameOf(split({}).map((member) => (member.ordinal === 5 ? { ...member, health } : member))));
-    expect(withVoter('blocked')).toMatchObject({ type: 'votes', possible: true });
-    expect(withVoter('stopped')).toMatchObject({ type: 'votes', possible: false });
+    const slowDisk = {
+      machines: withMachineFault(undefined, { type: 'disk', member: 5, syncTime: 2_000_000 }, 0),
+      syncs: { 5: { since: 0, isBlocking: true } },
+    };
+    const stopped = split({}).map((member) => (member.ordinal === 5 ? { ...member, health: 'stopped' as const } : member));
+    expect(quorumStatusOf(frameOf(split({}), { faults: { ...NO_FAULTS, ...slowDisk } }))).toMatchObject({
+      type: 'votes',
+      possible: true,
+    });
+    expect(quorumStatusOf(frameOf(stopped))).toMatchObject({ type: 'votes', possible: false });
   });
 
   it('of a PreVote name the next term', () => {
@@ -161,7 +177,7 @@ describe('votes', () => {
       type: 'noQuorum',
       have: 2,
       needed: 3,
-      stopped: ['n1', 'n4', 'n5'],
+      remedy: { members: ['n1', 'n4', 'n5'], count: 1, verb: 'start', heals: false },
       split: false,
       call: { key: 'color' },
       asked: 'n2',
@@ -266,7 +282,7 @@ describe('otherwise', () => {
 
   it('a leader that is heard but hears no one: no timer expires before it steps down', () => {
     const frame = quietFrame(3, 1, { cut: cutLinks([2, 1], [3, 1]) });
-    expect(quorumStatusOf(frame)).toEqual({ type: 'hearsNoQuorum', leader: 'n1', checkQuorum: true });
+    expect(quorumStatusOf(frame)).toMatchObject({ type: 'hearsNoQuorum', leader: 'n1', checkQuorum: true });
   });
 
   it('a lagging member catches up, then all learn of the commit, then the cluster is idle', () => {

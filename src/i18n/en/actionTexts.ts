@@ -1,4 +1,4 @@
-/** The types of an action's texts. */
+/** The types of an action's texts, and what they are formatted from. */
 import type { ActionDescription } from '../../view/index.ts';
 
 /** An `ActionDescription` with the members' names. `who` is the first name; '' if there is none. */
@@ -22,4 +22,25 @@ export interface ActionTexts {
   branch?(subject: ActionSubject): string;
   /** The name of a branch that lacks it. */
   leftOut(subject: ActionSubject): string;
+}
+
+/** @param nameOf a member's name by ordinal */
+export function subjectOf({ is: _, members, ...rest }: ActionDescription, nameOf: (member: number) => string): ActionSubject {
+  const names = members.map(nameOf);
+  const ends = members.length === 2 ? members.toSorted((a, b) => a - b) : [];
+  return { ...rest, names, who: names[0] ?? '', link: ends.map(nameOf).join('–') };
+}
+
+/** A sentence names this many active faults, and counts the rest. */
+const NAMED_FAULTS = 2;
+
+export function nameFaults(
+  actions: Readonly<Record<ActionDescription['is'], ActionTexts>>,
+  faults: readonly ActionDescription[],
+): { readonly named: readonly string[]; readonly more: number } {
+  const named = faults.slice(0, NAMED_FAULTS).map((fault) => {
+    const [texts, subject] = [actions[fault.is], subjectOf(fault, (member) => `n${member}`)];
+    return texts.active?.(subject) ?? texts.done(subject);
+  });
+  return { named, more: faults.length - named.length };
 }

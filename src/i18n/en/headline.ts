@@ -10,9 +10,9 @@ import type {
   SafetyBreach,
   VoteRejection,
 } from '../../view/explainHeadline.ts';
+import { describeFaults } from './activeFaults.ts';
 import { machineReason } from './headlineMachines.ts';
 import { list, listWithVerb, plural } from './lists.ts';
-import { messageActions } from './messageActions.ts';
 import { describeRequest } from './requestStates.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
@@ -34,6 +34,7 @@ function describeLeader(status: LeaderStatus): string {
       return `${status.leader} leads term ${status.term}.`;
     case 'twoLeaders': {
       const [many, none] = status.leaders === 2 ? ['Two', 'neither'] : ['Several', 'none'];
+      if (status.canCommit === undefined) return `${many} leaders; ${status.current} has the newest term.`;
       return `${many} leaders, but ${status.canCommit ? `only ${status.current}` : none} can commit.`;
     }
     case 'splitBrain':
@@ -136,6 +137,8 @@ function why(reason: Rationale): string {
   switch (reason.type) {
     case 'idle':
       return `It sends a heartbeat every ${reason.heartbeat / 1000}\u00a0ms. Any ${reason.tolerated} of ${voters(reason)} may fail.`;
+    case 'heartbeats':
+      return `It sends a heartbeat every ${reason.heartbeat / 1000}\u00a0ms.`;
     case 'noHeartbeats':
     case 'waitsForSync':
     case 'disk':
@@ -147,7 +150,7 @@ function why(reason: Rationale): string {
     case 'faultTolerance':
       return describeTolerance(reason);
     case 'tooFew':
-      return `A quorum is ${reason.needed} of ${reason.members}, but ${connected(reason.reached)}. Nothing new can be committed.`;
+      return `${tooFew(reason)}${reason.claims.length > 0 ? ' Nothing new can be committed.' : ''}`;
     case 'firstTimer':
       return `A follower that gets no heartbeat starts an election. ${reason.member} times out first.`;
     case 'preVote':
@@ -190,7 +193,7 @@ function why(reason: Rationale): string {
     case 'learnsNewTerm':
       return `${reason.old} steps down when the next message from ${reason.from} brings term ${reason.term}.`;
     case 'hearsNoQuorum': {
-      const of = `${reason.reached} of the ${reason.needed} voters it needs`;
+      const of = `${reason.reached} of the ${reason.needed} ${reason.side === undefined ? 'voters it needs' : `${reason.side} voters it needs in joint consensus`}`;
       const reach = reason.isHeard
         ? `A majority hears ${reason.leader}, but responses are lost: it has ${of}`
         : `${reason.leader} reaches ${of}`;
@@ -218,11 +221,8 @@ function why(reason: Rationale): string {
       return reason.alarm === 'nospace'
         ? 'The store is over its quota; reads and deletes still work. Run compaction and defrag, then alarm disarm.'
         : 'The members’ stores differ; reads still work. Writes resume after alarm disarm.';
-    case 'messageRule': {
-      const fault = messageActions[reason.rule].done(reason.subject);
-      if (reason.isBlocking) return `No progress, because the network is ${fault.charAt(0).toLowerCase()}${fault.slice(1)}.`;
-      return reason.others === 0 ? `${fault}.` : `${fault}, and ${reason.others} more ${reason.others === 1 ? 'fault' : 'faults'}.`;
-    }
+    case 'faults':
+      return describeFaults(reason.faults, reason.isBlocking);
     case 'splitBrain':
       return `${reason.old} leads the old cluster, and ${reason.forced} has forced a new one. Their data can diverge.`;
     case 'shuttingDown':
@@ -260,6 +260,12 @@ function describeChanges(changes: KeyChanges): string {
   return `It ${parts.join(', and ') || 'changed no key'}.`;
 }
 
+function tooFew({ needed, members, reached, side }: Reason<'tooFew'>): string {
+  return side === undefined
+    ? `A quorum is ${needed} of ${members}, but ${connected(reached)}.`
+    : `Joint consensus needs ${needed} of the ${members} ${side} voters, but no voter reaches more than ${reached}.`;
+}
+
 function connected(reached: number): string {
   if (reached === 0) return 'no voter is running';
   return reached === 1 ? 'no voter reaches another' : `at most ${reached} are connected`;
@@ -288,7 +294,9 @@ function refused(reason: VoteRejection): string {
     case 'hearsLeader': {
       const { voters, leader, candidate, ago, isAnswered } = reason;
       const who = `${list(voters)} ${isAnswered ? 'rejected' : 'ignored'} ${candidate}: ${voters.length === 1 ? 'it' : 'they'}`;
-      if (reason.isOverdue) return `${who} still followed ${leader}, because a member blocked in fsync does not tick.`;
+      if (reason.overdue === 'ticks')
+        return `${who} still followed ${leader}, having counted too few ticks for an election timeout.`;
+      if (reason.overdue === 'fsync') return `${who} still followed ${leader}, because a member blocked in fsync does not tick.`;
       return `${who} had heard from leader ${leader} within the last ${seconds(Math.ceil(ago / 100_000) * 100_000)}.`;
     }
     default:

@@ -1,4 +1,6 @@
 /** Messages of the quorum card. A card's title is complete by itself, because the card folds to that line where height is short. */
+import type { Remedy, VoterCount } from '../../view/index.ts';
+import { describeFaults } from './activeFaults.ts';
 import { list, listWithVerb, plural } from './lists.ts';
 
 const entries = (from: number, to: number) => (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
@@ -104,27 +106,36 @@ export const quorum = {
   noLeaderWhy: 'Election timeouts are randomized, so that one member usually starts its election before the others.',
 
   hearsNoQuorumBold: 'Too few responses reach it.',
-  hearsNoQuorumWhy: (checkQuorum: boolean) =>
-    `Its followers still get heartbeats, so they start no election. ${checkQuorum ? 'It steps down after an election timeout without a quorum (CheckQuorum).' : 'CheckQuorum is off, so it does not step down.'}`,
+  hearsNoQuorumWhy: 'Its followers still get heartbeats, so they start no election.',
+  stepsDown: 'It steps down after an election timeout without a quorum (CheckQuorum).',
+  staysLeader: 'CheckQuorum is off, so it does not step down by itself.',
 
   fsync: (members: readonly string[]) => `${listWithVerb(members, 'is', 'are')} blocked in fsync`,
   fsyncBold: {
     noQuorum: 'The others have no quorum.',
     election: 'The followers will elect a new leader.',
+    noHeartbeats: 'The followers get no heartbeats.',
     tolerated: 'The others still form a quorum.',
   },
   fsyncWhy: {
-    noQuorum: 'A member acknowledges an entry or grants a vote only once that is on its disk. Repair a disk.',
+    noQuorum: 'A member acknowledges an entry or grants a vote only once that is on its disk.',
     election: 'etcd writes to disk in the loop that also sends heartbeats, so none go out meanwhile.',
     tolerated: 'etcd sends no Raft messages until its write is on disk, so a blocked member does not count.',
   },
+  repairDisks: (count: number): string => (count === 1 ? 'Repair the disk.' : 'Repair the disks.'),
 
   noQuorum: 'No quorum',
   nothingCommits: 'Nothing new can be committed.',
-  restartVerbs: { start: 'Start', resume: 'Resume', either: 'Start or resume' },
-  stoppedWhy: (needed: number, have: number, stopped: readonly string[], verb: string) =>
-    `A quorum is ${needed}, with ${have} running. ${verb} ${needed - have === 1 ? list(stopped, 'or') : `${needed - have} more`}.`,
-  splitWhy: (needed: number, have: number) => `A quorum is ${needed}, with at most ${have} connected. Heal the cut links.`,
+  shortage: (needed: number, have: number, isSplit: boolean, side: VoterCount['side']) => {
+    const quorum = side === undefined ? `A quorum is ${needed}` : `Joint consensus needs ${needed} of the ${side} voters`;
+    return `${quorum}, with ${isSplit ? `at most ${have} connected` : `${have} running`}.`;
+  },
+  remedy: ({ members, count, verb, heals }: Remedy) => {
+    if (count === 0) return heals ? 'Heal the cut links.' : '';
+    const whom = count === 1 ? list(members, 'or') : count === members.length ? list(members) : `any ${count} of ${list(members)}`;
+    return `${{ start: 'Start', resume: 'Resume', either: 'Start or resume' }[verb]} ${whom}${heals ? ', and heal the cut links' : ''}.`;
+  },
+  faults: describeFaults,
   callWaits: (call: string, asked: string, ends: boolean) =>
     `${call} waits until ${asked} is part of a quorum${ends ? ' or the client times out' : ''}.`,
 
@@ -162,6 +173,7 @@ export const quorum = {
   readAnswersWhy: 'The read is linearizable: it sees every write that completed before it began.',
 
   catchUp: (name: string) => `${name} is catching up`,
+  behind: (name: string) => `${name} is behind`,
   catchUpNote: (has: number, target: number) => `index ${has} of ${target}`,
   catchUpBold: (name: string, from: number, to: number) => `${name} lacks committed ${entries(from, to)}.`,
   catchUpWhy: 'AppendEntries names the preceding entry, and a follower accepts it only if that entry matches.',
@@ -190,8 +202,7 @@ export const quorum = {
 
   idle: (index: number, applied: number, voters: number, hasLearners: boolean) =>
     `Entry ${index} applied on ${applied} of ${plural(voters, hasLearners ? 'voter' : 'member')}`,
-  unreliable: 'The network is unreliable.',
-  unreliableWhy: 'How many members may fail depends on which messages get through.',
+  uncertainTolerance: 'The fault tolerance is uncertain.',
   idleEmpty: 'Nothing is committed yet',
   faultTolerance: (tolerated: number, hasLearners: boolean) =>
     tolerated === 0 ? 'No fault tolerance.' : `Any ${plural(tolerated, hasLearners ? 'voter' : 'member')} may fail.`,

@@ -1,4 +1,5 @@
 /** Messages of the stage: members, links, partitions and their menus. */
+import type { IslandAbility } from '../../view/index.ts';
 import { plural } from './lists.ts';
 
 const ROLES = {
@@ -157,9 +158,9 @@ export const stage = {
   wall: 'partition',
   removeWall: (sides: string) => `Heal partition ${sides}`,
   /** Label of one side of a partition. `elect`: it has a quorum but no leader yet. */
-  groupAbility: { commit: 'can commit', elect: 'can elect', none: 'cannot commit' },
-  island: (label: string, names: string, reached: number, needed: number, power: 'commit' | 'elect' | 'none') =>
-    `Group ${label}: ${names}; ${reached} ${reached === 1 ? 'voter' : 'voters'}, quorum is ${needed}, ${{ commit: 'can commit', elect: 'can elect a leader', none: 'cannot commit' }[power]}`,
+  groupAbility: { commit: 'can commit', elect: 'can elect', none: 'cannot commit', uncertain: 'uncertain' },
+  island: (label: string, names: string, reached: number, needed: number, power: IslandAbility) =>
+    `Group ${label}: ${names}; ${reached} ${reached === 1 ? 'voter' : 'voters'}, quorum is ${needed}, ${{ commit: 'can commit', elect: 'can elect a leader', none: 'cannot commit', uncertain: 'may or may not commit' }[power]}`,
 
   /** Shown below a request that the page sent as an example. */
   example: 'example data',

@@ -12,8 +12,8 @@ import type {
   VoteRejection,
 } from '../../view/explainHeadline.ts';
 import type { headline as english } from '../en/headline.ts';
+import { describeFaults } from './activeFaults.ts';
 import { machineReason } from './headlineMachines.ts';
-import { messageActions } from './messageActions.ts';
 import { describeRequest } from './requestStates.ts';
 
 type Reason<Type extends Rationale['type']> = Extract<Rationale, { type: Type }>;
@@ -39,6 +39,7 @@ function describeLeader(status: LeaderStatus): string {
     case 'leads':
       return `当前 Leader：${status.leader}（任期 ${status.term}）`;
     case 'twoLeaders':
+      if (status.canCommit === undefined) return `同时有 ${status.leaders} 个 Leader，${status.current} 的任期最新`;
       return `同时有 ${status.leaders} 个 Leader，${status.canCommit ? `只有 ${status.current} 能提交` : '都无法提交'}`;
     case 'splitBrain':
       return '脑裂：两个集群使用同一个集群 ID';
@@ -140,6 +141,8 @@ function why(reason: Rationale): string {
   switch (reason.type) {
     case 'idle':
       return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。${voters(reason)}可容忍任意 ${reason.tolerated} 个故障。`;
+    case 'heartbeats':
+      return `Leader 每 ${reason.heartbeat / 1000}\u00a0ms 发一次心跳。`;
     case 'noHeartbeats':
     case 'waitsForSync':
     case 'disk':
@@ -151,7 +154,7 @@ function why(reason: Rationale): string {
     case 'faultTolerance':
       return describeTolerance(reason);
     case 'tooFew':
-      return `${reason.members} 个节点的多数派是 ${reason.needed} 个，但${connected(reason.reached)}，新的写入无法提交。`;
+      return `${majorityOf(reason.side)}${reason.members} 个节点的多数派是 ${reason.needed} 个，但${connected(reason.reached)}${reason.claims.length > 0 ? '，新的写入无法提交' : ''}。`;
     case 'firstTimer':
       return `Follower 收不到心跳，超时后就会发起选举。${reason.member} 将最先超时。`;
     case 'preVote':
@@ -198,7 +201,8 @@ function why(reason: Rationale): string {
       const reach = reason.isHeard
         ? `${reason.leader} 的消息发得出去，响应却回不来：双向连通的节点${count}`
         : `${reason.leader} 能连通的节点${count}`;
-      return reason.silence === 0 ? `${reach}。` : `${reach}；已有 ${seconds(reason.silence)}没收到多数派的响应。`;
+      const silent = reason.silence === 0 ? '' : `；已有 ${seconds(reason.silence)}没收到多数派的响应`;
+      return `${majorityOf(reason.side)}${reach}${silent}。`;
     }
     case 'overwrites': {
       const ranges = reason.conflicts.map(({ members, index }) => `${list(members)} 从索引 ${index} 起`);
@@ -222,11 +226,8 @@ function why(reason: Rationale): string {
       return reason.alarm === 'nospace'
         ? '存储超出配额，仍可读取和删除。先用 compaction 和 defrag 释放空间，再执行 alarm disarm。'
         : '节点间数据不一致，仍可读取。执行 alarm disarm 后才能恢复写入。';
-    case 'messageRule': {
-      const fault = messageActions[reason.rule].done(reason.subject);
-      if (reason.isBlocking) return `因网络故障无法推进：${fault}。`;
-      return reason.others === 0 ? `网络故障：${fault}。` : `网络故障：${fault}，另有 ${reason.others} 个故障。`;
-    }
+    case 'faults':
+      return describeFaults(reason.faults, reason.isBlocking);
     case 'splitBrain':
       return `${reason.old} 是旧集群的 Leader，${reason.forced} 则强制建立了新集群，两边的数据可能不一致。`;
     case 'shuttingDown':
@@ -259,6 +260,10 @@ function describeChanges({ put, deleted }: KeyChanges): string {
   return [...describe('写入了', put), ...describe('删除了', deleted)].join('，') || '没有修改任何 key';
 }
 
+function majorityOf(side: Reason<'tooFew'>['side']): string {
+  return side === undefined ? '' : `联合共识期间，${side === 'old' ? '旧' : '新'}配置中 `;
+}
+
 function connected(reached: number): string {
   if (reached === 0) return '没有一个在运行';
   return reached === 1 ? '最多只能凑到 1 个' : `最多只有 ${reached} 个连通`;
@@ -287,9 +292,11 @@ function refused(reason: VoteRejection): string {
     case 'hearsLeader': {
       const { voters, leader, candidate, ago, isAnswered } = reason;
       const heard = seconds(Math.ceil(ago / 100_000) * 100_000);
-      const cause = reason.isOverdue
-        ? `阻塞在 fsync 上时不会 tick，所以仍认为 ${leader} 是 Leader`
-        : `${heard}内刚收到过 Leader ${leader} 的消息`;
+      const cause = {
+        fsync: `阻塞在 fsync 上时不会 tick，所以仍认为 ${leader} 是 Leader`,
+        ticks: `累计的 tick 数还不够一个选举超时，所以仍认为 ${leader} 是 Leader`,
+        none: `${heard}内刚收到过 Leader ${leader} 的消息`,
+      }[reason.overdue ?? 'none'];
       return `${list(voters)} ${isAnswered ? '拒绝' : '忽略'}了 ${candidate} 的投票请求：${cause}。`;
     }
     default:

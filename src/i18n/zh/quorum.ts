@@ -1,5 +1,7 @@
 /** Chinese messages of the quorum card. */
+
 import type { quorum as english } from '../en/quorum.ts';
+import { describeFaults } from './activeFaults.ts';
 
 const list = (names: readonly string[]) => names.join('、');
 const range = (from: number, to: number) => (from === to ? String(from) : `${from}–${to}`);
@@ -88,27 +90,37 @@ export const quorum: typeof english = {
   noLeaderWhy: '选举超时是随机的，所以通常只有一个节点先发起选举。',
 
   hearsNoQuorumBold: '它收到的响应不够。',
-  hearsNoQuorumWhy: (checkQuorum) =>
-    `Follower 还能收到心跳，不会发起选举。${checkQuorum ? '一个选举超时内得不到多数派响应，Leader 就会主动退位（CheckQuorum）。' : 'CheckQuorum 已关闭，Leader 不会主动退位。'}`,
+  hearsNoQuorumWhy: 'Follower 还能收到心跳，不会发起选举。',
+  stepsDown: '一个选举超时内得不到多数派响应，Leader 就会主动退位（CheckQuorum）。',
+  staysLeader: 'CheckQuorum 已关闭，Leader 不会主动退位。',
 
   fsync: (members) => `${members.join('、')} 阻塞在 fsync 上`,
   fsyncBold: {
     noQuorum: '其余节点凑不齐多数派。',
     election: 'Follower 将选出新的 Leader。',
+    noHeartbeats: 'Follower 收不到心跳。',
     tolerated: '其余节点仍能构成多数派。',
   },
   fsyncWhy: {
-    noQuorum: '节点要先落盘，才会确认日志或投票。请恢复磁盘。',
+    noQuorum: '节点要先落盘，才会确认日志或投票。',
     election: 'etcd 写盘和发心跳在同一个循环里，写盘不返回，心跳就发不出去。',
     tolerated: '落盘完成之前 etcd 不发送 Raft 消息，所以阻塞的节点不计入多数派。',
   },
+  repairDisks: () => '请恢复磁盘。',
 
   noQuorum: '凑不齐多数派',
   nothingCommits: '新的写入无法提交。',
-  restartVerbs: { start: '启动', resume: '恢复运行', either: '启动或恢复运行' },
-  stoppedWhy: (needed, have, stopped, verb) =>
-    `多数派需要 ${needed} 个节点，目前 ${have} 个在运行。请${needed - have === 1 ? `${verb} ${stopped.join(' 或 ')}` : `再${verb} ${needed - have} 个`}。`,
-  splitWhy: (needed, have) => `多数派需要 ${needed} 个节点，目前最多 ${have} 个连通。请恢复断开的链路。`,
+  shortage: (needed, have, isSplit, side) => {
+    const quorum = side === undefined ? '多数派需要' : `联合共识需要${side === 'old' ? '旧' : '新'}配置中的`;
+    return `${quorum} ${needed} 个节点，目前${isSplit ? `最多 ${have} 个连通` : ` ${have} 个在运行`}。`;
+  },
+  remedy: ({ members, count, verb, heals }) => {
+    if (count === 0) return heals ? '请恢复断开的链路。' : '';
+    const whom =
+      count === 1 ? members.join(' 或 ') : count === members.length ? list(members) : `${list(members)} 中的任意 ${count} 个`;
+    return `请${{ start: '启动', resume: '恢复运行', either: '启动或恢复运行' }[verb]} ${whom}${heals ? '，并恢复断开的链路' : ''}。`;
+  },
+  faults: describeFaults,
   callWaits: (call, asked, ends) => `${call} 要等 ${asked} 连上多数派${ends ? '，否则会超时' : ''}。`,
 
   conflict: (index) => `索引 ${index} 处日志冲突`,
@@ -144,6 +156,7 @@ export const quorum: typeof english = {
   readAnswersWhy: '这就是线性一致读：读开始前已完成的写入，一定读得到。',
 
   catchUp: (name) => `${name} 正在追日志`,
+  behind: (name) => `${name} 日志落后`,
   catchUpNote: (has, target) => `索引 ${has} / ${target}`,
   catchUpBold: (name, from, to) => `${name} 还缺已提交的日志 ${range(from, to)}。`,
   catchUpWhy: 'AppendEntries 带有前一条日志的索引和任期，对得上 Follower 才接受。',
@@ -170,8 +183,7 @@ export const quorum: typeof english = {
   commitPropagationWhy: (leader) => `commit index 随 ${leader} 的后续消息同步给 Follower。`,
 
   idle: (index, applied, voters, hasLearners) => `${applied}/${voters} 个${nodes(hasLearners)}已应用到索引 ${index}`,
-  unreliable: '网络不可靠。',
-  unreliableWhy: '还能容忍几个节点故障，取决于哪些消息能送达。',
+  uncertainTolerance: '容错能力无法确定。',
   idleEmpty: '还没有已提交的日志',
   faultTolerance: (tolerated, hasLearners) =>
     tolerated === 0 ? '没有容错余量。' : `可容忍任意 ${tolerated} 个${nodes(hasLearners)}故障。`,

@@ -138,9 +138,9 @@ export const stage: typeof english = {
   split: (sides) => `分区 ${sides}`,
   wall: '分区线',
   removeWall: (sides) => `修复分区 ${sides}`,
-  groupAbility: { commit: '能提交', elect: '能选举', none: '无法提交' },
+  groupAbility: { commit: '能提交', elect: '能选举', none: '无法提交', uncertain: '不确定' },
   island: (label, names, reached, needed, power) =>
-    `分区 ${label}：${names}；需要 ${needed} 个投票节点，现有 ${reached} 个，${{ commit: '能提交', elect: '能选出 Leader', none: '无法提交' }[power]}`,
+    `分区 ${label}：${names}；需要 ${needed} 个投票节点，现有 ${reached} 个，${{ commit: '能提交', elect: '能选出 Leader', none: '无法提交', uncertain: '能否提交不确定' }[power]}`,
 
   example: '示例数据',
   sentTo: (name) => `发往 ${name}`,

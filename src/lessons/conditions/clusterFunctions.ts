@@ -6,12 +6,12 @@ import {
   type CallFrame,
   committedTerm,
   type Frame,
+  isPaused,
   isPresent,
   logEnd,
   logTerm,
   type MemberFrame,
   topLeader,
-  withPausedHealth,
 } from '../../view/index.ts';
 import type { Value, Vocabulary } from './evaluate.ts';
 import { leaseCount, removalCount, restoreBump, timeSinceAlarm } from './operations.ts';
@@ -28,7 +28,7 @@ export interface RunMoment {
 /** Members are ordinals (0 = none), and times are in µs. */
 const FUNCTIONS = {
   /** The leader of the highest term. */
-  leader: ({ frame }: RunMoment) => topLeader(frame)?.ordinal ?? 0,
+  leader: ({ frame }: RunMoment) => topLeader({ members: running(frame) })?.ordinal ?? 0,
   /** Number of running members that consider themselves leader. */
   leaders: ({ frame }: RunMoment) => running(frame).filter(({ role }) => role === 'leader').length,
   /** `stopped` for any member that is not running, including a paused one. */
@@ -172,8 +172,7 @@ export const CLUSTER_FUNCTIONS: Readonly<Record<keyof typeof FUNCTIONS, Signatur
 };
 
 /** Binds the cluster functions to one moment of a run. */
-export function factsOf(given: RunMoment): Vocabulary {
-  const moment = { ...given, frame: withPausedHealth(given.frame) };
+export function factsOf(moment: RunMoment): Vocabulary {
   const functions: Readonly<Record<string, (moment: RunMoment, ...args: readonly Value[]) => Value>> = FUNCTIONS;
   return {
     call(name, args) {
@@ -201,7 +200,7 @@ function whyNoValue(moment: RunMoment, name: string, args: readonly Value[]): st
   const member = VOLATILE.has(name) ? memberOf(moment, args[0] ?? 0) : undefined;
   if (member === undefined) return undefined;
   if (REVISIONS.includes(name) && isRestored(moment)) return 'the cluster was restored from a snapshot';
-  if (member.health !== 'up' && member.health !== 'paused') return `n${member.ordinal} is stopped`;
+  if (member.health !== 'up') return `n${member.ordinal} is stopped`;
   return name === 'match' && member.role !== 'leader' ? `n${member.ordinal} is not a leader` : undefined;
 }
 
@@ -213,8 +212,9 @@ function isFaultOrRepair({ type }: JournalEntry['action']): boolean {
   return type !== 'call' && type !== 'cancel';
 }
 
-function running({ members }: Frame): readonly MemberFrame[] {
-  return members.filter(({ health }) => health === 'up');
+/** Without those that are paused. */
+function running(frame: Frame): readonly MemberFrame[] {
+  return frame.members.filter(({ health, ordinal }) => health === 'up' && !isPaused(frame, ordinal));
 }
 
 function memberOf({ frame }: RunMoment, ordinal: Value): MemberFrame | undefined {
@@ -222,7 +222,7 @@ function memberOf({ frame }: RunMoment, ordinal: Value): MemberFrame | undefined
 }
 
 function isUp(moment: RunMoment, ordinal: Value): boolean {
-  return memberOf(moment, ordinal)?.health === 'up';
+  return running(moment.frame).some((member) => member.ordinal === Number(ordinal));
 }
 
 function lastOf(member: MemberFrame | undefined): number {

@@ -1,6 +1,6 @@
 /** The state that an operator repairs: leases, membership, alarms and restores. */
 import type { JournalEntry, SimTime } from '../../sim/index.ts';
-import { alarmAt, committedTerm, type Frame } from '../../view/index.ts';
+import { alarmAt, committedTerm, type Frame, isPaused } from '../../view/index.ts';
 
 /** Number of leases that the entries up to `appliedIndex` have granted and not revoked. */
 export function leaseCount(frame: Frame, appliedIndex: number): number {
@@ -23,7 +23,7 @@ export function removalCount(frame: Frame, journal: readonly JournalEntry[]): nu
 
 /** 0 while a running member has an alarm. A member's last store note is the one that ends its alarm. */
 export function timeSinceAlarm(frame: Frame): SimTime {
-  if (frame.members.some((member) => alarmAt(frame, member) !== undefined)) return 0;
+  if (frame.members.some((member) => alarmAt(frame, member) !== undefined && !isPaused(frame, member.ordinal))) return 0;
   return frame.time - (frame.stores.findLast(({ time }) => time <= frame.time)?.time ?? 0);
 }
 

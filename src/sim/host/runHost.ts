@@ -34,6 +34,9 @@ import {
   type InputObserver,
 } from './state.ts';
 
+/** The messages that reset a follower's election timer. A former leader's other messages, such as its PreVotes, do not. */
+const LEADER_MESSAGES: readonly string[] = ['MsgApp', 'MsgHeartbeat', 'MsgSnap'];
+
 /** Number of server log lines retained per member. */
 const MAX_LINES = 2_000;
 
@@ -155,7 +158,12 @@ export function runHost(
           const offset = clockOf(host).wallOffset;
           if (offset !== before) handle({ type: 'wallClock', offset }, time, delivery);
         } else handle(input, time, delivery);
-        if (input.type === 'message' && input.message.from === host.member.raft.lead) host.leaderHeardAt = time;
+        if (
+          input.type === 'message' &&
+          input.message.from === host.member.raft.lead &&
+          LEADER_MESSAGES.includes(input.message.type)
+        )
+          host.leaderHeardAt = time;
       } else if (host.sync !== undefined && host.sync.doneAt === time) {
         const position = endSync(host, time);
         effects.outputs.push({ time, sequence: host.sequence++, output: { type: 'safe', position } });

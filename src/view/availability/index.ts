@@ -1,10 +1,23 @@
 /** Public API of the availability model. */
 export * from './claim.ts';
 export { groupOf } from './groups.ts';
-export { canAnyCommit, canBeElected, canCommit, catchesUp, isStable, replicates, stepsDown } from './leadership.ts';
+export {
+  canAnyCommit,
+  canBeElected,
+  canCommit,
+  catchesUp,
+  isStable,
+  mayCommitInTerm,
+  replicates,
+  sourceOfNewerTerm,
+  stepsDown,
+} from './leadership.ts';
 export { canPersist, canRun, canStart, configOf } from './members.ts';
 export { blockingRule, carries, delivers, exchanges, type RaftRequest } from './messages.ts';
 export { type Answer, HORIZON, type Model, modelAfter, modelOf } from './model.ts';
+export { memberFaultsOf, obstaclesTo } from './obstacles.ts';
+export * from './reach.ts';
+export { type Remedy, remedyOf } from './remedy.ts';
 export {
   canServe,
   isAvailable,

@@ -1,9 +1,9 @@
 /**
  * Questions about leadership. A `no` follows from counting every message that may arrive. A `yes` needs one of two arguments: the
- * leader cannot be deposed (`isStable`), or the group's links either work or are dead, so that Raft elects one (`futureLeaders`).
+ * leader cannot be deposed (`isStable`), or the group's links either work or are dead, so that Raft elects one (`electableMembers`).
  */
 import type { UnsafeSwitch } from '../../sim/index.ts';
-import type { MemberFrame } from '../frame/frame.ts';
+import type { FlightKind, MemberFrame } from '../frame/frame.ts';
 import { hasNewerLog, logEnd, matchingIndex } from '../frame/lookup.ts';
 import {
   type Group,
@@ -67,14 +67,15 @@ export function replicates(model: Model, leader: MemberFrame, member: MemberFram
   return allOf(appends, isCertain ? 'yes' : 'uncertain');
 }
 
-/** Whether the member follows this leader, and its election timer will always be reset in time. */
+/** Whether the member follows this leader, or will at its first message, and its election timer will always be reset in time. */
 export function keepsFollowing(model: Model, leader: MemberFrame, member: MemberFrame): boolean {
   if (member === leader) return true;
   const { timing, time } = model.frame;
   const gap = timing.heartbeat / conditionsOf(model, leader).clockRate + 2 * promptTime(model);
   return (
-    member.leader === leader.ordinal &&
-    member.term === leader.term &&
+    member.term <= leader.term &&
+    member.role !== 'preCandidate' &&
+    (member.former === undefined) === (leader.former === undefined) &&
     conditionsOf(model, member).process === 'running' &&
     delivers(model, 'MsgHeartbeat', leader, member) === 'yes' &&
     gap < (timing.electionTimeout - timing.heartbeat) / conditionsOf(model, member).clockRate &&
@@ -106,7 +107,9 @@ export function isStable(model: Model, leader: MemberFrame): boolean {
     member.former === undefined &&
     !isQuorum(
       configOf(model, member),
-      model.frame.members.filter((voter) => !following.includes(voter) || member.votes[voter.ordinal - 1] === 'granted'),
+      model.frame.members.filter(
+        (voter) => !following.includes(voter) || voter.leader !== leader.ordinal || member.votes[voter.ordinal - 1] === 'granted',
+      ),
     );
   return !isDisruptive && group.every((member) => following.includes(member) || isHarmless(member));
 }
@@ -114,7 +117,11 @@ export function isStable(model: Model, leader: MemberFrame): boolean {
 /** If the group will certainly have a leader that commits: the members that may be that leader. Otherwise empty. */
 export function futureLeaders(model: Model, group: Group): Group {
   const stable = group.find((member) => isStable(model, member));
-  if (stable !== undefined) return [stable];
+  return stable === undefined ? electableMembers(model, group) : [stable];
+}
+
+/** If Raft's usual conditions for an election hold in the group: the members that may win it. Otherwise empty. */
+export function electableMembers(model: Model, group: Group): Group {
   const { timing, flights } = model.frame;
   const config = latestConfig(model, group);
   // The others reject the messages of a removed member.
@@ -150,18 +157,46 @@ export function futureLeaders(model: Model, group: Group): Group {
   return mayLogsChange && connected.length < voters.length ? [] : connected;
 }
 
+function isOnItsWay({ frame }: Model, kind: FlightKind, from: MemberFrame, to: MemberFrame): boolean {
+  return frame.flights.some(
+    (flight) =>
+      flight.kind === kind &&
+      flight.from === from.ordinal &&
+      flight.to === to.ordinal &&
+      flight.lostAt === undefined &&
+      Number.isFinite(flight.arrivesAt),
+  );
+}
+
 /** Whether the member, which does not lead now, may win an election. Never `yes`: the timeouts are random. */
 export function canBeElected(model: Model, member: MemberFrame): Answer {
-  const { flights, unsafe } = model.frame;
+  const { flights, unsafe, timing, members } = model.frame;
   if (canRun(model, member) === 'no') return 'no';
   if (unsafe.includes('count-only-own-vote')) return 'uncertain';
+  const group = groupOf(model, member);
+  const mayBeVoter =
+    [member, ...group].some((other) => isVoterIn(configOf(model, other), member)) || hasPendingChange(model, group);
+  if (!mayBeVoter) return 'no';
   const isCandidate = member.role === 'candidate';
   const hasVoted = (voter: MemberFrame) =>
-    isCandidate && (member.votes[voter.ordinal - 1] === 'granted' || (voter.term === member.term && voter.vote === member.ordinal));
-  const isAsked = (voter: MemberFrame) =>
-    flights.some(({ kind, from, to }) => kind === 'vote' && from === member.ordinal && to === voter.ordinal);
+    isCandidate && (member.votes[voter.ordinal - 1] === 'granted' || isOnItsWay(model, 'voteGranted', voter, member));
   const mayVote = (voter: MemberFrame) =>
-    canPersist(model, voter) !== 'no' && (isAsked(voter) || exchanges(model, 'MsgVote', member, voter) !== 'no');
+    canPersist(model, voter) !== 'no' &&
+    delivers(model, 'MsgVoteResp', voter, member) !== 'no' &&
+    (delivers(model, 'MsgVote', member, voter) !== 'no' ||
+      isOnItsWay(model, 'vote', member, voter) ||
+      (isCandidate && voter.vote === member.ordinal));
+  const mayPreVote = (voter: MemberFrame) =>
+    member.votes[voter.ordinal - 1] === 'granted' ||
+    exchanges(model, 'MsgPreVote', member, voter) !== 'no' ||
+    flights.some(({ kind, lostAt, arrivesAt }) => lostAt === undefined && Number.isFinite(arrivesAt) && kind.startsWith('preVote'));
+  // A leader can tell a member to campaign without PreVote.
+  const needsPreVotes =
+    timing.preVote &&
+    !isCandidate &&
+    !members.some(({ role }) => role === 'leader') &&
+    !flights.some(({ kind }) => kind === 'timeoutNow');
+  if (needsPreVotes && !mayHaveQuorum(model, member, mayPreVote)) return 'no';
   return mayHaveQuorum(model, member, (voter) => hasVoted(voter) || mayVote(voter)) ? 'uncertain' : 'no';
 }
 
@@ -170,6 +205,11 @@ export function canCommit(model: Model, member: MemberFrame): Answer {
   if (isStable(model, member)) return 'yes';
   if (!isLeader(model, member) && canBeElected(model, member) === 'no') return 'no';
   return mayHaveQuorum(model, member, (other) => mayAcknowledge(model, member, other)) ? 'uncertain' : 'no';
+}
+
+/** Whether a leader may commit a new entry in its present term. A member of a later term rejects it. */
+export function mayCommitInTerm(model: Model, leader: MemberFrame): boolean {
+  return mayHaveQuorum(model, leader, (other) => other.term <= leader.term && mayAcknowledge(model, leader, other));
 }
 
 function mayAcknowledge(model: Model, leader: MemberFrame, member: MemberFrame): boolean {
@@ -226,7 +266,8 @@ export function catchesUp(model: Model, leader: MemberFrame, member: MemberFrame
   const leaders = futureLeaders(model, groupOf(model, leader));
   const isLinked = (other: MemberFrame) => other === member || replicates(model, other, member) === 'yes';
   const isDisruptive = !model.frame.timing.preVote && member.term > leader.term;
-  if (leaders.length > 0 && leaders.every(isLinked) && !isDisruptive && isRaftIntact(model)) return 'yes';
+  if (leaders.length > 0 && leaders.every(isLinked) && !isDisruptive && (isRaftIntact(model) || isStable(model, leader)))
+    return 'yes';
   const needsSnapshot = logEnd(member.log) + 1 < leader.firstIndex;
   const isBlocked = delivers(model, needsSnapshot ? 'MsgSnap' : 'MsgApp', leader, member) === 'no';
   return canRun(model, member) === 'no' || (isBlocked && isStable(model, leader)) ? 'no' : 'uncertain';

@@ -1,8 +1,9 @@
 /** Questions about one member: whether it runs, can start and can persist, and which configuration it uses. */
+
+import type { MemberConditions } from '../fold/faults/conditions.ts';
 import type { ConfigFrame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
-import type { MemberConditions } from './conditions.ts';
 import { type Answer, HORIZON, type Model } from './model.ts';
 
 const ABSENT: MemberConditions = { process: 'stopped', data: 'wiped', syncTime: 0, clockRate: 1 };

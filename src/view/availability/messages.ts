@@ -1,7 +1,8 @@
 /** Questions about messages: whether one of a type gets from one member to another in time. */
-import { hasLink, type LinkMessageType, type MessageRule, RAFT_MESSAGE_TYPES } from '../../sim/index.ts';
+
+import { hasLink, type LinkMessageType, MAX_MEMBERS, type MessageRule, RAFT_MESSAGE_TYPES } from '../../sim/index.ts';
+import { linkKey } from '../fold/faults/conditions.ts';
 import type { MemberFrame } from '../frame/frame.ts';
-import { linkKey } from './conditions.ts';
 import { canRun, horizonOf, promptTime } from './members.ts';
 import type { Answer, Model } from './model.ts';
 
@@ -15,7 +16,9 @@ export function allOf(...answers: readonly Answer[]): Answer {
 
 /** Whether a message that `from` sends from now on is handled by `to` in time. */
 export function delivers(model: Model, type: LinkMessageType, from: MemberFrame, to: MemberFrame): Answer {
-  return allOf(canRun(model, from), canRun(model, to), carries(model, type, from.ordinal, to.ordinal));
+  const [only, other] = linkAnswers(model, from.ordinal, to.ordinal);
+  const link = only !== undefined && other === undefined && type !== 'peer' ? only : carries(model, type, from.ordinal, to.ordinal);
+  return allOf(canRun(model, from), canRun(model, to), link);
 }
 
 /** Whether a request gets there, and its response back. */
@@ -45,11 +48,28 @@ export function carries(model: Model, type: LinkMessageType, from: number, to: n
   return delay > limit || isBacklogged ? 'uncertain' : 'yes';
 }
 
+/** Whether the link may carry any message. */
+export function isOpen(model: Model, from: number, to: number): boolean {
+  return linkAnswers(model, from, to).some((answer) => answer !== 'no');
+}
+
 /** 'yes' if the link carries every type in time in both directions, 'no' if it carries none in either. */
 export function connects(model: Model, a: number, b: number): Answer {
+  const [there, back] = [linkAnswers(model, a, b), linkAnswers(model, b, a)];
+  return there.length === 1 && back.length === 1 && there[0] === back[0] ? allOf(...there) : 'uncertain';
+}
+
+/** Keyed by `Conditions.cuts`, which models share as long as their links are the same. */
+const answersByLinks = new WeakMap<object, (readonly Answer[])[]>();
+
+/** The distinct answers of `carries` over all types. */
+function linkAnswers(model: Model, from: number, to: number): readonly Answer[] {
+  const known = answersByLinks.get(model.cuts) ?? [];
+  if (known.length === 0) answersByLinks.set(model.cuts, known);
   const types = model.rules.length === 0 ? (['MsgApp'] as const) : RAFT_MESSAGE_TYPES;
-  const [first, ...others] = types.flatMap((type) => [carries(model, type, a, b), carries(model, type, b, a)]);
-  return first !== undefined && others.every((other) => other === first) ? first : 'uncertain';
+  const index = from * (MAX_MEMBERS + 1) + to;
+  known[index] ??= [...new Set(types.map((type) => carries(model, type, from, to)))];
+  return known[index];
 }
 
 /** The rule that lets no message of this type through. */

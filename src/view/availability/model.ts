@@ -1,9 +1,9 @@
 /** Builds the model of a frame, by applying the effect of each fault that is in force. */
 import { type Fault, faultsOfMachine, hasLink, type Links } from '../../sim/index.ts';
+import { type Conditions, faultFreeConditions, linkKey } from '../fold/faults/conditions.ts';
 import { applyEffect } from '../fold/faults/table.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { isCut } from '../frame/links.ts';
-import { type Conditions, faultFreeConditions, linkKey } from './conditions.ts';
 
 /** What the questions of this folder are asked of. */
 export type Model = Readonly<Conditions>;
@@ -28,7 +28,8 @@ export function modelOf(frame: Frame): Model {
 export function modelAfter(model: Model, faults: readonly Fault[]): Model {
   if (faults.length === 0) return model;
   const members = model.members.map((member) => ({ ...member }));
-  const conditions = { ...model, members, cuts: new Map(model.cuts), latencies: new Map(model.latencies) };
+  const keepsLinks = faults.every((fault) => !('links' in fault));
+  const conditions = { ...model, members, ...(!keepsLinks && { cuts: new Map(model.cuts), latencies: new Map(model.latencies) }) };
   for (const fault of faults) applyEffect(conditions, fault);
   return conditions;
 }

@@ -1,13 +1,15 @@
 /** Questions about service: whether a member serves a request, how many members may fail, and which repairs are enough. */
+
 import type { Fault } from '../../sim/index.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
 import { alarmAt } from '../frame/alarms.ts';
 import type { MemberFrame } from '../frame/frame.ts';
-import { groupOf, latestConfig } from './groups.ts';
+import { type Group, groupOf, groupsOf, haveSameVoters, isQuorum, latestConfig } from './groups.ts';
 import {
   canAnyCommit,
   canBeElected,
   canCommit,
+  electableMembers,
   futureLeaders,
   isLeader,
   isStable,
@@ -15,9 +17,10 @@ import {
   mayHaveQuorum,
   replicates,
 } from './leadership.ts';
-import { canRun, canStart, conditionsOf } from './members.ts';
-import { allOf, delivers, exchanges } from './messages.ts';
+import { canRun, canStart, conditionsOf, configOf } from './members.ts';
+import { allOf, connects, delivers, exchanges } from './messages.ts';
 import { type Answer, type Model, modelAfter } from './model.ts';
+import { minimalSubset } from './obstacles.ts';
 
 /** A put, or a linearizable get. */
 export type RequestKind = 'write' | 'read';
@@ -28,7 +31,7 @@ export function canServe(model: Model, member: MemberFrame, request: RequestKind
   const group = groupOf(model, member);
   const leaders = futureLeaders(model, group);
   const isVoter = latestConfig(model, group).voters.includes(member.ordinal);
-  if (isVoter && !hasAlarm(model, request) && leaders.length > 0) {
+  if (isVoter && !mayBeRejected(model, request) && leaders.length > 0) {
     if (leaders.every((leader) => servesThrough(model, member, leader, request) === 'yes')) return 'yes';
   }
   const { unsafe } = model.frame;
@@ -65,7 +68,13 @@ function servesThrough(model: Model, member: MemberFrame, leader: MemberFrame, r
   return allOf(follows, path);
 }
 
-function hasAlarm({ frame }: Model, request: RequestKind): boolean {
+/** The frame does not have the size of a store, so any put may exceed a quota below this many bytes. */
+const AMPLE_QUOTA = 256 * 1024;
+
+/** Whether an alarm rejects such requests, or may be raised by one. */
+export function mayBeRejected({ frame }: Model, request: RequestKind): boolean {
+  const { quotaBytes = 0 } = frame.environment;
+  if (request === 'write' && quotaBytes > 0 && quotaBytes < AMPLE_QUOTA) return true;
   const alarms = frame.members.map((member) => alarmAt(frame, member));
   return alarms.includes('corrupt') || (request === 'write' && alarms.includes('nospace'));
 }
@@ -73,7 +82,7 @@ function hasAlarm({ frame }: Model, request: RequestKind): boolean {
 /** Whether some member serves writes. */
 export function isAvailable(model: Model): Answer {
   const answer = canAnyCommit(model);
-  return answer === 'yes' && hasAlarm(model, 'write') ? 'uncertain' : answer;
+  return answer === 'yes' && mayBeRejected(model, 'write') ? 'uncertain' : answer;
 }
 
 export interface Tolerance {
@@ -85,24 +94,44 @@ export interface Tolerance {
   readonly critical: readonly MemberFrame[];
 }
 
+const tolerances = new WeakMap<Model, Tolerance | undefined>();
+
 /** Undefined if it is uncertain, or if the cluster is not available even now. */
 export function toleranceOf(model: Model): Tolerance | undefined {
-  if (isAvailable(model) !== 'yes') return undefined;
+  if (!tolerances.has(model)) tolerances.set(model, isAvailable(model) === 'yes' ? findTolerance(model) : undefined);
+  return tolerances.get(model);
+}
+
+function findTolerance(model: Model): Tolerance | undefined {
   const voters = model.frame.members.filter((member) => member.isVoter && canRun(model, member) !== 'no');
-  const without = (lost: readonly MemberFrame[]) =>
-    canAnyCommit(
+  const uniform = groupsOf(model).find((group) => isUniform(model, group));
+  const without = (lost: Group): Answer => {
+    const isLeft = (member: MemberFrame) => !lost.includes(member);
+    if (uniform !== undefined) return isQuorum(model.frame.config, uniform.filter(isLeft)) ? 'yes' : 'no';
+    return canAnyCommit(
       modelAfter(
         model,
         lost.map(({ ordinal }) => ({ type: 'crash', member: ordinal })),
       ),
     );
-  for (let tolerated = 0; tolerated < voters.length; tolerated++) {
-    const answers = subsets(voters, tolerated + 1).map(without);
-    if (answers.every((answer) => answer === 'yes')) continue;
-    if (!answers.includes('no') || (tolerated === 0 && answers.includes('uncertain'))) return undefined;
-    return { voters, tolerated, critical: tolerated === 0 ? voters.filter((_, i) => answers[i] === 'no') : [] };
-  }
-  return undefined;
+  };
+  let tolerated = Math.max(0, voters.length - model.frame.quorum);
+  while (tolerated > 0 && !subsets(voters, tolerated).every((lost) => without(lost) === 'yes')) tolerated--;
+  if (tolerated > 0)
+    return subsets(voters, tolerated + 1).some((lost) => without(lost) === 'no') ? { voters, tolerated, critical: [] } : undefined;
+  const critical = voters.filter((member) => without([member]) === 'no');
+  return critical.length > 0 ? { voters, tolerated, critical } : undefined;
+}
+
+/** Whether every quorum of the group's members elects a leader, so that counting replaces up to 126 models of crashes. */
+function isUniform(model: Model, group: Group): boolean {
+  const { timing, config, members } = model.frame;
+  return (
+    timing.preVote &&
+    members.every((member) => canRun(model, member) === 'no' || haveSameVoters(configOf(model, member), config)) &&
+    group.every((one) => group.every((other) => connects(model, one.ordinal, other.ordinal) === 'yes')) &&
+    electableMembers(model, group).length > 0
+  );
 }
 
 /** All subsets of the given size; at most 126 for nine members. */
@@ -125,12 +154,5 @@ export function startableVoters(model: Model): readonly MemberFrame[] {
 export function sufficientRepairs(model: Model, question: (repaired: Model) => Answer): readonly Fault[] | undefined {
   const starts = startableVoters(model).map(({ ordinal }): readonly Fault[] => [{ type: 'restart', member: ordinal }]);
   const others = activeFaultsOf(model.frame).map(({ undo }) => undo.filter(({ type }) => type !== 'restart'));
-  const isEnough = (repairs: readonly (readonly Fault[])[]) => question(modelAfter(model, repairs.flat())) === 'yes';
-  let needed = [...starts, ...others];
-  if (!isEnough(needed)) return undefined;
-  for (const repair of [...needed].reverse()) {
-    const rest = needed.filter((other) => other !== repair);
-    if (isEnough(rest)) needed = rest;
-  }
-  return needed.flat();
+  return minimalSubset([...starts, ...others], (repairs) => question(modelAfter(model, repairs.flat())) === 'yes')?.flat();
 }

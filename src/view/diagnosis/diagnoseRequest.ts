@@ -3,7 +3,7 @@ import { modelOf, type RequestKind } from '../availability/index.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
-import { requestStateOf } from '../frame/requestState.ts';
+import { requestStateOf } from '../selectors/requestState.ts';
 import { adviceFor } from './advice.ts';
 import { obstacleOf } from './obstacles.ts';
 import type { Diagnosis } from './types.ts';

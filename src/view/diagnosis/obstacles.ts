@@ -4,7 +4,7 @@ import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { isCut, isLinked } from '../frame/links.ts';
 import { isBlocked } from '../frame/machineSelectors.ts';
 import { membershipStatusOf, quorumHalves } from '../frame/membership.ts';
-import type { RequestState } from '../frame/requestState.ts';
+import type { RequestState } from '../selectors/requestState.ts';
 import type { Obstacle, UnreachableVoters } from './types.ts';
 
 export function obstacleOf(model: Model, member: MemberFrame, request: RequestState | undefined): Obstacle | undefined {

@@ -1,12 +1,15 @@
 /** Explains the progress of the latest client request, and of a new leader's no-op entry. */
+
 import { chunkAt } from '../../base/index.ts';
-import { fateOf } from '../frame/entryFate.ts';
+import { delivers, hears, isActive, type Model, ownConfig, reaches } from '../availability/index.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumHalves } from '../frame/membership.ts';
-import { hears, reaches } from '../frame/reachability.ts';
-import { requestStateOf } from '../frame/requestState.ts';
+import { fateOf } from '../selectors/entryFate.ts';
+import { requestStateOf } from '../selectors/requestState.ts';
 import type { ClientOperation, ClusterActivity, Finding, Rationale } from './explanation.ts';
+import { explainCommitDelay, explainObstacle } from './faults.ts';
 import { explainTolerance } from './faultTolerance.ts';
+import { explainSyncing } from './machines.ts';
 import { explainEffect, explainInternalWrite } from './storeChanges.ts';
 
 export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding | undefined {
@@ -22,12 +25,18 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
   if (asked !== undefined && frame.time < call.arrivesAt)
     return { activity: { type: 'asked', operation }, why: { type: 'sent', member: asked.name } };
   if (call.index > 0 && call.index <= leader.commitIndex && fateOf(frame, call.term, call.index) === 'committed') {
-    return { activity: { type: 'committed', operation }, why: onMajority(frame, leader, call) };
+    const mayLearn = (model: Model) =>
+      asked === undefined || asked.commitIndex >= call.index || delivers(model, 'MsgApp', leader, asked) !== 'no';
+    const delay = explainSyncing(frame, [asked, leader]) ?? explainObstacle(frame, mayLearn);
+    return { activity: { type: 'committed', operation }, why: delay ?? onMajority(frame, leader, call) };
   }
   if (call.index > 0 && chunkAt(leader.log, call.index) === call.term) {
     // An entry of an earlier term commits with the leader's no-op, not by counting its own replicas. Raft §5.4.2.
     if (call.term < leader.term) return explainFirstEntry(frame, leader);
-    return { activity: { type: 'replicating', operation }, why: { type: 'counting', ...acksOf(frame, leader, call.index) } };
+    return {
+      activity: { type: 'replicating', operation },
+      why: explainCommitDelay(frame, leader) ?? { type: 'counting', ...acksOf(frame, leader, call.index) },
+    };
   }
   const state = requestStateOf(frame, call);
   const waits = { type: 'waits', operation } as const;
@@ -65,7 +74,7 @@ function answered({ answer }: CallFrame, operation: ClientOperation): ClusterAct
 function onMajority(frame: Frame, leader: MemberFrame, { index, member: ordinal }: CallFrame): Rationale {
   const asked = frame.members[ordinal - 1];
   const isPropagating = frame.members.some((member) => member.commitIndex < index && reaches(frame, leader, member));
-  const name = asked?.health === 'up' ? asked.name : undefined;
+  const name = asked !== undefined && isActive(frame, asked) ? asked.name : undefined;
   const cannotHearLeader = asked !== undefined && asked.commitIndex < index && !hears(frame, asked, leader);
   return { type: 'onMajority', asked: name, follows: asked !== leader, cannotHearLeader, index, isPropagating };
 }
@@ -76,7 +85,10 @@ export function explainFirstEntry(frame: Frame, leader: MemberFrame): Finding | 
   if (last < 1 || leader.commitIndex >= last || chunkAt(leader.log, leader.commitIndex) === leader.term) return undefined;
   let noOp = last;
   while (chunkAt(leader.log, noOp - 1) === leader.term) noOp--;
-  return { activity: { type: 'firstEntry' }, why: { type: 'firstEntry', ...acksOf(frame, leader, noOp) } };
+  return {
+    activity: { type: 'firstEntry' },
+    why: explainCommitDelay(frame, leader) ?? { type: 'firstEntry', ...acksOf(frame, leader, noOp) },
+  };
 }
 
 /** Describes the latest open call, for when no leader can serve it. */
@@ -112,7 +124,7 @@ function isInProgress(call: CallFrame, time: number): boolean {
 function acksOf(frame: Frame, leader: MemberFrame, index: number): { leader: string; counted: number; needed: number } {
   const isCounted = (voter: number) =>
     (voter === leader.ordinal ? leader.durableIndex : (leader.progress[voter - 1]?.match ?? 0)) >= index;
-  return quorumHalves(frame)
+  return quorumHalves({ config: ownConfig(frame, leader) })
     .map(({ voters, needed }) => ({ leader: leader.name, counted: voters.filter(isCounted).length, needed }))
     .reduce((limiting, half) => (half.needed - half.counted >= limiting.needed - limiting.counted ? half : limiting));
 }

@@ -1,13 +1,16 @@
 /** Explains an election in progress: PreVote, vote requests, split votes and rejections. */
-import { canSucceed, frontRunner, isCampaigning, splitVote } from '../frame/election.ts';
+
+import { canBeElected, hears, ownConfig } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { hears } from '../frame/reachability.ts';
+import { quorumOf } from '../frame/quorum.ts';
+import { canSucceed, frontRunner, isCampaigning, splitVote } from '../selectors/election.ts';
 import type { ClusterActivity, Finding, Rationale } from './explanation.ts';
+import { explainObstacle } from './faults.ts';
 import { mainVoteRejection } from './voteRejections.ts';
 
 /** Describes the election from the front runner's point of view; undefined if there is no candidate and no split vote. */
 export function explainElection(frame: Frame): Finding | undefined {
-  const candidates = frame.members.filter(isCampaigning);
+  const candidates = frame.members.filter((member) => isCampaigning(frame, member));
   const front = frontRunner(frame, candidates);
   const split = explainSplit(frame);
   if (split !== undefined || front === undefined) return split;
@@ -24,7 +27,7 @@ function explainSplit(frame: Frame): Finding | undefined {
   const why: Rationale = { type: 'splitVotes', candidates, needed: frame.quorum, isOver, next: split.next?.name };
   if (isOver) return { activity: { type: 'noWinner', term }, why };
   // A member that voted for itself may have crashed or become a follower since.
-  const names = split.candidates.filter(({ member }) => isCampaigning(member)).map(({ member }) => member.name);
+  const names = split.candidates.filter(({ member }) => isCampaigning(frame, member)).map(({ member }) => member.name);
   const activity: ClusterActivity =
     names.length > 1
       ? { type: 'severalCandidates', candidates: names, term }
@@ -44,28 +47,39 @@ function explainCampaign(frame: Frame, candidate: MemberFrame, rivals: readonly 
     (flight) =>
       flight.kind === 'voteGranted' && flight.to === candidate.ordinal && flight.term === term && flight.lostAt === undefined,
   );
-  const unaware = frame.members.filter(
-    (member) => member.health === 'up' && member.isVoter && member.term < term && hears(frame, member, candidate),
-  );
+  const unaware = frame.members.filter((member) => member.isVoter && member.term < term && hears(frame, member, candidate));
   const why: Rationale = {
     type: 'votes',
     candidate: candidate.name,
     granted: grantedTo(candidate),
-    needed: frame.quorum,
+    needed: quorumOf(ownConfig(frame, candidate)),
     coming: nameAll(
       frame,
       coming.map((flight) => flight.from),
     ),
     unaware: unaware.map((member) => member.name),
   };
-  return { activity, why };
+  return { activity, why: explainUnelectable(frame, [candidate]) ?? why };
 }
 
 function explainPreVote(frame: Frame, first: MemberFrame, rivals: readonly MemberFrame[]): Finding {
   const activity: ClusterActivity = { type: 'preVote', candidates: rivals.map((member) => member.name), term: first.term + 1 };
   const refused = canSucceed(frame, first) ? undefined : mainVoteRejection(frame, first);
   if (refused !== undefined) return { activity, why: { type: 'refused', refused } };
-  return { activity, why: { type: 'preVote', candidate: first.name, granted: grantedTo(first), needed: frame.quorum } };
+  return {
+    activity,
+    why: explainUnelectable(frame, [first]) ?? {
+      type: 'preVote',
+      candidate: first.name,
+      granted: grantedTo(first),
+      needed: quorumOf(ownConfig(frame, first)),
+    },
+  };
+}
+
+/** The faults that keep all of these members from being elected; undefined if there are none. */
+export function explainUnelectable(frame: Frame, members: readonly MemberFrame[]): Rationale | undefined {
+  return explainObstacle(frame, (model) => members.some((member) => canBeElected(model, member) !== 'no'));
 }
 
 function grantedTo(member: MemberFrame): number {

@@ -3,11 +3,12 @@
  * µs.
  */
 
-import type { MessageRule, UnsafeSwitch } from '../../sim/index.ts';
+import type { UnsafeSwitch } from '../../sim/index.ts';
+import type { Claim, VoterCount } from '../availability/index.ts';
 import type { Alarm } from '../frame/alarms.ts';
 import type { ActionDescription } from '../frame/faultTypes.ts';
-import type { RequestState } from '../frame/requestState.ts';
-import type { SafetyBreach } from '../frame/safetyBreach.ts';
+import type { RequestState } from '../selectors/requestState.ts';
+import type { SafetyBreach } from '../selectors/safetyBreach.ts';
 
 export type ClientOperation = 'put' | 'delete' | 'read' | 'txn' | 'compaction';
 
@@ -47,21 +48,27 @@ export type VoteRejection =
       readonly leader: string;
       readonly candidate: string;
       readonly ago: number;
-      /** `ago` exceeds the election timeout, because they were blocked in fsync. */
-      readonly isOverdue: boolean;
+      /** `ago` exceeds the election timeout, because they were blocked in fsync, or missed ticks for another reason. */
+      readonly overdue: 'fsync' | 'ticks' | undefined;
       readonly isAnswered: boolean;
     };
 
 /** First part of the headline: who leads. */
 export type LeaderStatus =
   | { readonly type: 'leads'; readonly leader: string; readonly term: number }
-  /** Several members consider themselves leader. `canCommit`: the one with the highest term can commit. */
-  | { readonly type: 'twoLeaders'; readonly leaders: number; readonly current: string; readonly canCommit: boolean }
+  /** Several members consider themselves leader. `canCommit`: only the one with the highest term can; false: none can; undefined: it is uncertain. */
+  | {
+      readonly type: 'twoLeaders';
+      readonly leaders: number;
+      readonly current: string;
+      readonly canCommit: boolean | undefined;
+      readonly claims: readonly Claim[];
+    }
   /** A cluster that `--force-new-cluster` was to replace has a leader too. */
   | { readonly type: 'splitBrain' }
   | { readonly type: 'breach'; readonly breach: SafetyBreach }
   /** The leader cannot reach a quorum. */
-  | { readonly type: 'cutOffLeader'; readonly leader: string; readonly term: number }
+  | { readonly type: 'cutOffLeader'; readonly leader: string; readonly term: number; readonly claims: readonly Claim[] }
   /** The leader waits for an fsync that outlasts an election timeout. */
   | { readonly type: 'blockedLeader'; readonly leader: string }
   /** No leader has been elected yet. */
@@ -69,7 +76,7 @@ export type LeaderStatus =
   /** No current leader. `stopped`: the previous leader, if it was stopped or paused. */
   | { readonly type: 'noLeader'; readonly stopped: string | undefined; readonly isPaused: boolean }
   /** Too few voters are running or connected to elect a leader. */
-  | { readonly type: 'noQuorum' };
+  | { readonly type: 'noQuorum'; readonly claims: readonly Claim[] };
 
 /** Second part of the headline: what is happening, or what is wrong. */
 export type ClusterActivity =
@@ -93,7 +100,7 @@ export type ClusterActivity =
   | { readonly type: 'autoCompacted' }
   | { readonly type: 'replaces'; readonly members: readonly string[] }
   /** A lagging member or a new learner is catching up. */
-  | { readonly type: 'catchesUp'; readonly member: string; readonly isLearner: boolean }
+  | { readonly type: 'catchesUp'; readonly member: string; readonly isLearner: boolean; readonly claims: readonly Claim[] }
   /** Leadership transfer. Thesis §3.10. */
   | { readonly type: 'transfer'; readonly to: string }
   /** An alarm blocks writes. */
@@ -102,7 +109,7 @@ export type ClusterActivity =
   | { readonly type: 'joint' }
   /** Message rules are in effect. */
   | { readonly type: 'unreliable' }
-  /** A rule keeps the leader's entries from this member. */
+  /** It lacks committed entries, and may not get them. */
   | { readonly type: 'fallsBehind'; readonly member: string }
   | { readonly type: 'stopped' | 'paused'; readonly members: readonly string[] }
   /** They wait for an fsync that outlasts an election timeout. */
@@ -128,7 +135,10 @@ export type Rationale =
       readonly members: number;
       readonly learners: number;
       readonly tolerated: number;
+      readonly claims: readonly Claim[];
     }
+  /** The fault tolerance is uncertain, although no fault is active. */
+  | { readonly type: 'heartbeats'; readonly heartbeat: number }
   | { readonly type: 'singleMember' }
   /** The leader is blocked in fsync. `first`: the follower whose election timer expires first. */
   | { readonly type: 'noHeartbeats'; readonly leader: string; readonly first: string | undefined }
@@ -154,9 +164,18 @@ export type Rationale =
       readonly learners: number;
       readonly needed: number;
       readonly tolerated: number;
+      readonly claims: readonly Claim[];
       readonly critical: readonly string[];
     }
-  | { readonly type: 'tooFew'; readonly reached: number; readonly members: number; readonly needed: number }
+  /** During joint consensus, the numbers here and in `hearsNoQuorum` are those of one `side`. */
+  | {
+      readonly type: 'tooFew';
+      readonly reached: number;
+      readonly members: number;
+      readonly needed: number;
+      readonly side: VoterCount['side'];
+      readonly claims: readonly Claim[];
+    }
   | { readonly type: 'firstTimer'; readonly member: string }
   | { readonly type: 'preVote'; readonly candidate: string; readonly granted: number; readonly needed: number }
   /** `coming`: voters whose vote is in flight; `unaware`: running members that have not heard of the term. */
@@ -203,15 +222,23 @@ export type Rationale =
       readonly old: string;
       readonly silence: number;
       readonly soon: boolean;
+      readonly claims: readonly Claim[];
       readonly current: string;
     }
   /** The old leader can hear a member of the newer term, and will step down at the next message. Raft §5.1. */
-  | { readonly type: 'learnsNewTerm'; readonly old: string; readonly from: string; readonly term: number }
+  | {
+      readonly type: 'learnsNewTerm';
+      readonly old: string;
+      readonly from: string;
+      readonly term: number;
+      readonly claims: readonly Claim[];
+    }
   /** `isHeard`: the leader's messages reach a majority, but the responses are lost. */
   | {
       readonly type: 'hearsNoQuorum';
       readonly leader: string;
       readonly isHeard: boolean;
+      readonly side: VoterCount['side'];
       readonly reached: number;
       readonly needed: number;
       readonly silence: number;
@@ -244,18 +271,8 @@ export type Rationale =
   | { readonly type: 'joint'; readonly old: number; readonly new: number }
   /** Explains what still works during the alarm, and how to clear it. */
   | { readonly type: 'alarm'; readonly alarm: Alarm }
-  /** `isBlocking`: the rule stops what the headline describes. `others`: the number of further rules. */
-  | {
-      readonly type: 'messageRule';
-      readonly rule: MessageRule['type'];
-      readonly subject: Pick<ActionDescription, 'text' | 'variant'> & {
-        readonly names: readonly string[];
-        readonly who: string;
-        readonly link: string;
-      };
-      readonly others: number;
-      readonly isBlocking: boolean;
-    }
+  /** `isBlocking`: they stop what the headline describes. Otherwise these are all active faults, and nothing is predicted. */
+  | { readonly type: 'faults'; readonly faults: readonly ActionDescription[]; readonly isBlocking: boolean }
   /** `old` leads the original cluster; `forced` was started with `--force-new-cluster`. */
   | { readonly type: 'splitBrain'; readonly old: string; readonly forced: string }
   | { readonly type: 'breach'; readonly breach: SafetyBreach }

@@ -1,19 +1,28 @@
 /** Explains how many more failures a cluster with a leader can tolerate; the default when nothing else is happening. */
-
+import { absentMembers, claimTolerance, hears, modelOf, toleranceOf } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { timingOf } from '../frame/machineSelectors.ts';
 import { votersOf } from '../frame/membership.ts';
-import { hears, toleranceOf } from '../frame/reachability.ts';
 import type { Rationale } from './explanation.ts';
+import { explainActiveFaults } from './faults.ts';
+import { explainStalledVoter, waitsForSync } from './machines.ts';
 
 export function explainTolerance(frame: Frame, leader: MemberFrame): Rationale {
+  const blocked = absentMembers(frame, 'blocked');
+  if (blocked.length > 0) return waitsForSync(frame, blocked);
   const voters = votersOf(frame);
   if (voters.length === 1) return { type: 'singleMember' };
-  const { running, tolerated, critical } = toleranceOf(frame);
+  const { heartbeat } = timingOf(frame, leader.ordinal);
+  const tolerance = toleranceOf(modelOf(frame));
+  // Nothing else on the page explains a stalled disk or a message rule, so they take precedence over a count.
+  const named = explainStalledVoter(frame) ?? (frame.faults.rules.length > 0 ? explainActiveFaults(frame) : undefined);
+  if (named !== undefined || tolerance === undefined)
+    return named ?? explainActiveFaults(frame) ?? { type: 'heartbeats', heartbeat };
+  const { tolerated, critical } = tolerance;
+  const running = tolerance.voters.length;
   const learners = frame.members.filter((member) => member.isLearner);
-  const followers = [...voters, ...learners].filter((member) => member !== leader);
-  const counts = { members: voters.length, learners: learners.length, tolerated };
-  return tolerated > 0 && running === voters.length && followers.every((member) => hears(frame, member, leader))
-    ? { type: 'idle', heartbeat: timingOf(frame, leader.ordinal).heartbeat, ...counts }
-    : { type: 'faultTolerance', ...counts, running, needed: frame.quorum, critical };
+  const counts = { members: voters.length, learners: learners.length, tolerated, claims: claimTolerance(tolerance) };
+  return tolerated > 0 && [...voters, ...learners].every((member) => hears(frame, member, leader))
+    ? { type: 'idle', heartbeat, ...counts }
+    : { type: 'faultTolerance', ...counts, running, needed: frame.quorum, critical: critical.map(({ name }) => name) };
 }

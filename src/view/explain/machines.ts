@@ -1,63 +1,30 @@
 /** Explains disk and clock faults: as the reason for what the headline reports, or by themselves in an idle cluster. */
+
+import { absentMembers, isActive } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { blockedMembers, clockRateOf, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from '../frame/machineSelectors.ts';
-import { canDecide, votersOf } from '../frame/membership.ts';
-import type { Explanation, Finding, Rationale } from './explanation.ts';
+import { clockRateOf, isInFaultySync, syncTimeOf, timingOf, wallClockErrorOf } from '../frame/machineSelectors.ts';
+import { votersOf } from '../frame/membership.ts';
+import type { Finding, Rationale } from './explanation.ts';
 
-/** Reasons that count running or reachable members, and would misreport a blocked member as down or cut off. */
-const COUNTING_MEMBERS: readonly Rationale['type'][] = ['tooFew', 'hearsNoQuorum', 'faultTolerance'];
-/** Steps of a request that its member or the leader cannot take during an fsync. */
-const REQUEST_STEPS: readonly Rationale['type'][] = ['onMajority', 'forwarded', 'readChecks', 'request'];
-
-/** Names the fsync where it is the real reason. */
-export function withDiskReason(frame: Frame, explanation: Explanation): Explanation {
-  if (frame.faults.machines === undefined) return explanation;
-  const { leaderStatus, activity, why } = explanation;
-  const blocked = blockedMembers(frame);
-  const leader = blocked.find(({ role, term }) => role === 'leader' && term === frame.lastLedTerm);
-  if (leader !== undefined && (leaderStatus.type === 'noLeader' || leaderStatus.type === 'noQuorum')) {
-    const first = why.type === 'firstTimer' ? why.member : undefined;
-    const isElection = first === undefined && why.type !== 'tooFew' && why.type !== 'operational';
-    return {
-      leaderStatus: { type: 'blockedLeader', leader: leader.name },
-      activity,
-      why: isElection ? why : { type: 'noHeartbeats', leader: leader.name, first },
-    };
-  }
-  const waiting = blocked.length > 0 && COUNTING_MEMBERS.includes(why.type) ? blocked : delayingMembers(frame, explanation);
-  if (waiting.length > 0) return { leaderStatus, activity, why: waitsForSync(frame, waiting) };
-  if (why.type !== 'idle' && why.type !== 'faultTolerance') return explanation;
-  // The fault tolerance would count a voter that cannot persist the next write.
+/** A running voter whose next fsync will not return. */
+export function explainStalledVoter(frame: Frame): Rationale | undefined {
   const stalled = votersOf(frame).find(
-    ({ health, ordinal }) => health === 'up' && syncTimeOf(frame, ordinal) === Number.POSITIVE_INFINITY,
+    (voter) => isActive(frame, voter) && syncTimeOf(frame, voter.ordinal) === Number.POSITIVE_INFINITY,
   );
-  return stalled === undefined ? explanation : { leaderStatus, activity, why: diskReason(stalled, Number.POSITIVE_INFINITY) };
+  return stalled && diskReason(stalled, Number.POSITIVE_INFINITY);
+}
+
+/** Those of these members that wait for an fsync on a faulty disk; undefined if none does. */
+export function explainSyncing(frame: Frame, members: readonly (MemberFrame | undefined)[]): Rationale | undefined {
+  const syncing = frame.members.filter((member) => members.includes(member) && isInFaultySync(frame, member));
+  return syncing.length === 0 ? undefined : waitsForSync(frame, syncing);
 }
 
 function diskReason({ name, durableIndex, log }: MemberFrame, syncTime: number): Rationale {
   return { type: 'disk', member: name, syncTime, isIdle: durableIndex >= log.end - 1 };
 }
 
-/** The members whose fsync keeps the latest request waiting. */
-function delayingMembers(frame: Frame, { leaderStatus, activity, why }: Explanation): readonly MemberFrame[] {
-  const syncing = frame.members.filter((member) => isInFaultySync(frame, member));
-  if (why.type === 'counting') {
-    const others = frame.members.filter((member) => member.health === 'up' && !syncing.includes(member));
-    return canDecide(
-      frame,
-      others.map(({ ordinal }) => ordinal),
-    )
-      ? []
-      : syncing;
-  }
-  if (leaderStatus.type !== 'leads' || activity?.type === 'answered' || !REQUEST_STEPS.includes(why.type)) return [];
-  if ('member' in why) return syncing.filter(({ name }) => name === why.member);
-  const asked = frame.calls.findLast(({ state, kind }) => state === 'open' && kind !== 'watch')?.member;
-  const waitsForLeader = why.type === 'onMajority' || why.type === 'readChecks';
-  return syncing.filter(({ ordinal, name }) => ordinal === asked || (waitsForLeader && name === leaderStatus.leader));
-}
-
-function waitsForSync(frame: Frame, members: readonly MemberFrame[]): Rationale {
+export function waitsForSync(frame: Frame, members: readonly MemberFrame[]): Rationale {
   return { type: 'waitsForSync', members: members.map(({ name }) => name), syncTime: commonSyncTime(frame, members) };
 }
 
@@ -68,7 +35,7 @@ function commonSyncTime(frame: Frame, members: readonly MemberFrame[]): number |
 }
 
 export function explainBlocked(frame: Frame): Finding | undefined {
-  const blocked = blockedMembers(frame);
+  const blocked = absentMembers(frame, 'blocked');
   if (blocked.length === 0) return undefined;
   return { activity: { type: 'blocked', members: blocked.map(({ name }) => name) }, why: waitsForSync(frame, blocked) };
 }
@@ -76,7 +43,7 @@ export function explainBlocked(frame: Frame): Finding | undefined {
 /** A disk or clock fault of a running voter that blocks nothing at the moment. The leader's comes first. */
 export function explainMachineFault(frame: Frame, leader: MemberFrame): Finding | undefined {
   if (frame.faults.machines === undefined) return undefined;
-  const members = [leader, ...votersOf(frame).filter(({ health }) => health === 'up')];
+  const members = [leader, ...votersOf(frame).filter((voter) => isActive(frame, voter))];
   for (const member of members) {
     const { name, ordinal } = member;
     const syncTime = syncTimeOf(frame, ordinal);

@@ -3,12 +3,21 @@
  * lag.
  */
 
-import { fateOf } from '../frame/entryFate.ts';
+import {
+  absenceOf,
+  carries,
+  claimCatchUp,
+  delivers,
+  hears,
+  isActive,
+  modelOf,
+  reaches,
+  replicates,
+} from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { cutPairs } from '../frame/links.ts';
 import { logEnd, logTerm, matchingIndex } from '../frame/lookup.ts';
 import {
-  catchUp,
   idleState,
   isPresent,
   membershipStatusOf,
@@ -17,9 +26,10 @@ import {
   transferOf,
   votersOf,
 } from '../frame/membership.ts';
-import { hears, reaches } from '../frame/reachability.ts';
-import { isRoutineTraffic } from '../frame/workload.ts';
+import { laggingMembers, needsSnapshot } from '../selectors/catchUp.ts';
+import { fateOf } from '../selectors/entryFate.ts';
 import type { Finding, Rationale } from './explanation.ts';
+import { explainActiveFaults, explainObstacle } from './faults.ts';
 import { explainTolerance } from './faultTolerance.ts';
 
 /** Reachable members have entries that conflict with the leader's, each from its own index on. Raft §5.3. */
@@ -45,7 +55,8 @@ export function explainTransfer(frame: Frame, leader: MemberFrame): Finding | un
   const transfer = transferOf(frame);
   const to = transfer?.from === leader.ordinal ? frame.members[transfer.to - 1]?.name : undefined;
   if (to === undefined) return undefined;
-  return { activity: { type: 'transfer', to }, why: { type: 'transfer', leader: leader.name, to, term: leader.term } };
+  const obstacle = explainObstacle(frame, (model) => carries(model, 'MsgTimeoutNow', leader.ordinal, transfer?.to ?? 0) !== 'no');
+  return { activity: { type: 'transfer', to }, why: obstacle ?? { type: 'transfer', leader: leader.name, to, term: leader.term } };
 }
 
 export function explainShutdown(frame: Frame, leader: MemberFrame): Finding | undefined {
@@ -67,9 +78,9 @@ export function explainFaults(frame: Frame, leader: MemberFrame): Finding | unde
   const why = explainTolerance(frame, leader);
   const threw = members.filter((member) => member.health === 'threw');
   if (threw.length > 0) return { activity: { type: 'threw', members: named(threw) }, why: { type: 'operational' } };
-  const paused = members.filter((member) => member.health === 'paused');
+  const paused = members.filter((member) => absenceOf(frame, member) === 'paused');
   if (paused.length > 0) return { activity: { type: 'paused', members: named(paused) }, why };
-  const idle = members.filter((member) => member.health === 'stopped');
+  const idle = members.filter((member) => !isActive(frame, member));
   const stopped = idle.filter((member) => idleState(member) === 'stopped');
   if (stopped.length > 0) return { activity: { type: 'stopped', members: named(stopped) }, why };
   if (idle.length > 0) return { activity: { type: 'joining', members: named(idle) }, why };
@@ -83,24 +94,32 @@ export function explainFaults(frame: Frame, leader: MemberFrame): Finding | unde
 
 /** Of the reachable members that lack committed entries, describes the one that is furthest behind. */
 export function explainLag(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const has = (member: MemberFrame) => matchingIndex(frame, member, leader);
-  const [lagging] = frame.members
-    .filter((member) => (member.isVoter || member.isLearner) && reaches(frame, leader, member) && has(member) < leader.commitIndex)
-    .filter((member) => !isRoutineTraffic(frame, leader, has(member) + 1, leader.commitIndex))
-    .sort((a, b) => has(a) - has(b));
+  const [lagging] = laggingMembers(frame, leader);
   if (lagging === undefined) return undefined;
+  const isCompacted = needsSnapshot(frame, leader, lagging);
+  const claims = claimCatchUp(modelOf(frame), leader, lagging);
+  if (claims.length === 0) {
+    const obstacle = explainObstacle(
+      frame,
+      (model) => delivers(model, isCompacted ? 'MsgSnap' : 'MsgApp', leader, lagging) !== 'no',
+    );
+    return {
+      activity: { type: 'fallsBehind', member: lagging.name },
+      why: obstacle ?? explainActiveFaults(frame) ?? explainTolerance(frame, leader),
+    };
+  }
   const names = { leader: leader.name, member: lagging.name };
-  const why: Rationale =
-    catchUp(frame, lagging) === 'snapshot'
-      ? { type: 'snapshot', ...names, compacted: leader.firstIndex - 1, index: snapshotInFlight(frame, leader, lagging) }
-      : { type: 'lags', ...names, has: has(lagging), last: logEnd(leader.log) };
-  return { activity: { type: 'catchesUp', member: lagging.name, isLearner: lagging.isLearner }, why };
+  const why: Rationale = isCompacted
+    ? { type: 'snapshot', ...names, compacted: leader.firstIndex - 1, index: snapshotInFlight(frame, leader, lagging) }
+    : { type: 'lags', ...names, has: matchingIndex(frame, lagging, leader), last: logEnd(leader.log) };
+  return { activity: { type: 'catchesUp', member: lagging.name, isLearner: lagging.isLearner, claims }, why };
 }
 
 /** The first index that the leader's AppendEntries will overwrite on a member; undefined if there is none. */
 function conflictAt(frame: Frame, member: MemberFrame, leader: MemberFrame): number | undefined {
   // The leader sends nothing to a removed member, and a member of a later term rejects what it sends.
   if (!(member.isVoter || member.isLearner) || member.term > leader.term || !reaches(frame, leader, member)) return undefined;
+  if (replicates(modelOf(frame), leader, member) === 'no') return undefined;
   const index = matchingIndex(frame, member, leader) + 1;
   // Below the leader's first index, a snapshot replaces the whole log instead.
   if (index < leader.firstIndex || index > Math.min(logEnd(member.log), logEnd(leader.log))) return undefined;

@@ -1,13 +1,15 @@
 /** Measures how long a leader has not heard from a majority, which is what CheckQuorum acts on. */
+
+import { ownConfig } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { canDecide, votersOf } from '../frame/membership.ts';
+import { hasQuorum } from '../frame/quorum.ts';
 
 /** Time since the latest response of the voter that completes a majority, µs, rounded down to 100 ms, or to 10 ms if the election timeout is below 500 ms. */
 export function timeSinceQuorumContact(frame: Frame, leader: MemberFrame): number {
   const heardAt = (ordinal: number) => (ordinal === leader.ordinal ? frame.time : leader.heardAt[ordinal - 1] || leader.changedAt);
-  const ordinals = votersOf(frame).map(({ ordinal }) => ordinal);
+  const ordinals = frame.members.map(({ ordinal }) => ordinal);
   ordinals.sort((a, b) => heardAt(b) - heardAt(a));
-  const last = ordinals.find((_, i) => canDecide(frame, ordinals.slice(0, i + 1)));
+  const last = ordinals.find((_, i) => hasQuorum(ownConfig(frame, leader), ordinals.slice(0, i + 1)));
   const silence = frame.time - (last === undefined ? leader.changedAt : heardAt(last));
   const unit = frame.timing.electionTimeout < 500_000 ? 10_000 : 100_000;
   return Math.max(0, Math.floor(silence / unit) * unit);

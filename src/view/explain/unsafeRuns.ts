@@ -1,7 +1,7 @@
 /** Corrects the headline of an unsafe run, where a rule that it cites may be off, and safety may be lost. */
 import type { UnsafeSwitch } from '../../sim/index.ts';
 import type { Frame } from '../frame/frame.ts';
-import { safetyBreachOf } from '../frame/safetyBreach.ts';
+import { safetyBreachOf } from '../selectors/safetyBreach.ts';
 import type { Explanation, Rationale } from './explanation.ts';
 
 /** The reasons that a switch makes untrue. */

@@ -1,4 +1,6 @@
 /** Explains why a candidate's vote request was rejected or ignored, with the names and numbers that decided it. */
+
+import { isActive } from '../availability/index.ts';
 import type { Frame, MemberFrame, Refusal } from '../frame/frame.ts';
 import { refusalsOf } from '../frame/recentVoteRefusals.ts';
 import type { Finding, VoteRejection } from './explanation.ts';
@@ -17,7 +19,7 @@ export function mainVoteRejection(frame: Frame, candidate: MemberFrame): VoteRej
   // Group the voters that follow the same leader for the same reason, leaving out the leader itself.
   const alike = refusals.filter((other) => other.type === 'hearsLeader' && other.leader === first.leader);
   const all = alike.filter((other) => other.voter !== first.leader);
-  const overdue = all.filter((other) => isOverdue(frame, other));
+  const overdue = all.filter((other) => overdueCause(frame, other) !== undefined);
   const followers = overdue.length > 0 ? overdue : all;
   if (followers.length === 0) return toVoteRejection(frame, candidate, first);
   return {
@@ -26,14 +28,16 @@ export function mainVoteRejection(frame: Frame, candidate: MemberFrame): VoteRej
     leader: nameOf(frame, first.leader),
     candidate: candidate.name,
     ago: Math.max(...followers.map((other) => (other.type === 'hearsLeader' ? other.ago : 0))),
-    isOverdue: overdue.length > 0,
+    overdue:
+      overdue.length === 0 ? undefined : overdue.every((other) => overdueCause(frame, other) === 'fsync') ? 'fsync' : 'ticks',
     isAnswered: first.isAnswered,
   };
 }
 
-/** Whether the voter followed its leader beyond the election timeout, because it does not tick while it is blocked in fsync. */
-function isOverdue({ timing }: Frame, refusal: Refusal): boolean {
-  return refusal.type === 'hearsLeader' && refusal.wasBlocked === true && refusal.ago > timing.electionTimeout;
+/** Why the voter followed its leader beyond the election timeout: it counts ticks, and misses them in fsync, in a pause or with a slow clock. */
+function overdueCause({ timing }: Frame, refusal: Refusal): 'fsync' | 'ticks' | undefined {
+  if (refusal.type !== 'hearsLeader' || refusal.ago <= timing.electionTimeout) return undefined;
+  return refusal.wasBlocked === true ? 'fsync' : 'ticks';
 }
 
 /**
@@ -43,7 +47,7 @@ export function explainFailedCampaign(frame: Frame, leader: MemberFrame): Findin
   for (const member of frame.members) {
     const isCurrent = member.refusals.some(({ at }) => at >= leader.changedAt);
     const refused =
-      isCurrent && member.health === 'up' && member.role === 'follower' ? mainVoteRejection(frame, member) : undefined;
+      isCurrent && isActive(frame, member) && member.role === 'follower' ? mainVoteRejection(frame, member) : undefined;
     if (refused !== undefined)
       return { activity: { type: 'notElected', candidate: member.name }, why: { type: 'refused', refused } };
   }
@@ -71,7 +75,7 @@ export function toVoteRejection(frame: Frame, candidate: MemberFrame, refusal: R
         leader: nameOf(frame, refusal.leader),
         candidate: candidate.name,
         ago,
-        isOverdue: isOverdue(frame, refusal),
+        overdue: overdueCause(frame, refusal),
         isAnswered,
       };
     }

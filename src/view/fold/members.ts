@@ -17,8 +17,8 @@ import {
   TallyRow,
   TimerRow,
 } from '../../sim/index.ts';
-import { extendCommitted } from '../frame/entryFate.ts';
 import type { ConfigFrame, PeerProgress, PeerProgressState, Refusal, Role, Vote } from '../frame/frame.ts';
+import { extendCommitted } from '../frame/lookup.ts';
 import { isInFaultySync } from '../frame/machineSelectors.ts';
 import { linkCalls } from './calls.ts';
 import { foldInternalWrites } from './internalWrites.ts';

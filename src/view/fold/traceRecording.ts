@@ -41,7 +41,7 @@ export interface Recording extends Generations {
 
 /** @param scenario gives the timing; omitted: the defaults */
 export function createRecording(members: number, scenario: Scenario = freshScenario(members, 1)): Recording {
-  const { options, latency, jitter, uneven, diskSync, bandwidth, checkQuorum, preVote } = scenario;
+  const { options, latency, jitter, uneven, diskSync, bandwidth, quotaBytes = 0, checkQuorum, preVote } = scenario;
   const heartbeat = tickIntervalOf(options);
   return {
     members,
@@ -52,7 +52,7 @@ export function createRecording(members: number, scenario: Scenario = freshScena
       checkQuorum,
       preVote,
     },
-    environment: { latency, jitter, uneven, diskSync, bandwidth },
+    environment: { latency, jitter, uneven, diskSync, bandwidth, quotaBytes },
     unsafe: scenario.unsafe ?? [],
     initialStore: { index: 0, values: new Map() },
     batches: [],

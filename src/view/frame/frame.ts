@@ -17,11 +17,8 @@ import type { ActiveFaults } from './faultTypes.ts';
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
-/**
- * 'stopped': crashed, or not started; 'threw': ended by an exception, which is a bug; 'paused' and 'blocked': see
- * `withPausedHealth` and `withBlockedHealth`.
- */
-export type Health = 'up' | 'stopped' | 'threw' | 'paused' | 'blocked';
+/** 'stopped': crashed, or not started; 'threw': ended by an exception, which is a bug. A paused process is 'up'. */
+export type Health = 'up' | 'stopped' | 'threw';
 
 /** One voter's response, as the candidate knows it. */
 export type Vote = 'granted' | 'refused' | 'waiting';
@@ -106,6 +103,8 @@ export interface MemberFrame {
   /** When its process started; undefined while it is stopped. */
   readonly startedAt?: number | undefined;
   readonly isVoter: boolean;
+  /** With `no-joint-consensus`: the latest configuration has removed it, but it still votes under its own. */
+  readonly isDisputed?: boolean | undefined;
   /** Receives the log, but does not vote. */
   readonly isLearner: boolean;
   /** The configuration that it has applied, which may be older than the frame's. Undefined: none yet. */
@@ -282,8 +281,8 @@ export interface RaftTiming {
   readonly preVote: boolean;
 }
 
-/** The scenario's network and disks, without faults. */
-export type Environment = Pick<Scenario, 'latency' | 'jitter' | 'uneven' | 'diskSync' | 'bandwidth'>;
+/** The scenario's network, disks and quota, without faults. */
+export type Environment = Pick<Scenario, 'latency' | 'jitter' | 'uneven' | 'diskSync' | 'bandwidth' | 'quotaBytes'>;
 
 /** A configuration. Lists hold ordinals, ascending. Raft §6. */
 export interface ConfigFrame {

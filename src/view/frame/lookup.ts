@@ -1,5 +1,5 @@
 /** Basic lookups in a frame: a log's terms and last index, how far two logs match, and the current leader. */
-import { type Chunks, chunkAt } from '../../base/index.ts';
+import { type Chunks, chunkAt, chunkPush } from '../../base/index.ts';
 import type { Frame, MemberFrame } from './frame.ts';
 
 /** Term of the entry at `index`; 0 where there is none. */
@@ -48,4 +48,10 @@ export function hasNewerLog(one: MemberFrame, other: MemberFrame, end = logEnd(o
   const term = logTerm(one.log, end);
   const otherTerm = logTerm(other.log, otherEnd);
   return term > otherTerm || (term === otherTerm && end > otherEnd);
+}
+
+/** Extends the terms of the committed entries, as far as a member's commit index and log reach. */
+export function extendCommitted(committed: Chunks<number>, log: Chunks<number>, commitIndex: number): void {
+  const last = Math.min(commitIndex, logEnd(log));
+  while (committed.end <= last) chunkPush(committed, logTerm(log, committed.end));
 }

@@ -32,22 +32,10 @@ export function isInFaultySync(
 ): boolean {
   const sync = faults.syncs?.[ordinal];
   // No row ends the sync of a process that crashes.
-  return sync?.isBlocking === true && sync.since >= since && (health === 'up' || health === 'blocked');
+  return sync?.isBlocking === true && sync.since >= since && health === 'up';
 }
 
 /** Whether that fsync lasts at least an election timeout, so that the others cannot tell the member from one that is down. */
 export function isBlocked(frame: Frame, member: MemberFrame): boolean {
   return isInFaultySync(frame, member) && (syncTimeOf(frame, member.ordinal) ?? 0) >= frame.timing.electionTimeout;
-}
-
-/** The frame with `health: 'blocked'`, for selectors that count such members out of every quorum. */
-export function withBlockedHealth(frame: Frame): Frame {
-  if (frame.faults.syncs === undefined) return frame;
-  const members = frame.members.map((member) => (isBlocked(frame, member) ? { ...member, health: 'blocked' as const } : member));
-  return { ...frame, members };
-}
-
-/** @param frame the result of {@link withBlockedHealth} */
-export function blockedMembers(frame: Frame): readonly MemberFrame[] {
-  return frame.members.filter(({ health }) => health === 'blocked');
 }

@@ -1,16 +1,13 @@
-/** Selectors for membership under the latest configuration: voters, learners, quorum halves, catch-up, transfers and free slots. */
+/** Selectors for membership under the latest configuration: voters, learners, quorum halves, transfers and free slots. */
 
 import type { Frame, MemberFrame } from './frame.ts';
-import { matchingIndex, topLeader } from './lookup.ts';
-import { isBlocked } from './machineSelectors.ts';
 import { hasQuorum, quorumAmong } from './quorum.ts';
-import { hears, reaches } from './reachability.ts';
 
 /** 'joining': added to the cluster but never started. 'removed': no longer in the configuration. */
 export type MembershipStatus = 'voter' | 'learner' | 'joining' | 'removed';
 
 export function membershipStatusOf(member: MemberFrame): MembershipStatus {
-  if (!member.isVoter && !member.isLearner) return 'removed';
+  if (!member.isVoter && !member.isLearner) return member.isDisputed === true ? 'voter' : 'removed';
   if (!member.hasStarted && member.health !== 'up') return 'joining';
   return member.isLearner ? 'learner' : 'voter';
 }
@@ -18,11 +15,6 @@ export function membershipStatusOf(member: MemberFrame): MembershipStatus {
 /** The state of a member that is not running: 'joining' if it has never run. */
 export function idleState({ hasStarted }: MemberFrame): 'stopped' | 'joining' {
   return hasStarted ? 'stopped' : 'joining';
-}
-
-/** Why a member that is not up takes no part in a quorum. */
-export function absenceOf(member: MemberFrame): 'stopped' | 'joining' | 'blocked' | 'paused' {
-  return member.health === 'blocked' || member.health === 'paused' ? member.health : idleState(member);
 }
 
 /** A member's state in one word. */
@@ -56,7 +48,7 @@ export interface QuorumHalf {
 }
 
 /** The majorities that every decision needs: one, or two during joint consensus, the old one first. */
-export function quorumHalves({ config }: Frame): readonly QuorumHalf[] {
+export function quorumHalves({ config }: Pick<Frame, 'config'>): readonly QuorumHalf[] {
   const { voters, votersOutgoing, unplacedVoters, unplacedOutgoing } = config;
   const half = (side: QuorumHalf['side'], of: readonly number[], unplaced: number): QuorumHalf => ({
     side,
@@ -72,34 +64,9 @@ export function votersOf(frame: Frame): readonly MemberFrame[] {
   return frame.members.filter((member) => member.isVoter);
 }
 
-/** Of the voters that hear no leader, the one whose election timer expires first; undefined if none. Learners never campaign. */
-export function firstTimer(frame: Frame): MemberFrame | undefined {
-  const leaders = frame.members.filter((member) => member.role === 'leader');
-  const isLedBy = (member: MemberFrame, leader: MemberFrame) => member.leader === leader.ordinal && hears(frame, member, leader);
-  return votersOf(frame)
-    .filter((member) => member.health === 'up' && member.timerAt > 0 && !leaders.some((leader) => isLedBy(member, leader)))
-    .sort((a, b) => a.timerAt - b.timerAt)[0];
-}
-
 /** Whether these members form a quorum, in both halves during joint consensus. */
 export function canDecide(frame: Frame, members: readonly number[]): boolean {
   return hasQuorum(frame.config, members);
-}
-
-/** A member counts as catching up from this many entries behind; fewer are normally in flight. */
-const CATCH_UP_LAG = 4;
-
-/**
- * How a lagging member catches up: 'snapshot' if the leader has compacted the missing entries or a snapshot is in flight,
- * otherwise 'log'. Undefined if it is up to date, blocked in fsync, or no leader reaches it.
- */
-export function catchUp(frame: Frame, member: MemberFrame): 'snapshot' | 'log' | undefined {
-  const leader = topLeader(frame);
-  if (leader === undefined || leader === member || !reaches(frame, leader, member)) return undefined;
-  if (membershipStatusOf(member) === 'removed' || isBlocked(frame, member)) return undefined;
-  const matched = matchingIndex(frame, member, leader);
-  if (matched + 1 < leader.firstIndex || snapshotInFlight(frame, leader, member) !== undefined) return 'snapshot';
-  return leader.commitIndex - matched >= CATCH_UP_LAG ? 'log' : undefined;
 }
 
 /**

@@ -1,29 +1,48 @@
 /** Quorum status when progress is blocked: no quorum, no leader, a leader that cannot hear, or a call that cannot complete. */
 
-import { canServe, claimFailure, modelOf } from '../availability/index.ts';
+import {
+  activeLeaders,
+  bestReach,
+  canLead,
+  canServe,
+  claimFailure,
+  claimNoCommit,
+  claimStepDown,
+  countVoters,
+  firstTimer,
+  isActive,
+  leaderWithQuorum,
+  memberFaultsOf,
+  modelOf,
+  remedyOf,
+} from '../availability/index.ts';
 import { diagnoseRequest } from '../diagnosis/index.ts';
-import { committedTerm, fateOf } from '../frame/entryFate.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
-import { logTerm, topLeader } from '../frame/lookup.ts';
-import { firstTimer, votersOf } from '../frame/membership.ts';
-import { canLead, leaderWithQuorum, votersReached } from '../frame/reachability.ts';
-import { type RequestState, requestStateOf, writeOutcomeOf } from '../frame/requestState.ts';
+import { logTerm } from '../frame/lookup.ts';
+import { votersOf } from '../frame/membership.ts';
+import { committedTerm, fateOf } from '../selectors/entryFate.ts';
+import { type RequestState, requestStateOf, writeOutcomeOf } from '../selectors/requestState.ts';
 import type { QuorumStatusData, StuckCall } from './types.ts';
 
 export function noQuorumStatus(frame: Frame): QuorumStatusData | undefined {
   const voters = votersOf(frame);
-  const running = voters.filter((member) => member.health === 'up');
   if (voters.length === 0 || frame.members.some((member) => canLead(frame, member))) return undefined;
   const call = frame.calls.find(
     (each) => each.state === 'open' && each.answer === undefined && each.kind !== 'watch' && each.member > 0,
   );
-  const split = running.length >= frame.quorum;
+  const model = modelOf(frame);
+  const running = countVoters(frame, frame.config, (voter) => isActive(frame, voter));
+  const split = running.have >= running.needed;
+  const { have, needed, side } = split ? bestReach(frame, frame.members) : running;
+  const remedy = remedyOf(model);
   return {
     type: 'noQuorum',
-    needed: frame.quorum,
-    have: split ? Math.max(0, ...running.map((member) => votersReached(frame, member))) : running.length,
-    stopped: voters.filter((member) => member.health !== 'up').map((member) => member.name),
-    paused: voters.filter((member) => member.health === 'paused').length,
+    needed,
+    have,
+    side,
+    remedy,
+    faults: remedy === undefined ? memberFaultsOf(model) : [],
+    claims: claimNoCommit(model, frame.members),
     split,
     call: call === undefined ? undefined : stuckCall(call),
     asked: frame.members[(call?.member ?? 0) - 1]?.name ?? '',
@@ -86,13 +105,18 @@ export function stuckCall({ id, kind, key, value, deadline }: CallFrame): StuckC
 export function leaderlessStatus(frame: Frame): QuorumStatusData | undefined {
   const first = firstTimer(frame);
   if (first === undefined || leaderWithQuorum(frame) !== undefined) return undefined;
-  return { type: 'noLeader', first: first.name, needed: frame.quorum, stale: topLeader(frame)?.name ?? '' };
+  return { type: 'noLeader', first: first.name, needed: frame.quorum, stale: activeLeaders(frame)[0]?.name ?? '' };
 }
 
 /** The followers hear the leader and wait, but it does not hear a quorum of them. */
 export function oneWayLeaderStatus(frame: Frame): QuorumStatusData | undefined {
-  const leader = topLeader(frame);
+  const [leader] = activeLeaders(frame);
   return leader === undefined || leaderWithQuorum(frame) !== undefined
     ? undefined
-    : { type: 'hearsNoQuorum', leader: leader.name, checkQuorum: frame.timing.checkQuorum };
+    : {
+        type: 'hearsNoQuorum',
+        leader: leader.name,
+        checkQuorum: frame.timing.checkQuorum,
+        claims: claimStepDown(modelOf(frame), leader),
+      };
 }

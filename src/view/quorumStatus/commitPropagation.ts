@@ -1,9 +1,9 @@
 /** Quorum status after a commit: the commit index propagating to the followers, and finally a healthy idle cluster. */
 
+import { absenceOf, claimNoCommit, claimTolerance, memberFaultsOf, modelOf, reaches, toleranceOf } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
-import { absenceOf, isPresent, votersOf } from '../frame/membership.ts';
-import { reaches, toleranceOf } from '../frame/reachability.ts';
+import { isPresent, votersOf } from '../frame/membership.ts';
 import { isRoutineTraffic } from '../frame/workload.ts';
 import type { PropagationState, QuorumStatusData } from './types.ts';
 import { nameEntry, sortVoters } from './voterLists.ts';
@@ -41,7 +41,8 @@ export function propagationStatus(frame: Frame, leader: MemberFrame): QuorumStat
 }
 
 function propagationState(frame: Frame, leader: MemberFrame, member: MemberFrame, index: number): PropagationState {
-  if (member.health !== 'up') return absenceOf(member);
+  const absence = absenceOf(frame, member);
+  if (absence !== undefined) return absence;
   if (member.appliedIndex >= index) return 'applied';
   if (member.commitIndex >= index) return 'committed';
   return reaches(frame, leader, member) ? 'behind' : 'unreachable';
@@ -49,7 +50,9 @@ function propagationState(frame: Frame, leader: MemberFrame, member: MemberFrame
 
 export function healthyStatus(frame: Frame, leader: MemberFrame): QuorumStatusData {
   const voters = votersOf(frame);
-  const { tolerated, critical } = toleranceOf(frame);
+  const model = modelOf(frame);
+  const tolerance = toleranceOf(model);
+  const claims = tolerance === undefined ? claimNoCommit(model, frame.members) : claimTolerance(tolerance);
   // The newest entries of a workload are still spreading. Naming the last that has spread keeps the count of members steady.
   const spreading = voters.filter(
     (member) => reaches(frame, leader, member) && isRoutineTraffic(frame, leader, member.appliedIndex + 1, leader.commitIndex),
@@ -63,8 +66,10 @@ export function healthyStatus(frame: Frame, leader: MemberFrame): QuorumStatusDa
     agree: voters.filter((member) => member.health !== 'stopped' && member.appliedIndex >= index).length,
     members: voters.length,
     learners: frame.members.filter((member) => member.isLearner).length,
-    tolerated: Math.max(0, tolerated),
-    critical,
-    isUnreliable: frame.faults.rules.length > 0,
+    tolerated: tolerance?.tolerated,
+    critical: tolerance?.critical.map(({ name }) => name) ?? [],
+    isBlocked: tolerance === undefined && claims.length > 0,
+    faults: tolerance === undefined ? memberFaultsOf(model) : [],
+    claims,
   };
 }

@@ -1,9 +1,10 @@
 /** Quorum status during an election: which votes a candidate is waiting for, or a split vote. */
+
+import { absenceOf, canLead, leaderWithQuorum } from '../availability/index.ts';
 import { mainVoteRejection } from '../explain/voteRejections.ts';
-import { type BallotState, ballotState, canSucceed, frontRunner, isCampaigning, splitVote } from '../frame/election.ts';
 import type { Frame } from '../frame/frame.ts';
-import { absenceOf, votersOf } from '../frame/membership.ts';
-import { canLead, leaderWithQuorum } from '../frame/reachability.ts';
+import { votersOf } from '../frame/membership.ts';
+import { type BallotState, ballotState, canSucceed, frontRunner, isCampaigning, splitVote } from '../selectors/election.ts';
 import { limitingHalf } from './nextCommit.ts';
 import type { QuorumStatusData } from './types.ts';
 import { halvesOf } from './voterLists.ts';
@@ -27,7 +28,7 @@ const BALLOT_ORDER: readonly BallotState[] = [
 ];
 
 export function electionStatus(frame: Frame): QuorumStatusData | undefined {
-  const campaigning = frame.members.filter(isCampaigning);
+  const campaigning = frame.members.filter((member) => isCampaigning(frame, member));
   // Skip candidates that cannot reach a quorum or oppose a leader that can commit: they campaign forever without effect.
   const leader = leaderWithQuorum(frame);
   const viable = campaigning.filter((member) => canLead(frame, member) && (leader === undefined || leader.term < member.term));
@@ -36,6 +37,7 @@ export function electionStatus(frame: Frame): QuorumStatusData | undefined {
   const isPreVote = candidate.role === 'preCandidate';
   const halves = halvesOf(
     frame,
+    candidate,
     (member) => ballotState(frame, candidate, member),
     (state) => state === 'itself' || state === 'granted',
     BALLOT_ORDER,
@@ -72,7 +74,7 @@ export function splitVoteStatus(frame: Frame): QuorumStatusData | undefined {
     best: Math.max(...candidates.map(({ votes }) => votes)),
     voters: votersOf(frame).map((voter) => {
       const vote = voter.term === term ? frame.members[voter.vote - 1] : undefined;
-      const state = vote === undefined ? (voter.health === 'up' ? 'none' : absenceOf(voter)) : vote === voter ? 'itself' : 'other';
+      const state = vote === undefined ? (absenceOf(frame, voter) ?? 'none') : vote === voter ? 'itself' : 'other';
       return { member: voter.ordinal, name: voter.name, state, vote: vote?.name ?? '' };
     }),
     next: split.next?.name ?? '',

@@ -1,24 +1,39 @@
 /** Quorum status while members are blocked in fsync. */
+import type { Fault } from '../../sim/index.ts';
+import { absentMembers, canLead, claimCommit, claimSuccess, leaderWithQuorum, modelOf } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
-import { blockedMembers } from '../frame/machineSelectors.ts';
-import { canLead, leaderWithQuorum } from '../frame/reachability.ts';
 import type { QuorumStatusData } from './types.ts';
 
 /** The leader is blocked and has no successor yet, or no quorum is left beside the blocked members. */
 export function blockingSyncStatus(frame: Frame): QuorumStatusData | undefined {
-  const blocked = blockedMembers(frame);
+  const blocked = absentMembers(frame, 'blocked');
   if (blocked.length === 0 || leaderWithQuorum(frame) !== undefined) return undefined;
-  if (!frame.members.some((member) => canLead(frame, member))) return statusOf(blocked, 'noQuorum');
+  const model = modelOf(frame);
+  if (!frame.members.some((member) => canLead(frame, member))) {
+    const repairs = blocked.map(({ ordinal }): Fault => ({ type: 'disk', member: ordinal }));
+    return {
+      type: 'fsync',
+      members: namesOf(blocked),
+      effect: 'noQuorum',
+      claims: claimSuccess(model, undefined, 'write', repairs),
+    };
+  }
   const leaders = blocked.filter(({ role, term }) => role === 'leader' && term === frame.lastLedTerm);
-  return leaders.length === 0 ? undefined : statusOf(leaders, 'election');
+  if (leaders.length === 0) return undefined;
+  const claims = claimCommit(
+    model,
+    frame.members.filter((member) => !leaders.includes(member)),
+  );
+  return { type: 'fsync', members: namesOf(leaders), effect: claims.length > 0 ? 'election' : 'noHeartbeats', claims };
 }
 
 /** The others have a leader and a quorum. */
 export function toleratedSyncStatus(frame: Frame): QuorumStatusData | undefined {
-  const blocked = blockedMembers(frame);
-  return blocked.length === 0 ? undefined : statusOf(blocked, 'tolerated');
+  const blocked = absentMembers(frame, 'blocked');
+  const claims = blocked.length === 0 ? [] : claimCommit(modelOf(frame), frame.members);
+  return claims.length === 0 ? undefined : { type: 'fsync', members: namesOf(blocked), effect: 'tolerated', claims };
 }
 
-function statusOf(members: readonly MemberFrame[], effect: 'noQuorum' | 'election' | 'tolerated'): QuorumStatusData {
-  return { type: 'fsync', members: members.map(({ name }) => name), effect };
+function namesOf(members: readonly MemberFrame[]): readonly string[] {
+  return members.map(({ name }) => name);
 }

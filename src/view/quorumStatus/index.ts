@@ -1,5 +1,5 @@
 /** Public API of the quorum status. */
-export type { BallotState } from '../frame/election.ts';
+export type { BallotState } from '../selectors/election.ts';
 export { replacedBy } from './blocked.ts';
 export { countedDisks } from './nextCommit.ts';
 export { quorumStatusOf } from './selectStatus.ts';

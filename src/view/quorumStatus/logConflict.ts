@@ -1,12 +1,12 @@
 /** Quorum status of a log conflict: members hold entries of different terms at the same index. */
 import { firstWhere } from '../../base/index.ts';
-import { fateOf, isOnEveryElectable } from '../frame/entryFate.ts';
+import { isActive, leaderWithQuorum, modelOf, replicates } from '../availability/index.ts';
 import type { Fill, Frame, MemberFrame } from '../frame/frame.ts';
 import { islandOf } from '../frame/islands.ts';
-import { fillAt } from '../frame/logGrid.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { isPresent } from '../frame/membership.ts';
-import { leaderWithQuorum, reaches } from '../frame/reachability.ts';
+import { fateOf, isOnEveryElectable } from '../selectors/entryFate.ts';
+import { fillAt } from '../selectors/logGrid.ts';
 import type { ConflictingEntry, QuorumStatusData } from './types.ts';
 import { nameEntry } from './voterLists.ts';
 
@@ -33,7 +33,8 @@ export function logConflictStatus(frame: Frame, running: boolean): QuorumStatusD
       fate: fateOf(frame, term, index),
       isSafe: isOnEveryElectable(frame, term, index),
       areHoldersStopped: holders.every((member) => member.health !== 'up'),
-      areHoldersUnreachable: leader === undefined || !holders.some((member) => reaches(frame, leader, member)),
+      areHoldersUnreachable:
+        leader === undefined || !holders.some((member) => replicates(modelOf(frame), leader, member) === 'yes'),
       island: minorityIsland(frame, holders),
     });
   }
@@ -57,7 +58,7 @@ function bestFill(holders: readonly MemberFrame[], index: number): Fill {
 
 /** The lowest index at which two members hold different entries; logs that agree at an index agree below it. Raft §5.3. */
 function contestedIndex(frame: Frame, running: boolean): number {
-  const members = frame.members.filter((member) => isPresent(member) && (!running || member.health === 'up'));
+  const members = frame.members.filter((member) => isPresent(member) && (!running || isActive(frame, member)));
   let lowest = 0;
   for (const [at, a] of members.entries()) {
     for (const b of members.slice(at + 1)) {

@@ -1,20 +1,16 @@
 /** Quorum status during catch-up, leadership transfer and joint consensus. */
 
+import { absenceOf, claimCatchUp, memberFaultsOf, modelOf, reaches } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { matchingIndex } from '../frame/lookup.ts';
-import { absenceOf, catchUp, snapshotInFlight, transferOf } from '../frame/membership.ts';
-import { reaches } from '../frame/reachability.ts';
-import { isRoutineTraffic } from '../frame/workload.ts';
+import { snapshotInFlight, transferOf } from '../frame/membership.ts';
+import { laggingMembers, needsSnapshot } from '../selectors/catchUp.ts';
 import type { QuorumStatusData, ReachState } from './types.ts';
 import { halvesOf } from './voterLists.ts';
 
 /** Of the reachable members that lack committed entries, describes the one that is furthest behind. */
 export function catchUpStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
-  const has = (member: MemberFrame) => matchingIndex(frame, member, leader);
-  const lagging = frame.members
-    .filter((member) => member !== leader && (member.isVoter || member.isLearner) && reaches(frame, leader, member))
-    .filter((member) => has(member) < leader.commitIndex && !isRoutineTraffic(frame, leader, has(member) + 1, leader.commitIndex))
-    .sort((a, b) => has(a) - has(b));
+  const lagging = laggingMembers(frame, leader);
   const slowest = lagging[0];
   const progress = slowest === undefined ? undefined : leader.progress[slowest.ordinal - 1];
   if (slowest === undefined || progress === undefined) return undefined;
@@ -22,13 +18,15 @@ export function catchUpStatus(frame: Frame, leader: MemberFrame): QuorumStatusDa
     type: 'catchUp',
     leader: leader.name,
     member: slowest.name,
-    has: has(slowest),
+    has: matchingIndex(frame, slowest, leader),
     target: leader.commitIndex,
-    state: catchUp(frame, slowest) === 'snapshot' ? 'snapshot' : progress.state === 'probe' ? 'probe' : 'replicate',
+    state: needsSnapshot(frame, leader, slowest) ? 'snapshot' : progress.state === 'probe' ? 'probe' : 'replicate',
     others: lagging.length - 1,
     isLearner: slowest.isLearner,
     snapshot: snapshotInFlight(frame, leader, slowest),
     compacted: leader.firstIndex - 1,
+    claims: claimCatchUp(modelOf(frame), leader, slowest),
+    faults: memberFaultsOf(modelOf(frame)),
   };
 }
 
@@ -45,10 +43,8 @@ export function transferStatus(frame: Frame): QuorumStatusData | undefined {
 const REACH_ORDER: readonly ReachState[] = ['reached', 'unreachable', 'blocked', 'paused', 'stopped', 'joining'];
 
 export function jointStatus(frame: Frame, leader: MemberFrame): QuorumStatusData | undefined {
-  const reach = (member: MemberFrame): ReachState => {
-    if (member.health !== 'up') return absenceOf(member);
-    return reaches(frame, leader, member) ? 'reached' : 'unreachable';
-  };
-  const halves = halvesOf(frame, reach, (state) => state === 'reached', REACH_ORDER);
+  const reach = (member: MemberFrame): ReachState =>
+    absenceOf(frame, member) ?? (reaches(frame, leader, member) ? 'reached' : 'unreachable');
+  const halves = halvesOf(frame, leader, reach, (state) => state === 'reached', REACH_ORDER);
   return halves.length < 2 ? undefined : { type: 'joint', term: leader.term, joint: halves };
 }

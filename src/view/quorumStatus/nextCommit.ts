@@ -1,10 +1,10 @@
 /** Quorum status of the next commit: which voters have persisted and acknowledged the entry. */
 
+import { absenceOf, blockingRule, isActive, modelOf, ownConfig, reaches } from '../availability/index.ts';
 import type { Flight, Frame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
-import { absenceOf, canDecide, votersOf } from '../frame/membership.ts';
-import { blockingRule } from '../frame/messageRules.ts';
-import { reaches } from '../frame/reachability.ts';
+import { votersOf } from '../frame/membership.ts';
+import { hasQuorum } from '../frame/quorum.ts';
 import { isRoutineTraffic } from '../frame/workload.ts';
 import type { DiskState, Half, QuorumStatusData } from './types.ts';
 import { halvesOf, nameEntry } from './voterLists.ts';
@@ -49,7 +49,7 @@ export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatu
   );
   if (nextAck !== 0) states[nextAck - 1] = 'ackNext';
   const stateOf = (member: MemberFrame) => states[member.ordinal - 1] as DiskState; // one state per member
-  const halves = halvesOf(frame, stateOf, countsForQuorum, DISK_ORDER);
+  const halves = halvesOf(frame, leader, stateOf, countsForQuorum, DISK_ORDER);
   const { needed, have, voters } = limitingHalf(halves);
   const reachable = frame.members.filter((member) => !OUT_OF_REACH.includes(stateOf(member)));
   return {
@@ -67,17 +67,18 @@ export function nextCommitStatus(frame: Frame, leader: MemberFrame): QuorumStatu
     behind: end - index,
     olderEntries: index - leader.commitIndex - 1,
     asked: respondingMember(frame, logTerm(leader.log, index), index),
-    possible: canDecide(
-      frame,
+    possible: hasQuorum(
+      ownConfig(frame, leader),
       reachable.map((member) => member.ordinal),
     ),
   };
 }
 
-function respondingMember({ calls, members }: Frame, term: number, index: number): string {
+function respondingMember(frame: Frame, term: number, index: number): string {
+  const { calls, members } = frame;
   const call = calls.find((each) => each.index === index && each.term === term && each.state === 'open');
   const asked = call === undefined ? undefined : members[call.member - 1];
-  return asked?.health === 'up' ? asked.name : '';
+  return asked !== undefined && isActive(frame, asked) ? asked.name : '';
 }
 
 /** The half of the configuration that is further from its majority. */
@@ -104,7 +105,8 @@ function diskState(frame: Frame, leader: MemberFrame, member: MemberFrame, index
   );
   const coming = acks.filter((flight) => flight.lostAt === undefined);
   if (coming.length > 0) return coming.every(({ fault }) => fault === 'held') ? 'ackHeld' : 'ackSent'; // even if the member has stopped since
-  if (member.health !== 'up') return absenceOf(member);
+  const absence = absenceOf(frame, member);
+  if (absence !== undefined) return absence;
   const linked = reaches(frame, leader, member);
   if (logTerm(member.log, index) === logTerm(leader.log, index)) {
     if (!linked && acks.length === 0) return member.durableIndex >= index ? 'onDisk' : 'unreachable';
@@ -112,7 +114,7 @@ function diskState(frame: Frame, leader: MemberFrame, member: MemberFrame, index
     return member.durableIndex >= index ? 'onDisk' : 'inMemory';
   }
   if (!linked) return 'unreachable';
-  const rule = blockingRule(frame.faults.rules, 'MsgApp', leader.ordinal, member.ordinal);
+  const rule = blockingRule(modelOf(frame), 'MsgApp', leader.ordinal, member.ordinal);
   if (rule !== undefined) return rule.type === 'hold' ? 'appendHeld' : 'appendDropped';
   return frame.flights.some((flight) => carriesEntry(flight, leader, member, index)) ? 'appendSent' : 'waiting';
 }

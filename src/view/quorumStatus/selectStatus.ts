@@ -3,11 +3,9 @@
  * up, or a healthy cluster.
  */
 
-import { withFormerStopped, withPausedHealth } from '../frame/faultSelectors.ts';
+import { leaderWithQuorum } from '../availability/index.ts';
 import type { Frame } from '../frame/frame.ts';
-import { withBlockedHealth } from '../frame/machineSelectors.ts';
-import { leaderWithQuorum } from '../frame/reachability.ts';
-import { safetyBreachOf } from '../frame/safetyBreach.ts';
+import { safetyBreachOf } from '../selectors/safetyBreach.ts';
 import { blockedCallStatus, leaderlessStatus, noQuorumStatus, oneWayLeaderStatus, overwrittenCallStatus } from './blocked.ts';
 import { healthyStatus, propagationStatus } from './commitPropagation.ts';
 import { electionStatus, splitVoteStatus } from './election.ts';
@@ -19,8 +17,7 @@ import { readIndexStatus } from './readIndex.ts';
 import type { QuorumStatusData } from './types.ts';
 
 /** The most important status. Decisions in progress come first; a lasting fault is shown again once they are over. */
-export function quorumStatusOf(current: Frame): QuorumStatusData {
-  const frame = withBlockedHealth(withPausedHealth(withFormerStopped(current)));
+export function quorumStatusOf(frame: Frame): QuorumStatusData {
   const leader = leaderWithQuorum(frame);
   return (
     splitVoteStatus(frame) ??
@@ -31,7 +28,7 @@ export function quorumStatusOf(current: Frame): QuorumStatusData {
     (leader === undefined ? undefined : nextCommitStatus(frame, leader)) ??
     blockingSyncStatus(frame) ??
     noQuorumStatus(frame) ??
-    blockedCallStatus(current) ??
+    blockedCallStatus(frame) ??
     overwrittenCallStatus(frame) ??
     leaderlessStatus(frame) ??
     oneWayLeaderStatus(frame) ??

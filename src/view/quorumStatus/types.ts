@@ -1,13 +1,14 @@
 /** The data types of the quorum status: the one thing that the cluster is waiting for in a frame. */
 
-import type { Claim } from '../availability/index.ts';
+import type { Claim, Remedy, VoterCount } from '../availability/index.ts';
 import type { Diagnosis } from '../diagnosis/index.ts';
 import type { VoteRejection } from '../explain/explanation.ts';
-import type { BallotState } from '../frame/election.ts';
-import type { EntryFate } from '../frame/entryFate.ts';
+import type { ActionDescription } from '../frame/faultTypes.ts';
 import type { CallFrame, EntryKind, Fill } from '../frame/frame.ts';
 import type { QuorumHalf } from '../frame/membership.ts';
-import type { WriteOutcome } from '../frame/requestState.ts';
+import type { BallotState } from '../selectors/election.ts';
+import type { EntryFate } from '../selectors/entryFate.ts';
+import type { WriteOutcome } from '../selectors/requestState.ts';
 
 /** A voter's progress towards the next commit, from most to least advanced. */
 export type DiskState =
@@ -146,17 +147,20 @@ export type QuorumStatusData =
   /** No leader and no candidate yet; `first` will time out first. `stale`: a leader without a quorum; '' = none. */
   | { readonly type: 'noLeader'; readonly first: string; readonly needed: number; readonly stale: string }
   /** The followers hear this leader, so their timers do not expire, but it does not hear a quorum. Thesis §6.2. */
-  | { readonly type: 'hearsNoQuorum'; readonly leader: string; readonly checkQuorum: boolean }
+  | { readonly type: 'hearsNoQuorum'; readonly leader: string; readonly checkQuorum: boolean; readonly claims: readonly Claim[] }
   /** No set of members can commit anything. */
   | {
       readonly type: 'noQuorum';
       readonly needed: number;
       /** Number of running voters; if cut links are the cause, the most voters that any one of them reaches. */
       readonly have: number;
-      readonly stopped: readonly string[];
-      /** How many of `stopped` are only paused. */
-      readonly paused: number;
-      /** True if cut links are the cause. */
+      /** During joint consensus, the numbers are those of this half. */
+      readonly side: VoterCount['side'];
+      /** Undefined if none is certain to be enough. */
+      readonly remedy: Remedy | undefined;
+      readonly faults: readonly ActionDescription[];
+      readonly claims: readonly Claim[];
+      /** True if enough voters are running, so that links are the cause. */
       readonly split: boolean;
       /** The oldest call that is blocked. */
       readonly call: StuckCall | undefined;
@@ -193,8 +197,16 @@ export type QuorumStatusData =
       /** Members that must confirm the leader, itself not counted. */
       readonly others: number;
     }
-  /** These members are blocked in fsync. `effect`: the others have no quorum, will elect a new leader, or carry on. */
-  | { readonly type: 'fsync'; readonly members: readonly string[]; readonly effect: 'noQuorum' | 'election' | 'tolerated' }
+  /**
+   * These members are blocked in fsync. `effect`: the others have no quorum (with `claims`: until the disks are repaired), will elect a
+   * new leader, get no heartbeats with an uncertain outcome, or carry on.
+   */
+  | {
+      readonly type: 'fsync';
+      readonly members: readonly string[];
+      readonly effect: 'noQuorum' | 'election' | 'noHeartbeats' | 'tolerated';
+      readonly claims: readonly Claim[];
+    }
   /** An open call's entry has been overwritten by a committed one, so the call will get no response. Raft §5.3. */
   | { readonly type: 'overwritten'; readonly call: StuckCall; readonly index: number; readonly term: number; readonly by: number }
   | {
@@ -211,6 +223,9 @@ export type QuorumStatusData =
       readonly snapshot: number | undefined;
       /** The last index that the leader has compacted. */
       readonly compacted: number;
+      /** Empty if it is not certain that the member catches up. */
+      readonly claims: readonly Claim[];
+      readonly faults: readonly ActionDescription[];
     }
   /** A leadership transfer whose MsgTimeoutNow is in flight. Thesis §3.10. */
   | { readonly type: 'transfer'; readonly leader: string; readonly to: string; readonly term: number }
@@ -233,12 +248,14 @@ export type QuorumStatusData =
       readonly agree: number;
       readonly members: number;
       readonly learners: number;
-      /** Any this many voters may fail and another can still lead. */
-      readonly tolerated: number;
+      /** Any this many voters may fail and another can still lead; undefined if that is uncertain. */
+      readonly tolerated: number | undefined;
       /** If `tolerated` is 0, the members whose loss would prevent any leader. */
       readonly critical: readonly string[];
-      /** Message faults are active, so `tolerated` may be too high. */
-      readonly isUnreliable: boolean;
+      /** No member can commit a new entry. */
+      readonly isBlocked: boolean;
+      readonly faults: readonly ActionDescription[];
+      readonly claims: readonly Claim[];
     }
   /** Safety is lost in an unsafe run, so a quorum's decision can be overturned. */
   | { readonly type: 'breach' }

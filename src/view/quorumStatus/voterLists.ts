@@ -1,5 +1,6 @@
 /** Helpers for building a quorum status: voter lists per majority, and entry descriptions. */
 
+import { ownConfig } from '../availability/index.ts';
 import { entryText } from '../frame/entryTexts.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumHalves } from '../frame/membership.ts';
@@ -10,14 +11,15 @@ export function nameEntry(frame: Frame, term: number, index: number): EntryName 
   return { index, term, kind: text?.kind ?? 'other', key: text?.key ?? '', value: text?.value ?? '', call: text?.call ?? 0 };
 }
 
-/** The majorities that a decision needs, with each voter's state. */
+/** The majorities that a decision of `decider` needs, with each voter's state. */
 export function halvesOf<State>(
   frame: Frame,
+  decider: MemberFrame,
   stateOf: (member: MemberFrame) => State,
   counts: (state: State) => boolean,
   order: readonly State[],
 ): readonly Half<State>[] {
-  return quorumHalves(frame).map(({ side, voters, needed }) => {
+  return quorumHalves({ config: ownConfig(frame, decider) }).map(({ side, voters, needed }) => {
     const states = frame.members
       .filter((member) => voters.includes(member.ordinal))
       .map((member) => ({ member: member.ordinal, name: member.name, state: stateOf(member) }));

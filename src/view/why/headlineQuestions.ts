@@ -83,6 +83,7 @@ const handover = action((each) => each.type === 'shutdown' || (each.type === 'ca
 /** By the type of the line below the headline. A question without an answer is not shown. */
 const TOPICS: Readonly<Record<Rationale['type'], readonly Topic[]>> = {
   idle: [leadership, quorum],
+  heartbeats: [leadership, quorum],
   singleMember: [leadership, quorum],
   operational: [faults, leadership],
   faultTolerance: [quorum, leadership],
@@ -123,7 +124,7 @@ const TOPICS: Readonly<Record<Rationale['type'], readonly Topic[]>> = {
   disk: [faults],
   clockRate: [faults],
   wallClock: [faults],
-  messageRule: [faults, request, candidates, lag],
+  faults: [faults, request, candidates, lag],
 
   splitBrain: [action(({ type }) => type === 'forceNewCluster'), leaders],
   breach: [leaders, request],

@@ -10,7 +10,7 @@ import { emptyBackup } from '../../../src/cli/sim/claims/drawScenario.ts';
 import { testClaim } from '../../../src/cli/sim/claims/experiments.ts';
 import { followRun } from '../../../src/cli/sim/claims/moments.ts';
 import { actInline, createInlineRun, type Fault, freshScenario, linksAmong, SECOND } from '../../../src/sim/index.ts';
-import { noEffect } from '../../../src/view/availability/conditions.ts';
+import { noEffect } from '../../../src/view/fold/faults/conditions.ts';
 import { FAULT_VIEWS } from '../../../src/view/fold/faults/table.ts';
 import { type Claim, claimFailure, claimSuccess, claimsOf, modelAfter, modelOf } from '../../../src/view/index.ts';
 

@@ -51,17 +51,9 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
         </QuorumCard>
       );
     case 'hearsNoQuorum':
-      return (
-        <QuorumCard title={messages.staleLeader(fact.leader)}>
-          <CardText bold={messages.hearsNoQuorumBold}>{messages.hearsNoQuorumWhy(fact.checkQuorum)}</CardText>
-        </QuorumCard>
-      );
+      return <OneWayLeaderCard fact={fact} messages={messages} />;
     case 'fsync':
-      return (
-        <QuorumCard title={messages.fsync(fact.members)}>
-          <CardText bold={messages.fsyncBold[fact.effect]}>{messages.fsyncWhy[fact.effect]}</CardText>
-        </QuorumCard>
-      );
+      return <FsyncCard fact={fact} messages={messages} />;
     case 'noQuorum':
       return <NoQuorumCard fact={fact} messages={messages} />;
     case 'stuck':
@@ -102,6 +94,33 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
         </QuorumCard>
       );
   }
+}
+
+/** Joins the sentences that apply. */
+function useSentences(...sentences: readonly (string | false)[]): string {
+  return sentences.filter(Boolean).join(useMessages().diagnoses.sentenceSeparator);
+}
+
+function OneWayLeaderCard({ fact, messages }: FactProps<'hearsNoQuorum'>) {
+  const why = useSentences(
+    messages.hearsNoQuorumWhy,
+    fact.claims.length > 0 ? messages.stepsDown : !fact.checkQuorum && messages.staysLeader,
+  );
+  return (
+    <QuorumCard title={messages.staleLeader(fact.leader)}>
+      <CardText bold={messages.hearsNoQuorumBold}>{why}</CardText>
+    </QuorumCard>
+  );
+}
+
+function FsyncCard({ fact: { members, effect, claims }, messages }: FactProps<'fsync'>) {
+  const advice = effect === 'noQuorum' && claims.length > 0 && messages.repairDisks(members.length);
+  const why = useSentences(messages.fsyncWhy[effect === 'noHeartbeats' ? 'election' : effect], advice);
+  return (
+    <QuorumCard title={messages.fsync(members)}>
+      <CardText bold={messages.fsyncBold[effect]}>{why}</CardText>
+    </QuorumCard>
+  );
 }
 
 function reachAppearance(
@@ -151,6 +170,12 @@ function CommitPropagationCard({ fact, messages }: FactProps<'commitPropagation'
 
 function CatchUpCard({ fact, messages }: FactProps<'catchUp'>) {
   const { leader, member, has, target, snapshot, compacted } = fact;
+  if (fact.claims.length === 0)
+    return (
+      <QuorumCard title={messages.behind(member)} note={messages.catchUpNote(has, target)}>
+        <CardText bold={messages.catchUpBold(member, has + 1, target)}>{messages.faults(fact.faults)}</CardText>
+      </QuorumCard>
+    );
   const [bold, why] = {
     probe: [messages.probingBold(leader), messages.probingWhy],
     replicate: [messages.catchUpBold(member, has + 1, target), messages.catchUpWhy],
@@ -186,18 +211,18 @@ function ReadIndexCard({ fact, messages }: FactProps<'read'>) {
 }
 
 function NoQuorumCard({ fact, messages }: FactProps<'noQuorum'>) {
-  const { needed, have, stopped, paused, split, call, asked } = fact;
-  const actionLabel = messages.restartVerbs[paused === 0 ? 'start' : paused === stopped.length ? 'resume' : 'either'];
-  const why = split ? messages.splitWhy(needed, have) : messages.stoppedWhy(needed, have, stopped, actionLabel);
+  const { needed, have, split, side, remedy, faults, call, asked } = fact;
+  const why = useSentences(
+    messages.shortage(needed, have, split, side),
+    remedy === undefined ? messages.faults(faults) : messages.remedy(remedy),
+    call !== undefined && messages.callWaits(describeCall(call, messages), asked, call.deadline > 0),
+  );
   return (
     <QuorumCard
       title={messages.noQuorum}
       dots={<QuorumDots have={have} needed={needed} term={0} label={messages.dots(have, needed)} />}
     >
-      <CardText bold={messages.nothingCommits}>
-        {why}
-        {call !== undefined && ` ${messages.callWaits(describeCall(call, messages), asked, call.deadline > 0)}`}
-      </CardText>
+      <CardText bold={fact.claims.length > 0 ? messages.nothingCommits : messages.tooFew}>{why}</CardText>
     </QuorumCard>
   );
 }
@@ -238,10 +263,12 @@ function StuckCallCard({ fact, messages }: FactProps<'stuck'>) {
 function IdleCard({ fact, messages }: FactProps<'idle'>) {
   const { leader, index, agree, members, learners, tolerated, critical } = fact;
   const title = index === 0 ? messages.idleEmpty : messages.idle(index, agree, members, learners > 0);
-  if (fact.isUnreliable)
+  if (tolerated === undefined)
     return (
       <QuorumCard title={title}>
-        <CardText bold={messages.unreliable}>{messages.unreliableWhy}</CardText>
+        <CardText bold={fact.isBlocked ? messages.nothingCommits : messages.uncertainTolerance}>
+          {messages.faults(fact.faults)}
+        </CardText>
       </QuorumCard>
     );
   return (

@@ -1,8 +1,8 @@
 /** The views of paused and isolated clients. A description's text is the client's number. */
 
 import type { ClientFault } from '../../../sim/index.ts';
-import { noEffect } from '../../availability/conditions.ts';
 import type { ActionDescription } from '../../frame/faultTypes.ts';
+import { noEffect } from './conditions.ts';
 import type { FaultView, FaultViews } from './faultView.ts';
 
 type ClientList = 'pausedClients' | 'isolatedClients';

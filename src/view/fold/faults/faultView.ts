@@ -1,10 +1,10 @@
 /** The type of a fault's view, and helpers for lists of links. */
 
 import type { Fault, FaultOf, Links } from '../../../sim/index.ts';
-import type { Conditions } from '../../availability/conditions.ts';
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
 import type { Fold } from '../state.ts';
+import type { Conditions } from './conditions.ts';
 
 export interface FaultView<F extends Fault> {
   describe(fault: F): Omit<ActionDescription, 'text'> & { readonly text?: string };

@@ -1,6 +1,7 @@
 /** The views of a graceful shutdown, a wipe, the starts with a flag, and a restore. Trace rows record their outcomes. */
-import { changeMember } from '../../availability/conditions.ts';
+
 import { isPresent } from '../../frame/membership.ts';
+import { changeMember } from './conditions.ts';
 import type { FaultViews } from './faultView.ts';
 import { foldStart, isRunning } from './process.ts';
 

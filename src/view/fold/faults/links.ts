@@ -1,10 +1,10 @@
 /** The views of cuts, partitions and latency. */
 
 import { type FaultOf, hasLink, type Links } from '../../../sim/index.ts';
-import { linkKey } from '../../availability/conditions.ts';
 import type { Frame } from '../../frame/frame.ts';
 import { isCut } from '../../frame/links.ts';
 import { activeCuts, activeLatencies } from './activeLinks.ts';
+import { linkKey } from './conditions.ts';
 import { endsOf, type FaultViews } from './faultView.ts';
 
 export const LINK_VIEWS: FaultViews<'cut' | 'heal' | 'slow'> = {

@@ -2,10 +2,10 @@
 
 import { durationText, offsetText } from '../../../base/index.ts';
 import { type FaultOf, FaultySyncRow, faultsOfMachine, machineOf, type Row, withMachineFault } from '../../../sim/index.ts';
-import { changeMember } from '../../availability/conditions.ts';
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
 import type { Fold } from '../state.ts';
+import { changeMember } from './conditions.ts';
 import type { FaultViews } from './faultView.ts';
 
 export const MACHINE_VIEWS: FaultViews<'disk' | 'clock'> = {

@@ -10,8 +10,8 @@ import {
   rulesAfter,
   type SingleMessageFault,
 } from '../../../sim/index.ts';
-import { noEffect } from '../../availability/conditions.ts';
 import { describeMessageFault } from '../../frame/messageRules.ts';
+import { noEffect } from './conditions.ts';
 import type { FaultView, FaultViews } from './faultView.ts';
 
 const SINGLE: FaultView<SingleMessageFault> = {

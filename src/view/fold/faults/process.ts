@@ -1,8 +1,9 @@
 /** The views of crash, restart, pause, resume and a triggered election timeout. */
-import { changeMember, noEffect } from '../../availability/conditions.ts';
+
 import { isPaused } from '../../frame/faultSelectors.ts';
 import { isPresent } from '../../frame/membership.ts';
 import type { Fold } from '../state.ts';
+import { changeMember, noEffect } from './conditions.ts';
 import type { FaultViews } from './faultView.ts';
 
 export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' | 'electionTimeout'> = {

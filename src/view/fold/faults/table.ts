@@ -4,11 +4,11 @@
  */
 
 import { type Action, callLabel, type Fault, type FaultOf, isFault } from '../../../sim/index.ts';
-import type { Conditions } from '../../availability/conditions.ts';
 import type { ActionDescription, ActiveFault } from '../../frame/faultTypes.ts';
 import type { Frame } from '../../frame/frame.ts';
 import type { Fold } from '../state.ts';
 import { CLIENT_VIEWS } from './clients.ts';
+import type { Conditions } from './conditions.ts';
 import type { FaultView, FaultViews } from './faultView.ts';
 import { LIFECYCLE_VIEWS } from './lifecycle.ts';
 import { LINK_VIEWS } from './links.ts';

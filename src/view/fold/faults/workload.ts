@@ -1,7 +1,7 @@
 /** The view of the background workload. Its description's `text` is its rate, or '' if the action stops it. */
 
 import { DEFAULT_WORKLOAD, type FaultOf } from '../../../sim/index.ts';
-import { noEffect } from '../../availability/conditions.ts';
+import { noEffect } from './conditions.ts';
 import type { FaultViews } from './faultView.ts';
 
 export const STOP_WORKLOAD: FaultOf<'workload'> = { type: 'workload', ...DEFAULT_WORKLOAD, rate: 0 };

@@ -26,7 +26,9 @@ interface PartitionViews {
 export function usePartitionViews(layout: StageLayout): PartitionViews {
   const messages = useMessages().stage;
   const frame = useFrame((current) => current, isSamePartitioning);
-  const cannotCommit = frame.islands.filter((island) => islandAbility(frame, island) === 'none').map(({ label }) => label);
+  const cannotCommit = frame.islands
+    .filter((island) => frame.islands.length > 1 && ['none', 'uncertain'].includes(islandAbility(frame, island)))
+    .map(({ label }) => label);
   const islandsKey = frame.islands
     .map(({ label, members, needed, hasQuorum }) => [label, needed, hasQuorum, cannotCommit.includes(label), ...members].join())
     .join(' ');
@@ -51,7 +53,7 @@ function isSamePartitioning(a: Frame, b: Frame): boolean {
   );
 }
 
-/** Positions everything that a partition adds to the stage. @param cannotCommit the labels of islands that cannot commit despite a quorum */
+/** Positions everything that a partition adds to the stage. @param cannotCommit the labels of islands that may not commit despite a quorum */
 export function placePartition(
   frame: Pick<Frame, 'islands' | 'walls'>,
   layout: StageLayout,

@@ -1,7 +1,8 @@
 /** Detects the states of an unsafe run that Raft rules out. The headline and the quorum status would misread them. */
-import type { Frame, MemberFrame } from './frame.ts';
-import { logEnd, logTerm } from './lookup.ts';
-import { reaches, reachesQuorum } from './reachability.ts';
+
+import { isActive, reaches, reachesQuorum } from '../availability/index.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { logEnd, logTerm } from '../frame/lookup.ts';
 
 export type SafetyBreach =
   | { readonly type: 'sameTerm'; readonly leaders: readonly string[]; readonly term: number }
@@ -13,7 +14,7 @@ export type SafetyBreach =
 /** Undefined in every run without unsafe switches. */
 export function safetyBreachOf(frame: Frame): SafetyBreach | undefined {
   if (frame.unsafe.length === 0) return undefined;
-  const running = frame.members.filter(({ health }) => health === 'up');
+  const running = frame.members.filter((member) => isActive(frame, member));
   const leaders = running.filter(({ role }) => role === 'leader');
   for (const leader of leaders) {
     const rivals = leaders.filter(({ term }) => term === leader.term);

@@ -1,9 +1,9 @@
 /** Chooses the member to which the UI sends a request, and predicts when etcd will accept a membership change. */
 import { isLinked, PEER_TIMEOUT, pairIndex } from '../../sim/index.ts';
-import { linkDelayOf } from './faultSelectors.ts';
-import type { Frame, MemberFrame } from './frame.ts';
-import { topLeader } from './lookup.ts';
-import { canLead, leaderWithQuorum, reaches } from './reachability.ts';
+import { canLead, leaderWithQuorum, reaches } from '../availability/index.ts';
+import { linkDelayOf } from '../frame/faultSelectors.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { topLeader } from '../frame/lookup.ts';
 
 /** The kind of request. 'any' needs a member that reaches a leader; membership changes also need long-lived peer connections. */
 export type RequestNeed =

@@ -2,12 +2,11 @@
  * Decides whether an entry is, can still be, or can never be committed. The log grid, the headline and the console all use it. Raft
  * §5.3, §5.4.
  */
-import { type Chunks, chunkPush } from '../../base/index.ts';
-import type { CallFrame, Flight, Frame, MemberFrame } from './frame.ts';
-import { hasNewerLog, logEnd, logTerm } from './lookup.ts';
-import { votersOf } from './membership.ts';
-import { hasQuorum } from './quorum.ts';
-import { leaderWithQuorum } from './reachability.ts';
+import { leaderWithQuorum } from '../availability/index.ts';
+import type { CallFrame, Flight, Frame, MemberFrame } from '../frame/frame.ts';
+import { hasNewerLog, logEnd, logTerm } from '../frame/lookup.ts';
+import { votersOf } from '../frame/membership.ts';
+import { hasQuorum } from '../frame/quorum.ts';
 
 export type EntryFate =
   /** Final. */
@@ -86,10 +85,4 @@ function canStillWin(frame: Frame, member: MemberFrame, end = logEnd(member.log)
     frame.config,
     voters.map((voter) => voter.ordinal),
   );
-}
-
-/** Extends the terms of the committed entries, as far as a member's commit index and log reach. */
-export function extendCommitted(committed: Chunks<number>, log: Chunks<number>, commitIndex: number): void {
-  const last = Math.min(commitIndex, logEnd(log));
-  while (committed.end <= last) chunkPush(committed, logTerm(log, committed.end));
 }

@@ -3,13 +3,14 @@
  * the visible columns and never scans a whole log.
  */
 import type { Chunks } from '../../base/index.ts';
+import { entryTextOn } from '../frame/entryTexts.ts';
+import type { EntryKind, Fill, Frame, Health, MemberFrame, Role } from '../frame/frame.ts';
+import { islandOf } from '../frame/islands.ts';
+import { isLinked } from '../frame/links.ts';
+import { logEnd, logTerm, topLeader } from '../frame/lookup.ts';
+import { isPresent, type MembershipStatus, membershipStatusOf } from '../frame/membership.ts';
+import { catchUp } from './catchUp.ts';
 import { committedTerm } from './entryFate.ts';
-import { entryTextOn } from './entryTexts.ts';
-import type { EntryKind, Fill, Frame, Health, MemberFrame, Role } from './frame.ts';
-import { islandOf } from './islands.ts';
-import { isLinked } from './links.ts';
-import { logEnd, logTerm, topLeader } from './lookup.ts';
-import { catchUp, isPresent, type MembershipStatus, membershipStatusOf } from './membership.ts';
 
 /** The leader icon: solid for the current leader, hollow for a deposed leader that does not know it yet. */
 export type Crown = 'none' | 'solid' | 'hollow';

@@ -1,6 +1,6 @@
 /** The conditions under which the members run. The `effect` of each row of the fault table changes them. */
-import type { CutCause, Links, MessageRule } from '../../sim/index.ts';
-import type { Frame } from '../frame/frame.ts';
+import type { CutCause, Links, MessageRule } from '../../../sim/index.ts';
+import type { Frame } from '../../frame/frame.ts';
 
 export interface MemberConditions {
   /** 'exiting': it has received SIGTERM. */

@@ -1,7 +1,8 @@
 /** Selectors for an election in progress: each voter's ballot state, the front runner, and split votes. Raft §5.2. */
-import type { Frame, MemberFrame } from './frame.ts';
-import { absenceOf, canDecide, firstTimer, votersOf } from './membership.ts';
-import { leaderWithQuorum, reaches } from './reachability.ts';
+
+import { absenceOf, countVoters, firstTimer, isActive, leaderWithQuorum, ownConfig, reaches } from '../availability/index.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { votersOf } from '../frame/membership.ts';
 
 /** The state of one voter's vote for a candidate. */
 export type BallotState =
@@ -46,7 +47,8 @@ export function ballotState(frame: Frame, candidate: MemberFrame, member: Member
   // A response in flight arrives even if its sender has stopped since.
   if (responses.some((flight) => flight.kind === (isPreVote ? 'preVoteGranted' : 'voteGranted'))) return 'grantSent';
   if (responses.some((flight) => flight.kind === (isPreVote ? 'preVoteRefused' : 'voteRefused'))) return 'refusalSent';
-  if (member.health !== 'up') return absenceOf(member);
+  const absence = absenceOf(frame, member);
+  if (absence !== undefined) return absence;
   if (candidate.refusals.some(({ voter, isAnswered }) => voter === member.ordinal && !isAnswered)) return 'ignored';
   if (!reaches(frame, candidate, member)) return 'unreachable';
   const asked = inFlight.some(
@@ -60,12 +62,12 @@ export function ballotState(frame: Frame, candidate: MemberFrame, member: Member
 
 /** Whether the candidate can still reach a majority of votes or pre-votes. */
 export function canSucceed(frame: Frame, candidate: MemberFrame): boolean {
-  return canDecide(
+  const { have, needed } = countVoters(
     frame,
-    votersOf(frame)
-      .filter((voter) => !CLOSED.includes(ballotState(frame, candidate, voter)))
-      .map(({ ordinal }) => ordinal),
+    ownConfig(frame, candidate),
+    (voter) => !CLOSED.includes(ballotState(frame, candidate, voter)),
   );
+  return have >= needed;
 }
 
 /** Votes received plus votes in flight. */
@@ -73,14 +75,14 @@ function expectedVotes(frame: Frame, candidate: MemberFrame): number {
   return votersOf(frame).filter((voter) => GRANTED.includes(ballotState(frame, candidate, voter))).length;
 }
 
-export function isCampaigning({ health, role }: MemberFrame): boolean {
-  return health === 'up' && (role === 'candidate' || role === 'preCandidate');
+export function isCampaigning(frame: Frame, member: MemberFrame): boolean {
+  return (member.role === 'candidate' || member.role === 'preCandidate') && isActive(frame, member);
 }
 
 /** Whether a voter's response to a candidate is obsolete: it has since voted for a rival, or refused one with a newer term. */
 export function isResponseObsolete(frame: Frame, voter: MemberFrame, candidate: MemberFrame): boolean {
   return frame.members.some((other) => {
-    if (other === candidate || !isCampaigning(other)) return false;
+    if (other === candidate || !isCampaigning(frame, other)) return false;
     const state = ballotState(frame, other, voter);
     return GRANTED.includes(state) || (campaignTerm(other) > campaignTerm(candidate) && REFUSED.includes(state));
   });
@@ -121,13 +123,13 @@ export interface SplitVote {
 /** The split vote of the latest term, if it has no leader and several candidates, none of which is approaching a majority. */
 export function splitVote(frame: Frame): SplitVote | undefined {
   const voters = votersOf(frame);
-  const running = voters.filter((member) => member.health === 'up');
+  const running = voters.filter((member) => isActive(frame, member));
   const term = Math.max(0, ...running.map((member) => member.term));
   if (term <= frame.lastLedTerm || leaderWithQuorum(frame) !== undefined) return undefined;
   if (running.some((member) => member.role === 'preCandidate')) return undefined; // the next election has begun
   // A member that is paused or blocked in fsync keeps its queued messages, so it may still vote or win.
-  const mayDecide = ({ health, role, term: own, vote }: MemberFrame) =>
-    (health === 'paused' || health === 'blocked') && (role === 'candidate' || own < term || vote === 0);
+  const mayDecide = (member: MemberFrame) =>
+    member.health === 'up' && !isActive(frame, member) && (member.role === 'candidate' || member.term < term || member.vote === 0);
   if (voters.some(mayDecide)) return undefined;
   const ofTerm = voters.filter((member) => member.term === term);
   const candidates = ofTerm
@@ -135,6 +137,6 @@ export function splitVote(frame: Frame): SplitVote | undefined {
     .map((member) => ({ member, votes: ofTerm.filter(({ vote }) => vote === member.ordinal).length }));
   if (candidates.length < 2) return undefined;
   const isOver = !running.some((member) => member.role === 'candidate' && canSucceed(frame, member));
-  const next = running.some(isCampaigning) ? undefined : firstTimer(frame);
+  const next = running.some((member) => isCampaigning(frame, member)) ? undefined : firstTimer(frame);
   return isOver || candidates.every(({ votes }) => votes === 1) ? { term, candidates, isOver, next } : undefined;
 }

@@ -1,7 +1,7 @@
 /** Where a request without a response is, and what has become of a write. Both are read from its recorded phase. */
 import { unreachable } from '../../base/index.ts';
+import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { fateOf, isDoomed } from './entryFate.ts';
-import type { CallFrame, Frame, MemberFrame } from './frame.ts';
 
 /** Members are identified by name. `member` is the one that the client has asked, unless stated otherwise. */
 export type RequestState =

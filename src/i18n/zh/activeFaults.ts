@@ -1,0 +1,10 @@
+/** Names the active faults in a Chinese sentence. */
+import type { ActionDescription } from '../../view/index.ts';
+import { nameFaults } from '../en/actionTexts.ts';
+import { actions } from './actions.ts';
+
+export function describeFaults(faults: readonly ActionDescription[], isBlocking = false): string {
+  if (faults.length === 0) return '';
+  const { named, more } = nameFaults(actions, faults);
+  return `${isBlocking ? '因故障无法推进' : '当前故障'}：${named.join('；')}${more === 0 ? '' : `，另有 ${more} 个`}。`;
+}

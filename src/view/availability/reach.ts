@@ -1,0 +1,134 @@
+/**
+ * The model's facts about the present: who takes part, and who reaches whom. They predict nothing, because a link counts as long as it
+ * may carry some type of message. Only direct links count, because Raft does not relay messages.
+ */
+import type { ConfigFrame, Frame, MemberFrame } from '../frame/frame.ts';
+import { isBlocked } from '../frame/machineSelectors.ts';
+import { idleState, type QuorumHalf, quorumHalves } from '../frame/membership.ts';
+import { isQuorum } from './groups.ts';
+import { conditionsOf, configOf, isVoterIn } from './members.ts';
+import { carries, isOpen } from './messages.ts';
+import { modelOf } from './model.ts';
+
+/** Why a member takes no part in a quorum. 'blocked': it waits for an fsync that outlasts an election timeout. 'joining': it has never run. */
+export type Absence = 'stopped' | 'joining' | 'paused' | 'blocked';
+
+function absenceOfProcess(frame: Frame, member: MemberFrame): Absence | undefined {
+  const { process } = conditionsOf(modelOf(frame), member);
+  if (process === 'stopped') return idleState(member);
+  if (process === 'paused') return process;
+  return isBlocked(frame, member) ? 'blocked' : undefined;
+}
+
+/** Undefined if it takes part. A member of a cluster that was replaced counts as stopped in the new one. */
+export function absenceOf(frame: Frame, member: MemberFrame): Absence | undefined {
+  return member.former === undefined ? absenceOfProcess(frame, member) : 'stopped';
+}
+
+export function isActive(frame: Frame, member: MemberFrame): boolean {
+  return absenceOf(frame, member) === undefined;
+}
+
+export function absentMembers(frame: Frame, absence: Absence): readonly MemberFrame[] {
+  return frame.members.filter((member) => absenceOf(frame, member) === absence);
+}
+
+/** The leaders that take part, the highest term first. */
+export function activeLeaders(frame: Frame): readonly MemberFrame[] {
+  return frame.members.filter((member) => member.role === 'leader' && isActive(frame, member)).sort((a, b) => b.term - a.term);
+}
+
+/** The configuration by which this member counts its quorum. */
+export function ownConfig(frame: Frame, member: MemberFrame): ConfigFrame {
+  return configOf(modelOf(frame), member);
+}
+
+/** Both handle messages of the same cluster, and some from `from` may arrive at `member`. */
+export function hears(frame: Frame, member: MemberFrame, from: MemberFrame): boolean {
+  return (
+    (member.former === undefined) === (from.former === undefined) &&
+    [member, from].every((each) => absenceOfProcess(frame, each) === undefined) &&
+    isOpen(modelOf(frame), from.ordinal, member.ordinal)
+  );
+}
+
+/** They hear each other. A member that handles messages reaches itself. */
+export function reaches(frame: Frame, one: MemberFrame, other: MemberFrame): boolean {
+  return hears(frame, one, other) && hears(frame, other, one);
+}
+
+/** Whether this leader's heartbeats may arrive at the member. */
+export function getsHeartbeats(frame: Frame, member: MemberFrame, leader: MemberFrame): boolean {
+  return hears(frame, member, leader) && carries(modelOf(frame), 'MsgHeartbeat', leader.ordinal, member.ordinal) !== 'no';
+}
+
+/** How many voters of one majority pass a test. `side` is undefined outside joint consensus. */
+export interface VoterCount {
+  readonly have: number;
+  readonly needed: number;
+  readonly voters: number;
+  readonly side: QuorumHalf['side'] | undefined;
+}
+
+/** Counts in the majority that is further from being reached. Raft §6. */
+export function countVoters(frame: Frame, config: ConfigFrame, test: (voter: MemberFrame) => boolean): VoterCount {
+  return quorumHalves({ config })
+    .map(({ side, voters, needed }, _, halves) => ({
+      have: frame.members.filter((member) => voters.includes(member.ordinal) && test(member)).length,
+      needed,
+      voters: voters.length + (side === 'old' ? config.unplacedOutgoing : config.unplacedVoters),
+      side: halves.length > 1 ? side : undefined,
+    }))
+    .reduce((limiting, half) => (half.needed - half.have >= limiting.needed - limiting.have ? half : limiting));
+}
+
+/** The voters of its own configuration that a member reaches, itself included. */
+export function countReached(frame: Frame, member: MemberFrame): VoterCount {
+  return countVoters(frame, ownConfig(frame, member), (voter) => reaches(frame, member, voter));
+}
+
+/** The count of the voter among these members that is closest to a quorum. */
+export function bestReach(frame: Frame, members: readonly MemberFrame[]): VoterCount {
+  const voters = members.filter((member) => isActive(frame, member) && isVoterIn(ownConfig(frame, member), member));
+  const [best] = voters.map((voter) => countReached(frame, voter)).sort((a, b) => a.needed - a.have - (b.needed - b.have));
+  return best ?? countVoters(frame, frame.config, () => false);
+}
+
+export function votersReached(frame: Frame, member: MemberFrame): number {
+  return countReached(frame, member).have;
+}
+
+export function reachesQuorum(frame: Frame, member: MemberFrame): boolean {
+  const { have, needed } = countReached(frame, member);
+  return have >= needed;
+}
+
+/** Whether a member's messages arrive at a quorum, even if the responses do not. */
+export function isHeardByQuorum(frame: Frame, member: MemberFrame): boolean {
+  return isQuorum(
+    ownConfig(frame, member),
+    frame.members.filter((other) => hears(frame, other, member)),
+  );
+}
+
+/** Whether its links allow it to lead or be elected. A removed leader continues until the removal is committed. */
+export function canLead(frame: Frame, member: MemberFrame): boolean {
+  const isVoter = member.isVoter || (frame.unsafe.length > 0 && isVoterIn(ownConfig(frame, member), member));
+  return (isVoter || member.role === 'leader') && isActive(frame, member) && reachesQuorum(frame, member);
+}
+
+/** The leader with the highest term, if it reaches a quorum. */
+export function leaderWithQuorum(frame: Frame): MemberFrame | undefined {
+  const [leader] = activeLeaders(frame);
+  return leader !== undefined && reachesQuorum(frame, leader) ? leader : undefined;
+}
+
+/** Of the voters that get no heartbeats, the one whose election timer expires first; undefined if none. Learners never campaign. */
+export function firstTimer(frame: Frame): MemberFrame | undefined {
+  const leaders = activeLeaders(frame);
+  const isLed = (member: MemberFrame) =>
+    leaders.some((leader) => member.leader === leader.ordinal && getsHeartbeats(frame, member, leader));
+  return frame.members
+    .filter((member) => member.isVoter && isActive(frame, member) && member.timerAt > 0 && !isLed(member))
+    .sort((a, b) => a.timerAt - b.timerAt)[0];
+}

@@ -1,0 +1,33 @@
+/** The reasons that name faults: those in the way of what the headline describes, or all of them where the outcome is uncertain. */
+import { canCommit, type Model, memberFaultsOf, modelOf, obstaclesTo } from '../availability/index.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { isInFaultySync } from '../frame/machineSelectors.ts';
+import { canDecide } from '../frame/membership.ts';
+import type { Rationale } from './explanation.ts';
+import { waitsForSync } from './machines.ts';
+
+/** Undefined if there is none. */
+export function explainActiveFaults(frame: Frame): Rationale | undefined {
+  const faults = memberFaultsOf(modelOf(frame));
+  return faults.length === 0 ? undefined : { type: 'faults', faults, isBlocking: false };
+}
+
+/** The message or disk faults that rule something out; undefined if none does. */
+export function explainObstacle(frame: Frame, isPossible: (model: Model) => boolean): Rationale | undefined {
+  const faults = obstaclesTo(modelOf(frame), isPossible);
+  if (faults.length === 0) return undefined;
+  const syncing = faults.flatMap(({ is, members }) =>
+    frame.members.filter((member) => is === 'diskStall' && members.includes(member.ordinal) && isInFaultySync(frame, member)),
+  );
+  return syncing.length === faults.length ? waitsForSync(frame, syncing) : { type: 'faults', faults, isBlocking: true };
+}
+
+/** What keeps a leader from committing; undefined if it only waits for messages. */
+export function explainCommitDelay(frame: Frame, leader: MemberFrame): Rationale | undefined {
+  const syncing = frame.members.filter((member) => isInFaultySync(frame, member));
+  const others = frame.members
+    .filter((member) => member.health === 'up' && !syncing.includes(member))
+    .map(({ ordinal }) => ordinal);
+  if (syncing.length > 0 && !canDecide(frame, others)) return waitsForSync(frame, syncing);
+  return explainObstacle(frame, (model) => canCommit(model, leader) !== 'no');
+}

@@ -1,0 +1,22 @@
+/** What the label of a partition's group says about it. */
+import { type Claiming, claimCommit, claimNoCommit, leaderWithQuorum, modelOf } from './availability/index.ts';
+import type { Frame, Island } from './frame/frame.ts';
+
+/** Whether an island can commit under its leader, can elect a leader first, or can do neither. */
+export type IslandAbility = 'commit' | 'elect' | 'none' | 'uncertain';
+
+export function groupLabelOf(frame: Frame, island: Island): Claiming & { readonly ability: IslandAbility } {
+  const model = modelOf(frame);
+  const members = frame.members.filter(({ ordinal }) => island.members.includes(ordinal));
+  const commits = claimCommit(model, members);
+  if (commits.length > 0) {
+    const leader = leaderWithQuorum(frame);
+    return { ability: leader !== undefined && members.includes(leader) ? 'commit' : 'elect', claims: commits };
+  }
+  const claims = claimNoCommit(model, members);
+  return { ability: claims.length > 0 ? 'none' : 'uncertain', claims };
+}
+
+export function islandAbility(frame: Frame, island: Island): IslandAbility {
+  return groupLabelOf(frame, island).ability;
+}

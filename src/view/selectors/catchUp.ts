@@ -1,0 +1,32 @@
+/** Selectors for members that lag behind the leader. */
+import { catchesUp, leaderWithQuorum, modelOf, reaches } from '../availability/index.ts';
+import type { Frame, MemberFrame } from '../frame/frame.ts';
+import { matchingIndex } from '../frame/lookup.ts';
+import { snapshotInFlight } from '../frame/membership.ts';
+import { isRoutineTraffic } from '../frame/workload.ts';
+
+/** A member counts as catching up from this many entries behind; fewer are normally in flight. */
+const CATCH_UP_LAG = 4;
+
+/** How a lagging member catches up. Undefined if it is up to date, or if it is not certain that it does. */
+export function catchUp(frame: Frame, member: MemberFrame): 'snapshot' | 'log' | undefined {
+  const leader = leaderWithQuorum(frame);
+  if (leader === undefined || leader === member || !reaches(frame, leader, member)) return undefined;
+  const isFar = leader.commitIndex - matchingIndex(frame, member, leader) >= CATCH_UP_LAG;
+  const way = needsSnapshot(frame, leader, member) ? 'snapshot' : isFar ? 'log' : undefined;
+  return way !== undefined && catchesUp(modelOf(frame), leader, member) === 'yes' ? way : undefined;
+}
+
+/** Whether the leader has compacted the entries that the member lacks, or a snapshot is in flight. */
+export function needsSnapshot(frame: Frame, leader: MemberFrame, member: MemberFrame): boolean {
+  return matchingIndex(frame, member, leader) + 1 < leader.firstIndex || snapshotInFlight(frame, leader, member) !== undefined;
+}
+
+/** The reachable members that lack committed entries, the furthest behind first. */
+export function laggingMembers(frame: Frame, leader: MemberFrame): readonly MemberFrame[] {
+  const has = (member: MemberFrame) => matchingIndex(frame, member, leader);
+  return frame.members
+    .filter((member) => (member.isVoter || member.isLearner) && member !== leader && reaches(frame, leader, member))
+    .filter((member) => has(member) < leader.commitIndex && !isRoutineTraffic(frame, leader, has(member) + 1, leader.commitIndex))
+    .sort((a, b) => has(a) - has(b));
+}

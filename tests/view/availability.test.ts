@@ -1,0 +1,149 @@
+/** What the headline, the quorum card and the group labels say in real runs where a count of cuts and crashes would mislead. */
+
+import { expect, it } from 'vitest';
+import { controlContextOf } from '../../src/cli/serve/controlContext.ts';
+import { loadLabRun } from '../../src/lessons/index.ts';
+import { readFaultCommand } from '../../src/runs/index.ts';
+import { actInline, createInlineRun, freshScenario, type Scenario, SECOND } from '../../src/sim/index.ts';
+import { memberOf } from '../../src/sim/kernel/state.ts';
+import {
+  canServe,
+  catchUp,
+  claimsOf,
+  islandAbility,
+  membershipStatusOf,
+  modelOf,
+  quorumStatusOf,
+  toleranceOf,
+} from '../../src/view/index.ts';
+import { askAt, observe, putAt } from './observedRun.ts';
+import { pageSentences } from './pageSentences.tsx';
+
+/** A cluster at 3 s. Of three members, n3 leads. */
+function cluster(members = 3, more: Partial<Scenario> = {}) {
+  const run = createInlineRun({ ...freshScenario(members, 1), boot: 'etcd', ...more });
+  const advance = observe(run);
+  let { frame } = advance(3 * SECOND);
+  let calls = 0;
+  const wait = (seconds: number) => {
+    ({ frame } = advance(run.kernel.now + Math.round(seconds * SECOND)));
+  };
+  return {
+    run,
+    wait,
+    frame: () => frame,
+    page: () =>
+      pageSentences(frame, ['statement', 'needed'])
+        .map(([, sentence]) => sentence)
+        .join(' '),
+    put(member: number) {
+      actInline(run, putAt(member, ++calls, 'a', `${calls}`));
+      wait(0.2);
+    },
+    fault(...lines: string[]) {
+      for (const line of lines) {
+        const { faults, output } = readFaultCommand(line, { ...controlContextOf(run), freeWall: 1 }, 'en');
+        expect(faults, output).not.toEqual([]);
+        for (const fault of faults) actInline(run, fault);
+        wait(0.001);
+      }
+    },
+  };
+}
+
+it('promises no message to a member that loses them all', () => {
+  const { fault, wait, page, frame } = cluster();
+  fault('loss 3 100%');
+  for (let step = 0; step < 80; step++) {
+    wait(0.05);
+    expect(page()).not.toMatch(/next message from|catching up/);
+  }
+  expect(page()).toContain('Blocked by a fault: losing 100% of the messages on links of n3.');
+  expect(frame().members.map((member) => canServe(modelOf(frame()), member, 'write'))).toEqual(['yes', 'yes', 'no']);
+});
+
+it('says that nothing commits with two stalled disks, before any write', () => {
+  const { fault, page } = cluster();
+  expect(page()).toContain('Any 1 member may fail.');
+  fault('disk 1 stall', 'disk 2 stall');
+  expect(page()).toContain('Nothing new can be committed. Active faults: ');
+  expect(page()).not.toContain('may fail');
+});
+
+it('does not take the PreVotes of a former leader for heartbeats', () => {
+  const { fault, put, wait, run } = cluster();
+  fault('disk 1 stall', 'stop 2');
+  put(3);
+  wait(8);
+  expect(run.kernel.now - (run.hosts.get(1)?.leaderHeardAt ?? Number.NaN)).toBeGreaterThan(5 * SECOND);
+});
+
+it('counts both majorities of a joint configuration, and advises what is enough', () => {
+  const { run, fault, wait, page } = cluster(3, { boot: 'lean', electionTimeouts: { 1: [10], 2: [14], 3: [18], 4: [19] } });
+  wait(4);
+  actInline(run, askAt(1, 1, { type: 'memberReplace', id: memberOf(run.kernel, 3).id, peerUrls: ['http://n4:2380'] }));
+  wait(0.018);
+  fault('stop 2');
+  wait(0.1);
+  expect(page()).toContain('n1 reaches 1 of the 2 new voters it needs in joint consensus');
+  wait(4);
+  expect(page()).toContain('Joint consensus needs 2 of the new voters, with 1 running.');
+  expect(page()).not.toMatch(/Heal|2 of 4/);
+});
+
+it('does not advise starting a wiped member', () => {
+  const { fault, wait, page } = cluster();
+  fault('stop 2', 'wipe 2', 'start 2', 'stop 1');
+  wait(4);
+  expect(page()).toContain('A quorum is 2, with 1 running. Start n1.');
+});
+
+it('says that a member is behind, not catching up, while its entries are dropped', () => {
+  const { fault, put, wait, page, frame } = cluster();
+  fault('drop MsgApp 3>1');
+  for (let i = 0; i < 5; i++) put(2);
+  wait(1);
+  expect(page()).toContain('n1 is behind');
+  expect(page()).not.toContain('catching up');
+  expect(frame().members.map((member) => catchUp(frame(), member))).toEqual([undefined, undefined, undefined]);
+});
+
+it.each(['loss all 70%', 'slow all 1500ms'])('names the fault and predicts nothing after %s', (line) => {
+  const { fault, page, frame } = cluster();
+  fault(line);
+  expect(page()).toContain('The fault tolerance is uncertain. Active fault: ');
+  expect(claimsOf(frame()).filter((claim) => !('repairs' in claim))).toEqual([]);
+});
+
+it.each([[['stop 1', 'pause 2']], [['isolate 1', 'isolate 2']], [['stop 1', 'stop 2', 'isolate 3']], [['pause 5', 'isolate 4']]])(
+  'is certain at every moment after %j',
+  (lines) => {
+    const { fault, wait, frame } = cluster(5);
+    fault(...lines);
+    for (let step = 0; step < 60; step++) {
+      const now = frame();
+      const answers = now.members.map((member) => canServe(modelOf(now), member, 'write'));
+      expect(answers).not.toContain('uncertain');
+      expect(now.islands.map((island) => islandAbility(now, island))).not.toContain('uncertain');
+      expect(toleranceOf(modelOf(now)) !== undefined).toBe(answers.includes('yes'));
+      expect(quorumStatusOf(now)).not.toMatchObject({ type: 'noQuorum', remedy: undefined });
+      wait(0.07);
+    }
+  },
+);
+
+it('gives the heartbeat interval of the scenario, as the leader’s clock changes it', () => {
+  const { fault, page, frame } = cluster(3, { options: { heartbeatInterval: 50_000 } });
+  expect(page()).toContain('every 50\u00a0ms');
+  fault(`clock ${frame().lastLeader} x0.5`);
+  expect(page()).toMatch(/every 100.ms/);
+});
+
+it('uses each side’s own configuration without joint consensus', async () => {
+  const { scenario, journal } = (await loadLabRun('no-joint-consensus')).run;
+  const run = createInlineRun(scenario, { journal });
+  const { frame } = observe(run)(8_417_000);
+  const sideOfN2 = frame.islands.filter(({ members }) => members.includes(2));
+  expect(sideOfN2.map((island) => [island.hasQuorum, islandAbility(frame, island)])).toEqual([[true, 'uncertain']]);
+  expect(frame.members.filter((member) => membershipStatusOf(member) === 'removed')).toEqual([]);
+});
