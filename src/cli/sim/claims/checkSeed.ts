@@ -84,7 +84,8 @@ function candidatesOf(frame: Frame, run: InlineRun): readonly Candidate[] {
   const distinct = new Map(claimsOf(frame).map((claim) => [JSON.stringify(claim), claim]));
   return [...distinct].map(([key, claim]) => {
     const sources = Object.entries(parts).flatMap(([part, data]) => (data.includes(key) ? part : []));
-    return { time: frame.time, claim, source: sources.join(' and ') || 'group label or hint', activeFaults, run };
+    const other = 'request' in claim ? 'hint' : 'group label';
+    return { time: frame.time, claim, source: sources.join(' and ') || other, activeFaults, run };
   });
 }
 
