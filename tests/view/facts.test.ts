@@ -7,6 +7,7 @@
 import { expect, it } from 'vitest';
 import { drawPlan, momentsOf } from '../../src/cli/sim/claims/moments.ts';
 import { ENGLISH, loadMessages } from '../../src/i18n/index.ts';
+import { freshScenario } from '../../src/sim/index.ts';
 import type { Frame, MemberFrame } from '../../src/view/index.ts';
 import { scaled } from '../scale.ts';
 import { checkFacts, FACT_CHECKS, wrongFacts } from './facts.ts';
@@ -42,10 +43,11 @@ it('the facts are true, and no sentence has a missing value', async () => {
 it.each<readonly [string, (member: MemberFrame) => Partial<MemberFrame>]>([
   ['term', ({ term }) => ({ term: term + 1 })],
   ['commit index', ({ commitIndex }) => ({ commitIndex: commitIndex - 1 })],
-  ['health', ({ role, health }) => ({ health: role === 'follower' ? 'stopped' : health })],
+  ['health', ({ role, health }) => ({ health: role === 'leader' ? 'stopped' : health })],
 ])('a frame with a wrong %s is caught', (_, change) => {
   const corrupt = (frame: Frame) => ({ ...frame, members: frame.members.map((member) => ({ ...member, ...change(member) })) });
   let wrong = 0;
-  for (const { run, frame } of momentsOf(drawPlan(2), 20)) wrong += wrongFacts({ run, frame: corrupt(frame) }).length;
+  for (const { run, frame } of momentsOf({ scenario: freshScenario(5, 1), disturbances: [] }, 20))
+    wrong += wrongFacts({ run, frame: corrupt(frame) }).length;
   expect(wrong).toBeGreaterThan(0);
 });
