@@ -94,6 +94,9 @@ export interface Tolerance {
   readonly critical: readonly MemberFrame[];
 }
 
+/** With more voters, modelling every set of crashes takes longer than a frame, so the tolerance is left uncertain. */
+const MAX_ENUMERATED_VOTERS = 7;
+
 const tolerances = new WeakMap<Model, Tolerance | undefined>();
 
 /** Undefined if it is uncertain, or if the cluster is not available even now. */
@@ -105,6 +108,7 @@ export function toleranceOf(model: Model): Tolerance | undefined {
 function findTolerance(model: Model): Tolerance | undefined {
   const voters = model.frame.members.filter((member) => member.isVoter && canRun(model, member) !== 'no');
   const uniform = groupsOf(model).find((group) => isUniform(model, group));
+  if (uniform === undefined && voters.length > MAX_ENUMERATED_VOTERS) return undefined;
   const without = (lost: Group): Answer => {
     const isLeft = (member: MemberFrame) => !lost.includes(member);
     if (uniform !== undefined) return isQuorum(model.frame.config, uniform.filter(isLeft)) ? 'yes' : 'no';
