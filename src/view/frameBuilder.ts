@@ -247,6 +247,7 @@ function memberFrame(member: FoldedMember, ordinal: number, name: string, fold: 
     config: member.config && recording.unsafe.includes('half-is-quorum') ? { ...member.config, isHalfQuorum: true } : member.config,
     isDisputed:
       recording.unsafe.includes('no-joint-consensus') && member.health === 'up' && member.config?.voters.includes(ordinal),
+    configAt: member.configAt,
     isAdded: member.isAdded,
     wasJoining: member.wasJoining,
     hasStarted: member.hasStarted,

@@ -2,6 +2,8 @@
 
 import { expect, it } from 'vitest';
 import { controlContextOf } from '../../src/cli/serve/controlContext.ts';
+import { settledIndexOf } from '../../src/console/index.ts';
+import { rangeRequest } from '../../src/console/program/defaultRequests.ts';
 import { loadLabRun } from '../../src/lessons/index.ts';
 import { readFaultCommand } from '../../src/runs/index.ts';
 import { actInline, createInlineRun, freshScenario, type Scenario, SECOND } from '../../src/sim/index.ts';
@@ -10,11 +12,13 @@ import {
   canServe,
   catchUp,
   claimsOf,
+  committedTerm,
   islandAbility,
   membershipStatusOf,
   modelOf,
   quorumStatusOf,
   toleranceOf,
+  writeOutcomeOf,
 } from '../../src/view/index.ts';
 import { askAt, observe, putAt } from './observedRun.ts';
 import { pageSentences } from './pageSentences.tsx';
@@ -79,7 +83,7 @@ it('does not take the PreVotes of a former leader for heartbeats', () => {
 });
 
 it('counts both majorities of a joint configuration, and advises what is enough', () => {
-  const { run, fault, wait, page } = cluster(3, { boot: 'lean', electionTimeouts: { 1: [10], 2: [14], 3: [18], 4: [19] } });
+  const { run, fault, wait, page, frame } = cluster(3, { boot: 'lean', electionTimeouts: { 1: [10], 2: [14], 3: [18], 4: [19] } });
   wait(4);
   actInline(run, askAt(1, 1, { type: 'memberReplace', id: memberOf(run.kernel, 3).id, peerUrls: ['http://n4:2380'] }));
   wait(0.018);
@@ -89,6 +93,7 @@ it('counts both majorities of a joint configuration, and advises what is enough'
   wait(4);
   expect(page()).toContain('Joint consensus needs 2 of the new voters, with 1 running.');
   expect(page()).not.toMatch(/Heal|2 of 4/);
+  expect(frame().islands).toMatchObject([{ members: [1, 3], reached: 1, needed: 2 }]);
 });
 
 it('does not advise starting a wiped member', () => {
@@ -146,4 +151,61 @@ it('uses each side’s own configuration without joint consensus', async () => {
   const sideOfN2 = frame.islands.filter(({ members }) => members.includes(2));
   expect(sideOfN2.map((island) => [island.hasQuorum, islandAbility(frame, island)])).toEqual([[true, 'uncertain']]);
   expect(frame.members.filter((member) => membershipStatusOf(member) === 'removed')).toEqual([]);
+});
+
+/** n1 has forced a new cluster beside n2 and n3. Both clusters are in term 3. */
+function splitBrain() {
+  const both = cluster(3, { electionTimeouts: { 1: [10], 2: [13], 3: [17] } });
+  both.fault('isolate 1', 'stop 1', 'start 1 --force-new-cluster');
+  both.wait(3);
+  return both;
+}
+
+it('counts the old cluster beside a forced one by its own configuration, and sees no log conflict between them', () => {
+  const { frame, page } = splitBrain();
+  expect(frame().islands[1]).toMatchObject({ members: [2, 3], reached: 2, needed: 2, hasQuorum: true });
+  expect(frame().islands.map((island) => islandAbility(frame(), island))).toEqual(['commit', 'uncertain']);
+  expect(page()).not.toContain('overwrite');
+});
+
+it('does not take an entry of a forced cluster for a write to the old one', () => {
+  const { fault, put, frame, page } = splitBrain();
+  put(2);
+  fault('stop 3');
+  put(2);
+  const open = frame().calls.filter(({ state }) => state === 'open');
+  expect(open).toMatchObject([{ term: 3, index: 11 }]);
+  expect(committedTerm(frame(), 11)).toBe(3);
+  expect(open.map((call) => writeOutcomeOf(frame(), call))).toEqual(['open']);
+  expect(page()).not.toContain('is committed');
+  expect(settledIndexOf(frame(), { code: 'refused', error: 'timeout', open: { call: 2 } })).toBeUndefined();
+});
+
+it('measures a leader’s silence from the change that took its majority', () => {
+  const { run, wait, page } = cluster(1);
+  actInline(run, askAt(1, 1, { type: 'memberAdd', peerUrls: ['http://n2:2380'], isLearner: false }));
+  wait(0.35);
+  expect(page()).toMatch(/has not heard from a majority for 0\.3.s/);
+});
+
+it('counts a learner’s disk among those of a conflicting entry', () => {
+  const { run, fault, put, wait, page } = cluster();
+  wait(4);
+  actInline(run, askAt(3, 9, { type: 'memberAdd', peerUrls: ['http://n4:2380'], isLearner: true }));
+  wait(0.2);
+  fault('start 4');
+  wait(1);
+  fault('split 1,2 | 3,4');
+  put(3);
+  wait(4);
+  expect(page()).toContain('a=1, term 2: on 2 disks.');
+});
+
+it('does not say that the leader is confirming a read whose response is dropped', () => {
+  const { run, fault, wait, page } = cluster();
+  fault('drop MsgReadIndexResp 3>1');
+  actInline(run, askAt(1, 1, rangeRequest('a', '')));
+  wait(0.3);
+  expect(page()).toContain('n1 has no response from n3');
+  expect(page()).not.toContain('confirms with a majority');
 });

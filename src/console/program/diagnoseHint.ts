@@ -2,6 +2,7 @@
 import {
   type CallFrame,
   diagnoseRequest,
+  entryText,
   type Frame,
   finalFateOf,
   isPresent,
@@ -78,8 +79,12 @@ export function isOpenHint(hint: Hint): hint is OpenHint {
 /** The write's log index if it has committed since, 0 if it was lost, undefined if it is still unknown. */
 export function settledIndexOf(frame: Frame, { open }: OpenHint): number | undefined {
   const entry = frame.entryOfCall.get(open.call);
-  const end = entry === undefined ? undefined : finalFateOf(frame, entry.term, entry.index);
-  return end === 'committed' ? entry?.index : end === 'lost' ? 0 : undefined;
+  if (entry === undefined) return undefined;
+  // A forced new cluster reuses terms and indexes, so its log says nothing about a later entry of the old one.
+  const isReused = entry.index > (frame.newCluster?.index ?? entry.index);
+  if (isReused && entryText(frame.texts, entry.term, entry.index)?.call !== open.call) return undefined;
+  const end = finalFateOf(frame, entry.term, entry.index);
+  return end === 'committed' ? entry.index : end === 'lost' ? 0 : undefined;
 }
 
 export function withSettledIndex(hint: OpenHint, settledIndex: number | undefined): Hint {

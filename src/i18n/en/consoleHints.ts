@@ -137,7 +137,7 @@ export const consoleHints = {
   deadline: (endpoint: string, seconds: string) => `${endpoint} did not respond within ${seconds} s.`,
   /** The outcome of a write at the time of the error. */
   outcome: {
-    committed: 'The write was committed anyway: only the response was lost.',
+    committed: 'The write was committed anyway, but the client got no response.',
     lost: 'The write is lost and will never commit.',
     open: 'The outcome of the write was unknown at that point.',
     none: '',

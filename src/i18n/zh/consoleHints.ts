@@ -111,7 +111,7 @@ export const consoleHints: typeof english = {
     `move-leader 必须发给 Leader。${leader === undefined ? '可用 endpoint status --cluster -w table 查看谁是 Leader。' : `请改用 --endpoints=${leader}:2379`}`,
   deadline: (endpoint, seconds) => `${endpoint} 在 ${seconds} 秒内没有响应。`,
   outcome: {
-    committed: '这次写入其实已经提交，只是响应没有送达。',
+    committed: '这次写入其实已经提交，只是客户端没有收到响应。',
     lost: '这次写入已丢失，不会再提交。',
     open: '当时还无法确定这次写入是否会生效。',
     none: '',

@@ -1,10 +1,10 @@
 /** Explains the progress of the latest client request, and of a new leader's no-op entry. */
 
 import { chunkAt } from '../../base/index.ts';
-import { delivers, hears, isActive, type Model, ownConfig, reaches } from '../availability/index.ts';
+import { delivers, exchanges, hears, isActive, type Model, modelOf, ownConfig, reaches } from '../availability/index.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
 import { quorumHalves } from '../frame/membership.ts';
-import { fateOf } from '../selectors/entryFate.ts';
+import { callFateOf } from '../selectors/entryFate.ts';
 import { requestStateOf } from '../selectors/requestState.ts';
 import type { ClientOperation, ClusterActivity, Finding, Rationale } from './explanation.ts';
 import { explainCommitDelay, explainObstacle } from './faults.ts';
@@ -13,18 +13,20 @@ import { explainSyncing } from './machines.ts';
 import { explainEffect, explainInternalWrite } from './storeChanges.ts';
 
 export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding | undefined {
-  const call = frame.calls.findLast((candidate) => operationOf(candidate) !== undefined && isInProgress(candidate, frame.time));
+  // The leader of a forced new cluster has no part in a request to the old one.
+  const isCurrent = ({ member }: CallFrame) => frame.members[member - 1]?.former === undefined;
+  const call = frame.calls.findLast((each) => operationOf(each) !== undefined && isInProgress(each, frame.time) && isCurrent(each));
   const operation = call === undefined ? undefined : operationOf(call);
   if (call === undefined || operation === undefined) return undefined;
   const asked = frame.members[call.member - 1];
   if (call.state === 'ok' || call.answer !== undefined) {
-    const isCommitted = call.index > 0 && fateOf(frame, call.term, call.index) === 'committed';
+    const isCommitted = call.index > 0 && callFateOf(frame, call) === 'committed';
     const why = isCommitted ? (explainEffect(frame, call) ?? onMajority(frame, leader, call)) : explainTolerance(frame, leader);
     return { activity: answered(call, operation), why };
   }
   if (asked !== undefined && frame.time < call.arrivesAt)
     return { activity: { type: 'asked', operation }, why: { type: 'sent', member: asked.name } };
-  if (call.index > 0 && call.index <= leader.commitIndex && fateOf(frame, call.term, call.index) === 'committed') {
+  if (call.index > 0 && call.index <= leader.commitIndex && callFateOf(frame, call) === 'committed') {
     const mayLearn = (model: Model) =>
       asked === undefined || asked.commitIndex >= call.index || delivers(model, 'MsgApp', leader, asked) !== 'no';
     const delay = explainSyncing(frame, [asked, leader]) ?? explainObstacle(frame, mayLearn);
@@ -47,7 +49,11 @@ export function explainClientRequest(frame: Frame, leader: MemberFrame): Finding
   if (state.type === 'forwarded' && state.status === 'inFlight' && state.to === leader.name)
     return { activity: { type: 'asked', operation }, why: { type: 'forwarded', member: state.member, leader: leader.name } };
   if (state.type !== 'readIndex') return { activity: waits, why: { type: 'request', state } };
-  const isConfirming = state.leader === leader.name && asked !== undefined && reaches(frame, asked, leader);
+  const isConfirming =
+    state.leader === leader.name &&
+    asked !== undefined &&
+    reaches(frame, asked, leader) &&
+    exchanges(modelOf(frame), 'MsgReadIndex', asked, leader) !== 'no';
   return {
     activity: { type: 'confirmingRead' },
     why: isConfirming ? { type: 'readChecks', leader: leader.name } : { type: 'request', state },

@@ -10,7 +10,8 @@ export function timeSinceQuorumContact(frame: Frame, leader: MemberFrame): numbe
   const ordinals = frame.members.map(({ ordinal }) => ordinal);
   ordinals.sort((a, b) => heardAt(b) - heardAt(a));
   const last = ordinals.find((_, i) => hasQuorum(ownConfig(frame, leader), ordinals.slice(0, i + 1)));
-  const silence = frame.time - (last === undefined ? leader.changedAt : heardAt(last));
+  // Until it applied its configuration, another majority counted.
+  const silence = frame.time - Math.max(last === undefined ? leader.changedAt : heardAt(last), leader.configAt ?? 0);
   const unit = frame.timing.electionTimeout < 500_000 ? 10_000 : 100_000;
   return Math.max(0, Math.floor(silence / unit) * unit);
 }

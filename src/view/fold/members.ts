@@ -118,6 +118,7 @@ export function foldMember(fold: Fold, member: FoldedMember, row: Row, given: Fo
       break;
     case ROW_KIND.config:
       member.config = configOf(row);
+      member.configAt = row.time;
       if (isCurrent && member.config !== undefined) foldConfig(fold, member.config);
       break;
     case ROW_KIND.tally:

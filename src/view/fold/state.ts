@@ -41,6 +41,7 @@ export interface FoldedMember {
   refusals: readonly Refusal[];
   progress: (PeerProgress | undefined)[];
   heardAt: number[];
+  configAt?: number;
   lastForwarded: Pick<Flight, 'id' | 'to' | 'sentAt' | 'arrivesAt'> | undefined;
   changedAt: number;
   since: number;

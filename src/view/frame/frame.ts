@@ -105,6 +105,8 @@ export interface MemberFrame {
   readonly isVoter: boolean;
   /** With `no-joint-consensus`: the latest configuration has removed it, but it still votes under its own. */
   readonly isDisputed?: boolean | undefined;
+  /** When it last applied a configuration. */
+  readonly configAt?: number | undefined;
   /** Receives the log, but does not vote. */
   readonly isLearner: boolean;
   /** The configuration that it has applied, which may be older than the frame's. Undefined: none yet. */
@@ -307,7 +309,7 @@ export interface Island {
   readonly label: string;
   /** Ordinals, ascending; running ones only. */
   readonly members: readonly number[];
-  /** The quorum size. */
+  /** The quorum size. During joint consensus, this and `reached` are of the majority that is further from being reached. */
   readonly needed: number;
   /** The most voters that one of its members reaches directly, itself included. Learners do not count. */
   readonly reached: number;

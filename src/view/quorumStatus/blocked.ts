@@ -20,7 +20,7 @@ import { diagnoseRequest } from '../diagnosis/index.ts';
 import type { CallFrame, Frame } from '../frame/frame.ts';
 import { logTerm } from '../frame/lookup.ts';
 import { votersOf } from '../frame/membership.ts';
-import { committedTerm, fateOf } from '../selectors/entryFate.ts';
+import { type CallEntry, callFateOf, committedTerm } from '../selectors/entryFate.ts';
 import { type RequestState, requestStateOf, writeOutcomeOf } from '../selectors/requestState.ts';
 import type { QuorumStatusData, StuckCall } from './types.ts';
 
@@ -92,8 +92,8 @@ export function overwrittenCallStatus(frame: Frame): QuorumStatusData | undefine
  * Term of the committed entry that has overwritten a call's entry; 0 if there is none, or while a running member still holds the
  * call's entry.
  */
-export function replacedBy(frame: Frame, call: Pick<CallFrame, 'index' | 'term'>): number {
-  if (call.index === 0 || fateOf(frame, call.term, call.index) !== 'replaced') return 0;
+export function replacedBy(frame: Frame, call: CallEntry): number {
+  if (call.index === 0 || callFateOf(frame, call) !== 'replaced') return 0;
   const held = frame.members.some((member) => member.health === 'up' && logTerm(member.log, call.index) === call.term);
   return held ? 0 : committedTerm(frame, call.index);
 }

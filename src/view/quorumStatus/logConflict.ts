@@ -17,19 +17,20 @@ export function logConflictStatus(frame: Frame, running: boolean): QuorumStatusD
   const leader = leaderWithQuorum(frame);
   const entries: ConflictingEntry[] = [];
   const terms = new Set<number>();
-  for (const member of frame.members.filter(isPresent)) {
+  for (const member of comparableMembers(frame)) {
     const term = fillAt(member, index) === undefined ? 0 : logTerm(member.log, index);
     if (term !== 0) terms.add(term);
   }
   for (const term of [...terms].sort((a, b) => a - b)) {
-    const holders = frame.members.filter(
-      (member) => isPresent(member) && fillAt(member, index) !== undefined && logTerm(member.log, index) === term,
+    const holders = comparableMembers(frame).filter(
+      (member) => fillAt(member, index) !== undefined && logTerm(member.log, index) === term,
     );
     entries.push({
       entry: nameEntry(frame, term, index),
       fill: bestFill(holders, index),
       holders: holders.map((member) => member.name),
       onDisk: holders.filter((member) => member.isVoter && member.durableIndex >= index).length,
+      disks: holders.filter((member) => member.durableIndex >= index).length,
       fate: fateOf(frame, term, index),
       isSafe: isOnEveryElectable(frame, term, index),
       areHoldersStopped: holders.every((member) => member.health !== 'up'),
@@ -39,6 +40,11 @@ export function logConflictStatus(frame: Frame, running: boolean): QuorumStatusD
     });
   }
   return { type: 'logConflict', index, needed: frame.quorum, entries, leader: leader?.name ?? '' };
+}
+
+/** No leader of a forced new cluster overwrites the logs of the cluster that it replaced. */
+function comparableMembers(frame: Frame): readonly MemberFrame[] {
+  return frame.members.filter((member) => isPresent(member) && member.former === undefined);
 }
 
 /** The label of the island that contains all running holders, if that island has no quorum. */
@@ -58,7 +64,7 @@ function bestFill(holders: readonly MemberFrame[], index: number): Fill {
 
 /** The lowest index at which two members hold different entries; logs that agree at an index agree below it. Raft §5.3. */
 function contestedIndex(frame: Frame, running: boolean): number {
-  const members = frame.members.filter((member) => isPresent(member) && (!running || isActive(frame, member)));
+  const members = comparableMembers(frame).filter((member) => !running || isActive(frame, member));
   let lowest = 0;
   for (const [at, a] of members.entries()) {
     for (const b of members.slice(at + 1)) {

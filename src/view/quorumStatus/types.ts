@@ -79,6 +79,8 @@ export interface ConflictingEntry {
   readonly holders: readonly string[];
   /** Number of voters that have it on disk. */
   readonly onDisk: number;
+  /** The same number, with learners. */
+  readonly disks: number;
   readonly fate: EntryFate;
   /** No member without it can be elected, so every possible leader keeps it. Raft §5.4.1. */
   readonly isSafe: boolean;

@@ -68,9 +68,19 @@ export function finalFateOf(frame: Frame, term: number, index: number): 'committ
   return index > last && committedTerm(frame, last) > term ? 'lost' : undefined;
 }
 
+/** A call's entry, and the member that was asked. */
+export type CallEntry = Pick<CallFrame, 'member' | 'term' | 'index'>;
+
+/** The fate of a call's entry. A cluster that was replaced reuses the new one's terms and indexes, so there only the member's log counts. */
+export function callFateOf(frame: Frame, { member, term, index }: CallEntry): EntryFate {
+  const asked = frame.members[member - 1];
+  if (asked?.former === undefined) return fateOf(frame, term, index);
+  return index <= asked.commitIndex && logTerm(asked.log, index) === term ? 'committed' : 'open';
+}
+
 /** Whether a call's entry can no longer be committed. */
-export function isDoomed(frame: Frame, { term, index }: Pick<CallFrame, 'term' | 'index'>): boolean {
-  return index > 0 && ['replaced', 'lost'].includes(fateOf(frame, term, index));
+export function isDoomed(frame: Frame, call: CallEntry): boolean {
+  return call.index > 0 && ['replaced', 'lost'].includes(callFateOf(frame, call));
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Where a request without a response is, and what has become of a write. Both are read from its recorded phase. */
 import { unreachable } from '../../base/index.ts';
 import type { CallFrame, Frame, MemberFrame } from '../frame/frame.ts';
-import { fateOf, isDoomed } from './entryFate.ts';
+import { callFateOf, isDoomed } from './entryFate.ts';
 
 /** Members are identified by name. `member` is the one that the client has asked, unless stated otherwise. */
 export type RequestState =
@@ -54,7 +54,7 @@ export function requestStateOf(frame: Frame, call: CallFrame): RequestState | un
       return { type: 'forwarded', member: nameOf(phase.from), to: nameOf(phase.to), status };
     }
     case 'appended':
-      if (fateOf(frame, call.term, call.index) !== 'committed') return { type: 'appended', member, leader: nameOf(phase.leader) };
+      if (callFateOf(frame, call) !== 'committed') return { type: 'appended', member, leader: nameOf(phase.leader) };
       return applied < call.index ? { type: 'committed', member, index: call.index, applied } : undefined;
     case 'readIndex':
       return asked.leader === 0 ? { type: 'noLeader', member } : { type: 'readIndex', member, leader: nameOf(asked.leader) };
@@ -81,7 +81,7 @@ export type WriteOutcome = 'committed' | 'lost' | 'open' | 'none';
 export function writeOutcomeOf(frame: Frame, call: CallFrame): WriteOutcome {
   if (call.index > 0) {
     if (isDoomed(frame, call)) return 'lost';
-    return fateOf(frame, call.term, call.index) === 'committed' ? 'committed' : 'open';
+    return callFateOf(frame, call) === 'committed' ? 'committed' : 'open';
   }
   const asked = frame.members[call.member - 1];
   if (asked === undefined || call.kind === 'get' || call.kind === 'memberList') return 'none';

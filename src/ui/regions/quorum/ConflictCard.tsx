@@ -47,7 +47,7 @@ function ConflictRow({ claim, losers, needed, leader, messages }: ConflictRowPro
         label={messages.dots(onDisk, needed)}
       />
       <CardText
-        bold={`${messages.conflictEntry(entryName, entry.term)} ${fate === 'committed' ? messages.conflictCommitted : messages.conflictDisks(onDisk)}`}
+        bold={`${messages.conflictEntry(entryName, entry.term)} ${fate === 'committed' ? messages.conflictCommitted : messages.conflictDisks(claim.disks)}`}
       >
         {describeFate(claim, losers, leader, messages)}
       </CardText>
