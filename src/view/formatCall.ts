@@ -8,7 +8,10 @@ import type { CallFrame } from './frame/frame.ts';
  * @param maxLength a longer key or value is truncated with an ellipsis
  */
 export function formatCallFrame(call: CallFrame, maxLength = 18): string {
-  return [commandOf(call, maxLength), ...(call.flags ?? []).map((word) => (word.startsWith('--') ? word : truncate(word, maxLength)))].join(' ');
+  return [
+    commandOf(call, maxLength),
+    ...(call.flags ?? []).map((word) => (word.startsWith('--') ? word : truncate(word, maxLength))),
+  ].join(' ');
 }
 
 function commandOf(call: CallFrame, maxLength: number): string {

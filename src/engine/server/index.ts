@@ -12,6 +12,7 @@ export {
   type Command,
   decodeClusterCommand,
   decodeCommand,
+  decodeRequestId,
   encodeCommand,
   type LoggedRequest,
 } from './codec/requestCodec.ts';

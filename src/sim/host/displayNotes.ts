@@ -4,7 +4,7 @@
 import { deepEqual, formatHex, utf8Decode, ZERO_ID } from '../../base/index.ts';
 import type { KeyValue } from '../../engine/kv/index.ts';
 import { decodeConfChange, type Entry, type Raft, raftEntryAt, raftLastIndex } from '../../engine/raft/index.ts';
-import { decodeClusterCommand, decodeCommand, putHeadroom } from '../../engine/server/index.ts';
+import { decodeClusterCommand, decodeCommand, decodeRequestId, putHeadroom } from '../../engine/server/index.ts';
 import type { SimTime } from '../run/scenario.ts';
 import type { ChangeNote, EntryNote, Host, StoreNote } from './state.ts';
 
@@ -91,7 +91,7 @@ export function noteOf(entry: Entry): EntryNote {
 export function requestIdOf(entry: Entry): string {
   const { type, data } = entry;
   if (type !== 'EntryNormal' || !data) return noteOf(entry).requestId;
-  return (decodeClusterCommand(data) ?? decodeCommand(data)).requestId;
+  return decodeRequestId(data) ?? '';
 }
 
 /** Summarizes a configuration change as its type and the member's id in hex. */

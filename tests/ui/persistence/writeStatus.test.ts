@@ -8,15 +8,19 @@ import { reportWrite } from '../../../src/ui/persistence/writeStatus.ts';
 import { createSceneRun } from '../inlineRun.ts';
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
+afterEach(() => void vi.useRealTimers().restoreAllMocks());
 
 it('warns from the first edit until every kind of write succeeds again', { tags: 'long' }, () => {
   const run = createSceneRun('single');
   const app = createAppServices(document.documentElement, createSettings(undefined), run, () => run);
   const toast = () => app.toasts.getState().current?.text(ENGLISH);
+  // The window is shared with other test files, whose pages may still ask before unloading.
+  const own = new EventTarget();
+  vi.spyOn(window, 'addEventListener').mockImplementation(own.addEventListener.bind(own));
+  vi.spyOn(window, 'removeEventListener').mockImplementation(own.removeEventListener.bind(own));
   const warnings = () => ({
     banner: 'unsavedWork' in app.overlay.getState().opened,
-    prompt: !window.dispatchEvent(new Event('beforeunload', { cancelable: true })),
+    prompt: !own.dispatchEvent(new Event('beforeunload', { cancelable: true })),
   });
   reportWrite(app, 'run', 1, false);
   expect(toast()).toBeUndefined();

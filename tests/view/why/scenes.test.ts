@@ -140,7 +140,7 @@ it('a put in the minority waits, times out and is overwritten', () => {
       [
         "Why was this entry overwritten?",
         "n2 removed its uncommitted entry 2. At index 2 it had term 1 and leader n3 had term 2; a follower deletes a conflicting entry and all that follow it. [Raft §5.3]",
-        "← n3’s heartbeat timer fired.",
+        "← User action: Cut links.",
       ],
     ]
   `);

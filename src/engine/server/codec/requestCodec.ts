@@ -64,6 +64,12 @@ export function decodeClusterCommand(data: Bytes): ClusterCommand | undefined {
   return { ...(change as ClusterChange), requestId }; // only cluster commands begin with the header
 }
 
+/** The request id in an entry's header; undefined if the data cannot be decoded, at which a member throws when it appends it. */
+export function decodeRequestId(data: Bytes): Id64 | undefined {
+  const entry = decode(InternalRaftRequest, data);
+  return entry.ok ? (Object.values(entry.value)[0] as RequestHeader | undefined)?.requestId : undefined; // the header is always first
+}
+
 function encodeHeader(requestId: Id64, { user, revision }: AuthInfo): Bytes {
   return encodeField(entryField('header'), { requestId, user, revision });
 }

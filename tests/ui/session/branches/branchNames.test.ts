@@ -9,7 +9,7 @@ const links = [
   [1, 2],
   [2, 1],
 ] as const;
-const put = (text: string) => ({ type: 'call', text }) as Action; // no other field is read
+const put = (text: string) => ({ type: 'call', text, request: { type: 'status' } }) as Action; // no other field is read
 const at = (seconds: number, action: Action): JournalEntry => ({ at: seconds * 1_000_000, order: 0, action });
 
 function namesOf(own: readonly JournalEntry[], other: readonly JournalEntry[], messages = ENGLISH): readonly string[] {
