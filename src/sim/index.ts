@@ -35,6 +35,7 @@ export {
   hostLines,
   noteOf,
   runHost,
+  type StatusNote,
   type StoreNote,
 } from './host/index.ts';
 export {

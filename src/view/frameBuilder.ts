@@ -66,6 +66,7 @@ export function createFrameBuilder(recording: Recording, names: readonly string[
       changesAt: recording.changesAt,
       ownChanges: recording.ownChanges,
       stores: recording.stores,
+      statuses: recording.statuses,
       entryOfCall: recording.entryOfCall,
       initialStore: recording.initialStore,
     },
@@ -204,6 +205,7 @@ function refresh(frameBuilder: FrameBuilder): void {
     changesAt: tables.changesAt,
     ownChanges: frameBuilder.recording.ownChanges,
     stores: frameBuilder.recording.stores,
+    statuses: frameBuilder.recording.statuses,
     entryOfCall: frameBuilder.recording.entryOfCall,
     initialStore: frameBuilder.recording.initialStore,
   };

@@ -24,7 +24,7 @@ export function restoreRecording(
   live: number,
 ): void {
   const { recording } = frameBuilder;
-  const { fold, entries, changes, stores, revisions, turns } = checkpoint;
+  const { fold, entries, changes, stores, statuses, revisions, turns } = checkpoint;
   for (let revision = revisions.start; revision < revisions.end; revision++) {
     const index = chunkAt(revisions, revision) ?? 0;
     if (index > 0) addRevision(recording, revision, index);
@@ -38,6 +38,7 @@ export function restoreRecording(
       entries: chunkSlice(entries, entries.start, entries.end),
       changes: chunkSlice(changes, changes.start, changes.end),
       stores: chunkSlice(stores, stores.start, stores.end),
+      statuses: chunkSlice(statuses, statuses.start, statuses.end),
     },
     live,
     chunkSlice(turns, turns.start, turns.end),

@@ -14,6 +14,7 @@ import {
   ROW_KIND,
   type Row,
   type SimTime,
+  type StatusNote,
   type StoreNote,
 } from '../sim/index.ts';
 import { cloneFold, createFold, type Fold } from './fold/state.ts';
@@ -32,6 +33,7 @@ export interface ViewCheckpoint {
   readonly entries: Chunks<EntryRecord>;
   readonly changes: Chunks<ChangeNote>;
   readonly stores: Chunks<StoreNote>;
+  readonly statuses: Chunks<StatusNote>;
   /** Index of the entry that created each revision, by revision, in generation 0; 0 = unknown. */
   revisions: Chunks<number>;
 }
@@ -60,6 +62,7 @@ export function createViewCheckpoint(members: number): ViewCheckpoint {
     entries: createChunks(),
     changes: createChunks(),
     stores: createChunks(),
+    statuses: createChunks(),
     revisions: createChunks(),
   };
 }
@@ -71,6 +74,7 @@ export function cloneViewCheckpoint({
   entries,
   changes,
   stores,
+  statuses,
   revisions,
 }: ViewCheckpoint): ViewCheckpoint {
   return {
@@ -80,6 +84,7 @@ export function cloneViewCheckpoint({
     entries: cloneChunks(entries),
     changes: cloneChunks(changes),
     stores: cloneChunks(stores),
+    statuses: cloneChunks(statuses),
     revisions: cloneChunks(revisions),
   };
 }
@@ -87,7 +92,7 @@ export function cloneViewCheckpoint({
 /** Applies newly released output. */
 export function updateViewCheckpoint(
   checkpoint: ViewCheckpoint,
-  { rows, entries, changes, stores }: Pick<ReleasedOutput, 'rows' | 'entries' | 'changes' | 'stores'>,
+  { rows, entries, changes, stores, statuses }: Pick<ReleasedOutput, 'rows' | 'entries' | 'changes' | 'stores' | 'statuses'>,
   context: ViewCheckpointContext,
 ): void {
   const { fold } = checkpoint;
@@ -95,6 +100,7 @@ export function updateViewCheckpoint(
   for (const entry of entries) chunkPush(checkpoint.entries, entry);
   for (const change of changes) chunkPush(checkpoint.changes, change);
   for (const store of stores) chunkPush(checkpoint.stores, store);
+  for (const status of statuses) chunkPush(checkpoint.statuses, status);
   for (const row of rows) {
     settleIfDue(fold, row.time);
     foldRow(fold, row, context);

@@ -38,7 +38,7 @@ test('every revision maps to the entry that created it, after restarts and with 
   const recording = createRecording(3);
   record(
     recording,
-    { rows: packRows(cluster.rows), actions: [], entries: cluster.entries, changes: cluster.changes, stores: [] },
+    { rows: packRows(cluster.rows), actions: [], entries: cluster.entries, changes: cluster.changes, stores: [], statuses: [] },
     cluster.run.kernel.now,
   );
   const value = (index: number | undefined) => cluster.entries.find((entry) => entry.index === index)?.value;

@@ -24,7 +24,7 @@ import { act, ask, type Cluster, createLedCluster, followersOf, healAll, isolate
 function frameOf({ run, rows, entries }: Cluster): Frame {
   const count = run.kernel.members.length;
   const recording = createRecording(count);
-  record(recording, { rows: packRows(rows), actions: [], entries, changes: [], stores: [] }, run.kernel.now);
+  record(recording, { rows: packRows(rows), actions: [], entries, changes: [], stores: [], statuses: [] }, run.kernel.now);
   const names = run.kernel.members.map(({ ordinal }) => `n${ordinal}`);
   return project(createFrameBuilder(recording, names), run.kernel.now - 1);
 }

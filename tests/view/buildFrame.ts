@@ -92,6 +92,7 @@ export function frameOf(members: readonly MemberFrame[], more: Partial<Frame> = 
     revisionAt: new Map(),
     changes: new Map(),
     stores: [],
+    statuses: [],
     entryOfCall: new Map(),
     initialStore: { index: 0, values: new Map() },
     ...more,

@@ -24,6 +24,7 @@ export function createLatestFrame(scenario: Scenario, members: number, names: re
       entries: advances.flatMap(({ entries }) => entries),
       changes: advances.flatMap(({ changes }) => changes),
       stores: advances.flatMap(({ stores }) => stores),
+      statuses: advances.flatMap(({ statuses }) => statuses),
     };
     record(recording, increment, end);
     const frame = project(builder, end - 1);

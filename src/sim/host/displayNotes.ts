@@ -1,12 +1,13 @@
 /**
- * Builds notes: display data that travels next to the numeric trace rows. They summarize log entries, key changes and store alarms.
+ * Builds notes: display data that travels next to the numeric trace rows. They summarize log entries, key changes, store alarms
+ * and the status of a member.
  */
 import { deepEqual, formatHex, utf8Decode, ZERO_ID } from '../../base/index.ts';
 import type { KeyValue } from '../../engine/kv/index.ts';
 import { decodeConfChange, type Entry, type Raft, raftEntryAt, raftLastIndex } from '../../engine/raft/index.ts';
 import { decodeClusterCommand, decodeCommand, decodeRequestId, putHeadroom } from '../../engine/server/index.ts';
 import type { SimTime } from '../run/scenario.ts';
-import type { ChangeNote, EntryNote, Host, StoreNote } from './state.ts';
+import type { ChangeNote, EntryNote, Host, StatusNote, StoreNote } from './state.ts';
 
 export function noteEntries(raft: Raft, from: number, to: number, notes: EntryNote[]): void {
   for (let index = from; index <= to; index++) {
@@ -46,6 +47,20 @@ export function noteStore({ config, member, emitted }: Host, time: SimTime, note
   if (deepEqual(store, emitted.store)) return;
   emitted.store = alarm === undefined ? undefined : store;
   notes.push({ time, member: config.ordinal, ...store });
+}
+
+/** Adds a note if the member's status has changed. */
+export function noteStatus({ config, member, emitted }: Host, time: SimTime, notes: StatusNote[]): void {
+  const requestId = member.changes.publication?.requestId;
+  let publication: StatusNote['publication'];
+  if (requestId !== undefined)
+    publication = member.writes.waitingProposals.some((each) => each.requestId === requestId) ? 'waiting' : 'proposed';
+  const isTransferring = member.raft.leadTransferee !== ZERO_ID;
+  const isRemoved = member.changes.stopAt !== undefined;
+  const last = emitted.status;
+  if (last?.isTransferring === isTransferring && last.publication === publication && last.isRemoved === isRemoved) return;
+  emitted.status = { time, member: config.ordinal, publication, isTransferring, isRemoved };
+  notes.push(emitted.status);
 }
 
 /** The entries after index `after` that a member has written at boot. */

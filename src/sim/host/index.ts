@@ -14,6 +14,7 @@ export type {
   HostResult,
   InputObserver,
   PeerChange,
+  StatusNote,
   StoreNote,
   TimedOutput,
 } from './state.ts';

@@ -19,7 +19,7 @@ import {
 import { monotonicTime, wallClockError } from '../environment/machine.ts';
 import type { SimTime } from '../run/scenario.ts';
 import { makeRow, ROW_KIND } from '../run/trace.ts';
-import { bootstrapEntries, noteChanges, noteOf, noteStore } from './displayNotes.ts';
+import { bootstrapEntries, noteChanges, noteOf, noteStatus, noteStore } from './displayNotes.ts';
 import { emitRestoredLog, emitRow, emitStateRows } from './emitRows.ts';
 import { changeMachines, clockOf, createSync, tickInput, tickLengthOf } from './machineTiming.ts';
 import {
@@ -87,6 +87,7 @@ export function bootHost(
         faultySync: undefined,
         progress: [],
         votes: [],
+        status: undefined,
         store: undefined,
         file: undefined,
       },
@@ -99,6 +100,7 @@ export function bootHost(
     handleOutputs(host, effects, takeOutputs(member), now);
     emitStateRows(host, effects, now);
     noteStore(host, now, effects.stores);
+    noteStatus(host, now, effects.statuses);
     // No leader appends the bootstrap entries, so their notes are added here.
     if (forcedFrom !== undefined || (config.incarnation === 1 && !isJoining))
       for (const entry of bootstrapEntries(member.raft, forcedFrom?.commit ?? 0)) effects.notes.push(noteOf(entry));
@@ -174,6 +176,7 @@ export function runHost(
       }
       emitStateRows(host, effects, time);
       noteStore(host, time, effects.stores);
+      noteStatus(host, time, effects.statuses);
       if (effects.hasExited)
         return { ...resultOf(undefined, effects, handled, { exitedAt: time }), lastLines: hostLines(host, time, time + 1) };
     } catch (error) {
@@ -226,6 +229,7 @@ function resultOf(
     notes: effects.notes,
     changes: effects.changes,
     stores: effects.stores,
+    statuses: effects.statuses,
     nextLocal,
     handled,
     thrown,

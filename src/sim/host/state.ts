@@ -126,6 +126,19 @@ export interface StoreNote extends PutHeadroom {
   readonly alarm: 'nospace' | 'corrupt' | undefined;
 }
 
+/** What a member has begun and not finished, reported at boot and on every change. Like a store note, it has no row. */
+export interface StatusNote {
+  readonly time: SimTime;
+  /** Ordinal. */
+  readonly member: number;
+  /** The proposal of its attributes, until which it serves no client. 'waiting': for a leader. Undefined: it has been applied. */
+  readonly publication: 'waiting' | 'proposed' | undefined;
+  /** It is a leader that drops proposals, because it is transferring its leadership. */
+  readonly isTransferring: boolean;
+  /** A peer has told it that it is removed, so it is about to exit. */
+  readonly isRemoved: boolean;
+}
+
 export interface HostResult {
   readonly outputs: readonly TimedOutput[];
   readonly rows: readonly TimedRow[];
@@ -133,6 +146,7 @@ export interface HostResult {
   /** In apply order, including entries that are applied again after a restart. */
   readonly changes: readonly ChangeNote[];
   readonly stores: readonly StoreNote[];
+  readonly statuses: readonly StatusNote[];
   /** Time of the member's next local event. */
   readonly nextLocal: SimTime;
   /** Number of deliveries processed: all of them, unless the process ended. */
@@ -209,6 +223,7 @@ interface EmittedState {
   /** By ordinal - 1: match, next, state. */
   progress: readonly (readonly [number, number, number] | undefined)[];
   votes: readonly number[];
+  status: StatusNote | undefined;
   /** The last store note, while an alarm is raised. */
   store: Omit<StoreNote, 'time' | 'member'> | undefined;
   /** The database file at the time of that note. */
@@ -225,8 +240,9 @@ export interface Effects {
   readonly notes: EntryNote[];
   readonly changes: ChangeNote[];
   readonly stores: StoreNote[];
+  readonly statuses: StatusNote[];
 }
 
 export function createEffects(probe: HostProbe | undefined): Effects {
-  return { hasExited: false, steps: [], probe, outputs: [], rows: [], notes: [], changes: [], stores: [] };
+  return { hasExited: false, steps: [], probe, outputs: [], rows: [], notes: [], changes: [], stores: [], statuses: [] };
 }

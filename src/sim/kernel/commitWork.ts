@@ -75,6 +75,7 @@ function commit(kernel: Kernel, member: KernelMember, result: HostResult): void 
   }
   releaseChanges(kernel, member, result.changes);
   for (const store of result.stores) kernel.released.stores.push(store);
+  for (const status of result.statuses) kernel.released.statuses.push(status);
 }
 
 /** Releases each key change once, when the first member applies its entry, and all of a member's own notes. */

@@ -15,7 +15,17 @@ import { cloneDisk, createDisk, type Disk, diskSynced, diskWrite } from '../envi
 import { linkTable } from '../environment/linkTable.ts';
 import type { Machines } from '../environment/machine.ts';
 import { cloneNetwork, createNetwork, type Network } from '../environment/network.ts';
-import type { ChangeNote, Delivery, EntryNote, Host, HostLine, HostResult, InputObserver, StoreNote } from '../host/index.ts';
+import type {
+  ChangeNote,
+  Delivery,
+  EntryNote,
+  Host,
+  HostLine,
+  HostResult,
+  InputObserver,
+  StatusNote,
+  StoreNote,
+} from '../host/index.ts';
 import type { CallAction, JournalEntry } from '../run/action.ts';
 import { clusterOf, initialDiskRecords } from '../run/initialCluster.ts';
 import type { MessageRule } from '../run/messageFaults.ts';
@@ -68,6 +78,7 @@ export interface ReleasedOutput {
   readonly changes: readonly ChangeNote[];
   /** In time order for each member. */
   readonly stores: readonly StoreNote[];
+  readonly statuses: readonly StatusNote[];
   readonly notifications: readonly ClientNotification[];
   readonly thrown: readonly MemberException[];
 }
@@ -193,6 +204,7 @@ export interface Kernel {
     entries: EntryRecord[];
     changes: ChangeNote[];
     stores: StoreNote[];
+    statuses: StatusNote[];
     notifications: ClientNotification[];
     thrown: MemberException[];
   };
@@ -294,6 +306,7 @@ export function cloneKernel(kernel: Kernel): Kernel {
       entries: kernel.released.entries.slice(),
       changes: kernel.released.changes.slice(),
       stores: kernel.released.stores.slice(),
+      statuses: kernel.released.statuses.slice(),
       notifications: kernel.released.notifications.slice(),
       thrown: kernel.released.thrown.slice(),
     },
@@ -309,7 +322,7 @@ export function takeReleased(kernel: Kernel): ReleasedOutput {
 }
 
 function emptyOutput(): Kernel['released'] {
-  return { rows: [], actions: [], entries: [], changes: [], stores: [], notifications: [], thrown: [] };
+  return { rows: [], actions: [], entries: [], changes: [], stores: [], statuses: [], notifications: [], thrown: [] };
 }
 
 /** The highest ordinal of a slot in which a member has ever run. */

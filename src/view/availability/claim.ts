@@ -7,7 +7,7 @@ import type { MemberFrame } from '../frame/frame.ts';
 import type { Group } from './groups.ts';
 import { canAnyCommit, canBeElected, catchesUp, isLeader, stepsDown } from './leadership.ts';
 import { type Model, modelAfter } from './model.ts';
-import { canServe, isAvailable, mayBeRejected, type RequestKind, servesAtOnce, type Tolerance } from './service.ts';
+import { canServe, isAvailable, type RequestKind, servesAtOnce, type Tolerance } from './service.ts';
 
 /**
  * Each claim is about the `HORIZON` election timeouts after its frame, in which no fault is added or repaired except as it says.
@@ -78,8 +78,7 @@ export function claimTolerance({ voters, tolerated, critical }: Tolerance): read
 }
 
 export function claimCommit(model: Model, members: Group): readonly Claim[] {
-  const isCertain = canAnyCommit(model, members) === 'yes' && !mayBeRejected(model, 'write');
-  return claimIf(isCertain, { type: 'commits', members: ordinalsOf(members) });
+  return claimIf(isAvailable(model, members) === 'yes', { type: 'commits', members: ordinalsOf(members) });
 }
 
 export function claimNoCommit(model: Model, members: Group): readonly Claim[] {

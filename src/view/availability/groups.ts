@@ -1,6 +1,6 @@
 /** The groups of members that can affect each other, and whether their configuration may change. */
 import { entryText } from '../frame/entryTexts.ts';
-import type { ConfigFrame, MemberFrame } from '../frame/frame.ts';
+import type { CallFrame, ConfigFrame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { hasQuorum } from '../frame/quorum.ts';
 import { canRun, configOf } from './members.ts';
@@ -47,8 +47,24 @@ export function haveSameVoters(one: ConfigFrame, other: ConfigFrame): boolean {
   return one === other || votersOf(one) === votersOf(other);
 }
 
-/** Whether a log in the group has a configuration change that none of its members has applied. */
+/** Whether a client's request for such a change, which is in no log yet, may still take effect in the group. */
+export function hasPendingRequest({ frame }: Model, group: Group, change: CallFrame['changes']): boolean {
+  const isPending = ({ changes, state, answer, member, phase }: CallFrame) => {
+    if (changes !== change || phase.type === 'appended') return false;
+    const holder = 'to' in phase ? phase.to : member;
+    if (holder !== 0 && !group.some(({ ordinal }) => ordinal === holder)) return false;
+    // A request outlives its call in a message, or unread at a paused member.
+    const isUnread = frame.faults.paused.includes(holder) || ('to' in phase && frame.flights.some(({ id }) => id === phase.flight));
+    return isUnread || (state === 'open' && answer?.ok !== true);
+  };
+  return (
+    frame.calls.some(isPending) || Object.values(frame.failedCalls ?? {}).some((call) => call !== undefined && isPending(call))
+  );
+}
+
+/** Whether a configuration change has been requested of the group, or is in one of its logs, and none of its members has applied it. */
 export function hasPendingChange(model: Model, group: Group): boolean {
+  if (hasPendingRequest(model, group, 'members')) return true;
   const { frame } = model;
   const isLatest = group.some((member) => haveSameVoters(configOf(model, member), frame.config));
   const applied = Math.max(latestConfig(model, group).index, ...(isLatest ? frame.members : group).map((one) => one.appliedIndex));
@@ -63,7 +79,7 @@ export function hasPendingChange(model: Model, group: Group): boolean {
 export function mayLearnOfChange(model: Model, group: Group): boolean {
   const isInGroup = (ordinal: number) => group.some((member) => member.ordinal === ordinal);
   const arriving = model.frame.flights.filter(({ to, lostAt }) => lostAt === undefined && isInGroup(to));
-  if (arriving.some(({ from }) => !isInGroup(from)) && model.frame.config.index > latestConfig(model, group).index) return true;
+  if (arriving.some(({ from }) => !isInGroup(from)) && !haveSameVoters(model.frame.config, latestConfig(model, group))) return true;
   const isBusy = (member: MemberFrame) => member.commitIndex > member.appliedIndex || member.durableIndex < logEnd(member.log);
   return (group.some(isBusy) || arriving.some(({ kind }) => kind === 'ack')) && hasPendingChange(model, group);
 }

@@ -10,12 +10,13 @@ import {
   groupOf,
   groupsOf,
   hasPendingChange,
+  hasPendingRequest,
   haveSameVoters,
   isQuorum,
   latestConfig,
   mayLearnOfChange,
 } from './groups.ts';
-import { canPersist, canRun, conditionsOf, configOf, isMemberOf, isVoterIn, promptTime } from './members.ts';
+import { canPersist, canRun, conditionsOf, configOf, isMemberOf, isVoterIn, promptTime, statusOf } from './members.ts';
 import { allOf, connects, delivers, exchanges } from './messages.ts';
 import type { Answer, Model } from './model.ts';
 
@@ -95,6 +96,7 @@ export function isStable(model: Model, leader: MemberFrame): boolean {
   const following = group.filter((member) => keepsFollowing(model, leader, member));
   const supporting = following.filter((member) => replicates(model, leader, member) === 'yes' && wasHeard(member));
   if (!isQuorum(config, supporting) || checkInterval < 4 * promptTime(model) || hasPendingChange(model, group)) return false;
+  if (statusOf(model, leader)?.isTransferring === true || hasPendingRequest(model, [leader], 'leader')) return false;
   const isDisruptive = flights.some(
     ({ kind, term, lostAt }) => lostAt === undefined && (kind === 'timeoutNow' || (term > leader.term && kind !== 'preVote')),
   );

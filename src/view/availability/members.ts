@@ -1,5 +1,6 @@
 /** Questions about one member: whether it runs, can start and can persist, and which configuration it uses. */
 
+import type { StatusNote } from '../../sim/index.ts';
 import type { MemberConditions } from '../fold/faults/conditions.ts';
 import type { ConfigFrame, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
@@ -10,6 +11,11 @@ const ABSENT: MemberConditions = { process: 'stopped', data: 'wiped', syncTime: 
 
 export function conditionsOf({ members }: Model, { ordinal }: MemberFrame): MemberConditions {
   return members[ordinal - 1] ?? ABSENT;
+}
+
+/** The latest status of the member's process in the frame; undefined if it is stopped there. */
+export function statusOf({ frame }: Model, { ordinal, health }: MemberFrame): StatusNote | undefined {
+  return health === 'up' ? frame.statuses.findLast(({ member, time }) => member === ordinal && time <= frame.time) : undefined;
 }
 
 /** The configuration that this member has applied. One that has applied none yet will learn the latest. */
@@ -40,7 +46,11 @@ export function canRun(model: Model, member: MemberFrame): Answer {
   const { process, data, syncTime } = conditionsOf(model, member);
   if (process === 'stopped' || process === 'paused') return 'no';
   if (syncTime === Number.POSITIVE_INFINITY && isInFaultySync(model.frame, member)) return 'no';
-  return process === 'exiting' || data !== 'intact' || syncTime > promptTime(model) || mayPanic(model, member)
+  return process === 'exiting' ||
+    data !== 'intact' ||
+    syncTime > promptTime(model) ||
+    mayPanic(model, member) ||
+    mayExitAsRemoved(model, member)
     ? 'uncertain'
     : 'yes';
 }
@@ -65,6 +75,14 @@ export function canStart(model: Model, member: MemberFrame): Answer {
     !model.cuts.has(`${peer.ordinal}>${member.ordinal}`) &&
     !model.cuts.has(`${member.ordinal}>${peer.ordinal}`);
   return model.frame.members.some(responds) ? 'no' : 'uncertain';
+}
+
+/** Whether a member of a replaced cluster, which has removed this one, has made it exit or may do so. */
+function mayExitAsRemoved(model: Model, member: MemberFrame): boolean {
+  if (model.frame.newCluster === undefined || !isMemberOf(model.frame.config, member)) return false;
+  const hasRemoved = (other: MemberFrame) =>
+    other.former !== undefined && conditionsOf(model, other).process !== 'stopped' && !isMemberOf(configOf(model, other), member);
+  return statusOf(model, member)?.isRemoved === true || model.frame.members.some(hasRemoved);
 }
 
 /** Whether its log may contradict what a leader knows of it. Only lost data or an unsafe switch can cause that. */

@@ -1,6 +1,6 @@
 /** Questions about service: whether a member serves a request, how many members may fail, and which repairs are enough. */
 
-import type { Fault } from '../../sim/index.ts';
+import { type Fault, SECOND, type StatusNote } from '../../sim/index.ts';
 import { activeFaultsOf } from '../fold/faults/table.ts';
 import { alarmAt } from '../frame/alarms.ts';
 import type { MemberFrame } from '../frame/frame.ts';
@@ -17,7 +17,7 @@ import {
   mayHaveQuorum,
   replicates,
 } from './leadership.ts';
-import { canRun, canStart, conditionsOf, configOf } from './members.ts';
+import { canRun, canStart, conditionsOf, configOf, horizonOf, statusOf } from './members.ts';
 import { allOf, connects, delivers, exchanges } from './messages.ts';
 import { type Answer, type Model, modelAfter } from './model.ts';
 import { minimalSubset } from './obstacles.ts';
@@ -31,7 +31,7 @@ export function canServe(model: Model, member: MemberFrame, request: RequestKind
   const group = groupOf(model, member);
   const leaders = futureLeaders(model, group);
   const isVoter = latestConfig(model, group).voters.includes(member.ordinal);
-  if (isVoter && !mayBeRejected(model, request) && leaders.length > 0) {
+  if (isVoter && !mayBeRejected(model, request) && leaders.length > 0 && !mayStayUnready(model, member)) {
     if (leaders.every((leader) => servesThrough(model, member, leader, request) === 'yes')) return 'yes';
   }
   const { unsafe } = model.frame;
@@ -54,8 +54,30 @@ export function canServe(model: Model, member: MemberFrame, request: RequestKind
 /** Whether the very next request succeeds, because no election has to come first. */
 export function servesAtOnce(model: Model, member: MemberFrame, request: RequestKind): boolean {
   const leader = model.frame.members[member.leader - 1];
-  const isReady = leader !== undefined && isStable(model, leader) && keepsFollowing(model, leader, member);
+  const isReady =
+    publicationOf(model, member) === undefined &&
+    leader !== undefined &&
+    isStable(model, leader) &&
+    keepsFollowing(model, leader, member);
   return isReady && leader.progress[member.ordinal - 1]?.state !== 'snapshot' && canServe(model, member, request) === 'yes';
+}
+
+/** A member that is started serves no client until it has published its attributes through the log. */
+function publicationOf(model: Model, member: MemberFrame): StatusNote['publication'] {
+  return member.health === 'up' ? statusOf(model, member)?.publication : 'waiting';
+}
+
+/** Whether that proposal may be lost, and be repeated too late. etcd repeats it after 5 s and two election timeouts. */
+function mayStayUnready(model: Model, member: MemberFrame): boolean {
+  const publication = publicationOf(model, member);
+  if (publication === undefined || canRun(model, member) === 'no') return false;
+  const { electionTimeout, preVote } = model.frame.timing;
+  const retryTime = (5 * SECOND + 2 * electionTimeout) / conditionsOf(model, member).clockRate;
+  // An election may take three timeouts, and lose one more proposal.
+  if (retryTime + 3 * electionTimeout <= horizonOf(model)) return false;
+  const leaders = groupOf(model, member).filter((other) => isLeader(model, other));
+  const keepsFirstLeader = leaders.length === 0 ? preVote : leaders.every((leader) => isStable(model, leader));
+  return publication === 'proposed' || !keepsFirstLeader;
 }
 
 function servesThrough(model: Model, member: MemberFrame, leader: MemberFrame, request: RequestKind): Answer {
@@ -72,17 +94,21 @@ function servesThrough(model: Model, member: MemberFrame, leader: MemberFrame, r
 const AMPLE_QUOTA = 256 * 1024;
 
 /** Whether an alarm rejects such requests, or may be raised by one. */
-export function mayBeRejected({ frame }: Model, request: RequestKind): boolean {
+function mayBeRejected({ frame }: Model, request: RequestKind): boolean {
   const { quotaBytes = 0 } = frame.environment;
   if (request === 'write' && quotaBytes > 0 && quotaBytes < AMPLE_QUOTA) return true;
   const alarms = frame.members.map((member) => alarmAt(frame, member));
   return alarms.includes('corrupt') || (request === 'write' && alarms.includes('nospace'));
 }
 
-/** Whether some member serves writes. */
-export function isAvailable(model: Model): Answer {
-  const answer = canAnyCommit(model);
-  return answer === 'yes' && mayBeRejected(model, 'write') ? 'uncertain' : answer;
+/** Whether one of these members leads or is elected, and one serves writes. Omitted: any member. */
+export function isAvailable(model: Model, members: Group = model.frame.members): Answer {
+  const answer = canAnyCommit(model, members);
+  if (answer !== 'yes') return answer;
+  const serves = members.some((member) => mayStayUnready(model, member))
+    ? members.some((member) => canServe(model, member, 'write') === 'yes')
+    : !mayBeRejected(model, 'write');
+  return serves ? 'yes' : 'uncertain';
 }
 
 export interface Tolerance {
@@ -112,7 +138,7 @@ function findTolerance(model: Model): Tolerance | undefined {
   const without = (lost: Group): Answer => {
     const isLeft = (member: MemberFrame) => !lost.includes(member);
     if (uniform !== undefined) return isQuorum(model.frame.config, uniform.filter(isLeft)) ? 'yes' : 'no';
-    return canAnyCommit(
+    return isAvailable(
       modelAfter(
         model,
         lost.map(({ ordinal }) => ({ type: 'crash', member: ordinal })),
@@ -132,6 +158,7 @@ function isUniform(model: Model, group: Group): boolean {
   const { timing, config, members } = model.frame;
   return (
     timing.preVote &&
+    !group.some((member) => mayStayUnready(model, member)) &&
     members.every((member) => canRun(model, member) === 'no' || haveSameVoters(configOf(model, member), config)) &&
     group.every((one) => group.every((other) => connects(model, one.ordinal, other.ordinal) === 'yes')) &&
     electableMembers(model, group).length > 0

@@ -8,12 +8,21 @@ import type { Fold, FoldContext } from './state.ts';
 /** How long an ended call stays visible, virtual µs. */
 const CALL_LINGER_TIME = 400_000;
 
+const CLUSTER_CHANGES: Readonly<Partial<Record<string, CallFrame['changes']>>> = {
+  memberAdd: 'members',
+  memberRemove: 'members',
+  memberPromote: 'members',
+  memberReplace: 'members',
+  moveLeader: 'leader',
+};
+
 export function beginCall(
   fold: Fold,
   { call, client, request, timeout, text }: Extract<Action, { type: 'call' }>,
   time: number,
 ): void {
   const [kind, value] = kindAndValueOf(request);
+  const changes = CLUSTER_CHANGES[request.type];
   fold.calls.set(call, {
     id: call,
     client,
@@ -22,6 +31,7 @@ export function beginCall(
     key: kind === 'other' || kind === 'txn' || kind === 'compaction' ? text : 'key' in request ? readableKey(request.key) : '',
     value,
     flags: callFlags(request),
+    ...(changes && { changes }),
     begunAt: time,
     sentAt: time,
     arrivesAt: time,

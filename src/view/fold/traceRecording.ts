@@ -1,14 +1,24 @@
 /** The main thread's append-only store of the trace: all row batches, user actions, entry texts and key changes. */
 import { firstWhere } from '../../base/index.ts';
 import { electionTicks, tickIntervalOf } from '../../engine/server/index.ts';
-import type { Action, InitialStore, ReleasedOutput, Row, RowBatch, Scenario, StoreNote, UnsafeSwitch } from '../../sim/index.ts';
+import type {
+  Action,
+  InitialStore,
+  ReleasedOutput,
+  Row,
+  RowBatch,
+  Scenario,
+  StatusNote,
+  StoreNote,
+  UnsafeSwitch,
+} from '../../sim/index.ts';
 import { freshScenario, ROW_KIND, rowAt } from '../../sim/index.ts';
 import type { EntryText, Environment, RaftTiming } from '../frame/frame.ts';
 import { addToTables, createLogTables, type Generations } from './logTables.ts';
 import { addReadResults, type ReadResult } from './readResults.ts';
 
 /** The output of one advance. */
-export interface Increment extends Pick<ReleasedOutput, 'actions' | 'entries' | 'changes' | 'stores'> {
+export interface Increment extends Pick<ReleasedOutput, 'actions' | 'entries' | 'changes' | 'stores' | 'statuses'> {
   readonly rows: RowBatch;
   readonly notifications?: ReleasedOutput['notifications'];
 }
@@ -31,8 +41,9 @@ export interface Recording extends Generations {
   live: number;
   /** By order in the journal. */
   readonly actions: Map<number, Action>;
-  /** The members' store notes, in time order for each member. */
+  /** The members' store and status notes, in time order for each member. */
   readonly stores: StoreNote[];
+  readonly statuses: StatusNote[];
   /** The latest log entry of each call. */
   readonly entryOfCall: Map<number, EntryText>;
   /** By call. Absent for the workload's gets, and for those before a checkpoint. */
@@ -65,6 +76,7 @@ export function createRecording(members: number, scenario: Scenario = freshScena
     later: [],
     ownChanges: new Map(),
     stores: [],
+    statuses: [],
     entryOfCall: new Map(),
     reads: new Map(),
   };
@@ -82,6 +94,7 @@ export function record(
   for (const entry of increment.entries) if (entry.call > 0) recording.entryOfCall.set(entry.call, entry);
   addReadResults(recording.reads, increment.notifications ?? []);
   recording.stores.push(...increment.stores);
+  recording.statuses.push(...increment.statuses);
   if (increment.rows.count > 0) {
     recording.batches.push(increment.rows);
     recording.starts.push(recording.count);

@@ -8,6 +8,7 @@ import type {
   InitialStore,
   MessageFaultEffect,
   Scenario,
+  StatusNote,
   StopReason,
   StoreNote,
   UnsafeSwitch,
@@ -229,6 +230,8 @@ export interface CallFrame {
   readonly value: string;
   /** See `callFlags`. */
   readonly flags?: readonly string[];
+  /** What it asks the cluster to change, if that is more than the store. */
+  readonly changes?: 'members' | 'leader';
   /** When the client started the call; `sentAt` is that of the latest attempt. */
   readonly begunAt: number;
   readonly sentAt: number;
@@ -382,6 +385,8 @@ export interface Frame {
   readonly ownChanges: ReadonlyMap<string, readonly ChangeNote[]>;
   /** The members' store notes during alarms. Read with `alarmAt`. Grows; shared by all frames. */
   readonly stores: readonly StoreNote[];
+  /** The members' status notes. Read with `statusOf`. Grows; shared by all frames. */
+  readonly statuses: readonly StatusNote[];
   /** The latest log entry of each call. Grows; shared by all frames. */
   readonly entryOfCall: ReadonlyMap<number, EntryText>;
   /** The members' initial store: empty, unless they were restored from a snapshot. */

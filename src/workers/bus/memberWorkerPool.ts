@@ -192,6 +192,7 @@ function failedResult(message: string, stack: string, time: number): HostResult 
     notes: [],
     changes: [],
     stores: [],
+    statuses: [],
     nextLocal: Number.POSITIVE_INFINITY,
     handled: 0,
     exitedAt: undefined,

@@ -18,7 +18,7 @@ import { act, ask, type Cluster, createLedCluster, pass, put as putRequest } fro
 
 function monitorOf(rows: readonly Row[]): Monitor {
   const monitor = createMonitor(createInlineRun(freshScenario(3, 1)));
-  checkReleased(monitor, { rows, actions: [], entries: [], changes: [], stores: [], notifications: [], thrown: [] });
+  checkReleased(monitor, { rows, actions: [], entries: [], changes: [], stores: [], statuses: [], notifications: [], thrown: [] });
   return monitor;
 }
 

@@ -307,7 +307,7 @@ test('the model of a long log is bounded', () => {
     rows.push(makeRow(index, ROW_KIND.append, { a: 1, term: 1, index: index - 99, p: 100 }));
     rows.push(makeRow(index, ROW_KIND.commit, { a: 1, index }), makeRow(index, ROW_KIND.apply, { a: 1, index, p: 1 }));
   }
-  checkReleased(monitor, { rows, actions: [], entries: [], changes: [], stores: [], notifications: [], thrown: [] });
+  checkReleased(monitor, { rows, actions: [], entries: [], changes: [], stores: [], statuses: [], notifications: [], thrown: [] });
   const { members, committed, applied } = monitor.cluster;
   for (const list of [members[0]?.log, committed, applied]) expect(list?.start).toBeGreaterThan(2.5 * RETAINED_ENTRIES);
   expect(monitor.findings.violations).toEqual([]);

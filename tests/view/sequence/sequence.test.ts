@@ -59,7 +59,7 @@ describe('the sequence model', { tags: 'long' }, () => {
     const { actions, batches, live } = run.recording();
     const growing = { ...createRecording(5), actions };
     for (const rows of batches) {
-      record(growing, { rows, actions: [], entries: [], changes: [], stores: [] }, live);
+      record(growing, { rows, actions: [], entries: [], changes: [], stores: [], statuses: [] }, live);
       sequenceOf(growing);
     }
     expect(JSON.stringify(sequenceEvents(sequenceOf(growing), WHOLE, ALL))).toBe(JSON.stringify(sequenceEvents(index, WHOLE, ALL)));
