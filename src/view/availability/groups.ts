@@ -1,10 +1,10 @@
 /** The groups of members that can affect each other, and whether their configuration may change. */
 import { entryText } from '../frame/entryTexts.ts';
-import type { CallFrame, ConfigFrame, MemberFrame } from '../frame/frame.ts';
+import type { CallFrame, ConfigFrame, Flight, MemberFrame } from '../frame/frame.ts';
 import { logEnd, logTerm } from '../frame/lookup.ts';
 import { hasQuorum } from '../frame/quorum.ts';
 import { canRun, configOf } from './members.ts';
-import { connects } from './messages.ts';
+import { carries, connects } from './messages.ts';
 import type { Model } from './model.ts';
 
 export type Group = readonly MemberFrame[];
@@ -24,9 +24,13 @@ export function groupsOf(model: Model): readonly Group[] {
   return groups;
 }
 
+function includes(group: Group, ordinal: number): boolean {
+  return group.some((member) => member.ordinal === ordinal);
+}
+
 /** Empty if the member cannot run. */
 export function groupOf(model: Model, { ordinal }: MemberFrame): Group {
-  return groupsOf(model).find((group) => group.some((member) => member.ordinal === ordinal)) ?? [];
+  return groupsOf(model).find((group) => includes(group, ordinal)) ?? [];
 }
 
 export function isQuorum(config: ConfigFrame, members: Group): boolean {
@@ -52,7 +56,7 @@ export function hasPendingRequest({ frame }: Model, group: Group, change: CallFr
   const isPending = ({ changes, state, answer, member, phase }: CallFrame) => {
     if (changes !== change || phase.type === 'appended') return false;
     const holder = 'to' in phase ? phase.to : member;
-    if (holder !== 0 && !group.some(({ ordinal }) => ordinal === holder)) return false;
+    if (holder !== 0 && !includes(group, holder)) return false;
     // A request outlives its call in a message, or unread at a paused member.
     const isUnread = frame.faults.paused.includes(holder) || ('to' in phase && frame.flights.some(({ id }) => id === phase.flight));
     return isUnread || (state === 'open' && answer?.ok !== true);
@@ -62,24 +66,31 @@ export function hasPendingRequest({ frame }: Model, group: Group, change: CallFr
   );
 }
 
-/** Whether a configuration change has been requested of the group, or is in one of its logs, and none of its members has applied it. */
+/** Whether a configuration change has been requested of the group, or is in or on its way to one of its logs, and none of its members has applied it. */
 export function hasPendingChange(model: Model, group: Group): boolean {
   if (hasPendingRequest(model, group, 'members')) return true;
   const { frame } = model;
   const isLatest = group.some((member) => haveSameVoters(configOf(model, member), frame.config));
   const applied = Math.max(latestConfig(model, group).index, ...(isLatest ? frame.members : group).map((one) => one.appliedIndex));
-  return group.some(({ log, former }) => {
-    for (let index = applied + 1; index <= logEnd(log); index++)
-      if (entryText((former ?? frame).texts, logTerm(log, index), index)?.kind === 'conf') return true;
+  const hasChange = ({ log, former }: MemberFrame, last: number, term = 0) => {
+    for (let index = applied + 1; index <= last; index++)
+      if (entryText((former ?? frame).texts, index <= logEnd(log) ? logTerm(log, index) : term, index)?.kind === 'conf')
+        return true;
     return false;
-  });
+  };
+  const bringsChange = ({ kind, from, to, term, index, arrivesAt, lostAt }: Flight) => {
+    const sender = frame.members[from - 1];
+    if (kind !== 'append' || lostAt !== undefined || sender === undefined || !includes(group, to)) return false;
+    return (Number.isFinite(arrivesAt) || carries(model, 'MsgApp', from, to) !== 'no') && hasChange(sender, index, term);
+  };
+  return group.some((member) => hasChange(member, logEnd(member.log))) || frame.flights.some(bringsChange);
 }
 
 /** Whether the group's configuration may change without a further quorum: a pending change may be committed already. */
 export function mayLearnOfChange(model: Model, group: Group): boolean {
-  const isInGroup = (ordinal: number) => group.some((member) => member.ordinal === ordinal);
-  const arriving = model.frame.flights.filter(({ to, lostAt }) => lostAt === undefined && isInGroup(to));
-  if (arriving.some(({ from }) => !isInGroup(from)) && !haveSameVoters(model.frame.config, latestConfig(model, group))) return true;
+  const arriving = model.frame.flights.filter(({ to, lostAt }) => lostAt === undefined && includes(group, to));
+  if (arriving.some(({ from }) => !includes(group, from)) && !haveSameVoters(model.frame.config, latestConfig(model, group)))
+    return true;
   const isBusy = (member: MemberFrame) => member.commitIndex > member.appliedIndex || member.durableIndex < logEnd(member.log);
   return (group.some(isBusy) || arriving.some(({ kind }) => kind === 'ack')) && hasPendingChange(model, group);
 }

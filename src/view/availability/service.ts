@@ -32,7 +32,8 @@ export function canServe(model: Model, member: MemberFrame, request: RequestKind
   const leaders = futureLeaders(model, group);
   const isVoter = latestConfig(model, group).voters.includes(member.ordinal);
   if (isVoter && !mayBeRejected(model, request) && leaders.length > 0 && !mayStayUnready(model, member)) {
-    if (leaders.every((leader) => servesThrough(model, member, leader, request) === 'yes')) return 'yes';
+    const needed: readonly RequestKind[] = publicationOf(model, member) === undefined ? [request] : [request, 'write'];
+    if (leaders.every((leader) => needed.every((kind) => servesThrough(model, member, leader, kind) === 'yes'))) return 'yes';
   }
   const { unsafe } = model.frame;
   if (unsafe.includes('answer-before-commit') || (request === 'read' && unsafe.length > 0)) return 'uncertain';
@@ -75,9 +76,11 @@ function mayStayUnready(model: Model, member: MemberFrame): boolean {
   const retryTime = (5 * SECOND + 2 * electionTimeout) / conditionsOf(model, member).clockRate;
   // An election may take three timeouts, and lose one more proposal.
   if (retryTime + 3 * electionTimeout <= horizonOf(model)) return false;
-  const leaders = groupOf(model, member).filter((other) => isLeader(model, other));
+  const group = groupOf(model, member);
+  const leaders = group.filter((other) => isLeader(model, other));
   const keepsFirstLeader = leaders.length === 0 ? preVote : leaders.every((leader) => isStable(model, leader));
-  return publication === 'proposed' || !keepsFirstLeader;
+  // A member that receives the entry within a snapshot does not notice it.
+  return publication === 'proposed' || !keepsFirstLeader || group.some(({ firstIndex }) => firstIndex > 1);
 }
 
 function servesThrough(model: Model, member: MemberFrame, leader: MemberFrame, request: RequestKind): Answer {

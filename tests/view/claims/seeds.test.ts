@@ -19,6 +19,19 @@ it('no claim is false', () => {
   expect(results.flatMap(({ claims }) => Object.values(claims)).reduce((sum, count) => sum + count)).toBeGreaterThan(120);
 });
 
+it.each([
+  [136, 'a membership request is on its way to the leader'],
+  [298, 'a membership request waits for a leader'],
+  [779, 'a held message carries a configuration change'],
+  [191, 'a transfer is pending after its MsgTimeoutNow was dropped'],
+  [184, 'a replaced cluster has told a member that it is removed'],
+  [157, 'a removed leader drops the publication of a new member'],
+  [317, 'the publications of restored members are dropped'],
+  [700, 'a new member receives its publication within a snapshot'],
+])('no claim is false in seed %i, where %s', (seed) => {
+  expect(checkSeed(seed).falseClaims).toEqual([]);
+});
+
 it('2,000 seeds have every disturbance alone, and every pair of disturbances and settings', () => {
   const seen = new Set<string>();
   for (const seed of ordinalsUpTo(2_000)) {
