@@ -76,7 +76,7 @@ export interface ReleasedOutput {
   readonly entries: readonly EntryRecord[];
   /** Key changes, from the first member that applied each entry, by ascending index; see also `ChangeNote.applied`. */
   readonly changes: readonly ChangeNote[];
-  /** In time order for each member. */
+  /** Both in time order for each member. */
   readonly stores: readonly StoreNote[];
   readonly statuses: readonly StatusNote[];
   readonly notifications: readonly ClientNotification[];
@@ -198,16 +198,7 @@ export interface Kernel {
   /** Call numbers by the request id in their log entry. */
   readonly calls: Map<Id64, number>;
   pendingRows: PendingRow[];
-  released: {
-    rows: Row[];
-    actions: JournalEntry[];
-    entries: EntryRecord[];
-    changes: ChangeNote[];
-    stores: StoreNote[];
-    statuses: StatusNote[];
-    notifications: ClientNotification[];
-    thrown: MemberException[];
-  };
+  released: { [Part in keyof ReleasedOutput]: ReleasedOutput[Part][number][] };
   /** The cluster of the latest `restore`, which replaces the scenario's. */
   restoredCluster?: ClusterIdentity;
   /** Index of the last entry whose changes were released, by generation. */
