@@ -47,7 +47,7 @@ function ledByN1(scenario = {}): Cluster {
 
 function viewOf({ run: { kernel }, rows, entries }: Cluster) {
   const recording = createRecording(3);
-  record(recording, { rows: packRows(rows), actions: kernel.journal, entries, changes: [], stores: [] }, kernel.now);
+  record(recording, { rows: packRows(rows), actions: kernel.journal, entries, changes: [], stores: [], statuses: [] }, kernel.now);
   const events = sequenceEvents(sequenceOf(recording), { from: 0, to: kernel.now }, { hidden: [] });
   return { events, index: sequenceOf(recording), frame: project(createFrameBuilder(recording, ['n1', 'n2', 'n3']), kernel.now) };
 }
