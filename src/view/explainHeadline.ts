@@ -44,6 +44,7 @@ import { alarmAt } from './frame/alarms.ts';
 import type { Frame, MemberFrame } from './frame/frame.ts';
 import { timingOf } from './frame/machineSelectors.ts';
 import { isCampaigning } from './selectors/election.ts';
+import { oldClusterLeader } from './selectors/safetyBreach.ts';
 
 export type {
   ClientOperation,
@@ -62,7 +63,7 @@ const STEP_DOWN_WARNING = 0.7;
 
 /** The headline for a frame. Silence durations are rounded down (`quorumSilence`). */
 export function explain(frame: Frame): Explanation {
-  const old = frame.members.find(({ former, role }) => former !== undefined && role === 'leader');
+  const old = oldClusterLeader(frame);
   const forced = frame.members[(frame.newCluster?.member ?? 0) - 1];
   if (old !== undefined && forced !== undefined)
     return {

@@ -168,6 +168,13 @@ it('counts the old cluster beside a forced one by its own configuration, and see
   expect(page()).not.toContain('overwrite');
 });
 
+it('does not say "No quorum" while the old cluster has a leader and the forced one is down', () => {
+  const { fault, page } = splitBrain();
+  fault('stop 1');
+  expect(page()).toContain('The old cluster still has a leader.');
+  expect(page()).not.toContain('No quorum');
+});
+
 it('does not take an entry of a forced cluster for a write to the old one', () => {
   const { fault, put, frame, page } = splitBrain();
   put(2);

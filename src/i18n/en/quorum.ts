@@ -211,6 +211,9 @@ export const quorum = {
   /** `critical` lists the members without which there is no quorum. */
   noFaultToleranceWhy: (critical: readonly string[]) => `The quorum is lost if ${list(critical, 'or')} fails.`,
 
+  splitBrain: 'Two clusters',
+  splitBrainBold: 'The old cluster still has a leader.',
+  splitBrainWhy: 'Each cluster counts its quorum among its own voters.',
   breach: 'Safety is lost',
   breachBold: 'A commit is no longer final.',
   breachWhy: 'Raft prevents this state, and has no way to repair it.',

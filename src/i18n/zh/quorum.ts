@@ -190,6 +190,9 @@ export const quorum: typeof english = {
   faultToleranceWhy: (leader, members) => (members === 1 ? `${leader} 自己就是多数派。` : '剩下的节点仍能构成多数派。'),
   noFaultToleranceWhy: (critical) => `${list(critical)} ${critical.length > 1 ? '中任何一个' : '一旦'}故障，就凑不齐多数派。`,
 
+  splitBrain: '两个集群',
+  splitBrainBold: '旧集群仍有 Leader。',
+  splitBrainWhy: '两个集群各自按自己的投票节点计算多数派。',
   breach: '安全性已被破坏',
   breachBold: '已提交的日志不再可靠。',
   breachWhy: 'Raft 只能预防这种状态，无法修复它。',

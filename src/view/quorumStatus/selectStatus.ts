@@ -5,7 +5,7 @@
 
 import { leaderWithQuorum } from '../availability/index.ts';
 import type { Frame } from '../frame/frame.ts';
-import { safetyBreachOf } from '../selectors/safetyBreach.ts';
+import { oldClusterLeader, safetyBreachOf } from '../selectors/safetyBreach.ts';
 import { blockedCallStatus, leaderlessStatus, noQuorumStatus, oneWayLeaderStatus, overwrittenCallStatus } from './blocked.ts';
 import { healthyStatus, propagationStatus } from './commitPropagation.ts';
 import { electionStatus, splitVoteStatus } from './election.ts';
@@ -18,6 +18,7 @@ import type { QuorumStatusData } from './types.ts';
 
 /** The most important status. Decisions in progress come first; a lasting fault is shown again once they are over. */
 export function quorumStatusOf(frame: Frame): QuorumStatusData {
+  if (oldClusterLeader(frame) !== undefined) return { type: 'splitBrain' };
   const leader = leaderWithQuorum(frame);
   return (
     splitVoteStatus(frame) ??

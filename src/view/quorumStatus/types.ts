@@ -261,6 +261,8 @@ export type QuorumStatusData =
     }
   /** Safety is lost in an unsafe run, so a quorum's decision can be overturned. */
   | { readonly type: 'breach' }
+  /** A cluster that `--force-new-cluster` was to replace has a leader too, so no single quorum describes the members. */
+  | { readonly type: 'splitBrain' }
   | { readonly type: 'starting' };
 
 export interface StuckCall {

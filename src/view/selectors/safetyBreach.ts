@@ -1,4 +1,4 @@
-/** Detects the states of an unsafe run that Raft rules out. The headline and the quorum status would misread them. */
+/** Detects the states of an unsafe run or a forced cluster that Raft rules out. The headline and the quorum status would misread them. */
 
 import { isActive, reaches, reachesQuorum } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
@@ -43,4 +43,9 @@ function areLinked(frame: Frame, one: MemberFrame, via: MemberFrame, other: Memb
 
 function namesOf(members: readonly MemberFrame[]): string[] {
   return members.map(({ name }) => name);
+}
+
+/** The leader of a cluster that a forced new one was to replace. */
+export function oldClusterLeader({ members }: Frame): MemberFrame | undefined {
+  return members.find(({ former, role }) => former !== undefined && role === 'leader');
 }

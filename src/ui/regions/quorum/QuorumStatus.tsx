@@ -82,15 +82,11 @@ export function FactCard({ fact, messages }: FactProps<QuorumStatusData['type']>
     case 'idle':
       return <IdleCard fact={fact} messages={messages} />;
     case 'breach':
-      return (
-        <QuorumCard title={messages.breach}>
-          <CardText bold={messages.breachBold}>{messages.breachWhy}</CardText>
-        </QuorumCard>
-      );
+    case 'splitBrain':
     case 'starting':
       return (
-        <QuorumCard title={messages.starting}>
-          <CardText bold={messages.startingBold}>{messages.startingWhy}</CardText>
+        <QuorumCard title={messages[fact.type]}>
+          <CardText bold={messages[`${fact.type}Bold`]}>{messages[`${fact.type}Why`]}</CardText>
         </QuorumCard>
       );
   }
