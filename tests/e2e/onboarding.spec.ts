@@ -63,7 +63,7 @@ test('hint chips appear with their tool, do not look like faults, and disappear'
   // A real wall has another colour.
   expect(await line.evaluate((element) => getComputedStyle(element).stroke)).not.toBe(
     await line.evaluate((element) => {
-      element.removeAttribute('data-is');
+      element.removeAttribute('data-state');
       return getComputedStyle(element).stroke;
     }),
   );

@@ -6,6 +6,7 @@ export {
   canBeElected,
   canCommit,
   catchesUp,
+  isOnItsWay,
   isStable,
   mayCommitInTerm,
   replicates,

@@ -159,7 +159,7 @@ export function electableMembers(model: Model, group: Group): Group {
   return mayLogsChange && connected.length < voters.length ? [] : connected;
 }
 
-function isOnItsWay({ frame }: Model, kind: FlightKind, from: MemberFrame, to: MemberFrame): boolean {
+export function isOnItsWay({ frame }: Model, kind: FlightKind, from: MemberFrame, to: MemberFrame): boolean {
   return frame.flights.some(
     (flight) =>
       flight.kind === kind &&

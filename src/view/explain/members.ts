@@ -26,7 +26,7 @@ import {
   transferOf,
   votersOf,
 } from '../frame/membership.ts';
-import { laggingMembers, needsSnapshot } from '../selectors/catchUp.ts';
+import { isSnapshotArriving, laggingMembers, needsSnapshot } from '../selectors/catchUp.ts';
 import { fateOf } from '../selectors/entryFate.ts';
 import type { Finding, Rationale } from './explanation.ts';
 import { explainActiveFaults, explainObstacle } from './faults.ts';
@@ -98,6 +98,10 @@ export function explainLag(frame: Frame, leader: MemberFrame): Finding | undefin
   if (lagging === undefined) return undefined;
   const isCompacted = needsSnapshot(frame, leader, lagging);
   const claims = claimCatchUp(modelOf(frame), leader, lagging);
+  const names = { leader: leader.name, member: lagging.name };
+  const why: Rationale = isCompacted
+    ? { type: 'snapshot', ...names, compacted: leader.firstIndex - 1, index: snapshotInFlight(frame, leader, lagging) }
+    : { type: 'lags', ...names, has: matchingIndex(frame, lagging, leader), last: logEnd(leader.log) };
   if (claims.length === 0) {
     const obstacle = explainObstacle(
       frame,
@@ -105,13 +109,11 @@ export function explainLag(frame: Frame, leader: MemberFrame): Finding | undefin
     );
     return {
       activity: { type: 'fallsBehind', member: lagging.name },
-      why: obstacle ?? explainActiveFaults(frame) ?? explainTolerance(frame, leader),
+      why: isSnapshotArriving(frame, leader, lagging)
+        ? why
+        : (obstacle ?? explainActiveFaults(frame) ?? explainTolerance(frame, leader)),
     };
   }
-  const names = { leader: leader.name, member: lagging.name };
-  const why: Rationale = isCompacted
-    ? { type: 'snapshot', ...names, compacted: leader.firstIndex - 1, index: snapshotInFlight(frame, leader, lagging) }
-    : { type: 'lags', ...names, has: matchingIndex(frame, lagging, leader), last: logEnd(leader.log) };
   return { activity: { type: 'catchesUp', member: lagging.name, isLearner: lagging.isLearner, claims }, why };
 }
 

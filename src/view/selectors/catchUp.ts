@@ -1,5 +1,5 @@
 /** Selectors for members that lag behind the leader. */
-import { catchesUp, leaderWithQuorum, modelOf, reaches } from '../availability/index.ts';
+import { catchesUp, isOnItsWay, leaderWithQuorum, modelOf, reaches } from '../availability/index.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { matchingIndex } from '../frame/lookup.ts';
 import { snapshotInFlight } from '../frame/membership.ts';
@@ -8,13 +8,19 @@ import { isRoutineTraffic } from '../frame/workload.ts';
 /** A member counts as catching up from this many entries behind; fewer are normally in flight. */
 const CATCH_UP_LAG = 4;
 
-/** How a lagging member catches up. Undefined if it is up to date, or if it is not certain that it does. */
+/** How a lagging member catches up. Undefined if it is up to date, or if it is not certain that it does and no snapshot is on its way. */
 export function catchUp(frame: Frame, member: MemberFrame): 'snapshot' | 'log' | undefined {
   const leader = leaderWithQuorum(frame);
   if (leader === undefined || leader === member || !reaches(frame, leader, member)) return undefined;
+  if (isSnapshotArriving(frame, leader, member)) return 'snapshot';
   const isFar = leader.commitIndex - matchingIndex(frame, member, leader) >= CATCH_UP_LAG;
   const way = needsSnapshot(frame, leader, member) ? 'snapshot' : isFar ? 'log' : undefined;
   return way !== undefined && catchesUp(modelOf(frame), leader, member) === 'yes' ? way : undefined;
+}
+
+/** Whether a snapshot is in flight, and is neither lost nor held. */
+export function isSnapshotArriving(frame: Frame, leader: MemberFrame, member: MemberFrame): boolean {
+  return isOnItsWay(modelOf(frame), 'snapshot', leader, member);
 }
 
 /** Whether the leader has compacted the entries that the member lacks, or a snapshot is in flight. */
