@@ -50,6 +50,7 @@ export { activeFaultsOf, describeAction, describeFault, undoFault } from './fold
 export { STOP_WORKLOAD } from './fold/faults/workload.ts';
 export type { ReadResult } from './fold/readResults.ts';
 export {
+  countRowsWithoutPhases,
   createRecording,
   type Increment,
   type Recording,

@@ -80,7 +80,7 @@ test('a command, its log entry, its revision and its watch event are highlighted
   const expectHighlighted = async (client: 1 | 2) => {
     await expect(cell).toHaveAttribute('data-related', 'true');
     await expect(page.locator(`[data-stage-member] g[data-index="${index}"][data-related]`)).toHaveCount(5);
-    await expect(bar(page, 'fruit', apple)).toHaveAttribute('data-related', /selected|lit/);
+    await expect(bar(page, 'fruit', apple)).toHaveAttribute('data-related', /selected|related/);
     await expect(bar(page, 'fruit', pear)).not.toHaveAttribute('data-related', /./);
     await expect(watching).toHaveAttribute('data-related', 'true');
     if (client === 1) await expect(lines.and(page.locator('[data-related]'))).toHaveText(['PUT', 'fruit', 'apple']);

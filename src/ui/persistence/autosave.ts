@@ -122,7 +122,7 @@ function createCheckpoints(): Checkpoints {
   async function make(run: Run, calls: readonly number[]): Promise<void> {
     const startMs = performance.now();
     cooldownUntil = Number.POSITIVE_INFINITY;
-    rows = run.rows();
+    rows = run.recording().count;
     // A missing checkpoint loses nothing; it only makes a reload slower.
     const checkpoint = await run.checkpointAt(run.live(), calls).catch(() => undefined);
     if (owner === run) made = checkpoint;
@@ -137,7 +137,7 @@ function createCheckpoints(): Checkpoints {
         rows = 0;
         owner = run;
       }
-      const isDue = run.rows() - rows > MAX_REPLAYED_ROWS && performance.now() > cooldownUntil;
+      const isDue = run.recording().count - rows > MAX_REPLAYED_ROWS && performance.now() > cooldownUntil;
       if (isDue)
         void make(
           run,

@@ -115,6 +115,11 @@ export function recordedTime(recording: Recording, position: number): number {
   return (recording.batches[batch] as RowBatch).time[position - (recording.starts[batch] as number)] as number; // as above
 }
 
+/** Number of rows, without those that only record a call's phase. Reads the whole trace. */
+export function countRowsWithoutPhases({ batches, count }: Recording): number {
+  return batches.reduce((left, { kind }) => left - kind.filter((each) => each === ROW_KIND.phase).length, count);
+}
+
 /** Number of rows at or before `time`; at least `first`. */
 export function rowsUpTo(recording: Recording, time: number): number {
   const { first, count } = recording;

@@ -2,10 +2,11 @@
  * Implements `Run` on the main thread. It connects the bus and historian clients, the clock, the trace buffer
  * (`src/workers/mainThread/traceBuffer.ts`) and the action sender (`src/workers/mainThread/actionSender.ts`).
  */
+
 import { memberAt } from '../../console/index.ts';
 import type { Action, InitialStore, JournalEntry, StopAt } from '../../sim/index.ts';
 import { addressOf, createCallers, MAX_MEMBERS, MAX_RUN_TIME } from '../../sim/index.ts';
-import { stepLimitOf } from '../../view/index.ts';
+import { countRowsWithoutPhases, stepLimitOf } from '../../view/index.ts';
 import { type Batch, FROM_PREBUILT, type WorkerFailure, type WorkerRole } from '../shared/protocol.ts';
 import { plannedEntries, type RunSetup } from '../shared/runSetup.ts';
 import { failureOf } from '../shared/workerFailure.ts';
@@ -234,7 +235,7 @@ export function openPageRun(
     subscribe: trace.publisher.subscribe,
     playhead: trace.playhead,
     live: () => recording.live,
-    rows: () => recording.count,
+    rows: () => countRowsWithoutPhases(recording),
     recording: () => recording,
     frame: () => frameBuilder.frame,
     publishedFrame: trace.publisher.publishedFrame,

@@ -8,7 +8,7 @@ export interface RunCheckpoints {
   readonly openAt: number;
   /** Whether this is a saved run, reopened at its saved position. */
   readonly isReopened: boolean;
-  /** Number of trace rows so far, a measure of how much a reload has to replay. */
+  /** For scripts: the number of trace rows so far, of the kinds that release 0.2.0 had. */
   rows(): number;
   /**
    * The whole run just before `time`. Another run can resume from it (`RunSetup.from`).
