@@ -25,6 +25,7 @@ it.each([
   [779, 'a held message carries a configuration change'],
   [191, 'a transfer is pending after its MsgTimeoutNow was dropped'],
   [184, 'a replaced cluster has told a member that it is removed'],
+  [884, 'a paused member has received SIGTERM'],
   [157, 'a removed leader drops the publication of a new member'],
   [317, 'the publications of restored members are dropped'],
   [700, 'a new member receives its publication within a snapshot'],

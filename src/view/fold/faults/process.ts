@@ -44,7 +44,10 @@ export const PROCESS_VIEWS: FaultViews<'crash' | 'restart' | 'pause' | 'resume' 
   },
   resume: {
     describe: ({ member }) => ({ is: 'resume', members: [member] }),
-    effect: (conditions, { member }) => changeMember(conditions, member, { process: 'running' }, 'paused'),
+    effect(conditions, { member }) {
+      const process = conditions.frame.members[member - 1]?.ending === 'shuttingDown' ? 'exiting' : 'running';
+      changeMember(conditions, member, { process }, 'paused');
+    },
     isHarmful: () => false,
     fold: (fold, { member }) => setPaused(fold, member, false),
     undo: ({ member }) => [{ type: 'pause', member }],
