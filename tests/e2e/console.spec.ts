@@ -12,6 +12,9 @@ test('output', async ({ page, context }) => {
     await openPage(page);
     await advanceUntilAnswered(page);
     await expect(prompt(page)).toBeVisible();
+    // The historian loads the invariant monitor in the background, and the run fails if it cannot.
+    await inPage(page, (run) => run.verifyReplay());
+    await expect.poll(() => inPage(page, (run) => run.state().replayCheck)).toBe('same');
     await context.setOffline(true);
     await typeLine(page, 'version');
     const texts = async () => (await consoleLines(page)).map(({ text }) => text);
