@@ -3,7 +3,7 @@ import type { Document } from './model.ts';
 
 export interface LinkText {
   readonly type: Document['type'];
-  /** What follows the `=`, split at line breaks and spaces. The link may end anywhere in it, because other words may follow. */
+  /** The text after the `=`, split at line breaks and spaces. The link may end anywhere in it, because other words may follow. */
   readonly pieces: readonly string[];
 }
 

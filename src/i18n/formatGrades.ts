@@ -60,7 +60,7 @@ export function formatDocumentError(messages: Messages, cause: RejectionCause): 
 
 const NAMES_SHOWN = 3;
 
-/** What the teacher should check about a graded submission. */
+/** The warnings on a graded submission: a shared name, or identical work. */
 export function formatFlags(messages: Messages, { hasSharedName, identicalTo }: Graded): readonly string[] {
   const texts = gradingMessages(messages);
   const names = identicalTo.slice(0, NAMES_SHOWN);

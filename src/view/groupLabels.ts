@@ -1,4 +1,4 @@
-/** What the label of a partition's group says about it. */
+/** The data of the labels on a partition's groups. */
 import { type Claiming, claimCommit, claimNoCommit, leaderWithQuorum, modelOf } from './availability/index.ts';
 import type { Frame, Island } from './frame/frame.ts';
 

@@ -28,7 +28,7 @@ export function latestViolation(violations: readonly Violation[], time: number):
   return latest.find(({ invariant }) => invariant === 'durability') ?? latest[0] ?? past.at(-1);
 }
 
-/** What qualifies "the invariants hold" up to `time`. Damage goes first. */
+/** The exception to "the invariants hold" up to `time`. Damage goes first. */
 export function exceptionAt(exceptions: FirstExceptions | undefined, time: number): 'excused' | 'undecided' | undefined {
   if (exceptions === undefined) return undefined;
   if (exceptions.excusedAt <= time) return 'excused';

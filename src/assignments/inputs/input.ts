@@ -1,4 +1,4 @@
-/** What the page and the command line hand to the reader, and the reader's limits (docs/assignments.md). */
+/** The input types of the submission reader, and its limits (docs/assignments.md). */
 import { fail, octetsOf, utf8Encode } from '../../base/index.ts';
 import type { DocumentError, Received } from '../model.ts';
 

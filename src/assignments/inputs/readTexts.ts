@@ -4,7 +4,7 @@ import type { LinkReader } from '../linkReader.ts';
 import type { Received } from '../model.ts';
 import { named, overLimit } from './input.ts';
 
-/** What is left of the limits of one file, with all that is in it. */
+/** The remaining limits of one file, shared with the files nested in it. */
 export interface Budget {
   unpacked: number;
   parts: number;

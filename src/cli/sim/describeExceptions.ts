@@ -3,7 +3,7 @@ import { ENGLISH, invariantMessages } from '../../i18n/index.ts';
 import type { ExcusedDamage, Invariant, InvariantReport } from '../../sim/index.ts';
 import { factLines } from './describeViolation.ts';
 
-/** What qualifies "the invariants hold". Both are fields of the JSON output. */
+/** The exceptions to "the invariants hold". Both are fields of the JSON output. */
 export interface Exceptions {
   readonly excused: readonly ExcusedDamage[];
   /** Has only the invariants with undecided checks. */

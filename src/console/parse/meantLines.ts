@@ -3,7 +3,7 @@ import type { Hint } from '../program/hints.ts';
 import { COMMAND_NAMES } from './commandTable.ts';
 import { quoteFlag } from './legacyCommands.ts';
 
-/** What other key-value stores and shells call etcdctl's commands. */
+/** The names of etcdctl's commands in other key-value stores and shells. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ['delete', 'del'],
   ['remove', 'del'],

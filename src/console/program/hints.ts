@@ -156,7 +156,7 @@ export type Hint =
       readonly room?: 'compaction' | 'defrag' | 'disarm' | undefined;
     } & Failure);
 
-/** What `diagnoseHint` adds to the hint of a failed request. */
+/** The fields that `diagnoseHint` adds to the hint of a failed request. */
 export interface Failure {
   /** Why the client could ask no member. `members` lists the valid addresses. */
   readonly unreached?:

@@ -1,4 +1,4 @@
-/** What a wrapper around one of just-bash's utilities is given. */
+/** The arguments of a wrapper around one of just-bash's utilities. */
 import type { ExecResult } from 'just-bash/browser';
 
 /** Runs just-bash's own utility. */

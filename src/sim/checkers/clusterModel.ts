@@ -87,10 +87,10 @@ export interface MemberModel {
   divergence: Excuse | undefined;
 }
 
-/** What a wipe has erased, and the effect that this has had. See `wipes.ts`. */
+/** The state that a wipe has erased, and its consequences. See `wipes.ts`. */
 export interface Wipe {
   readonly excuse: Excuse;
-  /** What the member forgot: its highest term, the candidate that it voted for in it (0 = none), its log and its commit index. */
+  /** The member's erased state: its highest term, the candidate that it voted for in it (0 = none), its log and its commit index. */
   readonly term: number;
   readonly vote: number;
   readonly log: Chunks<LogSlot>;
@@ -121,7 +121,7 @@ export interface ClusterModel {
   generation: number;
   /** The first index that is new in this generation. */
   generationStart: number;
-  /** What began this generation; undefined for the first. */
+  /** The cause of this generation; undefined for the first. */
   origin: Excuse | undefined;
   /** A wiped member has bootstrapped another cluster with the same ids, whose messages may reach this generation's members. */
   isMixed: boolean;

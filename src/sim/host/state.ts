@@ -126,7 +126,7 @@ export interface StoreNote extends PutHeadroom {
   readonly alarm: 'nospace' | 'corrupt' | undefined;
 }
 
-/** What a member has begun and not finished, reported at boot and on every change. Like a store note, it has no row. */
+/** A member's unfinished operations, reported at boot and on every change. Like a store note, it has no row. */
 export interface StatusNote {
   readonly time: SimTime;
   /** Ordinal. */

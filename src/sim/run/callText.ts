@@ -24,7 +24,7 @@ export function callLabel({ request, text = '' }: { readonly request: ApiRequest
   return text === '' || text === command ? [command, ...callFlags(request)].join(' ') : text;
 }
 
-/** What follows the key and value in the command: the range end, and the flags that change what is read, written or watched. */
+/** The arguments after the key and value: the range end, and the flags that change what is read, written or watched. */
 export function callFlags(request: ApiRequest): string[] {
   switch (request.type) {
     case 'put':

@@ -74,7 +74,7 @@ export const SendRow = {
   isLost: (row: Row): boolean => row.r < 0,
 };
 
-/** What an action did to a message from `a` to `b`. */
+/** An action's effect on a message from `a` to `b`. */
 export const MessageFaultRow = {
   effect: (row: Row): MessageFaultEffect => messageFaultEffect(row.p),
   /** The action's position in the journal. */

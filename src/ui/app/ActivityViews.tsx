@@ -1,4 +1,4 @@
-/** What each activity adds to the page: a banner at the top, and a header and a step in the headline. */
+/** Renders each activity's parts of the page: a banner at the top, and a header and a step in the headline. */
 import { ChunkError } from '../components/ChunkError.tsx';
 import { useActivity, usePageState, useRunState, useRuns } from '../core/hooks.ts';
 import { lazyComponent } from '../core/lazy/lazyComponent.tsx';

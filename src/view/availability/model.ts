@@ -5,7 +5,7 @@ import { applyEffect } from '../fold/faults/table.ts';
 import type { Frame, MemberFrame } from '../frame/frame.ts';
 import { isCut } from '../frame/links.ts';
 
-/** What the questions of this folder are asked of. */
+/** The availability model: the conditions of members and links under the active faults. */
 export type Model = Readonly<Conditions>;
 
 /** `yes` and `no` are certain for the next `HORIZON` election timeouts, as long as no fault is added or repaired. */

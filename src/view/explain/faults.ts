@@ -22,7 +22,7 @@ export function explainObstacle(frame: Frame, isPossible: (model: Model) => bool
   return syncing.length === faults.length ? waitsForSync(frame, syncing) : { type: 'faults', faults, isBlocking: true };
 }
 
-/** What keeps a leader from committing; undefined if it only waits for messages. */
+/** The fault that keeps a leader from committing; undefined if it only waits for messages. */
 export function explainCommitDelay(frame: Frame, leader: MemberFrame): Rationale | undefined {
   const syncing = frame.members.filter((member) => isInFaultySync(frame, member));
   const others = frame.members

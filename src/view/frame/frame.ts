@@ -230,7 +230,7 @@ export interface CallFrame {
   readonly value: string;
   /** See `callFlags`. */
   readonly flags?: readonly string[];
-  /** What it asks the cluster to change, if that is more than the store. */
+  /** Set if it requests a membership change or a leadership transfer. */
   readonly changes?: 'members' | 'leader';
   /** When the client started the call; `sentAt` is that of the latest attempt. */
   readonly begunAt: number;

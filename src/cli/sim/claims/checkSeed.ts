@@ -26,7 +26,7 @@ export interface FalseClaim {
   /** The part of the page that makes it. */
   readonly source: string;
   readonly activeFaults: readonly string[];
-  /** What the experiment did first: the claim's repairs, or the crashes that it claims to cover. */
+  /** The faults that the experiment began with: the claim's repairs, or the crashes that it claims to cover. */
   readonly tried: readonly Fault[];
   readonly journal: readonly JournalEntry[];
 }

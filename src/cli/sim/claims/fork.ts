@@ -31,7 +31,7 @@ export interface Trial {
     readonly timeout: SimTime;
     readonly rounds?: number;
   };
-  /** What to wait for: an attempt that returns OK, or a state of a member, which is tested after each of its inputs. */
+  /** The event to wait for: an attempt that returns OK, or a state of a member, which is tested after each of its inputs. */
   readonly event: 'ok' | ((member: Member, ordinal: number) => boolean);
 }
 

@@ -5,7 +5,7 @@ import type { PeerCondition } from '../process/inputsAndOutputs.ts';
 export interface Links {
   /** Connected peers. */
   readonly peers: Map<MemberId, Connection>;
-  /** What the server log and the metrics report. No response to a request depends on it. */
+  /** Each peer's state in the server log and the metrics. No response to a request depends on it. */
   readonly states: Map<MemberId, PeerState>;
   /** The peers that the leader has yet to ask for their version, and when the last request began or the last round ended. */
   versionCheck: { readonly peers: readonly MemberId[]; readonly since: number };

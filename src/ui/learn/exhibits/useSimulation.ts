@@ -9,7 +9,7 @@ import { useMessages } from '../../core/appContext.tsx';
 interface Simulation<Task extends ExhibitTask> {
   /** The latest result with its task, which may be an earlier one. Undefined: there is none yet, or the worker has failed. */
   readonly done: { readonly task: Task; readonly result: ExhibitResults[Task['type']] } | undefined;
-  /** What is shown while there is no result. */
+  /** The placeholder shown while there is no result. */
   readonly status: ReactNode;
 }
 
