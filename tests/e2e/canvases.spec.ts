@@ -56,7 +56,7 @@ for (const theme of ['light', 'dark'] as const) {
     const { leader, term } = await leaderOf(page);
     const colour = await page.evaluate(
       (token) => getComputedStyle(document.documentElement).getPropertyValue(token),
-      `--t${termHue(term)}`,
+      `--term-${termHue(term)}`,
     );
     expect(colour).toMatch(/^#[0-9a-f]{6}$/);
     const sampled = (box: Box, count: 'pixels' | 'rows' | 'columns') =>

@@ -8,7 +8,7 @@ import {
   type StepError,
   type StepObserver,
 } from '../../engine/raft/index.ts';
-import { noteOf, ordinalOf, tickLengthOf } from '../host/index.ts';
+import { ordinalOf, requestIdOf, tickLengthOf } from '../host/index.ts';
 import { ROLE_CODE } from '../run/trace.ts';
 import type { EventRef } from './eventRef.ts';
 import type { RoleReason, RoleState } from './events.ts';
@@ -98,15 +98,15 @@ function beginStep(trace: MemberTrace, message: Message): EventRef | undefined {
 function traceProposal(trace: MemberTrace, message: Message): EventRef {
   const { host, handling, proposing, ordinal: member } = trace;
   trace.proposing = undefined;
-  const requestId = proposing?.requestId ?? requestIdOf(message.entries[0]) ?? ZERO_ID;
+  const requestId = proposing?.requestId ?? optionalRequestIdOf(message.entries[0]) ?? ZERO_ID;
   const hasWaited = handling.waitingProposals.some((waiting) => waiting.requestId === requestId);
   const route = { lead: ordinalOf(host, host.member.raft.lead), isDropped: false, waitedFor: hasWaited ? lastRoleOf(trace) : null };
   const body = { kind: 'proposal', member, call: proposing?.call ?? 0, requestId, ...route } as const;
   return emit(trace, proposing?.cause ?? currentCause(trace), body, requestId);
 }
 
-function requestIdOf(entry: Entry | undefined): Id64 | undefined {
-  return entry?.data ? (noteOf(entry).requestId as Id64) || undefined : undefined; // a note's id is an Id64 or ''
+function optionalRequestIdOf(entry: Entry | undefined): Id64 | undefined {
+  return entry?.data ? (requestIdOf(entry) as Id64) || undefined : undefined; // a note's id is an Id64 or ''
 }
 
 function conflictingEntries(trace: MemberTrace, { type, entries, snapshot }: Message): readonly Entry[] {
@@ -135,7 +135,7 @@ function endStep(trace: MemberTrace, message: Message, step: Step, error: StepEr
   } else if (after.lastIndex > before.lastIndex) {
     for (const entry of entriesOf(trace, before.lastIndex + 1, after.lastIndex)) {
       const { term, index } = entry;
-      const body = { term, index, last: index, entries: [entry], isLeader: true, requestId: requestIdOf(entry) };
+      const body = { term, index, last: index, entries: [entry], isLeader: true, requestId: optionalRequestIdOf(entry) };
       origin = emit(trace, decision ?? cause(), { kind: 'append', member: trace.ordinal, ...body }, index);
       mark(trace, `append ${term}.${index}`, origin);
     }

@@ -172,7 +172,7 @@ function Phone() {
   return (
     <div className={styles.phone} data-starting={starting}>
       <TopBar />
-      <main className={styles.holder}>
+      <main className={styles.container}>
         <div className={styles.tab} data-tab={tab} role="tabpanel" id="tab-panel" aria-labelledby={`tab-${tab}`}>
           {tab === 'stage' && <StageArea phone />}
           {tab === 'log' && (

@@ -27,7 +27,7 @@ export function Toasts({ isAtTop = false }: { readonly isAtTop?: boolean }) {
   }
 
   return (
-    <div className={styles.place} data-top={isAtTop || undefined} role="status" aria-live="polite">
+    <div className={styles.anchor} data-top={isAtTop || undefined} role="status" aria-live="polite">
       {toast !== undefined && (
         <m.div
           key={toast.id}

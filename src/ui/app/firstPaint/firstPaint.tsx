@@ -90,7 +90,7 @@ function draw(root: HTMLElement, { members, isDefaultRun }: InitialCluster): voi
   document.body.append(placeholder);
   const box = { width: Math.floor(container.clientWidth), height: Math.floor(container.clientHeight) };
   const ordinals = members.map(({ ordinal }) => ordinal);
-  const layout = fitRing(ordinals, box, tokens.px('--member') || 56); // positions do not depend on the font
+  const layout = fitRing(ordinals, box, tokens.px('--member-radius') || 56); // positions do not depend on the font
   container.append(element(<Cluster members={members} layout={layout} />));
 }
 
@@ -123,7 +123,7 @@ function PhoneSkeleton({ children }: SkeletonProps) {
   return (
     <div className={app.phone}>
       <div className={topbar.bar} />
-      <div className={app.holder}>
+      <div className={app.container}>
         <div className={app.tab}>{children}</div>
       </div>
       <div className={phone.transport} />

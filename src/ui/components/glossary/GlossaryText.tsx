@@ -21,7 +21,7 @@ export function GlossaryText({ children: text }: { readonly children: string }):
     term === undefined ? (
       text
     ) : (
-      <span key={term.title} className={styles.piece}>
+      <span key={term.title} className={styles.segment}>
         {before}
         <TermButton text={text} term={term} />
         {after}
@@ -54,7 +54,7 @@ function TermButton({ text, term }: { readonly text: string; readonly term: Glos
     <>
       <button
         type="button"
-        className={styles.word}
+        className={styles.term}
         aria-expanded={isOpen}
         aria-describedby={isOpen ? id : undefined}
         onClick={(event) => setAnchor(isOpen ? undefined : event.currentTarget)}

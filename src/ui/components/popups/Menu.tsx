@@ -53,7 +53,7 @@ export function Menu({
   }
 
   return (
-    <div className={styles.holder} data-menu={name}>
+    <div className={styles.container} data-menu={name}>
       <button
         type="button"
         className={buttonClass}

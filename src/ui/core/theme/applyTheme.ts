@@ -17,9 +17,9 @@ export function applyTheme(
   tokens.refresh();
 }
 
-/** Sets `--letter` to the measured width factor of the UI font. Measuring takes a moment. */
+/** Sets `--char-width-ratio` to the measured width factor of the UI font. Measuring takes a moment. */
 export function applyFontWidth(root: HTMLElement, tokens: Tokens): void {
-  root.style.setProperty('--letter', tokens.fontWidthFactor().toFixed(3));
+  root.style.setProperty('--char-width-ratio', tokens.fontWidthFactor().toFixed(3));
 }
 
 /** `lang` selects Chinese rather than Japanese glyph forms. */

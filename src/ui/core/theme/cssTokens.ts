@@ -2,9 +2,9 @@
 import { termHue } from './termHue.ts';
 
 export interface Tokens {
-  /** A token's value, e.g. `text('--ink')`. '' if it is not defined. */
+  /** A token's value, e.g. `text('--text')`. '' if it is not defined. */
   text(name: `--${string}`): string;
-  /** A token in px, e.g. `px('--member')`. */
+  /** A token in px, e.g. `px('--member-radius')`. */
   px(name: `--${string}`): number;
   /** Colour of a term's markers and lines. */
   termColour(term: number): string;
@@ -41,7 +41,7 @@ export function createTokens(root: HTMLElement): Tokens {
   return {
     text,
     px: (name) => Number.parseFloat(text(name)) || 0,
-    termColour: (term) => (termHue(term) === 0 ? text('--ink-2') : text(`--t${termHue(term)}`)),
+    termColour: (term) => (termHue(term) === 0 ? text('--text-2') : text(`--term-${termHue(term)}`)),
     mix: mixColours,
     fontWidthFactor() {
       letter ??= measureWidthFactor(text('--font-ui'));

@@ -34,7 +34,7 @@ export function GoCodeDialog() {
   return (
     <Dialog labelledBy="go-title" size="page" onClose={close}>
       <DialogHeader id="go-title" title={messages.title} close={messages.close} onClose={close} />
-      <p className={styles.lead}>
+      <p className={styles.intro}>
         {call === undefined ? messages.nothing : (program === undefined ? messages.noProgram : messages.lead)(callLabel(call))}
       </p>
       {program !== undefined && (

@@ -33,7 +33,7 @@ export function HelpDialog() {
         </h2>
         <CloseButton label={help.close} onClick={close} />
       </header>
-      <p className={styles.lead}>
+      <p className={styles.intro}>
         <GlossaryText>{help.etcd}</GlossaryText>{' '}
         <a className={styles.guide} href={guideUrl} target="_blank" rel="noreferrer">
           {guide}
@@ -74,7 +74,7 @@ export function HelpDialog() {
           </div>
         ))}
       </dl>
-      <details className={styles.words}>
+      <details className={styles.glossary}>
         <summary className={styles.heading}>{help.glossary}</summary>
         <GlossaryList />
       </details>
@@ -132,7 +132,7 @@ function HelpItem({ mark, children }: { readonly mark: ReactNode; readonly child
 
 function HelpIcon({ name, tone = 'fault' }: { readonly name: ActionBarIconName; readonly tone?: 'fault' | 'ink' }) {
   return (
-    <span className={styles.verb} data-tone={tone}>
+    <span className={styles.action} data-tone={tone}>
       <ActionBarIcon name={name} />
     </span>
   );
@@ -142,7 +142,7 @@ function TermColoursIcon() {
   return (
     <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24">
       {[1, 2, 3, 4].map((hue, i) => (
-        <rect key={hue} data-hue={hue} x={i * 9} y={5} width={7} height={14} rx={2} fill="var(--c)" />
+        <rect key={hue} data-hue={hue} x={i * 9} y={5} width={7} height={14} rx={2} fill="var(--term-color)" />
       ))}
     </svg>
   );
@@ -151,8 +151,8 @@ function TermColoursIcon() {
 function ClockIcon() {
   return (
     <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24">
-      <circle cx={18} cy={12} r={9.5} fill="none" stroke="var(--ink)" strokeWidth={1.7} />
-      <path d="M18 6.5V12L21.5 14" fill="none" stroke="var(--ink)" strokeWidth={1.7} strokeLinecap="round" strokeLinejoin="round" />
+      <circle cx={18} cy={12} r={9.5} fill="none" stroke="var(--text)" strokeWidth={1.7} />
+      <path d="M18 6.5V12L21.5 14" fill="none" stroke="var(--text)" strokeWidth={1.7} strokeLinecap="round" strokeLinejoin="round" />
     </svg>
   );
 }
@@ -160,9 +160,9 @@ function ClockIcon() {
 function PlayheadIcon() {
   return (
     <svg aria-hidden="true" viewBox="0 0 36 24" width="36" height="24" data-hue="1">
-      <path d="M0 10H22M0 17H22" stroke="var(--c)" strokeWidth={2.5} />
-      <path d="M22 4V23" stroke="var(--ink)" strokeWidth={2} />
-      <path d="M17.5 1H26.5V6L22 10.5L17.5 6Z" fill="var(--ink)" />
+      <path d="M0 10H22M0 17H22" stroke="var(--term-color)" strokeWidth={2.5} />
+      <path d="M22 4V23" stroke="var(--text)" strokeWidth={2} />
+      <path d="M17.5 1H26.5V6L22 10.5L17.5 6Z" fill="var(--text)" />
     </svg>
   );
 }

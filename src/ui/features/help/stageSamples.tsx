@@ -90,7 +90,7 @@ function ArcsSample({ leads }: { readonly leads: boolean }) {
       ...timer,
     } as const;
     pen.translate(-x, -y);
-    paintRings(pen, [ring], 1, LAYOUT, { hue: tokens.termColour, rule: tokens.text('--rule'), rule2: tokens.text('--rule-2') });
+    paintRings(pen, [ring], 1, LAYOUT, { hue: tokens.termColour, rule: tokens.text('--border'), rule2: tokens.text('--border-2') });
   };
   return (
     <>
@@ -168,10 +168,10 @@ const CLIENT_GLYPHS: readonly GlyphKind[] = ['request', 'answer', 'error', 'watc
 function glyphStyleOf(kind: GlyphKind, tokens: Tokens): GlyphStyle {
   const isClient = CLIENT_GLYPHS.includes(kind);
   return {
-    colour: isClient ? tokens.text('--ink') : tokens.termColour(TERM),
-    on: tokens.text(isClient ? '--paper' : '--on-term'),
+    colour: isClient ? tokens.text('--text') : tokens.termColour(TERM),
+    on: tokens.text(isClient ? '--page' : '--on-term'),
     ground: tokens.text('--stage'),
-    text: tokens.text('--ink'),
+    text: tokens.text('--text'),
     mono: tokens.text('--font-mono'),
   };
 }
@@ -216,7 +216,7 @@ function LinkSample({ cut = 'none', leads = false, walled = false, latencyMs, is
       >
         <LinkLine cut={cut} walled={walled} length={LINK_LENGTH} offered={false} />
         {latencyMs !== undefined && (
-          <text className={linkStyles.slowness} x={LINK_LENGTH / 2} y={-5} fontSize={12}>
+          <text className={linkStyles.delayLabel} x={LINK_LENGTH / 2} y={-5} fontSize={12}>
             {stage.latency(latencyMs)}
           </text>
         )}

@@ -16,7 +16,7 @@ export function AnnotationLabel({ brief }: { readonly brief: boolean }) {
   const text = texts.join('\n');
   return (
     // The cast is needed because the type lacks custom properties.
-    <p className={styles.remark} style={{ '--after': TRAILING_MARGIN } as React.CSSProperties}>
+    <p className={styles.timelineNote} style={{ '--after': TRAILING_MARGIN } as React.CSSProperties}>
       {brief ? abbreviate(text) : text}
     </p>
   );

@@ -85,7 +85,7 @@ export function OffscreenFrame({ run, part, range, theme, language, onCaptured }
     <>
       <iframe
         ref={frame}
-        className={styles.room}
+        className={styles.viewport}
         {...viewportSize(run.frame(), part, range)}
         srcDoc="<!doctype html><html><body></body></html>"
         title="picture"

@@ -30,9 +30,9 @@ export function OpenErrorDialog({ name, error }: OverlayProps['openError']) {
         <h2 id="refused-title" className={styles.title}>
           {name === '' ? text.refusedLink : text.refused(name)}
         </h2>
-        <p className={styles.lead}>{why}</p>
+        <p className={styles.intro}>{why}</p>
         {where !== '' && (
-          <p className={styles.where}>
+          <p className={styles.errorDetails}>
             <code>{where}</code>
           </p>
         )}

@@ -101,7 +101,7 @@ function RestoreForm({
       <h2 id="restore-title" className={notice.title}>
         {labels.title(given.name)}
       </h2>
-      <p className={notice.lead}>{isWithinRun ? labels.leadWithinRun(named.map((ordinal) => `n${ordinal}`)) : labels.lead}</p>
+      <p className={notice.intro}>{isWithinRun ? labels.leadWithinRun(named.map((ordinal) => `n${ordinal}`)) : labels.lead}</p>
       <dl className={styles.facts}>
         <Fact name={labels.revision}>
           {store.revision}
@@ -214,7 +214,7 @@ function InvalidFile({ given, refusal, onClose }: InvalidFileProps) {
       <h2 id="restore-title" className={notice.title}>
         {labels.refused(given.name)}
       </h2>
-      <p className={notice.lead}>{why}</p>
+      <p className={notice.intro}>{why}</p>
       {where !== '' && (
         <pre className={styles.command} data-wraps>
           {where}

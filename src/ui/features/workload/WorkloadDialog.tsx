@@ -59,7 +59,7 @@ export function WorkloadDialog() {
     <Dialog labelledBy="workload-title" size="text" onClose={close}>
       <DialogHeader id="workload-title" title={messages.title} close={messages.close} onClose={close} />
       <form onSubmit={submit}>
-        <p className={content.lead}>{messages.lead(WORKLOAD_KEY_PREFIX, WORKLOAD_TIMEOUT / 1_000_000)}</p>
+        <p className={content.intro}>{messages.lead(WORKLOAD_KEY_PREFIX, WORKLOAD_TIMEOUT / 1_000_000)}</p>
         {FIELDS.map(({ name, least, most }) => (
           <div key={name} className={styles.field}>
             <label htmlFor={`workload-${name}`}>{messages.fields[name]}</label>

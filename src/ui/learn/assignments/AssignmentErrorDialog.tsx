@@ -14,7 +14,7 @@ export function AssignmentErrorDialog({ error }: OverlayProps['assignmentError']
   return (
     <Dialog labelledBy="assignment-error-title" size="text" onClose={close}>
       <DialogHeader id="assignment-error-title" title={texts.cannotOpen} close={texts.close} onClose={close} />
-      <p className={styles.lead}>{formatDocumentError(messages, error)}</p>
+      <p className={styles.intro}>{formatDocumentError(messages, error)}</p>
       <p className={styles.note}>{texts.askForFile}</p>
     </Dialog>
   );

@@ -34,16 +34,16 @@ export function AssignmentsDialog() {
         <DialogHeader id="assignments-title" title={title} close={texts.close} onClose={close} />
         {made === undefined ? (
           <>
-            <p className={content.lead}>{texts.lead}</p>
+            <p className={content.intro}>{texts.lead}</p>
             <StoredAssignmentList onShow={show} onGrade={grade} />
             <AssignmentForm onCreate={show} />
           </>
         ) : (
           <>
-            <p className={content.lead}>{texts.sendToStudents}</p>
+            <p className={content.intro}>{texts.sendToStudents}</p>
             <DocumentExport content={made.assignment} />
-            <p className={made.isStored ? content.lead : styles.warning}>{made.isStored ? texts.keepFile : texts.mustKeepFile}</p>
-            <p className={content.lead}>{texts.answersInLink}</p>
+            <p className={made.isStored ? content.intro : styles.warning}>{made.isStored ? texts.keepFile : texts.mustKeepFile}</p>
+            <p className={content.intro}>{texts.answersInLink}</p>
             <footer className={styles.foot}>
               <Button kind="quiet" onClick={() => setMade(undefined)}>
                 {texts.back}

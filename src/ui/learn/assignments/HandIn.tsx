@@ -24,7 +24,7 @@ export function HandIn({ session, onBack }: { readonly session: AssignmentSessio
   const unfinished = unfinishedItems(assignment, progress);
   return (
     <>
-      <p className={content.lead}>{unfinished.length === 0 ? texts.allDone : texts.stillOpen}</p>
+      <p className={content.intro}>{unfinished.length === 0 ? texts.allDone : texts.stillOpen}</p>
       {unfinished.length > 0 && (
         <ol className={styles.unfinished} aria-label={texts.stillOpen}>
           {assignment.items.map(
@@ -50,7 +50,7 @@ export function HandIn({ session, onBack }: { readonly session: AssignmentSessio
           onChange={(event) => session.setName(event.currentTarget.value)}
         />
       </label>
-      <p className={content.lead}>{submission.name === '' ? texts.needsName : texts.sendToTeacher}</p>
+      <p className={content.intro}>{submission.name === '' ? texts.needsName : texts.sendToTeacher}</p>
       {submission.name !== '' && <DocumentExport content={submission} />}
       <footer className={styles.foot}>
         <span />

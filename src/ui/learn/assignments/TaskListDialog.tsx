@@ -44,7 +44,7 @@ function TaskList({ session }: { readonly session: AssignmentSession }) {
           <HandIn session={session} onBack={() => setHandingIn(false)} />
         ) : (
           <>
-            <p className={content.lead}>
+            <p className={content.intro}>
               {texts.rules}
               {isStored && (session.isAssignmentStored ? texts.progressKept : texts.onlyProgressKept)}
             </p>

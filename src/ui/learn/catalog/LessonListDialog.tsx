@@ -86,11 +86,11 @@ export function LessonListDialog() {
     <Dialog labelledBy="lessons-title" size="page" onClose={close}>
       <DialogHeader id="lessons-title" title={messages.list} close={messages.close} onClose={close} />
       {Object.keys(progress).length === 0 && (
-        <p className={styles.lead}>
+        <p className={styles.intro}>
           <GlossaryText>{helpMessages(all).etcd}</GlossaryText>
         </p>
       )}
-      <p className={styles.lead}>{messages.lead}</p>
+      <p className={styles.intro}>{messages.lead}</p>
       <fieldset className={styles.paths} aria-label={messages.path}>
         {PATH_CHOICES.map((each) => (
           <Button

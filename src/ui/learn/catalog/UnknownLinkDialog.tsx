@@ -30,7 +30,7 @@ export function UnknownLinkDialog({ kind, id: given }: OverlayProps['unknownLink
   return (
     <Dialog labelledBy="unknown-link-title" size="text" onClose={close}>
       <DialogHeader id="unknown-link-title" title={messages.unknown[kind](shownId)} close={messages.close} onClose={close} />
-      <p className={styles.lead}>{messages.choose}</p>
+      <p className={styles.intro}>{messages.choose}</p>
       <ol className={styles.list}>
         {choices.map(({ id, title }, i) => (
           <li key={id}>

@@ -49,7 +49,7 @@ export function ChallengeBar() {
     <section ref={place} className={styles.bar} aria-label={texts.region} tabIndex={-1} data-challenge={verdict?.outcome ?? 'open'}>
       {/* A hint takes the story's room. */}
       {challenge.story && !hasPassed && shownHint === undefined && (
-        <p className={styles.story}>
+        <p className={styles.description}>
           <InlineMarkup>{challenge.story[language]}</InlineMarkup>
         </p>
       )}

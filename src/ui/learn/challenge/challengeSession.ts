@@ -4,6 +4,7 @@
  * the run refuses the actions that the challenge forbids.
  */
 
+import { perApp } from '../../core/perApp.ts';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { deepEqual } from '../../../base/index.ts';
 import { challengeMessages, type Language, type Messages } from '../../../i18n/index.ts';
@@ -83,14 +84,7 @@ interface Judged {
   readonly judge: Judge;
 }
 
-const sessions = new WeakMap<AppServices, ChallengeSession>();
-
-/** One for each app, created on first use. */
-export function challengeSessionOf(app: AppServices): ChallengeSession {
-  const session = sessions.get(app) ?? createChallengeSession(app);
-  sessions.set(app, session);
-  return session;
-}
+export const challengeSessionOf = perApp(createChallengeSession);
 
 function createChallengeSession(app: AppServices): ChallengeSession {
   const { recent, runs, scheduler, toasts } = app;

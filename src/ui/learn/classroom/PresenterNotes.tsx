@@ -69,11 +69,11 @@ interface PartProps {
 function CurrentAnnotations({ projectorState, press }: PartProps) {
   const messages = classroomMessages(useMessages());
   const { current, isPlaying, next, language, isAway, nextLesson } = projectorState;
-  if (isAway) return <p className={styles.quiet}>{messages.leftLesson}</p>;
-  if (nextLesson !== undefined) return <p className={styles.quiet}>{messages.lessonComplete}</p>;
+  if (isAway) return <p className={styles.muted}>{messages.leftLesson}</p>;
+  if (nextLesson !== undefined) return <p className={styles.muted}>{messages.lessonComplete}</p>;
   if (current.length === 0) {
     const playing = next === undefined ? messages.playingFreely : messages.playing;
-    return <p className={styles.quiet}>{isPlaying ? playing : messages.noNote}</p>;
+    return <p className={styles.muted}>{isPlaying ? playing : messages.noNote}</p>;
   }
   return current.map((mark, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: two annotations may have the same text
@@ -131,7 +131,7 @@ function Next({ projectorState }: Omit<PartProps, 'press'>) {
   const { next, language, nextLesson, isAway } = projectorState;
   if (isAway) return undefined;
   if (nextLesson !== undefined && nextLesson !== 'none') return <p>{messages.nextLesson(plainText(language, nextLesson))}</p>;
-  if (next === undefined) return <p className={styles.quiet}>{messages.nothingNext}</p>;
+  if (next === undefined) return <p className={styles.muted}>{messages.nothingNext}</p>;
   return (
     <>
       <p className={styles.at}>{formatClock(next.at)}</p>

@@ -52,7 +52,7 @@ function Overlays({ controller }: { readonly controller: ClassroomController }) 
       )}
       {!hasNotes && (
         <RegionOverlay region="prompt">
-          <div className={styles.alone}>
+          <div className={styles.emptyState}>
             <span role="status">{messages.notesClosed}</span>
             <Button
               kind="primary"
@@ -109,7 +109,7 @@ function RegionOverlay({ region, children }: { readonly region: 'needed' | 'prom
   const edge = rect && (region === 'prompt' ? { bottom: window.innerHeight - rect.bottom } : { top: rect.top, bottom: 'auto' });
   const style = rect && { ...edge, left: rect.left, width: rect.width, right: 'auto' };
   return (
-    <section className={styles.over} style={style} data-over={region}>
+    <section className={styles.overlay} style={style} data-over={region}>
       {children}
     </section>
   );

@@ -26,7 +26,7 @@ export function ExhibitDialog({ exhibit }: OverlayProps['exhibit']) {
   return (
     <Dialog labelledBy="exhibit-title" size="page" onClose={close}>
       <DialogHeader id="exhibit-title" title={texts[exhibit].title} close={texts.close} onClose={close} />
-      <p className={content.lead}>{texts[exhibit].summary}</p>
+      <p className={content.intro}>{texts[exhibit].summary}</p>
       <div className={styles.exhibit} data-exhibit={exhibit}>
         {createElement(BODIES[exhibit])}
       </div>

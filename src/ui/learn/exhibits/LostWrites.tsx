@@ -20,7 +20,7 @@ export function LostWrites() {
   return (
     <>
       <p>{texts.setup(WRITE_PLAN.count, WRITE_PLAN.interval / US_PER_MS)}</p>
-      <label className={styles.moment}>
+      <label className={styles.timeSlider}>
         <b>{texts.crashAt(crashMs)}</b>
         <input
           type="range"

@@ -50,7 +50,7 @@ export function LabDialog() {
   return (
     <Dialog labelledBy="lab-title" size="page" onClose={close}>
       <DialogHeader id="lab-title" title={texts.title} close={texts.close} onClose={close} />
-      <p className={content.lead}>{texts.about(UNSAFE_SWITCHES.length)}</p>
+      <p className={content.intro}>{texts.about(UNSAFE_SWITCHES.length)}</p>
       {SWITCH_GROUPS.map(({ id, names }) => (
         <section key={id} className={styles.group} aria-labelledby={`lab-${id}`}>
           <h3 id={`lab-${id}`}>{texts.groups[id]}</h3>

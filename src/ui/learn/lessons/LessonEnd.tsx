@@ -26,7 +26,7 @@ export function LessonEnd({ current: { lesson, assigned } }: { readonly current:
     );
   return (
     <div className={said.current} data-marked="end">
-      <p className={styles.lead}>
+      <p className={styles.intro}>
         {messages.ended(localize(language, lesson.title))} {messages.challenge}
       </p>
       <StepHeading>{localize(language, lesson.challenge.text)}</StepHeading>

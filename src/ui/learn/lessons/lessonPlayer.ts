@@ -4,6 +4,7 @@
  * lesson.
  */
 
+import { perApp } from '../../core/perApp.ts';
 import { LESSONS, loadLesson, runWithChallenge } from '../../../lessons/index.ts';
 import { openSavedRun, type Run } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -57,14 +58,7 @@ export interface LessonPlayer {
   leave(): Promise<void>;
 }
 
-const players = new WeakMap<AppServices, LessonPlayer>();
-
-/** One for each app, created on first use. */
-export function lessonPlayerOf(app: AppServices): LessonPlayer {
-  const player = players.get(app) ?? createLessonPlayer(app);
-  players.set(app, player);
-  return player;
-}
+export const lessonPlayerOf = perApp(createLessonPlayer);
 
 function createLessonPlayer(app: AppServices): LessonPlayer {
   const { actions, branches, pageState, panels, runs, scheduler, settings } = app;

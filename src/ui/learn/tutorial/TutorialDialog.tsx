@@ -50,7 +50,7 @@ export function TutorialDialog() {
       {/* biome-ignore lint/a11y/noStaticElementInteractions: arrow keys only move the focus among the focusable children */}
       <div onKeyDown={moveFocus}>
         <DialogHeader id="tutorial-title" title={messages.title} close={messages.close} onClose={close} />
-        <p className={styles.lead}>{messages.lead}</p>
+        <p className={styles.intro}>{messages.lead}</p>
         <form
           className={styles.search}
           onSubmit={(event) => {
@@ -116,7 +116,7 @@ function RowButton({ row, isVisited, onOpen }: RowButtonProps) {
         )}
       </span>
       <span>{localize(language, claim)}</span>
-      <span className={styles.opens}>{targetName(opens)}</span>
+      <span className={styles.target}>{targetName(opens)}</span>
       {correction !== undefined && <span className={styles.caveat}>{localize(language, correction)}</span>}
     </button>
   );

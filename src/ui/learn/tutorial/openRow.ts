@@ -1,5 +1,6 @@
 /** Opens a row of the tutorial: a lesson step, a scene or a prepared cluster, with the view that the row refers to. */
 
+import { perApp } from '../../core/perApp.ts';
 import { loadLesson, loadScene } from '../../../lessons/index.ts';
 import { loadRunFormat, openSavedRun, type SavedRun } from '../../../workers/index.ts';
 import type { AppServices } from '../../core/appContext.tsx';
@@ -23,8 +24,6 @@ interface TutorialState {
   opening: Promise<void>;
   hideView: (() => void) | undefined;
 }
-
-const states = new WeakMap<AppServices, TutorialState>();
 
 /**
  * Resolves when the row is on screen, or another one has been asked for.
@@ -83,9 +82,7 @@ export async function matchingSteps({ id, step: words }: LessonTarget): Promise<
 }
 
 /** Creates the state on first use. From then on the tab remembers its row, and the row's view closes with the tutorial. */
-function stateOf(app: AppServices): TutorialState {
-  const known = states.get(app);
-  if (known !== undefined) return known;
+const stateOf = perApp((app): TutorialState => {
   const { recent, runs } = app;
   const state: TutorialState = { opening: Promise.resolve(), hideView: undefined };
   const update = () => {
@@ -96,9 +93,8 @@ function stateOf(app: AppServices): TutorialState {
   };
   update();
   runs.subscribe(update);
-  states.set(app, state);
   return state;
-}
+});
 
 function hideView(state: TutorialState): void {
   state.hideView?.();

@@ -145,7 +145,7 @@ function History({ live: { connection, target }, of, onWatch, onClose }: History
       <ol>
         {history?.versions.map((kv) => (
           <li key={kv.modRevision}>
-            <span className={styles.at}>{messages.at(kv.modRevision)}</span>
+            <span className={styles.revisionLabel}>{messages.at(kv.modRevision)}</span>
             <span className={styles.value}>{formatValue(kv.value)}</span>
           </li>
         ))}

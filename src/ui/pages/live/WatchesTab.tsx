@@ -140,7 +140,7 @@ function WatchItem({ item }: { readonly item: WatchChange | WatchGap }) {
   }
   return (
     <li>
-      <span className={styles.at}>{item.revision}</span>
+      <span className={styles.revisionLabel}>{item.revision}</span>
       <span className={styles.value}>
         {item.key} {item.value === undefined ? <i>{messages.deleted}</i> : `= ${item.value}`}
       </span>

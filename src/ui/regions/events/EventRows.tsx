@@ -88,7 +88,7 @@ export function EventRows({ search, current }: { readonly search: EventSearch; r
   }
 
   return (
-    <div className={styles.holder}>
+    <div className={styles.container}>
       <div
         ref={list}
         className={styles.rows}

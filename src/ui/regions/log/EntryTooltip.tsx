@@ -44,7 +44,7 @@ export function EntryTooltip({ name, cell, box }: { readonly name: string; reado
         <>
           <b className={styles.command}>{describeEntry(messages, cell)}</b>
           <span>
-            <span className={styles.place}>{messages.log.position(cell.term, cell.index)}</span> ·{' '}
+            <span className={styles.location}>{messages.log.position(cell.term, cell.index)}</span> ·{' '}
             {describeFill(messages, name, cell)}
           </span>
           {cell.call > 0 && cell.call <= exampleCalls && <span>{messages.log.example}</span>}

@@ -95,7 +95,7 @@ function CellContent({ cell, ...size }: CellSize & { readonly cell: CellLook }) 
   return (
     <>
       <span className={styles.head}>
-        {size.detail === 'value' && <span className={styles.word}>{messages.log.termLabel}</span>}
+        {size.detail === 'value' && <span className={styles.label}>{messages.log.termLabel}</span>}
         <span className={styles.term}>{term}</span>
         {hasIcon && replacedBy === 0 && <EntryKindIcon kind={kind} />}
       </span>

@@ -292,7 +292,7 @@ export function ReplicatedLog({ range }: { readonly range?: IndexRange }) {
           side={grid.highestCommitIndex > grid.last ? 'after' : grid.highestCommitIndex < grid.first - 1 ? 'before' : 'at'}
           isLabelRight={commitX < (COMMIT_LABEL + 0.6 * String(grid.highestCommitIndex).length) * layout.font}
         />
-        {grid.beyond > 0 && hasRoomForBeyond && <span className={styles.beyond}>{messages.log.beyond(grid.beyond)}</span>}
+        {grid.beyond > 0 && hasRoomForBeyond && <span className={styles.offscreen}>{messages.log.beyond(grid.beyond)}</span>}
       </div>
       {showsProgress && <LazyProgressCaption leader={marked} selected={selectedMember} />}
       {tip !== undefined && <CellTooltip tip={tip} rows={rows} />}

@@ -14,9 +14,9 @@ export function fontsOf(tokens: Tokens, size: number): Fonts {
 export function paletteOf(tokens: Tokens): Palette {
   return {
     paper: tokens.text('--panel'),
-    ink: tokens.text('--ink'),
-    muted: tokens.text('--ink-2'),
-    rule: tokens.text('--rule-2'),
+    ink: tokens.text('--text'),
+    muted: tokens.text('--text-2'),
+    rule: tokens.text('--border-2'),
     fault: tokens.text('--fault'),
     term: tokens.termColour,
   };

@@ -60,7 +60,7 @@ export function TimelineA11y({ seek }: { readonly seek: ((time: number) => void)
         {[...events].reverse().map((event) => (
           <li key={event.key} data-kind={event.kind} data-fault={event.fault} data-time={event.time}>
             <button type="button" className={styles.event} onClick={() => seek(event.time)}>
-              <span className={styles.at}>{formatClock(event.time)}</span>
+              <span className={styles.eventTime}>{formatClock(event.time)}</span>
               {event.label}
             </button>
           </li>

@@ -100,7 +100,7 @@ function drawSegment(ctx: Context2D, { plot }: TimelineView, lanes: Lanes, segme
     case 'follower': {
       // Before the first term there is no leader to follow, so the line is thin and grey.
       const line = segment.term === 0 ? 1.25 : tokens.px('--w-lifeline');
-      if (segment.term === 0) ctx.fillStyle = tokens.text('--rule-2');
+      if (segment.term === 0) ctx.fillStyle = tokens.text('--border-2');
       ctx.fillRect(from, y - line / 2, Math.max(1, to - from - 0.5), line);
       return;
     }
@@ -127,7 +127,7 @@ function drawSegment(ctx: Context2D, { plot }: TimelineView, lanes: Lanes, segme
       return;
     }
     case 'stopped':
-      ctx.strokeStyle = tokens.text('--ink-3');
+      ctx.strokeStyle = tokens.text('--text-3');
       ctx.lineWidth = 1.25;
       ctx.setLineDash([2, 4]);
       ctx.beginPath();
@@ -140,7 +140,7 @@ function drawSegment(ctx: Context2D, { plot }: TimelineView, lanes: Lanes, segme
 
 /** Draws dotted lanes for the time that has not been simulated yet. */
 function drawUnsimulated(ctx: Context2D, view: TimelineView, lanes: Lanes, from: number, tokens: Tokens): void {
-  ctx.strokeStyle = tokens.text('--rule-2');
+  ctx.strokeStyle = tokens.text('--border-2');
   ctx.lineWidth = 1.5;
   ctx.lineCap = 'round';
   ctx.setLineDash([0.1, 6]);
@@ -155,7 +155,7 @@ function drawUnsimulated(ctx: Context2D, view: TimelineView, lanes: Lanes, from:
 }
 
 function drawNames(ctx: Context2D, view: TimelineView, lanes: Lanes, tokens: Tokens): void {
-  ctx.fillStyle = tokens.text('--ink-2');
+  ctx.fillStyle = tokens.text('--text-2');
   // Member names have no descenders, so they can fill the lane without reaching into the next.
   const size = Math.min(tokens.px('--fs-0'), 1.1 * lanes.pitch);
   ctx.font = `400 ${size}px ${tokens.text('--font-mono')}`;
@@ -182,13 +182,13 @@ function drawMissing(
   const middle = ((form === 'scrubber' ? 0 : lanes.top) + lanes.bottom) / 2;
   ctx.fillStyle = tokens.text('--panel');
   ctx.fillRect(plot.left + (available - width) / 2 - 8, middle - 10, width + 16, 20);
-  ctx.fillStyle = tokens.text('--ink-2');
+  ctx.fillStyle = tokens.text('--text-2');
   ctx.fillText(text, plot.left + (available - width) / 2, middle + 4);
 }
 
 function drawAxis(ctx: Context2D, view: TimelineView, baseline: number, tokens: Tokens): void {
   const { times, step } = ticksOf(view.plot, 84);
-  ctx.fillStyle = tokens.text('--ink-3');
+  ctx.fillStyle = tokens.text('--text-3');
   ctx.font = monoFont(tokens);
   ctx.textAlign = 'center';
   for (const time of times) {

@@ -73,7 +73,7 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
         side: event.fault ? 'left' : 'right',
         gap: 9,
       },
-      colour: event.fault ? tokens.text('--fault') : tokens.text('--ink-2'),
+      colour: event.fault ? tokens.text('--fault') : tokens.text('--text-2'),
       bold: event.fault,
       fault: event.fault,
       dot: true,
@@ -121,7 +121,7 @@ export function drawMarkers(ctx: Context2D, view: TimelineView, lanes: Lanes, to
   markers.forEach((marker, i) => {
     ctx.globalAlpha = marker.late ? 0.45 : 1;
     const { x } = marker.label;
-    ctx.strokeStyle = marker.dot && !marker.fault ? tokens.text('--ink-3') : marker.colour;
+    ctx.strokeStyle = marker.dot && !marker.fault ? tokens.text('--text-3') : marker.colour;
     ctx.lineWidth = marker.fault ? 1.75 : marker.dot ? 1 : 1.5;
     ctx.beginPath();
     ctx.moveTo(x, covered.has(i) ? lanes.top : marker.dot ? 14 : 8);
@@ -170,7 +170,7 @@ function drawWarningSign(ctx: Context2D, x: number, tokens: Tokens): void {
 }
 
 export function drawPlayhead(ctx: Context2D, view: TimelineView, lanes: Lanes, x: number, tokens: Tokens, timeX: number): void {
-  const ink = tokens.text('--ink');
+  const ink = tokens.text('--text');
   ctx.strokeStyle = ctx.fillStyle = ink;
   ctx.lineWidth = 2;
   ctx.beginPath();

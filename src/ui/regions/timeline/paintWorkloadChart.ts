@@ -31,7 +31,7 @@ export function paintChart(ctx: CanvasRenderingContext2D, view: ChartView, token
   ctx.font = `500 ${tokens.px('--fs-0')}px ${tokens.text('--font-ui')}`;
   ctx.textAlign = 'right';
   ctx.textBaseline = 'top';
-  ctx.fillStyle = tokens.text('--ink-2');
+  ctx.fillStyle = tokens.text('--text-2');
   if (samples.length > 0) ctx.fillText(`${maxCount}/s`, plot.left - 3, 0, plot.left - 3);
   ctx.fillText(formatLatency(maxLatency), plot.left - 3, barsBase + GAP, plot.left - 3);
 
@@ -39,7 +39,7 @@ export function paintChart(ctx: CanvasRenderingContext2D, view: ChartView, token
   ctx.beginPath();
   ctx.rect(plot.left, 0, plot.right - plot.left, height);
   ctx.clip();
-  ctx.fillStyle = tokens.text('--rule');
+  ctx.fillStyle = tokens.text('--border');
   for (const base of [barsBase, latencyBase]) ctx.fillRect(plot.left, base, plot.right - plot.left, 1);
   const line = new Path2D();
   let isLineOpen = false;
@@ -49,7 +49,7 @@ export function paintChart(ctx: CanvasRenderingContext2D, view: ChartView, token
     const width = Math.max(1, right - left - 1);
     const okHeight = barHeight(sample.ok, maxCount, barsBase);
     const errorHeight = barHeight(sample.errors, maxCount, barsBase);
-    ctx.fillStyle = tokens.mix(tokens.text('--ink-2'), tokens.text('--panel'), 0.7);
+    ctx.fillStyle = tokens.mix(tokens.text('--text-2'), tokens.text('--panel'), 0.7);
     ctx.fillRect(left, barsBase - okHeight, width, okHeight);
     if (errorHeight > 0) hatch(ctx, left, Math.max(0, barsBase - okHeight - errorHeight), width, errorHeight, tokens);
     const latency = meanLatency(sample);
@@ -61,7 +61,7 @@ export function paintChart(ctx: CanvasRenderingContext2D, view: ChartView, token
     }
     isLineOpen = latency !== undefined;
   }
-  ctx.strokeStyle = tokens.text('--ink');
+  ctx.strokeStyle = tokens.text('--text');
   ctx.lineWidth = 1.5;
   ctx.stroke(line);
 
@@ -71,7 +71,7 @@ export function paintChart(ctx: CanvasRenderingContext2D, view: ChartView, token
   ctx.globalAlpha = 0.65;
   if (playhead < live) ctx.fillRect(head, 0, plot.right - head, height);
   ctx.globalAlpha = 1;
-  ctx.fillStyle = tokens.text('--ink');
+  ctx.fillStyle = tokens.text('--text');
   ctx.fillRect(head - 0.5, 0, 1, height);
   ctx.restore();
 }

@@ -62,7 +62,7 @@ function MenuLabel({ text }: { readonly text: string }) {
   return (
     <>
       {text}
-      <span className={styles.ornament}>
+      <span className={styles.decoration}>
         <Icon name="down" />
       </span>
     </>
@@ -128,7 +128,7 @@ function ToolButtons() {
         <kbd className={styles.keys}>{SEARCH_KEYS}</kbd>
       </button>
       <button {...button} data-action="send" onClick={() => open('share')}>
-        <span className={styles.ornament}>
+        <span className={styles.decoration}>
           <Icon name="send" />
         </span>
         {persistence.share}

@@ -42,7 +42,7 @@ export function GradingDialog() {
     <Dialog labelledBy="grading-title" size="content" onClose={close}>
       <div className={styles.content} data-region="grading">
         <DialogHeader id="grading-title" title={texts.title} close={texts.close} onClose={close} />
-        <p className={content.lead}>{texts.lead}</p>
+        <p className={content.intro}>{texts.lead}</p>
         <Inputs session={session} />
         <AssignmentChoice session={session} state={state} />
         <div className={styles.row}>

@@ -1,4 +1,5 @@
 /** Opens the grading dialog, and adds documents to it. */
+import { perApp } from '../../../core/perApp.ts';
 import type { Assignment, Received } from '../../../../assignments/index.ts';
 import { inputOfText, readInputs } from '../../../../assignments/inputs/index.ts';
 import { ENGLISH, gradingMessages, loadMessages, type Messages } from '../../../../i18n/index.ts';
@@ -16,18 +17,13 @@ interface GradingInput {
   readonly received?: readonly Received[];
 }
 
-const sessions = new WeakMap<AppServices, GradingSession>();
-
-export function gradingSessionOf(app: AppServices): GradingSession {
-  const known = sessions.get(app);
-  if (known !== undefined) return known;
+export const gradingSessionOf = perApp((): GradingSession => {
   const session = createGradingSession(async (tasks) => (await loadGraders()).startGraders(tasks));
-  sessions.set(app, session);
   window.addEventListener('beforeunload', (event) => {
     if (session.hasUnsavedResults()) event.preventDefault();
   });
   return session;
-}
+});
 
 export async function openGrading(app: AppServices, input: GradingInput = {}): Promise<void> {
   const { assignment, link } = input;

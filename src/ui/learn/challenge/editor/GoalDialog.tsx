@@ -71,7 +71,7 @@ export function GoalDialog() {
   return (
     <Dialog labelledBy="goal-title" size="page" onClose={close}>
       <DialogHeader id="goal-title" title={texts.title} close={texts.close} onClose={close} />
-      <p className={content.lead}>{texts.lead(formatClock(start.run.end))}</p>
+      <p className={content.intro}>{texts.lead(formatClock(start.run.end))}</p>
       <form ref={form} className={styles.form} onSubmit={submit}>
         {earlier !== undefined && earlier.run.end !== playhead.run.end && (
           <label className={styles.wide}>

@@ -41,7 +41,7 @@ export function EndpointMenu({ summaries, client, member, onChoose }: EndpointMe
       name="endpoint"
       label={messages.console.endpoint(summaries[member - 1]?.name ?? '')}
       button={<Icon name="down" />}
-      buttonClass={styles.opener}
+      buttonClass={styles.trigger}
       choices={[
         ...summaries.map((status, index) => ({
           id: status.name,

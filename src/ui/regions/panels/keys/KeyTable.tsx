@@ -27,7 +27,7 @@ export function KeyTable({ rows, revision, isNewest, followed, onFollow }: KeyTa
   if (rows.length === 0) return <p className={shared.secondary}>{messages.notYet(revision)}</p>;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reached by the keyboard
-    <section className={styles.tableHolder} aria-label={messages.columns.valueAt(revision)} tabIndex={0}>
+    <section className={styles.tableContainer} aria-label={messages.columns.valueAt(revision)} tabIndex={0}>
       <table className={styles.table}>
         <thead>
           <tr>

@@ -35,7 +35,7 @@ export function LeaseRing({ lease, size = 44 }: { readonly lease: PastLease; rea
       aria-hidden="true"
     >
       <circle className={styles.track} r="17" />
-      <circle ref={remaining} className={styles.rest} r="17" transform="rotate(-90)" />
+      <circle ref={remaining} className={styles.remaining} r="17" transform="rotate(-90)" />
       <text ref={seconds} className={styles.seconds} y={size < 44 ? 8 : 4.5} textAnchor="middle" />
       <path className={styles.pause} d="M-3.4 -5V5M3.4 -5V5" />
       <path className={styles.cross} d="M-6 -6L6 6M6 -6L-6 6" />

@@ -167,7 +167,7 @@ function Lines({ answer, isJson, isFiltered }: LinesProps) {
         >
           <button
             type="button"
-            className={styles.go}
+            className={styles.seekButton}
             tabIndex={-1}
             title={canSeek ? messages.go : undefined}
             onClick={() => {

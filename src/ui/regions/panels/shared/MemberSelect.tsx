@@ -45,7 +45,7 @@ export function MemberSelect({ member }: { readonly member: number }) {
       name="panelMember"
       label={messages.panels.memberPicker}
       button={
-        <span className={styles.shown} data-member={member}>
+        <span className={styles.current} data-member={member}>
           <RoleGlyph summary={shown} />
           <b>{shown.name}</b>
           <span className={styles.role}>{roleName(messages, shown)}</span>

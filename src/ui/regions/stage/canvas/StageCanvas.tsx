@@ -117,15 +117,15 @@ const HUES = 8;
 function readColours(tokens: Tokens): StageColours {
   return {
     hues: Array.from({ length: HUES + 1 }, (_, hue) => tokens.termColour(hue)),
-    ink: tokens.text('--ink'),
-    ink2: tokens.text('--ink-2'),
+    ink: tokens.text('--text'),
+    ink2: tokens.text('--text-2'),
     on: tokens.text('--on-term'),
-    paper: tokens.text('--paper'),
+    paper: tokens.text('--page'),
     stage: tokens.text('--stage'),
     shaded: tokens.text('--shaded'),
     fault: tokens.text('--fault'),
-    rule: tokens.text('--rule'),
-    rule2: tokens.text('--rule-2'),
+    rule: tokens.text('--border'),
+    rule2: tokens.text('--border-2'),
     ui: tokens.text('--font-ui'),
     mono: tokens.text('--font-mono'),
   };

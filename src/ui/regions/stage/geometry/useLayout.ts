@@ -39,7 +39,7 @@ export function useLayout(box: Box): StageLayout {
   const tokenVersion = tokens.version();
   // biome-ignore lint/correctness/useExhaustiveDependencies: `tokenVersion` changes when the token values do
   const ring = useMemo(
-    () => layoutStage(ordinalsKey.split(' ').map(Number), box, tokens.px('--member') || 56, tokens.fontWidthFactor()),
+    () => layoutStage(ordinalsKey.split(' ').map(Number), box, tokens.px('--member-radius') || 56, tokens.fontWidthFactor()),
     [ordinalsKey, box, tokens, tokenVersion],
   );
   const walls = useFrame((frame) => frame.walls);

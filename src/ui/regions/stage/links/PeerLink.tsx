@@ -117,7 +117,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       onBlur={() => onHover(undefined)}
     >
       <g transform={linkTransform(segment)}>
-        {view.showsControls && <path className={styles.under} d={`M0 0H${round(length)}`} />}
+        {view.showsControls && <path className={styles.underlay} d={`M0 0H${round(length)}`} />}
         <LinkLine cut={cut} walled={view.walled} length={length} fraction={fraction} offered={view.showsControls} />
         {view.waiting === 'cut' && cut === 'none' && (
           <path className={styles.pendingCut} d={`M${round(length * fraction - 8)} -8V8m16 -16V8`} />
@@ -128,7 +128,7 @@ export const PeerLink = memo(function LinkMark(props: PeerLinkProps) {
       {ownRules !== '' && !view.showsControls && <RuleLabel rules={ownRules} segment={segment} layout={layout} />}
       {view.slowness !== undefined && !isLatencyShared && (
         <text
-          className={styles.slowness}
+          className={styles.delayLabel}
           x={round(latencyAt.x)}
           y={round(latencyAt.y + 4 * layout.scale)}
           fontSize={12 * layout.scale}
@@ -179,7 +179,7 @@ export function LinkControls({ view, layout, onPress, onMenu, onHover }: LinkCon
     // biome-ignore lint/a11y/noStaticElementInteractions: the link itself takes Enter for the toggle and M for the menu
     <g
       transform={`translate(${round(scissors.x)} ${round(scissors.y)})`}
-      className={styles.offer}
+      className={styles.hoverAction}
       data-offer={`${a}-${b}`}
       data-heals={cut !== 'none'}
       onClick={(event) => {

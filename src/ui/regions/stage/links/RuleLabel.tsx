@@ -29,7 +29,7 @@ export function RuleLabel({ rules, segment, layout: { scale, glyph, box } }: Rul
   const isBelow = (x - box.width / 2) * -Math.sin(angle) + (y - box.height / 2) * Math.cos(angle) > 0;
   return (
     <text
-      className={styles.slowness}
+      className={styles.delayLabel}
       transform={`translate(${round(x)} ${round(y)}) rotate(${round((angle * 180) / Math.PI)})`}
       y={round(isBelow ? glyph / 2 + 11 * scale : -glyph / 2 - 3 * scale)}
       fontSize={12 * scale}

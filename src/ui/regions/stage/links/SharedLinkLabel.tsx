@@ -32,7 +32,7 @@ export function SharedLinkLabel({
   return lines.map((line, i) => (
     <text
       key={line}
-      className={`${styles.slowness} ${styles.shared}`}
+      className={`${styles.delayLabel} ${styles.shared}`}
       x={round(x)}
       y={round(y + (4 + (i - (lines.length - 1) / 2) * LINE_HEIGHT) * scale)}
       fontSize={12 * scale}

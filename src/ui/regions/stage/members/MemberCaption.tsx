@@ -29,7 +29,7 @@ export function MemberCaption({ layout: { scale, charWidth }, rect, word, term }
       {lines.map((text, i) => (
         <text
           key={text}
-          className={text === term ? styles.term : styles.word}
+          className={text === term ? styles.term : styles.role}
           x={round(rect.x + align.x * rect.width)}
           y={round(top + i * line + size * 0.92)}
           textAnchor={align.anchor}

@@ -54,7 +54,7 @@ export function MemberLabel({ view, layout: { scale, charWidth }, rect, word }: 
     <g className={styles.label} transform={`translate(${round(rect.x)} ${round(rect.y)})`} data-member-label>
       {word !== '' && (
         <text
-          className={styles.word}
+          className={styles.role}
           x={textX}
           y={round(13 * scale)}
           textAnchor={align.anchor}

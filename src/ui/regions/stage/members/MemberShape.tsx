@@ -16,13 +16,13 @@ export function MemberShape({ view, layout }: { readonly view: ShapeView; readon
   if (view.health !== 'up') {
     return (
       <>
-        <circle className={styles.ghost} r={radius - 1} strokeWidth={Math.max(1.25, radius / 28)} />
-        {view.health === 'threw' && <path className={styles.threw} d={`M${radius * 0.5} ${radius * 0.5}l12 12m0 -12l-12 12`} />}
+        <circle className={styles.stopped} r={radius - 1} strokeWidth={Math.max(1.25, radius / 28)} />
+        {view.health === 'threw' && <path className={styles.panicked} d={`M${radius * 0.5} ${radius * 0.5}l12 12m0 -12l-12 12`} />}
       </>
     );
   }
   if (view.standing === 'removed')
-    return <circle className={styles.ghost} r={radius - 1} strokeWidth={Math.max(1.25, radius / 28)} />;
+    return <circle className={styles.stopped} r={radius - 1} strokeWidth={Math.max(1.25, radius / 28)} />;
   if (view.role === 'leader') return <circle className={styles.disc} r={radius} />;
   if (view.votes.length > 1) return <SplitRing view={view} radius={radius} ring={ring} small={small} />;
   const middle = round(radius - ring / 2);
